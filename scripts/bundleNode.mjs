@@ -15,6 +15,11 @@ const SOURCES = [
   'test/conformance',
 ];
 
+/** The programs of the package, by the names of their files. */
+const PACKAGE_ENTRIES = {
+  bridge: 'src/bridge/bridge.ts',
+};
+
 /**
  * Makes one program of a TypeScript entry, once for each state of the sources: Node 20 strips no types.
  *
@@ -25,27 +30,52 @@ const SOURCES = [
  */
 export async function bundleNode(entry) {
   const name = basename(entry, '.ts');
+  const folder = await bundle(name, { [name]: entry }, { codeSplitting: false });
+  return join(folder, `${name}.mjs`);
+}
+
+/**
+ * Makes the programs of the package. They share one copy of the engine, and have short names and no comments;
+ * their statements are left as they are, since V8 inlines by what `constantFunctions` has made of them.
+ *
+ * @returns {Promise<string>} their folder
+ */
+export function bundlePackage() {
+  const minify = { compress: false, mangle: true, codegen: { removeWhitespace: true } };
+  const output = { minify, comments: false, chunkFileNames: 'shared-[hash].mjs' };
+  return bundle('package', PACKAGE_ENTRIES, output);
+}
+
+/**
+ * @typedef {import('vite').Rolldown.OutputOptions} Output
+ *
+ * @param {string} name of the folder
+ * @param {Record<string, string>} entries
+ * @param {Output} output
+ */
+async function bundle(name, entries, output) {
   const folder = join(ROOT, '.build/node', name);
-  const bundled = join(folder, `${name}.mjs`);
   const stamp = `.build/node/${name}.fingerprint`;
-  const fingerprint = fingerprintOf([entry, ...SOURCES]);
-  if (existsSync(bundled) && readStamp(stamp) === fingerprint) return bundled;
+  const fingerprint = fingerprintOf([...Object.values(entries), ...SOURCES]);
+  const isThere = Object.keys(entries).every((file) => existsSync(join(folder, `${file}.mjs`)));
+  if (isThere && readStamp(stamp) === fingerprint) return folder;
 
   // Built aside and moved: two runs at once must not see half a bundle.
   const aside = `${folder}.${process.pid}`;
-  await build(entry, aside);
+  await build(entries, aside, output);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, '..'), { recursive: true });
   renameSync(aside, folder);
   writeStamp(stamp, fingerprint);
-  return bundled;
+  return folder;
 }
 
 /**
- * @param {string} entry
+ * @param {Record<string, string>} input
  * @param {string} outDir
+ * @param {Output} output
  */
-async function build(entry, outDir) {
+async function build(input, outDir, output) {
   const vite = await import('vite');
   await vite.build({
     configFile: false,
@@ -54,7 +84,7 @@ async function build(entry, outDir) {
     plugins: [foldConstants(), constantFunctions()],
     ssr: { noExternal: ['ws'] },
     build: {
-      ssr: entry,
+      ssr: true,
       outDir,
       target: 'node20',
       sourcemap: true,
@@ -63,7 +93,8 @@ async function build(entry, outDir) {
       copyPublicDir: false,
       rolldownOptions: {
         ...CONSTANTS,
-        output: { ...CONSTANTS.output, entryFileNames: '[name].mjs', codeSplitting: false },
+        input,
+        output: { ...CONSTANTS.output, entryFileNames: '[name].mjs', ...output },
         // Advice of a busy machine would stand among the program's own output.
         checks: { pluginTimings: false },
       },

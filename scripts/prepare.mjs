@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensurePageIsBuilt } from './buildPage.mjs';
-import { bundleNode } from './bundleNode.mjs';
+import { bundlePackage } from './bundleNode.mjs';
 import { ROOT } from './run.mjs';
 
 // Without the packages of development there is nothing to build with.
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
   if (!(await ensurePageIsBuilt())) process.exit(1);
-  await bundleNode('src/bridge/bridge.ts');
+  await bundlePackage();
 }

@@ -16,7 +16,7 @@ slotscope --version
 endWithNpm();
 const [word, ...rest] = process.argv.slice(2);
 if (word === 'bridge') {
-  const program = ['--max-semi-space-size=64', join(ROOT, '.build/node/bridge/bridge.mjs')];
+  const program = ['--max-semi-space-size=64', join(ROOT, '.build/node/package/bridge.mjs')];
   const cwd = process.cwd();
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
   process.exitCode = await run(process.execPath, [...program, ...rest], { tied: true, cwd, env });
