@@ -28,6 +28,7 @@ import { listsExtension } from './commands/lists/listsExtension.ts';
 import { monitoringExtension } from './commands/monitoring/monitoringExtension.ts';
 import { setsExtension } from './commands/sets/members.ts';
 import { sortingExtension } from './commands/sorting/sort.ts';
+import { streamsExtension } from './commands/streams/streamsExtension.ts';
 import { zsetsExtension } from './commands/zsets/zsetsExtension.ts';
 import { connectionExtension } from './commands/connection/connectionExtension.ts';
 import { keyspaceExtension } from './commands/keys/keyspaceExtension.ts';
@@ -75,6 +76,7 @@ export const SERVER_EXTENSIONS: readonly ServerExtension[] = [
   setsExtension,
   zsetsExtension,
   geoExtension,
+  streamsExtension,
   sortingExtension,
   dumpExtension,
   migrateExtension,

@@ -10,11 +10,20 @@ export type Argv = readonly string[];
  *
  * `exact`: not at all. `unordered`: the elements of the outermost array may come in any order (hash
  * tables); `unorderedPairs`: so may its pairs. `near`: numbers within 2000 of each other (clocks).
+ * `moments`: only times of day may be so near, all else is the same.
  * `words`: the words of each text may come in any order (rules found in the order of a
  * hash table), but for numbers and facts about a client, `name=value`;
  * `shape`: types, array lengths and null alike (random choices). `any`: not compared; say why.
  */
-export type Rule = 'exact' | 'unordered' | 'unorderedPairs' | 'near' | 'words' | 'shape' | 'any';
+export type Rule =
+  | 'exact'
+  | 'unordered'
+  | 'unorderedPairs'
+  | 'near'
+  | 'moments'
+  | 'words'
+  | 'shape'
+  | 'any';
 
 /** What a rule may ask about the moment before the command. */
 export interface Looking {

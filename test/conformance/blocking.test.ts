@@ -35,6 +35,34 @@ function waiting(draw: Draw): Argv {
   ])();
 }
 
+/** IDs come from the stream alone, not from a clock. */
+function ofStreams(draw: Draw): Argv {
+  const group = draw.pick(['g', 'g', 'h']);
+  const read = (after: string): string[] => {
+    const all = draw.many(1, 2, () => key(draw));
+    const options = [...draw.options(50, count(draw)), 'BLOCK', '0'];
+    return [...options, 'STREAMS', ...all, ...all.map(() => after)];
+  };
+  const member = ['GROUP', group, `c${draw.below(2)}`, ...draw.options(20, ['NOACK'])];
+  return draw.pick<Argv>([
+    ['XREAD', ...read(draw.pick(['$', '$', '1-3']))],
+    ['XREADGROUP', ...member, ...read('>')],
+    ['XREADGROUP', ...member, ...read('>')],
+    ['XADD', key(draw), '1-*', 'f', draw.member()],
+    ['XADD', key(draw), 'MAXLEN', String(draw.below(3)), '1-*', 'f', 'v'],
+    ['XGROUP', 'CREATE', key(draw), group, draw.pick(['0', '$']), 'MKSTREAM'],
+    ['XGROUP', 'CREATE', key(draw), group, '$', 'MKSTREAM'],
+    draw.pick([
+      ['XGROUP', 'DESTROY', key(draw), group],
+      ['XGROUP', 'SETID', key(draw), group, '0'],
+    ]),
+    draw.pick([
+      ['XINFO', 'GROUPS', key(draw)],
+      ['XPENDING', key(draw), group],
+    ]),
+  ]);
+}
+
 function changing(draw: Draw): Argv {
   const scored = (): string[] => [String(draw.below(9)), `m${draw.below(9)}`];
   return draw.pick<() => Argv>([
@@ -77,34 +105,44 @@ function changing(draw: Draw): Argv {
   ])();
 }
 
-function command(draw: Draw): Argv {
+function command(draw: Draw, streamsPercent: number): Argv {
+  if (streamsPercent > 0 && draw.chance(streamsPercent)) return ofStreams(draw);
   const kind = draw.below(100);
   if (kind < 35) return waiting(draw);
   if (kind < 42) return ['MULTI'];
   return kind < 55 ? ['EXEC'] : changing(draw);
 }
 
-test.each([1, 2, 3])('clients that wait get what a real server gives, seed %i', async (seed) => {
-  const real = await RealServer.start();
-  onTestFinished(() => real.stop());
-  const simulated = new SimulatedServer(seed);
-  const draw = new Draw(seed);
-  const pairs = await Pairs.open(real, simulated, CLIENTS);
-  const history: string[] = [];
+test.each([
+  [1, 0],
+  [2, 0],
+  [3, 0],
+  [4, 60],
+  [5, 85],
+])(
+  'clients that wait get what a real server gives, seed %i, %i %% streams',
+  async (seed, streams) => {
+    const real = await RealServer.start();
+    onTestFinished(() => real.stop());
+    const simulated = new SimulatedServer(seed);
+    const draw = new Draw(seed);
+    const pairs = await Pairs.open(real, simulated, CLIENTS);
+    const history: string[] = [];
 
-  for (let step = 0; step < STEPS; step++) {
-    const free = pairs.free();
-    // When all wait, somebody outside lets one go.
-    const index = free.length === 0 ? -1 : draw.pick(free);
-    const argv = index < 0 ? ['CLIENT', 'UNBLOCK', '#0'] : command(draw);
-    history.push(`${index}: ${argv.join(' ')}`);
-    const named: Orders = (idOf) =>
-      argv.map((word) => word.replace(ID, (_all, at: string) => idOf(Number(at))));
-    await (index < 0 ? pairs.control(named) : pairs.order(index, named));
-    const { real: seen, simulated: expected } = await pairs.take();
-    // The last orders make a difference readable.
-    expect([...history.slice(-40), ...seen]).toEqual([...history.slice(-40), ...expected]);
-  }
-  const [digest, own] = await pairs.control(() => ['DEBUG', 'DIGEST']);
-  expect(own).toBe(digest);
-});
+    for (let step = 0; step < STEPS; step++) {
+      const free = pairs.free();
+      // When all wait, somebody outside lets one go.
+      const index = free.length === 0 ? -1 : draw.pick(free);
+      const argv = index < 0 ? ['CLIENT', 'UNBLOCK', '#0'] : command(draw, streams);
+      history.push(`${index}: ${argv.join(' ')}`);
+      const named: Orders = (idOf) =>
+        argv.map((word) => word.replace(ID, (_all, at: string) => idOf(Number(at))));
+      await (index < 0 ? pairs.control(named) : pairs.order(index, named));
+      const { real: seen, simulated: expected } = await pairs.take();
+      // The last orders make a difference readable.
+      expect([...history.slice(-40), ...seen]).toEqual([...history.slice(-40), ...expected]);
+    }
+    const [digest, own] = await pairs.control(() => ['DEBUG', 'DIGEST']);
+    expect(own).toBe(digest);
+  },
+);

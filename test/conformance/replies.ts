@@ -69,7 +69,7 @@ export function repliesAgree(real: string, simulated: string, rule: Rule): boole
   if (rule === 'exact') return false;
   const [a, b] = [readNode(real, 0), readNode(simulated, 0)];
   if (a === null || b === null) return false;
-  if (rule === 'near') return isNear(a, b);
+  if (rule === 'near' || rule === 'moments') return isNear(a, b, rule === 'moments');
   if (rule === 'words') return wordsOf(a) === wordsOf(b);
   if (rule === 'shape') return shapeOf(a, false) === shapeOf(b, false);
   const width = rule === 'unordered' ? 1 : 2;
@@ -104,16 +104,17 @@ function textOf(node: ReplyNode): string {
 /** How far clocks may be apart. */
 const NEAR = 2000n;
 
-function isNear(a: ReplyNode, b: ReplyNode): boolean {
+function isNear(a: ReplyNode, b: ReplyNode, isOnlyMoments: boolean): boolean {
   if (a.mark !== b.mark) return false;
   if (a.items !== null && b.items !== null) {
     const others = b.items;
     return (
       a.items.length === others.length &&
-      a.items.every((item, at) => isNear(item, others[at] as ReplyNode))
+      a.items.every((item, at) => isNear(item, others[at] as ReplyNode, isOnlyMoments))
     );
   }
   if (a.text === b.text) return true;
+  if (isOnlyMoments && !/^\d{13}$/.test(a.text)) return false;
   // A time to live of centuries is beyond what a double holds to the millisecond.
   if (/^\d+$/.test(a.text) && /^\d+$/.test(b.text)) {
     const apart = BigInt(a.text) - BigInt(b.text);

@@ -18,6 +18,7 @@ import { NOBODY } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { endpoint } from './describe.ts';
 import { DOWN, UNBOUND } from './redirect.ts';
+import { masterOf } from './roles.ts';
 
 /** CLIENTS_CRON_MIN_ITERATIONS. */
 const LOOKS_MIN = 5;
@@ -49,5 +50,8 @@ function whyNotServed(world: World, server: ServerState, client: Client): ErrorR
   const owner = cluster.owner[slot] as number;
   if (owner === cluster.myself || cluster.importingFrom.has(slot)) return null;
   if (owner === NOBODY) return UNBOUND;
+  // A replica serves XREAD of its master's slots.
+  const isReading = client.readOnly && client.blocked?.call?.name === 'xread';
+  if (isReading && owner === masterOf(world, server, cluster.myself)) return null;
   return error(`MOVED ${slot} ${endpoint(world, server, owner)}`);
 }

@@ -1,5 +1,5 @@
 /**
- * Clients that wait for keys: BLPOP and BZPOPMIN with their relatives.
+ * Clients that wait for keys: BLPOP, BZPOPMIN and XREAD with their relatives.
  *
  * A client waits for one type of value at some keys of its database. When the command (or EXEC) that added
  * such a key has been answered, whoever waits for it is served in order of arrival, each as a unit of
@@ -35,14 +35,20 @@ type Facts = Readonly<Record<string, unknown>>;
  *
  * @param call the client's; its `argv` is empty
  * @param facts as given to `blockForKeys`
+ * @returns NO_REPLY: there is nothing for it, and it goes on waiting
  */
-export type Serve = (call: Call, key: string, entry: Entry, facts: Facts) => Reply;
+export type Serve = (call: Call, key: string, entry: Entry, facts: Facts) => Reply | NoReply;
+
+/** What a client is told when its key is gone or holds another type; NO_REPLY: it goes on waiting. */
+export type Dismiss = (facts: Facts) => Reply | NoReply;
 
 const servers = new Map<string, Serve>();
+const dismissals = new Map<string, Dismiss>();
 
 /** Names who serves the clients that wait for values of this type (as TYPE prints it). */
-export function serveWaiting(type: string, serve: Serve): void {
+export function serveWaiting(type: string, serve: Serve, dismiss?: Dismiss): void {
   servers.set(type, serve);
+  if (dismiss !== undefined) dismissals.set(type, dismiss);
   afterWait(type, (server, client) => stopWaiting(server, client, type, namesOf(client)));
 }
 
@@ -60,11 +66,15 @@ export function readTimeout(call: Call, word: string): number | ErrorReply {
   if (seconds === null) return NOT_A_FLOAT;
   const ms = ceilOfProduct(seconds, 1000n);
   if (ms < 0n || ms > INT64_MAX) return NEGATIVE;
-  if (ms === 0n) return Infinity;
-  const { world, server } = call;
+  return deadlineAfter(call, Number(ms));
+}
+
+/** The deadline of a timeout, virtual µs; Infinity = none (0 ms). */
+export function deadlineAfter({ world, server }: Call, ms: number): number {
+  if (ms === 0) return Infinity;
   const { host } = world.processes[server.process] as Process;
   // The clock must have passed the deadline, not only reached it.
-  return whenWallShows(world, host, serverMs(world, server) + Number(ms) + 1);
+  return whenWallShows(world, host, serverMs(world, server) + ms + 1);
 }
 
 /** Whether a command may block its client; in a transaction it answers as if its time were up. */
@@ -115,33 +125,46 @@ export function handleClientsBlockedOnKeys(world: World, server: ServerState): v
 const NO_WORDS: Command = { argv: [], bytes: 0 };
 
 function serveKey(world: World, server: ServerState, name: string): void {
-  for (const id of server.waitingKeys.clients.get(name) ?? []) {
-    const client = server.clients.get(id);
-    if (client === undefined) continue;
+  const key = keyOf(name);
+  const calls = (): Iterable<Call> => waitingCalls(world, server, name);
+  let type: string | null = null;
+  for (const call of calls()) {
     beginUnit([]);
-    const isThere = serveClient(
-      { world, server, client, command: NO_WORDS, argv: [] },
-      keyOf(name),
-    );
+    const entry = lookupQuietly(call, key);
+    type = entry === undefined ? null : typeName(entry.value);
+    const serve = type === call.client.blocked?.kind ? servers.get(type) : undefined;
+    if (entry !== undefined && serve !== undefined)
+      answer(call, (facts) => serve(call, key, entry, facts));
     endUnit(world, server);
-    if (!isThere) return;
+    if (type === null) break;
+  }
+  // Source: blocked.c, unblockDeletedStreamReadgroupClients.
+  for (const [kind, dismiss] of dismissals) {
+    if (kind === type || (server.waitingKeys.types.get(kind) ?? 0) === 0) continue;
+    for (const call of calls()) if (call.client.blocked?.kind === kind) answer(call, dismiss);
   }
 }
 
-/** Serves the client if the key holds what it waits for. @returns whether the key is there at all */
-function serveClient(call: Call, key: string): boolean {
-  const { server, client } = call;
-  const entry = lookupQuietly(call, key);
-  if (entry === undefined) return false;
-  const type = typeName(entry.value);
+/** Those who wait for a key, oldest first. */
+function* waitingCalls(world: World, server: ServerState, name: string): Iterable<Call> {
+  for (const id of server.waitingKeys.clients.get(name) ?? []) {
+    const client = server.clients.get(id);
+    if (client !== undefined) yield { world, server, client, command: NO_WORDS, argv: [] };
+  }
+}
+
+/** Ends a client's wait with what `reply` makes, unless that is nothing. */
+function answer({ world, server, client }: Call, reply: Dismiss): void {
   const { blocked } = client;
-  const serve = servers.get(type);
-  if (blocked === null || blocked.kind !== type || serve === undefined) return true;
+  if (blocked === null) return;
   const startCpuUs = server.cpuUs;
   server.cpuUs += machineProfile(server.machine).commandUs;
-  const reply = serve(call, key, entry, blocked.facts);
-  unblockClient(server, client, reply);
+  const made = reply(blocked.facts);
+  if (made === NO_REPLY) {
+    server.cpuUs = startCpuUs;
+    return;
+  }
+  unblockClient(server, client, made as Reply);
   const replyUs = Math.round(server.cpuUs - startCpuUs);
-  noteServed(call.world, server, client, blocked.call, replyUs, isError(reply));
-  return true;
+  noteServed(world, server, client, blocked.call, replyUs, isError(made));
 }

@@ -21,6 +21,7 @@ import { signalModifiedKey } from './lookup.ts';
 import { noteLazyFree } from './lazyFree.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
 import { usedMemory } from './snapshot.ts';
+import { dbDelete } from './waitingKeys.ts';
 import type { ClientUsage } from '../server/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
 
@@ -196,7 +197,7 @@ function evict(world: World, server: ServerState, { db, key }: Choice): number {
   const isLazy = configBool(server, 'lazyfree-lazy-eviction');
   const entry = db.get(key);
   if (isLazy && entry !== undefined) noteLazyFree(server, entry.value);
-  db.delete(key);
+  dbDelete(server, db, key);
   server.stats.evictedKeys++;
   signalModifiedKey(server, db, key);
   notifyKeyspaceEvent(world, server, NotifyClass.evicted, 'evicted', db.index, key);

@@ -7,6 +7,8 @@
  */
 import type { Value } from '../keyspace/Entry.ts';
 import { List } from '../keyspace/List.ts';
+import { Stream } from '../keyspace/stream/Stream.ts';
+import { streamFreeEffort } from '../keyspace/stream/streamSize.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 /** LAZYFREE_THRESHOLD: values of fewer parts are given back at once. */
@@ -20,6 +22,7 @@ export function noteLazyFree(server: ServerState, value: Value): void {
 /** Allocations that a value consists of, roughly. */
 function parts(value: Value): number {
   if (value instanceof List) return value.nodeCount;
+  if (value instanceof Stream) return streamFreeEffort(value);
   if (typeof value !== 'object' || !('encoding' in value)) return 1;
   return /^(hashtable|skiplist)$/.test(value.encoding) ? value.size : 1;
 }

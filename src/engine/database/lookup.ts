@@ -19,7 +19,7 @@ import { freshAccess, keptAccess, nextAccess } from './access.ts';
 import { database, selected } from './keyspaceSlice.ts';
 import { noteLazyFree } from './lazyFree.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
-import { signalKeyAsReady } from './waitingKeys.ts';
+import { dbDelete, signalKeyAsReady, signalStreamGone, signalStreamsGone } from './waitingKeys.ts';
 
 /** Whether the record has outlived its time at the running command's clock. */
 export function isExpired(server: ServerState, entry: Entry): boolean {
@@ -125,7 +125,7 @@ export function deleteExpired(world: World, server: ServerState, db: Database, k
   const entry = db.get(key);
   if (entry !== undefined && configBool(server, 'lazyfree-lazy-expire'))
     noteLazyFree(server, entry.value);
-  db.delete(key);
+  dbDelete(server, db, key);
   server.stats.expiredKeys++;
   notifyKeyspaceEvent(world, server, NotifyClass.expired, 'expired', db.index, key);
   signalModifiedKey(server, db, key);
@@ -162,6 +162,7 @@ export function setKey(
   const { server } = call;
   const db = selected(call);
   const lru = old === undefined ? freshAccess(server) : keptAccess(server, old.lru);
+  if (typeof old?.value === 'object') signalStreamGone(server, db.index, key, old.value);
   db.put(key, old, value, expireMs, lru, isRaw);
   if (old === undefined) keyAdded(call, db, key, value);
   signalModifiedKey(server, db, key);
@@ -177,7 +178,7 @@ export function keyAdded(call: Call, db: Database, key: string, value: Value): v
 
 /** Deletes a key if it is there. */
 export function deleteKey(call: Call, key: string, db = selected(call)): boolean {
-  if (!db.delete(key)) return false;
+  if (!dbDelete(call.server, db, key)) return false;
   signalModifiedKey(call.server, db, key);
   return true;
 }
@@ -211,6 +212,7 @@ export function flushDatabase(server: ServerState, index: number): number {
   const db = database(server, index);
   const removed = db.size;
   if (server.watched.size > 0) touchWatchedDatabase(server, index, fatesIn(server, db), GONE);
+  signalStreamsGone(server, db);
   db.clear();
   return removed;
 }

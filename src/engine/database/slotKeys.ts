@@ -6,6 +6,7 @@
 import type { ServerState } from '../server/ServerState.ts';
 import { database } from './keyspaceSlice.ts';
 import { signalModifiedKey } from './lookup.ts';
+import { dbDelete } from './waitingKeys.ts';
 
 /** Keys in a slot, expired ones that are still there included. */
 export function countKeysInSlot(server: ServerState, slot: number): number {
@@ -28,7 +29,7 @@ export function delKeysInSlot(server: ServerState, slot: number): number {
   const db = database(server, 0);
   const keys = db.keysInSlot(slot, Infinity);
   for (const key of keys) {
-    db.delete(key);
+    dbDelete(server, db, key);
     signalModifiedKey(server, db, key);
   }
   return keys.length;

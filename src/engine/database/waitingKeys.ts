@@ -1,11 +1,13 @@
 /**
  * Which keys clients wait for, and which of those were added since clients were last served.
  *
- * Only a key that was not there counts: overwriting one in place wakes nobody, as in Redis.
+ * Only a key that was not there counts: overwriting one in place wakes nobody, as in Redis. A stream counts with each
+ * new entry, and when it goes, for its consumer groups go with it.
  * Source: redis 7.0.15, blocked.c, signalKeyAsReady; db.c, dbAdd, scanDatabaseForReadyKeys.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { typeName, type Value } from '../keyspace/Entry.ts';
+import { Stream } from '../keyspace/stream/Stream.ts';
 import type { Client } from '../server/Client.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
@@ -81,11 +83,37 @@ export function signalKeyAsReady(server: ServerState, db: number, key: string, v
   if (clients.has(name)) ready.add(name);
 }
 
+/** Takes a key out of its database; who waits in a group of a stream there will be told. Source: db.c, dbGenericDelete. */
+export function dbDelete(server: ServerState, db: Database, key: string): boolean {
+  if (server.waitingKeys.clients.size > 0)
+    signalStreamGone(server, db.index, key, db.get(key)?.value);
+  return db.delete(key);
+}
+
+/** A key is about to lose this value. */
+export function signalStreamGone(
+  server: ServerState,
+  db: number,
+  key: string,
+  value?: Value,
+): void {
+  if (value instanceof Stream) signalKeyAsReady(server, db, key, value);
+}
+
+/** The database is about to be emptied or exchanged. Source: db.c, scanDatabaseForDeletedStreams. */
+export function signalStreamsGone(server: ServerState, db: Database): void {
+  eachWaitedFor(server, db, signalStreamGone);
+}
+
 /** The database was exchanged for another (SWAPDB): any key waited for may be there now. */
 export function signalDatabaseAsReady(server: ServerState, db: Database): void {
+  eachWaitedFor(server, db, signalKeyAsReady);
+}
+
+function eachWaitedFor(server: ServerState, db: Database, signal: typeof signalKeyAsReady): void {
   for (const name of server.waitingKeys.clients.keys()) {
     const key = keyOf(name);
     const entry = nameOf(db.index, key) === name ? db.get(key) : undefined;
-    if (entry !== undefined) signalKeyAsReady(server, db.index, key, entry.value);
+    if (entry !== undefined) signal(server, db.index, key, entry.value);
   }
 }

@@ -37,6 +37,11 @@ export class RdbReader {
     return this.#bytes.slice(this.#at - count, this.#at);
   }
 
+  /** Reads these bytes if they come next. */
+  skip(bytes: string): boolean {
+    return this.#bytes.startsWith(bytes, this.#at) && this.take(bytes.length) !== null;
+  }
+
   /** A number of elements or bytes; null also for the mark of a string in a special encoding. */
   length(): number | null {
     const first = this.byte();

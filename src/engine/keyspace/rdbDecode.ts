@@ -5,7 +5,7 @@
  * value, and a collection that names an element twice, give null; one without any element gives undefined, since a file
  * may hold some of an old server's and is loaded without them.
  * Differs from Redis: packed forms are always looked through whole (sanitize-dump-payload no trusts them);
- * streams and modules are refused.
+ * values of modules are refused.
  * Source: redis 7.0.15, rdb.c, rdbLoadObject.
  */
 import type { Value } from './Entry.ts';
@@ -19,6 +19,7 @@ import { NodeContainer, RdbType } from './rdbEncode.ts';
 import type { RdbReader } from './RdbReader.ts';
 import { SetValue } from './SetValue.ts';
 import { SortedSet } from './SortedSet.ts';
+import { loadStream } from './stream/rdbStream.ts';
 
 /** Directives that decide on encodings. */
 export interface RdbLimits {
@@ -61,6 +62,9 @@ export function decodeRdbValue(type: number, reader: RdbReader, limits: RdbLimit
     case RdbType.hashZiplist:
     case RdbType.hashListpack:
       return hash(texts(type, reader), limits, Infinity);
+    case RdbType.streamListpacks:
+    case RdbType.streamListpacks2:
+      return loadStream(reader, type === RdbType.streamListpacks);
     default:
       return null;
   }

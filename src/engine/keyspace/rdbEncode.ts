@@ -14,6 +14,8 @@ import { rdbLength, rdbString } from './rdbString.ts';
 import { RdbWriter } from './RdbWriter.ts';
 import { SetValue } from './SetValue.ts';
 import { SortedSet } from './SortedSet.ts';
+import { putStream } from './stream/rdbStream.ts';
+import { Stream } from './stream/Stream.ts';
 
 /** Types that 7.0 writes, and the older ones that it still reads. */
 export const RdbType = {
@@ -29,15 +31,17 @@ export const RdbType = {
   zsetZiplist: 12,
   hashZiplist: 13,
   listQuicklist: 14,
+  streamListpacks: 15,
   hashListpack: 16,
   zsetListpack: 17,
   listQuicklist2: 18,
+  streamListpacks2: 19,
 } as const;
 
 /** A node of a quicklist that holds one large element, or a listpack of several. */
 export const NodeContainer = { plain: 1, packed: 2 } as const;
 
-type Known = List | Hash | SetValue | SortedSet;
+type Known = List | Hash | SetValue | SortedSet | Stream;
 
 export function rdbType(value: Value): number {
   if (isString(value)) return RdbType.string;
@@ -47,6 +51,7 @@ export function rdbType(value: Value): number {
   if (held instanceof SetValue) return held.table === null ? RdbType.setIntset : RdbType.set;
   if (held instanceof SortedSet)
     return held.encoding === 'listpack' ? RdbType.zsetListpack : RdbType.zset2;
+  if (held instanceof Stream) return RdbType.streamListpacks2;
   return unreachable(held);
 }
 
@@ -68,6 +73,7 @@ export function putRdbValue(out: RdbWriter, value: Value, isCompressed: boolean)
   if (isString(value)) return out.put(rdbString(textOf(value), isCompressed));
   const held = value as Known;
   if (held instanceof List) return putList(out, held, isCompressed);
+  if (held instanceof Stream) return putStream(out, held, isCompressed);
   const packed = packedForm(held);
   if (packed !== null) return out.put(rdbString(packed, isCompressed));
   out.put(rdbLength(held.size));

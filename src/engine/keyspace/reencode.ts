@@ -12,12 +12,14 @@ import { effectiveFill } from './listNode.ts';
 import type { RdbLimits } from './rdbDecode.ts';
 import { SetValue } from './SetValue.ts';
 import { SortedSet } from './SortedSet.ts';
+import { Stream } from './stream/Stream.ts';
 
 /** The same object when nothing changes, else a new one; the given one stays as it is. */
 export function reencoded(value: Collection, limits: RdbLimits): Collection {
   if (value instanceof Hash) return reencodedHash(value, limits);
   if (value instanceof SetValue) return reencodedSet(value, limits);
   if (value instanceof SortedSet) return reencodedZset(value, limits);
+  if (value instanceof Stream) return value.streamDup();
   return value instanceof List ? reencodedList(value, limits) : value;
 }
 

@@ -18,6 +18,7 @@ import { dumpPayload } from '../commands/dump/dump.ts';
 import { database, selected } from '../database/keyspaceSlice.ts';
 import { signalModifiedKey, lookupKeyRead } from '../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../database/notify.ts';
+import { dbDelete } from '../database/waitingKeys.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import type { Database } from '../keyspace/Database.ts';
@@ -183,7 +184,7 @@ function onReply(world: World, conn: Connection, _tag: number, reply: Reply): vo
 }
 
 function drop(world: World, server: ServerState, db: Database, key: string): void {
-  db.delete(key);
+  dbDelete(server, db, key);
   signalModifiedKey(server, db, key);
   notifyKeyspaceEvent(world, server, NotifyClass.generic, 'del', db.index, key);
   server.dirty++;

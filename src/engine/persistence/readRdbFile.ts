@@ -1,7 +1,7 @@
 /**
  * An RDB file's bytes as a dataset: versions 1 to 10, as real servers write them.
  *
- * Differs from Redis: streams, functions and what modules keep refuse the whole file.
+ * Differs from Redis: functions and what modules keep refuse the whole file.
  * Source: redis 7.0.15, rdb.c, rdbLoadRioWithLoadingCtx, rdbReportError.
  */
 import { Crc64 } from '../../base/crc64.ts';
@@ -44,9 +44,7 @@ const Opcode = {
 const ABSENT: Readonly<Record<number, string>> = {
   6: 'a value of a module',
   7: 'a value of a module',
-  15: 'a stream',
-  19: 'a stream',
-  21: 'a stream',
+  21: 'a stream of Redis 7.2 or later',
   [Opcode.functions]: 'a library of functions',
   0xf6: 'a library of functions',
   [Opcode.moduleAux]: 'data of a module',

@@ -9,6 +9,7 @@ import type { Value } from '../keyspace/Entry.ts';
 import { Hash } from '../keyspace/Hash.ts';
 import { SetValue } from '../keyspace/SetValue.ts';
 import { SortedSet } from '../keyspace/SortedSet.ts';
+import { Stream } from '../keyspace/stream/Stream.ts';
 import { machineProfile } from './MachineProfile.ts';
 import type { ServerState } from './ServerState.ts';
 
@@ -41,4 +42,7 @@ export function chargeFreeing(server: ServerState, value: Value): void {
     (value instanceof Hash || value instanceof SetValue || value instanceof SortedSet) &&
     value.table !== null;
   if (isTable) charge(server, value.size * FREED_ELEMENT_COST);
+  if (!(value instanceof Stream)) return;
+  charge(server, value.nodes.size * FREED_ELEMENT_COST);
+  value.groups.each(({ pending }) => charge(server, pending.size * FREED_ELEMENT_COST));
 }

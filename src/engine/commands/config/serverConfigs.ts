@@ -135,6 +135,8 @@ const types: readonly ConfigSpec[] = [
   long('zset-max-listpack-entries', 128, 0, { alias: 'zset-max-ziplist-entries' }),
   memory('zset-max-listpack-value', 64, 0, { alias: 'zset-max-ziplist-value' }),
   memory('hll-sparse-max-bytes', 3000),
+  memory('stream-node-max-bytes', 4096),
+  long('stream-node-max-entries', 100),
 ];
 
 export const serverConfigs: readonly ConfigSpec[] = [...server, ...clients, ...memories, ...types];

@@ -13,13 +13,15 @@ import { Hash } from '../../keyspace/Hash.ts';
 import { List } from '../../keyspace/List.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
+import { Stream } from '../../keyspace/stream/Stream.ts';
+import { ID_MAX, ID_MIN, msOf, seqOf } from '../../keyspace/stream/streamId.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import type { Reply } from '../../server/Reply.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 
-/** OBJ_STRING, OBJ_LIST, OBJ_SET, OBJ_ZSET, OBJ_HASH. */
-const TypeNumber = { string: 0, list: 1, set: 2, zset: 3, hash: 4 } as const;
+/** OBJ_STRING, OBJ_LIST, OBJ_SET, OBJ_ZSET, OBJ_HASH, OBJ_STREAM. */
+const TypeNumber = { string: 0, list: 1, set: 2, zset: 3, hash: 4, stream: 6 } as const;
 
 /** Adds something whose place among others does not matter. */
 function addUnordered(digest: Digest, text: string): void {
@@ -72,6 +74,11 @@ function addValue(digest: Digest, entry: Entry): void {
     const flat = value.flat();
     for (let i = 0; i < flat.length; i += 2)
       addPair(digest, flat[i] as string, flat[i + 1] as string);
+  } else if (value instanceof Stream) {
+    // Its entries alone: groups and counters leave no trace.
+    addType(TypeNumber.stream);
+    for (const { id, pairs } of value.range(ID_MIN, ID_MAX))
+      for (const text of [`${msOf(id)}.${seqOf(id)}`, ...pairs]) addOrdered(digest, text);
   }
   if (entry.expireMs !== NO_EXPIRE) addUnordered(digest, '!!expire!!');
 }

@@ -34,6 +34,7 @@ import {
 } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { rdbLimits } from '../../database/rdbLimits.ts';
+import { dbDelete } from '../../database/waitingKeys.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
 
 /** RDB_VERSION. */
@@ -149,7 +150,7 @@ function restore(call: Call): Reply {
   const value = decode(server, payload);
   if (value === null) return BAD_FORMAT;
   const expireMs = expiryOf(server, ttl, options);
-  const hadKey = options.isReplacing && selected(call).delete(key);
+  const hadKey = options.isReplacing && dbDelete(server, selected(call), key);
   const isPast = expireMs !== NO_EXPIRE && expireMs <= server.commandMs;
   if (isPast && !server.isLoading && !server.isReplica) return leaveOut(call, key, hadKey);
   store(call, value, expireMs, options);

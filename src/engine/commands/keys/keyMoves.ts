@@ -5,6 +5,7 @@
  */
 import type { Database } from '../../keyspace/Database.ts';
 import type { Entry, Value } from '../../keyspace/Entry.ts';
+import { Stream } from '../../keyspace/stream/Stream.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
 import { error, OK, type Reply } from '../../server/Reply.ts';
@@ -22,7 +23,7 @@ import {
   lookupKeyWrite,
 } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
-import { signalDatabaseAsReady } from '../../database/waitingKeys.ts';
+import { dbDelete, signalDatabaseAsReady, signalStreamsGone } from '../../database/waitingKeys.ts';
 
 const SAME_OBJECT = error('ERR source and destination objects are the same');
 const NO_SUCH_DB = error('ERR DB index is out of range');
@@ -54,10 +55,10 @@ function rename(call: Call, onlyIfAbsent: boolean): Reply {
   if (from === to) return onlyIfAbsent ? 0 : OK;
   if (lookupKeyWrite(call, to) !== undefined) {
     if (onlyIfAbsent) return 0;
-    db.delete(to);
+    dbDelete(call.server, db, to);
   }
   addKey(call, db, to, entry.value, entry, entry.lru);
-  db.delete(from);
+  dbDelete(call.server, db, from);
   signalModifiedKey(call.server, db, from);
   announce(call, 'rename_from', db, from);
   announce(call, 'rename_to', db, to);
@@ -86,6 +87,11 @@ function copyOptions(call: Call): CopyOptions | Reply {
   return options;
 }
 
+function duplicate(value: Value): Value {
+  if (value instanceof Stream) return value.streamDup();
+  return typeof value === 'object' ? value.copy() : value;
+}
+
 function copy(call: Call): Reply {
   const { server } = call;
   const [, from, to] = call.argv as [string, string, string];
@@ -101,13 +107,12 @@ function copy(call: Call): Reply {
   if (entry === undefined) return 0;
   if (lookupKeyWrite(call, to, target) !== undefined) {
     if (!options.isReplacing) return 0;
-    target.delete(to);
+    dbDelete(server, target, to);
   }
   const { value } = entry;
-  const own = typeof value === 'object' ? value.copy() : value;
   // The copy of a shared integer is an object of its own.
   const isRaw = entry.isRaw || typeof value === 'number';
-  addKey(call, target, to, own, { ...entry, isRaw }, freshAccess(server));
+  addKey(call, target, to, duplicate(value), { ...entry, isRaw }, freshAccess(server));
   announce(call, 'copy_to', target, to);
   server.dirty++;
   return 1;
@@ -126,7 +131,7 @@ function move(call: Call): Reply {
   const entry = lookupKeyWrite(call, key);
   if (entry === undefined || lookupKeyWrite(call, key, target) !== undefined) return 0;
   addKey(call, target, key, entry.value, entry, entry.lru);
-  source.delete(key);
+  dbDelete(server, source, key);
   signalModifiedKey(server, source, key);
   announce(call, 'move_from', source, key);
   announce(call, 'move_to', target, key);
@@ -149,6 +154,8 @@ function swapdb(call: Call): Reply {
     touchWatchedDatabase(server, a, inFirst, inSecond);
     touchWatchedDatabase(server, b, inSecond, inFirst);
   }
+  signalStreamsGone(server, first);
+  signalStreamsGone(server, second);
   first.swap(second);
   signalDatabaseAsReady(server, first);
   signalDatabaseAsReady(server, second);

@@ -11,7 +11,9 @@ import { Hash } from '../../keyspace/Hash.ts';
 import { List } from '../../keyspace/List.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
+import { Stream } from '../../keyspace/stream/Stream.ts';
 import { asCommand, type Command } from '../../server/Command.ts';
+import { rewriteStreamObject } from './rewriteStreamObject.ts';
 
 /** Elements of a collection in one command (AOF_REWRITE_ITEMS_PER_CMD). */
 const ITEMS_PER_COMMAND = 64;
@@ -30,6 +32,10 @@ export function* rewriteCommands({ databases }: KeyspaceSnapshot): IterableItera
 function* valueCommands(key: string, value: Value): IterableIterator<Command> {
   if (isString(value)) {
     yield asCommand(['SET', key, textOf(value)]);
+    return;
+  }
+  if (value instanceof Stream) {
+    for (const argv of rewriteStreamObject(key, value)) yield asCommand(argv);
     return;
   }
   const [name, width, words] = wordsOf(value as List | Hash | SetValue | SortedSet);

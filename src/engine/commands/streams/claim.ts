@@ -1,0 +1,53 @@
+/**
+ * Taking over one pending entry, as XCLAIM and XAUTOCLAIM do it.
+ *
+ * Source: redis 7.0.15, t_stream.c, xclaimCommand, xautoclaimCommand. Rule XS12.
+ */
+import { plus, type Counter } from '../../keyspace/stream/Counter.ts';
+import { idText, type StreamId } from '../../keyspace/stream/streamId.ts';
+import type { Reply } from '../../server/Reply.ts';
+import { handOver, seeConsumer, streamPropagateXCLAIM, type GroupWork } from './GroupWork.ts';
+import { entryReply } from './streamKeys.ts';
+
+export interface Claim {
+  /** 0 or less = any. */
+  idleMinMs: number;
+  /** JUSTID: the entry is not sent, so no delivery is counted. */
+  isIdOnly: boolean;
+  /** FORCE: also an entry that is not pending. */
+  isForced: boolean;
+  /** Wall ms to note for the delivery; null = now. */
+  atMs: number | null;
+  /** RETRYCOUNT. */
+  count: Counter | null;
+}
+
+export function plainClaim(idleMinMs: number): Claim {
+  return { idleMinMs, isIdOnly: false, isForced: false, atMs: null, count: null };
+}
+
+/** `dropped`: the entry was deleted from the stream, and is pending no more. */
+export type Claimed = { readonly reply: Reply } | 'dropped' | 'left';
+
+/** @param word the ID as the client has spelled it, which replicas get */
+export function claim(work: GroupWork, how: Claim, id: StreamId, word = idText(id)): Claimed {
+  const { call, stream, group, consumer, nowMs } = work;
+  const former = group.pending.get(id);
+  const entry = stream.find(id);
+  if (entry === undefined) {
+    if (former === undefined) return 'left';
+    // The replica finds the entry missing too, and does the same.
+    streamPropagateXCLAIM(work, word, former);
+    group.acknowledge(id);
+    call.server.dirty++;
+    return 'dropped';
+  }
+  if (former === undefined && !how.isForced) return 'left';
+  if (former !== undefined && how.idleMinMs > 0 && nowMs - former.atMs < how.idleMinMs)
+    return 'left';
+  seeConsumer(work);
+  const count = how.count ?? plus(former?.count ?? 1, how.isIdOnly ? 0 : 1);
+  handOver(work, id, { consumer, atMs: how.atMs ?? nowMs, count }, word);
+  call.server.dirty++;
+  return { reply: how.isIdOnly ? idText(id) : entryReply(call, entry) };
+}

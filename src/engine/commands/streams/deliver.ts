@@ -1,0 +1,50 @@
+/**
+ * What a consumer of a group reads: entries that nobody of the group has had, or its own that are still pending.
+ *
+ * Source: redis 7.0.15, t_stream.c, streamReplyWithRange, streamReplyWithRangeFromConsumerPEL. Rules XS8, XS9.
+ */
+import { plus } from '../../keyspace/stream/Counter.ts';
+import { advanceGroup } from '../../keyspace/stream/lag.ts';
+import { ID_MAX, idText, streamIncrID, type StreamId } from '../../keyspace/stream/streamId.ts';
+import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';
+import { handOver, seeConsumer, streamPropagateGroupID, type GroupWork } from './GroupWork.ts';
+import { entriesReply, entryReply } from './streamKeys.ts';
+
+/** Stands for `>`. */
+export const UNDELIVERED = ID_MAX;
+
+/** @param after UNDELIVERED, or the ID after which the consumer's history is wanted */
+export function deliver(work: GroupWork, after: StreamId, count: number, isNoAck: boolean): Reply {
+  const { key, groupName, consumer } = work;
+  // Otherwise the first XCLAIM makes the consumer on a replica.
+  if (seeConsumer(work) && isNoAck)
+    work.effects.push(['XGROUP', 'CREATECONSUMER', key, groupName, consumer]);
+  return after === UNDELIVERED
+    ? deliverNew(work, count, isNoAck)
+    : deliverAgain(work, after, count);
+}
+
+function deliverNew(work: GroupWork, count: number, isNoAck: boolean): Reply {
+  const { stream, group, consumer, nowMs } = work;
+  const entries = stream.range(streamIncrID(group.lastId), ID_MAX, count);
+  const delivery = { consumer, atMs: nowMs, count: 1 };
+  for (const { id } of entries) {
+    if (id > group.lastId) advanceGroup(stream, group, id);
+    if (!isNoAck) handOver(work, id, delivery);
+  }
+  if (isNoAck && entries.length > 0) streamPropagateGroupID(work);
+  return entriesReply(work.call, entries);
+}
+
+/** Replicas hear nothing of it. An entry that is deleted has its ID alone. */
+function deliverAgain(work: GroupWork, after: StreamId, count: number): Reply {
+  const { stream, group, consumer, nowMs } = work;
+  const own = group.consumers.get(consumer)?.pending;
+  const pending = own?.list((delivery, id) => ({ delivery, id }), count, streamIncrID(after)) ?? [];
+  return pending.map(({ delivery, id }) => {
+    const entry = stream.find(id);
+    if (entry === undefined) return [idText(id), NULL_ARRAY];
+    group.deliver(id, { consumer, atMs: nowMs, count: plus(delivery.count, 1) });
+    return entryReply(work.call, entry);
+  });
+}

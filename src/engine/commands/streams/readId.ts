@@ -1,0 +1,79 @@
+/**
+ * IDs and counters in a command's words.
+ *
+ * Source: redis 7.0.15, t_stream.c, streamGenericParseIDOrReply, streamParseIntervalIDOrReply; util.c, string2ull.
+ * Rule XS1.
+ */
+import { cString } from '../../../base/cString.ts';
+import { isInteger64, parseInteger64 } from '../../keyspace/integers.ts';
+import { counterOf, type Counter } from '../../keyspace/stream/Counter.ts';
+import {
+  HALF_MAX,
+  ID_MAX,
+  ID_MIN,
+  streamDecrID,
+  streamId,
+  streamIncrID,
+  type Half,
+  type StreamId,
+} from '../../keyspace/stream/streamId.ts';
+import { Errors } from '../../server/errors.ts';
+import { error, type ErrorReply } from '../../server/Reply.ts';
+
+const INVALID_ID = error('ERR Invalid stream ID specified as stream command argument');
+const WORD_BYTES_MAX = 127;
+
+/** As C's strtoull reads it, blanks and signs included; only a plain negative number is refused. */
+function readHalf(text: string): Half | null {
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  const [, sign, digits] = /^[\t-\r ]*([+-]?)(\d+)$/.exec(text) ?? [];
+  if (digits === undefined || BigInt(digits) > HALF_MAX) return null;
+  if (sign !== '-') return BigInt(digits);
+  return isInteger64(text) ? null : -BigInt(digits);
+}
+
+/** `ms-seq`, or `ms` alone, which gets `missingSeq`. */
+export function readId(word: string, missingSeq: Half = 0): StreamId | ErrorReply {
+  if (word.length > WORD_BYTES_MAX) return INVALID_ID;
+  const text = cString(word);
+  const dash = text.indexOf('-');
+  const ms = readHalf(dash < 0 ? text : text.slice(0, dash));
+  const seq = dash < 0 ? missingSeq : readHalf(text.slice(dash + 1));
+  return ms === null || seq === null ? INVALID_ID : streamId(ms, seq);
+}
+
+/** All of these, or the refusal: a command does nothing unless it can do everything. */
+export function readIds(words: readonly string[]): StreamId[] | ErrorReply {
+  const ids = words.map((word) => readId(word));
+  return ids.every((id) => typeof id === 'string') ? ids : INVALID_ID;
+}
+
+/** As `readId`, and `-` and `+` for the least and the greatest. */
+export function readLooseId(word: string, missingSeq: Half = 0): StreamId | ErrorReply {
+  const text = word.length > WORD_BYTES_MAX ? '' : cString(word);
+  if (text === '-') return ID_MIN;
+  return text === '+' ? ID_MAX : readId(word, missingSeq);
+}
+
+const isExclusive = (word: string): boolean => word.length > 1 && word.startsWith('(');
+
+/** The first ID of an interval; `(` leaves out the one that is named. */
+export function readStart(word: string): StreamId | ErrorReply {
+  if (!isExclusive(word)) return readLooseId(word);
+  const id = readId(word.slice(1));
+  if (typeof id !== 'string') return id;
+  return id === ID_MAX ? error('ERR invalid start ID for the interval') : streamIncrID(id);
+}
+
+/** The last ID of an interval; milliseconds alone mean all of their entries. */
+export function readEnd(word: string): StreamId | ErrorReply {
+  if (!isExclusive(word)) return readLooseId(word, HALF_MAX);
+  const id = readId(word.slice(1), HALF_MAX);
+  if (typeof id !== 'string') return id;
+  return id === ID_MIN ? error('ERR invalid end ID for the interval') : streamDecrID(id);
+}
+
+export function readCounter(word: string, refusal = Errors.notInteger): Counter | ErrorReply {
+  const value = parseInteger64(word);
+  return value === null ? refusal : counterOf(value);
+}

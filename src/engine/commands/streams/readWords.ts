@@ -1,0 +1,82 @@
+/** The words of XREAD and XREADGROUP. Source: redis 7.0.15, t_stream.c, xreadCommand. */
+import { deadlineAfter } from '../../database/blockedOnKeys.ts';
+import { parseInteger } from '../../keyspace/integers.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { Errors } from '../../server/errors.ts';
+import { error, type ErrorReply } from '../../server/Reply.ts';
+import { optionOf, readInteger } from '../../server/table/arguments.ts';
+
+export interface Reader {
+  readonly groupName: string;
+  readonly consumer: string;
+}
+
+export interface ReadWords {
+  /** Null: XREAD. */
+  reader: Reader | null;
+  isNoAck: boolean;
+  /** Entries of each stream; 0 = all. */
+  count: number;
+  /** Virtual µs; null = without BLOCK. */
+  deadlineUs: number | null;
+  /** Place of the first key; as many IDs follow the keys. */
+  keysAt: number;
+}
+
+const UNBALANCED = error(
+  "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.",
+);
+const onlyInGroups = (option: string): ErrorReply =>
+  error(`ERR The ${option} option is only supported by XREADGROUP. You called XREAD instead.`);
+
+export function readReadWords(call: Call): ReadWords | ErrorReply {
+  const { argv } = call;
+  // So Redis tells the two apart, whatever rename-command has made of them.
+  const isGroup = (argv[0] as string).length === 'xreadgroup'.length;
+  const words: ReadWords = { reader: null, isNoAck: false, count: 0, deadlineUs: null, keysAt: 0 };
+  for (let at = 1; at < argv.length && words.keysAt === 0;) {
+    const next = takeOption(call, at, words, isGroup);
+    if (typeof next !== 'number') return next;
+    at = next;
+  }
+  if (words.keysAt === 0) return Errors.syntax;
+  return isGroup && words.reader === null
+    ? error('ERR Missing GROUP option for XREADGROUP')
+    : words;
+}
+
+/** @returns the place of the next option */
+function takeOption(
+  call: Call,
+  at: number,
+  words: ReadWords,
+  isGroup: boolean,
+): number | ErrorReply {
+  const option = optionOf(call.argv[at] as string);
+  const [value, second] = call.argv.slice(at + 1, at + 3);
+  if (option === 'noack') {
+    words.isNoAck = true;
+    return isGroup ? at + 1 : onlyInGroups('NOACK');
+  }
+  if (value === undefined) return Errors.syntax;
+  if (option === 'group' && second !== undefined) {
+    words.reader = { groupName: value, consumer: second };
+    return isGroup ? at + 3 : onlyInGroups('GROUP');
+  }
+  if (option === 'streams') {
+    words.keysAt = at + 1;
+    return (call.argv.length - words.keysAt) % 2 === 0 ? at + 1 : UNBALANCED;
+  }
+  if (option !== 'block' && option !== 'count') return Errors.syntax;
+  const number = option === 'block' ? readDeadline(call, value) : readInteger(value);
+  if (typeof number !== 'number') return number;
+  if (option === 'block') words.deadlineUs = number;
+  else words.count = Math.max(0, number);
+  return at + 2;
+}
+
+function readDeadline(call: Call, word: string): number | ErrorReply {
+  const ms = parseInteger(word);
+  if (ms === null) return error('ERR timeout is not an integer or out of range');
+  return ms < 0 ? error('ERR timeout is negative') : deadlineAfter(call, ms);
+}

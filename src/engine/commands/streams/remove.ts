@@ -1,0 +1,80 @@
+/**
+ * XTRIM and XDEL. Neither touches what groups have pending, nor deletes the key.
+ *
+ * Source: redis 7.0.15, t_stream.c, xtrimCommand, xdelCommand. Rules XS4, XS6, XS7.
+ */
+import { selected } from '../../database/keyspaceSlice.ts';
+import { signalModifiedKey } from '../../database/lookup.ts';
+import type { Stream } from '../../keyspace/stream/Stream.ts';
+import { ID_MAX, ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
+import { streamTrim, type Trim } from '../../keyspace/stream/streamTrim.ts';
+import { charge } from '../../server/charge.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { Errors } from '../../server/errors.ts';
+import { propagateAs } from '../../server/propagation.ts';
+import type { Reply } from '../../server/Reply.ts';
+import { readIds } from './readId.ts';
+import { changeStream, findStream, notifyStream } from './streamKeys.ts';
+import { decideTrim, makeExact, readTrimWords } from './trimWords.ts';
+
+/** Costs in small commands, measured on 7.0.15: a node that is freed, an entry that is looked for and marked. */
+const NODE_COST = 0.5;
+const DELETE_COST = 1;
+
+/** Trims the stream that was found at a key. @returns how many entries went */
+export function trimAndTell(call: Call, key: string, trim: Trim): number {
+  const removed = changeStream(call, key, (stream) => {
+    const nodes = stream.nodes.size;
+    const entries = streamTrim(stream, trim);
+    charge(call.server, (nodes - stream.nodes.size) * NODE_COST);
+    return entries;
+  });
+  if (removed > 0) notifyStream(call, 'xtrim', key);
+  return removed;
+}
+
+export function xtrim(call: Call): Reply {
+  const { argv, server } = call;
+  const key = argv[1] as string;
+  const words = readTrimWords(argv, false);
+  if ('error' in words) return words;
+  if (words.end < argv.length) return Errors.syntax;
+  const trim = decideTrim(call, words, false);
+  if (trim === null || 'error' in trim) return trim;
+  const found = findStream(call, key);
+  if (found === undefined || 'error' in found) return found ?? 0;
+  const removed = trimAndTell(call, key, trim);
+  if (removed === 0) return 0;
+  if (trim.isApproximate) {
+    const exact = argv.slice();
+    makeExact(exact, words, selected(call).get(key)?.value as Stream);
+    propagateAs(exact);
+  }
+  signalModifiedKey(server, selected(call), key);
+  server.dirty += removed;
+  return removed;
+}
+
+export function xdel(call: Call): Reply {
+  const { argv, server } = call;
+  const key = argv[1] as string;
+  const found = findStream(call, key);
+  if (found === undefined || 'error' in found) return found ?? 0;
+  const ids = readIds(argv.slice(2));
+  if ('error' in ids) return ids;
+  charge(server, ids.length * DELETE_COST);
+  const deleted = changeStream(call, key, (stream) => deleteAll(stream, ids));
+  if (deleted === 0) return 0;
+  signalModifiedKey(server, selected(call), key);
+  notifyStream(call, 'xdel', key);
+  server.dirty += deleted;
+  return deleted;
+}
+
+function deleteAll(stream: Stream, ids: readonly StreamId[]): number {
+  const deleted = ids.filter((id) => stream.streamDeleteItem(id));
+  for (const id of deleted) if (id > stream.maxDeletedId) stream.maxDeletedId = id;
+  if (deleted.length > 0 && stream.size === 0) stream.firstId = ID_MIN;
+  else if (deleted.includes(stream.firstId)) stream.firstId = stream.edgeId('first') ?? ID_MAX;
+  return deleted.length;
+}

@@ -1,0 +1,82 @@
+/**
+ * XAUTOCLAIM: a consumer takes over what has been pending for long, a stretch at a time.
+ *
+ * Source: redis 7.0.15, t_stream.c, xautoclaimCommand. Rule XS12.
+ */
+import { parseInteger64 } from '../../keyspace/integers.ts';
+import { ID_MIN, idText, type StreamId } from '../../keyspace/stream/streamId.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { Errors } from '../../server/errors.ts';
+import { propagateAllAs } from '../../server/propagation.ts';
+import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { isOption, readInteger } from '../../server/table/arguments.ts';
+import { claim, plainClaim, type Claim } from './claim.ts';
+import { workInGroup, type Effects, type GroupWork } from './GroupWork.ts';
+import { readStart } from './readId.ts';
+import { groupIn, readStream } from './streamKeys.ts';
+
+const USUAL_COUNT = 100;
+/** It looks at so many pending entries for each that it may take. */
+const ATTEMPTS_FACTOR = 10;
+/** LONG_MAX by the 16 bytes of an ID. */
+const COUNT_MAX = 2n ** 59n - 1n;
+/**
+ * Redis reserves room for as many IDs as it may drop.
+ * Differs from Redis: that fails only where it does on every machine, beyond 47 bits of addresses.
+ */
+const RESERVABLE_IDS = 2 ** 43;
+const NO_ROOM = error(
+  'ERR Insufficient memory, failed allocating transient memory, COUNT too high.',
+);
+const BAD_IDLE = 'ERR Invalid min-idle-time argument for XAUTOCLAIM';
+
+interface Sweep {
+  readonly how: Claim;
+  readonly start: StreamId;
+  count: number;
+}
+
+export function xautoclaim(call: Call): Reply {
+  const [, key, groupName, consumer] = call.argv as [string, string, string, string];
+  const stream = readStream(call, key);
+  const sweep = readSweep(call.argv);
+  if ('error' in sweep) return sweep;
+  const group = groupIn(stream, key, groupName);
+  if ('error' in group) return group;
+  if (sweep.count >= RESERVABLE_IDS) return NO_ROOM;
+  const effects: Effects = [];
+  propagateAllAs(effects);
+  return workInGroup(call, { key, groupName, consumer }, effects, (work) => runSweep(work, sweep));
+}
+
+function readSweep(argv: readonly string[]): Sweep | ErrorReply {
+  const idleMinMs = readInteger(argv[4] as string, -Infinity, Infinity, BAD_IDLE);
+  if (typeof idleMinMs !== 'number') return idleMinMs;
+  const start = readStart(argv[5] as string);
+  if (typeof start !== 'string') return start;
+  const sweep: Sweep = { how: plainClaim(idleMinMs), start, count: USUAL_COUNT };
+  for (let at = 6; at < argv.length; at++) {
+    if (isOption(argv[at], 'justid')) sweep.how.isIdOnly = true;
+    else if (isOption(argv[at], 'count') && at + 1 < argv.length) {
+      const count = parseInteger64(argv[++at] as string) ?? 0n;
+      if (count < 1n || count > COUNT_MAX) return error('ERR COUNT must be > 0');
+      sweep.count = Number(count);
+    } else return Errors.syntax;
+  }
+  return sweep;
+}
+
+/** Where to go on (0-0 = it is through), what it took, and what it dropped. */
+function runSweep(work: GroupWork, { how, start, count }: Sweep): Reply {
+  const attempts = count * ATTEMPTS_FACTOR;
+  const ids = work.group.pending.list((_delivery, id) => id, attempts + 1, start);
+  const [taken, dropped]: [Reply[], Reply[]] = [[], []];
+  let at = 0;
+  for (; at < Math.min(attempts, ids.length) && taken.length + dropped.length < count; at++) {
+    const id = ids[at] as StreamId;
+    const claimed = claim(work, how, id);
+    if (claimed === 'dropped') dropped.push(idText(id));
+    else if (claimed !== 'left') taken.push(claimed.reply);
+  }
+  return [idText(ids[at] ?? ID_MIN), taken, dropped];
+}

@@ -1,0 +1,131 @@
+/**
+ * XREAD and XREADGROUP: entries after an ID of each of some streams, or waiting for the first that gets any.
+ *
+ * Source: redis 7.0.15, t_stream.c, xreadCommand; blocked.c, serveClientsBlockedOnStreamKey,
+ * unblockDeletedStreamReadgroupClients. Rules XS8 to XS11.
+ */
+import { cString } from '../../../base/cString.ts';
+import { blockForKeys, mayBlock, serveWaiting } from '../../database/blockedOnKeys.ts';
+import type { Entry } from '../../keyspace/Entry.ts';
+import type { Stream } from '../../keyspace/stream/Stream.ts';
+import { ID_MAX, ID_MIN, streamIncrID, type StreamId } from '../../keyspace/stream/streamId.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { alsoPropagate, propagateAllAs } from '../../server/propagation.ts';
+import { error, NO_REPLY, NULL_ARRAY } from '../../server/Reply.ts';
+import type { ErrorReply, NoReply, Reply } from '../../server/Reply.ts';
+import { deliver, UNDELIVERED } from './deliver.ts';
+import { workInGroup, type Effects } from './GroupWork.ts';
+import { readId } from './readId.ts';
+import { readReadWords, type Reader, type ReadWords } from './readWords.ts';
+import { entriesReply, groupIn, readStream } from './streamKeys.ts';
+
+/** What a client reads, now or when it has waited. */
+type Wanted = Pick<ReadWords, 'reader' | 'isNoAck' | 'count'> & {
+  readonly keys: readonly string[];
+  /** For each key. */
+  readonly after: readonly StreamId[];
+};
+
+/** XREAD_BLOCKED_DEFAULT_COUNT: who has waited gets no more, unless it asks for more. */
+const COUNT_AFTER_WAITING = 1000;
+
+const NO_LAST_IN_GROUPS = error(
+  'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer ' +
+    'by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
+);
+const NEW_ONLY_IN_GROUPS = error(
+  'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
+);
+const GROUP_GONE = error('NOGROUP the consumer group this client was blocked on no longer exists');
+const KEY_GONE = error('UNBLOCKED the stream key no longer exists');
+
+export function xread(call: Call): Reply | NoReply {
+  const words = readReadWords(call);
+  if ('error' in words) return words;
+  const { reader, isNoAck, count, deadlineUs, keysAt } = words;
+  const idsAt = (keysAt + call.argv.length) / 2;
+  const keys = call.argv.slice(keysAt, idsAt);
+  const after: StreamId[] = [];
+  for (const [at, key] of keys.entries()) {
+    const id = readAfter(call, key, call.argv[idsAt + at] as string, reader);
+    if (typeof id !== 'string') return id;
+    after.push(id);
+  }
+  const wanted: Wanted = { reader, isNoAck, count: count || Infinity, keys, after };
+  const effects: Effects = [];
+  const found = readNow(call, wanted, effects);
+  propagateAllAs(effects);
+  if (found.length > 0) return byKey(call, found);
+  if (deadlineUs === null || !mayBlock(call)) return NULL_ARRAY;
+  const later: Wanted = { ...wanted, count: count || COUNT_AFTER_WAITING };
+  return blockForKeys(call, 'stream', keys, deadlineUs, later);
+}
+
+/** The ID after which entries of this key are wanted. */
+function readAfter(
+  call: Call,
+  key: string,
+  word: string,
+  reader: Reader | null,
+): StreamId | ErrorReply {
+  const stream = readStream(call, key);
+  if (stream !== undefined && 'error' in stream) return stream;
+  if (reader !== null) {
+    const group = groupIn(stream, key, reader.groupName, ' in XREADGROUP with GROUP option');
+    if ('error' in group) return group;
+  }
+  const mark = cString(word);
+  if (mark === '$') return reader === null ? (stream?.lastId ?? ID_MIN) : NO_LAST_IN_GROUPS;
+  if (mark === '>') return reader === null ? NEW_ONLY_IN_GROUPS : UNDELIVERED;
+  return readId(word);
+}
+
+type KeyEntries = readonly [key: string, entries: Reply];
+
+function readNow(call: Call, wanted: Wanted, effects: Effects): KeyEntries[] {
+  const { reader, keys, after } = wanted;
+  const found: KeyEntries[] = [];
+  for (const [at, key] of keys.entries()) {
+    const stream = readStream(call, key);
+    if (stream === undefined || 'error' in stream) continue;
+    const id = after[at] as StreamId;
+    const isHistory = reader !== null && id !== UNDELIVERED;
+    const known = reader === null ? id : (stream.groups.get(reader.groupName)?.lastId ?? ID_MAX);
+    if (!isHistory && (stream.edgeId('last') ?? ID_MIN) <= known) continue;
+    found.push([key, take(call, wanted, at, stream, effects)]);
+    if (reader !== null) call.server.dirty++;
+  }
+  return found;
+}
+
+/** The entries for the key at this place. */
+function take(call: Call, wanted: Wanted, at: number, stream: Stream, effects: Effects): Reply {
+  const { reader, count, isNoAck } = wanted;
+  const after = wanted.after[at] as StreamId;
+  if (reader === null) return entriesReply(call, stream.range(streamIncrID(after), ID_MAX, count));
+  const { groupName, consumer } = reader;
+  const member = { key: wanted.keys[at] as string, groupName, consumer };
+  return workInGroup(call, member, effects, (work) => deliver(work, after, count, isNoAck));
+}
+
+function byKey({ client }: Call, found: readonly KeyEntries[]): Reply {
+  return client.resp === 2 ? found : { map: found.flat() };
+}
+
+/** A stream that a client waits for has changed; an earlier consumer of its group may have taken what was new. */
+function serve(call: Call, key: string, entry: Entry, facts: object): Reply | NoReply {
+  const wanted = facts as Wanted;
+  const { reader } = wanted;
+  const stream = entry.value as Stream;
+  const at = wanted.keys.indexOf(key);
+  const known = reader === null ? wanted.after[at] : stream.groups.get(reader.groupName)?.lastId;
+  if (known === undefined) return GROUP_GONE;
+  if (stream.lastId <= known) return NO_REPLY;
+  const effects: Effects = [];
+  const entries = take(call, wanted, at, stream, effects);
+  for (const argv of effects) alsoPropagate(call.client.db, argv);
+  return byKey(call, [[key, entries]]);
+}
+
+// XREAD goes on waiting for a key that is gone; a group has gone with it.
+serveWaiting('stream', serve, (facts) => (facts['reader'] === null ? NO_REPLY : KEY_GONE));

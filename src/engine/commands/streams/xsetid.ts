@@ -1,0 +1,60 @@
+/** XSETID: a stream's counters, as a rewritten file restores them. Source: redis 7.0.15, t_stream.c, xsetidCommand. */
+import type { Counter } from '../../keyspace/stream/Counter.ts';
+import { ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { Errors } from '../../server/errors.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { optionOf } from '../../server/table/arguments.ts';
+import { readCounter, readId } from './readId.ts';
+import { changeStream, findStream, notifyStream } from './streamKeys.ts';
+
+interface Counters {
+  added: Counter | null;
+  /** 0-0 leaves it as it is. */
+  maxDeletedId: StreamId;
+}
+
+const smaller = (what: string, than: string): ErrorReply =>
+  error(`ERR The ${what} specified in XSETID is smaller than the ${than}`);
+
+export function xsetid(call: Call): Reply {
+  const [, key, word] = call.argv as [string, string, string];
+  const id = readId(word);
+  if (typeof id !== 'string') return id;
+  const counters = readCounters(call.argv, id);
+  if ('error' in counters) return counters;
+  const { added, maxDeletedId } = counters;
+  const found = findStream(call, key) ?? Errors.noSuchKey;
+  if ('error' in found) return found;
+  if (id < (found.edgeId('last') ?? ID_MIN)) return smaller('ID', 'target stream top item');
+  if (added !== null && Number(added) < found.size)
+    return smaller('entries_added', 'target stream length');
+  changeStream(call, key, (stream) => {
+    stream.lastId = id;
+    if (added !== null) stream.entriesAdded = added;
+    if (maxDeletedId !== ID_MIN) stream.maxDeletedId = maxDeletedId;
+  });
+  call.server.dirty++;
+  notifyStream(call, 'xsetid', key);
+  return OK;
+}
+
+function readCounters(argv: readonly string[], lastId: StreamId): Counters | ErrorReply {
+  const counters: Counters = { added: null, maxDeletedId: ID_MIN };
+  for (let at = 3; at < argv.length; at += 2) {
+    const option = optionOf(argv[at] as string);
+    const value = argv[at + 1];
+    if (value !== undefined && option === 'entriesadded') {
+      const added = readCounter(value);
+      if (typeof added === 'object') return added;
+      if (Number(added) < 0) return error('ERR entries_added must be positive');
+      counters.added = added;
+    } else if (value !== undefined && option === 'maxdeletedid') {
+      const id = readId(value);
+      if (typeof id !== 'string') return id;
+      if (lastId < id) return smaller('ID', 'provided max_deleted_entry_id');
+      counters.maxDeletedId = id;
+    } else return Errors.syntax;
+  }
+  return counters;
+}

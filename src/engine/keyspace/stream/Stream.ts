@@ -1,0 +1,231 @@
+/**
+ * A stream: entries in the order of their IDs, node by node as Redis packs them, and its consumer groups.
+ *
+ * A copy shares nodes and groups until one side changes them.
+ * Source: redis 7.0.15, t_stream.c, streamAppendItem, streamIteratorGetID, streamDeleteItem. Rules XS3, XS4.
+ */
+import type { Collection } from '../Collection.ts';
+import { OrderedMap } from '../OrderedMap.ts';
+import { rdbLength, rdbLengthBytes, rdbStringBytes } from '../rdbString.ts';
+import type { ConsumerGroup } from './ConsumerGroup.ts';
+import { plus, type Counter } from './Counter.ts';
+import { groupRdbBytes } from './rdbGroup.ts';
+import { rdbId, rdbWideLength } from './rdbNumbers.ts';
+import { ID_BYTES, ID_MAX, ID_MIN, type StreamId } from './streamId.ts';
+import { StreamNode, type Pairs } from './StreamNode.ts';
+
+/** stream-node-max-bytes and stream-node-max-entries; 0 = no limit. */
+export interface NodeLimits {
+  readonly bytes: number;
+  readonly entries: number;
+}
+
+export interface StreamEntry {
+  readonly id: StreamId;
+  readonly pairs: Pairs;
+}
+
+/** STREAM_LISTPACK_MAX_SIZE: no node is longer, and so no entry. */
+export const NODE_BYTES_MAX = 2 ** 30;
+/** STREAM_LISTPACK_MAX_PRE_ALLOCATE. */
+const ROOM_IN_ADVANCE = 4096;
+/** The object, struct stream and an empty tree, as allocated; and what the tree takes for a node. */
+const HEADER_BYTES = 16 + 80 + 32 + 8;
+const TREE_BYTES = 56;
+
+/** @returns false to stop */
+type VisitEntry = (node: StreamNode, at: number) => boolean;
+
+export class Stream implements Collection {
+  readonly type = 'stream';
+  readonly encoding = 'stream';
+  /** Entries that are not deleted. */
+  size = 0;
+  /** The greatest ID that it ever gave; the entry may be gone. */
+  lastId = ID_MIN;
+  /** 0-0 while it is empty. */
+  firstId = ID_MIN;
+  /** The greatest ID that XDEL has deleted. */
+  maxDeletedId = ID_MIN;
+  entriesAdded: Counter = 0;
+  /** By their first ID. To look at only, as are the groups. */
+  nodes = new OrderedMap<StreamNode>();
+  groups = new OrderedMap<ConsumerGroup>();
+  memoryBytes = HEADER_BYTES;
+
+  get rdbBytes(): number {
+    return this.savedBytes(true);
+  }
+
+  get rdbPlainBytes(): number {
+    return this.savedBytes(false);
+  }
+
+  /** What an RDB file holds between its nodes and its groups. */
+  rdbCounters(): string {
+    const ids = rdbId(this.lastId) + rdbId(this.firstId) + rdbId(this.maxDeletedId);
+    return rdbLength(this.size) + ids + rdbWideLength(this.entriesAdded);
+  }
+
+  /**
+   * @param id above `lastId`
+   * @param pairs becomes the stream's
+   * @param textBytes their length together
+   */
+  streamAppendItem(id: StreamId, pairs: string[], textBytes: number, limits: NodeLimits): void {
+    const { lastKey } = this.nodes;
+    const isAppended =
+      lastKey !== undefined &&
+      this.changeNode(lastKey, (tail) => {
+        const hasRoom = fits(tail, textBytes, limits);
+        if (hasRoom) tail.append(id, pairs);
+        else tail.shrinkToFit();
+        return hasRoom;
+      });
+    if (!isAppended) {
+      const fields = pairs.filter((_word, at) => at % 2 === 0);
+      const node = new StreamNode(id, fields, Math.min(limits.bytes || Infinity, ROOM_IN_ADVANCE));
+      node.append(id, pairs);
+      this.addNode(node);
+    }
+    this.entriesAdded = plus(this.entriesAdded, 1);
+    this.lastId = id;
+    if (this.size === 1) this.firstId = id;
+  }
+
+  /** The first `count` entries from `start` to `end`, both inclusive; or the last ones, backwards. */
+  range(start: StreamId, end: StreamId, count = Infinity, isReversed = false): StreamEntry[] {
+    const found: StreamEntry[] = [];
+    const take: VisitEntry = ({ ids, pairs }, at) =>
+      found.push({ id: ids[at] as StreamId, pairs: pairs[at] as Pairs }) < count;
+    if (isReversed) this.walkDown(start, end, take);
+    else this.walk(start, end, take);
+    return found;
+  }
+
+  find(id: StreamId): StreamEntry | undefined {
+    return this.range(id, id, 1)[0];
+  }
+
+  /** ID of the first or last entry that is not deleted. */
+  edgeId(edge: 'first' | 'last'): StreamId | undefined {
+    return this.range(ID_MIN, ID_MAX, 1, edge === 'last')[0]?.id;
+  }
+
+  /** Marks an entry as deleted; a node goes with its last one. @returns whether it was there */
+  streamDeleteItem(id: StreamId): boolean {
+    const places: (readonly [StreamNode, number])[] = [];
+    this.walk(id, id, (node, at) => places.push([node, at]) < 1);
+    if (places[0] === undefined) return false;
+    const [{ live, masterId }, at] = places[0];
+    if (live === 1) this.removeNode(masterId);
+    else this.changeNode(masterId, (node) => node.markDeleted(at));
+    return true;
+  }
+
+  /** It replaces one with the same first ID, which can only hold deleted entries. */
+  addNode(node: StreamNode): void {
+    this.removeNode(node.masterId);
+    this.nodes.set(node.masterId, node);
+    this.count(node, 1);
+  }
+
+  removeNode(masterId: StreamId): void {
+    const node = this.nodes.delete(masterId);
+    if (node !== undefined) this.count(node, -1);
+  }
+
+  changeNode<T>(masterId: StreamId, change: (node: StreamNode) => T): T {
+    const node = this.nodes.editable(masterId);
+    this.count(node, -1);
+    const outcome = change(node);
+    this.count(node, 1);
+    return outcome;
+  }
+
+  /** Adds a group whose name is free. */
+  addGroup(name: string, group: ConsumerGroup): void {
+    this.groups.set(name, group);
+    this.memoryBytes += group.memoryBytes;
+  }
+
+  removeGroup(name: string): void {
+    this.memoryBytes -= this.groups.delete(name)?.memoryBytes ?? 0;
+  }
+
+  /** Changes a group that is there. */
+  changeGroup<T>(name: string, change: (group: ConsumerGroup) => T): T {
+    const group = this.groups.editable(name);
+    const before = group.memoryBytes;
+    const outcome = change(group);
+    this.memoryBytes += group.memoryBytes - before;
+    return outcome;
+  }
+
+  copy(): Stream {
+    const twin = Object.assign(new Stream(), this);
+    twin.nodes = this.nodes.copy();
+    twin.groups = this.groups.copy();
+    return twin;
+  }
+
+  /** As COPY makes it or a file gives it: without the room that the last node has taken in advance. */
+  streamDup(): Stream {
+    const twin = this.copy();
+    const { lastKey } = twin.nodes;
+    if (lastKey !== undefined) twin.changeNode(lastKey, (tail) => tail.shrinkToFit());
+    return twin;
+  }
+
+  private count({ live, roomBytes }: StreamNode, sign: 1 | -1): void {
+    this.size += sign * live;
+    this.memoryBytes += sign * (roomBytes + TREE_BYTES);
+  }
+
+  /** A node is looked through from its start: after XSETID its deleted entries may be above those that follow. */
+  private walk(start: StreamId, end: StreamId, visit: VisitEntry): void {
+    this.nodes.each((node) => {
+      const { ids } = node;
+      for (let at = 0; at < ids.length; at++) {
+        const id = ids[at] as StreamId;
+        if (node.isDeleted(at) || id < start) continue;
+        if (id > end || !visit(node, at)) return false;
+      }
+      return true;
+    }, this.nodes.floorKey(start));
+  }
+
+  private walkDown(start: StreamId, end: StreamId, visit: VisitEntry): void {
+    this.nodes.eachDown(
+      (node) => {
+        const { ids } = node;
+        for (let at = ids.length - 1; at >= 0; at--) {
+          const id = ids[at] as StreamId;
+          if (node.isDeleted(at) || id > end) continue;
+          if (id < start || !visit(node, at)) return false;
+        }
+        return true;
+      },
+      this.nodes.floorKey(end) ?? ID_MAX,
+    );
+  }
+
+  private savedBytes(isCompressed: boolean): number {
+    const { nodes, groups } = this;
+    let bytes =
+      rdbLengthBytes(nodes.size) + this.rdbCounters().length + rdbLengthBytes(groups.size);
+    nodes.each((node) => {
+      bytes += 1 + ID_BYTES + node.rdbBytes(isCompressed);
+    });
+    groups.each((group, name) => {
+      bytes += rdbStringBytes(name, isCompressed) + groupRdbBytes(group, isCompressed);
+    });
+    return bytes;
+  }
+}
+
+/** Deleted entries count, and of the new one only its texts. */
+function fits(tail: StreamNode, textBytes: number, { bytes, entries }: NodeLimits): boolean {
+  if (tail.bytes + textBytes >= Math.min(bytes || Infinity, NODE_BYTES_MAX)) return false;
+  return entries === 0 || tail.ids.length < entries;
+}

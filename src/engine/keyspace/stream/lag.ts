@@ -1,0 +1,44 @@
+/**
+ * How many entries a group has read, and how many it has yet to. Nobody counts them: they follow from the stream's
+ * counters, unless XDEL has left a gap in what matters.
+ *
+ * Source: redis 7.0.15, t_stream.c; the functions have their names from there. Rule XS13.
+ */
+import { UNKNOWN_READ, type ConsumerGroup } from './ConsumerGroup.ts';
+import { minus, plus, type Counter } from './Counter.ts';
+import type { Stream } from './Stream.ts';
+import { ID_MIN, type StreamId } from './streamId.ts';
+
+/** Whether an entry at or after `start` may have been deleted. */
+function streamRangeHasTombstones(stream: Stream, start: StreamId): boolean {
+  const { size, firstId, maxDeletedId } = stream;
+  return size > 0 && maxDeletedId !== ID_MIN && firstId <= maxDeletedId && start <= maxDeletedId;
+}
+
+/** How many entries were ever added up to this ID, or UNKNOWN_READ. */
+export function streamEstimateDistanceFromFirstEverEntry(stream: Stream, id: StreamId): Counter {
+  const { size, entriesAdded, firstId, lastId, maxDeletedId } = stream;
+  if (entriesAdded === 0) return 0;
+  if (id > lastId) return UNKNOWN_READ;
+  if (size === 0 || id === lastId) return entriesAdded;
+  const hasGaps = maxDeletedId !== ID_MIN && maxDeletedId >= firstId;
+  if (hasGaps || id > firstId) return UNKNOWN_READ;
+  return plus(entriesAdded, (id === firstId ? 1 : 0) - size);
+}
+
+/** The group has read on to this entry. */
+export function advanceGroup(stream: Stream, group: ConsumerGroup, id: StreamId): void {
+  if (group.entriesRead !== UNKNOWN_READ && !streamRangeHasTombstones(stream, id))
+    group.entriesRead = plus(group.entriesRead, 1);
+  else if (stream.entriesAdded !== 0)
+    group.entriesRead = streamEstimateDistanceFromFirstEverEntry(stream, id);
+  group.lastId = id;
+}
+
+/** Entries that wait for the group; null = unknown. */
+export function lagOf(stream: Stream, { entriesRead, lastId }: ConsumerGroup): Counter | null {
+  if (stream.entriesAdded === 0) return 0;
+  const isCounted = entriesRead !== UNKNOWN_READ && !streamRangeHasTombstones(stream, lastId);
+  const read = isCounted ? entriesRead : streamEstimateDistanceFromFirstEverEntry(stream, lastId);
+  return read === UNKNOWN_READ ? null : minus(stream.entriesAdded, read);
+}

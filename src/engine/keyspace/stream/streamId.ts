@@ -1,0 +1,91 @@
+/**
+ * The ID of a stream's entry: milliseconds and a sequence number, 64 bits each.
+ *
+ * It is kept as Redis keys its radix trees: 16 bytes, the highest first. So IDs are compared with `<`, and stand in RDB
+ * files as they are.
+ * Source: redis 7.0.15, t_stream.c, streamEncodeID, streamIncrID, streamDecrID, streamNextID. Rule XS1.
+ */
+
+export type StreamId = string;
+
+/** One half of an ID: a number wherever a double holds it exactly. Never kept in state. */
+export type Half = number | bigint;
+
+export const ID_BYTES = 16;
+export const HALF_MAX = 2n ** 64n - 1n;
+export const ID_MIN: StreamId = '\0'.repeat(ID_BYTES);
+export const ID_MAX: StreamId = '\xff'.repeat(ID_BYTES);
+
+const WORD = 2 ** 32;
+/** With an upper word below this, a half is below 2^53. */
+const SAFE_UPPER_WORD = 2 ** 21;
+
+const view = new DataView(new ArrayBuffer(ID_BYTES));
+const bytes = new Uint8Array(view.buffer);
+
+/** Halves beyond 64 bits wrap around. */
+export function streamId(ms: Half, seq: Half): StreamId {
+  putHalf(0, ms);
+  putHalf(8, seq);
+  return String.fromCharCode.apply(null, bytes as unknown as number[]);
+}
+
+function putHalf(at: number, half: Half): void {
+  if (typeof half === 'bigint') return view.setBigUint64(at, BigInt.asUintN(64, half));
+  view.setUint32(at, Math.floor(half / WORD));
+  view.setUint32(at + 4, half >>> 0);
+}
+
+function wordAt(id: StreamId, at: number): number {
+  const upper = (id.charCodeAt(at) << 8) | id.charCodeAt(at + 1);
+  return upper * 65_536 + ((id.charCodeAt(at + 2) << 8) | id.charCodeAt(at + 3));
+}
+
+function halfAt(id: StreamId, at: number): Half {
+  const upper = wordAt(id, at);
+  const lower = wordAt(id, at + 4);
+  return upper < SAFE_UPPER_WORD ? upper * WORD + lower : (BigInt(upper) << 32n) | BigInt(lower);
+}
+
+export function msOf(id: StreamId): Half {
+  return halfAt(id, 0);
+}
+
+export function seqOf(id: StreamId): Half {
+  return halfAt(id, 8);
+}
+
+/** As clients see it: `1526919030474-55`. */
+export function idText(id: StreamId): string {
+  return `${msOf(id)}-${seqOf(id)}`;
+}
+
+/** The next ID; after the greatest comes 0-0. */
+export function streamIncrID(id: StreamId): StreamId {
+  const seq = seqOf(id);
+  if (typeof seq === 'number') return streamId(msOf(id), seq + 1);
+  return seq === HALF_MAX ? streamId(BigInt(msOf(id)) + 1n, 0) : streamId(msOf(id), seq + 1n);
+}
+
+/** The ID before; before 0-0 comes the greatest. */
+export function streamDecrID(id: StreamId): StreamId {
+  const seq = BigInt(seqOf(id));
+  return streamId(BigInt(msOf(id)) - (seq === 0n ? 1n : 0n), seq - 1n);
+}
+
+/** The ID of an entry that comes now: it never goes back, whatever the clock does. */
+export function streamNextID(last: StreamId, nowMs: number): StreamId {
+  return nowMs > msOf(last) ? streamId(nowMs, 0) : streamIncrID(last);
+}
+
+/** `half - base` as a signed integer of 64 bits, in digits. */
+export function halfDistance(half: Half, base: Half): string {
+  if (typeof half === 'number' && typeof base === 'number') return String(half - base);
+  return String(BigInt.asIntN(64, BigInt(half) - BigInt(base)));
+}
+
+/** The reverse of `halfDistance`. */
+export function halfAfter(base: Half, distance: string): Half {
+  const sum = typeof base === 'number' && distance.length < 16 ? base + Number(distance) : -1;
+  return sum >= 0 && Number.isSafeInteger(sum) ? sum : BigInt(base) + BigInt(distance);
+}

@@ -1,0 +1,47 @@
+/**
+ * Removing a stream's oldest entries: whole nodes, then, if it is to be exact, entries of the first that stays.
+ *
+ * Source: redis 7.0.15, t_stream.c, streamTrim. Rule XS6.
+ */
+import type { Stream } from './Stream.ts';
+import { ID_MAX, ID_MIN, type StreamId } from './streamId.ts';
+import type { StreamNode } from './StreamNode.ts';
+
+export interface Trim {
+  /** MAXLEN, or MINID. */
+  readonly bound: number | StreamId;
+  /** `~`: whole nodes only. */
+  readonly isApproximate: boolean;
+  /** Entries to remove at most; 0 = any number. */
+  readonly limit: number;
+}
+
+/** @returns how many entries it removed */
+export function streamTrim(stream: Stream, { bound, isApproximate, limit }: Trim): number {
+  const before = stream.size;
+  for (let key = stream.nodes.firstKey; key !== undefined; key = stream.nodes.firstKey) {
+    if (typeof bound === 'number' && stream.size <= bound) break;
+    const { live, ids } = stream.nodes.get(key) as StreamNode;
+    if (limit > 0 && before - stream.size + live > limit) break;
+    const excess = typeof bound === 'number' ? stream.size - bound : Infinity;
+    if (typeof bound === 'number' ? live <= excess : (ids.at(-1) as StreamId) < bound) {
+      stream.removeNode(key);
+      continue;
+    }
+    const below = typeof bound === 'number' ? null : bound;
+    if (!isApproximate) stream.changeNode(key, (node) => trimNode(node, excess, below));
+    break;
+  }
+  if (stream.size === 0) stream.firstId = ID_MIN;
+  else if (stream.size < before) stream.firstId = stream.edgeId('first') ?? ID_MAX;
+  return before - stream.size;
+}
+
+/** Marks its first entries as deleted: `count` at most, and only those `below` an ID if there is one. */
+function trimNode(node: StreamNode, count: number, below: StreamId | null): void {
+  const liveAfter = node.live - count;
+  for (let at = 0; at < node.ids.length && node.live > liveAfter; at++) {
+    if (below !== null && (node.ids[at] as StreamId) >= below) return;
+    if (!node.isDeleted(at)) node.markDeleted(at);
+  }
+}
