@@ -15,14 +15,11 @@ const TIMELESS = 'stream:3';
 const FUTURE = '99999999999999';
 
 const ODD_IDS = [
-  ...['0', '0-0', '0-1', '-', '+', '$', '>', '', '1-', '-1', '1--1', '1-2-3', '(', '(-', '(0-0'],
-  ...[' 3', '+4-+1', '007-01', '5- -1', '3-1\0x', '+\0', '1-*x', '*-1', '18446744073709551616'],
-  ...[
-    `${'0'.repeat(126)}5`,
-    `${'0'.repeat(127)}5`,
-    `(${MAX}-${MAX}`,
-    '9007199254740993-9007199254740992',
-  ],
+  ...'0|0-0|0-1|-|+|$|>||1-|-1|1--1|1-2-3|(|(-|(0-0| 3|+4-+1|007-01|5- -1'.split('|'),
+  ...'3-1\0x +\0 1-*x *-1 18446744073709551616 9007199254740993-9007199254740992'.split(' '),
+  `${'0'.repeat(126)}5`,
+  `${'0'.repeat(127)}5`,
+  `(${MAX}-${MAX}`,
 ];
 /** Sequence numbers are used up only in milliseconds that are never asked for with `-*`. */
 const EDGE_IDS = [
@@ -278,6 +275,7 @@ function next(draw: Draw): readonly Argv[] {
   if (draw.chance(3)) return draw.chance(88) ? fill(draw) : spread(draw);
   // Within a transaction nobody waits.
   if (draw.chance(2)) return [['MULTI'], read(draw, ['BLOCK', draw.integer(-1, 9)]), ['EXEC']];
+  if (draw.chance(1)) return [['COMMAND', 'GETKEYS', ...read(draw), ...draw.options(30, ['x'])]];
   const argv = draw.pick(MAKERS)(draw);
   if (draw.chance(96) || !argv[0]?.startsWith('X')) return [argv];
   return [

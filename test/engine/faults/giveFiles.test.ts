@@ -86,9 +86,9 @@ test.each<[string, readonly GivenFile[], RegExp]>([
   ['a manifest alone', [MANIFEST], /Unable to obtain the AOF file x length/],
   ['a stranger', [MANIFEST, { name: 'x', text: '*1\r\n$3\r\nWHO\r\n' }], /Unknown command 'WHO'/],
   [
-    'a stream',
-    [{ name: 'd.rdb', text: 'REDIS0010\x0f' }],
-    /holds a stream, which is not simulated/,
+    'a value of a module',
+    [{ name: 'd.rdb', text: 'REDIS0010\x07' }],
+    /holds a value of a module, which is not simulated/,
   ],
   ['a later file', [{ name: 'd.rdb', text: 'REDIS0011' }], /Can't handle RDB format version 11/],
 ])('%s is refused, and nothing happens', (_what, files, reason) => {

@@ -5,7 +5,7 @@
  * A count of keys that is no number, or counts beyond the end, makes a spec unfit and most older rules find no
  * key at all, so that a cluster node runs the command and answers with its error, not a redirection.
  * Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs, getKeysUsingKeySpecs, genericGetKeys, sortGetKeys,
- * georadiusGetKeys, migrateGetKeys.
+ * georadiusGetKeys, migrateGetKeys, xreadGetKeys.
  */
 import { INT64_MAX, INT64_MIN, parseInteger64 } from '../../keyspace/integers.ts';
 import type { CommandFacts } from './commandFacts.table.ts';
@@ -139,6 +139,18 @@ function migrateRule(argv: Argv): number[] {
   return [3];
 }
 
+/** XREAD: the first half of what follows STREAMS, if all before it are options and the halves are alike. */
+function xreadRule(argv: Argv): number[] {
+  let at = 1;
+  const optionWords = (): number => XREAD_OPTION_WORDS.get(optionOf(argv[at] ?? '')) ?? 0;
+  while (optionWords() > 0) at += optionWords();
+  const count = (argv.length - at - 1) / 2;
+  if (optionOf(argv[at] ?? '') !== 'streams' || !Number.isInteger(count)) return [];
+  return Array.from({ length: count }, (_, i) => at + 1 + i);
+}
+
+const XREAD_OPTION_WORDS = new Map(Object.entries({ block: 2, count: 2, group: 3, noack: 1 }));
+
 const STORED = countedRule(1, 2, 3);
 const PLAIN = countedRule(0, 1, 2);
 const AFTER_TIMEOUT = countedRule(0, 2, 3);
@@ -157,6 +169,8 @@ const OLDER_RULES: Readonly<Record<string, (argv: Argv) => number[]>> = {
   blmpop: AFTER_TIMEOUT,
   bzmpop: AFTER_TIMEOUT,
   migrate: migrateRule,
+  xread: xreadRule,
+  xreadgroup: xreadRule,
   sort: sortRule,
   sort_ro: () => [1],
   georadius: geoRadiusRule,

@@ -86,7 +86,7 @@ describe('COMMAND LIST', () => {
 });
 
 describe('what comes later', () => {
-  test.each(['XADD', 'EVAL', 'FCALL', 'FUNCTION', 'SCRIPT', 'MEMORY', 'LATENCY', 'MODULE'])(
+  test.each(['EVAL', 'FCALL', 'FUNCTION', 'SCRIPT', 'MEMORY', 'LATENCY', 'MODULE'])(
     '%s is an unknown command',
     (name) => {
       const server = oneServer();
