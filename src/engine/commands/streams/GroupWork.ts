@@ -53,7 +53,7 @@ export function seeConsumer({ call, key, group, consumer, nowMs }: GroupWork): b
 }
 
 /** In small commands, measured on 7.0.15: an entry's places in two trees, and its XCLAIM. */
-const DELIVERY_COST = 1;
+const DELIVERY_COST = 0.7;
 
 /** @param id as the replicas are to read it */
 export function streamPropagateXCLAIM(work: GroupWork, id: string, delivery: Delivery): void {

@@ -14,8 +14,8 @@ import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { readEnd, readIds, readStart } from './readId.ts';
 import { changeGroup, counterReply, groupIn, readStream } from './streamKeys.ts';
 
-/** In small commands, measured on 7.0.15: a pending entry that is removed or listed. */
-const PENDING_COST = 0.4;
+/** In small commands, measured on 7.0.15: a pending entry that is listed; removing one is taken for the same. */
+const PENDING_COST = 0.3;
 
 export function xack(call: Call): Reply {
   const [, key, name] = call.argv as [string, string, string];

@@ -17,8 +17,8 @@ import { readIds } from './readId.ts';
 import { changeStream, findStream, notifyStream } from './streamKeys.ts';
 import { decideTrim, makeExact, readTrimWords } from './trimWords.ts';
 
-/** Costs in small commands, measured on 7.0.15: a node that is freed, an entry that is looked for and marked. */
-const NODE_COST = 0.5;
+/** Costs in small commands: a node that is freed, as measured on 7.0.15; a walk through half a node to an entry. */
+const NODE_COST = 0.2;
 const DELETE_COST = 1;
 
 /** Trims the stream that was found at a key. @returns how many entries went */

@@ -19,6 +19,7 @@ import {
   streamNextID,
   type StreamId,
 } from '../../keyspace/stream/streamId.ts';
+import { charge } from '../../server/charge.ts';
 import { serverMs } from '../../server/clock.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { configNumber } from '../../server/config.ts';
@@ -46,6 +47,9 @@ const NOT_GREATER = error(
 );
 const TOO_LARGE = error('ERR Elements are too large to be stored');
 
+/** In small commands, measured on 7.0.15: what it takes longer than SET. */
+const APPEND_COST = 0.45;
+
 export function xadd(call: Call): Reply {
   const { argv, server, client } = call;
   const key = argv[1] as string;
@@ -68,6 +72,7 @@ export function xadd(call: Call): Reply {
     own.streamAppendItem(id, pairs, textBytes, nodeLimits(call));
     return own;
   });
+  charge(server, APPEND_COST);
   signalModifiedKey(server, selected(call), key);
   notifyStream(call, 'xadd', key);
   server.dirty++;

@@ -37,11 +37,11 @@ export class Consumer {
 
 /**
  * Memory as `used_memory` of 7.0.15 shows it: a group or consumer with its empty trees and its place in the one above;
- * a pending entry with its places in two trees, of entries that came some to a millisecond.
+ * a pending entry with its places in two trees, of entries that came hundreds to a millisecond.
  */
-const GROUP_BYTES = 160;
-const CONSUMER_BYTES = 112;
-const PENDING_BYTES = 88;
+const GROUP_BYTES = 176;
+const CONSUMER_BYTES = 128;
+const PENDING_BYTES = 84;
 
 export class ConsumerGroup {
   /** The last entry that was delivered to anybody. */

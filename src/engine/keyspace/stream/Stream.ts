@@ -31,7 +31,7 @@ export const NODE_BYTES_MAX = 2 ** 30;
 const ROOM_IN_ADVANCE = 4096;
 /** The object, struct stream and an empty tree, as allocated; and what the tree takes for a node. */
 const HEADER_BYTES = 16 + 80 + 32 + 8;
-const TREE_BYTES = 56;
+const TREE_BYTES = 40;
 
 /** @returns false to stop */
 type VisitEntry = (node: StreamNode, at: number) => boolean;

@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { rdbValue } from '../../../../src/engine/keyspace/rdbEncode.ts';
+import { RdbReader } from '../../../../src/engine/keyspace/RdbReader.ts';
+import { loadStream } from '../../../../src/engine/keyspace/stream/rdbStream.ts';
+import type { Stream } from '../../../../src/engine/keyspace/stream/Stream.ts';
+import { ID_MAX, ID_MIN } from '../../../../src/engine/keyspace/stream/streamId.ts';
+import { streamComputeSize } from '../../../../src/engine/keyspace/stream/streamSize.ts';
+import { streamServer, type StreamServer } from '../../../support/streamServer.ts';
+
+const streamAt = ({ server }: StreamServer, key: string): Stream =>
+  server.server.keyspace.databases[0]?.get(key)?.value as Stream;
+
+/** Nodes of like and unlike entries, a deleted one, numbers of 64 bits, consumers with and without anything pending. */
+function mixed(): Stream {
+  const made = streamServer({ 'stream-node-max-entries': '3' });
+  made.fill(4);
+  made.send(
+    'XADD s 5-18446744073709551615 other 1 fields -70000',
+    `XADD s 18446744073709551615-0 f ${'long'.repeat(30)}`,
+    'XGROUP CREATE s g 0',
+    'XGROUP CREATE s unread 0',
+    'XGROUP CREATECONSUMER s g idle',
+    'XREADGROUP GROUP g ann COUNT 3 STREAMS s >',
+    'XCLAIM s g bob 0 3 RETRYCOUNT 9223372036854775807',
+    'XDEL s 2',
+  );
+  return streamAt(made, 's');
+}
+
+test.each([true, false])(
+  '[XS16] it is read as written, and knows its length; compressed: %s',
+  (isCompressed) => {
+    const stream = mixed();
+    const bytes = rdbValue(stream, isCompressed);
+    const loaded = loadStream(new RdbReader(bytes), false) as Stream;
+
+    expect(bytes).toHaveLength(isCompressed ? stream.rdbBytes : stream.rdbPlainBytes);
+    expect(rdbValue(loaded, isCompressed)).toBe(bytes);
+    expect(loaded.range(ID_MIN, ID_MAX)).toEqual(stream.range(ID_MIN, ID_MAX));
+  },
+);
+
+test('[XS16] bytes that are cut short are refused; damaged ones too, or they are a whole stream', () => {
+  const bytes = rdbValue(mixed(), false);
+  let refused = 0;
+  for (let at = 0; at < bytes.length; at++) {
+    expect(loadStream(new RdbReader(bytes.slice(0, at)), false)).toBeNull();
+    for (const byte of '\0\x01\x05\x7f\x81\xff') {
+      const damaged = bytes.slice(0, at) + byte + bytes.slice(at + 1);
+      const loaded = loadStream(new RdbReader(damaged), false);
+      if (loaded === null) refused++;
+      else expect(rdbValue(loaded, false)).toHaveLength(loaded.rdbPlainBytes);
+    }
+  }
+  expect(refused).toBeGreaterThan(bytes.length);
+});
+
+test('[XS18] the room that the last node takes in advance is not copied', () => {
+  const made = streamServer();
+  made.send('XADD s 1 f v', 'COPY s twin');
+  const [own, twin] = [streamAt(made, 's'), streamAt(made, 'twin')];
+
+  expect(streamComputeSize(own, 5)).toBe(4696);
+  expect(streamComputeSize(twin, 5)).toBe(4696 - 4096 + 32);
+  expect(own.memoryBytes - twin.memoryBytes).toBe(4096 - 32);
+});
+
+test('memory that entries and groups took is given back with them', () => {
+  const made = streamServer();
+  made.send('XGROUP CREATE s g 0 MKSTREAM');
+  const used = (): number => made.server.server.keyspace.databases[0]?.memoryBytes ?? 0;
+  const before = used();
+  made.fill(1000);
+  made.send('XGROUP CREATE s h 0', ...['g', 'h'].map((g) => `XREADGROUP GROUP ${g} a STREAMS s >`));
+  expect(used()).toBeGreaterThan(before + 1000 * 2 * 80);
+
+  made.send(
+    'XACK s g 7',
+    'XDEL s 7',
+    'XTRIM s MAXLEN 0',
+    'XGROUP DELCONSUMER s g a',
+    'XGROUP DESTROY s h',
+  );
+  expect(used()).toBe(before);
+});
