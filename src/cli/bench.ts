@@ -16,6 +16,7 @@ import { measureReshard } from '../lab/benchmarks/reshardBenchmark.ts';
 import { measureFullSync, measureStream } from '../lab/benchmarks/replicationBenchmark.ts';
 import { measureRewrite } from '../lab/benchmarks/rewriteBenchmark.ts';
 import { measureWatched } from '../lab/benchmarks/sentinelBenchmarks.ts';
+import { measureQueue } from '../lab/benchmarks/streamBenchmarks.ts';
 import type { Codec } from '../host/HostPort.ts';
 import { measureMemory, measurePeers } from './benchPeers.ts';
 import { measureBridge, measureReal, measureRealLoad, measureRealWatched } from './benchReal.ts';
@@ -43,6 +44,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
       'realSentinels',
       'realLoad',
       'complexity',
+      'streams',
       'memory',
       'checkpoint',
       'seek',
@@ -217,6 +219,7 @@ async function main(words: readonly string[]): Promise<number> {
     realSentinels: () => measureRealWatched(cpuNow, Number(options['port'] ?? 0)),
     realLoad: () => measureRealLoad(quick ? 20_000 : 100_000, now),
     complexity: () => measureComplexity(cpuNow, quick ? 100_000 : 1_000_000),
+    streams: () => measureQueue(cpuNow, quick ? 100_000 : 1_000_000),
     memory: () => measureMemory(quick ? 100_000 : 1_000_000),
     checkpoint: () => measureCheckpoint(now),
     seek: () => seek(quick),

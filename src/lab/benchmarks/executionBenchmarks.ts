@@ -8,6 +8,7 @@ import {
   directClient,
   runEvents,
   type DirectClient,
+  type World,
 } from '../../engine/index.ts';
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { expandSetup } from '../../protocol/expandSetup.ts';
@@ -102,8 +103,12 @@ function picks(count: number, below: number): number[] {
   return numbers;
 }
 
-/** A client of one node outside cluster mode, which never saves. */
 function newClient(): DirectClient {
+  return directClient(loneWorld(), 0);
+}
+
+/** One node outside cluster mode, which never saves. */
+export function loneWorld(): World {
   const setup: CountedSetup = {
     ...DEFAULT_SETUP,
     topology: {
@@ -118,7 +123,7 @@ function newClient(): DirectClient {
   };
   const world = createWorld(expandSetup(setup), createTraceSink(false));
   runEvents(world, 3e6, Infinity);
-  return directClient(world, 0);
+  return world;
 }
 
 /** Best of `rounds` rounds for each command. */

@@ -30,27 +30,26 @@ test('it and each of its copies hold what a sorted list would', () => {
             else each.delete(key);
         }
       }
-      for (const { map, model } of all) expectAlike(map, pairsOf(model), keyOf(probe));
+      for (const { map, model } of all)
+        expect(toldBy(map, keyOf(probe))).toBe(toldOf(pairsOf(model), keyOf(probe)));
     }),
   );
 });
 
-function expectAlike(map: OrderedMap<number>, pairs: [string, number][], probe: string): void {
+/** Everything that a map can be asked, about itself and around one key. */
+function toldBy(map: OrderedMap<number>, probe: string): string {
   const listed = (from: string): unknown => map.list((value, key) => [key, value], Infinity, from);
-  const upTo = pairs.map(([key]) => key).filter((key) => key <= probe);
   const down: string[] = [];
   map.eachDown((_value, key) => void down.push(key), probe);
+  const single = [map.size, map.get(probe), map.floorKey(probe), map.firstKey, map.lastKey];
+  return JSON.stringify([listed(''), listed(probe), down, single]);
+}
 
-  expect(JSON.stringify(listed(''))).toBe(JSON.stringify(pairs));
-  expect(JSON.stringify(listed(probe))).toBe(JSON.stringify(pairs.filter(([key]) => key >= probe)));
-  expect(down.join()).toBe(upTo.toReversed().join());
-  expect([map.size, map.get(probe), map.floorKey(probe), map.firstKey, map.lastKey]).toEqual([
-    pairs.length,
-    new Map(pairs).get(probe),
-    upTo.at(-1),
-    pairs[0]?.[0],
-    pairs.at(-1)?.[0],
-  ]);
+function toldOf(pairs: [string, number][], probe: string): string {
+  const keys = pairs.map(([key]) => key);
+  const down = keys.filter((key) => key <= probe).toReversed();
+  const single = [pairs.length, new Map(pairs).get(probe), down[0], keys[0], keys.at(-1)];
+  return JSON.stringify([pairs, pairs.filter(([key]) => key >= probe), down, single]);
 }
 
 test('a value is copied when it is first edited after the map was, and only then', () => {

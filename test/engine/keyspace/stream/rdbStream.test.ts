@@ -49,7 +49,7 @@ test('[XS16] bytes that are cut short are refused; damaged ones too, or they are
       const damaged = bytes.slice(0, at) + byte + bytes.slice(at + 1);
       const loaded = loadStream(new RdbReader(damaged), false);
       if (loaded === null) refused++;
-      else expect(rdbValue(loaded, false)).toHaveLength(loaded.rdbPlainBytes);
+      expect(loaded && rdbValue(loaded, false).length).toBe(loaded && loaded.rdbPlainBytes);
     }
   }
   expect(refused).toBeGreaterThan(bytes.length);
