@@ -6,6 +6,7 @@ import { giveInput, order } from '../store/actions.ts';
 import { withoutKinds } from './binaryFiles.ts';
 import { isPacked, readGiven } from './givenFiles.ts';
 import { notifyTooLarge } from '../store/notices.ts';
+import { download } from './download.ts';
 
 /** @returns false when there is none */
 export async function downloadDump(node: NodeIndex, name: string): Promise<boolean> {
@@ -36,12 +37,7 @@ function fileName(name: string): string {
 
 function save(text: string, name: string): void {
   const bytes = Uint8Array.from(text, (char) => char.charCodeAt(0));
-  const url = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-  const anchor = document.createElement('a');
-  anchor.href = url;
-  anchor.download = name;
-  anchor.click();
-  URL.revokeObjectURL(url);
+  download(new Blob([bytes], { type: 'application/octet-stream' }), name);
 }
 
 /** Lets the person choose files for a node, which starts again with them. */

@@ -6,6 +6,7 @@ import { readJsonFile } from './jsonFile.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify, notifyTooLarge } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
+import { download } from './download.ts';
 
 /** Two bytes a character are the most that a run file has: nobody waits for a longer one to be read. */
 const FILE_BYTES_MAX = 2 * RUN_FILE_CHARS_MAX;
@@ -42,10 +43,6 @@ export async function saveRunFile(): Promise<void> {
   const answer = await askHost('run.file', null);
   const { setup } = runStore.getState();
   if (!answer.ok) return notifyFileError(answer.error);
-  const url = URL.createObjectURL(new Blob([answer.value], { type: 'application/json' }));
-  const anchor = document.createElement('a');
-  anchor.href = url;
-  anchor.download = `slotscope-${setup?.scenario ?? 'run'}-${setup?.seed ?? 0}.json`;
-  anchor.click();
-  URL.revokeObjectURL(url);
+  const name = `slotscope-${setup?.scenario ?? 'run'}-${setup?.seed ?? 0}.json`;
+  download(new Blob([answer.value], { type: 'application/json' }), name);
 }

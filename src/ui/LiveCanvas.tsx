@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { fitCanvas } from './fitCanvas.ts';
 import styles from './LiveCanvas.module.css';
+import { painters, type Painter } from './painters.ts';
 import { palette } from './palette.ts';
 import type { Palette } from './palette.ts';
 import { useIsSeen } from './useIsSeen.ts';
@@ -46,8 +47,10 @@ export function LiveCanvas({ subscribe, stamp, draw, className }: LiveCanvasProp
       drawn = key;
       const context = fitCanvas(canvas.current, width, height);
       if (context === null) return;
+      const paint: Painter = (on) => now.draw({ context: on, palette: theme, width, height });
       context.clearRect(0, 0, width, height);
-      now.draw({ context, palette: theme, width, height });
+      paint(context);
+      painters.set(canvas.current, paint);
     });
   }, [subscribe, isSeen]);
   return (

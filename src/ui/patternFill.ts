@@ -4,6 +4,15 @@
  */
 const SIZE = 8;
 const tiles = new Map<string, CanvasPattern | string>();
+const sources = new WeakMap<
+  object,
+  { readonly canvas: OffscreenCanvas; readonly sizePx: number }
+>();
+
+/** What a fill repeats: a pattern itself does not tell. */
+export function tileOf(fill: object): ReturnType<typeof sources.get> {
+  return sources.get(fill);
+}
 
 /**
  * @param pattern name from charts/shardMark: solid, hatch, dots, rows, backhatch, grid, columns
@@ -46,6 +55,7 @@ function makeTile(
   drawMarks(c, pattern);
   const made = context.createPattern(tile, 'repeat');
   made?.setTransform(new DOMMatrix().scale(scale / density));
+  if (made !== null) sources.set(made, { canvas: tile, sizePx: SIZE * scale });
   return made;
 }
 

@@ -78,7 +78,7 @@ export function valueTicks(top: number, count: number): number[] {
   return ticks(0, top, count);
 }
 
-function bucketRange(
+export function bucketRange(
   series: RingSeries,
   { nowUs, spanUs }: Pick<SeriesSpace, 'nowUs' | 'spanUs'>,
 ): readonly [number, number] {

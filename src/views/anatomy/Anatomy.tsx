@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight, Route } from 'lucide-react';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
@@ -9,10 +9,12 @@ import { isClusterRun, runStore, useRun } from '../../store/run.ts';
 import { selectEvent } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
+import { SaveChart } from '../SaveChart.tsx';
 import styles from './Anatomy.module.css';
 import { AnatomyTable } from './AnatomyTable.tsx';
 import { Exposed } from './Exposed.tsx';
 import { HandoverTable } from './HandoverTable.tsx';
+import { phaseRows } from './phaseRows.ts';
 import { Sentence } from './Sentence.tsx';
 import { StandingCauses } from './StandingCauses.tsx';
 
@@ -22,6 +24,7 @@ export function Anatomy() {
   // Renders when a failover begins, reaches a phase or ends; what runs between draws itself.
   useRun((run) => run.summary?.failovers.map(progressOf).join('|') ?? '');
   const [chosen, choose] = useState<number | null>(null);
+  const chart = useRef<HTMLDivElement>(null);
   const failovers = runStore.getState().summary?.failovers ?? [];
   const last = failovers.length - 1;
   const current = currentFailover(failovers);
@@ -44,6 +47,12 @@ export function Anatomy() {
               icon={<Route size={16} />}
               label={t('anatomy.showChain')}
               onClick={() => selectEvent(failover.chain.at(-1) ?? null)}
+            />
+            <SaveChart
+              name="failover"
+              title={t('anatomy.title')}
+              chart={chart}
+              rows={() => phaseRows(failover.id)}
             />
             {last > 0 && (
               <>
@@ -73,10 +82,10 @@ export function Anatomy() {
         {failover === undefined ? (
           <NoFailover />
         ) : (
-          <>
+          <div ref={chart}>
             <AnatomyTable key={failover.id} failover={failover} />
             <Sentence id={failover.id} />
-          </>
+          </div>
         )}
         <HandoverTable />
         <StandingCauses />

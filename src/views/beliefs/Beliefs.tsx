@@ -1,11 +1,14 @@
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { WHOLE_MATRIX_MAX } from '../../charts/beliefs/beliefMatrix.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
+import { useNameOf } from '../../store/nodeNames.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
+import { SaveChart } from '../SaveChart.tsx';
 import { BeliefLegend } from './BeliefLegend.tsx';
 import { BeliefMatrix } from './BeliefMatrix.tsx';
+import { beliefRows } from './beliefRows.ts';
 import styles from './Beliefs.module.css';
 import { forgetBeliefs, sampleBeliefs, useBeliefTable } from './beliefTable.ts';
 import { Disputes } from './Disputes.tsx';
@@ -16,16 +19,26 @@ export function Beliefs() {
   const generation = useRun((run) => run.generation);
   const isCluster = useRun(isClusterRun);
   const nodeCount = useBeliefTable((table) => table?.nodeCount ?? 0);
+  const nameOf = useNameOf();
+  const chart = useRef<HTMLElement>(null);
   useEffect(() => onFrame(sampleBeliefs), []);
   useEffect(() => forgetBeliefs, [generation]);
   if (!isCluster) return <EmptyState>{t('inspector.noCluster')}</EmptyState>;
   return (
-    <section className={styles.beliefs} aria-label={t('beliefs.title')}>
+    <section ref={chart} className={styles.beliefs} aria-label={t('beliefs.title')}>
       {nodeCount === 0 ? (
         <EmptyState>{t('beliefs.waiting')}</EmptyState>
       ) : (
         <>
-          <BeliefLegend />
+          <div className={styles.head}>
+            <BeliefLegend />
+            <SaveChart
+              name="beliefs"
+              title={t('beliefs.title')}
+              chart={chart}
+              rows={() => beliefRows(nameOf)}
+            />
+          </div>
           {nodeCount > WHOLE_MATRIX_MAX && (
             <p className={styles.note}>{t('beliefs.byShard', { max: WHOLE_MATRIX_MAX })}</p>
           )}

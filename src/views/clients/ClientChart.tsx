@@ -1,11 +1,16 @@
+import { useRef } from 'react';
+import type { Rows } from '../../base/csv.ts';
 import { chartSpanUs } from '../../charts/series/layoutSeries.ts';
+import { seriesRows } from '../../charts/series/seriesRows.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { runStore, useRun } from '../../store/run.ts';
 import type { ClientsSummary } from '../../protocol/Summary.ts';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
+import { SaveChart } from '../SaveChart.tsx';
 import styles from './ClientChart.module.css';
+import { clientSeries } from './clientSamples.ts';
 import { drawClientChart } from './drawClientChart.ts';
 import type { ClientLine } from './drawClientChart.ts';
 
@@ -15,6 +20,8 @@ export interface ClientChartLine extends ClientLine {
 }
 
 interface ClientChartProps {
+  /** Part of the name of its file. */
+  readonly name: string;
   readonly title: string;
   readonly lines: readonly ClientChartLine[];
   readonly least: number;
@@ -22,15 +29,16 @@ interface ClientChartProps {
 }
 
 /** A minute of one thing. The legend carries each line's stroke and its present value. */
-export function ClientChart({ title, lines, least, format }: ClientChartProps) {
+export function ClientChart({ name, title, lines, least, format }: ClientChartProps) {
   const t = useT();
+  const chart = useRef<HTMLElement>(null);
   const span = useRun((run) => `${chartSpanUs(run.transport.nowUs) / 1_000_000} s`);
   const nowOf = (line: ClientChartLine): string => {
     const clients = runStore.getState().summary?.clients;
     return clients === undefined ? '–' : format(line.read(clients));
   };
   return (
-    <figure className={styles.chart}>
+    <figure ref={chart} className={styles.chart}>
       <figcaption className={styles.caption}>
         <span className={styles.title}>{title}</span>
         {lines.map((line) => (
@@ -53,6 +61,7 @@ export function ClientChart({ title, lines, least, format }: ClientChartProps) {
           </span>
         ))}
         <span className={styles.span}>{t('clients.lastSpan', { span })}</span>
+        <SaveChart name={name} title={title} chart={chart} rows={() => rowsOf(lines)} />
       </figcaption>
       <LiveCanvas
         className={styles.canvas}
@@ -71,6 +80,15 @@ export function ClientChart({ title, lines, least, format }: ClientChartProps) {
       />
     </figure>
   );
+}
+
+/** By `ClientField`. */
+const COLUMNS = ['ok_per_s', 'errors_per_s', 'redirects_per_s', 'p50_us', 'p99_us'];
+
+function rowsOf(lines: readonly ClientLine[]): Rows {
+  const fields = lines.map(({ field }) => field);
+  const head = ['time_s', ...fields.map((field) => COLUMNS[field] ?? null)];
+  return [head, ...seriesRows(clientSeries, fields, runStore.getState().summary?.nowUs ?? 0)];
 }
 
 function onTick(draw: (timeMs: number) => void): () => void {

@@ -49,14 +49,22 @@ function Workload({ count }: { readonly count: number }) {
     <>
       <p className={styles.running}>{t('clients.running', { count })}</p>
       <Conduct />
-      <ClientChart title={t('clients.chartOps')} lines={charts.ops} least={10} format={rate} />
       <ClientChart
+        name="commands"
+        title={t('clients.chartOps')}
+        lines={charts.ops}
+        least={10}
+        format={rate}
+      />
+      <ClientChart
+        name="latency"
         title={t('clients.chartLatency')}
         lines={charts.latency}
         least={1_000}
         format={formatDuration}
       />
       <ClientChart
+        name="redirects"
         title={t('clients.chartRedirects')}
         lines={charts.redirects}
         least={10}

@@ -1,3 +1,4 @@
+import { useRef } from 'react';
 import { shardMark } from '../../charts/shardMark.ts';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { chartSpanUs } from '../../charts/series/layoutSeries.ts';
@@ -13,6 +14,8 @@ import { EmptyState } from '../../ui/EmptyState.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
+import { SaveChart } from '../SaveChart.tsx';
+import { lagRows } from './lagRows.ts';
 import { ReplicaRow } from './ReplicaRow.tsx';
 import styles from './Replication.module.css';
 import { StreamSection } from './StreamSection.tsx';
@@ -26,6 +29,7 @@ export function Replication() {
   const span = useRun((run) => `${chartSpanUs(run.transport.nowUs) / 1_000_000} s`);
   const isCluster = useRun(isClusterRun);
   const isNarrow = useMedia('(max-width: 900px)');
+  const chart = useRef<HTMLTableElement>(null);
   const groups = groupReplicas(shards ?? [], nodes ?? [], facts, isCluster);
   const hasReplicas = groups.some((group) => group.replicas.length > 0);
   if (facts.length === 0) return <EmptyState>{t('replication.waiting')}</EmptyState>;
@@ -33,7 +37,10 @@ export function Replication() {
   return (
     <section className={styles.replication} aria-label={t('replication.title')}>
       <StreamSection />
-      <table className={styles.table}>
+      <div className={styles.save}>
+        <SaveChart name="replication" title={t('replication.title')} chart={chart} rows={lagRows} />
+      </div>
+      <table ref={chart} className={styles.table}>
         {isNarrow && (
           <caption className={styles.caption}>{t('replication.columnChart', { span })}</caption>
         )}

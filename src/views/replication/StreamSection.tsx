@@ -1,9 +1,11 @@
+import { useRef } from 'react';
 import { atLastPsync } from '../../charts/replication/atLastPsync.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { FollowerView, FullSyncView } from '../../protocol/replication/StreamView.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
+import { SaveChart } from '../SaveChart.tsx';
 import { chooseStream } from './chooseStream.ts';
 import { FullSyncBar } from './FullSyncBar.tsx';
 import { FormerBacklog, LargerBacklog } from './LargerBacklog.tsx';
@@ -19,13 +21,19 @@ export function StreamSection() {
   const nameOf = useNameOf();
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
   const selected = useSelection((selection) => selection.node);
+  const chart = useRef<HTMLElement>(null);
   const stream = chooseStream(streams ?? [], selected);
   if (stream === undefined) return null;
   const master = nameOf(stream.master);
   const judged = stream.replicas.filter(({ verdict }) => verdict !== null);
   const isNone = stream.secondOffset < 0;
   return (
-    <section className={styles.stream} aria-label={t('replication.streamOf', { master })}>
+    <section
+      ref={chart}
+      className={styles.stream}
+      aria-label={t('replication.streamOf', { master })}
+    >
+      <SaveChart name="backlog" title={t('replication.streamOf', { master })} chart={chart} />
       <RingMoments stream={stream} past={atLastPsync(stream)} nameOf={nameOf} />
       <div className={styles.words}>
         <h2>{t('replication.streamOf', { master })}</h2>

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
@@ -40,10 +40,11 @@ export function Slots() {
 function Body() {
   const plan = usePlan();
   const moves = useMoves();
+  const chart = useRef<HTMLDivElement>(null);
   const { shown } = moves;
   return (
-    <div className={styles.body}>
-      <SlotsToolbar moves={moves} />
+    <div ref={chart} className={styles.body}>
+      <SlotsToolbar moves={moves} chart={chart} />
       <SlotMap plan={plan} moves={moves} />
       <aside className={styles.side}>
         {plan !== null && <MovePlan plan={plan} />}

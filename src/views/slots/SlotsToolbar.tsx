@@ -1,4 +1,5 @@
 import { GitCompare, TriangleAlert } from 'lucide-react';
+import type { RefObject } from 'react';
 import { byShard } from '../../charts/byShard.ts';
 import { countTransfers, transfersAfter } from '../../charts/slots/movePlan.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -8,18 +9,27 @@ import { useRun } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { isRunningMaster, useNodeFacts } from '../../store/nodeFacts.ts';
 import { Button } from '../../ui/Button.tsx';
+import { SaveChart } from '../SaveChart.tsx';
 import { MoveProgress, useWay } from './MoveProgress.tsx';
+import { ownerRows } from './ownerRows.ts';
 import { chooseEven, chooseRest } from './slotChoice.ts';
 import styles from './SlotsToolbar.module.css';
 import { pinTable, unpinTable, useSlotTables } from './slotTable.ts';
 import type { Moves } from './useMoves.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
 
+interface ToolbarProps {
+  readonly moves: Moves;
+  readonly chart: RefObject<Element | null>;
+}
+
 /** The choice of the view that the map shows, and what it is compared with; while slots move, how far they are. */
-export function SlotsToolbar({ moves }: { readonly moves: Moves }) {
+export function SlotsToolbar({ moves, chart }: ToolbarProps) {
+  const t = useT();
+  const { nameOf } = useOwnerWords();
   const { operator, isAtWork, open } = moves;
   return (
-    <header className={styles.bar}>
+    <header className={styles.bar} data-no-picture>
       <SeenBy />
       {isAtWork && operator !== null ? (
         <MoveProgress operator={operator} />
@@ -30,6 +40,12 @@ export function SlotsToolbar({ moves }: { readonly moves: Moves }) {
           {open.length === 0 && <EvenOut />}
         </>
       )}
+      <SaveChart
+        name="slots"
+        title={t('slots.title')}
+        chart={chart}
+        rows={() => ownerRows(nameOf)}
+      />
     </header>
   );
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useT } from '../../i18n/useT.ts';
@@ -17,14 +17,15 @@ export function Timeline() {
   const words = useRunWords();
   const isOpen = useRun((run) => run.summary !== null);
   const [isListing, setListing] = useState(false);
+  const chart = useRef<HTMLDivElement>(null);
   if (!isOpen) return <EmptyState>{t('timeline.empty')}</EmptyState>;
   return (
     <section className={styles.timeline} aria-label={t('timeline.title')}>
       <div role="presentation" className={styles.keys} onKeyDown={onKeyDown}>
-        <TimelineToolbar words={words} isListing={isListing} onList={setListing} />
+        <TimelineToolbar words={words} isListing={isListing} onList={setListing} chart={chart} />
         <TimelineMinimap />
         <div className={styles.body}>
-          <TimelinePlot words={words} />
+          <TimelinePlot words={words} box={chart} />
           {isListing && <EventList words={words} />}
         </div>
       </div>

@@ -24,10 +24,15 @@ import { useSpokenCursor } from './useSpokenCursor.ts';
 import { plotPoint, useTimelineGestures } from './useTimelineGestures.ts';
 import type { RunWords } from './useRunWords.ts';
 
+interface PlotProps {
+  readonly words: RunWords;
+  /** Gets the element that holds the drawing. */
+  readonly box: RefObject<HTMLDivElement | null>;
+}
+
 /** The lanes, their labels and the cursor over them. */
-export function TimelinePlot({ words }: { readonly words: RunWords }) {
+export function TimelinePlot({ words, box }: PlotProps) {
   const t = useT();
-  const box = useRef<HTMLDivElement>(null);
   const slider = useRef<HTMLInputElement>(null);
   const gestures = useTimelineGestures(box);
   useSpokenCursor(slider);

@@ -7,6 +7,7 @@ import {
   ZoomIn,
   ZoomOut,
 } from 'lucide-react';
+import type { RefObject } from 'react';
 import { causeOf, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
@@ -14,7 +15,9 @@ import { runClock } from '../../store/time/runClock.ts';
 import { useSelection } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
+import { SaveChart } from '../SaveChart.tsx';
 import { showStretch, zoomAtCursor } from './camera.ts';
+import { eventRows } from './eventRows.ts';
 import { fitLastFailover } from './fitFailover.ts';
 import { FollowButton } from './FollowButton.tsx';
 import { toCause, toEffect } from './followCauses.ts';
@@ -27,9 +30,10 @@ interface ToolbarProps {
   readonly words: RunWords;
   readonly isListing: boolean;
   readonly onList: (isListing: boolean) => void;
+  readonly chart: RefObject<Element | null>;
 }
 
-export function TimelineToolbar({ words, isListing, onList }: ToolbarProps) {
+export function TimelineToolbar({ words, isListing, onList, chart }: ToolbarProps) {
   const t = useT();
   const hasFailover = useRun((run) => (run.summary?.failovers.length ?? 0) > 0);
   const chosen = useSelection((selection) => selection.event);
@@ -92,6 +96,12 @@ export function TimelineToolbar({ words, isListing, onList }: ToolbarProps) {
         label={t(isListing ? 'timeline.hideEvents' : 'timeline.showEvents')}
         pressed={isListing}
         onClick={() => onList(!isListing)}
+      />
+      <SaveChart
+        name="timeline"
+        title={t('timeline.title')}
+        chart={chart}
+        rows={() => eventRows(words)}
       />
     </header>
   );

@@ -1,0 +1,18 @@
+/** The samples that a chart of the last minute shows, as rows for a file. */
+import { bucketRange, chartSpanUs } from './layoutSeries.ts';
+import type { RingSeries } from './RingSeries.ts';
+
+/** A row for each moment that was sampled: its second in the run, then the fields. */
+export function seriesRows(
+  series: RingSeries,
+  fields: readonly number[],
+  nowUs: number,
+): number[][] {
+  const [first, last] = bucketRange(series, { nowUs, spanUs: chartSpanUs(nowUs) });
+  const rows: number[][] = [];
+  for (let bucket = first; bucket <= last; bucket++) {
+    const values = fields.map((field) => Math.round(series.at(bucket, field)));
+    if (!values.every(Number.isNaN)) rows.push([(bucket * series.stepUs) / 1e6, ...values]);
+  }
+  return rows;
+}

@@ -1,0 +1,88 @@
+/** The path of a canvas as the `d` of SVG. Points are moved by the transform that holds when they are added. */
+import { short } from './markup.ts';
+
+const TURN = 2 * Math.PI;
+
+export class SvgPath {
+  d = '';
+  readonly #transform: () => DOMMatrix;
+
+  constructor(transform: () => DOMMatrix) {
+    this.#transform = transform;
+  }
+
+  beginPath(): void {
+    this.d = '';
+  }
+
+  closePath(): void {
+    if (this.d !== '') this.d += 'Z';
+  }
+
+  moveTo(x: number, y: number): void {
+    this.#add('M', x, y);
+  }
+
+  lineTo(x: number, y: number): void {
+    this.#add(this.d === '' ? 'M' : 'L', x, y);
+  }
+
+  quadraticCurveTo(...numbers: number[]): void {
+    this.#add('Q', ...numbers);
+  }
+
+  bezierCurveTo(...numbers: number[]): void {
+    this.#add('C', ...numbers);
+  }
+
+  rect(x: number, y: number, width: number, height: number): void {
+    this.#add('M', x, y, x + width, y, x + width, y + height, x, y + height);
+    this.closePath();
+  }
+
+  /** @param radii one for all corners, or four from the top left on */
+  roundRect(x: number, y: number, w: number, h: number, radii: number | number[] = 0): void {
+    const given = [radii].flat();
+    const radius = (at: number): number =>
+      Math.max(0, Math.min(given[at % given.length] ?? 0, w / 2, h / 2));
+    const [a, b, c, d] = [radius(0), radius(1), radius(2), radius(3)];
+    this.moveTo(x, y + a);
+    this.arc(x + a, y + a, a, TURN / 2, TURN * 0.75);
+    this.arc(x + w - b, y + b, b, TURN * 0.75, TURN);
+    this.arc(x + w - c, y + h - c, c, 0, TURN / 4);
+    this.arc(x + d, y + h - d, d, TURN / 4, TURN / 2);
+    this.closePath();
+  }
+
+  /** In two halves: an arc of SVG cannot end where it begins. */
+  arc(x: number, y: number, radius: number, from: number, to: number, isBack = false): void {
+    const asked = isBack ? from - to : to - from;
+    const sweep = (asked >= TURN ? TURN : ((asked % TURN) + TURN) % TURN) * (isBack ? -1 : 1);
+    const at = (angle: number): [number, number] => [
+      x + radius * Math.cos(angle),
+      y + radius * Math.sin(angle),
+    ];
+    this.lineTo(...at(from));
+    const shown = short(radius * scaleOf(this.#transform()));
+    const command = `A${shown} ${shown} 0 0 ${isBack ? 0 : 1} `;
+    this.#add(command, ...at(from + sweep / 2));
+    this.#add(command, ...at(from + sweep));
+  }
+
+  /** As on a canvas, what has a point that is no number is left out. */
+  #add(command: string, ...numbers: number[]): void {
+    if (!numbers.every(Number.isFinite)) return;
+    const { a, b, c, d, e, f } = this.#transform();
+    const points: number[] = [];
+    for (let at = 0; at < numbers.length; at += 2) {
+      const [x = 0, y = 0] = numbers.slice(at, at + 2);
+      points.push(short(a * x + c * y + e), short(b * x + d * y + f));
+    }
+    this.d += command + points.join(' ');
+  }
+}
+
+/** By how much lengths grow; the page scales both directions alike. */
+export function scaleOf({ a, b }: DOMMatrix): number {
+  return Math.hypot(a, b);
+}

@@ -1,0 +1,180 @@
+/**
+ * What a painter draws on a canvas, as shapes and text of SVG.
+ *
+ * The painter gets a real context, which keeps colours, fonts and transforms and measures text. Only the methods that
+ * would change pixels are replaced.
+ */
+import type { Painter } from '../painters.ts';
+import { tileOf } from '../patternFill.ts';
+import { escaped, short, tag, type Attributes, type Definitions } from './markup.ts';
+import { fontOf, paint, pixelsOf, scratchContext } from './paint.ts';
+import { scaleOf, SvgPath } from './SvgPath.ts';
+
+/** @param paper the colour behind the canvas, which shows where the painter erases */
+export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: string): string {
+  const real = scratchContext(1, 1);
+  const pen = new SvgPen(real, definitions, paper);
+  const context = new Proxy(real, {
+    get: (_real, name) => {
+      const owner = [pen, pen.path].find((one) => name in one) ?? real;
+      const found: unknown = Reflect.get(owner, name);
+      if (typeof found !== 'function') return found;
+      if (owner === real && NOT_KNOWN.has(name)) throw new Error(`no SVG for ${String(name)}()`);
+      return found.bind(owner) as unknown;
+    },
+    set: (_real, name, value) => Reflect.set(real, name, value),
+  });
+  painter(context);
+  return pen.finish();
+}
+
+/** They draw, and nothing of the page uses them: a picture without their marks would be wrong. */
+const NOT_KNOWN: ReadonlySet<string | symbol> = new Set(['arcTo', 'ellipse', 'putImageData']);
+
+const ANCHORS: Partial<Record<CanvasTextAlign, string>> = {
+  center: 'middle',
+  right: 'end',
+  end: 'end',
+};
+
+class SvgPen {
+  readonly path: SvgPath;
+  readonly #real: CanvasRenderingContext2D;
+  readonly #definitions: Definitions;
+  readonly #paper: string;
+  #markup = '';
+  /** Groups that clip and are open, for each `save` under way. */
+  readonly #clips = [0];
+
+  constructor(real: CanvasRenderingContext2D, definitions: Definitions, paper: string) {
+    this.#real = real;
+    this.#definitions = definitions;
+    this.#paper = paper;
+    this.path = new SvgPath(() => real.getTransform());
+  }
+
+  finish(): string {
+    return this.#markup + this.#clips.map((count) => '</g>'.repeat(count)).join('');
+  }
+
+  save(): void {
+    this.#real.save();
+    this.#clips.push(0);
+  }
+
+  restore(): void {
+    this.#real.restore();
+    if (this.#clips.length > 1) this.#markup += '</g>'.repeat(this.#clips.pop() ?? 0);
+  }
+
+  clip(rule?: CanvasFillRule): void {
+    const shape = tag('path', { d: this.path.d, 'clip-rule': rule });
+    this.#markup += `<g clip-path="${this.#definitions.refer('clipPath', {}, shape)}">`;
+    this.#clips.push((this.#clips.pop() ?? 0) + 1);
+  }
+
+  fill(rule?: CanvasFillRule): void {
+    this.#shape(this.path.d, { ...this.#filling(), 'fill-rule': rule });
+  }
+
+  stroke(): void {
+    this.#shape(this.path.d, this.#stroking());
+  }
+
+  fillRect(...box: Box): void {
+    this.#shape(this.#outline(box), this.#filling());
+  }
+
+  strokeRect(...box: Box): void {
+    this.#shape(this.#outline(box), this.#stroking());
+  }
+
+  clearRect(...box: Box): void {
+    if (this.#markup !== '') this.#shape(this.#outline(box), paint('fill', this.#paper));
+  }
+
+  fillText(text: string, x: number, y: number): void {
+    this.#text(text, x, y, this.#filling());
+  }
+
+  strokeText(text: string, x: number, y: number): void {
+    this.#text(text, x, y, this.#stroking(1));
+  }
+
+  drawImage(canvas: OffscreenCanvas, ...[x, y, width, height]: Box): void {
+    const place = { x, y, width, height, transform: this.#transform() };
+    this.#markup += tag('image', { ...place, 'xlink:href': pixelsOf(canvas) });
+  }
+
+  #outline(box: Box): string {
+    const path = new SvgPath(() => this.#real.getTransform());
+    path.rect(...box);
+    return path.d;
+  }
+
+  #shape(d: string, look: Attributes): void {
+    if (d !== '') this.#markup += tag('path', { d, ...look });
+  }
+
+  /** On its alphabetic baseline: not every reader of SVG knows another. */
+  #text(text: string, x: number, y: number, look: Attributes): void {
+    const real = this.#real;
+    const { textBaseline, canvas } = real;
+    const ascent = real.measureText(text).actualBoundingBoxAscent;
+    real.textBaseline = 'alphabetic';
+    const baseline = y + real.measureText(text).actualBoundingBoxAscent - ascent;
+    real.textBaseline = textBaseline;
+    canvas.style.font = real.font;
+    const place = { x, y: baseline, transform: this.#transform() };
+    const font = { ...fontOf(canvas.style), 'text-anchor': ANCHORS[real.textAlign] };
+    this.#markup += tag('text', { ...place, ...font, ...look }, escaped(text));
+  }
+
+  #transform(): string | undefined {
+    const matrix = this.#real.getTransform();
+    return matrix.isIdentity ? undefined : matrix.toString();
+  }
+
+  #filling(): Attributes {
+    return this.#ink('fill', this.#real.fillStyle);
+  }
+
+  #stroking(scale = scaleOf(this.#real.getTransform())): Attributes {
+    const { strokeStyle, lineWidth, lineCap, lineJoin, lineDashOffset } = this.#real;
+    const dash = this.#real.getLineDash().map((length) => short(length * scale));
+    return {
+      fill: 'none',
+      ...this.#ink('stroke', strokeStyle),
+      'stroke-width': lineWidth * scale,
+      'stroke-linecap': lineCap === 'butt' ? undefined : lineCap,
+      'stroke-linejoin': lineJoin === 'miter' ? undefined : lineJoin,
+      'stroke-dasharray': dash.length === 0 ? undefined : dash.join(' '),
+      'stroke-dashoffset': lineDashOffset === 0 ? undefined : lineDashOffset * scale,
+    };
+  }
+
+  #ink(what: 'fill' | 'stroke', style: CanvasRenderingContext2D['fillStyle']): Attributes {
+    const { globalAlpha } = this.#real;
+    if (typeof style === 'string') return paint(what, style, globalAlpha);
+    const tile = tileOf(style);
+    if (tile === undefined) throw new Error('no SVG for a gradient, or an unknown pattern');
+    const size = { width: tile.sizePx, height: tile.sizePx };
+    const pattern = this.#definitions.refer(
+      'pattern',
+      { ...size, patternUnits: 'userSpaceOnUse', patternTransform: this.#transform() },
+      tag('image', { ...size, 'xlink:href': tilePixels(tile.canvas) }),
+    );
+    return { [what]: pattern, [`${what}-opacity`]: globalAlpha === 1 ? undefined : globalAlpha };
+  }
+}
+
+type Box = [x: number, y: number, width: number, height: number];
+
+/** A tile fills hundreds of shapes, and never changes. */
+const tiles = new WeakMap<OffscreenCanvas, string>();
+
+function tilePixels(canvas: OffscreenCanvas): string {
+  const pixels = tiles.get(canvas) ?? pixelsOf(canvas);
+  tiles.set(canvas, pixels);
+  return pixels;
+}

@@ -1,0 +1,53 @@
+/** Elements of SVG as text. Whatever a value or a text holds, it stays one. */
+
+/** What is undefined is left out. */
+export type Attributes = Readonly<Record<string, string | number | undefined>>;
+
+/** @param inner markup */
+export function tag(name: string, attributes: Attributes, inner = ''): string {
+  let start = `<${name}`;
+  for (const [key, value] of Object.entries(attributes)) {
+    if (value !== undefined)
+      start += ` ${key}="${typeof value === 'number' ? short(value) : escaped(value)}"`;
+  }
+  return inner === '' ? `${start}/>` : `${start}>${inner}</${name}>`;
+}
+
+/** Characters that XML 1.0 cannot hold in any form. */
+const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
+export function escaped(text: string): string {
+  return text.replaceAll(NOT_XML, '\uFFFD').replaceAll(/[&<>"]/g, (c) => `&#${c.charCodeAt(0)};`);
+}
+
+/** To a hundredth of a pixel. */
+export function short(value: number): number {
+  return Math.round(value * 100) / 100;
+}
+
+/** The parts of a picture that others refer to: clips and patterns. */
+export class Definitions {
+  readonly #ids = new Map<string, string>();
+  #markup = '';
+
+  /** @returns how an attribute refers to it; the same is defined once */
+  refer(name: string, attributes: Attributes, inner: string): string {
+    const key = tag(name, attributes, inner);
+    let id = this.#ids.get(key);
+    if (id === undefined) {
+      id = `d${this.#ids.size}`;
+      this.#ids.set(key, id);
+      this.#markup += tag(name, { id, ...attributes }, inner);
+    }
+    return `url(#${id})`;
+  }
+
+  /** @param shape markup of the outline */
+  clip(shape: string, inner: string): string {
+    return inner === '' ? '' : tag('g', { 'clip-path': this.refer('clipPath', {}, shape) }, inner);
+  }
+
+  get markup(): string {
+    return tag('defs', {}, this.#markup);
+  }
+}

@@ -1,0 +1,70 @@
+/** Colours and fonts as attributes that every reader of SVG knows: programs for slides know no `oklch()`. */
+import type { Attributes } from './markup.ts';
+
+/** `fill` or `stroke` in a colour of CSS. */
+export function paint(what: 'fill' | 'stroke', colour: string, opacity = 1): Attributes {
+  const [red, green, blue, alpha] = channelsOf(colour);
+  if (alpha * opacity === 0) return { [what]: 'none' };
+  const hex = [red, green, blue].map((one) => Math.round(one).toString(16).padStart(2, '0'));
+  const isOpaque = alpha * opacity === 1;
+  return {
+    [what]: `#${hex.join('')}`,
+    [`${what}-opacity`]: isOpaque ? undefined : alpha * opacity,
+  };
+}
+
+export function isTransparent(colour: string): boolean {
+  return channelsOf(colour)[3] === 0;
+}
+
+/** Red, green and blue up to 255; alpha up to 1. */
+type Channels = readonly [number, number, number, number];
+
+const known = new Map<string, Channels>([['none', [0, 0, 0, 0]]]);
+
+function channelsOf(colour: string): Channels {
+  const channels = known.get(colour) ?? read(colour) ?? painted(colour);
+  known.set(colour, channels);
+  return channels;
+}
+
+function read(colour: string): Channels | null {
+  const found = /^rgba?\(([\d.]+), ([\d.]+), ([\d.]+)(?:, ([\d.]+))?\)$/.exec(colour);
+  if (found === null) return null;
+  return [Number(found[1]), Number(found[2]), Number(found[3]), Number(found[4] ?? 1)];
+}
+
+/** The browser knows every notation: it paints a pixel. */
+function painted(colour: string): Channels {
+  const context = scratchContext(1, 1);
+  context.fillStyle = colour;
+  context.fillRect(0, 0, 1, 1);
+  const [red = 0, green = 0, blue = 0, alpha = 0] = context.getImageData(0, 0, 1, 1).data;
+  return [red, green, blue, alpha / 255];
+}
+
+export function fontOf({ fontFamily, fontSize, fontWeight, fontStyle }: CSSStyleDeclaration) {
+  const unusual = (value: string): string | undefined =>
+    ['', 'normal', '400'].includes(value) ? undefined : value;
+  return {
+    'font-family': fontFamily,
+    'font-size': Number.parseFloat(fontSize),
+    'font-weight': unusual(fontWeight),
+    'font-style': unusual(fontStyle),
+  } satisfies Attributes;
+}
+
+/** A canvas that is not in the page. */
+export function scratchContext(width: number, height: number): CanvasRenderingContext2D {
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  const context = canvas.getContext('2d');
+  if (context === null) throw new Error('this browser gives no canvas to draw on');
+  return context;
+}
+
+/** The pixels of a canvas, as an address that holds them. */
+export function pixelsOf(canvas: HTMLCanvasElement | OffscreenCanvas): string {
+  const context = scratchContext(canvas.width, canvas.height);
+  context.drawImage(canvas, 0, 0);
+  return context.canvas.toDataURL();
+}

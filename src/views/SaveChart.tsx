@@ -1,0 +1,30 @@
+import { Download } from 'lucide-react';
+import { useT } from '../i18n/useT.ts';
+import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
+import styles from './SaveChart.module.css';
+import { saveChartAs, type ChartForm, type SavedChart } from './saveChartAs.ts';
+
+/** The button beside a chart that saves it as SVG, as PNG or, if it has rows, as CSV. */
+export function SaveChart(saved: SavedChart) {
+  const t = useT();
+  const forms: readonly ChartForm[] = saved.rows ? ['svg', 'png', 'csv'] : ['svg', 'png'];
+  const label = t('picture.save', { title: saved.title });
+  return (
+    <DropMenu
+      className={styles.trigger}
+      label={label}
+      head={label}
+      trigger={<Download size={15} aria-hidden />}
+    >
+      {forms.map((form) => (
+        <DropItem
+          key={form}
+          note={t(`picture.${form}`)}
+          onSelect={() => void saveChartAs(saved, form, t)}
+        >
+          {form.toUpperCase()}
+        </DropItem>
+      ))}
+    </DropMenu>
+  );
+}

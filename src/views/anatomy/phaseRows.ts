@@ -1,0 +1,15 @@
+import type { Rows } from '../../base/csv.ts';
+import { livePhases } from './livePhases.ts';
+
+/** The phases of a failover, for a file; what has not begun has no times. */
+export function phaseRows(id: number): Rows {
+  const rows = livePhases(id).phases.map((phase) => {
+    const { name, state, startUs, endUs, promisedMinUs, promisedMaxUs, verdict } = phase;
+    const hasBegun = state === 'running' || state === 'done';
+    const times = hasBegun ? [startUs / 1e6, (endUs - startUs) / 1000] : [null, null];
+    const promise =
+      verdict === 'free' ? [null, null] : [promisedMinUs / 1000, promisedMaxUs / 1000];
+    return [name, state, ...times, ...promise];
+  });
+  return [['phase', 'state', 'start_s', 'took_ms', 'promised_min_ms', 'promised_max_ms'], ...rows];
+}

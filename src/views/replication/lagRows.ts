@@ -1,0 +1,16 @@
+import type { Rows } from '../../base/csv.ts';
+import { seriesRows } from '../../charts/series/seriesRows.ts';
+import { runStore } from '../../store/run.ts';
+import { LagField, lagSeries } from './lagSamples.ts';
+
+/** How far each replica was behind during the time that its chart shows, for a file. */
+export function lagRows(): Rows {
+  const { summary, transport } = runStore.getState();
+  const rows = (summary?.nodes ?? []).flatMap(({ index, name }) => {
+    const series = lagSeries(index);
+    if (series === undefined) return [];
+    const samples = seriesRows(series, [LagField.bytes, LagField.ageUs], transport.nowUs);
+    return samples.map((sample) => [name, ...sample]);
+  });
+  return [['replica', 'time_s', 'behind_bytes', 'behind_us'], ...rows];
+}

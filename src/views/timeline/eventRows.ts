@@ -1,0 +1,12 @@
+import type { Rows } from '../../base/csv.ts';
+import { traceStore } from '../../store/trace.ts';
+import type { RunWords } from './useRunWords.ts';
+
+/** The events of the run, for a file. */
+export function eventRows({ nameOf, textOf }: RunWords): Rows {
+  const rows = traceStore.getState().list.events.map((event) => {
+    const { atUs, node, kind } = event;
+    return [atUs / 1e6, node < 0 ? null : nameOf(node), kind, textOf(event)];
+  });
+  return [['time_s', 'node', 'kind', 'event'], ...rows];
+}

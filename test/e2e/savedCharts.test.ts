@@ -1,0 +1,136 @@
+/** Charts as files: each picture is held against the pixels of the page, each table against the run. */
+import { readFileSync } from 'node:fs';
+import { Resvg } from '@resvg/resvg-js';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { expectFailover, kill, openRunning, pause, speedUp } from './controls.ts';
+import { test } from './fixtures.ts';
+
+async function save(page: Page, title: string, form: string): Promise<Buffer> {
+  await page.getByRole('button', { name: `Save as a file: ${title}` }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('menuitem', { name: form }).click(),
+  ]);
+  expect(download.suggestedFilename()).toMatch(
+    new RegExp(`^slotscope-[a-z]+-\\d+\\.${form.toLowerCase()}$`),
+  );
+  return readFileSync(await download.path());
+}
+
+/** Of the blocks of 4 × 4 pixels that are marked in either picture, the share that looks different in the other. */
+function shareUnlike(page: Page, saved: Buffer, shown: Buffer): Promise<number> {
+  return page.evaluate(
+    async ([savedPng = '', shownPng = '']) => {
+      const read = (png: string): Promise<ImageBitmap> =>
+        createImageBitmap(new Blob([Uint8Array.from(atob(png), (c) => c.charCodeAt(0))]));
+      const [file, screen] = await Promise.all([read(savedPng), read(shownPng)]);
+      const [width, height] = [screen.width >> 2, screen.height >> 2];
+      const blocks = (image: ImageBitmap, margin: number, density: number): Uint8ClampedArray => {
+        const context = new OffscreenCanvas(width, height).getContext('2d');
+        if (context === null) throw new Error('no canvas');
+        const [from, side] = [margin * density, 4 * density];
+        context.imageSmoothingQuality = 'high';
+        context.drawImage(image, from, from, width * side, height * side, 0, 0, width, height);
+        return context.getImageData(0, 0, width, height).data;
+      };
+      const [a, b] = [blocks(file, 12, 2), blocks(screen, 0, 1)];
+      const apart = (x = 0, y = 0): number => Math.abs(x - y);
+      let [marked, unlike] = [0, 0];
+      for (let at = 0; at < a.length; at++) {
+        if (apart(a[at], a[at % 4]) > 24 || apart(b[at], a[at % 4]) > 24) marked++;
+        if (apart(a[at], b[at]) > 48) unlike++;
+      }
+      return unlike / marked;
+    },
+    [saved.toString('base64'), shown.toString('base64')],
+  );
+}
+
+interface Chart {
+  readonly title: string;
+  readonly tab?: string;
+  readonly shown: (page: Page) => Locator;
+  /** Stands in the drawing as text. */
+  readonly text: string;
+  readonly rows: RegExp | null;
+}
+
+const region = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('region', { name }).last();
+
+const CHARTS: readonly Chart[] = [
+  {
+    title: 'Timeline',
+    shown: (page) =>
+      page.getByRole('slider', { name: 'Time cursor of the whole page' }).locator('..'),
+    text: '>B/1<',
+    rows: /^\uFEFFtime_s,node,kind,event\r\n[^]*,B\/1,role\.master,B\/1 becomes a master/,
+  },
+  {
+    title: 'Failover',
+    shown: (page) => region(page, 'Failover').getByRole('table').first().locator('..'),
+    text: '>detect<',
+    rows: /\r\ndetect,done,[\d.]+,[\d.]+,\d+,\d+\r\n/,
+  },
+  {
+    title: 'Beliefs',
+    tab: 'Beliefs',
+    shown: (page) => region(page, 'Beliefs'),
+    text: '>B/1<',
+    rows: /\r\nA,B,fail,0\r\n/,
+  },
+  {
+    title: 'Hash slots',
+    tab: 'Slots',
+    shown: (page) => region(page, 'Slots').locator('> div'),
+    text: '>B/1<',
+    rows: /^\uFEFFfirst_slot,last_slot,owner\r\n0,5460,A\r\n5461,10922,B\/1\r\n10923,16383,C\r\n$/,
+  },
+  {
+    title: 'Replication',
+    tab: 'Replication',
+    shown: (page) =>
+      region(page, /^Replication$/)
+        .getByRole('table')
+        .last(),
+    text: '>A/1<',
+    rows: /\r\nA\/1,[\d.]+,\d+,\d+\r\n/,
+  },
+  {
+    title: 'latency',
+    tab: 'Clients',
+    shown: (page) => page.getByRole('figure').filter({ hasText: 'latency' }),
+    text: '>now<',
+    rows: /^\uFEFFtime_s,p50_us,p99_us\r\n[\d.]+,\d+,\d+\r\n/,
+  },
+];
+
+test('every chart is saved as it shows, and with its figures', async ({ page }) => {
+  test.slow();
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  await page.setViewportSize({ width: 1600, height: 1400 });
+  await openRunning(page);
+  await kill(page, 'B');
+  await speedUp(page);
+  await expectFailover(page, 'B');
+  await pause(page);
+  expect(fetched.filter((url) => url.includes('chartFile'))).toEqual([]);
+
+  for (const { title, tab, shown, text, rows } of CHARTS) {
+    await test.step(title, async () => {
+      if (tab !== undefined)
+        await page.getByRole('tab', { name: tab, exact: true }).first().click();
+      const svg = (await save(page, title, 'SVG')).toString();
+      expect(svg).toContain(text);
+      expect(svg).toMatch(/as Slotscope simulates it · seed \d+/);
+      // A reader that is no browser takes it, too.
+      expect(new Resvg(svg, { font: { loadSystemFonts: false } }).width).toBeGreaterThan(300);
+      if (rows !== null) expect((await save(page, title, 'CSV')).toString()).toMatch(rows);
+      const png = await save(page, title, 'PNG');
+      const style = '[data-no-picture], input, [aria-haspopup] { visibility: hidden }';
+      const unlike = await shareUnlike(page, png, await shown(page).screenshot({ style }));
+      expect(unlike).toBeLessThan(0.05);
+    });
+  }
+});
