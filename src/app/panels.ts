@@ -9,6 +9,7 @@ const ORDER: readonly PanelName[] = [
   'stage',
   'shards',
   'proof',
+  'safety',
   'inspector',
   'console',
   'timeline',

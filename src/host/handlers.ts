@@ -22,7 +22,7 @@ import { giveTogether } from './giveTogether.ts';
 import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
-import { diagnoseRun } from './trials/diagnoseRun.ts';
+import { askForTrials } from './trials/askForTrials.ts';
 import { tryRun } from './tryRun.ts';
 
 type Handler<K extends RequestName> = (
@@ -34,7 +34,8 @@ type Handler<K extends RequestName> = (
 export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.open': onRunOpen,
   'run.try': tryRun,
-  'run.diagnose': diagnoseRun,
+  'run.diagnose': askForTrials('run.diagnose'),
+  'run.survey': askForTrials('run.survey'),
   'run.ahead': withRun(lookAhead),
   'run.again': withRun(onAgain),
   'run.free': withRun((session, _context, _payload, reply) => {

@@ -2,11 +2,25 @@
  * A diagnosis: what is wrong, why, and what helps, found out in copies of the run, each with something left out or done
  * besides. Codes and numbers; the page words them.
  */
+import type { ProgramCause } from './causes/causes.table.ts';
+import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, WorldInput } from './WorldInput.ts';
 
 export type HarmKind =
   /** Writes to some slots, or to the master that clients use, are refused or not answered. */
   | 'unserved'
+  /** All slots are served, and a program is answered the same error over and over. */
+  | 'refused'
+  /** One master after the other is replaced, though nobody does anything. */
+  | 'restless'
+  /** A replica loses its link to the master and finds it, again and again. */
+  | 'flapping'
+  /** A replica was told to take over from its master, and the hand-over was given up. */
+  | 'abandoned'
+  /** A slot was left half-way between two masters. */
+  | 'open'
+  /** A master has lost its last replica, and gets none although another master has several. */
+  | 'orphaned'
   /** Acknowledged writes that no node which clients reach can give back. */
   | 'lost'
   /** A master lost its place although it never died. */
@@ -16,11 +30,11 @@ export type HarmKind =
 
 export interface Harm {
   readonly kind: HarmKind;
-  /** Slots, writes, masters or replicas. */
+  /** Slots, writes, masters, replicas; times within half a minute; of an open slot its number. */
   readonly amount: number;
   /** First word of the answer that most of the failing clients get; empty = nothing at all. */
   readonly answer: string;
-  /** The master that was replaced, or the first replica without a copy; -1 = nobody in particular. */
+  /** The master that was replaced, the replica that it is about, or the node that refuses; -1 = nobody in particular. */
   readonly node: NodeIndex;
 }
 
@@ -48,6 +62,13 @@ export type Element =
       readonly valueMs: number;
       readonly answerMs: number;
     }
+  /** A program does not act on this error of this node. */
+  | {
+      readonly kind: 'program';
+      readonly id: ProgramCause;
+      readonly node: NodeIndex;
+      readonly error: string;
+    }
   /** Not there; with it the same would have done no harm. */
   | { readonly kind: 'lacking'; readonly what: 'replica' | 'master' | 'sentinel' }
   | { readonly kind: 'unset'; readonly name: string; readonly value: string };
@@ -68,8 +89,12 @@ export type Remedy =
   | { readonly kind: 'healLinks' }
   /** CONFIG SET, or SENTINEL SET, at every node that has it. */
   | { readonly kind: 'set'; readonly name: string; readonly value: string }
+  /** Directives that some nodes have are set at all. */
+  | { readonly kind: 'alike'; readonly names: readonly string[] }
   /** A command at one node, or the same at several. */
   | { readonly kind: 'command'; readonly line: string; readonly nodes: readonly NodeIndex[] }
+  /** REPLICAOF NO ONE, and the other replicas follow it. */
+  | { readonly kind: 'promote'; readonly node: NodeIndex }
   /** Every node hears where all others are. */
   | { readonly kind: 'meet'; readonly node: NodeIndex }
   /** Nodes that have forgotten each other become a cluster again; these share the slots. */
@@ -79,21 +104,37 @@ export type Remedy =
 /** How long a remedy is watched, µs. */
 export const WATCHED_US = 30_000_000;
 
-export interface Trial {
-  readonly remedy: Remedy;
+/** What became of a copy of the run to which these inputs were given. */
+export interface Future {
   readonly inputs: readonly WorldInput[];
   /** µs until everything was served, and went on to be; -1 = it was not. */
   readonly servedAfterUs: number;
   /** Stretches in which it was not served, [from, to] in µs from now. */
   readonly outages: readonly (readonly [number, number])[];
+  /** Acknowledged writes that could be read before, and are gone in the end. */
+  readonly costs: number;
+  /** Its trace, for the timeline; null where that is too long to send. */
+  readonly events: readonly TraceEvent[] | null;
+}
+
+export interface Trial extends Future {
+  readonly remedy: Remedy;
   /** Whether the harm ended. */
   readonly helps: boolean;
-  /** Acknowledged writes that are gone in the end; of these it cost so many, and so many others it brought back. */
+  /** Acknowledged writes that are gone in the end, those that it cost among them; and others that it brought back. */
   readonly lost: number;
-  readonly costs: number;
   readonly brings: number;
   /** A node's answer to a command that it refused; empty = none did. */
   readonly refusal: string;
+}
+
+/** The same writes, sent to one node of a copy. */
+export interface ProgramTrial {
+  readonly node: NodeIndex;
+  /** By a client in cluster mode. */
+  readonly follows: boolean;
+  readonly sent: number;
+  readonly answered: number;
 }
 
 export interface Diagnosis {
@@ -107,7 +148,12 @@ export interface Diagnosis {
   readonly cause: Cause | null;
   /** The best first; what did not help is last. */
   readonly trials: readonly Trial[];
-  /** Remedies to try in all; fewer than there are where a cluster is too large for all. */
+  /** Where no harm lasts: what comes of undoing the faults that are in force. */
+  readonly repairs: readonly Trial[];
+  /** For a program that is refused: first as it asks now, then in other ways. */
+  readonly asked: readonly ProgramTrial[];
+  /** Remedies to try in all, and those that are left out because the cluster is too large for all. */
   readonly toTry: number;
+  readonly untried: number;
   readonly isComplete: boolean;
 }

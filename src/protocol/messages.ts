@@ -9,6 +9,7 @@ import type { Claim } from './claims/Claim.ts';
 import type { SharedNote } from './RunOutcome.ts';
 import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
 import type { AnswerCounts, OpenSlot, RunSummary, SlotTransfer } from './Summary.ts';
+import type { Survey } from './Survey.ts';
 import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
 
@@ -159,13 +160,16 @@ export interface Foresight {
   readonly slots: readonly OpenSlot[];
 }
 
+export interface RunMoment {
+  readonly setup: RunSetup;
+  readonly inputs: readonly TimedInput[];
+  readonly atUs: number;
+}
+
 /** Request name → [payload, answer value]. */
 export interface Requests {
   /** Starts a new run (and forgets the old one's branches). `inputs` replay a shared run up to `atUs`. */
-  'run.open': [
-    { readonly setup: RunSetup; readonly inputs: readonly TimedInput[]; readonly atUs: number },
-    RunOpened,
-  ];
+  'run.open': [RunMoment, RunOpened];
   /** The outcome of a run by `untilUs`: computed beside the open one, which goes on. */
   'run.try': [
     { readonly setup: RunSetup; readonly inputs: readonly TimedInput[]; readonly untilUs: number },
@@ -173,12 +177,11 @@ export interface Requests {
   ];
   /**
    * Diagnoses a run at a moment: what is wrong, why, and what helps; what is known so far comes as `diagnosis`. Takes a
-   * second of work or more: for a host that has nothing else to do.
+   * second of work or more: for a host that has nothing else to do. A live world takes null, and looks at itself now.
    */
-  'run.diagnose': [
-    { readonly setup: RunSetup; readonly inputs: readonly TimedInput[]; readonly atUs: number },
-    null,
-  ];
+  'run.diagnose': [RunMoment | null, null];
+  /** In the same way: what would come of losing each node, machine and site, told as `survey`. */
+  'run.survey': [RunMoment | null, null];
   /** When claims will come true, each after the one before; the run stays where it is, and may go on meanwhile. */
   'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Ahead];
   /** Goes back to `atUs` on a branch on which nothing was done from then on but `inputs`, and stays there. */
@@ -299,6 +302,7 @@ export interface WallEvents {
   'clients.seconds': { readonly seconds: readonly ClientSecond[]; readonly reset: boolean };
   branches: readonly BranchCard[];
   diagnosis: Diagnosis;
+  survey: Survey;
   'console.reply': ConsoleReply;
   /** Something could not be shown, and why, in English; the run goes on. */
   problem: { readonly text: string };

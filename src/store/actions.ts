@@ -166,6 +166,7 @@ export function becomeOpened(opened: RunOpened): void {
     linkError: null,
     crash: null,
     diagnosis: null,
+    survey: null,
     generation: state.generation + 1,
   }));
 }

@@ -7,6 +7,7 @@ import type { BranchCard, CrashReport, TransportState, WallError } from '../prot
 import type { SharedNote } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
+import type { Survey } from '../protocol/Survey.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 export interface RunState {
@@ -28,6 +29,8 @@ export interface RunState {
   readonly sharedTitle: string | null;
   /** The diagnosis, as far as it is known; null = nothing was found to be wrong. */
   readonly diagnosis: Diagnosis | null;
+  /** What would come of each loss, as far as it is known; null = nobody has asked since the last deed. */
+  readonly survey: Survey | 'asked' | null;
   /** Counts opened runs: a change means that everything drawn belongs to another world. */
   readonly generation: number;
 }
@@ -57,6 +60,7 @@ export const runStore = createStore<RunState>()(() => ({
   sharedNote: null,
   sharedTitle: null,
   diagnosis: null,
+  survey: null,
   generation: 0,
 }));
 

@@ -2,7 +2,6 @@
 import type { FaultAction } from '../protocol/faults/faults.table.ts';
 import { ProcessState } from '../protocol/Frame.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
-import type { CureStep } from './cures.ts';
 import type { FormStep } from './formCluster.ts';
 import type { StoryNode } from './storyNodes.ts';
 
@@ -10,7 +9,6 @@ import type { StoryNode } from './storyNodes.ts';
 export type Deed =
   | Extract<FaultAction, 'kill' | 'restart' | 'resume' | 'powerOn' | 'heal' | 'isolate'>
   | FormStep
-  | CureStep
   | 'openSlot'
   | 'why';
 

@@ -1,7 +1,6 @@
-/** Tells a failover by Sentinels as a bystander would, and finds what would let one happen that cannot. */
+/** Tells a failover by Sentinels as a bystander would. */
 import { ENDED } from '../protocol/Frame.ts';
 import type { SentinelFailover } from '../protocol/Summary.ts';
-import { bringBack, type Offer } from './offers.ts';
 import { DEADLY, isOut, type StoryNode } from './storyNodes.ts';
 
 export type SentinelCode =
@@ -66,19 +65,4 @@ function codeOfEnd(
     return isRefusing ? 'replacedRefusing' : 'stale';
   const isAway = master === undefined || master.isMaster;
   return isAway && writeOkAtUs < 0 ? 'promoted' : null;
-}
-
-/** The cure that lets Sentinels act; null = nothing that could be done here. */
-export function cureOf(
-  { waitingFor, master }: SentinelFailover,
-  nodes: readonly StoryNode[],
-): Offer | null {
-  if (waitingFor === null) return null;
-  const { block, missing, sentinel, unfit } = waitingFor;
-  const refusing = unfit.find(({ reason }) => reason === 'priorityZero');
-  if (refusing !== undefined) return { deed: 'allow', node: refusing.node };
-  // Nobody is asked then: what a master that still lives would take after it is lost.
-  const isDead = isOut(nodes[master]?.state ?? 0);
-  if (block === 'waitingRetry' && isDead) return { deed: 'force', node: sentinel };
-  return missing < 0 ? null : bringBack(nodes, missing);
 }

@@ -16,7 +16,7 @@ import { currentFailover } from './currentFailover.ts';
 import type { FormStep } from './formCluster.ts';
 import { tellMove, type MoveTopic, type SlotMove } from './moveStory.ts';
 import { bringBack, type Offer } from './offers.ts';
-import { cureOf, sentinelCode, type SentinelCode } from './sentinelStory.ts';
+import { sentinelCode, type SentinelCode } from './sentinelStory.ts';
 import { isAnybodyRefused, isServing, silenceOf } from './service.ts';
 import {
   hasMajorityOfSentinels,
@@ -311,54 +311,41 @@ function codeOfWait(
   return kind;
 }
 
-/** Nothing is suggested while a failover goes on: it is worth watching. */
+/**
+ * The next thing to break, or a fault to undo; commands and settings are offered only once they were tried (`host/trials`).
+ * Nothing is suggested while a failover goes on: it is worth watching.
+ */
 function offersOf(facts: StoryFacts, failover: FailoverAnatomy | null): readonly Offer[] {
   const why: readonly Offer[] = facts.summary.ledger.lost > 0 ? [{ deed: 'why', node: -1 }] : [];
   const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
-  const isHasty = facts.summary.causes.some(({ stops }) => stops === 'trust');
-  if (facts.isScripted || (isGoingOn && !isHasty)) return why;
+  if (facts.isScripted || isGoingOn) return why;
   const move = moving(facts);
   // Slots on their way are worth watching, too; one that was left there has its repair in its panel.
   if (move?.code === 'moving') return why;
-  const open: Offer | null = move && { deed: 'openSlot', node: -1 };
-  const cure = cureOffer(facts, failover);
+  if (move !== null) return [...why, { deed: 'openSlot', node: -1 }];
+  if (isMisled(facts)) return why;
+  const missing = missingOf(facts, failover);
   const next = repair(facts, failover) ?? (isInTrouble(facts) ? null : nextFault(facts));
-  return [
-    ...why,
-    ...[open, cure, open || isWholeCure(cure) ? null : next].filter((offer) => offer !== null),
-  ];
+  return [...why, ...[missing, next].filter((offer) => offer !== null)];
 }
 
-function isWholeCure(cure: Offer | null): boolean {
-  return cure?.deed === 'reunite' || cure?.deed === 'patience';
+/** Nodes give up too soon, or look for each other at old addresses: only trials can say what helps. */
+function isMisled({ summary }: StoryFacts): boolean {
+  return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
 }
 
 /** Nodes run, and somebody is not served: breaking something else would teach nothing, and help nobody. */
 function isInTrouble({ summary }: StoryFacts): boolean {
-  return summary.causes.some(
-    ({ id, stops }) => stops === 'trust' || stops === 'program' || id === 'filesGone',
-  );
+  return summary.causes.some(({ id, stops }) => stops === 'program' || id === 'filesGone');
 }
 
 function isStuck({ waitingFor }: FailoverAnatomy): boolean {
   return waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
 }
 
-/** The cure that lets somebody take over while the master is still out. */
-function cureOffer(
-  { nodes, isCluster, summary }: StoryFacts,
-  last: FailoverAnatomy | null,
-): Offer | null {
-  const hasty = summary.causes.find(({ stops }) => stops === 'trust');
-  if (hasty !== undefined) return { deed: 'patience', node: -1 };
-  const moved = summary.causes.find(({ id }) => id === 'peersMoved');
-  if (moved !== undefined) return { deed: 'reunite', node: moved.nodes[0] ?? -1 };
-  if (last?.by === 'sentinels') return cureOf(last, nodes);
-  const isWatched = nodes.some(({ isSentinel }) => isSentinel === true);
-  if (isCluster || isWatched) return null;
-  const lost = nodes.findIndex((one) => one.isMaster && isOut(one.state));
-  const node = lost < 0 ? -1 : heirOf(nodes, lost);
-  return node < 0 ? null : { deed: 'promote', node };
+/** A Sentinel or a replica that is out, and without whom the Sentinels cannot act. */
+function missingOf({ nodes }: StoryFacts, last: FailoverAnatomy | null): Offer | null {
+  return last?.by === 'sentinels' ? bringBack(nodes, last.waitingFor?.missing ?? -1) : null;
 }
 
 /** Whoever is out comes back first, the master that was lost before the others; then the network heals. */

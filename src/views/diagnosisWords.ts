@@ -5,13 +5,14 @@ import type { Diagnosis, Element, Harm, Remedy, Trial } from '../protocol/Diagno
 import { FAULT_ROWS, type FaultType } from '../protocol/faults/faults.table.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import { SLOT_COUNT } from '../base/slotCount.ts';
+import { sayWhy } from './sayWhy.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
 /** More names than these are told by their number. */
 const NAMES_MAX = 4;
 
-function sayNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
+export function sayNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
   if (nodes.length > NAMES_MAX) return t('proof.nodes', { count: nodes.length });
   return nodes.map(nameOf).join(', ');
 }
@@ -19,7 +20,7 @@ function sayNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
 function sayHarm({ kind, amount, node }: Harm, nameOf: NameOf, t: T): string {
   if (kind === 'unserved')
     return t(amount < SLOT_COUNT ? 'proof.unservedSome' : 'proof.unservedAll');
-  const about = { count: amount, node: nameOf(node) };
+  const about = { count: amount, slot: String(amount), node: nameOf(node) };
   return t(`proof.${kind}`, about);
 }
 
@@ -53,6 +54,12 @@ export function sayElement(element: Element, nameOf: NameOf, t: T): string {
       const key = answerMs > valueMs ? 'proof.tooShort' : 'proof.tight';
       return t(key, { setting, value: valueMs, answer: answerMs });
     }
+    case 'program':
+      return sayWhy(t, element.id, {
+        node: nameOf(element.node),
+        master: '',
+        error: element.error,
+      });
     case 'lacking':
       return t(LACKING[element.what]);
     case 'unset':
@@ -97,6 +104,10 @@ export function sayRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
   switch (remedy.kind) {
     case 'restart':
       return t('proof.restart', { nodes: sayNodes(remedy.nodes, nameOf, t) });
+    case 'alike':
+      return t('proof.alike', { names: remedy.names.join(', ') });
+    case 'promote':
+      return t('proof.promote', { node: nameOf(remedy.node) });
     case 'undo':
       return sayUndoing(remedy.input, nameOf, t);
     case 'set':
@@ -116,10 +127,8 @@ function sayUndoing(input: WorldInput, nameOf: NameOf, t: T): string {
 }
 
 /** How far it is, until all was tried. */
-export function sayProgress({ trials, toTry }: Diagnosis, t: T): string {
-  return toTry === 0
-    ? t('proof.looking')
-    : t('proof.trying', { done: trials.length + 1, of: toTry });
+export function sayProgress(done: number, toTry: number, t: T): string {
+  return toTry === 0 ? t('proof.looking') : t('proof.trying', { done: done + 1, of: toTry });
 }
 
 /** The outcome of a remedy that helps. */

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ProcessState } from '../../src/protocol/Frame.ts';
 import type { SentinelFailover, SentinelWait } from '../../src/protocol/Summary.ts';
-import { cureCommands } from '../../src/story/cures.ts';
 import { tellStory } from '../../src/story/story.ts';
 import type { StoryNode } from '../../src/story/storyNodes.ts';
 import { emptySummary } from '../support/emptySummary.ts';
@@ -64,11 +63,11 @@ describe('the story of a master that Sentinels watch', () => {
     });
     expect(tell(nodes({ 0: DEAD }), [never])).toMatchObject({
       code: 'barredReplica',
-      offers: [{ deed: 'allow', node: 1 }, { deed: 'restart' }],
+      offers: [{ deed: 'restart', node: 0 }],
     });
     expect(tell(nodes({ 0: DEAD }), [later])).toMatchObject({
       code: 'retrying',
-      offers: [{ deed: 'force', node: 3 }, { deed: 'restart' }],
+      offers: [{ deed: 'restart', node: 0 }],
     });
   });
 
@@ -101,16 +100,4 @@ describe('the story of a master that Sentinels watch', () => {
     expect(tell(nodes({ 4: DEAD })).code).toBe('sentinelDown');
     expect(tell(nodes({ 4: DEAD, 5: DEAD })).code).toBe('sentinelsFew');
   });
-});
-
-test('a promotion by hand leads the other replicas, too', () => {
-  const cards = [0, 1, 2].map((node) => ({ ip: `10.0.0.${node + 1}`, port: 7_000 + node }));
-  const masterOf = (node: number): number => (node === 0 ? -1 : 0);
-
-  expect(cureCommands('promote', 1, { nodes: cards, sentinels: [], causes: [] }, masterOf)).toEqual(
-    [
-      { node: 1, line: 'REPLICAOF NO ONE' },
-      { node: 2, line: 'REPLICAOF 10.0.0.2 7001' },
-    ],
-  );
 });

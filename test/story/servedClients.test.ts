@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../src/protocol/Frame.ts';
 import type { RunSummary, StandingCause } from '../../src/protocol/Summary.ts';
-import { cureCommands } from '../../src/story/cures.ts';
 import { tellStory } from '../../src/story/story.ts';
 import type { StoryNode } from '../../src/story/storyNodes.ts';
 import { emptySummary } from '../support/emptySummary.ts';
@@ -42,17 +41,12 @@ function tell(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
 
 const hasty = cause({ id: 'timeoutTooShort', stops: 'trust', nodes: ALL, have: 600, need: 500 });
 
-test('a time-out below the latency explains the failovers that come of it, and is to be raised', () => {
+test('a time-out below the latency explains the failovers that come of it, and nothing untried is offered', () => {
   const failovers = [recordedAnatomy({ outcome: 'running', winner: -1 })];
   const { code, offers } = tell({ causes: [hasty], failovers });
 
   expect(code).toBe('mistrusted');
-  expect(offers.map(({ deed }) => deed)).toEqual(['patience']);
-  const cards = ALL.map((node) => ({ ip: '10.0.0.1', port: 7_000 + node }));
-  const about = { nodes: cards, sentinels: [], causes: [hasty] };
-  expect(cureCommands('patience', -1, about, () => -1)).toEqual(
-    ALL.map((node) => ({ node, line: 'CONFIG SET cluster-node-timeout 3000' })),
-  );
+  expect(offers).toEqual([]);
 });
 
 test('a program that does not follow is told, and nobody is to be killed or cut off meanwhile', () => {
@@ -69,14 +63,13 @@ test('where all came back without their files, nobody serves, whatever runs', ()
   expect(offers.map(({ deed }) => deed)).toEqual(['why']);
 });
 
-test('no replica without a copy is to be promoted', () => {
+test('no replica without a copy is said to be an heir', () => {
   const [master, replica] = nodes({ state: ProcessState.killed, isMaster: true, master: -1 });
   const heir = { state: ProcessState.up, isMaster: false, master: 0 };
   const tellOf = (hasCopy: boolean) =>
     tell({}, [master as StoryNode, { ...(replica as StoryNode), ...heir, hasCopy }], false);
 
   expect(tellOf(true).code).toBe('copiedDown');
-  expect(tellOf(true).offers[0]).toEqual({ deed: 'promote', node: 1 });
   expect(tellOf(false).code).toBe('emptyHeir');
   expect(tellOf(false).offers[0]).toEqual({ deed: 'restart', node: 0 });
 });

@@ -245,10 +245,7 @@ describe('the story of a run', () => {
     });
     expect(tell({ nodes: server, isCluster: false, ...change })).toMatchObject({
       code: 'copiedDown',
-      offers: [
-        { deed: 'promote', node: A + 1 },
-        { deed: 'powerOn', node: A },
-      ],
+      offers: [{ deed: 'powerOn', node: A }],
     });
   });
 
@@ -263,13 +260,13 @@ describe('the story of a run', () => {
     });
   });
 
-  test('who looks for the others at their old addresses is told the new ones', () => {
+  test('who looks for the others at their old addresses is not to be harmed any further', () => {
     const cause = { id: 'peersMoved', stops: 'write', nodes: [B, A], master: -1 };
     const causes = [cause] as unknown as StoryFacts['summary']['causes'];
 
     expect(tell({ causes, wasBroken: true })).toMatchObject({
       code: 'refusesWrites',
-      offers: [{ deed: 'reunite', node: B }],
+      offers: [],
     });
   });
 });

@@ -12,7 +12,6 @@ import type {
   StandingCause,
 } from '../../src/protocol/Summary.ts';
 import type { LinkFault } from '../../src/protocol/WorldInput.ts';
-import { cureCommands } from '../../src/story/cures.ts';
 import { currentFailover } from '../../src/story/currentFailover.ts';
 import { tellMove } from '../../src/story/moveStory.ts';
 import { tellStory, type StoryFacts } from '../../src/story/story.ts';
@@ -110,12 +109,6 @@ describe('of two faults', () => {
     const story = tell(all, {}, { isCluster: false });
 
     expect(story.code).toBe('copiedDown');
-    expect(story.offers[0]).toEqual({ deed: 'promote', node: B1 });
-  });
-
-  test('the replica of the dead master is promoted, whoever else is dead', () => {
-    const all = nodes({ [A1]: DEAD, [B]: DEAD });
-    expect(tell(all, {}, { isCluster: false }).offers[0]).toEqual({ deed: 'promote', node: B1 });
   });
 
   test('the lost master comes back first; one that is back already gives way to the others', () => {
@@ -148,11 +141,6 @@ describe('of two reasons', () => {
     expect(codeOf('inMinority', underWay)).toBe('rejoined');
     expect(codeOf('outOfMemory', underWay)).toBe('refusesWrites');
     expect(codeOf('slotsUncovered', heard)).toBe('refusesWrites');
-  });
-
-  test('who has lost the others is led to them, whoever else refuses writes', () => {
-    const causes = [cause('outOfMemory', 'write', A), cause('peersMoved', 'write', C, B)];
-    expect(tell(nodes(), { causes }).offers).toEqual([{ deed: 'reunite', node: C }]);
   });
 });
 
@@ -227,18 +215,6 @@ describe('of several Sentinels', () => {
     expect(told(watched({ [S1]: DEAD, [S4]: DEAD })).code).toBe('sentinelsFew');
   });
 
-  test('who may never be promoted is allowed to, not who is dead', () => {
-    const unfit = [
-      { node: A1, reason: 'down' },
-      { node: B, reason: 'priorityZero' },
-    ] as const;
-    const failover = stuck({ block: 'noGoodReplica', unfit });
-    expect(told(watched({ [A]: DEAD, [A1]: DEAD }), [failover]).offers[0]).toEqual({
-      deed: 'allow',
-      node: B,
-    });
-  });
-
   test('a master that lives is not replaced by force: who is missing comes back', () => {
     const failover = stuck({ block: 'waitingRetry', missing: S3 });
     const [first] = told(watched({ [S3]: DEAD }), [failover]).offers;
@@ -283,44 +259,5 @@ describe('of two moves', () => {
     ];
     const open = [{ slot: 77, sides }] as unknown as readonly OpenSlot[];
     expect(tellMove([], open)?.move).toEqual({ source: A, target: B, slot: 77 });
-  });
-});
-
-describe('commands that let somebody take over', () => {
-  const addresses = [7_000, 7_001, 7_002, 7_003].map((port) => ({
-    ip: `10.0.0.${port % 9}`,
-    port,
-  }));
-  const views = [
-    { node: 2, name: 'calm', isSdown: false },
-    { node: 3, name: 'elsewhere', isSdown: true },
-    { node: 2, name: 'lost', isSdown: true },
-  ] as unknown as RunSummary['sentinels'];
-  const masters = [-1, 0, -1, 0];
-  const lines = (step: Parameters<typeof cureCommands>[0], node: number) =>
-    cureCommands(
-      step,
-      node,
-      { nodes: addresses, sentinels: views, causes: [] },
-      (one) => masters[one] ?? -1,
-    );
-
-  test('only siblings follow who is promoted', () => {
-    expect(lines('promote', 1)).toEqual([
-      { node: 1, line: 'REPLICAOF NO ONE' },
-      { node: 3, line: `REPLICAOF ${addresses[1]?.ip} 7001` },
-    ]);
-  });
-
-  test('a Sentinel replaces the master that it finds down itself', () => {
-    expect(lines('force', 2)).toEqual([{ node: 2, line: 'SENTINEL FAILOVER lost' }]);
-  });
-
-  test('a node meets all others, and not itself', () => {
-    expect(lines('reunite', 2).map(({ line }) => line.split(' ')[3])).toEqual([
-      '7000',
-      '7001',
-      '7003',
-    ]);
   });
 });

@@ -23,7 +23,7 @@ beforeEach(() => {
     onmessage: null,
     onerror: null,
     postMessage(message: ToHost) {
-      if (message.name === 'run.diagnose') asked.push(message.payload.atUs);
+      if (message.name === 'run.diagnose') asked.push(message.payload?.atUs ?? -1);
     },
   };
   provideBackgroundHost(() => port);
@@ -50,7 +50,14 @@ function passTo(second: number, clients = SUFFERING): void {
 }
 
 function tell(known: Partial<Diagnosis>): void {
-  const payload = { atUs: 0, harm: null, trials: [], isComplete: false, ...known } as Diagnosis;
+  const payload = {
+    atUs: 0,
+    harm: null,
+    trials: [],
+    repairs: [],
+    isComplete: false,
+    ...known,
+  } as Diagnosis;
   port.onmessage?.({
     data: { kind: 'event', name: 'diagnosis', payload },
   } as MessageEvent<ToPage>);
@@ -70,7 +77,7 @@ test('clients that suffer are looked after when what was done has shown its effe
   expect(asked).toEqual([13_000_000, 23_000_000]);
 });
 
-test('nobody is asked while all is well, in a lesson, in a live world, or before a script is through', () => {
+test('nobody is asked while all is well, in a lesson, in the past of a live world, or before a script is through', () => {
   open([KILLED]);
   passTo(13, { ...SUFFERING, errorsPerSecond: 1 });
   lessonStore.setState({ isComing: true });

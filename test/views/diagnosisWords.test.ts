@@ -14,6 +14,9 @@ const KNOWN: Diagnosis = {
   passesAfterUs: -1,
   cause: null,
   trials: [],
+  repairs: [],
+  asked: [],
+  untried: 0,
   toTry: 0,
   isComplete: false,
 };
@@ -81,6 +84,7 @@ test('what comes of it names every write that it costs, brings back or leaves lo
     inputs: [],
     servedAfterUs: 5_000_000,
     outages: [],
+    events: null,
     helps: true,
     lost: 0,
     costs: 0,

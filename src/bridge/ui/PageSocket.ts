@@ -24,13 +24,17 @@ export class PageSocket {
     const port = {
       nowMs: () => performance.now(),
       post: (message: ToPage) => this.post(message),
+      schedule: (_delayMs: number, turn: () => void) => void setImmediate(turn),
       give: (input: WorldInput) => starts.give(input),
     };
     this.viewer = new LiveViewer(port, world);
     socket.on('message', (data, isBinary) => this.receive(data, isBinary));
     // A frame that is none: the library closes this connection; `close` follows.
     socket.on('error', () => {});
-    socket.on('close', gone);
+    socket.on('close', () => {
+      this.viewer.close();
+      gone();
+    });
   }
 
   start(): void {

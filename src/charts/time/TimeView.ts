@@ -69,10 +69,19 @@ export function fitView(fromUs: number, toUs: number, bounds: TimeBounds): TimeV
   return clampView({ fromUs: middle - span / 2, toUs: middle + span / 2 }, bounds);
 }
 
-/** Keeps the span and puts `nowUs` near the right edge; early in a run the view starts at its start. */
-export function followView(view: TimeView, nowUs: number, bounds: TimeBounds): TimeView {
+/**
+ * Keeps the span and puts `nowUs` near the right edge; early in a run the view starts at its start.
+ *
+ * @param margin share of the width to the right of it
+ */
+export function followView(
+  view: TimeView,
+  nowUs: number,
+  bounds: TimeBounds,
+  margin = FOLLOW_MARGIN,
+): TimeView {
   const span = spanUs(view);
-  const toUs = Math.max(bounds.startUs + span, nowUs + span * FOLLOW_MARGIN);
+  const toUs = Math.max(bounds.startUs + span, nowUs + span * margin);
   return { fromUs: toUs - span, toUs };
 }
 

@@ -12,9 +12,12 @@ import { keySlotOf } from '../clients/keys.ts';
 import { keyOfSlot } from '../clients/MixedClients.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
+import { keyCount } from '../persistence/dataset.ts';
 import { isLinkUp } from '../replication/role.ts';
-import { clusterAt, isAlive, isMasterNode, everyNode } from './identity.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { clusterAt, isAlive, isMasterNode, everyNode, masterNodeOf } from './identity.ts';
 import { nodeState } from './liveNodes.ts';
+import { openSlots } from './openSlots.ts';
 import { sentinelViews } from './sentinelViews.ts';
 
 /** Slots that share their fate: every node believes the same of all of them. */
@@ -44,6 +47,12 @@ export interface Standing {
   readonly uncopied: readonly NodeIndex[];
   /** The state of every process. */
   readonly states: readonly NodeState[];
+  /** The master that each node follows by its own belief; -1 = none. */
+  readonly follows: readonly NodeIndex[];
+  /** Keys that masters hold; of two masters of one shard the fuller one counts. */
+  readonly keys: number;
+  /** Slots that are on their way, or were left there; of very many the first. */
+  readonly openSlots: readonly number[];
 }
 
 /** Clients know several nodes: a slot counts as served if one of these leads to an answer. */
@@ -122,7 +131,7 @@ export function noteAcks(world: World, newest: Int32Array): void {
 }
 
 /** A newer write that was executed and not yet acknowledged may stand there, with a lower number. */
-const IN_FLIGHT = 16;
+const IN_FLIGHT_MIN = 16;
 
 /**
  * `WriteFate` of each key.
@@ -134,14 +143,18 @@ export function writeFates(world: World, newest: Int32Array, servers: Int16Array
   const running = world.servers.flatMap((server, node) =>
     server !== null && isAlive(world, node) ? [server] : [],
   );
-  const latest = newest.reduce((most, write) => Math.max(most, write), 0) + IN_FLIGHT;
+  const { clients, pipeline } = world.clients.load.setup;
+  const inFlight = Math.max(IN_FLIGHT_MIN, clients * pipeline);
+  const latest = newest.reduce((most, write) => Math.max(most, write), 0) + inFlight;
   return Uint8Array.from(newest, (acked, key) => {
     if (acked === 0) return WriteFate.none;
     const server = world.servers[servers[keySlotOf(key)] ?? -1] ?? null;
     const asked = server === null ? running : [server];
-    const held = asked.reduce((most, one) => Math.max(most, writeHeld(world, one, key)), 0);
-    if (held > latest) return WriteFate.none;
-    if (held < acked - IN_FLIGHT) return WriteFate.gone;
+    const writes = asked.map((one) => writeHeld(world, one, key));
+    const held = Math.max(0, ...writes);
+    // Somebody else's value has taken its place.
+    if (held > latest || writes.includes(-1)) return WriteFate.none;
+    if (held < acked - inFlight) return WriteFate.gone;
     return server === null ? WriteFate.unreachable : WriteFate.readable;
   });
 }
@@ -149,14 +162,28 @@ export function writeFates(world: World, newest: Int32Array, servers: Int16Array
 export function standingOf(world: World): Standing {
   const nodes = everyNode(world);
   const servers = nodes.filter((node) => isAlive(world, node) && holdsData(world.processes[node]));
+  const masters = servers.filter((node) => isMasterNode(world, node) && holdsSlots(world, node));
   return {
     states: nodes.map((node) => nodeState(world, node)),
-    masters: servers.filter((node) => isMasterNode(world, node) && holdsSlots(world, node)),
+    follows: nodes.map((node) => masterNodeOf(world, node)),
+    keys: keysOfShards(world, masters),
+    openSlots: openSlots(world).map(({ slot }) => slot),
+    masters,
     uncopied: servers.filter((node) => {
       const server = world.servers[node];
       return server?.isReplica === true && !isLinkUp(server);
     }),
   };
+}
+
+function keysOfShards(world: World, masters: readonly NodeIndex[]): number {
+  const fullest = new Map<number, number>();
+  for (const node of masters) {
+    const shard = world.shared.processes[node]?.shard ?? -1;
+    const keys = keyCount(world.servers[node] as ServerState);
+    fullest.set(shard, Math.max(keys, fullest.get(shard) ?? 0));
+  }
+  return [...fullest.values()].reduce((sum, keys) => sum + keys, 0);
 }
 
 /** Outside a cluster every master has all of them. */

@@ -32,6 +32,10 @@ const COPIES_MAX = 6;
 const REPLIES_MAX = 200;
 const ACTS_MAX = 500;
 
+/** Trials play their stretch of the past many times: it has at most so many inputs, and is about so long. */
+const REPLAYED_INPUTS_MAX = 20_000;
+const REPLAYED_US = 120 * 1_000_000;
+
 export class LiveHistory {
   readonly trace = new TraceLog();
   /** The newest deeds of people: faults, commands at consoles. */
@@ -128,6 +132,20 @@ export class LiveHistory {
       repliesShown: world.replySeq,
     };
     return { branch, sink: this.pastSink };
+  }
+
+  /** The latest stretch of the window that trials can afford: a copy, and the inputs since. */
+  replayable(nowUs: number): {
+    readonly world: EngineWorld;
+    readonly inputs: readonly TimedInput[];
+  } {
+    const given = this.forgotten + this.inputs.length;
+    const { moment, world } = this.checkpoints.lastWhere(
+      (one) => one.nowUs <= nowUs - REPLAYED_US || given - one.inputs >= REPLAYED_INPUTS_MAX,
+    );
+    const isTooMany = given - moment.inputs > REPLAYED_INPUTS_MAX * 2;
+    const start = isTooMany ? this.checkpoints.newest : { moment, world };
+    return { world: start.world, inputs: this.inputs.slice(start.moment.inputs - this.forgotten) };
   }
 
   private isDue(nowMs: number): boolean {

@@ -17,25 +17,27 @@ import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { EngineWorld, NumberedReply } from '../Engine.ts';
 import { FramePool } from '../FramePool.ts';
 import { LookFailure } from '../guardLook.ts';
-import type { HostPort } from '../HostPort.ts';
 import { inTurn, type Job } from '../Job.ts';
 import { Publisher } from '../Publisher.ts';
 import { Run } from '../Run.ts';
 import { seekTo } from '../seekJob.ts';
 import type { PublishedRun } from '../PublishedRun.ts';
 import { stepBack, stepForward, type StepBy } from '../stepJob.ts';
+import { TrialDesk, type DeskPort, type TrialRequest } from '../trials/TrialDesk.ts';
 import type { LiveHistory } from './LiveHistory.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 import { answerRequest, type Given, type Viewer } from './viewerRequests.ts';
 
 /** Work on a replay in one turn: the live world must not wait. */
 const SLICE_MS = 4;
+/** Trials give way to real programs sooner still: they may go on for seconds. */
+const TRIAL_SLICE_MS = 1;
 /** A shorter job shows only its end, not the way. */
 const QUIET_JOB_MS = 250;
 /** A page that asks for a moment as new as this means now: its own idea of now is a little old when it says so. */
 const HEAD_US = 500_000;
 
-export interface ViewerPort extends Pick<HostPort, 'post' | 'nowMs'> {
+export interface ViewerPort extends DeskPort {
   /** Gives the live world an input, as soon as it can be carried out. */
   readonly give: (input: WorldInput) => Awaitable<Result<null, WallError>>;
 }
@@ -46,6 +48,7 @@ export class LiveViewer implements PublishedRun, Viewer {
   readonly pool = new FramePool();
   private readonly port: ViewerPort;
   private readonly history: LiveHistory;
+  private readonly desk: TrialDesk;
   /** The run in which the page looks back; null = it follows. */
   private past: Run | null = null;
   private job: Job | null = null;
@@ -60,6 +63,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.port = port;
     this.live = live;
     this.history = live.history;
+    this.desk = new TrialDesk(live.engine, port, TRIAL_SLICE_MS);
     this.repliesShown = live.world.replySeq;
     this.publisher = new Publisher(port, live.engine, this, this.pool);
   }
@@ -79,6 +83,17 @@ export class LiveViewer implements PublishedRun, Viewer {
       () => answerRequest(this, name, payload, reply),
       (text) => reply(fail({ code: 'notShown', text, params: { text } })),
     );
+  }
+
+  beginTrials(name: TrialRequest, reply: (answer: Answer<null>) => void): void {
+    const { setup, nowUs } = this.live;
+    const { world, inputs } = this.history.replayable(nowUs);
+    this.desk.begin(name, { setup, inputs, since: { world, setup } }, nowUs, reply);
+  }
+
+  /** The page is gone. */
+  close(): void {
+    this.desk.close();
   }
 
   /** An observer that throws has done no harm: only this page goes without what it was to show. */

@@ -12,6 +12,7 @@ import { readConfig } from '../readConfig.ts';
 import type { StepBy } from '../stepJob.ts';
 import type { EngineWorld } from '../Engine.ts';
 import type { Publisher } from '../Publisher.ts';
+import type { TrialRequest } from '../trials/TrialDesk.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 
 export type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
@@ -29,6 +30,8 @@ export interface Viewer {
   /** Back to the present. */
   follow(): void;
   step(by: StepBy, isBack: boolean, done: () => void): void;
+  /** In copies of the live world as it is now. */
+  beginTrials(name: TrialRequest, reply: (answer: Answer<null>) => void): void;
 }
 
 type Reply<K extends RequestName> = (answer: Answer<Requests[K][1]>) => void;
@@ -55,7 +58,8 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   },
   'run.open': refuse(NO_OPEN),
   'run.try': refuse(NO_OPEN),
-  'run.diagnose': refuse(NO_OPEN),
+  'run.diagnose': (viewer, _payload, reply) => viewer.beginTrials('run.diagnose', reply),
+  'run.survey': (viewer, _payload, reply) => viewer.beginTrials('run.survey', reply),
   'operator.foresee': refuse(NO_FORESIGHT),
   'run.openLink': refuse(NO_OPEN),
   'run.openFile': refuse(NO_OPEN),

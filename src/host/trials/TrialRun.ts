@@ -1,12 +1,18 @@
 /** A run as trials take it: a history that can be changed, and played again from a copy on the way. */
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld, HistorySink } from '../Engine.ts';
+import { isTraffic } from './deeds.ts';
+import { settingInputs } from './typed.ts';
+import { isUpheaval } from './upheavals.ts';
 
 export interface TrialRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
+  /** A live world has forgotten how it began: its inputs start at this copy, which has the settings of this setup. */
+  readonly since?: { readonly world: EngineWorld; readonly setup: RunSetup };
 }
 
 /** Work that stops here and there, so that whoever does it can look after others. */
@@ -26,6 +32,8 @@ export interface Stop {
   readonly world: EngineWorld;
   /** See `Look.noteAcks`. */
   readonly acks: Int32Array;
+  /** See `isUpheaval`; all so far. */
+  readonly upheavals: readonly TraceEvent[];
 }
 
 export interface Played extends Stop {
@@ -42,56 +50,68 @@ function silentSink(): HistorySink {
   return { events: [], isOn: false, replies: [] };
 }
 
-/** Hears what consoles are answered. */
+/** Hears what happens in a copy, and what its consoles are answered. */
 export class Listener {
   readonly sink: HistorySink = { events: [], isOn: true, replies: [] };
 
+  /** The events since it was last asked. */
+  takeEvents(): readonly TraceEvent[] {
+    return this.sink.events.splice(0);
+  }
+
   /** The replies that came since it was last asked. */
   take(): readonly ConsoleReply[] {
-    this.sink.events = [];
     return this.sink.replies.splice(0).map(({ reply }) => reply);
   }
 }
 
 export function* advance(engine: Engine, world: EngineWorld, untilUs: number): Steps<void> {
   while (engine.runEvents(world, untilUs, EVENTS_PER_STEP) === EVENTS_PER_STEP) yield;
+  yield;
+}
+
+function beginRun(engine: Engine, { setup, since }: TrialRun, sink: HistorySink): EngineWorld {
+  if (since === undefined) return engine.createWorld(setup, sink);
+  const world = engine.copyWorld(since.world, sink);
+  for (const input of settingInputs(since.setup, setup)) engine.giveInput(world, input);
+  return world;
 }
 
 /** @param from a copy to go on from; null = the start, and copies are kept on the way */
 export function* playRun(
   engine: Engine,
-  { setup, inputs }: TrialRun,
+  run: TrialRun,
   untilUs: number,
   from: Stop | null = null,
 ): Steps<Played> {
   const { look } = engine;
-  const sink = silentSink();
-  const world =
-    from === null ? engine.createWorld(setup, sink) : engine.copyWorld(from.world, sink);
+  const listener = new Listener();
+  const { sink } = listener;
+  const world = from === null ? beginRun(engine, run, sink) : engine.copyWorld(from.world, sink);
   const acks = from === null ? look.emptyAcks(world) : from.acks.slice();
+  const upheavals = [...(from?.upheavals ?? [])];
   const stops: Stop[] = [];
   const goTo = function* (atUs: number): Steps<void> {
     while (world.nowUs < atUs) {
       const second = (Math.floor(world.nowUs / SECOND_US) + 1) * SECOND_US;
       yield* advance(engine, world, Math.min(atUs, second));
       look.noteAcks(world, acks);
+      upheavals.push(...listener.takeEvents().filter(isUpheaval));
+      listener.take();
     }
   };
-  for (const { atUs, input } of inputs) {
+  for (const { atUs, input } of run.inputs) {
     if (atUs > untilUs) break;
     if (from !== null && atUs < from.nextUs) continue;
-    if (from === null && atUs - (stops.at(-1)?.nextUs ?? -Infinity) >= STOP_GAP_US) {
+    const isStop = atUs - (stops.at(-1)?.nextUs ?? -Infinity) >= STOP_GAP_US;
+    if (from === null && isStop && !isTraffic(input)) {
       yield* goTo(atUs - 1);
-      stops.push({
-        nextUs: atUs,
-        world: engine.copyWorld(world, silentSink()),
-        acks: acks.slice(),
-      });
+      const copy = engine.copyWorld(world, silentSink());
+      stops.push({ nextUs: atUs, world: copy, acks: acks.slice(), upheavals: [...upheavals] });
     }
     yield* goTo(atUs);
     engine.giveInput(world, input);
-    sink.replies = [];
   }
   yield* goTo(untilUs);
-  return { nextUs: untilUs + 1, world, acks, stops };
+  return { nextUs: untilUs + 1, world, acks, upheavals, stops };
 }

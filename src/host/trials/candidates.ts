@@ -8,14 +8,12 @@ import { asking } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { isBornReplica, type Measure } from './measureHarm.ts';
 import type { Candidate, Surprise } from './Candidate.ts';
+import { deedsAmong } from './deeds.ts';
 import { missingParts } from './missingParts.ts';
 import { settingCandidates } from './settingCandidates.ts';
 import type { Look } from '../Engine.ts';
 import type { TrialRun } from './TrialRun.ts';
 
-/** Commands that only ask or write one value. */
-const HARMLESS =
-  /^(?:set|mset|get|incr|exists|ping|info|role|dbsize|keys|scan|cluster (?:info|nodes|slots|shards)|config get|sentinel (?:get|masters?|replicas|slaves|sentinels|ckquorum))\b/i;
 /** Losses that happen to machines everywhere. */
 const LOSSES: ReadonlySet<string> = new Set([
   'node.kill',
@@ -70,22 +68,13 @@ function candidateOf(group: readonly Episode[], isUsual: boolean): Candidate {
 
 function episodesOf(inputs: readonly TimedInput[]): readonly Episode[] {
   const episodes: Episode[] = [];
-  for (const timed of inputs) {
-    const { atUs, input } = timed;
-    if (isHarmless(input)) continue;
+  for (const { timed, deed: input } of deedsAmong(inputs)) {
+    const { atUs } = timed;
     const undone = episodes.findLast(({ first }) => isUndoneBy(first, input));
     if (undone === undefined) episodes.push({ atUs, first: input, members: [timed] });
     else undone.members.push(timed);
   }
   return episodes;
-}
-
-function isHarmless(input: WorldInput): boolean {
-  if (input.type === 'console.command') return HARMLESS.test(input.argv.join(' '));
-  // A cure ends an episode; alone it harms nobody.
-  return (
-    input.type === 'console.interrupt' || input.type === 'clock.set' || input.type === 'link.heal'
-  );
 }
 
 function isUndoneBy(first: WorldInput, input: WorldInput): boolean {

@@ -2,16 +2,18 @@
  * Measures the clients' harm at a moment: a write for each group of slots is tried in a copy, and every acknowledged
  * one looked for.
  */
-import { holdsData } from '../../protocol/deployment.ts';
+import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
 import type { Harm, HarmKind } from '../../protocol/Diagnosis.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
-import { WriteFate } from '../../engine/index.ts';
+import { WriteFate, type Standing } from '../../engine/index.ts';
 import type { Engine, EngineWorld } from '../Engine.ts';
+import { deedsAmong } from './deeds.ts';
 import { advance, Listener, type Steps, type Stop, type TrialRun } from './TrialRun.ts';
+import { unrestIn, type Unrest } from './upheavals.ts';
 
-export interface Measure {
+export interface Measure extends Unrest {
   /** Slots. */
   readonly unserved: number;
   /** First word that most of them are answered; empty = nothing. */
@@ -23,24 +25,41 @@ export interface Measure {
   readonly keys: number;
   readonly replaced: readonly NodeIndex[];
   readonly uncopied: readonly NodeIndex[];
+  readonly orphaned: readonly NodeIndex[];
+  readonly openSlots: readonly number[];
 }
 
 /** Longer than a client waits for a redirection and an answer. */
 const PATIENCE_US = 2_500_000;
 const LOOK_US = 20_000;
 /** The first of consoles of their own, so that nobody else's answers are taken for theirs. */
-const FIRST_CONSOLE = 1_000;
+export const FIRST_CONSOLE = 1_000;
 /** Fewer are lost by any failover: replication is asynchronous. */
 const USUAL_LOSSES = 15;
 
 export function* measureHarm(engine: Engine, run: TrialRun, at: Stop): Steps<Measure> {
   const { servers, unserved, answer } = yield* probeService(engine, at.world);
   const fates = engine.look.writeFates(at.world, at.acks, servers);
-  const { masters, uncopied } = engine.look.standingOf(at.world);
-  const replaced = replacedMasters(run, masters);
+  const standing = engine.look.standingOf(at.world);
+  const { masters, uncopied, follows, openSlots } = standing;
+  const orphaned = orphanedMasters(run.setup, standing);
+  const former = run.since && engine.look.standingOf(run.since.world).masters;
+  const replaced = replacedMasters(run, masters).filter((node) => former?.includes(node) ?? true);
   const lost = countFate(fates, WriteFate.gone);
   const keys = fates.length - countFate(fates, WriteFate.none);
-  return { unserved, answer, fates, lost, keys, replaced, uncopied };
+  const unrest = unrestIn(at.upheavals, at.world.nowUs, run.setup, follows);
+  return {
+    unserved,
+    answer,
+    fates,
+    lost,
+    keys,
+    replaced,
+    uncopied,
+    orphaned,
+    openSlots,
+    ...unrest,
+  };
 }
 
 export interface Service {
@@ -121,7 +140,7 @@ function replacedMasters(
   masters: readonly NodeIndex[],
 ): readonly NodeIndex[] {
   const ended = new Set<NodeIndex>();
-  for (const { input } of inputs) {
+  for (const { deed: input } of deedsAmong(inputs)) {
     if (input.type === 'node.kill' || input.type === 'host.powerCut') ended.add(input.node);
     if (input.type === 'console.command' && TAKES_OFFICE.test(input.argv.join(' '))) return [];
   }
@@ -133,6 +152,25 @@ function replacedMasters(
     );
     return hasSuccessor && !ended.has(node) ? [node] : [];
   });
+}
+
+function replicasOf({ follows, states }: Standing, master: NodeIndex): number {
+  return follows.filter((one, node) => one === master && states[node] === 'up').length;
+}
+
+export function hasReplica(standing: Standing, master: NodeIndex): boolean {
+  return replicasOf(standing, master) > 0;
+}
+
+/** In a Cluster replicas move by themselves, but only to a master that has had one. */
+function orphanedMasters(setup: RunSetup, standing: Standing): readonly NodeIndex[] {
+  const { masters } = standing;
+  if (!hasSlots(setup) || masters.every((node) => replicasOf(standing, node) < 2)) return [];
+  const shardOf = (node: NodeIndex): number | undefined => setup.processes[node]?.shard;
+  const copied = new Set(
+    [...setup.processes.keys()].filter((node) => isBornReplica(setup, node)).map(shardOf),
+  );
+  return masters.filter((node) => copied.has(shardOf(node)) && !hasReplica(standing, node));
 }
 
 export function isBornReplica({ processes }: RunSetup, node: NodeIndex): boolean {
@@ -147,7 +185,7 @@ export function countFate(fates: Uint8Array, wanted: number): number {
 }
 
 /** How much of a harm there is. */
-export function amountOf(measure: Measure, { kind, node }: Pick<Harm, 'kind' | 'node'>): number {
+export function amountOf(measure: Measure, { kind, node, amount }: Harm): number {
   switch (kind) {
     case 'unserved':
       return measure.unserved;
@@ -157,10 +195,21 @@ export function amountOf(measure: Measure, { kind, node }: Pick<Harm, 'kind' | '
       return measure.replaced.includes(node) ? 1 : 0;
     case 'uncopied':
       return measure.uncopied.length;
+    case 'orphaned':
+      return measure.orphaned.includes(node) ? 1 : 0;
+    case 'open':
+      return measure.openSlots.includes(amount) ? 1 : 0;
+    case 'restless':
+    case 'flapping':
+    case 'abandoned':
+      return measure[kind]?.times ?? 0;
+    // What a program does is not in a copy.
+    case 'refused':
+      return 0;
   }
 }
 
-/** The worst first. */
+/** The worst first, and what can still be mended before what is over. */
 export function harmsIn(measure: Measure): readonly Harm[] {
   const { unserved, lost, keys, replaced, uncopied, answer } = measure;
   const harm = (kind: HarmKind, amount: number, node: NodeIndex = -1): Harm => ({
@@ -172,8 +221,14 @@ export function harmsIn(measure: Measure): readonly Harm[] {
   const isLossUnusual = lost > USUAL_LOSSES || lost * 2 > keys;
   return [
     ...(unserved > 0 ? [harm('unserved', unserved)] : []),
+    ...(['restless', 'flapping', 'abandoned'] as const).flatMap((kind) => {
+      const found = measure[kind];
+      return found === null ? [] : [harm(kind, found.times, found.node)];
+    }),
+    ...measure.openSlots.map((slot) => harm('open', slot)),
+    ...(uncopied.length > 0 ? [harm('uncopied', uncopied.length, uncopied[0])] : []),
     ...(lost > 0 && isLossUnusual ? [harm('lost', lost)] : []),
     ...replaced.map((node) => harm('replaced', 1, node)),
-    ...(uncopied.length > 0 ? [harm('uncopied', uncopied.length, uncopied[0])] : []),
+    ...measure.orphaned.map((node) => harm('orphaned', 1, node)),
   ];
 }

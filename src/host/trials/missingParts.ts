@@ -18,11 +18,12 @@ const PROTECTIONS: readonly (readonly [name: string, value: string])[] = [
 /** With more nodes one replica for each master is a run of another size. */
 const NODES_MAX = 40;
 
-export function missingParts({ setup, inputs }: TrialRun): readonly Candidate[] {
+export function missingParts({ setup, inputs, since }: TrialRun): readonly Candidate[] {
   const isCluster = hasSlots(setup);
   // A process that joined later has the number after the first ones: one more of these would be taken for it.
   const isNumberFree = inputs.every(({ input }) => input.type !== 'process.add');
-  return [...(isNumberFree ? parts(setup) : []), ...protections(setup, isCluster)];
+  const canGrow = isNumberFree && since === undefined;
+  return [...(canGrow ? parts(setup) : []), ...protections(setup, isCluster)];
 }
 
 function lack(element: Element, change: (setup: RunSetup) => RunSetup): Candidate {

@@ -1,8 +1,8 @@
 /** Everything that somebody could do now, obvious or not: what comes of it is for trials to say. */
-import { must } from '../../base/assert.ts';
-import { quoteArgument, splitWords } from '../../base/splitWords.ts';
+import { quoteArgument } from '../../base/splitWords.ts';
+import type { Standing } from '../../engine/index.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
-import type { Cause, Element, Remedy } from '../../protocol/Diagnosis.ts';
+import type { Cause, Element, Harm, Remedy } from '../../protocol/Diagnosis.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { asking, type RunSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -10,7 +10,8 @@ import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import type { Look, EngineWorld } from '../Engine.ts';
 import { evenSlots } from '../../protocol/evenSlots.ts';
 import { isBornReplica } from './measureHarm.ts';
-import { settingInstead } from './settingCandidates.ts';
+import { directivesOf, settingInstead } from './settingCandidates.ts';
+import { configSet, EVERY_RIGHT, typed, USER } from './typed.ts';
 
 /** With what it comes to, given one after the other at one moment. */
 export interface Proposal {
@@ -18,7 +19,8 @@ export interface Proposal {
   readonly inputs: readonly WorldInput[];
 }
 
-interface Scene {
+interface Scene extends Standing {
+  readonly world: EngineWorld;
   readonly setup: RunSetup;
   readonly summary: RunSummary;
   readonly look: Look;
@@ -27,42 +29,51 @@ interface Scene {
   readonly servers: readonly NodeIndex[];
   readonly sentinels: readonly NodeIndex[];
   readonly dead: readonly NodeIndex[];
-  readonly uncopied: readonly NodeIndex[];
-  readonly masters: readonly NodeIndex[];
 }
 
-/** The terminal in which people type: what is tried is what will be done. */
-const CONSOLE = 0;
 /** One by one where there are few. */
 const FEW = 4;
 
-export function remediesOf(
-  world: EngineWorld,
-  setup: RunSetup,
-  cause: Cause | null,
-  look: Look,
-): readonly Proposal[] {
+export const WAIT: Proposal = { remedy: { kind: 'wait' }, inputs: [] };
+
+function sceneOf(world: EngineWorld, setup: RunSetup, look: Look): Scene {
   const summary = look.summarize(world, []);
-  const { states, uncopied, masters } = look.standingOf(world);
-  const nodes = [...states.keys()];
-  const up = nodes.filter((node) => states[node] === 'up');
+  const standing = look.standingOf(world);
+  const nodes = [...standing.states.keys()];
+  const up = nodes.filter((node) => standing.states[node] === 'up');
   const isServer = (node: NodeIndex): boolean => holdsData(summary.nodes[node]);
-  const scene: Scene = {
+  return {
+    ...standing,
+    world,
     setup,
     summary,
     look,
     isCluster: hasSlots(setup),
     servers: up.filter(isServer),
     sentinels: up.filter((node) => !isServer(node)),
-    dead: nodes.filter((node) => states[node] === 'dead'),
-    uncopied,
-    masters,
+    dead: nodes.filter((node) => standing.states[node] === 'dead'),
   };
+}
+
+/** Each fault that is in force is undone. */
+export function repairsOf(world: EngineWorld, setup: RunSetup, look: Look): readonly Proposal[] {
+  const scene = sceneOf(world, setup, look);
+  return [...returns(scene), ...ends(scene)];
+}
+
+export function remediesOf(
+  world: EngineWorld,
+  setup: RunSetup,
+  { harm, cause }: { readonly harm: Harm; readonly cause: Cause | null },
+  look: Look,
+): readonly Proposal[] {
+  const scene = sceneOf(world, setup, look);
   const proposals = [
-    { remedy: { kind: 'wait' }, inputs: [] } as const,
+    WAIT,
     ...[...(cause?.named ?? []), ...(cause?.chain ?? [])].flatMap((one) => against(one, scene)),
     ...returns(scene),
     ...ends(scene),
+    ...(harm.kind === 'abandoned' ? insisting(harm.node, scene) : []),
     ...(scene.isCluster ? clusterCommands(scene) : aloneCommands(scene)),
   ];
   const known = new Set<string>();
@@ -72,9 +83,13 @@ export function remediesOf(
   });
 }
 
-function typed(node: NodeIndex, line: string): WorldInput {
-  const argv = must(splitWords(line), 'we quote what we type');
-  return { type: 'console.command', console: CONSOLE, node, argv, follow: false };
+/** The hand-over is ordered again, and then without waiting for the master. */
+function insisting(replica: NodeIndex, scene: Scene): readonly Proposal[] {
+  return scene.isCluster ? takeOvers([replica]) : [promote(replica, scene)];
+}
+
+function takeOvers(replicas: readonly NodeIndex[]): readonly Proposal[] {
+  return ['', ' FORCE', ' TAKEOVER'].flatMap((how) => command(`CLUSTER FAILOVER${how}`, replicas));
 }
 
 function command(line: string, nodes: readonly NodeIndex[]): readonly Proposal[] {
@@ -91,16 +106,16 @@ function set(name: string, value: string, { servers }: Scene): readonly Proposal
   ];
 }
 
-function configSet(name: string, value: string): string {
-  return `CONFIG SET ${name} ${quoteArgument(value)}`;
-}
-
 /** The remedies that an element of the cause suggests: its opposite. */
 function against(element: Element, scene: Scene): readonly Proposal[] {
   switch (element.kind) {
     case 'impatience':
       return patience(element, scene);
+    case 'unlike':
+      return [alike(element.names, scene)];
     case 'setting':
+      if (element.name.startsWith(USER))
+        return command(configSet(element.name, EVERY_RIGHT), scene.servers);
       return set(element.name, settingInstead(element.name, scene.look), scene);
     case 'unset':
       return set(element.name, element.value, scene);
@@ -113,6 +128,14 @@ function against(element: Element, scene: Scene): readonly Proposal[] {
     default:
       return [];
   }
+}
+
+/** Every server gets the directives that some have. */
+function alike(names: readonly string[], { setup, servers }: Scene): Proposal {
+  const values = directivesOf(setup);
+  const lines = names.map((name) => configSet(name, values.get(name) ?? ''));
+  const inputs = servers.flatMap((node) => lines.map((line) => typed(node, line)));
+  return { remedy: { kind: 'alike', names }, inputs };
 }
 
 /** Values of which people think, from twice the answer on: the shortest that holds leaves the quickest failover. */
@@ -151,7 +174,7 @@ function takeBack(inputs: readonly WorldInput[], scene: Scene): readonly Proposa
   }
   if (first === 'client' && second === 'pause') return command('CLIENT UNPAUSE', scene.servers);
   if (first === 'acl' && second === 'setuser')
-    return command(`ACL SETUSER ${argv[2]} on +@all ~* &*`, nodes);
+    return command(`ACL SETUSER ${argv[2]} on ${EVERY_RIGHT}`, nodes);
   return first === 'cluster' && second === 'delslots'
     ? command(`CLUSTER ADDSLOTS ${rest}`, nodes)
     : [];
@@ -196,10 +219,10 @@ function clusterCommands(scene: Scene): readonly Proposal[] {
   return [
     ...(isHomeless ? [formAnew(scene, meet)] : []),
     ...set('cluster-require-full-coverage', 'no', scene),
-    ...['', ' FORCE', ' TAKEOVER'].flatMap((how) =>
-      command(`CLUSTER FAILOVER${how}`, uncopied.slice(0, FEW)),
-    ),
+    ...takeOvers(uncopied.slice(0, FEW)),
     ...(others.length > 0 ? [meet, ...command(fix, [first])] : []),
+    // For a key that lies on both sides of an open slot.
+    ...(scene.openSlots.length > 0 ? command(`${fix} --cluster-replace`, [first]) : []),
   ];
 }
 
@@ -215,23 +238,36 @@ function formAnew({ setup, servers }: Scene, meet: Proposal): Proposal {
   return { remedy: { kind: 'form', nodes: heads }, inputs: [...slots, ...epochs, ...meet.inputs] };
 }
 
-function aloneCommands({
-  sentinels,
-  summary,
-  masters,
-  uncopied,
-  servers,
-}: Scene): readonly Proposal[] {
-  const [sentinel] = sentinels;
+function aloneCommands(scene: Scene): readonly Proposal[] {
+  const { sentinels, summary, masters, uncopied, servers } = scene;
+  // A Sentinel is asked about the master that it finds down itself.
+  const views = summary.sentinels.filter(({ node }) => sentinels.includes(node));
+  const view = views.find(({ isSdown }) => isSdown) ?? views[0];
   const [master] = masters;
-  const name = summary.sentinels.find(({ node }) => node === sentinel)?.name;
   const heirs = servers.filter((node) => !masters.includes(node));
-  const { ip, port } = summary.nodes[master ?? -1] ?? { ip: '', port: 0 };
+  const orphans = heirs.filter((node) => uncopied.includes(node));
+  const barred = heirs.filter((node) => directiveAt(node, 'replica-priority', scene) === '0');
   return [
-    ...(sentinel === undefined || name === undefined
-      ? []
-      : command(`SENTINEL FAILOVER ${name}`, [sentinel])),
-    ...(master === undefined ? [] : command(`REPLICAOF ${ip} ${port}`, uncopied)),
-    ...command('REPLICAOF NO ONE', heirs.slice(0, 1)),
+    ...(view === undefined ? [] : command('CONFIG SET replica-priority 100', barred)),
+    ...(view === undefined ? [] : command(`SENTINEL FAILOVER ${view.name}`, [view.node])),
+    ...(master === undefined ? [] : command(following(master, scene), uncopied)),
+    ...(orphans.length > 0 ? orphans : heirs).slice(0, 2).map((node) => promote(node, scene)),
   ];
+}
+
+function directiveAt(node: NodeIndex, name: string, { look, world }: Scene): string {
+  const { rows } = look.inspectNode(world, node, 'config');
+  return String(rows.find(([each]) => each === name)?.[1] ?? '');
+}
+
+function following(master: NodeIndex, { summary }: Scene): string {
+  return `REPLICAOF ${summary.nodes[master]?.ip} ${summary.nodes[master]?.port}`;
+}
+
+/** The replicas of the same master follow it. */
+function promote(node: NodeIndex, scene: Scene): Proposal {
+  const { servers, follows } = scene;
+  const siblings = servers.filter((other) => other !== node && follows[other] === follows[node]);
+  const led = siblings.map((other) => typed(other, following(node, scene)));
+  return { remedy: { kind: 'promote', node }, inputs: [typed(node, 'REPLICAOF NO ONE'), ...led] };
 }

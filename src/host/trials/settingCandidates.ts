@@ -7,6 +7,7 @@ import type { Look } from '../Engine.ts';
 import type { Candidate, Surprise } from './Candidate.ts';
 import type { Measure } from './measureHarm.ts';
 import type { TrialRun } from './TrialRun.ts';
+import { DOWN_AFTER, EVERY_RIGHT, USER } from './typed.ts';
 
 /** Directives that say what a node is, and what it copies. */
 const IDENTITY = new Set(['cluster-enabled', 'replicaof', 'port', 'bind']);
@@ -38,6 +39,7 @@ export function settingCandidates(
     ...ownValues(setup, measure, look).filter(
       ({ element }) => element.kind !== 'setting' || !isTooShort(element.name),
     ),
+    ...userRights(setup),
     ...unlikeNodes(setup),
     ...tooShort,
   ];
@@ -73,13 +75,24 @@ function ownValues(setup: RunSetup, { answer }: Measure, look: Look): readonly C
   });
 }
 
+/** A user's line is tried with every right: its passwords stay. Rights are restricted on purpose: other settings are named first. */
+function userRights(setup: RunSetup): readonly Candidate[] {
+  return [...directivesOf(setup)]
+    .filter(([name]) => name.startsWith(USER))
+    .map(([name, value]) =>
+      changing({ kind: 'setting', name, value }, 'deed', (one) =>
+        withSetting(one, name, `${value} ${EVERY_RIGHT}`),
+      ),
+    );
+}
+
 /** The value that is tried in place of the one that a directive has. */
 export function settingInstead(name: string, look: Look): string {
   return SANE[name]?.[2] ?? look.initialOf(name) ?? '';
 }
 
 /** The directives of the run; of those that nodes have for themselves, the first value stands for all. */
-function directivesOf({ config, processes }: RunSetup): ReadonlyMap<string, string> {
+export function directivesOf({ config, processes }: RunSetup): ReadonlyMap<string, string> {
   const own = processes.flatMap((one) => (holdsData(one) ? Object.entries(one.config ?? {}) : []));
   return new Map([...own.toReversed(), ...Object.entries(config)]);
 }
@@ -143,8 +156,6 @@ function impatience(setup: RunSetup, answerMs: number): readonly Candidate[] {
         }))),
   ];
 }
-
-const DOWN_AFTER = 'sentinel down-after-milliseconds ';
 
 /** A missing line means half a minute: nobody finds that too short. */
 function withDownAfter(process: ProcessSetup, ms: number): ProcessSetup {

@@ -1,103 +1,96 @@
-/** Tries the next half minute with something done now. */
+/** Tries the next half minute with something done now, and judges it by the harm that it was to end. */
 import { WriteFate } from '../../engine/index.ts';
 import { WATCHED_US, type Harm, type Remedy, type Trial } from '../../protocol/Diagnosis.ts';
-import type { Engine, EngineWorld } from '../Engine.ts';
-import { countFate, probeService, type Measure } from './measureHarm.ts';
+import type { Engine } from '../Engine.ts';
+import { countFate, hasReplica } from './measureHarm.ts';
 import type { Proposal } from './remediesOf.ts';
-import { advance, Listener, type Steps, type Stop } from './TrialRun.ts';
+import type { Steps } from './TrialRun.ts';
+import { countChanged, watchFuture, type Present, type Watched } from './watchFuture.ts';
 
 const SECOND_US = 1_000_000;
-/** Once everything is served it is looked at less often: does it last? */
-const LOOKS_AGAIN_S = 10;
 /** The share of lost writes that makes a remedy of what brings them back. */
 const BROUGHT = 0.1;
-/** The first words tell why. */
-const REFUSAL_CHARS_MAX = 120;
-/** Redirections and a late answer are no outage. */
-const ERRORS_MAX = 0.05;
+/** What was under way may still happen once; after this there must be calm. */
+const SETTLING_US = 10 * SECOND_US;
 
-export interface Patient {
-  readonly at: Stop;
-  /** The clients' service now. */
-  readonly measure: Measure;
-  readonly harm: Harm;
+export interface Patient extends Present {
+  /** Null = there is none: whatever leaves everything served helps. */
+  readonly harm: Harm | null;
+}
+
+/** With the keys that masters hold in the end. */
+export interface CountedTrial {
+  readonly trial: Trial;
+  readonly keys: number;
 }
 
 export function* tryRemedy(
   engine: Engine,
-  { at, measure, harm }: Patient,
+  patient: Patient,
   { remedy, inputs }: Proposal,
-): Steps<Trial> {
-  const listener = new Listener();
-  const world = engine.copyWorld(at.world, listener.sink);
-  const given = inputs.map((input) => engine.giveInput(world, input));
-  const refused = given.flatMap((answer) => (answer.ok ? [] : [answer.error.text]));
-  const { isServed, outages, errors, fates } = yield* watch(engine, world, listener, at.acks);
-  const left = fates ?? measure.fates;
-  const changed = (from: number, to: number): number =>
-    left.reduce((n, fate, key) => n + (measure.fates[key] === from && fate === to ? 1 : 0), 0);
-  const brings = changed(WriteFate.gone, WriteFate.readable);
-  const helps = {
-    unserved: isServed,
-    lost: brings > harm.amount * BROUGHT,
-    // A master that was replaced stays so.
-    replaced: false,
-    uncopied: engine.look.standingOf(world).uncopied.length < harm.amount,
-  };
-  return {
+): Steps<CountedTrial> {
+  const { at, measure, harm } = patient;
+  const watched = yield* watchFuture(engine, patient, inputs, WATCHED_US);
+  const { future, fates, world } = watched;
+  const brings = countChanged(measure.fates, fates, [WriteFate.gone], WriteFate.readable);
+  // The ledger judges no write while nobody serves: it would charge a remedy with what was lost before.
+  const isLedgerExact = harm?.kind !== 'unserved' || measure.keys === 0;
+  const judgedLost = engine.look.outcome(world).lost - engine.look.outcome(at.world).lost;
+  const costs = Math.max(future.costs, isLedgerExact ? judgedLost : 0);
+  const trial: Trial = {
+    ...future,
     remedy,
-    inputs,
-    servedAfterUs: isServed ? (outages.at(-1)?.[1] ?? 0) : -1,
-    outages,
-    helps: helps[harm.kind],
-    lost: countFate(left, WriteFate.gone),
-    costs:
-      changed(WriteFate.readable, WriteFate.gone) + changed(WriteFate.unreachable, WriteFate.gone),
+    helps: future.servedAfterUs >= 0 && isEnded(engine, patient, watched, brings),
+    costs,
+    lost: Math.max(costs, countFate(fates, WriteFate.gone)),
     brings,
-    refusal: [...refused, ...errors][0] ?? '',
+    refusal: watched.refusals[0] ?? '',
   };
+  return { trial, keys: engine.look.standingOf(world).keys };
 }
 
-interface Watched {
-  readonly isServed: boolean;
-  readonly outages: readonly (readonly [number, number])[];
-  /** Errors that consoles were answered. */
-  readonly errors: readonly string[];
-  /**
-   * The fates of all writes when everything was served first: later, clients have written many of them anew. Null = it
-   * never was.
-   */
-  readonly fates: Uint8Array | null;
-}
-
-function* watch(
-  engine: Engine,
-  world: EngineWorld,
-  listener: Listener,
-  acks: Int32Array,
-): Steps<Watched> {
-  const { look } = engine;
-  const startUs = world.nowUs;
-  const outages: [number, number][] = [];
-  const errors: string[] = [];
-  let fates: Uint8Array | null = null;
-  let isServed = false;
-  for (let second = 1; second * SECOND_US <= WATCHED_US; second++) {
-    const sinceUs = second * SECOND_US;
-    yield* advance(engine, world, startUs + sinceUs);
-    for (const { kind, text } of listener.take())
-      if (kind === 'error') errors.push(text.trim().slice(0, REFUSAL_CHARS_MAX));
-    const clients = look.clientSecond(world);
-    const isQuiet = clients.errors <= clients.ok * ERRORS_MAX;
-    if (isServed && isQuiet && second % LOOKS_AGAIN_S !== 0) continue;
-    const service = isQuiet || clients.ok === 0 ? yield* probeService(engine, world) : null;
-    isServed = service?.unserved === 0;
-    const last = outages.at(-1);
-    if (isServed) fates ??= service && look.writeFates(world, acks, service.servers);
-    else if (last !== undefined && last[1] === sinceUs - SECOND_US) last[1] = sinceUs;
-    else outages.push([sinceUs - SECOND_US, sinceUs]);
+function isEnded(engine: Engine, { at, harm }: Patient, watched: Watched, brings: number): boolean {
+  const standing = engine.look.standingOf(watched.world);
+  const { uncopied, masters, openSlots } = standing;
+  const isCalm = (wanted: string): boolean =>
+    watched.upheavals.every(
+      ({ kind, atUs }) => kind !== wanted || atUs < at.world.nowUs + SETTLING_US,
+    );
+  switch (harm?.kind) {
+    case undefined:
+    case 'unserved':
+      return true;
+    case 'restless':
+      return isCalm('role.master');
+    case 'flapping':
+      return isCalm('repl.lost') && !uncopied.includes(harm.node);
+    case 'abandoned':
+      return masters.includes(harm.node);
+    case 'open':
+      return !openSlots.includes(harm.amount);
+    case 'orphaned':
+      return hasReplica(standing, harm.node);
+    case 'lost':
+      return brings > harm.amount * BROUGHT;
+    case 'uncopied':
+      return uncopied.length < harm.amount;
+    // A master that was replaced stays so, and a program as it is.
+    case 'replaced':
+    case 'refused':
+      return false;
   }
-  return { isServed, outages, errors, fates };
+}
+
+/**
+ * Of the writes of real programs nobody keeps a list, and the ledger waits for a dead master that may have them. So a remedy
+ * is charged with the keys that another one leaves, and it does not.
+ */
+export function chargeKeys(tried: readonly CountedTrial[]): readonly Trial[] {
+  const most = Math.max(0, ...tried.map(({ keys }) => keys));
+  return tried.map(({ trial, keys }) => {
+    const more = trial.helps ? Math.max(0, most - keys - trial.costs) : 0;
+    return { ...trial, costs: trial.costs + more, lost: trial.lost + more };
+  });
 }
 
 /** What somebody would rather wait than do. A network or a disk is seldom theirs to mend. */
@@ -106,6 +99,8 @@ const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   restart: 0,
   set: 0,
   command: 0,
+  alike: 0,
+  promote: 0,
   askForAddress: 0,
   meet: 0,
   form: 0,
@@ -113,9 +108,18 @@ const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   healLinks: 10,
 };
 
+/** Serving with slots missing, or giving a user every right, helps and leaves a trouble of its own. */
+const STOPGAP = /^(?:cluster-require-full-coverage|ACL SETUSER)/;
+const STOPGAP_S = 5;
+
+function effortOf(remedy: Remedy): number {
+  const words = remedy.kind === 'set' ? remedy.name : remedy.kind === 'command' ? remedy.line : '';
+  return STOPGAP.test(words) ? STOPGAP_S : EFFORT_S[remedy.kind];
+}
+
 /** Served and kept first; then what asks for the least, and comes the soonest. */
 export function rankTrials(trials: readonly Trial[]): readonly Trial[] {
   const costOf = ({ helps, servedAfterUs, costs, brings, remedy }: Trial): number =>
-    (helps ? 0 : 1e12) + (costs - brings) * 1e6 + servedAfterUs / SECOND_US + EFFORT_S[remedy.kind];
+    (helps ? 0 : 1e12) + (costs - brings) * 1e6 + servedAfterUs / SECOND_US + effortOf(remedy);
   return trials.toSorted((a, b) => costOf(a) - costOf(b));
 }

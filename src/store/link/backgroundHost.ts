@@ -3,24 +3,21 @@
  * asked for something.
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
+import { FINDINGS } from './findings.ts';
 import { WorkerLink, type EventSink, type WallPort } from './WorkerLink.ts';
 
 let makePort: (() => WallPort) | null = null;
 let link: WorkerLink | null = null;
-let hear: EventSink['diagnosis'] = () => {};
 
 /** Only runs of the page's own can be worked on: the history of a live world is with its bridge. */
 export function provideBackgroundHost(make: () => WallPort): void {
   makePort = make;
 }
 
-/** @param listener hears what is found out on the way */
 export function askInBackground<K extends RequestName>(
   name: K,
   payload: Requests[K][0],
-  listener: EventSink['diagnosis'],
 ): Promise<Answer<Requests[K][1]>> {
-  hear = listener;
   try {
     link ??= makePort && new WorkerLink(makePort(), SINK, () => (link = null));
   } catch {
@@ -40,7 +37,7 @@ const SINK: EventSink = {
   trace: ignore,
   'clients.seconds': ignore,
   branches: ignore,
-  diagnosis: (known) => hear(known),
+  ...FINDINGS,
   'console.reply': ignore,
   problem: ignore,
   crashed: ignore,

@@ -4,6 +4,7 @@ import { applyTrace } from '../trace.ts';
 import { applyClientSeconds } from '../clientSeconds.ts';
 import { applyConsoleReply } from '../console/consoleLog.ts';
 import { applyTransport } from './applyTransport.ts';
+import { FINDINGS } from './findings.ts';
 import { FrameBuffer } from './FrameBuffer.ts';
 import { isolateNames } from '../isolateNames.ts';
 import { notify } from '../notices.ts';
@@ -54,8 +55,7 @@ const SINK: EventSink = {
   trace: ({ events, reset, droppedBefore }) => applyTrace(events, reset, droppedBefore),
   'clients.seconds': applyClientSeconds,
   branches: (branches) => runStore.setState({ branches }),
-  // The host of the open run is never asked for one.
-  diagnosis: () => {},
+  ...FINDINGS,
   'console.reply': applyConsoleReply,
   problem: ({ text }) => notify('problem', 'bad', { text }, text),
   crashed: (crash) => runStore.setState({ phase: 'crashed', crash }),

@@ -1,6 +1,8 @@
 import { useT } from '../../i18n/useT.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { runStore, useRun } from '../../store/run.ts';
+import { showSafety } from '../../story/showSafety.ts';
+import { Button } from '../../ui/Button.tsx';
 import styles from './Anatomy.module.css';
 import { exposedSentence } from './exposedSentence.ts';
 
@@ -12,9 +14,16 @@ export function Exposed() {
     JSON.stringify(summary?.exposed.map((one) => ({ ...one, ageUs: 0, keys: 0 })) ?? []),
   );
   const { summary } = runStore.getState();
-  return summary?.exposed.map((one) => (
-    <p key={one.id} className={styles.cause}>
-      {exposedSentence(one, nameOf, t)}
-    </p>
-  ));
+  return (
+    <>
+      {summary?.exposed.map((one) => (
+        <p key={one.id} className={styles.cause}>
+          {exposedSentence(one, nameOf, t)}
+        </p>
+      ))}
+      <Button title={t('safety.how')} onClick={showSafety}>
+        {t('safety.ask')}
+      </Button>
+    </>
+  );
 }

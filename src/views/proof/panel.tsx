@@ -1,3 +1,4 @@
+import { isLasting } from '../../story/findings.ts';
 import { later } from '../../ui/later.tsx';
 import type { Panel } from '../Panel.ts';
 
@@ -7,8 +8,7 @@ export const panel: Panel = {
   name: 'proof',
   tab: 'Why',
   place: { at: 'cover' },
-  isFor: ({ diagnosis }) =>
-    diagnosis !== null && diagnosis.harm !== null && diagnosis.passesAfterUs < 0,
+  isFor: ({ diagnosis }) => isLasting(diagnosis),
   hasControls: true,
   render: () => <Proof />,
 };

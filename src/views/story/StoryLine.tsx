@@ -7,11 +7,10 @@ import { EVERYONE, lookThrough, showCentreTab, useLayout } from '../../store/lay
 import { runFault } from '../../store/runFault.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { isToldByTrials } from '../../story/isToldByTrials.ts';
+import { isToldByTrials, needsRemedy, warningOf } from '../../story/findings.ts';
 import { aimOf, offerOn, useSelection } from '../../store/selection.ts';
 import { showLoss } from '../../store/showLoss.ts';
 import type { Offer } from '../../story/offers.ts';
-import { CURE_STEPS, cure, type CureStep } from '../../story/cures.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
@@ -25,6 +24,8 @@ import { useStory, type PageStory } from './useStory.ts';
 
 const LearnOffer = later(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
 const Proven = later(() => import('./Proven.tsx').then((part) => part.Proven));
+const Aside = later(() => import('./Proven.tsx').then((part) => part.Aside));
+const Warning = later(() => import('./Warning.tsx').then((part) => part.Warning));
 const SlowMotion = later(() => import('./SlowMotion.tsx').then((part) => part.SlowMotion));
 
 /**
@@ -82,8 +83,19 @@ function StorySentence() {
   const told = useSettled(JSON.stringify({ text, offers: story.offers }), READ_MS);
   const { text: shown, offers } = JSON.parse(told) as Pick<PageStory, 'offers'> & { text: string };
   const isProven = useRun(({ diagnosis }) => isToldByTrials(diagnosis, story.code));
-  useAim(isSlow || isProven ? [] : offers);
-  if (isProven) return <Proven />;
+  const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
+  const isWarned = useRun(({ survey }) => warningOf(survey) !== null) && intro !== null;
+  useAim(isSlow || isProven || isWarned ? [] : offers);
+  if (isWarned) return <Warning />;
+  const why = offers.filter(({ deed }) => deed === 'why' || deed === 'openSlot');
+  if (isAcute)
+    return (
+      <Proven told={isProven ? null : shown}>
+        {why.map((offer) => (
+          <OfferButton key={offer.deed} offer={offer} cast={cast} />
+        ))}
+      </Proven>
+    );
   return (
     <>
       {/* Spoken as it goes on: what others see on the Stage. */}
@@ -96,6 +108,7 @@ function StorySentence() {
       {(isSlow ? [] : offers).map((offer) => (
         <OfferButton key={`${offer.deed}/${offer.node}`} offer={offer} cast={cast} />
       ))}
+      {!isSlow && <Aside offers={offers} />}
       {offers.length === 0 && !isSlow && <GoOn />}
       {(isFirst || isLeft) && <LearnOffer />}
     </>
@@ -160,10 +173,6 @@ function isFormStep(deed: Offer['deed']): deed is FormStep {
   return FORM_STEPS.some((step) => step === deed);
 }
 
-function isCure(deed: Offer['deed']): deed is CureStep {
-  return CURE_STEPS.some((step) => step === deed);
-}
-
 const KEYS: Partial<Record<Offer['deed'], string>> = { kill: 'K', restart: 'R', heal: 'H' };
 
 function OfferButton({ offer, cast }: { readonly offer: Offer; readonly cast: Cast }) {
@@ -181,7 +190,6 @@ function OfferButton({ offer, cast }: { readonly offer: Offer; readonly cast: Ca
     if (deed === 'why') showLoss();
     else if (deed === 'openSlot') showCentreTab('slots');
     else if (isFormStep(deed)) void formCluster(deed);
-    else if (isCure(deed)) void cure(deed, node);
     else void runFault(deed, node < 0 ? undefined : [node]);
   };
   return (

@@ -134,11 +134,6 @@ const OFFERS = {
   meet: 'story.offerMeet',
   slots: 'story.offerSlots',
   replicas: 'story.offerReplicas',
-  promote: 'story.offerPromote',
-  allow: 'story.offerAllow',
-  force: 'story.offerForce',
-  reunite: 'story.offerReunite',
-  patience: 'story.offerPatience',
   openSlot: 'story.offerOpenSlot',
   why: 'story.offerWhy',
 } as const;

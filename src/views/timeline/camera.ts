@@ -12,6 +12,7 @@ import {
 } from '../../charts/time/TimeView.ts';
 import type { TimeBounds, TimeView } from '../../charts/time/TimeView.ts';
 import { runStore } from '../../store/run.ts';
+import { futureStore } from '../../store/time/future.ts';
 import { runClock } from '../../store/time/runClock.ts';
 
 export interface Camera {
@@ -22,6 +23,10 @@ export interface Camera {
 
 /** Shorter stretches of causes are shown with what surrounds them. */
 const SPAN_LEAST_US = 1_000_000;
+
+/** While what became of a copy is shown right of now, it has this share of a longer view. */
+const FUTURE_SHARE = 0.45;
+const SPAN_WITH_FUTURE_US = 40_000_000;
 
 const AT_START: Camera = {
   view: { fromUs: 0, toUs: FOLLOWED_SPAN_US },
@@ -37,11 +42,21 @@ runStore.subscribe(({ generation, transport }, former) => {
   if (transport.speed !== former.transport.speed) magnify(transport.speed);
 });
 
+futureStore.subscribe(({ shown }, former) => {
+  if ((shown === null) !== (former.shown === null)) magnify(runStore.getState().transport.speed);
+});
+
 /** Slow time is looked at more closely, fast time from further away; whoever has stopped following chose. */
 function magnify(speed: number): void {
   if (!cameraStore.getState().isFollowing) return;
-  const around = { fromUs: 0, toUs: spanAtSpeed(speed) };
-  cameraStore.setState({ view: followView(around, runClock().nowUs, bounds()) });
+  const hasFuture = futureStore.getState().shown !== null;
+  const around = { fromUs: 0, toUs: hasFuture ? SPAN_WITH_FUTURE_US : spanAtSpeed(speed) };
+  cameraStore.setState({ view: follow(around, runClock().nowUs) });
+}
+
+function follow(view: TimeView, nowUs: number): TimeView {
+  const margin = futureStore.getState().shown === null ? undefined : FUTURE_SHARE;
+  return followView(view, nowUs, bounds(), margin);
 }
 
 export function useCamera<T>(select: (camera: Camera) => T): T {
@@ -58,7 +73,7 @@ export function currentView(): TimeView {
   const { nowUs, headUs } = runClock();
   // Looking back, the view stays where it is: a scrub must not drag its own ground along.
   if (!isFollowing || (nowUs < headUs && nowUs <= view.toUs)) return view;
-  const moved = followView(view, nowUs, bounds());
+  const moved = follow(view, nowUs);
   if (moved.fromUs !== view.fromUs) cameraStore.setState({ view: moved });
   return moved;
 }

@@ -11,6 +11,7 @@ import { currentView } from './camera.ts';
 import { drawAxis } from './drawAxis.ts';
 import { drawBands } from './drawBands.ts';
 import { drawFaults } from './drawFaults.ts';
+import { drawFuture } from './drawFuture.ts';
 import { drawGutter } from './drawGutter.ts';
 import { drawLaneWords } from './drawLaneWords.ts';
 import type { LaneWords } from './drawLaneWords.ts';
@@ -48,6 +49,7 @@ export function drawTimeline(surface: Surface, words: TimelineWords): void {
   const sentinels = model.lanes.filter(isSentinelLane).length;
   const others = Math.max(1, model.lanes.length - sentinels - 1);
   const facts = { others, sentinels, shards: model.shards.length };
+  drawFuture(plot, { view, widthPx: plot.width, headUs, rows, shardOk }, facts);
   clipLanes(plot, rows.lanes.yPx, rows.lanes.heightPx, () => {
     drawBands(plot, drawnShapes, facts, 'lanes');
     drawLaneWords(plot, drawnShapes, words);

@@ -3,9 +3,10 @@ import { isolate } from '../../base/isolate.ts';
 import { appendTrace } from '../../charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeCard, RunSummary } from '../../protocol/Summary.ts';
 import { topologyOf } from '../../store/countSetup.ts';
 import { inputsOfBranch, runStore } from '../../store/run.ts';
+import { futureStore } from '../../store/time/future.ts';
 import { traceStore } from '../../store/trace.ts';
 
 let model: TimelineModel | null = null;
@@ -15,14 +16,13 @@ let fed = 0;
 
 /** Null until a run is open. */
 export function traceModel(): TimelineModel | null {
-  const { summary, generation, setup } = runStore.getState();
+  const { summary, generation } = runStore.getState();
   const { list, epoch } = traceStore.getState();
   if (summary === null) return null;
   const wanted = `${generation}/${epoch}/${summary.nodes.length}/${summary.shards.length}`;
   const known = list.dropped + list.events.length;
   if (model === null || wanted !== builtFor || known < fed) {
-    model = createTimelineModel(summary, setup !== null && topologyOf(setup).start === 'strangers');
-    beginJoined(model, summary.nodes);
+    model = emptyModel(summary);
     builtFor = wanted;
     fed = list.dropped;
   }
@@ -30,6 +30,17 @@ export function traceModel(): TimelineModel | null {
   if (known > fed) appendTrace(model, list.events, Math.max(0, fed - list.dropped));
   fed = known;
   return model;
+}
+
+/** Lanes for the nodes of the open run, before any event. */
+export function emptyModel(summary: RunSummary): TimelineModel {
+  const { setup } = runStore.getState();
+  const empty = createTimelineModel(
+    summary,
+    setup !== null && topologyOf(setup).start === 'strangers',
+  );
+  beginJoined(empty, summary.nodes);
+  return empty;
 }
 
 /** Nodes that joined have no past before that. */
@@ -41,7 +52,7 @@ function beginJoined({ lanes }: TimelineModel, nodes: readonly NodeCard[]): void
   }
 }
 
-/** Differs whenever the model does. */
+/** Differs whenever the model does, or the future that is drawn behind it. */
 export function traceStamp(): string {
-  return `${builtFor}/${fed}`;
+  return `${builtFor}/${fed}/${futureStore.getState().changes}`;
 }

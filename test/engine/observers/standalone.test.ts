@@ -8,7 +8,12 @@ test('servers outside cluster mode are shown: roles, links, data, everything a p
   const bench = new LiveBench({ replicas: 1 }, { hasHistory: true });
   const told: ToPage[] = [];
   const viewer = new LiveViewer(
-    { nowMs: () => 0, post: (one) => void told.push(one), give: () => never() },
+    {
+      nowMs: () => 0,
+      post: (one) => void told.push(one),
+      give: () => never(),
+      schedule: () => never(),
+    },
     bench.world,
   );
   const ask = (name: string, payload: unknown) => {

@@ -24,6 +24,7 @@ class Page {
     const port = {
       nowMs: () => this.clockMs,
       post: (message: ToPage) => void this.told.push(message),
+      schedule: () => {},
       // As a bridge does: first the world catches up with the wall clock.
       give: (input: Parameters<typeof world.give>[0]) => {
         bench.run(1);

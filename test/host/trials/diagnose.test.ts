@@ -1,29 +1,14 @@
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../../src/host/engineDoor.ts';
-import { diagnose } from '../../../src/host/trials/diagnose.ts';
-import { finish } from '../../../src/host/trials/TrialRun.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
-import { at, cluster, EVERY_NODE, incident, typed, watched, type Incident } from './incidents.ts';
+import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
+import { ENDLESS_SYNC } from '../../../src/scenarios/replication/copies.ts';
+import { diagnosed, helpful, last } from './diagnosed.ts';
+import { at, cluster, EVERY_NODE, incident, plain, typed, watched } from './incidents.ts';
 
 const kill = (node: number) => ({ type: 'node.kill', node }) as const;
 const back = (node: number, files: 'kept' | 'lost') =>
   ({ type: 'node.restart', node, files }) as const;
-
-/** All that was told, the last of it whole. */
-function diagnosed({ setup, inputs, atUs }: Incident): readonly Diagnosis[] {
-  const told: Diagnosis[] = [];
-  finish(diagnose(engineDoor, { setup, inputs }, atUs, (known) => told.push(known)));
-  return told;
-}
-
-function last(one: Incident): Diagnosis {
-  const known = diagnosed(one).at(-1);
-  if (known?.isComplete !== true) throw new Error('a diagnosis ends');
-  return known;
-}
-
-const helpful = ({ trials }: Diagnosis) =>
-  trials.filter(({ helps }) => helps).map(({ remedy }) => remedy);
 
 test('a healthy cluster has no harm', () => {
   expect(last(incident(cluster(), 10))).toMatchObject({ harm: null, cause: null, trials: [] });
@@ -116,4 +101,101 @@ test('only an empty replica is back: promoting it would serve, and starting the 
   expect(second?.remedy).toMatchObject({ kind: 'command', line: 'SENTINEL FAILOVER mymaster' });
   expect(second).toMatchObject({ helps: true, brings: 0 });
   expect(second?.lost).toBeGreaterThan(1_000);
+});
+
+test('a plain master without files is dead: promoting a replica keeps all, and the other one follows it', () => {
+  const known = last(incident(plain(2), 20, at(10, kill(0))));
+  expect(known.trials[0]).toMatchObject({
+    remedy: { kind: 'promote', node: 1 },
+    helps: true,
+    costs: 0,
+  });
+  expect(known.trials[0]?.inputs).toMatchObject([
+    { node: 1, argv: ['REPLICAOF', 'NO', 'ONE'] },
+    { node: 2, argv: ['REPLICAOF', '10.0.0.2', '7001'] },
+  ]);
+});
+
+test('nodes that all moved are told where the others are', () => {
+  const moved = EVERY_NODE.map((node) => ({ ...back(node, 'kept'), address: 'new' }) as const);
+  const known = last(incident(cluster(), 20, at(10, ...EVERY_NODE.map(kill)), at(11, ...moved)));
+  expect(known.cause?.named).toMatchObject([{ kind: 'atNewAddress' }]);
+  expect(helpful(known)[0]).toMatchObject({ kind: 'meet' });
+});
+
+test('hasty Sentinels replace one master after the other, until they wait longer', () => {
+  const slow = at(10, { type: 'network.latency', latencyUs: 200_000 });
+  const known = last(
+    incident(watched(2, { downAfterMs: 300, failoverTimeoutMs: 3_000 }), 40, slow),
+  );
+  expect(known.harm?.kind).toBe('restless');
+  expect(known.cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 300, answerMs: 400 }]);
+  expect(helpful(known)[0]).toMatchObject({ kind: 'set', name: 'down-after-milliseconds' });
+  expect(helpful(known)).not.toContainEqual({ kind: 'wait' });
+});
+
+test('a hand-over that times out: why the replica never caught up, and the order that does not wait', () => {
+  const cut = {
+    type: 'link.cut',
+    from: [0],
+    to: [3],
+    ways: 'both',
+    clients: false,
+    plane: 'data',
+  } as const;
+  const known = last(incident(cluster(), 17, at(10, cut), at(11, typed(3, 'CLUSTER FAILOVER'))));
+  expect(known.harm).toMatchObject({ kind: 'abandoned', node: 3 });
+  expect(known.cause?.chain).toMatchObject([{ inputs: [cut] }, { inputs: [{ node: 3 }] }]);
+  const forced = known.trials.find(
+    ({ remedy }) => 'line' in remedy && remedy.line.endsWith('FORCE'),
+  );
+  expect(forced?.helps).toBe(true);
+  expect(forced?.costs).toBe(98);
+});
+
+test('while nothing lasts, undoing a fault is tried, too: healing costs what the cut-off master took', () => {
+  const cut = {
+    type: 'link.cut',
+    from: [0],
+    to: [1, 2, 3, 4, 5],
+    ways: 'both',
+    clients: false,
+  } as const;
+  const { repairs, trials } = last(incident(watched(2), 30, at(10, cut)));
+  const healed = [...repairs, ...trials].find(({ remedy }) => remedy.kind === 'healLinks');
+  expect(healed?.costs).toBeGreaterThan(100);
+
+  const replica = last(incident(cluster(), 15, at(10, kill(3))));
+  expect(replica.harm).toBeNull();
+  expect(replica.repairs).toMatchObject([{ remedy: { kind: 'restart', nodes: [3] }, costs: 0 }]);
+});
+
+test('a program that does not follow: the same writes as it sends them, in cluster mode, and at other nodes', () => {
+  const asking = Array.from({ length: 40 }, (_, n) => at(10 + n / 10, typed(0, `SET user:${n} x`)));
+  const known = last(incident(cluster(), 14, ...asking));
+  expect(known.cause?.named).toEqual([
+    { kind: 'program', id: 'notFollowing', node: 0, error: 'MOVED' },
+  ]);
+  expect(known.asked.map(({ node, follows, answered }) => [node, follows, answered])).toEqual([
+    [0, false, 94],
+    [0, true, 300],
+    [1, false, 101],
+    [2, false, 105],
+    [3, false, 0],
+  ]);
+});
+
+test('in a large cluster fewer remedies are tried, and it is told how many were not', () => {
+  const known = last(incident(cluster({}, 1, 21), 9, at(5, ...[0, 21, 24, 25].map(kill))));
+  expect(known.trials).toHaveLength(8);
+  expect(known.untried).toBeGreaterThan(0);
+});
+
+test('writes of many pipelines that overtake each other are no loss', () => {
+  const [choice] = ENDLESS_SYNC.choices;
+  const setup =
+    choice !== undefined && 'topology' in choice.setup ? expandSetup(choice.setup) : choice?.setup;
+  expect(
+    last({ setup: setup as RunSetup, inputs: choice?.inputs ?? [], atUs: 5_999_999 }).harm,
+  ).toBeNull();
 });

@@ -3,7 +3,7 @@ import { expandSetup } from '../../../src/protocol/expandSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { SENTINELS, WATCHED } from '../../../src/scenarios/watched.ts';
+import { PLAIN, SENTINELS, WATCHED } from '../../../src/scenarios/watched.ts';
 
 export interface Incident {
   readonly setup: RunSetup;
@@ -24,11 +24,12 @@ export function typed(node: number, line: string): WorldInput {
 export function cluster(
   config: Readonly<Record<string, string>> = {},
   replicasPerMaster = 1,
+  masters = 3,
 ): RunSetup {
   const { topology } = DEFAULT_SETUP;
   return expandSetup({
     ...DEFAULT_SETUP,
-    topology: { ...topology, replicasPerMaster },
+    topology: { ...topology, masters, replicasPerMaster },
     config: { ...DEFAULT_SETUP.config, ...config },
   });
 }
@@ -44,6 +45,10 @@ export function watched(
     topology: { ...topology, replicasPerMaster, sentinels: { ...SENTINELS, ...sentinels } },
     config: { ...WATCHED.config, ...config },
   });
+}
+
+export function plain(replicasPerMaster: number): RunSetup {
+  return expandSetup({ ...PLAIN, topology: { ...PLAIN.topology, replicasPerMaster } });
 }
 
 export function incident(

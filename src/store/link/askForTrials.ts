@@ -1,0 +1,24 @@
+/** Has the open run tried as it is now: by the second worker, or by the bridge whose world it is. */
+import type { Answer } from '../../protocol/messages.ts';
+import { inputsOfBranch, runStore } from '../run.ts';
+import { askInBackground } from './backgroundHost.ts';
+import { hearers, type Finding, type Hearers } from './findings.ts';
+import { askHost } from './link.ts';
+
+const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
+
+/** @param hear is told what is found out on the way */
+export function askForTrials<K extends Finding>(
+  finding: K,
+  hear: Hearers[K],
+): Promise<Answer<null>> {
+  const { setup, isLive, transport } = runStore.getState();
+  const name: (typeof REQUESTS)[Finding] = REQUESTS[finding];
+  hearers[finding] = hear;
+  if (isLive || setup === null) return askHost(name, null);
+  return askInBackground(name, {
+    setup,
+    inputs: inputsOfBranch(),
+    atUs: Math.floor(transport.nowUs),
+  });
+}

@@ -1,0 +1,57 @@
+import { useState, type ComponentProps } from 'react';
+import { useT } from '../i18n/useT.ts';
+import type { Trial } from '../protocol/Diagnosis.ts';
+import { nameOf } from '../store/nodeNames.ts';
+import { doRemedy } from '../story/doRemedy.ts';
+import { Button } from '../ui/Button.tsx';
+import { Modal } from '../ui/Modal.tsx';
+import { sayOutcome, sayRemedy } from './diagnosisWords.ts';
+import styles from './Tried.module.css';
+
+interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
+  readonly trial: Trial;
+}
+
+/** Does what was tried. If that cost writes, it asks again first. */
+export function RemedyButton({ trial, look, ...rest }: Props) {
+  const t = useT();
+  const [isAsking, setAsking] = useState(false);
+  const act = (): void => {
+    setAsking(false);
+    void doRemedy(trial);
+  };
+  return (
+    <>
+      <Button
+        {...rest}
+        look={trial.costs > 0 ? 'danger' : (look ?? 'plain')}
+        onClick={({ currentTarget }) => {
+          // The button may be gone in a moment: who works by keyboard must not start from the top again.
+          currentTarget.closest('section')?.focus();
+          if (trial.costs > 0) setAsking(true);
+          else act();
+        }}
+      />
+      <Modal
+        open={isAsking}
+        onClose={() => setAsking(false)}
+        title={t('proof.loseTitle')}
+        intro={t('proof.outcomeOf', {
+          remedy: sayRemedy(trial.remedy, nameOf, t),
+          outcome: sayOutcome(trial, t),
+        })}
+        closeLabel={t('proof.close')}
+        width={440}
+      >
+        <div className={styles.choice}>
+          <Button data-autofocus onClick={() => setAsking(false)}>
+            {t('proof.loseNo')}
+          </Button>
+          <Button look="danger" onClick={act}>
+            {t('proof.loseYes', { count: trial.costs })}
+          </Button>
+        </div>
+      </Modal>
+    </>
+  );
+}

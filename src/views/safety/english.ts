@@ -1,0 +1,33 @@
+/** Words for a survey: what would come of losing each node, machine and site. */
+export const english = {
+  tab: 'Is it safe?',
+  ask: 'What if something is lost?',
+  how: 'Loses each node, machine and site once, in a copy of this run',
+  all: 'What else?',
+  trying: 'Each node, machine and site is being lost in a copy.',
+  failing: 'Writes fail as it is: no loss was tried.',
+  safe_one: 'Writes come back after the one loss that was tried, within {{seconds}} s.',
+  safe_other:
+    'Writes come back after each of the {{count}} losses that were tried, within {{seconds}} s.',
+  warnNode: 'Nothing stands in for {{place}}; lose it, and {{then}}.',
+  warnMasters: '{{some}} of {{all}} masters stand on {{place}}; lose it, and {{then}}.',
+  warnTogether: '{{nodes}} stand together on {{place}}; lose it, and {{then}}.',
+  thenNobody: 'nobody writes',
+  thenSome_one: '{{count}} slot takes no writes',
+  thenSome_other: '{{count}} slots take no writes',
+  once: 'One loss at a time, each tried once. With another seed the seconds differ, and a write that was on its way may be lost.',
+  kill: 'Kill {{place}}',
+  lose: 'Lose {{place}}',
+  with: '{{loss}} ({{nodes}})',
+  allFail: 'No write succeeds any more.',
+  someFail: 'Writes to {{count}} slots go on failing.',
+  back: 'Writes succeed again after {{seconds}} s.',
+  harmless: 'Tried, and no write fails',
+  served: 'all served',
+} as const;
+
+declare module '../../i18n/translate.ts' {
+  interface PageWords {
+    readonly safety: typeof english;
+  }
+}

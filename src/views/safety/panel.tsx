@@ -1,0 +1,19 @@
+import { later } from '../../ui/later.tsx';
+import type { Panel } from '../Panel.ts';
+
+const Safety = later(() => import('./Safety.tsx').then((part) => part.Safety));
+
+export const panel: Panel = {
+  name: 'safety',
+  tab: 'Is it safe?',
+  place: { at: 'cover' },
+  isFor: ({ survey }) => survey !== null,
+  hasControls: true,
+  render: () => <Safety />,
+  commands: (t) => [
+    {
+      name: t('safety.ask'),
+      run: () => void import('../../story/showSafety.ts').then((part) => part.showSafety()),
+    },
+  ],
+};

@@ -1,0 +1,63 @@
+/** A survey in words: what is lost, and what comes of it. */
+import { SLOT_COUNT } from '../base/slotCount.ts';
+import { isolate } from '../base/isolate.ts';
+import type { T } from '../i18n/useT.ts';
+import type { Place, Risk, Survey } from '../protocol/Survey.ts';
+import type { NodeIndex } from '../protocol/WorldInput.ts';
+import { sayNodes } from './diagnosisWords.ts';
+
+type NameOf = (node: NodeIndex) => string;
+
+function sayPlace({ kind, name, nodes }: Place, nameOf: NameOf, t: T): string {
+  return kind === 'node' ? sayNodes(nodes, nameOf, t) : isolate(name);
+}
+
+/** As a deed: "Lose 10.0.0.22". */
+export function sayLoss(place: Place, nameOf: NameOf, t: T): string {
+  return t(place.kind === 'node' ? 'safety.kill' : 'safety.lose', {
+    place: sayPlace(place, nameOf, t),
+  });
+}
+
+/** With those who stand there. */
+export function sayRow(place: Place, nameOf: NameOf, t: T): string {
+  const loss = sayLoss(place, nameOf, t);
+  return place.kind === 'node'
+    ? loss
+    : t('safety.with', { loss, nodes: sayNodes(place.nodes, nameOf, t) });
+}
+
+/** Of a loss after which slots stay without service. @param masters of the whole deployment */
+export function sayWarning(
+  { place, unserved }: Risk,
+  masters: number,
+  nameOf: NameOf,
+  t: T,
+): string {
+  const then =
+    unserved < SLOT_COUNT ? t('safety.thenSome', { count: unserved }) : t('safety.thenNobody');
+  const about = { place: sayPlace(place, nameOf, t), then };
+  if (place.kind === 'node') return t('safety.warnNode', about);
+  if (place.masters.length > 1)
+    return t('safety.warnMasters', { ...about, some: place.masters.length, all: masters });
+  return t('safety.warnTogether', { ...about, nodes: sayNodes(place.nodes, nameOf, t) });
+}
+
+/** The answer to "is it safe?" as far as it is known. */
+export function sayVerdict(survey: Survey, nameOf: NameOf, t: T): string {
+  const { risks, isServed, isComplete, masters } = survey;
+  const [worst] = risks;
+  if (!isServed) return t('safety.failing');
+  if (worst !== undefined && worst.unserved > 0) return sayWarning(worst, masters, nameOf, t);
+  if (!isComplete) return t('safety.trying');
+  const seconds = Math.max(0, ...risks.map(({ servedAfterUs }) => servedAfterUs)) / 1_000_000;
+  return t('safety.safe', { count: risks.length, seconds });
+}
+
+export function sayRisk({ unserved, servedAfterUs, costs }: Risk, t: T): string {
+  const served =
+    unserved > 0 || servedAfterUs < 0
+      ? t(unserved < SLOT_COUNT ? 'safety.someFail' : 'safety.allFail', { count: unserved })
+      : t('safety.back', { seconds: servedAfterUs / 1_000_000 });
+  return costs > 0 ? `${served} ${t('proof.costs', { count: costs })}` : served;
+}

@@ -1,0 +1,67 @@
+/** Draws, pale and right of now, what became of a copy in which something was tried: as if it were done now. */
+import { appendTrace } from '../../charts/timeline/appendTrace.ts';
+import { layoutTimeline, type TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
+import { ShapeList } from '../../charts/timeline/ShapeList.ts';
+import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
+import { timeToPx } from '../../charts/time/TimeView.ts';
+import { runStore } from '../../store/run.ts';
+import { futureStore, type ShownFuture } from '../../store/time/future.ts';
+import { traceStore } from '../../store/trace.ts';
+import type { Surface } from '../../ui/LiveCanvas.tsx';
+import { withAlpha } from '../../ui/withAlpha.ts';
+import { drawBands } from './drawBands.ts';
+import { emptyModel } from './traceModel.ts';
+
+/** Share of the paper's colour that lies over it. */
+const VEIL = 0.55;
+const LABEL_GAP_PX = 44;
+
+const shapes = new ShapeList();
+const models = new WeakMap<ShownFuture, TimelineModel>();
+
+export function drawFuture(
+  plot: Surface,
+  space: TimelineSpace,
+  facts: Parameters<typeof drawBands>[2],
+): void {
+  const { shown } = futureStore.getState();
+  const model = shown && modelOf(shown);
+  const { view, headUs, rows, widthPx } = space;
+  const left = timeToPx(view, headUs, widthPx);
+  if (shown === null || model === null || left >= widthPx) return;
+  const sinceUs = headUs - shown.atUs;
+  const earlier = { fromUs: view.fromUs - sinceUs, toUs: view.toUs - sinceUs };
+  layoutTimeline(model, { ...space, view: earlier, headUs: shown.atUs + shown.forUs }, shapes);
+  const { context: c, palette } = plot;
+  for (const part of ['lanes', 'clients'] as const) {
+    const { yPx, heightPx } = rows[part];
+    c.save();
+    c.beginPath();
+    c.rect(left, yPx, widthPx - left, heightPx);
+    c.clip();
+    drawBands(plot, shapes, facts, part);
+    c.fillStyle = withAlpha(palette.colour['paper-2'], VEIL);
+    c.fillRect(left, yPx, widthPx - left, heightPx);
+    c.restore();
+  }
+  c.font = `600 11px ${palette.sans}`;
+  c.textAlign = 'left';
+  c.textBaseline = 'middle';
+  c.fillStyle = palette.colour.ink;
+  c.fillText(shown.label, left + LABEL_GAP_PX, rows.faults.yPx + rows.faults.heightPx / 2);
+}
+
+/** The run up to the copy, and the copy from there. */
+function modelOf(shown: ShownFuture): TimelineModel | null {
+  const { summary } = runStore.getState();
+  const known = models.get(shown);
+  if (known !== undefined || summary === null) return known ?? null;
+  const model = emptyModel(summary);
+  appendTrace(
+    model,
+    traceStore.getState().list.events.filter(({ atUs }) => atUs <= shown.atUs),
+  );
+  appendTrace(model, shown.events);
+  models.set(shown, model);
+  return model;
+}

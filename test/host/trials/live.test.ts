@@ -1,0 +1,89 @@
+/** A live world is tried in copies of its own recent past, between the turns in which it serves real programs. */
+import { expect, test } from 'vitest';
+import { LiveViewer } from '../../../src/host/live/LiveViewer.ts';
+import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
+import type { ToPage } from '../../../src/protocol/messages.ts';
+import { LiveBench } from '../../support/liveWorld.ts';
+import { helpful } from './diagnosed.ts';
+
+function watch({ world }: LiveBench) {
+  const told: ToPage[] = [];
+  const waiting: (() => void)[] = [];
+  let clockMs = 0;
+  const viewer = new LiveViewer(
+    {
+      nowMs: () => (clockMs += 0.1),
+      post: (message) => void told.push(message),
+      schedule: (_delayMs, turn) => void waiting.push(turn),
+      give: (input) => world.give(input),
+    },
+    world,
+  );
+  viewer.receive({ id: 1, name: 'run.diagnose', payload: null });
+  return { viewer, told, waiting };
+}
+
+function diagnosed(bench: LiveBench): Diagnosis {
+  const before = bench.world.engine.hashWorld(bench.world.world);
+  const { told, waiting } = watch(bench);
+  expect(waiting).toHaveLength(1);
+  while (waiting.length > 0) waiting.shift()?.();
+  expect(told.at(-1)).toMatchObject({ kind: 'answer', answer: { ok: true } });
+  // Nothing of the copies reaches the world, or a program.
+  expect(bench.world.engine.hashWorld(bench.world.world)).toBe(before);
+  expect(bench.world.takeOutside()).toEqual([]);
+  return (told.at(-2) as { readonly payload: Diagnosis }).payload;
+}
+
+const resp = (line: string): string => {
+  const words = line.split(' ');
+  return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
+};
+
+const CLUSTER = { mode: 'cluster', masters: 3, replicas: 1 } as const;
+
+test('a command of a real program is found as the cause, and taken back', () => {
+  const bench = new LiveBench(CLUSTER, { hasHistory: true });
+  bench.connect(1).ask(resp('CONFIG SET min-replicas-to-write 2'));
+  bench.run(3_000);
+  const known = diagnosed(bench);
+  expect(known.harm).toMatchObject({ kind: 'unserved', answer: 'NOREPLICAS' });
+  expect(known.cause?.named).toMatchObject([
+    { kind: 'deed', inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'min-replicas-to-write', '2'] }] },
+  ]);
+  expect(helpful(known)[0]).toEqual({ kind: 'set', name: 'min-replicas-to-write', value: '0' });
+});
+
+test('a setting is found by changing it in the oldest copy, long after the start is forgotten', () => {
+  const bench = new LiveBench({ ...CLUSTER, nodeTimeoutMs: 500 }, { hasHistory: true });
+  bench.world.history.forgetPast(bench.world.world);
+  bench.run(1_000);
+  bench.give({ type: 'network.latency', latencyUs: 300_000 });
+  bench.run(5_000);
+  expect(diagnosed(bench).cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 500 }]);
+});
+
+test('the keys of real programs are counted: promoting an empty replica costs what its dead master has', () => {
+  const bench = new LiveBench({ replicas: 1, config: { appendonly: 'yes' } }, { hasHistory: true });
+  const program = bench.connect();
+  for (const key of ['a', 'b', 'c', 'd', 'e']) program.ask(resp(`SET ${key} v`));
+  bench.run(2_000);
+  bench.give({ type: 'node.kill', node: 1 });
+  bench.give({ type: 'node.kill', node: 0 });
+  bench.give({ type: 'node.restart', node: 1, files: 'lost' });
+  bench.run(3_000);
+  const helping = diagnosed(bench).trials.filter(({ helps }) => helps);
+  expect(helping).toMatchObject([
+    { remedy: { kind: 'restart', nodes: [0] }, costs: 0 },
+    { remedy: { kind: 'promote', node: 1 }, costs: 5 },
+  ]);
+});
+
+test('the work ends with the page that asked for it', () => {
+  const bench = new LiveBench(CLUSTER, { hasHistory: true });
+  const { viewer, told, waiting } = watch(bench);
+  viewer.close();
+  waiting.shift()?.();
+  expect(waiting).toEqual([]);
+  expect(told.at(-1)).toMatchObject({ answer: { ok: false, error: { code: 'replaced' } } });
+});
