@@ -34,9 +34,9 @@ export function sayWarning(
   nameOf: NameOf,
   t: T,
 ): string {
-  const then =
+  const outcome =
     unserved < SLOT_COUNT ? t('safety.thenSome', { count: unserved }) : t('safety.thenNobody');
-  const about = { place: sayPlace(place, nameOf, t), then };
+  const about = { place: sayPlace(place, nameOf, t), outcome };
   if (place.kind === 'node') return t('safety.warnNode', about);
   if (place.masters.length > 1)
     return t('safety.warnMasters', { ...about, some: place.masters.length, all: masters });

@@ -74,7 +74,11 @@ export function noteLoad(world: World, server: ServerState): void {
   const untilUs = loadedUntilUs(world, server);
   if (untilUs < 0 || id === NO_ID) return;
   const untilMs = Math.floor(untilUs / 1000);
-  lineage.descents.set(server.replication.replId, { from: id, upTo: end, untilMs });
+  const { replId } = server.replication;
+  lineage.descents.set(replId, { from: id, upTo: end, untilMs });
+  // A replica that calls at once makes it rename this history before anybody has looked.
+  const reign = world.ledger.reigns.current[server.process] as number;
+  lineage.named[server.process] = { id: replId, reign, end: Infinity };
 }
 
 /** How much of that history the server's data set holds. */

@@ -9,9 +9,9 @@ export const english = {
   safe_one: 'Writes come back after the one loss that was tried, within {{seconds}} s.',
   safe_other:
     'Writes come back after each of the {{count}} losses that were tried, within {{seconds}} s.',
-  warnNode: 'Nothing stands in for {{place}}; lose it, and {{then}}.',
-  warnMasters: '{{some}} of {{all}} masters stand on {{place}}; lose it, and {{then}}.',
-  warnTogether: '{{nodes}} stand together on {{place}}; lose it, and {{then}}.',
+  warnNode: 'Nothing stands in for {{place}}; lose it, and {{outcome}}.',
+  warnMasters: '{{some}} of {{all}} masters stand on {{place}}; lose it, and {{outcome}}.',
+  warnTogether: '{{nodes}} stand together on {{place}}; lose it, and {{outcome}}.',
   thenNobody: 'nobody writes',
   thenSome_one: '{{count}} slot takes no writes',
   thenSome_other: '{{count}} slots take no writes',
