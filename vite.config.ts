@@ -6,12 +6,21 @@ import { foldConstants } from './scripts/foldConstants.mjs';
 import { lessonPages } from './scripts/lessonPages.mjs';
 import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
 import { openingFile } from './scripts/openingFile.mjs';
+import { runPictures } from './scripts/runPictures.mjs';
 import { LESSONS } from './src/lessons/courses.ts';
+import { picturedRuns } from './src/scenarios/picturedRuns.ts';
 
 /** `base: './'` lets one build be served under any path; the worker is an ES module like the page. */
 export default defineConfig({
   base: './',
-  plugins: [react(), contentSecurityPolicy(), openingFile(), lessonPages(LESSONS), offlineFiles()],
+  plugins: [
+    react(),
+    contentSecurityPolicy(),
+    openingFile(),
+    runPictures(picturedRuns()),
+    lessonPages(LESSONS),
+    offlineFiles(),
+  ],
   worker: {
     format: 'es',
     plugins: () => [foldConstants(), constantFunctions()],

@@ -120,8 +120,8 @@ async function scrubToPaint(page) {
  * @param {readonly [masters: number, replicas: number]} size
  */
 async function framesInFailover(page, [masters, replicas]) {
-  await page.getByRole('button', { name: /^Scenario:/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Your own setup…' }).click();
+  await page.getByRole('button', { name: 'Lessons and runs' }).click();
+  await page.getByRole('button', { name: 'Your own setup…' }).click();
   const form = page.getByRole('dialog', { name: 'Your own setup' });
   await form.getByLabel('Masters', { exact: true }).fill(String(masters));
   await form.getByLabel('Replicas of each').fill(String(replicas));

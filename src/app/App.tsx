@@ -19,11 +19,10 @@ import { listenForKeys } from './shortcuts.ts';
 
 const CrashNotice = later(() => import('./CrashNotice.tsx').then((part) => part.CrashNotice));
 const LinkNotice = later(() => import('./LinkNotice.tsx').then((part) => part.LinkNotice));
-const OfferedItems = later(() => import('./OfferedRuns.tsx').then((part) => part.OfferedItems));
 const EmbedFrame = later(() => import('./EmbedFrame.tsx').then((part) => part.EmbedFrame));
 const EmbeddedRun = later(() => import('./EmbedFrame.tsx').then((part) => part.EmbeddedRun));
 const LessonLayout = later(() => import('./LessonLayout.tsx').then((part) => part.LessonLayout));
-const ScenarioLine = later(() => import('./OfferedRuns.tsx').then((part) => part.ScenarioLine));
+const ScenarioLine = later(() => import('./ScenarioLine.tsx').then((part) => part.ScenarioLine));
 
 /** The page: bar, panels, dialogs; or what replaces the panels while no run is open. */
 export function App({ onRestart }: { readonly onRestart: () => void }) {
@@ -43,9 +42,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
         {t('app.skip')}
       </a>
       <div className={styles.page}>
-        {!isInLesson && !EMBEDDING && (
-          <TopBar offered={<OfferedItems />} line={<ScenarioLine />} isNarrow={isNarrow} />
-        )}
+        {!isInLesson && !EMBEDDING && <TopBar line={<ScenarioLine />} isNarrow={isNarrow} />}
         <LinkNotice />
         <CrashNotice />
         <MissingParts />

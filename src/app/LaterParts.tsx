@@ -14,6 +14,7 @@ const ShareDialog = later(() =>
 const HelpDialog = later(() =>
   import('../views/help/HelpDialog.tsx').then((part) => part.HelpDialog),
 );
+const Start = later(() => import('./Start.tsx').then((part) => part.Start));
 const Palette = later(() => import('./Palette.tsx').then((part) => part.Palette));
 const HarmWatch = later(() => import('./HarmWatch.ts').then((part) => part.HarmWatch));
 const Notices = later(() => import('./Notices.tsx').then((part) => part.Notices));
@@ -27,6 +28,7 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       <SetupDialog />
       <ShareDialog />
       <HelpDialog panels={PANELS} />
+      <Start isNarrow={isNarrow} />
       <Palette />
       <HarmWatch />
       <Notices isNarrow={isNarrow} />

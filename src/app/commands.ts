@@ -8,6 +8,7 @@ import { OFFERED } from '../scenarios/offered.ts';
 import { chooseRunFile } from '../files/openJson.ts';
 import { FAULT_ACTIONS, OFFERS } from '../store/faultActions.ts';
 import {
+  canOpenStart,
   layoutStore,
   lookThrough,
   openDialog,
@@ -125,6 +126,9 @@ function pageCommands(t: T): readonly Command[] {
       keys: 'Z',
       run: () => setPresenting(!layoutStore.getState().isPresenting),
     },
+    ...(canOpenStart()
+      ? [{ name: t('topbar.start'), keys: 'G', run: () => openDialog('start') }]
+      : []),
     { name: t('topbar.custom'), run: () => openDialog('setup') },
     { name: t('topbar.share'), run: () => openDialog('share') },
     { name: t('topbar.openFile'), run: chooseRunFile },

@@ -4,6 +4,7 @@
  */
 import { setSpeed, wantedSpeed } from '../store/actions.ts';
 import {
+  canOpenStart,
   layoutStore,
   lookThrough,
   EVERYONE,
@@ -93,6 +94,7 @@ const FAULT_LETTERS = Object.fromEntries(
 const LETTERS: Readonly<Record<string, () => void>> = {
   ...FAULT_LETTERS,
   d: () => setDrawingWall(!layoutStore.getState().isDrawingWall),
+  g: () => canOpenStart() && openDialog('start'),
   z: () => setPresenting(!layoutStore.getState().isPresenting),
   '.': () => step(false),
   ',': () => step(true),

@@ -1,4 +1,5 @@
 /** Runs and lessons that somebody kept in a file. */
+import { chooseFiles } from './chooseFiles.ts';
 import { readJsonFile } from './jsonFile.ts';
 import { notify } from '../store/notices.ts';
 import { hasNoText } from './decodeText.ts';
@@ -11,14 +12,7 @@ export async function openJson(file: File): Promise<void> {
 
 /** Lets the person choose a run or a lesson. */
 export function chooseRunFile(): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.accept = '.json,application/json';
-  input.addEventListener('change', () => {
-    const [file] = input.files ?? [];
-    if (file) void openJson(file);
-  });
-  input.click();
+  chooseFiles('.json,application/json', ([file]) => file && void openJson(file));
 }
 
 /** More than a lesson has; a run may be longer. */

@@ -2,7 +2,9 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
+import { EMBEDDING } from './embedding.ts';
 import { recallOneOf, recallText, remember } from './remembered.ts';
+import { runStore } from './run.ts';
 
 export const INSPECTOR_TABS = [
   'overview',
@@ -12,7 +14,7 @@ export const INSPECTOR_TABS = [
   'config',
   'log',
 ] as const;
-export const DIALOGS = ['setup', 'share', 'help', 'palette', 'partition'] as const;
+export const DIALOGS = ['start', 'setup', 'share', 'help', 'palette', 'partition'] as const;
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
 
@@ -84,6 +86,11 @@ export function setPresenting(isPresenting: boolean): void {
 
 export function openDialog(dialog: DialogName | null): void {
   layoutStore.setState({ dialog });
+}
+
+/** The sheet of lessons and runs. An article shows what its author chose, and a bridge has its own world. */
+export function canOpenStart(): boolean {
+  return EMBEDDING === null && !runStore.getState().isLive;
 }
 
 export function setDrawingWall(isDrawingWall: boolean): void {

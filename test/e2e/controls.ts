@@ -68,6 +68,21 @@ export async function command(page: Page, name: string): Promise<void> {
   await expect(box).toBeHidden();
 }
 
+/** Opens the sheet of lessons and runs by its button. */
+export async function openSheet(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'Lessons and runs' }).click();
+  const sheet = page.getByRole('dialog', { name: 'Lessons and runs' });
+  await expect(sheet).toBeVisible();
+  return sheet;
+}
+
+/** Opens an offered run by its card. */
+export async function chooseRun(page: Page, name: string): Promise<void> {
+  const sheet = await openSheet(page);
+  await sheet.getByRole('region', { name: 'Runs' }).getByRole('button', { name }).click();
+  await expect(page.getByTestId('run-name')).toContainText(name);
+}
+
 export function speedUp(page: Page): Promise<void> {
   return command(page, 'Speed: 10×');
 }

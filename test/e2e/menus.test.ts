@@ -1,33 +1,30 @@
 import { expect } from '@playwright/test';
-import { openRunning } from './controls.ts';
+import { chooseRun, openRunning } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test('once a scenario is chosen Space pauses it; a menu that is left returns to its button', async ({
+test('once a scenario is chosen Space pauses it; the sheet that is left returns to its button', async ({
   page,
 }) => {
   await openRunning(page);
-  const menu = page.getByRole('button', { name: /^Scenario:/ });
-  await menu.click();
-  await page.getByRole('menuitem', { name: 'Cluster, to watch' }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'A master dies' }).click();
+  await chooseRun(page, 'A master dies and comes back');
   await expect(page.getByText('In a moment A dies.')).toBeVisible();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
-  await expect(page.getByRole('menu')).toBeHidden();
+  await expect(page.getByRole('dialog')).toBeHidden();
 
-  await menu.focus();
+  const button = page.getByRole('button', { name: 'Lessons and runs' });
+  await button.focus();
   await page.keyboard.press('Enter');
+  await expect(page.getByRole('searchbox')).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(menu).toBeFocused();
+  await expect(button).toBeFocused();
 });
 
 test('a scenario is told in a line, and its switch begins the run with the other setting', async ({
   page,
 }) => {
   await openRunning(page);
-  await page.getByRole('button', { name: /^Scenario:/ }).click();
-  await page.getByRole('menuitem', { name: 'Sentinel, what went wrong' }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Two Sentinels' }).click();
+  await chooseRun(page, 'Two Sentinels');
   await expect(page.getByText('Two machines, a Sentinel on each')).toBeVisible();
   const sentinels = page.locator('[data-node]').filter({ hasText: /^S\d/ });
   await expect(sentinels).toHaveCount(2);

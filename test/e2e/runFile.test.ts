@@ -47,9 +47,7 @@ test('a run that is too long for a link empties the address bar and is kept as a
   await page.keyboard.press('Escape');
   await page.goBack();
   await expect(page).toHaveURL(/#s2\./);
-  await expect(
-    page.getByRole('button', { name: 'Scenario: 3 masters, 1 replica each' }),
-  ).toBeVisible();
+  await expect(page.getByTestId('run-name')).toHaveText('3 masters, 1 replica each');
 });
 
 test('a file is chosen from the menu; a bad one is refused with its cause and changes nothing', async ({
@@ -61,8 +59,7 @@ test('a file is chosen from the menu; a bad one is refused with its cause and ch
   const text = readFileSync(await (await download).path(), 'utf8');
   const choose = async (content: string): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
-    await page.getByRole('button', { name: /^Scenario:/ }).click();
-    await page.getByRole('menuitem', { name: 'Open a saved run…' }).click();
+    await command(page, 'Open a saved run…');
     const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(content) };
     await (await chooser).setFiles(file);
   };

@@ -13,8 +13,8 @@ import {
 import { test } from './fixtures.ts';
 
 async function openForm(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: /^Scenario:/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Your own setup…' }).click();
+  await page.getByRole('button', { name: 'Lessons and runs' }).click();
+  await page.getByRole('button', { name: 'Your own setup…' }).click();
   return page.getByRole('dialog', { name: 'Your own setup' });
 }
 

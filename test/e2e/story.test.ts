@@ -1,5 +1,14 @@
 import { expect } from '@playwright/test';
-import { command, openRunning, replies, rowOf, runUntil, speedUp, storyOf } from './controls.ts';
+import {
+  chooseRun,
+  command,
+  openRunning,
+  replies,
+  rowOf,
+  runUntil,
+  speedUp,
+  storyOf,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 
 test('who follows the suggestions loses a master, gets it back, and learns how writes are lost', async ({
@@ -23,9 +32,7 @@ test('who follows the suggestions loses a master, gets it back, and learns how w
 
 test('a scenario to watch plays by itself and is told meanwhile', async ({ page }) => {
   await openRunning(page);
-  await page.getByRole('button', { name: /^Scenario/ }).click();
-  await page.getByRole('menuitem', { name: 'Cluster, to watch' }).click();
-  await page.getByRole('menuitemcheckbox', { name: /cut off and loses writes/ }).click();
+  await chooseRun(page, 'cut off and loses writes');
   const story = storyOf(page);
 
   await expect(story).toContainText('In a moment A is cut off');

@@ -4,7 +4,7 @@ import { LESSONS } from '../../src/lessons/courses.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import type { Said } from '../../src/lessons/Lesson.ts';
 import { sayStep } from '../../src/lessons/sayStep.ts';
-import { sayFigure } from '../../src/views/lesson/useSaid.ts';
+import { sayFigure } from '../../src/views/useSaid.ts';
 import { claimsIn, isUnread, refute } from '../support/lessonWalk/claimsIn.ts';
 import { walkLesson, type Stop } from '../support/lessonWalk/walkLesson.ts';
 

@@ -56,8 +56,10 @@ collectOffered('ranks', 'Of two replicas the fresher one wins', 20);
 collectOffered('emptyRestart', 'A master comes back without its data', 18);
 
 async function openForm(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: /^Scenario:/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: /^Your own (cluster|setup)…$/ }).click();
+  // The first releases had a menu where later ones have a sheet.
+  const name = /^Your own (cluster|setup)…$/;
+  await page.getByRole('button', { name: /^(Scenario:|Lessons and runs)/ }).click();
+  await page.getByRole('menuitemcheckbox', { name }).or(page.getByRole('button', { name })).click();
   return page.getByRole('dialog', { name: /^Your own (cluster|setup)$/ });
 }
 

@@ -16,6 +16,8 @@ export const english = {
     'The system does not give this node port {{port}}: another program has it, or this user may not open it. Restart the node at another address.',
   linkTooLong:
     'This run is too long for a link, so the address bar is empty. Save the run as a file instead.',
+  storageFull: 'The storage of this browser is full: this run is not kept. Save it as a file.',
+  keptGone: 'This browser does not have that run any more.',
   untilNone: 'None came within {{seconds}} s: the run stands still here.',
   fileOther: 'This is not a run that Slotscope saved.',
   fileDamaged: 'This file is damaged: it ends too early, or was changed.',

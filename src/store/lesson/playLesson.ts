@@ -24,7 +24,7 @@ import { appendEntry } from '../console/consoleLog.ts';
 import { layoutStore } from '../layout.ts';
 import { LESSON_SEED, lessonStore } from './lesson.ts';
 import type { LessonAddress } from './lessonAddress.ts';
-import { markDone } from './lessonsDone.ts';
+import { markBegun, markDone } from './lessonsDone.ts';
 import { askHost } from '../link/link.ts';
 import { notify } from '../notices.ts';
 import { runStore } from '../run.ts';
@@ -293,6 +293,7 @@ function show(mine: Visit, state: LessonState): void {
   if (state.phase === 'told' && !isMeasured)
     slowMotionStore.setState({ beats: [STANDING], stills: [] });
   if (isAtEnd(state) && !hasFailed(state)) markDone(state.lesson.name);
+  else if (!isBrought) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
 
 /** While somebody reads nothing is pointed out on the Stage. */

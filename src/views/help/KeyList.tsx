@@ -58,6 +58,7 @@ function pageKeys(t: T, panels: readonly Panel[]): Rows {
     ['D', t('help.key_wall')],
     ['/', t('help.key_console')],
     ['Ctrl C', t('help.key_interrupt')],
+    ['G', t('topbar.start')],
     ['Z', t('topbar.present')],
     ['Esc', t('help.key_escape')],
     ['Ctrl K', t('help.key_palette')],

@@ -13,7 +13,7 @@ import { Button } from '../../ui/Button.tsx';
 import { Extras } from './Extras.tsx';
 import styles from './LessonBar.module.css';
 import { Truth } from './Truth.tsx';
-import { useSaid } from './useSaid.ts';
+import { useSaid } from '../useSaid.ts';
 
 /** Below the sentence: a question with its answers, things to do, or what became of an answer. */
 export function Asked({ state }: { readonly state: LessonState }) {

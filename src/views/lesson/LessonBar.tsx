@@ -1,11 +1,11 @@
-import { ChevronLeft, CircleHelp, Presentation, X } from 'lucide-react';
+import { ChevronLeft, CircleHelp, LayoutGrid, Presentation, X } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import { useT, type T } from '../../i18n/useT.ts';
 import { placeOf } from '../../lessons/courses.ts';
 import type { Said } from '../../lessons/Lesson.ts';
 import { truthOf, type LessonState } from '../../lessons/LessonState.ts';
 import { sayStep } from '../../lessons/sayStep.ts';
-import { openDialog, setPresenting, useLayout } from '../../store/layout.ts';
+import { canOpenStart, openDialog, setPresenting, useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { goBack, goToStep, leaveLesson } from '../../store/lesson/playLesson.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -14,7 +14,7 @@ import { Asked } from './Asked.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
-import { sayFigure, useLanguage, useSaid } from './useSaid.ts';
+import { sayFigure, useLanguage, useSaid } from '../useSaid.ts';
 
 /**
  * Tells in one sentence what is going on, with what is asked of the learner, and one button that always leads on.
@@ -90,6 +90,14 @@ function Head({ state }: { readonly state: LessonState }) {
           keys="PgUp"
           icon={<ChevronLeft size={16} />}
           onClick={() => void goBack()}
+        />
+      )}
+      {canOpenStart() && (
+        <IconButton
+          label={t('topbar.start')}
+          keys="G"
+          icon={<LayoutGrid size={16} />}
+          onClick={() => openDialog('start')}
         />
       )}
       <span className={styles.room}>

@@ -15,7 +15,7 @@ import { askMissed, goOn, goToStep, openLesson } from '../../store/lesson/playLe
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './LessonBar.module.css';
-import { useSaid } from './useSaid.ts';
+import { useSaid } from '../useSaid.ts';
 
 /** One filled button: whatever comes next. */
 export function MainButton({ state }: { readonly state: LessonState }) {

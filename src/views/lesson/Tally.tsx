@@ -3,7 +3,7 @@ import { useLesson } from '../../store/lesson/lesson.ts';
 import { goToStep } from '../../store/lesson/playLesson.ts';
 import { claimsOf, useVerdicts } from './tallyVerdicts.ts';
 import styles from './Tally.module.css';
-import { useSaid } from './useSaid.ts';
+import { useSaid } from '../useSaid.ts';
 
 /** In a lesson of many claims: which of them the runs have struck out so far, and which stand. */
 export function Tally() {

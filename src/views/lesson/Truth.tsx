@@ -4,7 +4,7 @@ import { ownAnswer, truthOf, type LessonState } from '../../lessons/LessonState.
 import { figuresIn, REPLY, sayStep } from '../../lessons/sayStep.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import styles from './LessonBar.module.css';
-import { sayFigure, useSaid } from './useSaid.ts';
+import { sayFigure, useSaid } from '../useSaid.ts';
 
 /** One's own answer beside what happened: no score, no colour of shame. */
 export function Truth({ state }: { readonly state: LessonState }) {

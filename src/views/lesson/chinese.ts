@@ -6,7 +6,6 @@ export const chinese: Translated<typeof english> = {
   qrOnlyHere: '这个地址只有本机能打开，手机打不开。请加上 --host 启动页面，再打开它给出的地址。',
   qrBrought: '这个课程来自你自己的文件：想一起看的人也需要这个文件。',
   unsure: '我不确定',
-  course: '课程：{{title}}',
   label: '课程',
   steps: '第 {{at}} 步，共 {{of}} 步',
   coming: '正在前往第 {{at}} 步，共 {{of}} 步……',

@@ -4,7 +4,6 @@ export const english = {
     'Phones cannot open this address, only this computer can. Start the page with --host, and open the address that it prints.',
   qrBrought: 'This lesson is a file of yours: whoever wants to follow needs the file, too.',
   unsure: 'I am not sure',
-  course: 'Lessons: {{title}}',
   label: 'Lesson',
   steps: 'Step {{at}} of {{of}}',
   coming: 'On the way to step {{at}} of {{of}} …',

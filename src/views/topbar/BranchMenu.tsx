@@ -5,7 +5,7 @@ import { switchBranch } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
-import styles from './ScenarioMenu.module.css';
+import styles from './BranchMenu.module.css';
 
 /** The histories of this run: the main one and every change that was made in its past. */
 export function BranchMenu() {

@@ -20,13 +20,5 @@ export interface OfferedScenario {
 }
 
 export interface OfferedGroup {
-  readonly name:
-    | 'toBreak'
-    | 'cluster'
-    | 'operate'
-    | 'mishaps'
-    | 'replication'
-    | 'sentinel'
-    | 'incidents';
   readonly scenarios: readonly OfferedScenario[];
 }

@@ -4,22 +4,20 @@ import { BranchMenu } from './BranchMenu.tsx';
 import { Clock } from './Clock.tsx';
 import { LedgerCount } from './LedgerCount.tsx';
 import { PageButtons } from './PageButtons.tsx';
-import { ScenarioMenu } from './ScenarioMenu.tsx';
 import { SeedButton } from './SeedButton.tsx';
 import { SpeedSlider } from './SpeedSlider.tsx';
+import { StartButton } from './StartButton.tsx';
 import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 
 interface TopBarProps {
-  /** Items of the menu: the runs that are offered. */
-  readonly offered: ReactNode;
   /** The line about the open scenario; below everything else. */
   readonly line: ReactNode;
   readonly isNarrow: boolean;
 }
 
 /** Names the run, its time, speed and branch; and has the page's own switches. */
-export function TopBar({ offered, line, isNarrow }: TopBarProps) {
+export function TopBar({ line, isNarrow }: TopBarProps) {
   const t = useT();
   return (
     <header
@@ -29,7 +27,7 @@ export function TopBar({ offered, line, isNarrow }: TopBarProps) {
     >
       <div className={styles.line}>
         <h1 className={styles.brand}>Slotscope</h1>
-        <ScenarioMenu offered={offered} />
+        <StartButton />
         {!isNarrow && <TimeControls />}
         <span className={styles.space} />
         {!isNarrow && <LedgerCount />}

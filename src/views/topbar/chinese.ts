@@ -4,6 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   slowDown: '放慢关键时刻',
   label: '运行控制',
+  start: '课程与运行',
   scenario: '场景',
   custom: '自定义部署…',
   openFile: '打开已保存的运行…',

@@ -1,6 +1,7 @@
 export const english = {
   slowDown: 'Slow down what matters',
   label: 'Transport and run',
+  start: 'Lessons and runs',
   scenario: 'Scenario',
   custom: 'Your own setup…',
   openFile: 'Open a saved run…',

@@ -1,4 +1,4 @@
-import { sayCode } from '../../i18n/useT.ts';
+import { sayCode } from '../i18n/useT.ts';
 
 /** The scenario that a run belongs to: where a switch was set, its place follows a hyphen. */
 export function scenarioOf(run: string): string {

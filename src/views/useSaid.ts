@@ -1,8 +1,8 @@
-import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
-import { formatDuration } from '../../charts/time/formatTime.ts';
-import type { Said } from '../../lessons/Lesson.ts';
-import type { SayFigure } from '../../lessons/sayStep.ts';
-import { useSettings } from '../../store/settings.ts';
+import { formatBytes, formatWhole } from '../charts/formatQuantity.ts';
+import { formatDuration } from '../charts/time/formatTime.ts';
+import type { Said } from '../lessons/Lesson.ts';
+import type { SayFigure } from '../lessons/sayStep.ts';
+import { useSettings } from '../store/settings.ts';
 
 /** A lesson brings its own words, in both languages. */
 export function useSaid(): (said: Said) => string {

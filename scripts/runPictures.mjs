@@ -1,0 +1,58 @@
+/**
+ * A Vite plugin that gives each offered run its picture. Playing all of them takes longer than the rest of the build, so
+ * `src/scenarios/pictures.jsonl` keeps the pictures, each with a checksum of its run. A run that is new or has changed
+ * is played now.
+ */
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { ROOT, run } from './run.mjs';
+
+const KEPT = join(ROOT, 'src/scenarios/pictures.jsonl');
+
+/** @typedef {{ readonly name: string, readonly key: string }} Wanted */
+
+/**
+ * @param {readonly Wanted[]} wanted
+ * @returns {import('vite').Plugin}
+ */
+export function runPictures(wanted) {
+  return {
+    name: 'slotscope:run-pictures',
+    enforce: 'pre',
+    load: {
+      filter: { id: /\/pictures\.jsonl\?raw$/ },
+      async handler() {
+        const text = await completePictures(readFileSync(KEPT, 'utf8'), wanted, draw);
+        return { code: `export default ${JSON.stringify(text)}`, map: { mappings: '' } };
+      },
+    },
+  };
+}
+
+/**
+ * @param {string} kept pictures, one in a line
+ * @param {readonly Wanted[]} wanted
+ * @param {(names: readonly string[]) => Promise<string>} drawMissing
+ * @returns {Promise<string>} a line for each that is wanted
+ */
+export async function completePictures(kept, wanted, drawMissing) {
+  const lines = kept.split(/\r?\n/);
+  /** @param {Wanted} one */
+  const lineOf = ({ name, key }) =>
+    lines.find((line) => line.startsWith(JSON.stringify({ name, key }).slice(0, -1)));
+  const missing = wanted.filter((one) => lineOf(one) === undefined).map(({ name }) => name);
+  const fresh = missing.length === 0 ? '' : await drawMissing(missing);
+  return [...wanted.flatMap((one) => lineOf(one) ?? []), fresh].join('\n');
+}
+
+/** @param {readonly string[]} names */
+async function draw(names) {
+  const file = join(ROOT, `.build/pictures.${process.pid}.jsonl`);
+  mkdirSync(dirname(file), { recursive: true });
+  const program = ['scripts/runNode.mjs', 'src/cli/pictures.ts', file, ...names];
+  if ((await run(process.execPath, program)) !== 0)
+    throw new Error(`these runs could not be played: ${names.join(', ')}`);
+  const text = readFileSync(file, 'utf8');
+  rmSync(file);
+  return text;
+}

@@ -1,0 +1,76 @@
+/** The scenarios as the sheet of lessons and runs shows them: whatever is offered has a card there. */
+import type { RunPicture } from '../protocol/Miniature.ts';
+import { hasSlots, isSentinel } from '../protocol/deployment.ts';
+import { expandSetup } from '../protocol/expandSetup.ts';
+import type { RunSetup } from '../protocol/RunSetup.ts';
+import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
+import { OFFERED } from '../scenarios/offered.ts';
+import pictureLines from '../scenarios/pictures.jsonl?raw';
+import type { Choice } from '../scenarios/Scenario.ts';
+import { openRun } from '../store/actions.ts';
+import { sayScenario } from '../views/sayScenario.ts';
+import type { OfferedRun, RunKind } from '../views/start/OfferedRun.ts';
+
+const PICTURES = pictureLines
+  .split('\n')
+  .filter((line) => line.trim() !== '')
+  .map((line) => JSON.parse(line) as RunPicture);
+
+/** The first rows show how different runs can be; all others follow in the order of their groups. */
+const FIRST = [
+  ['three', 'noReplicas', 'watched', 'ten'],
+  ['masterDies', 'minority', 'noMajority', 'powerAndFsync'],
+  ['restartsEmpty', 'majorityLost', 'newerData', 'shortFreeze'],
+].flat();
+
+/** With their titles in the language that is spoken now. */
+export function offeredRuns(): readonly OfferedRun[] {
+  const all = OFFERED.flatMap(({ name: group, scenarios }) =>
+    scenarios.flatMap(({ name, about, setting, choices }): OfferedRun[] => {
+      const [first] = choices;
+      if (first === undefined) return [];
+      const setup = 'topology' in first.setup ? expandSetup(first.setup) : first.setup;
+      return [
+        {
+          name,
+          title: sayScenario(name),
+          kind: group === 'toBreak' ? group : kindOf(setup),
+          group,
+          about,
+          picture: PICTURES.find((picture) => picture.name === name) ?? null,
+          nodes: setup.processes,
+          runs: [setting, ...choices.map(ownWordsOf)],
+          open: () => openRun(first.setup, first.inputs),
+        },
+      ];
+    }),
+  );
+  const placeOf = ({ name, kind }: OfferedRun): number =>
+    FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length + Number(kind === 'toBreak');
+  return all.toSorted((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** Whether nobody needs to keep this run: it is a click away, or a lesson's world in which nothing was done. */
+export function isOffered({ scenario, seed }: RunSetup, inputCount: number): boolean {
+  if (scenario.startsWith('lesson-')) return inputCount === 0;
+  return OFFERED.flatMap(({ scenarios }) => scenarios)
+    .flatMap(({ choices }) => choices)
+    .some(
+      ({ setup, inputs }) =>
+        setup.scenario === scenario && setup.seed === seed && inputs.length === inputCount,
+    );
+}
+
+function kindOf(setup: RunSetup): RunKind {
+  if (hasSlots(setup)) return 'cluster';
+  return setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
+}
+
+/** Settings that all runs have tell nothing of one. */
+function ownWordsOf({ label, setup, inputs }: Choice): unknown {
+  const own = Object.entries(setup.config).filter(
+    ([name, value]) => DEFAULT_SETUP.config[name] !== value,
+  );
+  const typed = inputs.map(({ input }) => ('argv' in input ? input.argv : input.type));
+  return [label, own, typed];
+}

@@ -1,0 +1,179 @@
+/** Shrinks the timeline of a run to the stretch in which something happens, and to the nodes that it happens to. */
+import { ProcessState } from '../../protocol/Frame.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
+import { appendTrace } from './appendTrace.ts';
+import type { MarkTrack } from './MarkTrack.ts';
+import type { SpanTrack } from './SpanTrack.ts';
+import { createTimelineModel, readRole, servedFromUs } from './TimelineModel.ts';
+import type { NodeLane, ShardLane } from './TimelineModel.ts';
+import { MINIATURE_WIDTH } from '../../protocol/Miniature.ts';
+import type { LaneLook, Miniature, MiniatureLane, Stretch } from '../../protocol/Miniature.ts';
+
+const LANES_MAX = 3;
+/** Until then nodes boot, replicas get their first copy and clients are refused. */
+const BOOTED_US = 4_000_000;
+/** Marks that are nearer to each other than this are one. */
+const LOSSES_APART = 80;
+const ARRIVALS_APART = 15;
+const SHOWN_US_MIN = 8_000_000;
+const NOTABLE =
+  /^(fault\.|role\.|client\.(failing|recovered)|write\.lost|slots\.owned|repl\.loaded)/;
+
+interface Window {
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+interface Span extends Window {
+  readonly value: number;
+}
+
+/** @param areStrangers its nodes boot as masters of nothing */
+export function layoutMiniature(
+  summary: RunSummary,
+  trace: readonly TraceEvent[],
+  areStrangers: boolean,
+): Miniature {
+  const events = trace.filter(({ atUs }) => atUs <= summary.nowUs);
+  const model = createTimelineModel(summary, areStrangers);
+  appendTrace(model, events);
+  // The timeline takes a node that was stopped and started in one moment for one that has just joined.
+  for (const { node, role } of model.lanes)
+    role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
+  const late = events.filter(({ atUs, kind }) => atUs >= BOOTED_US || kind.startsWith('fault.'));
+  const whole = { fromUs: Math.min(BOOTED_US, late[0]?.atUs ?? BOOTED_US), toUs: summary.nowUs };
+  const [worst] = model.shards.toSorted((a, b) => outageOf(b, whole) - outageOf(a, whole));
+  const isFailing = worst?.failing.isOpen === true && outageOf(worst, whole) > 0;
+  const window = windowOf(late, summary.nowUs, isFailing);
+  const servedUs = worst ? servedFromUs(worst, summary.clients.shardOk[worst.shard] ?? -1) : NaN;
+  const count = (kind: string): number => late.filter((event) => event.kind === kind).length;
+  return {
+    lanes: chooseLanes(model.lanes, late).map((lane) => layoutLane(lane, late, window)),
+    servedFrom: Number.isFinite(servedUs) ? placeOf(servedUs, window) : null,
+    failing: worst ? stretchesOf(spansOf(worst.failing), window) : [],
+    disturbed: stretchesOf(
+      model.faultSpans.map(({ startUs, endUs }) => ({ fromUs: startUs, toUs: endUs })),
+      window,
+    ),
+    losses: marksOf(
+      model.shards.map(({ lost }) => lost),
+      window,
+      LOSSES_APART,
+    ),
+    outcome: {
+      lost: summary.ledger.lost,
+      letter: worst?.letter ?? '',
+      outageUs: worst ? outageOf(worst, whole) : 0,
+      isFailing,
+      promotions: count('role.master'),
+      fullCopies: count('repl.fullresync'),
+      slotsMoved: model.lanes.reduce((sum, { arrivals }) => sum + sumOf(arrivals), 0),
+    },
+  };
+}
+
+/** What happens, with a margin on both sides; a failure that lasts is shown to its end. */
+function windowOf(events: readonly TraceEvent[], nowUs: number, isFailing: boolean): Window {
+  const notable = events.filter(({ kind }) => NOTABLE.test(kind));
+  const firstUs = notable[0]?.atUs ?? nowUs;
+  const lastUs = notable.at(-1)?.atUs ?? nowUs;
+  const marginUs = Math.max(SHOWN_US_MIN, lastUs - firstUs) / 4;
+  const fromUs = Math.max(0, Math.min(BOOTED_US, firstUs - 1_000_000), firstUs - marginUs);
+  const toUs = Math.max(lastUs + (isFailing ? 3 : 1) * marginUs, fromUs + SHOWN_US_MIN);
+  return { fromUs, toUs: Math.max(fromUs + 1, Math.min(nowUs, toUs)) };
+}
+
+/** The busiest nodes in the timeline's order; the shard of the busiest one fills up. */
+function chooseLanes(
+  lanes: readonly NodeLane[],
+  events: readonly TraceEvent[],
+): readonly NodeLane[] {
+  const weights = new Map<number, number>();
+  for (const { node, kind } of events) {
+    const weight = /^(role\.|fault\.|slots\.owned)/.test(kind)
+      ? 2
+      : Number(kind === 'repl.fullresync');
+    weights.set(node, Math.min(4, (weights.get(node) ?? 0) + weight));
+  }
+  const weightOf = ({ node, shard }: NodeLane): number =>
+    (weights.get(node) ?? 0) / (shard < 0 ? 2 : 1);
+  const ranked = lanes.toSorted((a, b) => weightOf(b) - weightOf(a));
+  const shard = ranked.find((lane) => lane.shard >= 0)?.shard;
+  const chosen = ranked.filter((lane) => weightOf(lane) > 0 || lane.shard === shard);
+  return lanes.filter((lane) => chosen.slice(0, LANES_MAX).includes(lane));
+}
+
+function layoutLane(lane: NodeLane, events: readonly TraceEvent[], window: Window): MiniatureLane {
+  const drawn = (span: Window, look: LaneLook, shard: number): MiniatureLane['spans'] =>
+    stretchesOf([span], window).map(([from, to]) => [from, to, look, shard]);
+  const roles = spansOf(lane.role).flatMap((span) => {
+    const { shard, isMaster } = readRole(span.value);
+    return drawn(span, shard < 0 ? 'watcher' : isMaster ? 'master' : 'replica', shard);
+  });
+  const copies = copiesOf(lane.node, events).flatMap((span) => drawn(span, 'copying', lane.shard));
+  const stops = spansOf(lane.process).flatMap((span) =>
+    drawn(span, span.value === ProcessState.paused ? 'paused' : 'dead', lane.shard),
+  );
+  const spans = [...roles, ...copies, ...stops];
+  return { name: lane.name, spans, arrivals: marksOf([lane.arrivals], window, ARRIVALS_APART) };
+}
+
+/** From each full resynchronization until it is loaded, or given up. */
+function copiesOf(node: number, events: readonly TraceEvent[]): readonly Window[] {
+  const own = events.filter(
+    (event) => event.node === node && /^repl\.(fullresync|loaded|lost|failed)/.test(event.kind),
+  );
+  return own.flatMap((event, at) =>
+    event.kind === 'repl.fullresync'
+      ? [{ fromUs: event.atUs, toUs: own[at + 1]?.atUs ?? Infinity }]
+      : [],
+  );
+}
+
+function outageOf({ failing }: ShardLane, { fromUs, toUs }: Window): number {
+  return spansOf(failing).reduce(
+    (sum, span) => sum + Math.max(0, Math.min(toUs, span.toUs) - Math.max(fromUs, span.fromUs)),
+    0,
+  );
+}
+
+function spansOf({ starts, ends, values, count }: SpanTrack): readonly Span[] {
+  return Array.from({ length: count }, (_, at) => ({
+    fromUs: starts[at] ?? 0,
+    toUs: ends[at] ?? 0,
+    value: values[at] ?? 0,
+  }));
+}
+
+/** Those that touch each other at this size become one. */
+function stretchesOf(spans: readonly Window[], window: Window): readonly Stretch[] {
+  const stretches: [number, number][] = [];
+  for (const { fromUs, toUs } of spans) {
+    if (toUs <= window.fromUs || fromUs > window.toUs) continue;
+    const [from, to] = [placeOf(fromUs, window), placeOf(toUs, window)];
+    const last = stretches.at(-1);
+    if (last !== undefined && from <= last[1] + 4) last[1] = Math.max(last[1], to);
+    else stretches.push([from, to]);
+  }
+  return stretches;
+}
+
+function marksOf(tracks: readonly MarkTrack[], window: Window, apart: number): readonly number[] {
+  const all = tracks.flatMap(({ times, count }) => Array.from(times.subarray(0, count)));
+  const marks: number[] = [];
+  for (const atUs of all.toSorted((a, b) => a - b)) {
+    const place = placeOf(atUs, window);
+    if (atUs >= window.fromUs && place >= (marks.at(-1) ?? -apart) + apart) marks.push(place);
+  }
+  return marks;
+}
+
+function sumOf({ values, count }: MarkTrack): number {
+  return values.subarray(0, count).reduce((sum, value) => sum + value, 0);
+}
+
+function placeOf(atUs: number, { fromUs, toUs }: Window): number {
+  const share = (Math.min(toUs, Math.max(fromUs, atUs)) - fromUs) / (toUs - fromUs);
+  return Math.round(share * MINIATURE_WIDTH);
+}

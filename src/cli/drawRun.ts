@@ -1,0 +1,38 @@
+/** Plays a run in the engine, and draws its picture. */
+import type { RunPicture } from '../protocol/Miniature.ts';
+import { engineDoor } from '../host/engineDoor.ts';
+import { EVENTS_PER_LOOK } from '../host/Job.ts';
+import { Run } from '../host/Run.ts';
+import { expandSetup } from '../protocol/expandSetup.ts';
+import type { Choice } from '../scenarios/Scenario.ts';
+import { miniatureOf } from '../views/start/miniatureOf.ts';
+
+/** Time for what the last input leads to. */
+const AFTERMATH_US = 20_000_000;
+/** Clients that still fail then are waited for so much longer: a TILT takes 30 s. */
+const PATIENCE_US = 40_000_000;
+
+export function drawRun({ setup: given, inputs }: Choice): Omit<RunPicture, 'name' | 'key'> {
+  const setup = 'topology' in given ? expandSetup(given) : given;
+  const run = new Run(engineDoor, setup, inputs);
+  const playUntil = (untilUs: number) => {
+    while (!run.advance(untilUs, EVENTS_PER_LOOK));
+    const { world } = run.cursor;
+    const events = run.branch.trace.between(0, world.traceSeq);
+    return { events, summary: engineDoor.look.summarize(world, events) };
+  };
+  const soon = playUntil((inputs.at(-1)?.atUs ?? 0) + AFTERMATH_US);
+  const isFailing = soon.summary.clients.shardOk.includes(0);
+  const { events, summary } = isFailing ? playUntil(run.nowUs + PATIENCE_US) : soon;
+  const firstUs = inputs[0]?.atUs ?? 0;
+  const answers = [
+    ...events.map(({ atUs, facts }) => (atUs < firstUs ? '' : String(facts['error'] ?? ''))),
+    ...run.takeReplies().map(({ reply }) => /\(error\) ([A-Z]+)/.exec(reply.text)?.[1] ?? ''),
+    summary.clients.moved > 0 ? 'MOVED' : '',
+    summary.clients.ask > 0 ? 'ASK' : '',
+  ];
+  return {
+    miniature: miniatureOf(setup, summary, events),
+    errors: [...new Set(answers)].filter((word) => word !== '' && word !== 'ERR'),
+  };
+}

@@ -1,0 +1,54 @@
+import { Dialog } from 'radix-ui';
+import { useRef, type KeyboardEventHandler, type ReactNode } from 'react';
+
+interface SheetProps {
+  readonly label: string;
+  readonly className: string;
+  readonly onClose: () => void;
+  readonly onKeyDown: KeyboardEventHandler;
+  readonly children: ReactNode;
+}
+
+/**
+ * A dialog beside which the page stays alive: whoever clicks there is back in it. A button that has `data-toggles-sheet`
+ * closes it by itself, and a field that has `data-keeps-escape` has its own use for that key.
+ */
+export function Sheet({ label, className, onClose, onKeyDown, children }: SheetProps) {
+  const content = useRef<HTMLDivElement>(null);
+  const opener = useRef(document.activeElement);
+  return (
+    <Dialog.Root open modal={false} onOpenChange={onClose}>
+      <Dialog.Portal>
+        <Dialog.Content
+          ref={content}
+          className={className}
+          aria-describedby={undefined}
+          onKeyDown={onKeyDown}
+          onOpenAutoFocus={(event) => {
+            event.preventDefault();
+            const wanted = content.current?.querySelector<HTMLElement>('[data-autofocus]');
+            (wanted ?? content.current)?.focus();
+          }}
+          onCloseAutoFocus={(event) => {
+            event.preventDefault();
+            const isLost = document.activeElement === document.body;
+            if (isLost && opener.current instanceof HTMLElement) opener.current.focus();
+          }}
+          onEscapeKeyDown={(event) => {
+            if (isWithin(event.target, '[data-keeps-escape]')) event.preventDefault();
+          }}
+          onInteractOutside={(event) => {
+            if (isWithin(event.target, '[data-toggles-sheet]')) event.preventDefault();
+          }}
+        >
+          <Dialog.Title className="visually-hidden">{label}</Dialog.Title>
+          {children}
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+function isWithin(target: EventTarget | null, selector: string): boolean {
+  return target instanceof Element && target.closest(selector) !== null;
+}

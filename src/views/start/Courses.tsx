@@ -1,0 +1,169 @@
+import { Check, ChevronDown, ChevronUp, Play } from 'lucide-react';
+import { useState } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { COURSES, LESSONS } from '../../lessons/courses.ts';
+import type { Course, Lesson } from '../../lessons/Lesson.ts';
+import { LESSON_SEED } from '../../store/lesson/lesson.ts';
+import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
+import { openAddress } from '../../store/lesson/playLesson.ts';
+import { Button } from '../../ui/Button.tsx';
+import { useSaid } from '../useSaid.ts';
+import { leaveFor } from './leaveFor.ts';
+import styles from './StartSheet.module.css';
+
+/** At the step at which it was left, else at its beginning. */
+function begin({ name }: Lesson, { begun }: LessonProgress): void {
+  const step = begun?.name === name ? begun.step : 0;
+  void leaveFor(() => openAddress({ name, step, seed: LESSON_SEED, language: null }));
+}
+
+/** The lesson that was begun, else the first that is not done. */
+function nextOf(lessons: readonly Lesson[], { done, begun }: LessonProgress): Lesson | undefined {
+  return (
+    lessons.find(({ name }) => name === begun?.name) ??
+    lessons.find(({ name }) => !done.includes(name))
+  );
+}
+
+/** Each course with its progress and the lesson that comes next in it; unfolded, with all of its lessons. */
+export function Courses({ isNarrow }: { readonly isNarrow: boolean }) {
+  const t = useT();
+  const say = useSaid();
+  const [isUnfolded, setUnfolded] = useState(false);
+  const progress = lessonProgress();
+  const next = nextOf(LESSONS, progress);
+  const done = LESSONS.filter(({ name }) => progress.done.includes(name)).length;
+  const isNew = done === 0 && progress.begun === null;
+  const Chevron = isUnfolded ? ChevronUp : ChevronDown;
+  return (
+    <section aria-label={t('start.learn')}>
+      <header className={styles.heading}>
+        <h3>{t('start.learn')}</h3>
+        <span className={styles.small}>{t('start.done', { done, of: LESSONS.length })}</span>
+        {next !== undefined && (
+          <Button
+            look="strong"
+            className={styles.next}
+            data-walk
+            onClick={() => begin(next, progress)}
+          >
+            <Play size={14} aria-hidden />
+            {t(isNew ? 'start.begin' : 'start.goOn', { title: say(next.title) })}
+          </Button>
+        )}
+        <Button
+          look="quiet"
+          className={styles.unfold}
+          aria-expanded={isUnfolded}
+          onClick={() => setUnfolded(!isUnfolded)}
+        >
+          {t('start.allLessons')}
+          <Chevron size={14} aria-hidden />
+        </Button>
+      </header>
+      {(isUnfolded || !isNarrow) && (
+        <ul className={styles.courses}>
+          {COURSES.map((course) => (
+            <CourseCard
+              key={course.name}
+              course={course}
+              progress={progress}
+              isUnfolded={isUnfolded}
+            />
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+interface CourseCardProps {
+  readonly course: Course;
+  readonly progress: LessonProgress;
+  readonly isUnfolded: boolean;
+}
+
+function CourseCard({ course: { title, lessons }, progress, isUnfolded }: CourseCardProps) {
+  const t = useT();
+  const say = useSaid();
+  const isDone = ({ name }: Lesson): boolean => progress.done.includes(name);
+  const next = nextOf(lessons, progress) ?? lessons[0];
+  const shown = lessons.filter((lesson) => isUnfolded || lesson === next);
+  return (
+    <li className={styles.course} data-folded={!isUnfolded || undefined}>
+      <div className={styles.courseName}>
+        <b>{say(title)}</b>
+        <span className={styles.small}>
+          {t('start.some', { done: lessons.filter(isDone).length, of: lessons.length })}
+        </span>
+      </div>
+      <div className={styles.segments} aria-hidden>
+        {lessons.map((lesson) => (
+          <i
+            key={lesson.name}
+            data-done={isDone(lesson) || undefined}
+            data-begun={lesson.name === progress.begun?.name || undefined}
+          />
+        ))}
+      </div>
+      {shown.map((lesson) => (
+        <button
+          key={lesson.name}
+          type="button"
+          className={styles.lesson}
+          data-walk
+          onClick={() => begin(lesson, progress)}
+        >
+          {say(lesson.title)} {isDone(lesson) && <Done />}
+        </button>
+      ))}
+    </li>
+  );
+}
+
+function Done() {
+  const t = useT();
+  return (
+    <>
+      <Check size={12} aria-hidden />
+      <span className="visually-hidden">{t('start.isDone')}</span>
+    </>
+  );
+}
+
+interface FoundLesson {
+  readonly lesson: Lesson;
+  readonly course: Course;
+}
+
+/** Their questions alone: a sentence that matched might give the answer away. */
+export function FoundLessons({ found }: { readonly found: readonly FoundLesson[] }) {
+  const t = useT();
+  const say = useSaid();
+  const progress = lessonProgress();
+  if (found.length === 0) return null;
+  return (
+    <section aria-label={t('start.learn')}>
+      <header className={styles.heading}>
+        <h3>{t('start.learn')}</h3>
+      </header>
+      <ul className={styles.cards}>
+        {found.map(({ lesson, course }) => (
+          <li key={lesson.name}>
+            <button
+              type="button"
+              className={styles.card}
+              data-walk
+              onClick={() => begin(lesson, progress)}
+            >
+              <b>{say(lesson.title)}</b>
+              <span className={styles.caption}>
+                {say(course.title)} {progress.done.includes(lesson.name) && <Done />}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

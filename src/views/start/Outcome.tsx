@@ -1,0 +1,28 @@
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import type { MiniatureOutcome } from '../../protocol/Miniature.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import { useT } from '../../i18n/useT.ts';
+import styles from './StartSheet.module.css';
+
+interface OutcomeProps {
+  readonly outcome: MiniatureOutcome;
+  readonly errors?: readonly string[];
+}
+
+/** The worst that came of a run, in a few words. */
+export function Outcome({ outcome, errors = [] }: OutcomeProps) {
+  const t = useT();
+  const { lost, letter, outageUs, isFailing, promotions, fullCopies, slotsMoved } = outcome;
+  const counted = (count: number) => ({ count, many: formatWhole(count) });
+  if (lost > 0) return <b className={styles.lost}>{t('start.lost', counted(lost))}</b>;
+  if (isFailing) return <b className={styles.failing}>{t('start.stillFailing', { letter })}</b>;
+  // Copies that begin again and again say more than a moment's outage.
+  if (fullCopies > COPIES_USUAL_MAX) return t('start.fullCopies', counted(fullCopies));
+  if (outageUs > 0) return t('start.outage', { time: formatDuration(outageUs), letter });
+  if (slotsMoved > 0) return t('start.slotsMoved', counted(slotsMoved));
+  if (promotions > 0) return t('start.promoted');
+  if (fullCopies > 0) return t('start.fullCopies', counted(fullCopies));
+  return errors.length > 0 ? errors.join(', ') : t('start.unnoticed');
+}
+
+const COPIES_USUAL_MAX = 6;

@@ -1,0 +1,87 @@
+import { Ellipsis } from 'lucide-react';
+import { useId, useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { isolate } from '../../base/isolate.ts';
+import type { Miniature } from '../../protocol/Miniature.ts';
+import { useT } from '../../i18n/useT.ts';
+import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
+import { TimePicture } from './Pictures.tsx';
+import styles from './StartSheet.module.css';
+
+interface OwnRowProps {
+  readonly title: string;
+  /** Empty = it has none yet. */
+  readonly name: string;
+  readonly miniature: Miniature;
+  readonly onOpen: () => void;
+  readonly onName: (name: string) => void;
+  readonly onSave: () => void;
+  /** Absent = it is not kept. */
+  readonly onDelete: (() => void) | undefined;
+  /** The line under its title. */
+  readonly children: ReactNode;
+}
+
+const NAME_CHARS_MAX = 80;
+
+/** One of somebody's own runs: a click opens it, its menu has the rest. */
+export function OwnRow({
+  title,
+  name,
+  miniature,
+  onOpen,
+  onName,
+  onSave,
+  onDelete,
+  children,
+}: OwnRowProps) {
+  const t = useT();
+  const id = useId();
+  const [draft, setDraft] = useState<string | null>(null);
+  const endNaming = (given: string): void => {
+    setDraft(null);
+    if (given.trim() !== name) onName(given.trim());
+  };
+  return (
+    <li className={styles.row}>
+      <button id={`${id}open`} type="button" className={styles.ownRun} data-walk onClick={onOpen}>
+        <TimePicture miniature={miniature} isSmall />
+        <span>
+          <b>{isolate(title)}</b>
+          <span className={styles.caption}>{children}</span>
+        </span>
+      </button>
+      {draft !== null && (
+        <input
+          id={id}
+          className={styles.name}
+          value={draft}
+          maxLength={NAME_CHARS_MAX}
+          placeholder={title}
+          aria-label={t('start.name')}
+          data-keeps-escape
+          onChange={(event) => setDraft(event.target.value)}
+          onBlur={() => endNaming(draft)}
+          onKeyDown={(event) => {
+            if (event.nativeEvent.isComposing || !['Enter', 'Escape'].includes(event.key)) return;
+            event.preventDefault();
+            if (event.key === 'Escape') flushSync(() => setDraft(name));
+            // Leaving the field ends the naming.
+            document.getElementById(`${id}open`)?.focus();
+          }}
+        />
+      )}
+      <DropMenu
+        className={styles.more}
+        label={t('start.moreOf', { title })}
+        trigger={<Ellipsis size={16} aria-hidden />}
+      >
+        <DropItem leadsTo={id} onSelect={() => setDraft(name)}>
+          {t('start.giveName')}
+        </DropItem>
+        <DropItem onSelect={onSave}>{t('start.save')}</DropItem>
+        {onDelete && <DropItem onSelect={onDelete}>{t('start.delete')}</DropItem>}
+      </DropMenu>
+    </li>
+  );
+}

@@ -1,0 +1,75 @@
+import { useState } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { Button } from '../../ui/Button.tsx';
+import { useSaid } from '../useSaid.ts';
+import { leaveFor } from './leaveFor.ts';
+import { RUN_KINDS, type OfferedRun, type RunKind } from './OfferedRun.ts';
+import { Outcome } from './Outcome.tsx';
+import { Legend, NodesPicture, TimePicture } from './Pictures.tsx';
+import styles from './StartSheet.module.css';
+
+interface RunsProps {
+  readonly runs: readonly OfferedRun[];
+  /** They are what was found, of whatever kind. */
+  readonly isSearching: boolean;
+}
+
+/** A card for each run, with the picture of what happens in it. */
+export function Runs({ runs, isSearching }: RunsProps) {
+  const t = useT();
+  const [chosen, setChosen] = useState<RunKind | 'all'>('all');
+  const ofKind = (kind: typeof chosen) => runs.filter((run) => kind === 'all' || run.kind === kind);
+  const kinds = (['all', ...RUN_KINDS] as const).filter((kind) => ofKind(kind).length > 0);
+  if (runs.length === 0) return null;
+  return (
+    <section aria-label={t('start.runs')}>
+      <header className={styles.heading}>
+        <h3>{t('start.runs')}</h3>
+        {!isSearching && (
+          <div className={styles.kinds}>
+            {kinds.map((kind) => (
+              <Button key={kind} aria-pressed={kind === chosen} onClick={() => setChosen(kind)}>
+                {t(`start.kind_${kind}`)} <span>{ofKind(kind).length}</span>
+              </Button>
+            ))}
+          </div>
+        )}
+        <Legend />
+      </header>
+      <ul className={styles.cards}>
+        {ofKind(isSearching ? 'all' : chosen).map((run, at) => (
+          <RunCard key={run.name} run={run} isFirst={at === 0} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** Tab stops at the first one, and goes on to one's own runs; arrows lead to the others. */
+function RunCard({ run, isFirst }: { readonly run: OfferedRun; readonly isFirst: boolean }) {
+  const t = useT();
+  const say = useSaid();
+  const { title, about, picture, nodes, open } = run;
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles.card}
+        title={about && say(about)}
+        tabIndex={isFirst ? 0 : -1}
+        data-walk
+        onClick={() => void leaveFor(open)}
+      >
+        {picture ? <TimePicture miniature={picture.miniature} /> : <NodesPicture nodes={nodes} />}
+        <b>{title}</b>
+        <span className={styles.caption}>
+          {picture ? (
+            <Outcome outcome={picture.miniature.outcome} errors={picture.errors} />
+          ) : (
+            t('start.toBreak')
+          )}
+        </span>
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,162 @@
+import { Search } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { COURSES } from '../../lessons/courses.ts';
+import { changeKept } from '../../store/kept/keptRuns.ts';
+import { layoutStore, openDialog } from '../../store/layout.ts';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { runStore } from '../../store/run.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Kbd } from '../../ui/Kbd.tsx';
+import { Sheet } from '../../ui/Sheet.tsx';
+import { Bring, takeIfLong } from './Bring.tsx';
+import { Courses, FoundLessons } from './Courses.tsx';
+import { findableLesson, findableRun } from './findable.ts';
+import { Grip } from './Grip.tsx';
+import { keepOpenRun } from './keepOpenRun.ts';
+import type { OfferedRun } from './OfferedRun.ts';
+import { Runs } from './Runs.tsx';
+import { search } from './search.ts';
+import styles from './StartSheet.module.css';
+import { walk } from './walk.ts';
+import { useYours, Yours } from './Yours.tsx';
+
+interface StartSheetProps {
+  /** Asked again when the page speaks another language. */
+  readonly offered: () => readonly OfferedRun[];
+  readonly isNarrow: boolean;
+}
+
+const PARTS = ['offered', 'yours', 'bring'] as const;
+type Part = (typeof PARTS)[number];
+
+const close = (): void => openDialog(null);
+
+/** Lessons, runs, one's own and what one can bring, over the cluster, which runs on. */
+export function StartSheet({ offered, isNarrow }: StartSheetProps) {
+  const t = useT();
+  const [query, setQuery] = useState('');
+  const [part, setPart] = useState<Part>('offered');
+  const [isTall, setTall] = useState(false);
+  const isInLesson = useLesson(isLessonOpen);
+  const found = useFound(query, offered);
+  useVisit();
+  const isSearching = query.trim() !== '';
+  const shows = (one: Part, isFound: boolean): boolean => (isSearching ? isFound : part === one);
+  const hasOffers = found.lessons.length + found.runs.length > 0;
+  const looks = [styles.sheet, isTall && styles.tall, isInLesson && styles.overLesson];
+  return (
+    <Sheet
+      label={t('topbar.start')}
+      className={looks.filter(Boolean).join(' ')}
+      onClose={close}
+      onKeyDown={walk}
+    >
+      {isNarrow && <Grip isTall={isTall} onTall={setTall} onClose={close} />}
+      <div className={styles.head}>
+        <label className={styles.search}>
+          <Search size={16} aria-hidden />
+          <input
+            type="search"
+            value={query}
+            maxLength={200}
+            aria-label={t('start.search')}
+            placeholder={t(isNarrow ? 'start.examples' : 'start.searchFor')}
+            // A phone's keyboard would cover what somebody has come to look at.
+            data-autofocus={isNarrow ? undefined : ''}
+            onFocus={() => setTall(true)}
+            onPaste={takeIfLong}
+            onChange={(event) => setQuery(event.target.value)}
+          />
+        </label>
+        {!isNarrow && !isInLesson && <span className={styles.note}>{t('start.runsOn')}</span>}
+        <Button className={styles.back} onClick={close}>
+          {t('start.back')}
+          {!isNarrow && <Kbd keys="Esc" />}
+        </Button>
+      </div>
+      {isNarrow && !isSearching && <Parts part={part} onChoose={setPart} />}
+      <div className={styles.body}>
+        <div className={styles.offered}>
+          {isSearching && (
+            <output className={styles.note}>
+              {t(
+                hasOffers || found.isBring || found.yours.length > 0
+                  ? 'start.found'
+                  : 'start.nothing',
+                {
+                  lessons: found.lessons.length,
+                  runs: found.runs.length,
+                  yours: found.yours.length,
+                },
+              )}
+            </output>
+          )}
+          {isSearching && <FoundLessons found={found.lessons} />}
+          {!isSearching && (!isNarrow || part === 'offered') && <Courses isNarrow={isNarrow} />}
+          {(isSearching || !isNarrow || part === 'offered') && (
+            <Runs runs={found.runs} isSearching={isSearching} />
+          )}
+        </div>
+        <div className={styles.own}>
+          {(!isNarrow || shows('yours', found.yours.length > 0)) && (
+            <Yours runs={found.yours} isSearching={isSearching} isWhole={isNarrow} />
+          )}
+          {(!isNarrow || shows('bring', found.isBring)) && (
+            <Bring isFound={isSearching && found.isBring} />
+          )}
+        </div>
+      </div>
+    </Sheet>
+  );
+}
+
+/** The list of kept runs is brought up to date; a run that comes by a file or a link takes the sheet away. */
+function useVisit(): void {
+  useEffect(() => {
+    void keepOpenRun().then(() => changeKept());
+    return runStore.subscribe(({ generation }, former) => {
+      if (generation !== former.generation && layoutStore.getState().dialog === 'start') close();
+    });
+  }, []);
+}
+
+function useFound(query: string, offered: StartSheetProps['offered']) {
+  const t = useT();
+  const all = useMemo(
+    () => ({
+      bring: { title: t('start.bring'), topic: t('start.bringWords'), text: t('start.bringKinds') },
+      runs: offered().map((run) => ({ run, words: findableRun(run) })),
+      lessons: COURSES.flatMap((course) =>
+        course.lessons.map((lesson) => ({ lesson, course, words: findableLesson(lesson, course) })),
+      ),
+    }),
+    [offered, t],
+  );
+  return {
+    lessons: search(query, all.lessons, ({ words }) => words),
+    runs: search(query, all.runs, ({ words }) => words).map(({ run }) => run),
+    yours: useYours(query),
+    isBring: search(query, [all.bring], (words) => words).length > 0,
+  };
+}
+
+/** A phone shows one part at a time. */
+function Parts({
+  part,
+  onChoose,
+}: {
+  readonly part: Part;
+  readonly onChoose: (part: Part) => void;
+}) {
+  const t = useT();
+  return (
+    <div className={styles.parts}>
+      {PARTS.map((one) => (
+        <button key={one} type="button" aria-pressed={one === part} onClick={() => onChoose(one)}>
+          {t(`start.${one}`)}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,142 @@
+import { useState } from 'react';
+import { formatClock } from '../../charts/time/formatTime.ts';
+import { saveText } from '../../files/saveText.ts';
+import { openRunFile, saveRunFile } from '../../files/sharedRuns.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { KeptRun } from '../../store/kept/KeptRun.ts';
+import { deleteKept, fileOfKept, renameKept, useKept } from '../../store/kept/keptRuns.ts';
+import { openDialog } from '../../store/layout.ts';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { useRun } from '../../store/run.ts';
+import { useSettings } from '../../store/settings.ts';
+import { Button } from '../../ui/Button.tsx';
+import { sayScenario } from '../sayScenario.ts';
+import { keyOfOpenRun, miniatureOfOpenRun, nameOpenRun } from './keepOpenRun.ts';
+import { leaveFor } from './leaveFor.ts';
+import { Outcome } from './Outcome.tsx';
+import { OwnRow } from './OwnRow.tsx';
+import { sayWhen } from './sayWhen.ts';
+import { search } from './search.ts';
+import styles from './StartSheet.module.css';
+
+/** Beside the open one; more would push away what can be brought. */
+const SHOWN_AT_FIRST = 3;
+
+function titleOf({ name, scenario }: KeptRun): string {
+  return name || sayScenario(scenario);
+}
+
+/** The kept runs that a query finds, by their names, their day, or a loss. */
+export function useYours(query: string): readonly KeptRun[] {
+  const t = useT();
+  const runs = useKept((kept) => kept.runs);
+  const language = useSettings((settings) => settings.language);
+  const [nowMs] = useState(Date.now);
+  return search(query, runs, (run) => ({
+    title: titleOf(run),
+    topic: `${sayWhen(run.keptAtMs, nowMs, language)} ${t('start.yoursWords')}`,
+    text: run.miniature.outcome.lost > 0 ? 'lost writes' : '',
+  }));
+}
+
+interface YoursProps {
+  readonly runs: readonly KeptRun[];
+  readonly isSearching: boolean;
+  /** There is room for all. */
+  readonly isWhole: boolean;
+}
+
+/** The open run, and those that this browser has kept. */
+export function Yours({ runs, isSearching, isWhole }: YoursProps) {
+  const t = useT();
+  const trouble = useKept((kept) => kept.trouble);
+  const deleted = useKept((kept) => kept.deleted);
+  const showsOpen = !useLesson(isLessonOpen) && !isSearching;
+  const [isUnfolded, setUnfolded] = useState(false);
+  const open = runs.find(({ key }) => showsOpen && key === keyOfOpenRun());
+  const others = runs.filter((run) => run !== open);
+  const shown = isUnfolded || isWhole || isSearching ? others : others.slice(0, SHOWN_AT_FIRST);
+  return (
+    <section aria-label={t('start.yours')}>
+      <header className={styles.heading}>
+        <h3>{t('start.yours')}</h3>
+        {trouble === null && <span className={styles.small}>{t('start.keptHere')}</span>}
+      </header>
+      {trouble !== null && <p className={styles.trouble}>{t(`start.trouble_${trouble}`)}</p>}
+      <ul>
+        {showsOpen && <OpenRow kept={open} />}
+        {shown.map((run) => (
+          <KeptRow key={run.key} run={run} />
+        ))}
+      </ul>
+      {runs.length === 0 && trouble === null && (
+        <p className={styles.caption}>{t(isSearching ? 'start.noneFound' : 'start.noneKept')}</p>
+      )}
+      {deleted !== null && (
+        <div className={styles.buttons}>
+          <output className={styles.caption}>
+            {t('start.deleted', { title: titleOf(deleted.run) })}
+          </output>
+          <Button onClick={() => void deleted.undo()}>{t('start.undo')}</Button>
+        </div>
+      )}
+      <div className={styles.buttons}>
+        <Button onClick={() => void saveRunFile()}>{t('topbar.saveFile')}</Button>
+        {shown.length < others.length && (
+          <Button look="quiet" className={styles.unfold} onClick={() => setUnfolded(true)}>
+            {t('start.allYours', { count: runs.length })}
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function OpenRow({ kept }: { readonly kept: KeptRun | undefined }) {
+  const t = useT();
+  const scenario = useRun((run) => run.setup?.scenario ?? '');
+  const second = useRun((run) => Math.floor(run.transport.nowUs / 1_000_000));
+  const [miniature] = useState(miniatureOfOpenRun);
+  if (miniature === null) return null;
+  return (
+    <OwnRow
+      title={kept ? titleOf(kept) : sayScenario(scenario)}
+      name={kept?.name ?? ''}
+      miniature={kept?.miniature ?? miniature}
+      onOpen={() => openDialog(null)}
+      onName={(name) => void nameOpenRun(name)}
+      onSave={() => void saveRunFile()}
+      onDelete={kept && (() => void deleteKept(kept))}
+    >
+      <b>{t('start.openNow')}</b> · {formatClock(second * 1_000_000, 1_000_000)}
+    </OwnRow>
+  );
+}
+
+function KeptRow({ run }: { readonly run: KeptRun }) {
+  const language = useSettings((settings) => settings.language);
+  const [nowMs] = useState(Date.now);
+  const fileName = `slotscope-${run.name || run.scenario}.json`;
+  const open = async (): Promise<void> => {
+    // Before the open run is kept, which may take the room of this one.
+    const text = await fileOfKept(run);
+    if (text !== null) await leaveFor(() => openRunFile(new File([text], fileName)));
+  };
+  const save = async (): Promise<void> => {
+    const text = await fileOfKept(run);
+    if (text !== null) saveText(fileName, text, 'application/json');
+  };
+  return (
+    <OwnRow
+      title={titleOf(run)}
+      name={run.name}
+      miniature={run.miniature}
+      onOpen={() => void open()}
+      onName={(name) => void renameKept(run, name)}
+      onSave={() => void save()}
+      onDelete={() => void deleteKept(run)}
+    >
+      {sayWhen(run.keptAtMs, nowMs, language)} · <Outcome outcome={run.miniature.outcome} />
+    </OwnRow>
+  );
+}

@@ -1,0 +1,39 @@
+/** The words by which lessons and runs are found. They are read from their data, so a new one needs no list of its own. */
+import { sayCode } from '../../i18n/useT.ts';
+import { translate } from '../../i18n/translate.ts';
+import type { Course, Lesson } from '../../lessons/Lesson.ts';
+import type { OfferedRun } from './OfferedRun.ts';
+import type { Findable } from './search.ts';
+
+export function findableLesson(lesson: Lesson, course: Course): Findable {
+  const { title, name, world, script, steps } = lesson;
+  const sentences = steps.flatMap(({ says, orElse }) => [says.en, orElse?.en ?? '']);
+  const isOnLoss = sentences.some((sentence) => sentence.includes('{lost}'));
+  return {
+    title: `${title.en} ${title.zh}`,
+    topic: `${name} ${course.title.en} ${course.title.zh} ${isOnLoss ? LOST_WRITES : ''}`,
+    text: wordsIn([world, script, steps]),
+  };
+}
+
+export function findableRun({ name, title, group, about, picture, runs }: OfferedRun): Findable {
+  const inEnglish = translate('en', `topbar.scenario_${name}`, {}) ?? '';
+  const isOnLoss = (picture?.miniature.outcome.lost ?? 0) > 0;
+  const errors = picture?.errors.join(' ') ?? '';
+  const hasFailover = (picture?.miniature.outcome.promotions ?? 0) > 0;
+  return {
+    title: `${title} ${inEnglish}`,
+    topic: `${wordsIn(about)} ${errors} ${isOnLoss ? LOST_WRITES : ''}`,
+    text: `${sayCode(`topbar.group_${group}`, {}, '')} ${hasFailover ? 'failover' : ''} ${wordsIn(runs)}`,
+  };
+}
+
+const LOST_WRITES = 'lost writes, data 数据';
+
+/** Every text within some data, and the names of its settings. */
+function wordsIn(data: unknown): string {
+  if (typeof data === 'string') return data;
+  if (typeof data !== 'object' || data === null) return '';
+  const { config } = data as { readonly config?: object };
+  return [...Object.keys(config ?? {}), ...Object.values(data).map(wordsIn)].join(' ');
+}

@@ -1,0 +1,17 @@
+const DAY_MS = 86_400_000;
+const WEEK_DAYS = 7;
+
+/** `today 14:20`, `yesterday 09:05`, `Monday 16:40`; what is older than a week has its date. */
+export function sayWhen(thenMs: number, nowMs: number, language: string): string {
+  const midnightOf = (ms: number): number => new Date(ms).setHours(0, 0, 0, 0);
+  // Not every day has 24 hours.
+  const days = Math.round((midnightOf(nowMs) - midnightOf(thenMs)) / DAY_MS);
+  const then = new Date(thenMs);
+  if (days < 0 || days >= WEEK_DAYS)
+    return then.toLocaleDateString(language, { dateStyle: 'medium' });
+  const day =
+    days <= 1
+      ? new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(-days, 'day')
+      : then.toLocaleDateString(language, { weekday: 'long' });
+  return `${day} ${then.toLocaleTimeString(language, { timeStyle: 'short', hourCycle: 'h23' })}`;
+}

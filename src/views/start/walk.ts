@@ -1,0 +1,47 @@
+/** Arrow keys walk from the search to what it found, and among those: to the nearest one in their direction. */
+import type { KeyboardEvent } from 'react';
+
+const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
+/** A step aside counts so many times a step ahead. */
+const ASIDE_WEIGHT = 4;
+const ALIGNED_PX = 8;
+
+/** For the sheet as a whole: what can be walked to has `data-walk`. Who types anywhere, types into the search. */
+export function walk(event: KeyboardEvent): void {
+  const { key, target, currentTarget: sheet } = event;
+  const field = sheet.querySelector<HTMLElement>('input[type=search]');
+  const isOther = event.ctrlKey || event.metaKey || event.altKey || event.nativeEvent.isComposing;
+  if (!(target instanceof HTMLElement) || !sheet.contains(target) || isOther) return;
+  const places = [...sheet.querySelectorAll<HTMLElement>('[data-walk]')];
+  const direction = DIRECTIONS[key];
+  if (target === field) {
+    if (key === 'Enter') places[0]?.click();
+    else if (key === 'ArrowDown') places[0]?.focus();
+    else return;
+    event.preventDefault();
+  } else if (direction !== undefined && places.includes(target)) {
+    event.preventDefault();
+    (nearest(target, places, direction) ?? (key === 'ArrowUp' ? field : null))?.focus();
+  } else if (/^\S$/.test(key) && !(target instanceof HTMLInputElement)) field?.focus();
+}
+
+function nearest(
+  from: HTMLElement,
+  places: readonly HTMLElement[],
+  [x, y]: readonly [number, number],
+): HTMLElement | undefined {
+  const here = from.getBoundingClientRect();
+  const ways = places.map((place) => {
+    const { left, top } = place.getBoundingClientRect();
+    const [right, down] = [left - here.left, top - here.top];
+    return { place, ahead: right * x + down * y, aside: Math.abs(right * y + down * x) };
+  });
+  const costOf = ({ ahead, aside }: (typeof ways)[number]): number => ahead + ASIDE_WEIGHT * aside;
+  return ways.filter(({ ahead }) => ahead > ALIGNED_PX).toSorted((a, b) => costOf(a) - costOf(b))[0]
+    ?.place;
+}

@@ -1,0 +1,161 @@
+/** The sheet of lessons and runs: finding, at every size, by keys and by touch. */
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { clockOf, openPage, openSheet, waitForClock } from './controls.ts';
+import { test } from './fixtures.ts';
+
+function pasteInto(field: Locator, text: string): Promise<void> {
+  return field.evaluate((element, given) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', given);
+    element.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+    );
+  }, text);
+}
+
+test('by keys alone: a run is found while the cluster runs on, then a lesson, which remembers its step', async ({
+  page,
+}) => {
+  await openPage(page);
+  const sheet = page.getByRole('dialog', { name: 'Lessons and runs' });
+  await expect(sheet).toBeHidden();
+  await page.keyboard.press('g');
+  await expect(sheet.getByRole('searchbox')).toBeFocused();
+  await waitForClock(page, await clockOf(page));
+
+  await page.keyboard.type('cut-off master loses writes');
+  for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+  await expect(sheet.getByRole('button', { name: /is cut off .* 110 writes lost/ })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('run-name')).toHaveText('A master is cut off and loses writes');
+
+  await page.keyboard.press('g');
+  await sheet.getByRole('searchbox').fill('lost writes');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('What becomes of new writes at A?')).toBeVisible();
+  await page.keyboard.press('1');
+  await page.getByRole('button', { name: 'Cut A off' }).press('PageDown');
+  await expect(page).toHaveURL(/#cut-off\/2$/);
+
+  await openPage(page, 'slots/99');
+  await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
+  await openPage(page, 'cut-off/2');
+  await expect(page.getByText('Until A notices')).toBeVisible();
+  await page.goto('./');
+  await openSheet(page);
+  await expect(sheet).toContainText(/1 of \d+ lessons done/);
+  await sheet.getByRole('button', { name: 'Go on: What does a cut-off master do?' }).click();
+  await expect(page.getByText('Until A notices')).toBeVisible();
+});
+
+test('a redis.conf is pasted into its field or into the search, a link opens, and so does a chosen file', async ({
+  page,
+}) => {
+  const conf = 'maxmemory 10mb\nappendonly yes\n';
+  const form = page.getByRole('dialog', { name: 'Your own setup' });
+  await openPage(page);
+  for (const field of [page.getByPlaceholder('Paste here'), page.getByRole('searchbox')]) {
+    await openSheet(page);
+    await pasteInto(field, conf);
+    await expect(form).toContainText('maxmemory');
+    await page.keyboard.press('Escape');
+  }
+  const sheet = await openSheet(page);
+  const chooser = page.waitForEvent('filechooser');
+  await sheet.getByRole('button', { name: 'Choose files' }).click();
+  await (
+    await chooser
+  ).setFiles({ name: 'redis.conf', mimeType: 'text/plain', buffer: Buffer.from(conf) });
+  await expect(form).toContainText('maxmemory');
+  await page.keyboard.press('Escape');
+
+  await openSheet(page);
+  await pasteInto(page.getByPlaceholder('Paste here'), 'https://example.org/slotscope/#slots');
+  await expect(page.getByRole('heading', { name: 'Where does a key live?' })).toBeVisible();
+  await expect(sheet).toBeHidden();
+});
+
+/** What axe finds in the sheet, and whatever in it is wider than its room. */
+async function flawsIn(page: Page): Promise<readonly string[]> {
+  const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
+  const wide = await page
+    .getByRole('dialog')
+    .evaluate((sheet) =>
+      [sheet, ...sheet.querySelectorAll('section, li, button')]
+        .filter((one) => one.scrollWidth > one.clientWidth + 3)
+        .map((one) => `too wide: ${one.textContent}`),
+    );
+  return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`), ...wide];
+}
+
+for (const [width, height, colorScheme, locale] of [
+  [1440, 900, 'light', 'en'],
+  [1920, 1080, 'dark', 'zh-CN'],
+  [1280, 720, 'dark', 'en'],
+  [390, 844, 'light', 'zh-CN'],
+] as const)
+  test.describe(`${width} × ${height}, ${colorScheme}, ${locale}`, () => {
+    test.use({ viewport: { width, height }, colorScheme, locale });
+
+    test('the sheet fits, axe finds nothing, and the way back stays in sight', async ({ page }) => {
+      await openPage(page);
+      await page.keyboard.press('g');
+      const sheet = page.getByRole('dialog');
+      await sheet.getByRole('button', { name: /All lessons|全部课程/ }).click();
+      await sheet.getByRole('button', { name: /^50 / }).scrollIntoViewIfNeeded();
+      await expect(sheet.getByRole('button', { name: /^(Back|返回)/ })).toBeInViewport({
+        ratio: 1,
+      });
+      // Cards are alike, and axe takes its time for each.
+      if (width === 1920) await sheet.getByRole('searchbox').fill('appendfsync');
+      else await sheet.getByRole('button', { name: /^(Replication|复制) \d/ }).click();
+      expect(await flawsIn(page)).toEqual([]);
+    });
+  });
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('the cluster stays above the sheet, which is drawn up and away; all parts are a tap away', async ({
+    page,
+  }) => {
+    await openPage(page);
+    const button = page.getByRole('button', { name: 'Lessons and runs' });
+    await expect(page.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
+      ratio: 1,
+    });
+    await button.tap();
+    const sheet = page.getByRole('dialog');
+    const topOf = async (part: Locator): Promise<number> => (await part.boundingBox())?.y ?? NaN;
+    expect(await topOf(page.locator('[data-node="0"]'))).toBeLessThan(await topOf(sheet));
+    await expect(sheet.getByRole('searchbox')).not.toBeFocused();
+
+    await sheet.getByRole('button', { name: 'Yours', exact: true }).tap();
+    await expect(sheet.getByText('open now')).toBeVisible();
+    await sheet.getByRole('button', { name: 'Bring your own' }).tap();
+    await expect(sheet.getByPlaceholder('Paste here')).toBeInViewport();
+    expect(await flawsIn(page)).toEqual([]);
+
+    const touch = await page.context().newCDPSession(page);
+    const draw = async (byPx: number): Promise<void> => {
+      const y = (await topOf(sheet)) + 12;
+      for (const [type, touchPoints] of [
+        ['touchStart', [{ x: 195, y }]],
+        ['touchMove', [{ x: 195, y: y + byPx }]],
+        ['touchEnd', []],
+      ] as const)
+        await touch.send('Input.dispatchTouchEvent', { type, touchPoints: [...touchPoints] });
+    };
+    await draw(-100);
+    await expect.poll(() => topOf(sheet)).toBeLessThan(60);
+    await draw(100);
+    await expect.poll(() => topOf(sheet)).toBeGreaterThan(300);
+    await draw(100);
+    await expect(sheet).toBeHidden();
+
+    await button.tap();
+    await sheet.getByRole('button', { name: /^3 masters without replicas/ }).tap();
+    await expect(page.locator('[data-node]').filter({ hasText: /^[A-C]/ })).toHaveCount(3);
+  });
+});

@@ -1,0 +1,102 @@
+/** Runs that the browser keeps by itself. */
+import { readFileSync } from 'node:fs';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { chooseRun, kill, openPage, openSheet, rowOf } from './controls.ts';
+import { test } from './fixtures.ts';
+
+async function openYours(page: Page): Promise<Locator> {
+  return (await openSheet(page)).getByRole('region', { name: 'Yours' });
+}
+
+async function choose(row: Locator, item: string): Promise<void> {
+  await row.getByRole('button', { name: /^Name, save or delete/ }).click();
+  await row.page().getByRole('menuitem', { name: item }).click();
+}
+
+function countKept(page: Page): Promise<number> {
+  return page.evaluate(
+    () =>
+      new Promise<number>((resolve) => {
+        const opening = indexedDB.open('slotscope');
+        opening.addEventListener('success', () => {
+          const counting = opening.result.transaction('runs').objectStore('runs').count();
+          counting.addEventListener('success', () => resolve(counting.result));
+        });
+      }),
+  );
+}
+
+test('the run of a closed tab is there the next day: named, saved, deleted, brought back and opened', async ({
+  page: first,
+  context,
+}) => {
+  await openPage(first);
+  await chooseRun(first, '3 masters, 2 replicas each');
+  await kill(first, 'B');
+  await expect.poll(() => countKept(first)).toBe(1);
+  await first.close();
+
+  const page = await context.newPage();
+  await page.addInitScript('{ const { now } = Date; Date.now = () => now() + 86_400_000; }');
+  await openPage(page);
+  const yours = await openYours(page);
+  const rows = yours.getByRole('listitem');
+  await expect(rows).toHaveText([/1 replica each.*open now/, /2 replicas each.*yesterday/]);
+
+  await choose(rows.last(), 'Give it a name…');
+  const name = yours.getByRole('textbox');
+  await expect(name).toBeFocused();
+  await name.fill('forget it');
+  await name.press('Escape');
+  await expect(rows.last()).toContainText('2 replicas each');
+  await choose(rows.last(), 'Give it a name…');
+  await name.fill('<b>B</b> dies');
+  await name.press('Enter');
+  await expect(rows.last()).toContainText('<b>B</b> dies');
+
+  const download = page.waitForEvent('download');
+  await choose(rows.last(), 'Save as a file');
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('node.kill');
+  await choose(rows.last(), 'Delete');
+  await expect(rows).toHaveCount(1);
+  await yours.getByRole('button', { name: 'Undo' }).click();
+  await expect(rows).toHaveCount(2);
+
+  await page.getByRole('searchbox').fill('my run of yesterday');
+  await yours.getByRole('button', { name: /^<b>B/ }).click();
+  await expect(rowOf(page, 'B')).toContainText('killed');
+  await expect(rowOf(page, 'C/2')).toBeVisible();
+  // Neither opening it nor loading the page again makes a second one.
+  await expect(page).toHaveURL(/#s2\./);
+  await openYours(page);
+  await expect(rows).toHaveText([/<b>B<\/b> dies.*open now/]);
+  await page.reload();
+  await openYours(page);
+  await expect(rows).toHaveText([/<b>B<\/b> dies.*open now/]);
+});
+
+for (const [trouble, script, said] of [
+  [
+    'forbidden',
+    'IDBFactory.prototype.open = () => { throw new DOMException("", "SecurityError"); }',
+    'does not let the page keep runs',
+  ],
+  [
+    'full',
+    'IDBObjectStore.prototype.put = () => { throw new DOMException("", "QuotaExceededError"); }',
+    'is full',
+  ],
+] as const)
+  test(`storage that is ${trouble} is said, and costs nothing else`, async ({ page }) => {
+    await page.addInitScript(script);
+    await openPage(page);
+    await kill(page, 'A');
+    const yours = await openYours(page);
+    await expect(yours).toContainText(said);
+
+    const download = page.waitForEvent('download');
+    await yours.getByRole('button', { name: 'Save this run as a file' }).click();
+    expect(readFileSync(await (await download).path(), 'utf8')).toContain('node.kill');
+    await page.keyboard.press('Escape');
+    await chooseRun(page, '3 masters without replicas');
+  });

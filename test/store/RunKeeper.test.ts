@@ -1,0 +1,114 @@
+import { expect, test } from 'vitest';
+import type { Miniature } from '../../src/protocol/Miniature.ts';
+import type { KeptRun, RunStorage } from '../../src/store/kept/KeptRun.ts';
+import { RunKeeper, UNNAMED_MAX } from '../../src/store/kept/RunKeeper.ts';
+
+/** A browser's storage, and tabs that share it. A run is told by its deeds, a letter for each. */
+function browser() {
+  const kept = new Map<string, { run: KeptRun; text: string }>();
+  const state = { isFull: false, clock: 0 };
+  const storage: RunStorage = {
+    list: async () => [...kept.values()].map(({ run }) => run),
+    textOf: async (key) => kept.get(key)?.text ?? null,
+    async change({ put, text, remove = [] }) {
+      if (state.isFull) throw new Error('full');
+      for (const key of remove) kept.delete(key);
+      if (put) kept.set(put.key, { run: put, text: text ?? kept.get(put.key)?.text ?? '' });
+    },
+  };
+  const tab = () => {
+    const keeper = new RunKeeper(storage);
+    const keep = (line: string, deeds: string, atUs = deeds.length, name?: string) => {
+      const text = JSON.stringify({ run: { s: {}, i: deeds, t: atUs } });
+      const facts = { scenario: deeds, atUs, keptAtMs: state.clock++, miniature: {} as Miniature };
+      return keeper.keep({ ...facts, line, text }, name);
+    };
+    return { keeper, keep };
+  };
+  const runs = () => [...kept.values()].map(({ run }) => run);
+  const told = () => runs().map(({ scenario, atUs, name }) => `${scenario}@${atUs} ${name}`.trim());
+  return { state, tab, runs, told, storage };
+}
+
+test('a run that goes on replaces its former state; another branch stands beside it', async () => {
+  const { tab, told } = browser();
+  const { keep } = tab();
+  await keep('1/0', 'k');
+  await keep('1/0', 'kr');
+  await keep('1/0', 'kr', 9);
+  await keep('1/1', 'kx');
+
+  expect(told()).toEqual(['kr@9', 'kx@2']);
+});
+
+test('looking back undoes nothing, and a page that is loaded again goes on with the same entry', async () => {
+  const { tab, told } = browser();
+  await tab().keep('1/0', 'k', 9);
+  const again = tab();
+  await again.keep('1/0', 'k', 3);
+  expect(told()).toEqual(['k@9']);
+
+  await again.keep('1/0', 'kr', 10);
+  expect(told()).toEqual(['kr@10']);
+});
+
+test('two tabs that go on differently keep both ways', async () => {
+  const { tab, told } = browser();
+  const [one, other] = [tab(), tab()];
+  await one.keep('1/0', 'k');
+  await other.keep('1/0', 'k');
+  await one.keep('1/0', 'ka');
+  await other.keep('1/0', 'kb');
+
+  expect(told()).toEqual(['ka@2', 'kb@2']);
+});
+
+test('a name goes on with the open run; opened again, the named run stays as it was', async () => {
+  const { tab, told } = browser();
+  const { keep } = tab();
+  await keep('1/0', 'k', 1, 'Checkout');
+  await keep('1/0', 'kr');
+  await keep('2/0', 'kr', 50);
+  await keep('2/0', 'krx', 60);
+
+  expect(told()).toEqual(['kr@2 Checkout', 'krx@60']);
+});
+
+test('the oldest runs make room, unless they have a name', async () => {
+  const { tab, told } = browser();
+  const { keep } = tab();
+  await keep('named', 'n', 1, 'Mine');
+  for (let run = 0; run <= UNNAMED_MAX; run++) await keep(`${run}/0`, `r${run}`, 1);
+
+  expect(told()).toHaveLength(UNNAMED_MAX + 1);
+  expect(told().slice(0, 2)).toEqual(['n@1 Mine', 'r1@1']);
+});
+
+test('a deleted run stays away though it is open, until more is done; it can be brought back whole', async () => {
+  const { tab, told, runs, storage } = browser();
+  const { keep, keeper } = tab();
+  await keep('1/0', 'k');
+  const [run] = runs() as [KeptRun];
+  const text = await storage.textOf(run.key);
+  const bringBack = await keeper.delete(run);
+  await keep('1/0', 'k', 5);
+  expect(told()).toEqual([]);
+
+  await keep('1/0', 'kr');
+  await bringBack();
+  expect(told()).toEqual(['kr@2', 'k@1']);
+  expect(await storage.textOf(run.key)).toBe(text);
+});
+
+test('a full storage leaves the former state, which the next one replaces when there is room', async () => {
+  const { tab, told, state } = browser();
+  const { keep } = tab();
+  await keep('1/0', 'k');
+  state.isFull = true;
+  await expect(keep('1/0', 'kr')).rejects.toThrow('full');
+  expect(told()).toEqual(['k@1']);
+
+  state.isFull = false;
+  await keep('1/0', 'krx');
+  expect(told()).toEqual(['krx@3']);
+});

@@ -1,0 +1,77 @@
+/** What people type into the sheet, against the lessons and runs that the page has. */
+import { expect, test } from 'vitest';
+import { offeredRuns } from '../../../src/app/offeredRuns.ts';
+import { english } from '../../../src/app/words.ts';
+import { addWords } from '../../../src/i18n/translate.ts';
+import { COURSES } from '../../../src/lessons/courses.ts';
+import { OFFERED } from '../../../src/scenarios/offered.ts';
+import { findableLesson, findableRun } from '../../../src/views/start/findable.ts';
+import { sayWhen } from '../../../src/views/start/sayWhen.ts';
+import { search } from '../../../src/views/start/search.ts';
+
+addWords('en', english);
+const RUNS = offeredRuns();
+const LESSONS = COURSES.flatMap((course) => course.lessons.map((lesson) => ({ lesson, course })));
+
+const runsFor = (query: string) => search(query, RUNS, findableRun).map(({ name }) => name);
+const lessonsFor = (query: string) =>
+  search(query, LESSONS, (one) => findableLesson(one.lesson, one.course)).map(
+    ({ lesson }) => lesson.name,
+  );
+
+test.each([
+  ['lost writes', 'cut-off', 'minority'],
+  ['why do I lose writes?', 'cut-off', 'minority'],
+  ['写入丢失', 'cut-off', 'minority'],
+  ['cut-off master loses writes', 'cut-off', 'minority'],
+  ['appendfsync', 'log', 'powerAndFsync'],
+  ['appendfs', 'log', 'powerAndFsync'],
+  ['CROSSSLOT', 'slots', 'severalKeys'],
+  ['crossslot', 'slots', 'severalKeys'],
+  ['min-replicas-to-write', 'cut-off', 'askTheCopies'],
+  ['quorum', 'quorum', 'quorum'],
+])('"%s" has the lesson %s and the run %s among its first three', (query, lesson, run) => {
+  expect(lessonsFor(query).slice(0, 3)).toContain(lesson);
+  expect(runsFor(query).slice(0, 3)).toContain(run);
+});
+
+test('an error is found in the runs in which somebody was answered so, not where something has moved', () => {
+  expect(lessonsFor('MOVED')).toContain('slots');
+  expect(runsFor('MOVED')).toContain('hotSlot');
+  expect(runsFor('moved')).toContain('sourceDies');
+  expect(runsFor('MOVED')).not.toContain('sourceDies');
+});
+
+test('the name of a file or a setting is one word', () => {
+  expect(lessonsFor('redis.conf')).toEqual([]);
+});
+
+test('what nothing has finds nothing, and signs are no pattern', () => {
+  expect(runsFor('xylophone')).toEqual([]);
+  expect(runsFor('(.*[')).toHaveLength(RUNS.length);
+});
+
+test('every scenario has a card, and is found by its title', () => {
+  const scenarios = OFFERED.flatMap((group) => group.scenarios);
+
+  expect(RUNS.map(({ name }) => name).toSorted()).toEqual(
+    scenarios.map(({ name }) => name).toSorted(),
+  );
+  expect(RUNS.filter(({ name, title }) => !runsFor(title).includes(name))).toEqual([]);
+  expect(RUNS.find(({ name }) => name === 'minority')?.picture?.miniature.outcome.lost).toBe(110);
+  expect(RUNS.find(({ name }) => name === 'three')?.picture).toBeNull();
+});
+
+test('a kept run is called by its day as people call it', () => {
+  const at = (day: number, hour: number): number => new Date(2026, 2, day, hour, 5).getTime();
+  const say = (day: number, hour: number, language = 'en') =>
+    sayWhen(at(day, hour), at(20, 0), language);
+
+  expect([say(20, 0), say(19, 23), say(16, 9), say(2, 9), say(19, 9, 'zh-CN')]).toEqual([
+    'today 00:05',
+    'yesterday 23:05',
+    'Monday 09:05',
+    'Mar 2, 2026',
+    '昨天 09:05',
+  ]);
+});
