@@ -97,7 +97,7 @@ function alike(values: ArrayLike<number>): ReadonlyMap<number, readonly number[]
 
 /**
  * The master that clients of a shard without Cluster write to: the one that they found, else the one that Sentinels
- * name, else the first one.
+ * name, else the first that runs.
  */
 function masterInUse(world: World, shard: number): NodeIndex {
   const { cache, load } = world.clients;
@@ -105,13 +105,9 @@ function masterInUse(world: World, shard: number): NodeIndex {
   if (found >= 0) return found;
   const isOfShard = (node: number): boolean => world.shared.processes[node]?.shard === shard;
   const named = sentinelViews(world).find(({ master }) => isOfShard(master));
-  return (
-    named?.master ??
-    Math.max(
-      0,
-      world.shared.processes.findIndex((one) => one.shard === shard),
-    )
-  );
+  const own = everyNode(world).filter(isOfShard);
+  const running = own.find((node) => isAlive(world, node) && isMasterNode(world, node));
+  return named?.master ?? running ?? own[0] ?? 0;
 }
 
 /** Keys that one look can go through: beyond them a sample tells as much. */
