@@ -18,6 +18,9 @@ export class BridgeServer {
   readonly starts: Starts;
   private readonly doors: Doors;
   private readonly connections = new Map<number, Connection>();
+  /** The node of each connection. */
+  private readonly nodes = new WeakMap<Connection, number>();
+  private world: LiveWorld;
   private lastConn = 0;
 
   constructor(
@@ -27,10 +30,11 @@ export class BridgeServer {
     say: (text: string) => void,
     onTurn: OnTurn,
   ) {
+    this.world = world;
     this.loop = new Loop(world, clock, {
       onEvents: (events) => this.deliver(events),
       onTurn: () => {
-        this.doors.follow((node) => world.isAccepting(node));
+        this.doors.follow((node) => this.world.isAccepting(node));
         onTurn();
       },
     });
@@ -41,8 +45,23 @@ export class BridgeServer {
 
   /** Rejects with a plain reason when a port cannot be had. */
   async open(): Promise<void> {
-    await this.doors.openAll();
+    await this.doors.openAll(this.world.ports());
     this.loop.start();
+  }
+
+  /** All connections end, and the ports lead to the nodes of another world. Rejects as `open` does. */
+  replaceWorld(world: LiveWorld, clock: Clock): Promise<void> {
+    for (const connection of this.connections.values()) connection.destroy();
+    this.world = world;
+    this.loop.replace(world, clock);
+    return this.doors.openAll(world.ports());
+  }
+
+  /** Resets the connections to these nodes; null = to all. @returns how many */
+  disconnect(nodes: readonly number[] | null): number {
+    return [...this.connections.values()].filter(
+      (one) => (nodes === null || nodes.includes(this.nodes.get(one) ?? -1)) && one.reset(),
+    ).length;
   }
 
   close(): void {
@@ -57,7 +76,9 @@ export class BridgeServer {
     const give = (input: OutsideInput): void => this.loop.give(input);
     const gone = (): void => void this.connections.delete(conn);
     give({ type: 'outside.open', conn, node, caller: callerName(remoteAddress, remotePort) });
-    this.connections.set(conn, new Connection(socket, conn, give, gone));
+    const connection = new Connection(socket, conn, give, gone);
+    this.connections.set(conn, connection);
+    this.nodes.set(connection, node);
   }
 
   private deliver(events: readonly OutsideEvent[]): void {

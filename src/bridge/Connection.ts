@@ -78,8 +78,19 @@ export class Connection {
     if (!this.isOver) this.reportTaken();
   }
 
+  /** Its world is gone, and is told nothing. */
   destroy(): void {
+    this.isOver = true;
     this.socket.destroy();
+  }
+
+  /** Broken on the way, as by a proxy. @returns false: it was gone already */
+  reset(): boolean {
+    if (this.isOver || this.socket.destroyed) return false;
+    this.reportClose('gone');
+    this.isOver = true;
+    this.socket.resetAndDestroy();
+    return true;
   }
 
   private onData(bytes: Buffer): void {

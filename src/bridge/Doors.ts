@@ -3,6 +3,7 @@
  * one's does.
  */
 import { createServer, type Server, type Socket } from 'node:net';
+import { monotonicMs } from './realTime.ts';
 
 interface Door {
   port: number;
@@ -24,6 +25,7 @@ export class Doors {
   private readonly doors: Door[];
   private readonly onConnection: (node: number, socket: Socket) => void;
   private readonly say: (text: string) => void;
+  private isClosed = false;
 
   /** @param ports of the nodes, by their numbers */
   constructor(
@@ -38,12 +40,19 @@ export class Doors {
     this.say = say;
   }
 
-  /** Opens all; rejects with the first problem. */
-  async openAll(): Promise<void> {
+  /** Opens each at its port, unless it is open there. Rejects with the first problem, when all have been tried. */
+  async openAll(ports: readonly number[]): Promise<void> {
+    for (const [node, door] of this.doors.entries())
+      if (door.port !== ports[node]) this.close(door);
     const open = async (door: Door, node: number): Promise<void> => {
-      door.server = await this.listen(node, door.port);
+      if (door.server !== null) return;
+      const port = ports[node] ?? door.port;
+      Object.assign(door, { port, triedMs: monotonicMs() });
+      this.replace(node, port, await this.listen(node, port));
+      door.triedMs = -Infinity;
     };
-    await Promise.all(this.doors.map(open));
+    const tried = await Promise.allSettled(this.doors.map(open));
+    for (const one of tried) if (one.status === 'rejected') throw one.reason;
   }
 
   /** Whether the node has this port already. */
@@ -55,7 +64,7 @@ export class Doors {
   /** From now on the node is reached by this server, which `listen` has opened. */
   replace(node: number, port: number, server: Server): void {
     const door = this.doors[node];
-    if (door === undefined) return;
+    if (door === undefined || this.isClosed) return void server.close();
     this.close(door);
     Object.assign(door, { port, server, told: '' });
   }
@@ -71,6 +80,7 @@ export class Doors {
   }
 
   closeAll(): void {
+    this.isClosed = true;
     for (const door of this.doors) this.close(door);
   }
 
@@ -80,7 +90,7 @@ export class Doors {
   }
 
   private reopen(node: number, door: Door): void {
-    const nowMs = performance.now();
+    const nowMs = monotonicMs();
     if (nowMs - door.triedMs < RETRY_MS) return;
     door.triedMs = nowMs;
     const { port } = door;
@@ -100,9 +110,11 @@ export class Doors {
     );
     return new Promise((resolve, reject) => {
       server.once('error', (problem: NodeJS.ErrnoException) =>
-        reject(new PortRefused(whyNot(problem, this.host, port), port)),
+        reject(
+          new PortRefused(whyNot(problem, this.host, port), port, problem.code === 'EADDRINUSE'),
+        ),
       );
-      server.listen({ port, host: this.host, backlog: BACKLOG }, () => {
+      server.listen({ port, host: this.host, backlog: BACKLOG, exclusive: true }, () => {
         server.removeAllListeners('error');
         server.on('error', (problem) => this.say(problem.message));
         server.on('drop', () => this.say(`port ${port}: a connection was dropped`));
@@ -115,9 +127,12 @@ export class Doors {
 /** The system does not let us have a port. */
 export class PortRefused extends Error {
   readonly port: number;
+  /** Another program has it. */
+  readonly isInUse: boolean;
 
-  constructor(text: string, port: number) {
+  constructor(text: string, port: number, isInUse = true) {
     super(text);
+    this.isInUse = isInUse;
     this.port = port;
   }
 }

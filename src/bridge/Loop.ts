@@ -9,6 +9,7 @@ import type { LiveWorld } from '../host/live/LiveWorld.ts';
 import type { OutsideEvent } from '../protocol/Outside.ts';
 import type { OutsideInput } from '../protocol/WorldInput.ts';
 import type { Clock } from './Clock.ts';
+import { clearTimeout, monotonicMs, nextRound, setImmediate, setTimeout } from './realTime.ts';
 import { awaitTick, WallClock } from './WallClock.ts';
 
 export interface LoopListener {
@@ -32,10 +33,16 @@ const STEP_US = 32;
 const BUSY_WAIT_MS = 1;
 const BUSY_MS = 20;
 const IDLE_WAIT_MS = 10;
+/** Rounds of the event loop in which a program of this process reads, reacts and is read; and most, if it never stops. */
+const QUIET_ROUNDS = 3;
+const EXCHANGE_ROUNDS_MAX = 12;
+
+/** Somebody waited for a world that was closed meanwhile. */
+export class LoopStopped extends Error {}
 
 export class Loop {
-  private readonly world: LiveWorld;
-  private readonly clock: Clock;
+  private world: LiveWorld;
+  private clock: Clock;
   private readonly listener: LoopListener;
   private pending: OutsideInput[] = [];
   /** Connections that were given bytes in this turn and have not been answered. */
@@ -44,7 +51,10 @@ export class Loop {
   private isStopped = false;
   private timer: NodeJS.Timeout | null = null;
   private heardMs = -Infinity;
-  private readonly wall = new WallClock();
+  private wall = new WallClock();
+  /** Counts what passes between world and programs, either way. */
+  private traffic = 0;
+  private exchangedMs = 0;
 
   constructor(world: LiveWorld, clock: Clock, listener: LoopListener) {
     this.world = world;
@@ -54,7 +64,7 @@ export class Loop {
 
   start(): void {
     awaitTick();
-    this.followWall(performance.now());
+    this.followWall(monotonicMs());
     this.wake();
   }
 
@@ -63,15 +73,45 @@ export class Loop {
     if (this.timer !== null) clearTimeout(this.timer);
   }
 
+  /** Goes on with another world; what came in for the former one is dropped. */
+  replace(world: LiveWorld, clock: Clock): void {
+    [this.world, this.clock, this.pending, this.wall] = [world, clock, [], new WallClock()];
+    this.start();
+  }
+
+  /** Resolves when the world has come so much further, and programs have heard what it told them meanwhile. */
+  async leap(us: number): Promise<void> {
+    const { world, clock, traffic } = this;
+    clock.leap(us);
+    const targetUs = clock.nowUs();
+    for (this.turn(); !this.isStopped && this.world === world && world.nowUs < targetUs;)
+      await nextRound();
+    if (this.traffic !== traffic || monotonicMs() - this.exchangedMs > SLICE_MS)
+      await this.exchange();
+    if (this.isStopped) throw new LoopStopped('this world is closed');
+  }
+
+  /** Resolves when nothing more passes between world and programs for now. */
+  async exchange(): Promise<void> {
+    for (let round = 0, quiet = 0; quiet < QUIET_ROUNDS && round < EXCHANGE_ROUNDS_MAX; round++) {
+      const { traffic } = this;
+      this.turn();
+      await nextRound();
+      quiet = this.traffic === traffic ? quiet + 1 : 0;
+    }
+    this.exchangedMs = monotonicMs();
+  }
+
   /** Gives the world an input from outside in this round of the event loop. */
   give(input: OutsideInput): void {
     this.pending.push(input);
+    this.traffic++;
     this.wake();
   }
 
   /** Acts on the world as it is now. */
   act<T>(work: (world: LiveWorld) => T): T {
-    this.catchUp();
+    if (!this.isStopped) this.catchUp();
     const result = work(this.world);
     this.wake();
     return result;
@@ -80,13 +120,15 @@ export class Loop {
   private wake(): void {
     if (this.isScheduled || this.isStopped) return;
     this.isScheduled = true;
-    setImmediate(() => this.turn());
+    setImmediate(() => {
+      this.isScheduled = false;
+      this.turn();
+    });
   }
 
   private turn(): void {
-    this.isScheduled = false;
     if (this.isStopped) return;
-    const startMs = performance.now();
+    const startMs = monotonicMs();
     this.followWall(startMs);
     const isThere = this.catchUp();
     if (this.pending.length > 0) {
@@ -105,8 +147,8 @@ export class Loop {
     const { world, clock } = this;
     clock.forgive(world.nowUs);
     const targetUs = clock.nowUs();
-    const endMs = performance.now() + SLICE_MS;
-    while (!world.advance(targetUs, EVENTS_PER_LOOK)) if (performance.now() > endMs) return false;
+    const endMs = monotonicMs() + SLICE_MS;
+    while (!world.advance(targetUs, EVENTS_PER_LOOK)) if (monotonicMs() > endMs) return false;
     return true;
   }
 
@@ -124,9 +166,9 @@ export class Loop {
     const wallUs = clock.nowUs();
     const farUs = Math.max(wallUs + LEAD_US, world.nowUs + AHEAD_US_MIN);
     const horizonUs = Math.min(farUs, wallUs + LEAD_US_MAX);
-    const endMs = performance.now() + SLICE_MS;
+    const endMs = monotonicMs() + SLICE_MS;
     let seen = 0;
-    while (asked.size > 0 && world.nowUs < horizonUs && performance.now() < endMs) {
+    while (asked.size > 0 && world.nowUs < horizonUs && monotonicMs() < endMs) {
       world.advance(Math.min(world.nowUs + STEP_US, horizonUs), EVENTS_PER_LOOK);
       const { outside } = world.sink;
       for (const event of outside.slice(seen)) asked.delete(event.conn);
@@ -137,6 +179,7 @@ export class Loop {
 
   private deliver(): void {
     const events = this.world.takeOutside();
+    this.traffic += events.length;
     if (events.length > 0) this.listener.onEvents(events);
   }
 

@@ -31,9 +31,14 @@ export class Starts {
   give(input: WorldInput): Awaitable<Given> {
     const isStart = input.type === 'node.restart' || input.type === 'host.powerOn';
     if (!isStart) return this.act((world) => this.giveAtOnce(world, input));
-    const given = this.last.then(() => this.start(input));
-    this.last = given;
-    return given;
+    return this.inTurn(() => this.start(input));
+  }
+
+  /** Does something that opens ports, when all such work that was ordered before is done. */
+  inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.last.then(work);
+    this.last = done.catch(() => {});
+    return done;
   }
 
   /** Whoever hears that a node was killed finds its port closed. */

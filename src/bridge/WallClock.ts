@@ -5,6 +5,7 @@
  * The one idea: Date.now() cuts off what is below a ms, so of many looks the greatest difference is the
  * true one.
  */
+import { wallMs } from './realTime.ts';
 
 /** Set ahead by this: looks miss the very moment of a tick. */
 const AHEAD_US = 250;
@@ -42,6 +43,6 @@ export class WallClock {
 
 /** Returns when Date.now() has just changed. */
 export function awaitTick(): void {
-  const before = Date.now();
-  while (Date.now() === before);
+  const before = wallMs();
+  while (wallMs() === before);
 }

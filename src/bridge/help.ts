@@ -17,8 +17,10 @@ client. Prints one line \`ready\` with the ports when they accept. Ctrl-C ends i
   --sentinels N               Sentinels; their ports follow the nodes' (3)
   --quorum N                  Sentinels that must find a master down (a majority)
   --down-after MS             down-after-milliseconds (2000)
+  --failover-timeout MS       failover-timeout of the Sentinels (180000)
   --node-timeout MS           cluster-node-timeout (2000)
-  --port N                    port of the first node; the others follow (7000)
+  --port N                    port of the first node; the others follow (7000); 0 = free ones, also
+                              for --control-port and --ui
   --host ADDRESS              address to listen at and to announce (127.0.0.1)
   --seed N                    every chance in the world derives from it (1)
   --config NAME=VALUE         a directive of every node's redis.conf; may be repeated

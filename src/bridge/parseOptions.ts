@@ -14,6 +14,7 @@ export interface Options {
   /** Null in the other modes. */
   readonly sentinels: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
+  /** 0 = free ones; so for the two below. */
   readonly port: number;
   readonly host: string;
   readonly seed: number;
@@ -47,6 +48,7 @@ const FLAGS = [
   '--sentinels',
   '--quorum',
   '--down-after',
+  '--failover-timeout',
   '--node-timeout',
   '--port',
   '--host',
@@ -60,7 +62,7 @@ const FLAGS = [
 
 type Flag = (typeof FLAGS)[number];
 
-const SENTINEL_FLAGS = ['--sentinels', '--quorum', '--down-after'] as const;
+const SENTINEL_FLAGS = ['--sentinels', '--quorum', '--down-after', '--failover-timeout'] as const;
 
 class BadFlag extends Error {}
 
@@ -111,7 +113,7 @@ function readOptions(values: Values): Options {
     empty,
     sentinels: readSentinels(mode, values),
     nodeTimeoutMs: whole('--node-timeout', one('--node-timeout') ?? '2000', 1, 3_600_000),
-    port: whole('--port', one('--port') ?? '7000', 1, 65_535),
+    port: whole('--port', one('--port') ?? '7000', 0, 65_535),
     host: one('--host') ?? '127.0.0.1',
     seed: whole('--seed', one('--seed') ?? '1', 0, 4_294_967_295),
     config: readConfig(values.get('--config') ?? []),
@@ -144,12 +146,16 @@ function readSentinels(mode: Mode, values: Values): SentinelCounts | null {
     throw new BadFlag(`${flag} is about Sentinels; it goes with --mode sentinel`);
   if (mode !== 'sentinel') return null;
   const count = whole('--sentinels', one('--sentinels') ?? '3', 1, SENTINELS_MAX);
+  const failoverTimeout = one('--failover-timeout');
   const majority = Math.floor(count / 2) + 1;
   return {
     count,
     // More than there are could never agree.
     quorum: whole('--quorum', one('--quorum') ?? String(majority), 1, count),
     downAfterMs: whole('--down-after', one('--down-after') ?? '2000', 1, DOWN_AFTER_MS_MAX),
+    ...(failoverTimeout !== undefined && {
+      failoverTimeoutMs: whole('--failover-timeout', failoverTimeout, 1, DOWN_AFTER_MS_MAX),
+    }),
   };
 }
 
@@ -176,16 +182,16 @@ function checkTogether(options: Options): void {
     ['--control-port', controlPort],
     ['--ui', uiPort],
   ] as const) {
-    if (extra !== null && extra >= port && extra <= last)
+    if (port > 0 && extra !== null && extra >= port && extra <= last)
       throw new BadFlag(`${flag} ${extra} is one of the nodes' ports ${port} to ${last}`);
   }
-  if (controlPort !== null && controlPort === uiPort)
+  if (controlPort !== null && controlPort > 0 && controlPort === uiPort)
     throw new BadFlag(`--control-port and --ui cannot both be ${uiPort}`);
   if (token === '') throw new BadFlag('--token must not be empty');
 }
 
 function portOrNull(flag: Flag, text: string | undefined): number | null {
-  return text === undefined ? null : whole(flag, text, 1, 65_535);
+  return text === undefined ? null : whole(flag, text, 0, 65_535);
 }
 
 function whole(flag: Flag, text: string, min: number, max: number): number {

@@ -79,6 +79,7 @@ export { sentinelViews } from './observers/sentinelViews.ts';
 export { clientSecond, summarize } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';
 export { nextArrivalUs } from './observers/packets.ts';
+export { whyUnsettled } from './observers/settled/whyUnsettled.ts';
 export { weighWorld } from './observers/weigh.ts';
 
 // RESP for whoever has bytes: the control port speaks it, too.
@@ -152,4 +153,5 @@ export { broken, excepted, type Finding } from './checkers/Finding.ts';
 export { ackedWrites, checkPromise, heldWrites } from './checkers/promises.ts';
 export { checkElections } from './checkers/elections.ts';
 export { judgeAlways, judgeAtRest } from './checkers/judge.ts';
+export { judgeNow } from './checkers/judgeNow.ts';
 export { summarizeLedger } from './checkers/Ledger.ts';

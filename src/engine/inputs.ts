@@ -11,7 +11,7 @@ import { onConsoleCommand, onConsoleInterrupt } from './clients/console.ts';
 import { closeOutside, openOutside, noteOutsideTaken, takeOutsideData } from './clients/outside.ts';
 import { setWorkload } from './clients/Workload.ts';
 import { crashProcess } from './failures.ts';
-import { giveFault, isFault, noSuchNode } from './faults/deeds.ts';
+import { addLinkFault, giveFault, isFault, noSuchNode } from './faults/deeds.ts';
 import { noteFailedInput } from './kernel/failure.ts';
 import { CLIENTS, OUTSIDE, type Process } from './kernel/Process.ts';
 import type { World } from './kernel/World.ts';
@@ -24,6 +24,7 @@ import {
   stopOperator,
 } from './operator/operators.ts';
 import { activityOf, markActive } from './server/activity.ts';
+import { canBeForced } from './server/forcedErrors.ts';
 import { addProcess } from './setup/addProcess.ts';
 
 type Outcome = Result<null, WallError>;
@@ -92,7 +93,7 @@ function act(world: World, input: WorldInput): Outcome {
   }
 }
 
-/** Inputs that only a live world gets, from its own host: nothing in them can be wrong but the node. */
+/** Inputs that only a live world gets, from its own host, and the runs that were made of it. */
 function onOutsideInput(world: World, input: OutsideInput): Outcome {
   if (input.type === 'clock.set') {
     const byUs = input.offsetUs - world.wallOffsetUs;
@@ -114,6 +115,21 @@ function onOutsideInput(world: World, input: OutsideInput): Outcome {
       return ok(null);
     case 'outside.taken':
       noteOutsideTaken(world, outside, input);
+      return ok(null);
+    case 'outside.slow': {
+      const sides = { from: input.nodes, to: [], ways: 'both', clients: true } as const;
+      return addLinkFault(world, { ...sides, kind: 'slow', amount: input.addedUs });
+    }
+    case 'outside.forceError':
+      if (!canBeForced(input.forced.command))
+        return fail({
+          code: 'input.impossible',
+          text: `no node has a command '${input.forced.command}'`,
+        });
+      outside.forced.push(input.forced);
+      return ok(null);
+    case 'outside.endErrors':
+      outside.forced = [];
       return ok(null);
     default:
       return unreachable(input);

@@ -4,6 +4,7 @@ import type { WallError } from '../protocol/messages.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { Checker } from './Checker.ts';
 import { readInput } from './readInput.ts';
+import { readOutsideInput } from './readOutsideInput.ts';
 import { keepWithin } from './keepWithin.ts';
 import { INPUTS_MAX, RUN_US_MAX } from '../protocol/limits.ts';
 
@@ -29,7 +30,8 @@ export function checkInputs(
   for (const one of check.list(inputs, 'inputs', 0, INPUTS_MAX)) {
     const given = check.record(one, 'inputs');
     formerUs = check.whole(given['atUs'], 'inputs.atUs', formerUs, RUN_US_MAX);
-    const input = readInput(check, given['input'], nodes);
+    const input =
+      readOutsideInput(check, given['input'], nodes) ?? readInput(check, given['input'], nodes);
     if (check.error !== null) return fail(check.error);
     checked.push({ atUs: formerUs, input });
     if (input.type === 'process.add') nodes++;

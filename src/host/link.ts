@@ -28,7 +28,7 @@ const INFLATED_BYTES_MAX = 4 * 1024 * 1024;
 
 export function encodeLink(
   run: SharedRun & { readonly outcome: RunOutcome },
-  codec: Codec,
+  codec: Pick<Codec, 'deflate'>,
   done: (link: Result<string, WallError>) => void,
 ): void {
   const json = asciiJson(packRun(run));

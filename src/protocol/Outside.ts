@@ -30,3 +30,20 @@ export interface SentCommand {
   readonly db: number;
   readonly argv: readonly string[];
 }
+
+/** Longest latency that a live world is given, µs. */
+export const LATENCY_US_MAX = 60_000_000;
+export const FORCED_ERROR_CHARS_MAX = 1_024;
+
+/** An error that programs get instead of the answer to a command, which is not executed. */
+export interface ForcedError {
+  /** In lower case: `set`, `cluster`, `cluster|slots`; `*` = any. */
+  readonly command: string;
+  /** One line, without the `-`. */
+  readonly error: string;
+  /** Only commands that have this key, and only at this node; null = any. */
+  readonly key: string | null;
+  readonly node: number | null;
+  /** How many more commands get it; null = all. */
+  readonly times: number | null;
+}

@@ -4,6 +4,7 @@
  * `faults/faults.table.ts`.
  */
 import type { FaultInput, FaultType } from './faults/faults.table.ts';
+import type { ForcedError } from './Outside.ts';
 import type { ProcessSetup, WorkloadSetup } from './RunSetup.ts';
 
 /** Index of a process in the run's node list (not an identity: a restart without files keeps it). */
@@ -94,6 +95,14 @@ export type OutsideInput =
   | { readonly type: 'outside.close'; readonly conn: number; readonly how: 'end' | 'gone' }
   /** So many more bytes of what the program was sent are out of the bridge's hands. */
   | { readonly type: 'outside.taken'; readonly conn: number; readonly bytes: number }
+  /** Adds one-way latency between these nodes and the programs: a link fault, healed like the others. */
+  | {
+      readonly type: 'outside.slow';
+      readonly nodes: readonly NodeIndex[];
+      readonly addedUs: number;
+    }
+  | { readonly type: 'outside.forceError'; readonly forced: ForcedError }
+  | { readonly type: 'outside.endErrors' }
   /** The wall clock of every host is off by this much from now on, whole µs. */
   | { readonly type: 'clock.set'; readonly offsetUs: number };
 

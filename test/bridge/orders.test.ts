@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { ControlServer } from '../../src/bridge/control/ControlServer.ts';
-import { WorkloadRecorder } from '../../src/host/live/WorkloadRecorder.ts';
 import { asked, openSocket } from '../conformance/bridge/rawSocket.ts';
 import { freePorts } from '../conformance/bridge/RunningBridge.ts';
+import { contextOf } from '../support/controlContext.ts';
 import { SocketBench, type SocketOptions } from '../support/SocketBench.ts';
 
 const OK = '+OK\r\n';
@@ -162,12 +162,11 @@ test('what is sent while an order waits is answered behind it', async () => {
   const { world } = await start();
   let carryOut = (): void => {};
   const context = {
-    act: <T>(work: (live: typeof world) => T): T => work(world),
+    ...contextOf(world),
     give: () =>
       new Promise<ReturnType<typeof world.give>>((resolve) => {
         carryOut = () => resolve({ ok: true, value: null });
       }),
-    recorder: new WorkloadRecorder(0),
   };
   const control = new ControlServer(context, null);
   opened.push(control);

@@ -5,9 +5,9 @@ import { Clock } from '../../src/bridge/Clock.ts';
 import { ControlServer } from '../../src/bridge/control/ControlServer.ts';
 import type { LiveOptions } from '../../src/host/live/liveSetup.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
-import { WorkloadRecorder } from '../../src/host/live/WorkloadRecorder.ts';
 import { asked, openSocket } from '../conformance/bridge/rawSocket.ts';
 import { freePorts } from '../conformance/bridge/RunningBridge.ts';
+import { contextOf } from './controlContext.ts';
 import { LiveBench } from './liveWorld.ts';
 
 /** Follows the wall, and skips what nobody wants to wait for. */
@@ -52,9 +52,9 @@ export class SocketBench {
     this.bridge = new BridgeServer(this.world, this.clock, '127.0.0.1', say, () => {});
     const { loop, starts } = this.bridge;
     const context = {
+      ...contextOf(this.world),
       act: loop.act.bind(loop),
       give: starts.give.bind(starts),
-      recorder: new WorkloadRecorder(0),
     };
     this.control = new ControlServer(context, token ?? null);
   }

@@ -11,7 +11,13 @@ export interface ControlContext {
   readonly act: <T>(work: (world: LiveWorld) => T) => T;
   /** Gives the world what somebody ordered. A node that is to start may have to wait for its port. */
   readonly give: (input: WorldInput) => Awaitable<Result<null, WallError>>;
-  readonly recorder: WorkloadRecorder;
+  readonly recorder: () => WorkloadRecorder;
+  /** Time leaps until it is done. @returns µs that it took; null = it is not done after `usMax` */
+  readonly leap: (usMax: number, isDone: (world: LiveWorld) => boolean) => Promise<number | null>;
+  /** Another world like the first takes this one's place. */
+  readonly reset: () => Promise<void>;
+  /** Resets the programs' connections to these nodes; null = to all. @returns how many */
+  readonly disconnect: (nodes: readonly number[] | null) => number;
 }
 
 /** An order that cannot be carried out; its text goes to the caller. */
@@ -39,22 +45,30 @@ function rangesOf(ports: readonly number[]): string {
     .join(', ');
 }
 
-/** Two sides of a fault between nodes, in words; `*` is everybody else. */
-export function sidesAt(
-  context: ControlContext,
-  a: string | undefined,
-  b: string | undefined,
-): { readonly from: readonly number[]; readonly to: readonly number[] } {
+export interface Sides {
+  readonly from: readonly number[];
+  readonly to: readonly number[];
+  /** The programs outside are on the second side. */
+  readonly clients: boolean;
+}
+
+/** Two sides of a fault, in words; on the second `*` is all other nodes, and `clients` the programs. */
+export function sidesAt(context: ControlContext, a = '', b = ''): Sides {
+  const isClients = (word: string): boolean => word.toLowerCase() === 'clients';
   if (a === '*') throw new Refusal("'*' (all others) can only be the second group");
+  if (a.split(',').some(isClients)) throw new Refusal("'clients' can only be in the second group");
   const from = groupAt(context, a);
-  if (b !== '*') return { from, to: groupAt(context, b) };
+  const clients = b.split(',').some(isClients);
+  const named = b.split(',').filter((word) => !isClients(word));
+  if (named.length === 0) return { from, to: [], clients };
+  if (named.join() !== '*') return { from, to: groupAt(context, named.join()), clients };
   const all = context.act((world) => world.ports()).map((_, node) => node);
   const to = all.filter((node) => !from.includes(node));
-  if (to.length === 0) throw new Refusal('nobody is left on the other side');
-  return { from, to };
+  if (to.length === 0 && !clients) throw new Refusal('nobody is left on the other side');
+  return { from, to, clients };
 }
 
 /** One port, or several with commas. */
-function groupAt(context: ControlContext, text = ''): readonly number[] {
+export function groupAt(context: ControlContext, text = ''): readonly number[] {
   return [...new Set(text.split(',').map((one) => nodeAt(context, one)))];
 }

@@ -4,7 +4,7 @@
  * Only this machine is listened to, unless there is a token: then everybody must show it first. What one connection
  * sends wrong ends that connection alone.
  */
-import { createServer, type Server, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { respBytes, RespReader } from '../../host/live/RespReader.ts';
 import { whyNot } from '../Doors.ts';
 import { isLoopback, sameToken } from '../access.ts';
@@ -25,13 +25,13 @@ export class ControlServer {
     this.token = token;
   }
 
-  /** Rejects with a plain reason when the port cannot be had. */
-  open(host: string, port: number): Promise<void> {
+  /** Rejects with a plain reason when the port cannot be had. @returns the port, which 0 leaves to the system */
+  open(host: string, port: number): Promise<number> {
     const server = createServer({ noDelay: true }, (socket) => this.serve(socket));
     this.server = server;
     return new Promise((resolve, reject) => {
       server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
-      server.listen({ host, port }, resolve);
+      server.listen({ host, port }, () => resolve((server.address() as AddressInfo).port));
     });
   }
 

@@ -11,4 +11,8 @@ export interface Order {
   /** Fewest and most words after the name. */
   readonly words: readonly [number, number];
   readonly run: (context: ControlContext, words: readonly string[]) => Awaitable<RespReply>;
+  /** In place of `run` behind JSON, and for the library; absent = the reply is a text or a number as it is. */
+  readonly data?: (context: ControlContext, words: readonly string[]) => unknown;
 }
+
+export const OK: RespReply = { simple: 'OK' };

@@ -1,7 +1,10 @@
 /** From the words of a control command to its reply; whatever they are, there is one. */
-import type { Awaitable } from '../../base/whenThere.ts';
+import { whenThere, type Awaitable } from '../../base/whenThere.ts';
 import type { RespReply } from '../../host/live/RespReader.ts';
+import { LoopStopped } from '../Loop.ts';
+import { bytesOf, textOf } from './bytes.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
+import type { Order } from './Order.ts';
 import { ORDERS } from './orders.ts';
 
 /** The memory of a connection. */
@@ -54,6 +57,8 @@ function hello(session: ControlSession, [version, ...words]: readonly string[]):
 
 const NOAUTH = 'NOAUTH show the token first: redis-cli -a TOKEN, or AUTH TOKEN';
 
+const JSON_FORM = 'JSON word ... - any of these words, answered by one JSON text';
+
 /** Words that need no token. */
 const OPEN: ReadonlySet<string> = new Set(['PING', 'QUIT', 'AUTH', 'HELLO']);
 
@@ -66,36 +71,50 @@ export function answerOrder(
   const name = word.toUpperCase();
   if (!session.isAllowed && !OPEN.has(name)) return { error: NOAUTH };
   if (Object.hasOwn(SMALL, name)) return SMALL[name]?.(session, words) ?? null;
-  if (!Object.hasOwn(ORDERS, name)) return { error: unknown(word) };
-  return obey(context, name, words);
-}
-
-function obey(
-  context: ControlContext,
-  name: string,
-  words: readonly string[],
-): Awaitable<RespReply> {
-  const order = ORDERS[name];
-  if (order === undefined) return null;
-  const [fewest, most] = order.words;
-  if (words.length < fewest || words.length > most)
-    return { error: `ERR usage: ${`${name} ${order.syntax}`.trim()}` };
   try {
-    const reply = order.run(context, words);
+    const reply =
+      name === 'JSON'
+        ? whenThere(orderData(context, words), (data) => bytesOf(JSON.stringify(data)))
+        : orderOf(argv).run(context, words);
     return reply instanceof Promise ? reply.catch(refused) : reply;
   } catch (thrown) {
     return refused(thrown);
   }
 }
 
+/** Carries out an order, and answers with plain data, at once or by a promise. Throws a `Refusal`. */
+export function orderData(context: ControlContext, argv: readonly string[]): unknown {
+  if (argv.length === 0) throw new Refusal(`usage: ${JSON_FORM}`);
+  const { run, data } = orderOf(argv);
+  const words = argv.slice(1);
+  return data === undefined ? whenThere(run(context, words), plainly) : data(context, words);
+}
+
+function plainly(reply: RespReply): unknown {
+  if (typeof reply === 'string') return textOf(reply);
+  if (typeof reply !== 'object' || reply === null) return reply;
+  if ('simple' in reply) return textOf(reply.simple);
+  return 'text' in reply ? textOf(reply.text) : reply;
+}
+
+function orderOf([word = '', ...words]: readonly string[]): Order {
+  const name = word.toUpperCase();
+  const order = Object.hasOwn(ORDERS, name) ? ORDERS[name] : undefined;
+  if (order === undefined) throw new Refusal(unknown(word));
+  const [fewest, most] = order.words;
+  if (words.length >= fewest && words.length <= most) return order;
+  throw new Refusal(`usage: ${`${name} ${order.syntax}`.trim()}`);
+}
+
 function refused(thrown: unknown): RespReply {
-  if (thrown instanceof Refusal) return { error: `ERR ${oneLine(thrown.message)}` };
+  if (thrown instanceof Refusal || thrown instanceof LoopStopped)
+    return { error: `ERR ${oneLine(thrown.message)}` };
   throw thrown;
 }
 
 function unknown(word: string): string {
   const known = Object.keys(ORDERS).join(', ');
-  return `ERR there is no command '${oneLine(word.slice(0, 64))}'; there are ${known}, COMMANDS, PING`;
+  return `there is no command '${word.slice(0, 64)}'; there are ${known}, JSON, COMMANDS, PING`;
 }
 
 function oneLine(text: string): string {
@@ -103,5 +122,6 @@ function oneLine(text: string): string {
 }
 
 function helpLines(): RespReply {
-  return Object.values(ORDERS).flatMap(({ forms }) => forms.map((line) => ({ simple: line })));
+  const lines = [...Object.values(ORDERS).flatMap(({ forms }) => forms), JSON_FORM];
+  return lines.map((line) => ({ simple: line }));
 }

@@ -138,10 +138,16 @@ function give(
   });
 }
 
-function isSameCut({ from, to, ways }: FaultInput<'link.cut'>): (fault: LinkFault) => boolean {
+function isSameCut({
+  from,
+  to,
+  ways,
+  clients,
+}: FaultInput<'link.cut'>): (fault: LinkFault) => boolean {
   return (fault) =>
     fault.kind === 'cut' &&
     fault.ways === ways &&
+    fault.clients === clients &&
     isSameGroup(fault.from, from) &&
     isSameGroup(fault.to, to);
 }

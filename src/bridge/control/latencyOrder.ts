@@ -1,8 +1,11 @@
 /** LATENCY between two groups: one fault for a pair, replaced when it is set anew. */
 import type { RespReply } from '../../host/live/RespReader.ts';
-import { Refusal, type ControlContext } from './ControlContext.ts';
+import { LATENCY_US_MAX } from '../../protocol/Outside.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { Refusal, type ControlContext, type Sides } from './ControlContext.ts';
+import { OK } from './Order.ts';
 
-const LATENCY_MS_MAX = 60_000;
+const LATENCY_MS_MAX = LATENCY_US_MAX / 1_000;
 
 /** Whole µs of a text in ms. */
 export function wholeLatency(text: string | undefined): number {
@@ -13,11 +16,21 @@ export function wholeLatency(text: string | undefined): number {
 
 export function slowInput(
   context: ControlContext,
-  from: readonly number[],
-  to: readonly number[],
+  { from, to, clients }: Sides,
   addedUs: number,
 ): RespReply {
-  return context.act((world) => {
+  if (to.length > 0) replace(context, from, to, { type: 'link.slow', from, to, addedUs });
+  if (clients) replace(context, from, [], { type: 'outside.slow', nodes: from, addedUs });
+  return OK;
+}
+
+function replace(
+  context: ControlContext,
+  from: readonly number[],
+  to: readonly number[],
+  input: Extract<WorldInput, { type: 'link.slow' | 'outside.slow' }>,
+): void {
+  context.act((world) => {
     const former = world
       .faults()
       .filter(
@@ -25,10 +38,9 @@ export function slowInput(
           fault.kind === 'slow' && isSameGroup(fault.from, from) && isSameGroup(fault.to, to),
       );
     for (const { id } of former) world.give({ type: 'link.heal', fault: id });
-    if (addedUs === 0) return { simple: 'OK' };
-    const given = world.give({ type: 'link.slow', from, to, addedUs });
+    if (input.addedUs === 0) return;
+    const given = world.give(input);
     if (!given.ok) throw new Refusal(given.error.text);
-    return { simple: 'OK' };
   });
 }
 

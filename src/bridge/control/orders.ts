@@ -2,17 +2,18 @@
  * The words of the control port: what each does to the world, and what it answers. Those of faults come
  * from their rows, but for HEAL and LATENCY, which also set the network's own latency.
  */
-import { writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { RespReply } from '../../host/live/RespReader.ts';
+import { CLIENT_ORDERS } from './clientOrders.ts';
 import { nodeAt, Refusal, sidesAt, type ControlContext } from './ControlContext.ts';
 import { faultOrders } from './faultOrders.ts';
 import { slowInput, wholeLatency } from './latencyOrder.ts';
 import { logText } from './logText.ts';
-import type { Order } from './Order.ts';
+import { OK, type Order } from './Order.ts';
+import { OWNER_ORDERS } from './ownerOrders.ts';
+import { readLines, RUN_ORDERS, writeNewFile } from './runOrders.ts';
+import { statusData } from './statusData.ts';
 import { statusText } from './statusText.ts';
-
-const OK: RespReply = { simple: 'OK' };
+import { TIME_ORDERS } from './timeOrders.ts';
 
 function heal(context: ControlContext, [which = 'all']: readonly string[]): RespReply {
   if (which.toLowerCase() === 'all') {
@@ -20,6 +21,7 @@ function heal(context: ControlContext, [which = 'all']: readonly string[]): Resp
       // Nothing to heal is no mistake of whoever heals everything.
       world.give({ type: 'link.heal', fault: 'all' });
       world.give({ type: 'network.latency', latencyUs: world.setup.network.latencyUs });
+      world.give({ type: 'outside.endErrors' });
     });
     return OK;
   }
@@ -40,8 +42,7 @@ function latency(context: ControlContext, [ms, a, b]: readonly string[]): RespRe
     return OK;
   }
   if (b === undefined) throw new Refusal('LATENCY takes one time for all, or a time and two nodes');
-  const { from, to } = sidesAt(context, a, b);
-  return slowInput(context, from, to, addedUs);
+  return slowInput(context, sidesAt(context, a, b), addedUs);
 }
 
 function status(context: ControlContext): RespReply {
@@ -50,8 +51,7 @@ function status(context: ControlContext): RespReply {
 
 function log(context: ControlContext, [port, lines = '50']: readonly string[]): RespReply {
   const node = nodeAt(context, port);
-  if (!/^[1-9]\d{0,5}$/.test(lines)) throw new Refusal(`'${lines}' is no number of lines`);
-  return { format: 'txt', text: context.act((world) => logText(world, node, Number(lines))) };
+  return { format: 'txt', text: context.act((world) => logText(world, node, readLines(lines))) };
 }
 
 /** redis-cli puts what is called INFO on the screen line by line; any other text it quotes there. */
@@ -63,26 +63,17 @@ function info(context: ControlContext, [word = 'STATUS', ...words]: readonly str
 }
 
 function saveWorkload(context: ControlContext, [file = '']: readonly string[]): RespReply {
-  // npm runs us in the project's folder; the caller's own is where it says INIT_CWD.
-  const name = Buffer.from(file, 'latin1').toString();
-  const path = resolve(process.env['INIT_CWD'] ?? process.cwd(), name);
-  const shown = Buffer.from(path).toString('latin1');
-  const { text, commands } = context.recorder.write();
-  try {
-    writeFileSync(path, text, { flag: 'wx' });
-  } catch (problem) {
-    const { code, message } = problem as NodeJS.ErrnoException;
-    if (code === 'EEXIST') throw new Refusal(`${shown} exists already; name a new file`);
-    throw new Refusal(`the file cannot be written: ${message}`);
-  }
-  return { simple: `${commands} commands saved to ${shown}` };
+  const { text, commands } = context.recorder().write();
+  return { simple: `${commands} commands saved to ${writeNewFile(file, text)}` };
 }
 
 export const ORDERS: Readonly<Record<string, Order>> = {
   ...faultOrders(),
   HEAL: {
     syntax: '[ALL|number]',
-    forms: ['HEAL [ALL|number] - undoes every cut and latency, or the fault of that number'],
+    forms: [
+      'HEAL [ALL|number] - undoes every cut, latency and forced error, or the fault of that number',
+    ],
     words: [0, 1],
     run: heal,
   },
@@ -94,7 +85,13 @@ export const ORDERS: Readonly<Record<string, Order>> = {
     words: [1, 3],
     run: latency,
   },
-  STATUS: { syntax: '', forms: ['STATUS - nodes, faults and latency'], words: [0, 0], run: status },
+  STATUS: {
+    syntax: '',
+    forms: ['STATUS - nodes, faults and latency'],
+    words: [0, 0],
+    run: status,
+    data: (context) => context.act(statusData),
+  },
   INFO: {
     syntax: '[LOG port [lines]]',
     forms: [
@@ -115,4 +112,8 @@ export const ORDERS: Readonly<Record<string, Order>> = {
     words: [1, 1],
     run: saveWorkload,
   },
+  ...CLIENT_ORDERS,
+  ...TIME_ORDERS,
+  ...OWNER_ORDERS,
+  ...RUN_ORDERS,
 };

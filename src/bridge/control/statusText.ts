@@ -59,7 +59,7 @@ function faultLine(fault: LinkFault, names: (nodes: readonly number[]) => string
   const size =
     kind === 'slow' ? ` ${amount / 1_000} ms` : kind === 'lossy' ? ` ${amount} permille` : '';
   const since = (sinceUs / 1_000_000).toFixed(3);
-  const others = to.length === 0 ? 'clients' : names(to);
+  const others = [names(to), fault.clients ? 'clients' : ''].filter((side) => side !== '').join();
   return `fault ${id} ${kind}${size} ${names(from)} ${arrow} ${others} since ${since} s`;
 }
 

@@ -5,11 +5,11 @@
  * cannot attach from its reader's browser: host and origin must be ours.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
-import type { LiveWorld } from '../../host/live/LiveWorld.ts';
-import type { WorkloadRecorder } from '../../host/live/WorkloadRecorder.ts';
 import { isLoopback, sameToken } from '../access.ts';
+import type { Life } from '../beginWorld.ts';
 import { whyNot } from '../Doors.ts';
 import type { Starts } from '../Starts.ts';
 import { ATTACH_PATH, PageFiles } from './PageFiles.ts';
@@ -20,6 +20,9 @@ export interface PageAccess {
   readonly port: number;
   readonly token: string | null;
 }
+
+/** The world of now: RESET puts another in its place. */
+type Shown = () => Pick<Life, 'world' | 'recorder'>;
 
 /** Said before there is a page that could choose the language. */
 const ONLY_HERE =
@@ -33,25 +36,17 @@ const TOKEN_WANTED =
 const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;
 
 export class PageServer {
-  private readonly world: LiveWorld;
+  private readonly life: Shown;
   private readonly starts: Starts;
-  private readonly recorder: WorkloadRecorder;
   private readonly access: PageAccess;
   private readonly files: PageFiles;
   private readonly server: Server;
   private readonly sockets: WebSocketServer;
   private readonly pages = new Set<PageSocket>();
 
-  constructor(
-    world: LiveWorld,
-    starts: Starts,
-    recorder: WorkloadRecorder,
-    folder: string,
-    access: PageAccess,
-  ) {
-    this.world = world;
+  constructor(life: Shown, starts: Starts, folder: string, access: PageAccess) {
+    this.life = life;
     this.starts = starts;
-    this.recorder = recorder;
     this.access = access;
     this.files = new PageFiles(folder);
     this.server = createServer((request, response) => this.answer(request, response));
@@ -61,14 +56,16 @@ export class PageServer {
     );
   }
 
-  /** Rejects with a plain reason when the port cannot be had or there is no page. */
-  open(): Promise<void> {
+  /** Rejects with a plain reason when the port cannot be had or there is no page. @returns the port */
+  open(): Promise<number> {
     const { host, port } = this.access;
     if (!this.files.isThere)
       return Promise.reject(new Error('the page is not built; npm run build builds it'));
     return new Promise((resolve, reject) => {
       this.server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
-      this.server.listen({ host, port }, resolve);
+      this.server.listen({ host, port }, () =>
+        resolve((this.server.address() as AddressInfo).port),
+      );
     });
   }
 
@@ -82,8 +79,14 @@ export class PageServer {
     for (const page of this.pages) page.follow();
   }
 
-  close(): void {
+  /** The world that they show is gone. */
+  detachAll(): void {
     for (const page of this.pages) page.close();
+    this.pages.clear();
+  }
+
+  close(): void {
+    this.detachAll();
     this.server.close();
     this.server.closeAllConnections();
   }
@@ -116,7 +119,7 @@ export class PageServer {
       'Content-Disposition': 'attachment; filename="workload.txt"',
       'Cache-Control': 'no-store',
     });
-    response.end(this.recorder.write().text);
+    response.end(this.life().recorder.write().text);
   }
 
   private upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
@@ -127,7 +130,7 @@ export class PageServer {
       return;
     }
     this.sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      const page = new PageSocket(webSocket, this.world, this.starts, () =>
+      const page = new PageSocket(webSocket, this.life().world, this.starts, () =>
         this.pages.delete(page),
       );
       this.pages.add(page);

@@ -4,6 +4,7 @@
  *
  * Here is who sent them and what was answered; `settlePlaced.ts` finds out what became of them.
  */
+import type { NamedWrite } from '../../protocol/WriteNews.ts';
 import type { ReplayEnd } from '../clients/writeObserver.ts';
 import { armTick } from '../connections/connections.ts';
 import { ConnUse } from '../connections/Connection.ts';
@@ -11,6 +12,7 @@ import type { World } from '../kernel/World.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
 import type { Call } from '../server/CommandSpec.ts';
+import { nameWrites, tellAcked } from './namedWrites.ts';
 import { isCutOff, nowMs } from './reigns.ts';
 
 /** Circumstances of writes: where and when they were executed, and by whom. */
@@ -33,6 +35,7 @@ interface AwaitedPlace {
   readonly place: Place;
   /** Bytes that the program gets on this connection before the answer. */
   readonly answerAt: number;
+  readonly named: readonly NamedWrite[];
 }
 
 /** Writes of one second and one history that all copies held. */
@@ -73,7 +76,8 @@ export function notePlace(call: Call, key: string, writes = 1): void {
   const ref = net.words[row + Word.ref] as number;
   if (client.outside !== null) {
     const { sentBytes, wire } = client.outside;
-    const awaited = { place: placeOf(call, key, writes), answerAt: sentBytes + wire.bytes };
+    const place = placeOf(call, key, writes);
+    const awaited = { place, answerAt: sentBytes + wire.bytes, named: nameWrites(call, key) };
     const known = ledger.placed.awaited.get(ref);
     if (known === undefined) ledger.placed.awaited.set(ref, [awaited]);
     else known.push(awaited);
@@ -134,13 +138,13 @@ export function onHeard(
   if (awaited === undefined) return;
   let answered = 0;
   let [piece, start] = [0, before];
-  for (const { place, answerAt } of awaited) {
+  for (const { place, answerAt, named } of awaited) {
     while (piece < pieces.length && answerAt >= start + (pieces[piece] as string).length)
       start += (pieces[piece++] as string).length;
     const text = pieces[piece];
     if (text === undefined) break;
     // An error's first byte; nothing else begins so.
-    endPlace(world, place, text.charAt(answerAt - start) === '-' ? 'refused' : 'acked');
+    endPlace(world, place, text.charAt(answerAt - start) === '-' ? 'refused' : 'acked', named);
     answered++;
   }
   if (answered === awaited.length) world.ledger.placed.awaited.delete(conn);
@@ -154,7 +158,7 @@ export function onHungUp(world: World, conn: number): void {
   awaited.delete(conn);
 }
 
-function endPlace(world: World, place: Place, end: ReplayEnd): void {
+function endPlace(world: World, place: Place, end: ReplayEnd, named?: readonly NamedWrite[]): void {
   const { ledger } = world;
   if (end === 'refused') return;
   if (end === 'unheard') {
@@ -170,6 +174,7 @@ function endPlace(world: World, place: Place, end: ReplayEnd): void {
     return;
   }
   ledger.placed.open.push(place);
+  if (named !== undefined) tellAcked(world, place, named);
   // Without a workload nobody may be looking.
   armTick(world, world.clients);
   if (ledger.placed.open.length > OPEN_MAX)

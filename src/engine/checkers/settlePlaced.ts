@@ -9,6 +9,7 @@ import type { Holder } from './copies.ts';
 import { extentHeld, noteLineage, type Extent } from './lineage.ts';
 import { writeLossReason } from './lossReason.ts';
 import { noteLoss } from './lossTally.ts';
+import { tellLost, tellSecondLost } from './namedWrites.ts';
 import { hasSomebodyRestarted, isEverybodyThere } from './nowhere.ts';
 import type { KeptWrites, Place } from './placedWrites.ts';
 import { copiesOf } from './slotGroups.ts';
@@ -81,6 +82,7 @@ function settlePlace(
 ): boolean {
   if (owner === undefined && isNowhere(world, all, place)) {
     noteLoss(world, place.slot, 'emptyRestart', undefined, place.writes);
+    tellLost(world, place, 'emptyRestart');
     return true;
   }
   if (owner === undefined || isLoading) return false;
@@ -91,7 +93,9 @@ function settlePlace(
     return true;
   }
   if (holding.length > 0) return false;
-  noteLoss(world, place.slot, writeLossReason(world, place, owner, false), owner, place.writes);
+  const reason = writeLossReason(world, place, owner, false);
+  noteLoss(world, place.slot, reason, owner, place.writes);
+  tellLost(world, place, reason);
   return true;
 }
 
@@ -166,6 +170,7 @@ export function auditPlaced(world: World, all: readonly Holder[]): void {
     if (owner === undefined && isNowhere(world, all, kept)) {
       ledger.kept -= kept.writes;
       noteLoss(world, kept.slot, 'emptyRestart', undefined, kept.writes);
+      tellSecondLost(world, kept, 'emptyRestart');
       return false;
     }
     if (owner === undefined || owner.server.isLoading) return true;
@@ -173,9 +178,11 @@ export function auditPlaced(world: World, all: readonly Holder[]): void {
     if (isWithin(extent, kept.lastOffset, kept.lastMs) || wasHandedOver(world, all, kept))
       return true;
     ledger.kept -= kept.writes;
+    const reason = writeLossReason(world, kept, owner, false);
+    tellSecondLost(world, kept, reason, extent);
     // A file that ends within the second holds some of them.
     if (isWithin(extent, kept.offset, kept.atMs)) ledger.unknown += kept.writes;
-    else noteLoss(world, kept.slot, writeLossReason(world, kept, owner, false), owner, kept.writes);
+    else noteLoss(world, kept.slot, reason, owner, kept.writes);
     return false;
   });
 }

@@ -6,7 +6,7 @@
  * trace's sink, outside hashed state. Both directions push back: a program that does not read leaves its
  * answers in the simulated socket, a server that does not read leaves requests with the program.
  */
-import { UNTAKEN_BYTES_MAX, type OutsideEvent } from '../../protocol/Outside.ts';
+import { UNTAKEN_BYTES_MAX, type ForcedError, type OutsideEvent } from '../../protocol/Outside.ts';
 import type { OutsideInput } from '../../protocol/WorldInput.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { Host } from '../kernel/Host.ts';
@@ -48,6 +48,8 @@ export interface OutsideState {
   /** Process that holds the connections. */
   readonly process: number;
   conns: Map<number, OutsideConnection>;
+  /** Oldest first. */
+  forced: ForcedError[];
 }
 
 declare module '../kernel/World.ts' {
@@ -58,7 +60,7 @@ declare module '../kernel/World.ts' {
 }
 
 export function createOutside(process: number): OutsideState {
-  return { process, conns: new Map() };
+  return { process, conns: new Map(), forced: [] };
 }
 
 function tell(world: World, event: OutsideEvent): void {

@@ -202,7 +202,7 @@ const AMOUNT_MAX: Readonly<Record<LinkFault['kind'], number>> = {
   lossy: 1000,
 };
 
-function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>): Outcome {
+export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>): Outcome {
   const nodes = world.servers.length;
   const { kind, from, to, ways, clients, amount, plane } = fault;
   const isNode = (node: number): boolean => Number.isInteger(node) && node >= 0 && node < nodes;

@@ -26,7 +26,8 @@ export const RTO_MIN_US = 200_000;
 /** Draws the delay of one segment of `bytes` from `from` to `to`, whole µs, at least 1. */
 export function drawDelayUs(world: World, from: number, to: number, bytes: number): number {
   const { net } = world;
-  if (from === net.outsideHost || to === net.outsideHost) return OUTSIDE_US;
+  if (from === net.outsideHost || to === net.outsideHost)
+    return OUTSIDE_US + addedLatencyUs(net, from, to);
   const isClient = from === net.clientHost || to === net.clientHost;
   const base = isClient ? net.options.clientLatencyUs : net.options.latencyUs;
   let delay = drawSpreadUs(world, base);

@@ -19,6 +19,7 @@ import { catClientInfoString } from './clientLine.ts';
 import { countError } from './countError.ts';
 import { runCommand } from './dispatch.ts';
 import { takePieces } from './encodeReply.ts';
+import { answerByForce } from './forcedErrors.ts';
 import { parseCommand, type ParseLimits } from './parseCommand.ts';
 import { kitOf } from './kit.ts';
 import { feed, firstBytes, unparsedBytes } from './QueryBuffer.ts';
@@ -84,6 +85,8 @@ function runBytes(world: World, server: ServerState, client: Client, { query }: 
       continue;
     }
     if (isCrossProtocol(argv[0] as string)) return refuseBrowser(world, server, client);
+    const forced = world.outside?.forced ?? [];
+    if (forced.length > 0 && answerByForce(forced, server, client, argv)) continue;
     runRecorded(world, server, client, next);
     if (world.servers[server.process] !== server) return;
   }

@@ -14,12 +14,15 @@ import type {
   LinkFault,
   NodeFault,
   ProcessCrashInput,
+  TimedInput,
   WorldInput,
 } from '../../protocol/WorldInput.ts';
 import type { EngineWorld } from '../Engine.ts';
 import { crashLive, markOf, type Mark } from './crashLive.ts';
+import { InputTape } from './InputTape.ts';
 import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 import { LiveHistory } from './LiveHistory.ts';
+import { WriteJournal, type LostWrite } from './WriteJournal.ts';
 
 /** More events within one microsecond can only be a loop without cost: a bug. */
 const EVENTS_PER_US_MAX = 1_000_000;
@@ -29,6 +32,8 @@ export class LiveWorld {
   readonly engine: LiveEngine;
   readonly sink: LiveSink;
   readonly history: LiveHistory;
+  readonly tape = new InputTape();
+  private readonly journal = new WriteJournal();
   private current: EngineWorld;
   private crashes: ProcessCrashInput[] = [];
 
@@ -62,6 +67,7 @@ export class LiveWorld {
       return false;
     }
     this.history.noteEvents(handled, this.sink);
+    if (this.sink.writes?.length) this.journal.add(this.sink.writes.splice(0));
     return handled < eventsMax;
   }
 
@@ -77,11 +83,17 @@ export class LiveWorld {
       return ok(null);
     }
     if (!given.ok) return given;
-    this.history.noteInput({ atUs: this.nowUs, input });
+    this.noteInput({ atUs: this.nowUs, input });
     return ok(null);
   }
 
-  private finishMicrosecond(): void {
+  private noteInput(timed: TimedInput): void {
+    this.history.noteInput(timed);
+    this.tape.add(timed);
+  }
+
+  /** Handles what is left of this microsecond. */
+  finishMicrosecond(): void {
     const { nowUs } = this;
     // When a process crashes, the call ends early.
     for (let crashes = -1; crashes < this.crashes.length;) {
@@ -96,7 +108,7 @@ export class LiveWorld {
     const { world, crash, handled } = crashLive(engine, this.world, history, sink, mark, thrown);
     this.current = world;
     history.noteEvents(handled, sink);
-    history.noteInput(crash);
+    this.noteInput(crash);
     this.crashes.push(crash.input as ProcessCrashInput);
   }
 
@@ -125,6 +137,24 @@ export class LiveWorld {
     if (!isRecording) this.sink.commands = undefined;
     else if (commands.length > 0 || this.sink.commands === undefined) this.sink.commands = [];
     return commands;
+  }
+
+  /** From now on writes of programs are noted, so that `lostWrites` can name them. */
+  nameWrites(): void {
+    this.sink.writes ??= [];
+  }
+
+  /** Acknowledged writes that no running node has. `count` may be greater: not all are known by name. */
+  lostWrites(): { readonly named: readonly LostWrite[]; readonly count: number } {
+    const sink = { events: [], isOn: false, replies: [], writes: [...(this.sink.writes ?? [])] };
+    const count = this.engine.judgeNow(this.engine.copyWorld(this.world, sink));
+    const named = this.journal.lost(sink.writes);
+    return { named, count: Math.max(count, named.length) };
+  }
+
+  /** What is still to come before all is at rest and serves, in English; null = nothing. */
+  whyUnsettled(): string | null {
+    return this.engine.whyUnsettled(this.world);
   }
 
   /** Whether a connect to this node is taken; false = refused. */

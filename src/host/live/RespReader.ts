@@ -4,6 +4,7 @@ import {
   encodeReply,
   feed,
   parseCommand,
+  quoteBytes,
   unparsedBytes,
   type Reply,
 } from '../../engine/index.ts';
@@ -12,6 +13,11 @@ export type RespReply = Reply;
 
 export function respBytes(reply: RespReply, resp: 2 | 3): string {
   return encodeReply(reply, resp);
+}
+
+/** A word as MONITOR shows it. */
+export function quoteWord(bytes: string): string {
+  return quoteBytes(bytes);
 }
 
 export class RespReader {

@@ -18,16 +18,18 @@ export interface Mark {
   readonly replies: number;
   readonly outside: number;
   readonly commands: number;
+  readonly writes: number;
 }
 
 export function markOf({ nowUs }: EngineWorld, sink: LiveSink): Mark {
-  const { events, replies, outside, commands } = sink;
+  const { events, replies, outside, commands, writes } = sink;
   return {
     nowUs,
     events: events.length,
     replies: replies.length,
     outside: outside.length,
     commands: commands?.length ?? 0,
+    writes: writes?.length ?? 0,
   };
 }
 
@@ -36,6 +38,7 @@ function takeBack(sink: LiveSink, mark: Mark): void {
   sink.replies.length = mark.replies;
   sink.outside.length = mark.outside;
   if (sink.commands !== undefined) sink.commands.length = mark.commands;
+  if (sink.writes !== undefined) sink.writes.length = mark.writes;
 }
 
 interface Crashed {

@@ -2,6 +2,7 @@
 import {
   attachSink,
   isAccepting,
+  judgeNow,
   latencyUs,
   linkFaults,
   nodeFaults,
@@ -9,6 +10,7 @@ import {
   nodePorts,
   nodeStatuses,
   sentinelViews,
+  whyUnsettled,
 } from '../../engine/index.ts';
 import { engineDoor } from '../engineDoor.ts';
 import type { LiveEngine } from './LiveEngine.ts';
@@ -23,5 +25,7 @@ export const liveEngineDoor: LiveEngine = {
   latencyUs,
   linkFaults,
   nodeFaults,
+  whyUnsettled,
+  judgeNow,
   attachSink,
 };

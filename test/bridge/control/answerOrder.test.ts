@@ -6,6 +6,7 @@ import { answerOrder, type ControlSession } from '../../../src/bridge/control/an
 import type { ControlContext } from '../../../src/bridge/control/ControlContext.ts';
 import { WorkloadRecorder } from '../../../src/host/live/WorkloadRecorder.ts';
 import { parseReplay } from '../../../src/files/replay/parseReplay.ts';
+import { contextOf } from '../../support/controlContext.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 
 /** A control connection to a cluster of three masters with a replica each, 7000-7005. */
@@ -18,14 +19,13 @@ class Control {
     hasToken: true,
     login: (token) => token === 'secret',
   };
-  private readonly context: ControlContext = {
-    act: (work) => work(this.bench.world),
-    give: (input) => this.bench.world.give(input),
-    recorder: new WorkloadRecorder(1_700_000_000_000_000),
-  };
+  private readonly context = contextOf(
+    this.bench.world,
+    new WorkloadRecorder(1_700_000_000_000_000),
+  );
 
   order(line: string): unknown {
-    this.context.recorder.add(this.bench.world.takeCommands());
+    this.context.recorder().add(this.bench.world.takeCommands());
     return answerOrder(this.context, this.session, line.split(' '));
   }
 
@@ -198,7 +198,7 @@ test.each([
   [
     'EXPLODE',
     "ERR there is no command 'EXPLODE'; there are KILL, RESTART, PAUSE, RESUME, POWEROFF, POWERON, CUT, " +
-      'CUT-ONE-WAY, DISK, CLOCK, NAME, HEAL, LATENCY, STATUS, INFO, LOG, SAVE-WORKLOAD, COMMANDS, PING',
+      'CUT-ONE-WAY, DISK, CLOCK, NAME, HEAL, LATENCY, STATUS, INFO, LOG, SAVE-WORKLOAD, ERROR, DISCONNECT, ADVANCE, SETTLED, RESET, OWNER, MASTER, LOST, REPORT, LINK, SAVE-RUN, JSON, COMMANDS, PING',
   ],
 ])('%s is refused with a reason and changes nothing', (line, error) => {
   const control = new Control();

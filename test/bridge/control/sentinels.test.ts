@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { answerOrder, type ControlSession } from '../../../src/bridge/control/answerOrder.ts';
-import type { ControlContext } from '../../../src/bridge/control/ControlContext.ts';
-import { WorkloadRecorder } from '../../../src/host/live/WorkloadRecorder.ts';
+import { contextOf } from '../../support/controlContext.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 
 const SESSION: ControlSession = {
@@ -21,11 +20,7 @@ function watched(config: Readonly<Record<string, string>> = {}, masters = 1) {
     sentinels: { count: 3, quorum: 2, downAfterMs: 2_000 },
     config: { 'repl-diskless-sync-delay': '0', ...config },
   });
-  const context: ControlContext = {
-    act: (work) => work(bench.world),
-    give: (input) => bench.world.give(input),
-    recorder: new WorkloadRecorder(0),
-  };
+  const context = contextOf(bench.world);
   const order = (line: string): unknown => answerOrder(context, SESSION, line.split(' '));
   const textOf = (line: string): string => (order(line) as { text: string }).text;
   return {

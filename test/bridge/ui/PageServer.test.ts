@@ -27,7 +27,8 @@ async function serve(token: string | null = null) {
   writeFileSync(join(folder, 'assets/a.css'), 'a {}');
   const access = { host: '127.0.0.1', port: await freePorts(1), token };
   const { starts } = bench.bridge;
-  const server = new PageServer(bench.world, starts, new WorkloadRecorder(0), folder, access);
+  const life = { world: bench.world, recorder: new WorkloadRecorder(0) };
+  const server = new PageServer(() => life, starts, folder, access);
   await server.open();
   closing.push(() => server.close());
   return { bench, address: `127.0.0.1:${access.port}` };

@@ -43,7 +43,7 @@ test('a busy port is named, and nothing is left open', async () => {
 });
 
 test.each([
-  [['--port', 'x'], "--port must be a whole number from 1 to 65535, not 'x'"],
+  [['--port', 'x'], "--port must be a whole number from 0 to 65535, not 'x'"],
   [['--ports', '1'], 'there is no flag --ports'],
   [['--mode', 'raft'], "--mode must be one of cluster, standalone, sentinel, not 'raft'"],
   [['--config', 'maxmemory=lots'], 'maxmemory: argument must be a memory value'],

@@ -1,0 +1,91 @@
+package example
+
+import (
+	"bufio"
+	"os"
+	"os/exec"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/gomodule/redigo/redis"
+	"github.com/mna/redisc"
+)
+
+type world struct {
+	t       *testing.T
+	nodes   []string
+	control redis.Conn
+}
+
+// start gives the test a cluster of its own, which ends with it.
+func start(t *testing.T) *world {
+	bridge := exec.Command("npx", "--no", "slotscope", "bridge", "--port", "0", "--control-port", "0")
+	bridge.Stderr = os.Stderr
+	out, err := bridge.StdoutPipe()
+	must(t, err)
+	must(t, bridge.Start())
+	t.Cleanup(func() { bridge.Process.Signal(syscall.SIGTERM); bridge.Wait() })
+	ready, err := bufio.NewReader(out).ReadString('\n')
+	must(t, err)
+
+	w := &world{t: t}
+	for _, word := range strings.Fields(ready)[1:] {
+		if port := strings.TrimPrefix(word, "control="); port != word {
+			w.control, err = redis.Dial("tcp", "127.0.0.1:"+port)
+			must(t, err)
+		} else {
+			w.nodes = append(w.nodes, "127.0.0.1:"+word)
+		}
+	}
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("%s", w.order("REPORT"))
+		}
+	})
+	return w
+}
+
+func (w *world) order(word string, arguments ...any) any {
+	answer, err := w.control.Do(word, arguments...)
+	must(w.t, err)
+	return answer
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// do sends one command to the master of its key.
+func do(t *testing.T, cluster *redisc.Cluster, command string, arguments ...any) string {
+	conn, err := redisc.RetryConn(cluster.Get(), 3, 10*time.Millisecond)
+	must(t, err)
+	defer conn.Close()
+	answer, err := redis.String(conn.Do(command, arguments...))
+	must(t, err)
+	return answer
+}
+
+func TestAnOrderOutlivesItsMaster(t *testing.T) {
+	w := start(t)
+	cluster := &redisc.Cluster{StartupNodes: w.nodes}
+	defer cluster.Close()
+	must(t, cluster.Refresh())
+
+	do(t, cluster, "SET", "order", "1")
+	w.order("SETTLED")
+	w.order("KILL", w.order("OWNER", "order"))
+	w.order("ADVANCE", 5000)
+	must(t, cluster.Refresh())
+
+	if order := do(t, cluster, "GET", "order"); order != "1" {
+		t.Errorf("the order is %q", order)
+	}
+	if lost := w.order("LOST").([]any); len(lost) > 0 {
+		t.Errorf("lost: %s", lost)
+	}
+}

@@ -1,0 +1,19 @@
+import { createCluster } from 'redis';
+import { startCluster } from 'slotscope';
+import { expect, onTestFinished, test } from 'vitest';
+
+test('a master that is cut off loses what it acknowledged', async () => {
+  await using world = await startCluster({ nodeTimeoutMs: 15_000 });
+  const redis = createCluster({ rootNodes: world.nodes }).on('error', () => {});
+  await redis.connect();
+  onTestFinished(() => redis.destroy());
+
+  await world.cut(await world.ownerOf('order')); // from all other nodes
+  await redis.set('order', '1');
+  await world.settled();
+  await world.heal();
+  await world.settled();
+
+  expect(await redis.get('order')).toBeNull();
+  expect(await world.lost()).toMatchObject([{ key: 'order', reason: 'minorityMaster' }]);
+});

@@ -1,0 +1,170 @@
+/** A live world with all its surroundings: the nodes' ports, the control port, the page. Command and library open one. */
+import { lookup } from 'node:dns/promises';
+import { isIP } from 'node:net';
+import { fileURLToPath } from 'node:url';
+import { liveEngineDoor } from '../host/live/liveEngineDoor.ts';
+import { isLoopback } from './access.ts';
+import { beginWorld, type Life } from './beginWorld.ts';
+import { BridgeServer } from './BridgeServer.ts';
+import type { ControlContext } from './control/ControlContext.ts';
+import { ControlServer } from './control/ControlServer.ts';
+import { crashText } from './crashText.ts';
+import { leap } from './leap.ts';
+import { nodeMb } from './memory.ts';
+import { MemoryWatch } from './MemoryWatch.ts';
+import { nodeCount, serverCount, type Options } from './parseOptions.ts';
+import { inFreeBlock } from './PortBlock.ts';
+import { protectedModeWarning } from './protectedMode.ts';
+import { monotonicMs } from './realTime.ts';
+import { PageServer } from './ui/PageServer.ts';
+
+/** The built page. Bundles lie in a folder of .build/node, in a checkout and in the package alike. */
+const PAGE = '../../../dist';
+
+export interface Manner {
+  readonly say: (text: string) => void;
+  /** It runs in somebody else's process, whose memory is not its to watch, and is given orders without a port. */
+  readonly isGuest: boolean;
+}
+
+export class OpenBridge {
+  readonly context: ControlContext;
+  /** As they were opened; null = not asked for. */
+  controlPort: number | null = null;
+  pageUrl: string | null = null;
+  private readonly options: Options;
+  private readonly ip: string;
+  private readonly manner: Manner;
+  private readonly server: BridgeServer;
+  private readonly opened: { close(): void }[] = [];
+  private life: Life;
+  private memory: MemoryWatch | null = null;
+  private pages: PageServer | null = null;
+
+  /** Rejects with a plain reason, and leaves nothing open then. */
+  static async open(wished: Options, manner: Manner): Promise<OpenBridge> {
+    const ip = await announcedIp(wished.host);
+    for (const remark of remarksOn(wished, ip)) manner.say(remark);
+    const config = { maxmemory: `${nodeMb(serverCount(wished))}mb`, ...wished.config };
+    const openAt = (port: number): Promise<OpenBridge> => {
+      const bridge = new OpenBridge({ ...wished, config, port }, ip, manner);
+      return bridge.orClose(() => bridge.server.open());
+    };
+    const [bridge, block] =
+      wished.port === 0
+        ? await inFreeBlock(nodeCount(wished), openAt)
+        : [await openAt(wished.port)];
+    if (block !== undefined) bridge.opened.push(block);
+    return bridge.orClose(() => bridge.openServices());
+  }
+
+  private constructor(options: Options, ip: string, manner: Manner) {
+    this.options = options;
+    this.ip = ip;
+    this.manner = manner;
+    this.life = this.begin();
+    const { world, clock } = this.life;
+    this.server = new BridgeServer(world, clock, options.host, manner.say, () => this.onTurn());
+    this.opened.push(this.server);
+    const { loop, starts } = this.server;
+    this.context = {
+      act: (work) => loop.act(work),
+      give: (input) => starts.give(input),
+      recorder: () => this.life.recorder,
+      leap: (us, isDone) => leap(loop, us, isDone),
+      reset: () => starts.inTurn(() => this.reset()),
+      disconnect: (nodes) => this.server.disconnect(nodes),
+    };
+  }
+
+  /** The words behind `ready`. */
+  get ready(): readonly string[] {
+    const { controlPort, pageUrl } = this;
+    return [
+      ...this.life.world.ports().map(String),
+      ...(controlPort === null ? [] : [`control=${controlPort}`]),
+      ...(pageUrl === null ? [] : [`ui=${pageUrl}`]),
+    ];
+  }
+
+  /** Resolves when the world has what programs of this process have sent, and they have its answers. */
+  exchange(): Promise<void> {
+    return this.server.loop.exchange();
+  }
+
+  close(): void {
+    for (const each of this.opened.splice(0)) each.close();
+  }
+
+  private async orClose(work: () => Promise<void>): Promise<this> {
+    try {
+      await work();
+      return this;
+    } catch (thrown) {
+      this.close();
+      throw thrown;
+    }
+  }
+
+  private begin(): Life {
+    const { options, manner } = this;
+    const life = beginWorld(options, this.ip, manner.say);
+    if (manner.isGuest || options.controlPort !== null) life.world.nameWrites();
+    if (!manner.isGuest)
+      this.memory = new MemoryWatch(life.world, manner.say, () => this.pages?.follow());
+    return life;
+  }
+
+  private reset(): Promise<void> {
+    this.life = this.begin();
+    this.pages?.detachAll();
+    return this.server.replaceWorld(this.life.world, this.life.clock);
+  }
+
+  private onTurn(): void {
+    const { world, recorder } = this.life;
+    recorder.add(world.takeCommands(recorder.isRecording(world.nowUs)));
+    world.keepHistory(monotonicMs);
+    this.memory?.look(monotonicMs());
+    for (const crash of world.takeCrashes()) this.manner.say(crashText(crash, world.ports()));
+    this.pages?.turn();
+  }
+
+  private async openServices(): Promise<void> {
+    const { host, controlPort, uiPort, token } = this.options;
+    /** Nobody from elsewhere reaches these without a token. */
+    const ownHost = token !== null || isLoopback(host) ? host : '127.0.0.1';
+    if (controlPort !== null) {
+      const control = new ControlServer(this.context, token);
+      this.opened.push(control);
+      this.controlPort = await control.open(ownHost, controlPort);
+    }
+    if (uiPort === null) return;
+    const access = { host: ownHost, port: uiPort, token };
+    const folder = fileURLToPath(new URL(PAGE, import.meta.url));
+    this.pages = new PageServer(() => this.life, this.server.starts, folder, access);
+    this.opened.push(this.pages);
+    const port = await this.pages.open();
+    const shown = token === null ? '' : `?token=${encodeURIComponent(token)}`;
+    const ip = await announcedIp(ownHost);
+    this.pageUrl = `http://${isIP(ip) === 6 ? `[${ip}]` : ip}:${port}/${shown}`;
+  }
+}
+
+/** The address that nodes announce: a name's first, and this machine's own for "every address". */
+async function announcedIp(host: string): Promise<string> {
+  if (host === '0.0.0.0') return '127.0.0.1';
+  if (host === '::') return '::1';
+  if (isIP(host) !== 0) return host;
+  const found = await lookup(host, { family: 4 }).catch(() => null);
+  if (found !== null) return found.address;
+  throw new Error(`--host ${host} is no address and no name that can be resolved`);
+}
+
+/** Sentences about options that will not do what people expect. */
+function remarksOn(options: Options, ip: string): readonly string[] {
+  const onConfig = Object.entries(options.config).map(([name, value]) =>
+    liveEngineDoor.look.remarkOnConfig(name, value),
+  );
+  return [protectedModeWarning({ ...options, ip }), ...onConfig].filter((one) => one !== null);
+}

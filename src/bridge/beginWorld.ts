@@ -1,0 +1,36 @@
+/** A live world as options ask for it, at the moment when its nodes serve. */
+import { guardLook } from '../host/guardLook.ts';
+import { liveEngineDoor } from '../host/live/liveEngineDoor.ts';
+import { liveSetup, WARM_UP_US } from '../host/live/liveSetup.ts';
+import { LiveWorld } from '../host/live/LiveWorld.ts';
+import { WorkloadRecorder } from '../host/live/WorkloadRecorder.ts';
+import { Clock } from './Clock.ts';
+import type { Options } from './parseOptions.ts';
+import { wallMs } from './realTime.ts';
+
+/** What RESET replaces. */
+export interface Life {
+  readonly world: LiveWorld;
+  readonly clock: Clock;
+  readonly recorder: WorkloadRecorder;
+}
+
+/**
+ * Throws what is wrong with the options.
+ *
+ * @param ip the address that nodes announce
+ */
+export function beginWorld(options: Options, ip: string, say: (text: string) => void): Life {
+  const startWallUs = wallMs() * 1_000 - WARM_UP_US;
+  const clock = new Clock(WARM_UP_US, startWallUs);
+  const { look } = liveEngineDoor;
+  const setup = liveSetup({ ...options, ip, startWallUs }, (name, value) =>
+    look.refuseConfig(name, value),
+  );
+  if (!setup.ok) throw new Error(setup.error.text);
+  const engine = { ...liveEngineDoor, look: guardLook(look, say) };
+  const world = new LiveWorld(engine, setup.value, options.uiPort !== null);
+  while (!world.advance(WARM_UP_US, 100_000));
+  world.history.remember(world.world);
+  return { world, clock, recorder: new WorkloadRecorder(startWallUs) };
+}

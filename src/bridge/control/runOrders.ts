@@ -1,0 +1,106 @@
+/** The control port's words that tell what has happened, for whoever looks into a test that failed. */
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
+import type { Result } from '../../base/Result.ts';
+import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import { liveFile, liveLink } from '../../host/live/shareLive.ts';
+import type { WallError } from '../../protocol/messages.ts';
+import { bytesOf, textOf } from './bytes.ts';
+import { Refusal } from './ControlContext.ts';
+import { logText } from './logText.ts';
+import { lostData, lostLines } from './lostWrites.ts';
+import type { Order } from './Order.ts';
+import { statusText } from './statusText.ts';
+
+/** Where `npx slotscope` serves the page, unless that port is taken. */
+const OWN_PAGE = 'http://127.0.0.1:4173/';
+const LOST_SHOWN = 20;
+
+function linkOf(world: LiveWorld, page: string): Result<string, WallError> {
+  const link = liveLink(world, (bytes) => deflateRawSync(bytes));
+  return link.ok ? { ok: true, value: `${page.replace(/#.*/s, '')}#${link.value}` } : link;
+}
+
+function orRefuse(result: Result<string, WallError>): string {
+  if (result.ok) return result.value;
+  const hint = result.error.code === 'linkTooLong' ? ' SAVE-RUN writes it to a file.' : '';
+  throw new Refusal(`${result.error.text}${hint}`);
+}
+
+function report(world: LiveWorld, lines: number): string {
+  const lost = lostLines(world);
+  const link = linkOf(world, OWN_PAGE);
+  const parts = [
+    `${statusText(world)}${unsettledLine(world)}`,
+    ...world.ports().map((port, node) => `log of ${port}\n${logText(world, node, lines)}`),
+    lost.length === 0 ? 'no acknowledged write is lost\n' : lostPart(lost),
+    link.ok
+      ? `this run in the page, while \`npx slotscope\` serves it:\n${link.value}\n`
+      : `no link to this run: ${link.error.text}\n`,
+  ];
+  return parts.join('\n');
+}
+
+function unsettledLine(world: LiveWorld): string {
+  const reason = world.whyUnsettled();
+  return reason === null ? '' : `not settled: ${reason}\n`;
+}
+
+function lostPart(lost: readonly string[]): string {
+  const more = lost.length > LOST_SHOWN ? [`and ${lost.length - LOST_SHOWN} more`] : [];
+  return `${['lost writes', ...lost.slice(0, LOST_SHOWN), ...more].join('\n')}\n`;
+}
+
+export function readLines(text: string): number {
+  if (/^[1-9]\d{0,5}$/.test(text)) return Number(text);
+  throw new Refusal(`'${text}' is no number of lines`);
+}
+
+/** Never over a file that is there. @returns its whole path */
+export function writeNewFile(file: string, text: string): string {
+  // npm runs us in the project's folder; the caller's own is where it says INIT_CWD.
+  const path = resolve(process.env['INIT_CWD'] ?? process.cwd(), textOf(file));
+  const shown = bytesOf(path);
+  try {
+    writeFileSync(path, text, { flag: 'wx' });
+  } catch (problem) {
+    const { code, message } = problem as NodeJS.ErrnoException;
+    if (code === 'EEXIST') throw new Refusal(`${shown} exists already; name a new file`);
+    throw new Refusal(`the file cannot be written: ${bytesOf(message)}`);
+  }
+  return shown;
+}
+
+export const RUN_ORDERS: Readonly<Record<string, Order>> = {
+  LOST: {
+    syntax: '',
+    forms: ['LOST - the acknowledged writes that no running node has, and why'],
+    words: [0, 0],
+    run: (context) => context.act(lostLines),
+    data: (context) => context.act(lostData),
+  },
+  REPORT: {
+    syntax: '[lines]',
+    forms: ['REPORT [lines] - STATUS, the end of every log, LOST and LINK: for a test that failed'],
+    words: [0, 1],
+    run: (context, [lines = '12']) => ({
+      format: 'txt',
+      text: context.act((world) => report(world, readLines(lines))),
+    }),
+  },
+  LINK: {
+    syntax: '[page]',
+    forms: ['LINK [page] - an address that opens this very run in the page'],
+    words: [0, 1],
+    run: (context, [page = OWN_PAGE]) => orRefuse(context.act((world) => linkOf(world, page))),
+  },
+  'SAVE-RUN': {
+    syntax: 'file',
+    forms: ['SAVE-RUN file - saves this very run, for the page, where a link would be too long'],
+    words: [1, 1],
+    run: (context, [file = '']) => ({
+      simple: `saved to ${writeNewFile(file, orRefuse(context.act(liveFile)))}`,
+    }),
+  },
+};

@@ -1,0 +1,56 @@
+/** STATUS for programs: what `JSON STATUS` answers, and the library's `status()`. */
+import type { NodeStatus } from '../../host/live/LiveEngine.ts';
+import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import type { Address, NodeInfo, Status } from '../library/slotscope.d.ts';
+
+export function addressOf(world: LiveWorld, node: number): Address {
+  const host = world.setup.live?.ip ?? '';
+  const port = world.ports()[node] ?? 0;
+  return { host, port, url: `redis://${host.includes(':') ? `[${host}]` : host}:${port}` };
+}
+
+export function statusData(world: LiveWorld): Status {
+  const ports = world.ports();
+  const portOf = (node: number): number => ports[node] ?? 0;
+  return {
+    timeMs: Math.floor(world.nowUs / 1_000),
+    seed: world.setup.seed,
+    waitingFor: world.whyUnsettled(),
+    nodes: world.nodes().map((node) => nodeInfo(world, node)),
+    beliefs: world.sentinels().map(({ node, name, address, isSdown, isOdown, step }) => ({
+      sentinel: portOf(node),
+      name,
+      master: portOf(address),
+      state: isOdown ? 'odown' : isSdown ? 'sdown' : 'up',
+      failover: step === 'none' ? null : step,
+    })),
+    faults: world.faults().map(({ id, kind, from, to, clients, ways, amount }) => ({
+      id,
+      kind,
+      from: from.map(portOf),
+      to: to.map(portOf),
+      withClients: clients,
+      isOneWay: ways === 'one',
+      addedMs: kind === 'slow' ? amount / 1_000 : 0,
+    })),
+    latencyMs: world.latencyUs() / 1_000,
+  };
+}
+
+function nodeInfo(world: LiveWorld, node: NodeStatus): NodeInfo {
+  const { name, state, role, masterPort, slots, keys, clients, clusterState, copy } = node;
+  return {
+    ...addressOf(world, node.index),
+    name,
+    state,
+    role,
+    slots,
+    keys,
+    clients,
+    clusterState,
+    isLoading: node.isLoading,
+    master: masterPort < 0 ? null : masterPort,
+    link: copy?.link ?? null,
+    lagBytes: copy?.lagBytes ?? 0,
+  };
+}

@@ -1,0 +1,52 @@
+/** A world in a child process (`child.ts`). */
+import { fork } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import type { Outcome, Wish } from './child.ts';
+import type { Door } from './Door.ts';
+
+/** Beside this file in the package. */
+const PROGRAM = './child.mjs';
+
+export async function childDoor(flags: readonly string[]): Promise<Door> {
+  // The flags of a test runner's own Node (--test, --inspect, loaders) are not for it.
+  const child = fork(fileURLToPath(new URL(PROGRAM, import.meta.url)), {
+    execArgv: [],
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  });
+  const waiting = new Map<number, (outcome: Outcome) => void>();
+  let lastId = 0;
+  child.on('message', (outcome: Outcome) => waiting.get(outcome.id)?.(outcome));
+  const ended = new Promise<string>((resolve) => {
+    child.on('error', ({ message }) => resolve(`the world's process failed: ${message}`));
+    child.once('exit', (code, signal) => resolve(`the world's process ended (${signal ?? code})`));
+  });
+  void ended.then((error) => waiting.forEach((hear, id) => hear({ id, error })));
+
+  const ask = async (wish: Wish): Promise<unknown> => {
+    if (!child.connected) throw new Error(await ended);
+    const id = ++lastId;
+    const outcome = await new Promise<Outcome>((resolve) => {
+      waiting.set(id, resolve);
+      child.send({ id, wish });
+    });
+    waiting.delete(id);
+    if ('error' in outcome) throw new Error(outcome.error);
+    return outcome.value;
+  };
+  const end = (): Promise<string> => {
+    if (child.connected) child.disconnect();
+    return ended;
+  };
+  const ports = await ask({ open: flags }).catch((thrown: Error) =>
+    end().then(() => Promise.reject(thrown)),
+  );
+  return {
+    ...(ports as Pick<Door, 'controlPort' | 'pageUrl'>),
+    order: (order) => ask({ order }),
+    async close() {
+      const report = await ask({ close: true }).catch(({ message }: Error) => message);
+      await end();
+      return () => report as string;
+    },
+  };
+}

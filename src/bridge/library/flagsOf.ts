@@ -1,0 +1,72 @@
+/** The library's options as the bridge's flags, so that both are checked by the same rules. */
+import type { ServerOptions, WorldOptions } from './slotscope.d.ts';
+import { refuseOthers } from './words.ts';
+
+export type Mode = 'cluster' | 'sentinel' | 'standalone';
+
+const FLAGS: Readonly<Record<string, string>> = {
+  masters: '--masters',
+  replicas: '--replicas',
+  empty: '--empty',
+  nodeTimeoutMs: '--node-timeout',
+  sentinels: '--sentinels',
+  quorum: '--quorum',
+  downAfterMs: '--down-after',
+  failoverTimeoutMs: '--failover-timeout',
+  seed: '--seed',
+  port: '--port',
+  host: '--host',
+  cpu: '--cpu',
+  controlPort: '--control-port',
+  ui: '--ui',
+  config: '--config',
+};
+
+const COMMON = 'config password seed port host cpu controlPort ui ownProcess'.split(' ');
+const OPTIONS: Readonly<Record<Mode, readonly string[]>> = {
+  cluster: ['masters', 'replicas', 'empty', 'nodeTimeoutMs', ...COMMON],
+  sentinel: [
+    ...'masters replicas sentinels quorum downAfterMs failoverTimeoutMs'.split(' '),
+    ...COMMON,
+  ],
+  standalone: ['replicas', ...COMMON],
+};
+
+/** Throws when there is no such option. */
+export function flagsOf(mode: Mode, options: WorldOptions): readonly string[] {
+  if (!isRecord(options)) throw new TypeError('slotscope: options are an object');
+  refuseOthers(options, OPTIONS[mode]);
+  const { config = {}, password, ownProcess: _own, port = 0, ...rest } = options;
+  if (!isRecord(config)) throw new TypeError("slotscope: config is an object, as { hz: '20' }");
+  const { replicas = mode === 'standalone' ? 0 : 1 } = options as ServerOptions;
+  // Replicas that are refused try again without a pause, which keeps the world busy for as long as it is waited for.
+  if (replicas > 0 && password === undefined && config['requirepass'] && !config['masterauth'])
+    throw new TypeError(
+      'slotscope: replicas need masterauth beside requirepass; the option password sets both',
+    );
+  const secrets = password === undefined ? {} : { requirepass: password, masterauth: password };
+  return [
+    `--mode=${mode}`,
+    ...Object.entries({ ...rest, port }).flatMap(([name, value]) => flagOf(name, value)),
+    ...Object.entries({ ...secrets, ...config }).map(
+      ([name, value]) => `--config=${name}=${value}`,
+    ),
+  ];
+}
+
+function isRecord(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function flagOf(name: string, value: string | number | boolean | undefined): readonly string[] {
+  const isSwitch = name === 'controlPort' || name === 'ui';
+  if (value === undefined || (isSwitch && value === false)) return [];
+  return [`${FLAGS[name]}=${isSwitch && value === true ? 0 : value}`];
+}
+
+/** A sentence of the bridge with the names of options in place of flags. */
+export function inOwnWords(text: string): string {
+  const names = new Map(Object.entries(FLAGS).map(([name, flag]) => [flag, name]));
+  names.set('--mode', 'startCluster, startSentinel or startServer');
+  return text.replaceAll(/--[a-z-]+/g, (flag) => names.get(flag) ?? flag);
+}

@@ -1,0 +1,36 @@
+/** A world in the caller's own process. */
+import { orderData } from '../control/answerOrder.ts';
+import { textOf } from '../control/bytes.ts';
+import { Refusal } from '../control/ControlContext.ts';
+import { OpenBridge } from '../OpenBridge.ts';
+import { parseOptions } from '../parseOptions.ts';
+import { nextRound } from '../realTime.ts';
+import type { Door } from './Door.ts';
+
+export async function guestDoor(flags: readonly string[]): Promise<Door> {
+  const parsed = parseOptions(flags);
+  if (parsed.kind !== 'options') throw new Error('text' in parsed ? parsed.text : 'no options');
+  const say = (text: string): void => console.error(`slotscope: ${text}`);
+  const bridge = await OpenBridge.open(parsed.options, { say, isGuest: true });
+  const { context, controlPort, pageUrl } = bridge;
+  return {
+    controlPort,
+    pageUrl,
+    async order(words) {
+      // What a client sent before the order comes before it, and what the order does to clients has happened after it.
+      await bridge.exchange();
+      try {
+        const answer = await orderData(context, words);
+        await bridge.exchange();
+        return answer;
+      } catch (thrown) {
+        throw thrown instanceof Refusal ? new Error(textOf(thrown.message)) : thrown;
+      }
+    },
+    async close() {
+      bridge.close();
+      await nextRound();
+      return () => orderData(context, ['REPORT']) as string;
+    },
+  };
+}

@@ -1,0 +1,37 @@
+/** `import { startCluster } from 'slotscope'`. Its types are those of `slotscope.d.ts`, which the package holds as it is. */
+import { childDoor } from './childDoor.ts';
+import { flagsOf, inOwnWords, type Mode } from './flagsOf.ts';
+import { guestDoor } from './guestDoor.ts';
+import type * as Api from './slotscope.d.ts';
+import { TestWorld, WatchedWorld, SingleWorld } from './TestWorld.ts';
+
+export const startCluster: typeof Api.startCluster = (options) =>
+  start(TestWorld, 'cluster', options);
+
+export const startSentinel: typeof Api.startSentinel = (options) =>
+  start(WatchedWorld, 'sentinel', options);
+
+export const startServer: typeof Api.startServer = (options) =>
+  start(SingleWorld, 'standalone', options);
+
+/** Nodes are given half a minute before their doors open; only unusual time-outs need this on top. */
+const LATE_MS = 120_000;
+
+async function start<W extends TestWorld>(
+  Kind: new (...parts: ConstructorParameters<typeof TestWorld>) => W,
+  mode: Mode,
+  options: Api.WorldOptions = {},
+): Promise<W> {
+  const flags = flagsOf(mode, options);
+  const door = await (options.ownProcess === true ? childDoor : guestDoor)(flags).catch(
+    (thrown: Error) => Promise.reject(new Error(`slotscope: ${inOwnWords(thrown.message)}`)),
+  );
+  try {
+    const world = new Kind(door, (await door.order(['STATUS'])) as Api.Status);
+    await world.settled({ withinMs: LATE_MS });
+    return world;
+  } catch (thrown) {
+    await door.close();
+    throw thrown;
+  }
+}

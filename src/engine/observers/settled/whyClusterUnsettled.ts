@@ -1,0 +1,78 @@
+/** A Cluster is at rest when all its members would tell a client the same, and that is true. */
+import { isAlive, members, type Member } from '../../checkers/members.ts';
+import { cellOf, NOBODY, NodeFlag, processOf } from '../../cluster/BusTable.ts';
+import { announcedOffset } from '../../cluster/slotsReply.ts';
+import { firstReason, type Side } from './Side.ts';
+
+export function whyClusterUnsettled(side: Side): string | null {
+  // Who knows nobody and owns nothing waits for an operator.
+  const all = members(side.world).filter(
+    (one) => side.has(one.process) && (!one.isStranger || one.cluster.owner.includes(one.column)),
+  );
+  const [first] = all;
+  if (first === undefined) return null;
+  return (
+    whyUnserved(side, first) ??
+    firstReason(all, (one) => whyAstray(side, one)) ??
+    firstReason(all, (one) => firstReason(all, (other) => whyMistaken(side, one, other))) ??
+    firstReason(all, (one) => whyUnnoticed(side, one)) ??
+    firstReason(all, (one) => whyOtherOwners(side, one, first))
+  );
+}
+
+function whyUnserved(side: Side, { cluster }: Member): string | null {
+  const { world } = side;
+  let former = NOBODY;
+  for (const owner of cluster.owner) {
+    if (owner === former || owner === NOBODY) continue;
+    former = owner;
+    const node = processOf(world, owner);
+    if (!side.has(node) || !isAlive(world, owner))
+      return `master ${side.name(node)} is gone and has not been replaced`;
+  }
+  return null;
+}
+
+function whyAstray(side: Side, { cluster, process, master }: Member): string | null {
+  const who = side.name(process);
+  if (cluster.handshakes.length > 0) return `${who} is meeting another node`;
+  if (cluster.state !== 'ok') return `${who} says that the cluster is down`;
+  const followed = master === NOBODY ? process : processOf(side.world, master);
+  return side.has(followed) ? null : `${who} still follows ${side.name(followed)}, which is gone`;
+}
+
+const DOUBTS = NodeFlag.pfail | NodeFlag.fail | NodeFlag.handshake | NodeFlag.noaddr;
+
+function whyMistaken(side: Side, one: Member, other: Member): string | null {
+  const { world } = side;
+  const cell = cellOf(world.bus, one.process, other.column);
+  const flags = world.bus.flags[cell] as number;
+  const say = (verb: string): string =>
+    `${side.name(one.process)} ${verb} ${side.name(other.process)}`;
+  if ((flags & NodeFlag.known) === 0) return say('does not know');
+  if ((flags & DOUBTS) !== 0) return say('still suspects');
+  if (world.bus.slaveOf[cell] !== other.master) return say('is mistaken about the role of');
+  const isListed = other.master === NOBODY || announcedOffset(world, one.server, other.column) > 0;
+  return isListed ? null : say('leaves out of CLUSTER SLOTS its member');
+}
+
+/** Until a node is flagged FAIL, clients are sent to it. */
+function whyUnnoticed(side: Side, { cluster, process }: Member): string | null {
+  const { world } = side;
+  return firstReason(cluster.known, (column) => {
+    const node = processOf(world, column);
+    const flags = world.bus.flags[cellOf(world.bus, process, column)] as number;
+    if (side.has(node) || (flags & (NodeFlag.fail | NodeFlag.noaddr)) !== 0) return null;
+    return side.isGone(node) ? `${side.name(process)} does not miss ${side.name(node)} yet` : null;
+  });
+}
+
+function whyOtherOwners(side: Side, one: Member, first: Member): string | null {
+  const [own, theirs] = [one.cluster.owner, first.cluster.owner];
+  if (own === theirs) return null;
+  for (let slot = 0; slot < own.length; slot++) {
+    if (own[slot] !== theirs[slot])
+      return `${side.name(first.process)} and ${side.name(one.process)} disagree on slot ${slot}`;
+  }
+  return null;
+}

@@ -1,0 +1,61 @@
+/** Sentinels are at rest when all name the true master, and could replace it now. */
+import { isSentinel } from '../../../protocol/deployment.ts';
+import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import { isMasterNode, masterNodeOf } from '../identity.ts';
+import { sentinelViews } from '../sentinelViews.ts';
+import { firstReason, type Side } from './Side.ts';
+
+export function whySentinelsUnsettled(side: Side): string | null {
+  const views = sentinelViews(side.world).filter(({ node }) => side.has(node));
+  return (
+    firstReason(views, (view) => whyBusy(side, view, views)) ??
+    firstReason(views, (view) => whyMistaken(side, view)) ??
+    firstReason(views, (view) => whyIncomplete(side, view))
+  );
+}
+
+function whyBusy(side: Side, view: SentinelView, all: readonly SentinelView[]): string | null {
+  const { name, address } = view;
+  const who = `Sentinel ${side.name(view.node)}`;
+  if (view.tiltUntilUs >= 0) return `${who} is in TILT`;
+  if (view.step !== 'none') return `${who} is failing ${name} over (${view.step})`;
+  if (!side.has(address)) return `master ${side.name(address)} is gone and has not been replaced`;
+  if (!isMasterNode(side.world, address)) return `${who} names a replica, ${side.name(address)}`;
+  if (view.isSdown) return `${who} still finds ${side.name(address)} down`;
+  const other = all.find((one) => one.name === name && one.address !== address);
+  if (other !== undefined) return `${who} and ${side.name(other.node)} disagree on ${name}`;
+  return view.nextTryUs >= 0 ? `${who} may not begin another failover of ${name} yet` : null;
+}
+
+function whyMistaken(side: Side, { node: sentinel, replicas, peers }: SentinelView): string | null {
+  const who = `Sentinel ${side.name(sentinel)}`;
+  const misjudged = firstReason([...replicas, ...peers], ({ node, isDown }) => {
+    if (side.has(node)) return isDown ? `${who} still finds ${side.name(node)} down` : null;
+    return !isDown && side.isGone(node) ? `${who} does not miss ${side.name(node)} yet` : null;
+  });
+  const unfit = replicas.find(
+    (one) => side.has(one.node) && one.unfit !== null && one.unfit !== 'priorityZero',
+  );
+  return (
+    misjudged ??
+    (unfit === undefined ? null : `${who} could not promote ${side.name(unfit.node)} yet`)
+  );
+}
+
+/** It knows the other Sentinels and all replicas, and these follow the master that it names. */
+function whyIncomplete(side: Side, view: SentinelView): string | null {
+  const { world } = side;
+  const known = new Set([...view.replicas, ...view.peers].map(({ node }) => node));
+  return firstReason(side.nodes, (node) => {
+    if (node === view.node || node === view.address) return null;
+    const watches = world.servers[node]?.sentinel?.masters.some(({ name }) => name === view.name);
+    const follows = masterNodeOf(world, node) === view.address;
+    if (!known.has(node))
+      return watches === true || follows
+        ? `Sentinel ${side.name(view.node)} does not know ${side.name(node)}`
+        : null;
+    return follows || isSentinel(world.processes[node])
+      ? null
+      : `${side.name(node)} does not follow ${side.name(view.address)} yet`;
+  });
+}

@@ -1,0 +1,43 @@
+/**
+ * Whether a deployment has come to rest and serves: what a test waits for before it breaks something, and after.
+ *
+ * Nodes that are dead, paused or cut off may stay so; the others must have noticed it, and have replaced them.
+ */
+import type { World } from '../../kernel/World.ts';
+import { isStillLoading, syncCause } from '../../replication/linkNow.ts';
+import { isLinkUp } from '../../replication/role.ts';
+import { masterNodeOf } from '../identity.ts';
+import { replicationLag } from '../replicationLag.ts';
+import { whyClusterUnsettled } from './whyClusterUnsettled.ts';
+import { whySentinelsUnsettled } from './whySentinelsUnsettled.ts';
+import { firstReason, Side } from './Side.ts';
+
+/** The first thing that is still to come, in English, with nodes called by their ports; null = nothing is. */
+export function whyUnsettled(world: World): string | null {
+  const side = new Side(world);
+  if (side.nodes.length === 0) return 'no node runs';
+  return (
+    firstReason(side.nodes, (node) =>
+      isStillLoading(world, node) ? `${side.name(node)} is loading its data` : null,
+    ) ??
+    whyClusterUnsettled(side) ??
+    whySentinelsUnsettled(side) ??
+    firstReason(side.nodes, (node) => whyBehind(side, node))
+  );
+}
+
+function whyBehind(side: Side, node: number): string | null {
+  const { world } = side;
+  const server = world.servers[node];
+  if (server?.isReplica !== true) return null;
+  const master = masterNodeOf(world, node);
+  const who = `replica ${side.name(node)} of ${side.name(master)}`;
+  if (!side.has(master))
+    return isLinkUp(server) && side.isGone(master) ? `${who} does not miss its master yet` : null;
+  if (!isLinkUp(server)) {
+    const cause = syncCause(world, server);
+    return `${who} is not in sync${cause === null ? '' : ` (${cause})`}`;
+  }
+  const { bytes } = replicationLag(world, server);
+  return bytes > 0 ? `${who} is ${bytes} bytes behind` : null;
+}

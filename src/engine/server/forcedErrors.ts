@@ -1,0 +1,60 @@
+/**
+ * Errors that a test has ordered for commands of programs outside: the command is not executed, and its client is
+ * answered as if a gate had refused it. Redis has nothing of the kind.
+ */
+import type { ForcedError } from '../../protocol/Outside.ts';
+import { NODE_KINDS } from '../../protocol/deployment.ts';
+import type { Client } from './Client.ts';
+import { keyPositions } from './commandKeys.ts';
+import type { CommandSpec } from './CommandSpec.ts';
+import { countRejected } from './countCalls.ts';
+import { countError } from './countError.ts';
+import { commandOf } from './dispatch.ts';
+import { kitOf } from './kit.ts';
+import { addReply } from './output.ts';
+import type { ServerState } from './ServerState.ts';
+import { discardTransaction } from './transaction.ts';
+
+/** Whether some kind of node has this command, named as in `ForcedError`. */
+export function canBeForced(command: string): boolean {
+  return command === '*' || NODE_KINDS.some((kind) => kitOf({ kind }).commands.has(command));
+}
+
+/**
+ * Answers by the oldest order that concerns the command, and counts that order down.
+ *
+ * @returns false: none does, and nothing has happened
+ */
+export function answerByForce(
+  forced: ForcedError[],
+  server: ServerState,
+  client: Client,
+  argv: readonly string[],
+): boolean {
+  const spec = commandOf(server, argv);
+  if ('error' in spec || client.kind !== 'normal') return false;
+  const at = forced.findIndex((one) => concerns(one, server, spec, argv));
+  const found = forced[at];
+  if (found === undefined) return false;
+  if (found.times === 1) forced.splice(at, 1);
+  else if (found.times !== null) forced[at] = { ...found, times: found.times - 1 };
+  countRejected(server, spec);
+  if (spec.name === 'exec') discardTransaction(server, client);
+  else if (client.multi !== null) client.multi.isDirty = true;
+  const reply = { error: found.error };
+  addReply(server, client, reply);
+  countError(server, client, reply);
+  return true;
+}
+
+function concerns(
+  { command, key, node }: ForcedError,
+  server: ServerState,
+  spec: CommandSpec,
+  argv: readonly string[],
+): boolean {
+  if (node !== null && node !== server.process) return false;
+  if (command !== '*' && spec.name !== command && !spec.name.startsWith(`${command}|`))
+    return false;
+  return key === null || keyPositions(spec, argv).some((at) => argv[at] === key);
+}

@@ -1,0 +1,48 @@
+/** A live world as a link or a file: what its programs sent are inputs like any other, so the page repeats the very run. */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import { INPUTS_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
+import type { WallError } from '../../protocol/messages.ts';
+import type { RunOutcome } from '../../protocol/RunOutcome.ts';
+import { encodeLink } from '../link.ts';
+import type { SharedRun } from '../packedRun.ts';
+import { writeRunFile } from '../runFile.ts';
+import { TAPE_BYTES_MAX } from './InputTape.ts';
+import type { LiveWorld } from './LiveWorld.ts';
+
+type Shared = Result<string, WallError>;
+
+const TOO_MUCH: WallError = {
+  code: 'liveTooMuch',
+  text: `A run is kept up to ${INPUTS_MAX} packets of its programs, ${TAPE_BYTES_MAX / 2 ** 20} MB and 30 days; this one has more.`,
+};
+
+export function liveLink(live: LiveWorld, deflate: (bytes: Uint8Array) => Uint8Array): Shared {
+  const run = sharedRun(live);
+  if (!run.ok) return run;
+  let link: Shared = fail(TOO_MUCH);
+  encodeLink(
+    run.value,
+    { deflate: (bytes, done) => done(deflate(bytes)) },
+    (made) => (link = made),
+  );
+  return link;
+}
+
+export function liveFile(live: LiveWorld): Shared {
+  const run = sharedRun(live);
+  return run.ok ? writeRunFile(run.value) : run;
+}
+
+function sharedRun(live: LiveWorld): Result<SharedRun & { outcome: RunOutcome }, WallError> {
+  live.finishMicrosecond();
+  const { engine, world, setup, tape, nowUs } = live;
+  if (tape.inputs === null || nowUs > RUN_US_MAX) return fail(TOO_MUCH);
+  return ok({
+    engineVersion: engine.version,
+    setup,
+    inputs: tape.inputs,
+    atUs: nowUs,
+    hash: engine.hashWorld(world),
+    outcome: engine.look.outcome(world),
+  });
+}

@@ -1,0 +1,19 @@
+/** What the control port's words work on, for a world that has no sockets and no clock. */
+import type { ControlContext } from '../../src/bridge/control/ControlContext.ts';
+import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import { WorkloadRecorder } from '../../src/host/live/WorkloadRecorder.ts';
+
+function needsBridge(): never {
+  throw new Error('this word needs a whole bridge: see test/conformance/library');
+}
+
+export function contextOf(world: LiveWorld, recorder = new WorkloadRecorder(0)): ControlContext {
+  return {
+    act: (work) => work(world),
+    give: (input) => world.give(input),
+    recorder: () => recorder,
+    leap: needsBridge,
+    reset: needsBridge,
+    disconnect: needsBridge,
+  };
+}
