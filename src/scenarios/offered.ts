@@ -9,6 +9,7 @@ import {
   SHORT_FREEZE,
   TWO_SENTINELS,
 } from './incidents/incidents.ts';
+import { JOB_QUEUE } from './jobQueue.ts';
 import {
   BARRIER,
   MAJORITY_LOST,
@@ -58,7 +59,7 @@ export const OFFERED: readonly ScenarioGroup[] = [
     name: 'toBreak',
     scenarios: [...SCENARIOS, WATCHED, PLAIN].map((setup) => single({ setup, inputs: [] })),
   },
-  { name: 'cluster', scenarios: SCRIPTED_SCENARIOS.map(single) },
+  { name: 'cluster', scenarios: [...SCRIPTED_SCENARIOS.map(single), JOB_QUEUE] },
   {
     name: 'operate',
     scenarios: [

@@ -1,0 +1,53 @@
+/** A stream as a queue of jobs, through the failover of its master: what its replica knew is what goes on. */
+import type { TimedInput } from '../protocol/WorldInput.ts';
+import { operation, typed } from './operate/cluster.ts';
+import type { Scenario } from './Scenario.ts';
+import { at, cut, HEAL, kill } from './sentinel/watch.ts';
+
+/** The slot of `jobs` is B's. */
+const [B, B1] = [1, 4];
+const OTHERS = [0, 2, 3, 4, 5];
+
+const add = (job: number, to: string): string => `XADD jobs ${job} mail ${to}`;
+const take = (worker: string): string =>
+  `XREADGROUP GROUP workers ${worker} COUNT 1 STREAMS jobs >`;
+
+/** ann finishes two jobs and is in the middle of the third when she goes down with B; a fourth has just come. */
+const BEFORE: readonly TimedInput[] = [
+  ...at(5, typed(B, 'XGROUP CREATE jobs workers $ MKSTREAM')),
+  ...['kim', 'lee', 'max'].flatMap((to, n) => at(5.5 + n / 2, typed(B, add(n + 1, to)))),
+  ...at(7, typed(B, take('ann'))),
+  ...at(7.5, typed(B, 'XACK jobs workers 1')),
+  ...at(8, typed(B, take('ann'))),
+];
+const LAST_SECOND: readonly TimedInput[] = [
+  ...at(9.2, typed(B, 'XACK jobs workers 2')),
+  ...at(9.4, typed(B, take('ann'))),
+  ...at(9.6, typed(B, add(4, 'noa'))),
+  ...at(10, ...kill(B)),
+];
+/** bob takes over what has been pending for five seconds, then goes on with what nobody has had. */
+const after = (done: string): readonly TimedInput[] => [
+  ...at(16, typed(B1, 'XPENDING jobs workers - + 10')),
+  ...at(18, typed(B1, 'XAUTOCLAIM jobs workers bob 5000 0')),
+  ...at(20, typed(B1, take('bob'))),
+  ...at(22, typed(B1, `XACK jobs workers ${done}`)),
+  ...at(24, typed(B1, 'XLEN jobs')),
+];
+
+export const JOB_QUEUE: Scenario = operation(
+  'jobQueue',
+  {
+    en: 'ann works on a stream of jobs, and dies with B at 10 s. B/1 knows which job she held, and bob claims it at 18 s: watch Streams in its inspector. If B was cut off before, job 2 is done twice and job 4 never.',
+    zh: 'ann 处理一个 Stream 里的任务，第 10 秒和 B 一起死亡。B/1 知道她手里是哪个任务，第 18 秒 bob 把它认领：请看检视器里的 Stream。如果 B 之前已被切断，任务 2 会做两次，任务 4 永远不会做。',
+  },
+  { en: 'In its last second B is', zh: '最后一秒里 B' },
+  [
+    [{ en: 'connected', zh: '保持连接' }, {}, [...BEFORE, ...LAST_SECOND, ...after('3 4')]],
+    [
+      { en: 'cut off', zh: '被切断' },
+      {},
+      [...BEFORE, ...at(9, cut([B], OTHERS)), ...LAST_SECOND, ...at(11, HEAL), ...after('2 3')],
+    ],
+  ],
+);

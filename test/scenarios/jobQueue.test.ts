@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { JOB_QUEUE } from '../../src/scenarios/jobQueue.ts';
+import { PlayedScenario } from '../support/PlayedScenario.ts';
+
+/** To whom a mail went, in the order in which the jobs were handed out. */
+function mailed({ replies }: PlayedScenario): string[] {
+  return replies.flatMap((text) => /"mail"\s+2\) "(\w+)"/.exec(text)?.slice(1) ?? []);
+}
+
+test.each([
+  ['connected', ['kim', 'lee', 'max', 'max', 'noa'], 4],
+  ['cut off', ['kim', 'lee', 'max', 'lee', 'max'], 3],
+])('with B %s the workers are handed %j', (label, handedOut, jobs) => {
+  const played = new PlayedScenario(JOB_QUEUE, label, 25);
+
+  expect(played.masters).toEqual(['A', 'C', 'B/1']);
+  expect(mailed(played)).toEqual(handedOut);
+  // bob has finished two, and so many jobs are known.
+  expect(played.replies.slice(-2)).toEqual(['(integer) 2', `(integer) ${jobs}`]);
+});
