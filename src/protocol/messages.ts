@@ -7,6 +7,7 @@
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
 import type { SharedNote } from './RunOutcome.ts';
+import type { QueueViews } from './QueueView.ts';
 import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
 import type { AnswerCounts, OpenSlot, RunSummary, SlotTransfer } from './Summary.ts';
 import type { Survey } from './Survey.ts';
@@ -88,6 +89,7 @@ export const INSPECT_TOPICS = [
   'log',
   'replication',
   'keys',
+  'streams',
   'files',
   'disk',
 ] as const;
@@ -119,6 +121,8 @@ export interface InspectAnswer {
   readonly text: string;
   /** Rows of structured topics: `[name, value]`, or log lines `[atUs, level, line]`, files `[path, bytes]`, `DEPTH_FIELDS`. */
   readonly rows: readonly (readonly (string | number)[])[];
+  /** Of the topic `streams`, if the process runs. */
+  readonly streams?: QueueViews;
 }
 
 /** The effect of a line of a redis.conf on a node here. */

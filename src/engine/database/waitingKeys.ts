@@ -39,6 +39,12 @@ export function keyOf(name: string): string {
   return name.slice(name.indexOf(':') + 1);
 }
 
+/** Who waits for this key, oldest first. */
+export function clientsWaitingFor(server: ServerState, db: number, key: string): Client[] {
+  const ids = [...(server.waitingKeys.clients.get(nameOf(db, key)) ?? [])];
+  return ids.flatMap((id) => server.clients.get(id) ?? []);
+}
+
 /** Queues the client for keys of its database. @returns their `db:key`, without repetitions */
 export function startWaiting(
   server: ServerState,

@@ -16,6 +16,7 @@ import { isString, textOf, type Value } from '../keyspace/Entry.ts';
 import { kitOf } from '../server/kit.ts';
 import { loggedBefore } from '../server/logFile.ts';
 import type { ServerState } from '../server/ServerState.ts';
+import { queueViews } from './queueViews.ts';
 import { savedFiles } from './savedFiles.ts';
 import { savedNodesText } from './savedNodesText.ts';
 import { writeDepths } from './writeDepths.ts';
@@ -32,6 +33,7 @@ export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic):
     const text = topic === 'clusterNodes' ? savedNodesText(world, node) : '';
     return { topic, text, rows: topic === 'log' ? loggedBefore(world, node) : [] };
   }
+  if (topic === 'streams') return { topic, text: '', rows: [], streams: queueViews(world, server) };
   const reader = withoutCaches(server);
   const text =
     topic === 'clusterNodes'
@@ -59,7 +61,7 @@ function nodesText(world: World, server: ServerState): string {
 function rowsOf(
   world: World,
   server: ServerState,
-  topic: Exclude<InspectTopic, 'files' | 'disk'>,
+  topic: Exclude<InspectTopic, 'files' | 'disk' | 'streams'>,
 ): Rows {
   switch (topic) {
     case 'clusterNodes':

@@ -6,6 +6,7 @@
  */
 import { cString } from '../../../base/cString.ts';
 import { blockForKeys, mayBlock, serveWaiting } from '../../database/blockedOnKeys.ts';
+import { clientsWaitingFor } from '../../database/waitingKeys.ts';
 import type { Entry } from '../../keyspace/Entry.ts';
 import type { Stream } from '../../keyspace/stream/Stream.ts';
 import { ID_MAX, ID_MIN, streamIncrID, type StreamId } from '../../keyspace/stream/streamId.ts';
@@ -13,6 +14,7 @@ import type { Call } from '../../server/CommandSpec.ts';
 import { alsoPropagate, propagateAllAs } from '../../server/propagation.ts';
 import { error, NO_REPLY, NULL_ARRAY } from '../../server/Reply.ts';
 import type { ErrorReply, NoReply, Reply } from '../../server/Reply.ts';
+import type { ServerState } from '../../server/ServerState.ts';
 import { deliver, UNDELIVERED } from './deliver.ts';
 import { workInGroup, type Effects } from './GroupWork.ts';
 import { readId } from './readId.ts';
@@ -125,6 +127,13 @@ function serve(call: Call, key: string, entry: Entry, facts: object): Reply | No
   const entries = take(call, wanted, at, stream, effects);
   for (const argv of effects) alsoPropagate(call.client.db, argv);
   return byKey(call, [[key, entries]]);
+}
+
+/** The consumers that are blocked in XREADGROUP at this key. */
+export function readersWaitingAt(server: ServerState, db: number, key: string): Reader[] {
+  return clientsWaitingFor(server, db, key).flatMap(({ blocked }) =>
+    blocked?.kind === 'stream' ? ((blocked.facts as Wanted).reader ?? []) : [],
+  );
 }
 
 // XREAD goes on waiting for a key that is gone; a group has gone with it.

@@ -1,0 +1,19 @@
+import { formatWhole } from '../../../charts/formatQuantity.ts';
+import { useT } from '../../../i18n/useT.ts';
+import styles from './StreamsTab.module.css';
+
+interface MoreProps {
+  readonly of: number;
+  readonly shown: number;
+  /** Lists them all. */
+  readonly command: string;
+}
+
+/** Ends a list that is cut short. */
+export function More({ of, shown, command }: MoreProps) {
+  const t = useT();
+  if (of <= shown) return null;
+  return (
+    <p className={styles.more}>{t('inspector.more', { more: formatWhole(of - shown), command })}</p>
+  );
+}
