@@ -18,6 +18,7 @@ const SOURCES = [
 /** The programs of the package, by the names of their files. */
 const PACKAGE_ENTRIES = {
   bridge: 'src/bridge/bridge.ts',
+  try: 'src/cli/try.ts',
   index: 'src/bridge/library/index.ts',
   child: 'src/bridge/library/child.ts',
 };

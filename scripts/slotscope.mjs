@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** `slotscope`: the installed package's command. It serves the page, or runs the bridge. */
+/** `slotscope`: the installed package's command. It serves the page, runs the bridge, or answers a question. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { endWithNpm } from './endWithNpm.mjs';
@@ -10,6 +10,7 @@ const HELP = `slotscope                   serves the page to this machine and pr
 slotscope --port 8080       begins to look for a free port there (4173)
 slotscope --host            lets others in your network open the page, and prints their addresses
 slotscope bridge [flags]    simulated Redis nodes behind real TCP ports; bridge --help lists the flags
+slotscope try QUESTION      answers a question of the page's Many runs; try --help lists the flags
 slotscope --version
 `;
 
@@ -20,6 +21,9 @@ if (word === 'bridge') {
   const cwd = process.cwd();
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
   process.exitCode = await run(process.execPath, [...program, ...rest], { tied: true, cwd, env });
+} else if (word === 'try') {
+  const program = [join(ROOT, '.build/node/package/try.mjs'), ...rest];
+  process.exitCode = await run(process.execPath, program, { tied: true, cwd: process.cwd() });
 } else if (word === '--help' || word === '-h') {
   console.log(HELP);
 } else if (word === '--version' || word === '-v') {

@@ -22,6 +22,9 @@ const LinkNotice = later(() => import('./LinkNotice.tsx').then((part) => part.Li
 const EmbedFrame = later(() => import('./EmbedFrame.tsx').then((part) => part.EmbedFrame));
 const EmbeddedRun = later(() => import('./EmbedFrame.tsx').then((part) => part.EmbeddedRun));
 const LessonLayout = later(() => import('./LessonLayout.tsx').then((part) => part.LessonLayout));
+const RunsButton = later(() =>
+  import('../views/runs/RunsButton.tsx').then((part) => part.RunsButton),
+);
 const ScenarioLine = later(() => import('./ScenarioLine.tsx').then((part) => part.ScenarioLine));
 
 /** The page: bar, panels, dialogs; or what replaces the panels while no run is open. */
@@ -42,7 +45,9 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
         {t('app.skip')}
       </a>
       <div className={styles.page}>
-        {!isInLesson && !EMBEDDING && <TopBar line={<ScenarioLine />} isNarrow={isNarrow} />}
+        {!isInLesson && !EMBEDDING && (
+          <TopBar line={<ScenarioLine />} manyRuns={<RunsButton />} isNarrow={isNarrow} />
+        )}
         <LinkNotice />
         <CrashNotice />
         <MissingParts />

@@ -15,6 +15,7 @@ const HelpDialog = later(() =>
   import('../views/help/HelpDialog.tsx').then((part) => part.HelpDialog),
 );
 const Start = later(() => import('./Start.tsx').then((part) => part.Start));
+const RunsPage = later(() => import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage));
 const Palette = later(() => import('./Palette.tsx').then((part) => part.Palette));
 const HarmWatch = later(() => import('./HarmWatch.ts').then((part) => part.HarmWatch));
 const Notices = later(() => import('./Notices.tsx').then((part) => part.Notices));
@@ -29,6 +30,7 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       <ShareDialog />
       <HelpDialog panels={PANELS} />
       <Start isNarrow={isNarrow} />
+      <RunsPage />
       <Palette />
       <HarmWatch />
       <Notices isNarrow={isNarrow} />

@@ -9,12 +9,13 @@
  */
 import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { openRun } from '../store/actions.ts';
+import { layoutStore } from '../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 import { writeLessonAddress } from '../store/lesson/lessonAddress.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify } from '../store/notices.ts';
 import { runStore, type RunState } from '../store/run.ts';
-import { isOpeningAddress, openAddress, openLast } from './openAddress.ts';
+import { isOpeningAddress, isQuestionAddress, openAddress, openLast } from './openAddress.ts';
 
 const QUIET_MS = 400;
 /** The link to the present view, as the bar holds it. */
@@ -114,6 +115,8 @@ async function keepOpened(): Promise<void> {
 async function write(): Promise<void> {
   const { phase, generation } = runStore.getState();
   if (phase !== 'running' || isOpeningAddress() || deeds() === refusedAfter) return;
+  // The link of a question stays while its answer shows.
+  if (layoutStore.getState().dialog === 'runs' && isQuestionAddress(linkInAddressBar())) return;
   if (lessonStore.getState().state !== null) return writeLesson();
   const before = entryNow();
   const answer = await askHost('run.link', null);

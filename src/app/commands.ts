@@ -130,6 +130,11 @@ function pageCommands(t: T): readonly Command[] {
       ? [{ name: t('topbar.start'), keys: 'G', run: () => openDialog('start') }]
       : []),
     { name: t('topbar.custom'), run: () => openDialog('setup') },
+    {
+      name: t('runs.title'),
+      whyNot: runStore.getState().isLive ? t('live.noOpen') : null,
+      run: () => openDialog('runs'),
+    },
     { name: t('topbar.share'), run: () => openDialog('share') },
     { name: t('topbar.openFile'), run: chooseRunFile },
     { name: t('topbar.saveFile'), run: () => void saveRunFile() },

@@ -1,4 +1,4 @@
-/** Opens the lesson or the run behind `#`. Of several that are wanted at once the last one counts. */
+/** Opens the lesson, the question or the run behind `#`. Of several that are wanted at once the last one counts. */
 import { lessonStore } from '../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../store/lesson/lessonAddress.ts';
 import { oneAtATime } from '../store/oneAtATime.ts';
@@ -19,6 +19,7 @@ export function isOpeningAddress(): boolean {
 /** @returns false when it was refused, or another one was wanted meanwhile */
 export function openAddress(address: string): Promise<boolean> {
   return openLast(() => {
+    if (isQuestionAddress(address)) return openQuestion(address);
     const lesson = readLessonAddress(address);
     return lesson === null ? openLink(address) : openLesson(lesson);
   });
@@ -35,6 +36,15 @@ export function openLast(open: () => Promise<boolean>): Promise<boolean> {
       waiting--;
     }
   });
+}
+
+export function isQuestionAddress(address: string): boolean {
+  return address.startsWith('ask.');
+}
+
+async function openQuestion(address: string): Promise<boolean> {
+  const { openQuestionLink } = await import('../files/sharedQuestions.ts');
+  return openQuestionLink(address);
 }
 
 async function openLesson(address: LessonAddress): Promise<boolean> {

@@ -1,18 +1,27 @@
 /** Runs and lessons that somebody kept in a file. */
 import { chooseFiles } from './chooseFiles.ts';
 import { readJsonFile } from './jsonFile.ts';
+import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import { notify } from '../store/notices.ts';
 import { hasNoText } from './decodeText.ts';
 import { openRunFile } from './sharedRuns.ts';
 
-/** Opens a lesson or a saved run. */
+/** Opens a question, a lesson or a saved run. */
 export async function openJson(file: File): Promise<void> {
-  if (!(await openLessonFile(file))) await openRunFile(file);
+  if (await isQuestionFile(file)) {
+    const { openQuestionText } = await import('./sharedQuestions.ts');
+    openQuestionText(await readJsonFile(file));
+  } else if (!(await openLessonFile(file))) await openRunFile(file);
 }
 
 /** Lets the person choose a run or a lesson. */
 export function chooseRunFile(): void {
   chooseFiles('.json,application/json', ([file]) => file && void openJson(file));
+}
+
+/** Whatever the order of its fields; in a run or a lesson such words could only stand within a text, and be escaped. */
+async function isQuestionFile(file: File): Promise<boolean> {
+  return file.size <= RUN_FILE_CHARS_MAX && /"question"\s*:\s*\d/.test(await readJsonFile(file));
 }
 
 /** More than a lesson has; a run may be longer. */

@@ -8,8 +8,10 @@ import {
   type NetworkSetup,
   type ReplayCommand,
   type RunSetup,
+  type SitesSetup,
   type WorkloadSetup,
 } from '../protocol/RunSetup.ts';
+import { SITES_MAX } from '../protocol/sites.ts';
 import { checkDirectives, type RefuseConfig } from './checkDirectives.ts';
 import { Checker } from './Checker.ts';
 import { checkHosts, checkProcesses } from './checkProcesses.ts';
@@ -101,6 +103,17 @@ function checkNetwork(check: Checker, network: unknown): NetworkSetup {
     lossPermille: check.whole(given['lossPermille'], 'lossPermille', 0, 900),
     bandwidthBps: check.whole(given['bandwidthBps'], 'bandwidthBps', 0, 1e12),
     clientLatencyUs: check.whole(given['clientLatencyUs'], 'clientLatencyUs', 1, 10_000_000),
+    ...(given['sites'] !== undefined && { sites: checkSites(check, given['sites']) }),
+  };
+}
+
+function checkSites(check: Checker, sites: unknown): SitesSetup {
+  const given = check.record(sites, 'sites');
+  return {
+    ofHost: check
+      .list(given['ofHost'], 'sites.ofHost', 1, NODES_MAX)
+      .map((site) => check.whole(site, 'sites.ofHost', 0, SITES_MAX - 1)),
+    latencyUs: check.whole(given['latencyUs'], 'sites.latencyUs', 0, 10_000_000),
   };
 }
 

@@ -19,6 +19,7 @@ import type { HostContext, Reply } from './HostContext.ts';
 import type { Session } from './Session.ts';
 import { foresee } from './foresee.ts';
 import { giveTogether } from './giveTogether.ts';
+import { measureRuns } from './measure/measureRuns.ts';
 import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
@@ -34,6 +35,7 @@ type Handler<K extends RequestName> = (
 export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.open': onRunOpen,
   'run.try': tryRun,
+  'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
   'run.diagnose': askForTrials('run.diagnose'),
   'run.survey': askForTrials('run.survey'),
   'run.ahead': withRun(lookAhead),

@@ -93,7 +93,11 @@ export function readPackedRun(
   return check.error === null ? ok({ run, dropped: setup.value.dropped }) : fail(check.error);
 }
 
-function readSetup(given: Fields, refuseConfig: RefuseConfig): Result<ExpandedSetup, WallError> {
+/** A setup by counts or by lists; directives that nodes cannot have are left out. */
+export function readSetup(
+  given: Fields,
+  refuseConfig: RefuseConfig,
+): Result<ExpandedSetup, WallError> {
   if ('topology' in given) return checkCountedSetup(given, refuseConfig);
   const check = new Checker();
   const dropped: BadDirective[] = [];

@@ -67,6 +67,14 @@ export interface LiveSetup {
   readonly startWallUs: number;
 }
 
+/** Data centres. Clients are equally near to all of them. */
+export interface SitesSetup {
+  /** The site of each host, from 0; a host that is not listed stands in the first. */
+  readonly ofHost: readonly number[];
+  /** One-way latency that is added between hosts of two sites, whole µs, 0..10_000_000. */
+  readonly latencyUs: number;
+}
+
 export interface NetworkSetup {
   /** Median one-way latency between two hosts, whole µs, 1..10_000_000. */
   readonly latencyUs: number;
@@ -78,6 +86,8 @@ export interface NetworkSetup {
   readonly bandwidthBps: number;
   /** One-way latency between a client and a node, whole µs. */
   readonly clientLatencyUs: number;
+  /** Absent: all hosts stand in one place. */
+  readonly sites?: SitesSetup;
 }
 
 /** CPU, wake-up and disk costs; `recorded` is the machine of the

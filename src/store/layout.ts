@@ -14,7 +14,7 @@ export const INSPECTOR_TABS = [
   'config',
   'log',
 ] as const;
-export const DIALOGS = ['start', 'setup', 'share', 'help', 'palette', 'partition'] as const;
+export const DIALOGS = ['start', 'setup', 'share', 'help', 'palette', 'partition', 'runs'] as const;
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
 

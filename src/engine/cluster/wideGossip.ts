@@ -53,8 +53,8 @@ export function writeNews(
   // A node's failure is also a report, needed even by a receiver that waits for that node's pong itself.
   // And what may be held up on its way comes to a receiver who has changed: an old word that a node is well
   // withdraws a newer report.
-  const { faults, stalls } = world.net;
-  const mayBeLate = faults.length > 0 || stalls.size > 0;
+  const { faults, stalls, options } = world.net;
+  const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
   const tellsAll = cluster.elsewhere > 0 || cluster.failTimeMs.size > 0 || mayBeLate;
   const theirs = Math.imul(rowOf(world, tellsAll ? NOBODY : to), stride);
   const layout = freshDict(world, cluster);

@@ -8,6 +8,7 @@
  */
 import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
+import type { SitesSetup } from '../../protocol/RunSetup.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 
 export const ConnState = { free: 0, connecting: 1, established: 2 } as const;
@@ -82,6 +83,7 @@ export interface NetworkOptions {
   lossPermille: number;
   bandwidthBps: number;
   clientLatencyUs: number;
+  sites?: SitesSetup;
 }
 
 /** A direction that is not getting through: the kernel retransmits with doubling waits. */

@@ -52,9 +52,26 @@ export function isReachable(world: World, from: number, to: number, plane: CutPl
   return true;
 }
 
-/** Delay that `slow` faults add between two hosts, µs. */
+/** Whether some hosts may be further apart than others. */
+export function isUneven({ faults, options }: Network): boolean {
+  return faults.length > 0 || options.sites !== undefined;
+}
+
+/** The way from one site to another, µs; clients are near to all. */
+function distanceUs(
+  { options: { sites }, clientHost, outsideHost }: Network,
+  from: number,
+  to: number,
+): number {
+  if (sites === undefined || (sites.ofHost[from] ?? 0) === (sites.ofHost[to] ?? 0)) return 0;
+  const isClient =
+    from === clientHost || to === clientHost || from === outsideHost || to === outsideHost;
+  return isClient ? 0 : sites.latencyUs;
+}
+
+/** Delay that their sites and `slow` faults add between two hosts, µs. */
 export function addedLatencyUs(net: Network, from: number, to: number): number {
-  let added = 0;
+  let added = distanceUs(net, from, to);
   for (const fault of net.faults) {
     if (fault.kind === 'slow' && isBetween(net, fault, from, to)) added += fault.amount;
   }

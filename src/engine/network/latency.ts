@@ -8,7 +8,7 @@
 import { nextUint32 } from '../../base/random.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { addedLatencyUs, lossPermille } from './faults.ts';
+import { addedLatencyUs, isUneven, lossPermille } from './faults.ts';
 import { NONE, SOCKET_WORDS, SocketBit, Word } from './Network.ts';
 
 /** Quantiles 1/64, 3/64, … of the spread, in 1/256 jitter relative to the median. */
@@ -31,7 +31,7 @@ export function drawDelayUs(world: World, from: number, to: number, bytes: numbe
   const isClient = from === net.clientHost || to === net.clientHost;
   const base = isClient ? net.options.clientLatencyUs : net.options.latencyUs;
   let delay = drawSpreadUs(world, base);
-  if (net.faults.length > 0) delay += addedLatencyUs(net, from, to);
+  if (isUneven(net)) delay += addedLatencyUs(net, from, to);
   if (net.options.bandwidthBps > 0) delay += queueingUs(world, from, bytes);
   const loss =
     net.faults.length > 0 || net.options.lossPermille > 0 ? lossPermille(net, from, to) : 0;
@@ -44,7 +44,7 @@ export function drawSocketDelayUs(world: World, socket: number, bytes: number): 
   const { net } = world;
   const { options, words } = net;
   const row = socket * SOCKET_WORDS;
-  if (net.faults.length > 0 || options.bandwidthBps > 0 || options.lossPermille > 0) {
+  if (isUneven(net) || options.bandwidthBps > 0 || options.lossPermille > 0) {
     const from = processAt(world, words[row + Word.process] as number) as Process;
     const to = processAt(world, words[(socket ^ 1) * SOCKET_WORDS + Word.process] as number);
     return drawDelayUs(world, from.host, to === undefined ? NONE : to.host, bytes);

@@ -12,7 +12,7 @@ import { isOutside } from '../../protocol/deployment.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { addedLatencyUs, isReachable, planeOf } from './faults.ts';
+import { addedLatencyUs, isReachable, isUneven, planeOf } from './faults.ts';
 import { JIFFY_US, kernelTimerUs } from './kernelTimer.ts';
 import { RTO_MIN_US, drawSocketDelayUs } from './latency.ts';
 import {
@@ -279,7 +279,7 @@ export function noteReceived(world: World, socket: number, peer: number): void {
 
 function baseLatencyUs(world: World, socket: number): number {
   const { net } = world;
-  if (net.faults.length === 0) return net.options.latencyUs;
+  if (!isUneven(net)) return net.options.latencyUs;
   const from = processAt(
     world,
     net.words[socket * SOCKET_WORDS + Word.process] as number,

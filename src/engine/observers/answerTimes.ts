@@ -35,14 +35,14 @@ export function trustCauses(
 }
 
 function isSlowed({ net }: World): boolean {
-  return net.faults.some(({ kind }) => kind === 'slow');
+  return net.options.sites !== undefined || net.faults.some(({ kind }) => kind === 'slow');
 }
 
 /** No answer takes longer: as if every slow link lay between the same two nodes. */
 function slowestAnswerMs({ net }: World): number {
   const added = net.faults.reduce(
     (sum, { kind, amount }) => sum + (kind === 'slow' ? amount : 0),
-    0,
+    net.options.sites?.latencyUs ?? 0,
   );
   return Math.round((2 * (net.options.latencyUs + added)) / 1_000);
 }

@@ -58,6 +58,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   },
   'run.open': refuse(NO_OPEN),
   'run.try': refuse(NO_OPEN),
+  'run.measure': refuse(NO_OPEN),
   'run.diagnose': (viewer, _payload, reply) => viewer.beginTrials('run.diagnose', reply),
   'run.survey': (viewer, _payload, reply) => viewer.beginTrials('run.survey', reply),
   'operator.foresee': refuse(NO_FORESIGHT),

@@ -2,6 +2,7 @@ import type { Translated } from '../Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
+  fileBadQuestion: '无法打开这个问题。{{why}}',
   lessonBad: '无法打开这个课程：{{why}}。',
   branched: '你改变了过去：现在位于一个新分支，原来的未来仍然保留。',
   copied: '已复制',

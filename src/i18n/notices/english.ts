@@ -1,4 +1,5 @@
 export const english = {
+  fileBadQuestion: 'This question cannot be opened. {{why}}',
   lessonBad: 'This lesson cannot be opened: {{why}}.',
   branched: 'You changed the past: this is a new branch. The old future is kept.',
   copied: 'Copied',

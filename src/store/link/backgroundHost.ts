@@ -28,6 +28,15 @@ export function askInBackground<K extends RequestName>(
   return Promise.resolve({ ok: false, error: { code: 'hostGone', text: 'No second worker.' } });
 }
 
+/** One more host, which its caller closes. Null: this page can have none. */
+export function newBackgroundLink(onDeath: () => void): WorkerLink | null {
+  try {
+    return makePort && new WorkerLink(makePort(), SINK, onDeath);
+  } catch {
+    return null;
+  }
+}
+
 const ignore = (): void => {};
 const SINK: EventSink = {
   'host.ready': ignore,

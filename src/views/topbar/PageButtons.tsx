@@ -127,6 +127,7 @@ function MoreMenu() {
       trigger={<Ellipsis size={16} aria-hidden />}
     >
       {isLive && <DropItem onSelect={downloadWorkload}>{t('live.save')}</DropItem>}
+      {!isLive && <DropItem onSelect={() => openDialog('runs')}>{t('runs.title')}</DropItem>}
       {dialogs.map((dialog) => (
         <DropItem key={dialog} onSelect={() => openDialog(dialog)}>
           {t(`topbar.${dialog}`)}

@@ -13,11 +13,13 @@ import { Transport } from './Transport.tsx';
 interface TopBarProps {
   /** The line about the open scenario; below everything else. */
   readonly line: ReactNode;
+  /** The button that leads to many runs. */
+  readonly manyRuns: ReactNode;
   readonly isNarrow: boolean;
 }
 
 /** Names the run, its time, speed and branch; and has the page's own switches. */
-export function TopBar({ line, isNarrow }: TopBarProps) {
+export function TopBar({ line, manyRuns, isNarrow }: TopBarProps) {
   const t = useT();
   return (
     <header
@@ -30,6 +32,7 @@ export function TopBar({ line, isNarrow }: TopBarProps) {
         <StartButton />
         {!isNarrow && <TimeControls />}
         <span className={styles.space} />
+        {!isNarrow && manyRuns}
         {!isNarrow && <LedgerCount />}
         {!isNarrow && <SeedButton />}
         <BranchMenu />

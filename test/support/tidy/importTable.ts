@@ -20,21 +20,35 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   // Lessons are data, with what plays them: the page and the tests bring a host.
   lessons: { folders: ['base', 'protocol', 'scenarios'], packages: [] },
   host: { folders: ['base', 'protocol', 'engine', 'scenarios'], packages: [] },
+  // Questions of many runs, for the page and the command line alike; of the host they take its checks, never its engine.
+  questions: { folders: ['base', 'protocol', 'scenarios', 'lessons', 'host'], packages: [] },
   lab: { folders: ['base', 'protocol', 'engine', 'scenarios', 'host'], packages: [] },
   worker: { folders: ['host', 'protocol', 'scenarios', 'engine'], packages: [] },
   bridge: { folders: ['base', 'host', 'protocol'], packages: [NODE, 'ws'] },
   // The critic (cli/words) holds what the page says against the world, so it tells the story as the page does.
   cli: {
-    folders: ['base', 'host', 'lab', 'protocol', 'scenarios', 'store', 'story', 'views'],
+    folders: [
+      'base',
+      'files',
+      'host',
+      'i18n',
+      'lab',
+      'protocol',
+      'questions',
+      'scenarios',
+      'store',
+      'story',
+      'views',
+    ],
     packages: [NODE],
   },
   store: {
-    folders: ['base', 'protocol', 'lessons'],
+    folders: ['base', 'protocol', 'lessons', 'questions'],
     packages: ['zustand'],
   },
   story: { folders: ['base', 'protocol', 'lessons', 'store'], packages: ['zustand'] },
   files: {
-    folders: ['base', 'protocol', 'lessons', 'store'],
+    folders: ['base', 'protocol', 'lessons', 'questions', 'store'],
     packages: ['zustand', 'yaml'],
   },
   charts: { folders: ['base'], vocabulary: ['protocol'], packages: ['d3-array', 'd3-polygon'] },
@@ -51,7 +65,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     ],
   },
   views: {
-    folders: ['base', 'lessons', 'store', 'story', 'files', 'charts', 'ui', 'i18n'],
+    folders: ['base', 'lessons', 'questions', 'store', 'story', 'files', 'charts', 'ui', 'i18n'],
     vocabulary: ['protocol'],
     packages: ['react', 'react-dom', 'lucide-react', 'zustand', 'uqr'],
   },
@@ -62,6 +76,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'protocol',
       'scenarios',
       'lessons',
+      'questions',
       'host',
       'worker',
       'store',

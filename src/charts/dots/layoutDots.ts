@@ -1,0 +1,73 @@
+/** A dot for each value: along an axis from 0, stacked where they meet. */
+import { nice } from 'd3-array';
+
+export interface DotsFrame {
+  readonly widthPx: number;
+  readonly heightPx: number;
+  /** The value at the right end of the axis. */
+  readonly top: number;
+  /** Room behind the axis for values that are infinite. */
+  readonly hasBeyond: boolean;
+}
+
+export interface Dot {
+  readonly x: number;
+  readonly y: number;
+}
+
+const MARGIN_PX = 5;
+const BEYOND_PX = 30;
+/** Fewer dots are larger. */
+const FEW = 30;
+
+/** A round number that no finite value exceeds; 1 where all are 0. */
+export function axisTop(values: readonly number[]): number {
+  const most = values.reduce(
+    (top, value) => (Number.isFinite(value) ? Math.max(top, value) : top),
+    0,
+  );
+  return most === 0 ? 1 : nice(0, most, 5)[1];
+}
+
+export function xOfValue(value: number, { widthPx, top, hasBeyond }: DotsFrame): number {
+  if (!Number.isFinite(value)) return widthPx - MARGIN_PX;
+  return MARGIN_PX + (value / top) * (widthPx - 2 * MARGIN_PX - (hasBeyond ? BEYOND_PX : 0));
+}
+
+export function dotRadiusPx(count: number): number {
+  return count <= FEW ? 2.6 : 1.8;
+}
+
+/** In the order of the values. The tallest stack fits: its dots move into each other. */
+export function layoutDots(values: readonly number[], frame: DotsFrame): readonly Dot[] {
+  const radiusPx = dotRadiusPx(values.length);
+  const stepPx = 2 * radiusPx + 0.4;
+  const heights = new Map<number, number>();
+  const placed = values.map((value) => {
+    const column = Math.round((xOfValue(value, frame) - MARGIN_PX) / stepPx);
+    const level = heights.get(column) ?? 0;
+    heights.set(column, level + 1);
+    return { x: MARGIN_PX + column * stepPx, level };
+  });
+  const floorPx = frame.heightPx - radiusPx - 2;
+  const risePx = Math.min(stepPx, (floorPx - radiusPx - 2) / Math.max(1, ...heights.values()));
+  return placed.map(({ x, level }) => ({ x, y: floorPx - level * risePx }));
+}
+
+/** One path for all; of dots that cover each other it has one, so that ten thousand cost what a few hundred do. */
+export function dotsPath(dots: readonly Dot[]): string {
+  const r = dotRadiusPx(dots.length);
+  const starts = new Set(dots.map(({ x, y }) => `M${(x - r).toFixed(1)} ${Math.round(y * 2) / 2}`));
+  const circle = `a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
+  return [...starts].map((start) => start + circle).join('');
+}
+
+/** @returns its place among the dots; -1 = there are none */
+export function nearestDot(dots: readonly Dot[], x: number, y: number): number {
+  let [nearest, least] = [-1, Infinity];
+  for (const [at, dot] of dots.entries()) {
+    const distance = (dot.x - x) ** 2 + (dot.y - y) ** 2;
+    if (distance < least) [nearest, least] = [at, distance];
+  }
+  return nearest;
+}

@@ -1,0 +1,101 @@
+/** `slotscope try QUESTION`: plays a question's runs in threads, tells the answer, and fails if what must hold does not. */
+import { readFileSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { isMainThread } from 'node:worker_threads';
+import { csvOf } from '../base/csv.ts';
+import { isolate } from '../base/isolate.ts';
+import type { Result } from '../base/Result.ts';
+import { readJsonFile } from '../files/jsonFile.ts';
+import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
+import type { WallError } from '../protocol/messages.ts';
+import { inquire, playInquiry, runsPlayed } from '../questions/Inquiry.ts';
+import { judge } from '../questions/judge.ts';
+import { SEEDS_MAX, type Question } from '../questions/Question.ts';
+import { readQuestionFile, readQuestionLink } from '../questions/questionFile.ts';
+import { runRows } from '../questions/runRows.ts';
+import { readOptions } from './arguments.ts';
+import { answerJson, answerText } from './try/answerText.ts';
+import { servePlans, Threads } from './try/Threads.ts';
+
+const HELP = `slotscope try QUESTION [flags]    QUESTION is a file or a link from the page's "Many runs"
+
+  --json         the answer as JSON
+  --csv          every run as a row
+  --seeds N      so many seeds instead of the question's
+  --workers N    so many threads; else one for each core
+  --each         what must hold has to hold for each choice, not just for one
+
+Ends with 0 if what must hold does, 1 if it does not, 2 if the question cannot be answered.`;
+
+const SPECS = {
+  json: { kind: 'flag' },
+  csv: { kind: 'flag' },
+  each: { kind: 'flag' },
+  seeds: { kind: 'number', min: 1, max: SEEDS_MAX },
+  workers: { kind: 'number', min: 1, max: 256 },
+} as const;
+
+function refuse(text: string): never {
+  console.error(`slotscope try: ${isolate(text)}`);
+  process.exit(2);
+}
+
+function taken<T>(result: Result<T, WallError>): T {
+  return result.ok ? result.value : refuse(result.error.text);
+}
+
+/** A link is never fetched: all of its question stands behind `#`. */
+async function readQuestion(source: string): Promise<Question> {
+  const [, link] = /(?:^|#)(ask\.[\w-]{40,}.*)$/.exec(source) ?? [];
+  if (link !== undefined) return taken(readQuestionLink(link));
+  try {
+    if (statSync(source).size > RUN_FILE_CHARS_MAX)
+      refuse(`${source} is larger than ${RUN_FILE_CHARS_MAX / 2 ** 20} MB`);
+    return taken(readQuestionFile(await readJsonFile(new Blob([readFileSync(source)]))));
+  } catch (thrown) {
+    return refuse(`${source} cannot be read: ${(thrown as Error).message}`);
+  }
+}
+
+async function main(words: readonly string[]): Promise<void> {
+  if (words.includes('--help') || words.includes('-h')) return console.log(HELP);
+  const at = words.findIndex(
+    (word, index) =>
+      !word.startsWith('--') && !/^--(?:seeds|workers)$/.test(words[index - 1] ?? ''),
+  );
+  const options = readOptions(at < 0 ? words : words.toSpliced(at, 1), SPECS);
+  if (options['json'] && options['csv']) refuse('--json and --csv cannot both be written');
+  for (const name of ['seeds', 'workers'])
+    if (!Number.isInteger(options[name] ?? 1)) refuse(`--${name} must be a whole number`);
+  const question = await readQuestion(words[at] ?? refuse(`which question?\n\n${HELP}`));
+  const inquiry = taken(
+    inquire({ ...question, seeds: Number(options['seeds'] ?? question.seeds) }),
+  );
+  const threads = new Threads(
+    new URL(import.meta.url),
+    Number(options['workers'] ?? availableParallelism()),
+  );
+  const tell = (text: string): unknown =>
+    process.stderr.isTTY && process.stderr.write(`\r\u001B[K${text}`);
+  const failure = await playInquiry(
+    inquiry,
+    threads,
+    () => void tell(`${runsPlayed(inquiry)} runs`),
+  );
+  tell('');
+  await threads.close();
+  if (failure !== null) refuse(failure.text);
+  const holds =
+    judge(inquiry.many).holding.length >= (options['each'] ? question.choices.length : 1);
+  if (options['csv']) process.stdout.write(csvOf(runRows(inquiry.many)));
+  else console.log(options['json'] ? answerJson(inquiry, holds) : answerText(inquiry));
+  process.exitCode = holds ? 0 : 1;
+}
+
+if (isMainThread) {
+  // Whoever started us is gone without a word, or reads no further.
+  process.on('disconnect', () => process.exit(2));
+  process.channel?.unref();
+  process.stdout.on('error', () => process.exit());
+  void main(process.argv.slice(2));
+} else servePlans();

@@ -1,0 +1,53 @@
+/** Node's threads as the workers of many runs. Each is the program itself, started anew. */
+import { once } from 'node:events';
+import { parentPort, Worker } from 'node:worker_threads';
+import { engineDoor } from '../../host/engineDoor.ts';
+import { measureRuns } from '../../host/measure/measureRuns.ts';
+import type { Workers } from '../../questions/Workers.ts';
+
+/** Worlds are made and dropped all the time: with room for the young, few of them are ever copied. */
+const YOUNG_MB = 96;
+
+export class Threads implements Workers {
+  readonly count: number;
+  private readonly program: URL;
+  private readonly started: Worker[] = [];
+  private readonly idle: Worker[] = [];
+
+  constructor(program: URL, count: number) {
+    this.program = program;
+    this.count = count;
+  }
+
+  readonly measure: Workers['measure'] = async (plan) => {
+    const thread = this.idle.pop() ?? this.start();
+    thread.postMessage(plan);
+    try {
+      const [answer] = await once(thread, 'message');
+      this.idle.push(thread);
+      return answer;
+    } catch (thrown) {
+      const text = `The run of seed ${plan.setup.seed} cannot be computed: ${(thrown as Error).message}.`;
+      return { ok: false, error: { code: 'tryFailed', text } };
+    }
+  };
+
+  async close(): Promise<void> {
+    await Promise.all(this.started.map((thread) => thread.terminate()));
+  }
+
+  private start(): Worker {
+    const thread = new Worker(this.program, {
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },
+    });
+    this.started.push(thread);
+    return thread;
+  }
+}
+
+/** What a thread does: it answers each plan with its figures. */
+export function servePlans(): void {
+  parentPort?.on('message', (plan: unknown) =>
+    parentPort?.postMessage(measureRuns(engineDoor, plan)),
+  );
+}

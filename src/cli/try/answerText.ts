@@ -1,0 +1,100 @@
+/** The answer to a question for a terminal and for a script, in the page's own sentences. */
+import { isolate } from '../../base/isolate.ts';
+import { addWords, wordsIn, type T } from '../../i18n/translate.ts';
+import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
+import { FIGURE_NAMES, spreadOf } from '../../questions/figures.ts';
+import { runsPlayed, type Inquiry } from '../../questions/Inquiry.ts';
+import { judge } from '../../questions/judge.ts';
+import type { WorstSearch } from '../../questions/WorstSearch.ts';
+import { english } from '../../views/runs/english.ts';
+import { figureRows } from '../../views/runs/figureRows.ts';
+import { sayAnswer, sayRefusals } from '../../views/runs/sayAnswer.ts';
+import { captionOf, sayChoice, sayRow, saySpread } from '../../views/runs/sayQuestion.ts';
+
+function englishWords(): T {
+  addWords('en', { runs: english });
+  return wordsIn('en');
+}
+
+export function answerText(inquiry: Inquiry): string {
+  const t = englishWords();
+  const { many, search } = inquiry;
+  const { figures, cases } = figureRows(t, many);
+  const tables = cases.map(({ name, choices }) =>
+    table([
+      [name, ...figures.map((figure) => t(`runs.figure_${figure}`))],
+      ...choices.map((choice) => [`  ${choice.name}`, ...choice.cells.map(cell)]),
+    ]),
+  );
+  const sentences = [...sayAnswer(t, inquiry), ...sayRefusals(t, many)].join('\n');
+  const worst = search?.findings?.length ? [worstText(t, search)] : [];
+  return [sentences, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
+}
+
+function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
+  return table([
+    [t('runs.worstTitle', { tried })],
+    ...(findings ?? []).map(({ row, lost, middle }) => [
+      `  ${sayRow(t, row)}`,
+      cell(saySpread(t, 'lost', lost)),
+      middle.figures.reason ?? '',
+    ]),
+    [t('runs.cures')],
+    ...cures.map(({ settings, lost }) => [
+      `  ${sayChoice(t, settings)}`,
+      cell(saySpread(t, 'lost', lost)),
+    ]),
+  ]);
+}
+
+function cell([median, range]: readonly [string, string]): string {
+  return range === '' ? median : `${median} (${range})`;
+}
+
+/** What people wrote cannot steer the terminal. */
+function table(given: readonly (readonly string[])[]): string {
+  const rows = given.map((row) => row.map(isolate));
+  const widthOf = (column: number): number =>
+    Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  return rows
+    .map((row) =>
+      row
+        .map((text, column) => text.padEnd(widthOf(column)))
+        .join('   ')
+        .trimEnd(),
+    )
+    .join('\n');
+}
+
+/** An outage that never ended is null. */
+export function answerJson(inquiry: Inquiry, holds: boolean): string {
+  const t = englishWords();
+  const { many, search } = inquiry;
+  const { judged, holding } = judge(many);
+  const { cases, seeds, firstSeed } = many.question;
+  const choices = many.question.choices.map((settings, choice) => ({
+    settings,
+    holds: holding.includes(choice),
+    must: judged[choice]?.map(({ spread, ...demand }) => ({ ...demand, runs: spread.runs })),
+    cases: cases.map(({ name, faults }, inCase) => ({
+      name,
+      faults,
+      ...Object.fromEntries(
+        FIGURE_NAMES.map((figure) => [figure, spreadOf(many.values(choice, inCase, figure))]),
+      ),
+    })),
+  }));
+  const worst = search && {
+    tried: search.tried,
+    findings: search.findings?.map(({ faults, lost, middle }) => ({
+      faults,
+      lost,
+      seed: middle.seed,
+      reason: middle.figures.reason,
+    })),
+    cures: search.cures,
+  };
+  const told = { answer: sayAnswer(t, inquiry), warnings: sayRefusals(t, many) };
+  const counts = { runs: runsPlayed(inquiry), seeds, firstSeed, engineVersion: ENGINE_VERSION };
+  return JSON.stringify({ holds, ...told, ...counts, choices, worst }, null, 2);
+}

@@ -1,0 +1,39 @@
+/** Questions that leave the page and come back, as links and as files. */
+import type { Question } from '../questions/Question.ts';
+import {
+  readQuestionFile,
+  readQuestionLink,
+  writeQuestionFile,
+  writeQuestionLink,
+} from '../questions/questionFile.ts';
+import { notify } from '../store/notices.ts';
+import { runStore } from '../store/run.ts';
+import { openQuestion } from '../store/runs/manyRuns.ts';
+import { download } from './download.ts';
+
+/** @returns false when the link is damaged or of a later version; the reason is kept for the page */
+export function openQuestionLink(address: string): boolean {
+  const read = readQuestionLink(address);
+  if (read.ok) openQuestion(read.value);
+  else runStore.setState({ linkError: read.error });
+  return read.ok;
+}
+
+export function openQuestionText(text: string): void {
+  const read = readQuestionFile(text);
+  if (read.ok) openQuestion(read.value);
+  else notify('fileBadQuestion', 'bad', { why: read.error.text });
+}
+
+export function saveQuestionFile(question: Question): void {
+  download(
+    new Blob([writeQuestionFile(question)], { type: 'application/json' }),
+    'slotscope-question.json',
+  );
+}
+
+/** Null: it is too long for a link. */
+export function linkOfQuestion(question: Question): string | null {
+  const link = writeQuestionLink(question);
+  return link && `${location.origin}${location.pathname}#${link}`;
+}

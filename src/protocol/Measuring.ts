@@ -1,0 +1,55 @@
+/** Runs that are played only to be measured, and their figures. */
+import type { RunSetup } from './RunSetup.ts';
+import type { WriteLossReason } from './Trace.ts';
+import type { TimedInput } from './WorldInput.ts';
+
+/** Runs that are the same until `faultUs`, and go their own ways from there. */
+export interface RunPlan {
+  readonly setup: RunSetup;
+  /** Inputs that all of them have, before `faultUs`. */
+  readonly before: readonly TimedInput[];
+  readonly faultUs: number;
+  /** How long a silent node goes unnoticed: the node timeout, or the Sentinels' down-after. */
+  readonly noticeUs: number;
+  /** One run each: its inputs from `faultUs` on. */
+  readonly scripts: readonly (readonly TimedInput[])[];
+}
+
+/** What came of one run, from its first fault until it was at rest. */
+export interface RunFigures {
+  /** The moment at which it was measured. */
+  readonly endUs: number;
+  /** The longest time that the clients of a shard were without a master. */
+  readonly outageUs: number;
+  /** False: clients still failed at `endUs`, and the outage is longer than it says. */
+  readonly isBack: boolean;
+  /** Masters that lost their place although their process never ended. */
+  readonly replaced: number;
+  /** Acknowledged writes that are gone, as the ledger counts them, and the reason of most. */
+  readonly lost: number;
+  readonly reason: WriteLossReason | null;
+  /** Acknowledged writes that one master alone has at the end, where the run never came to rest. */
+  readonly atRisk: number;
+  /** Writes that failed, or that clients never sent because they were waiting. */
+  readonly unwritten: number;
+  /** The time that 99 in 100 commands kept within: in the second before the fault, and in the worst one after it. */
+  readonly latencyUs: number;
+  readonly slowestUs: number;
+  readonly errors: number;
+  /** MOVED and ASK. */
+  readonly redirects: number;
+  /** How long the last program that moved slots was at work; 0 = there was none. */
+  readonly movingUs: number;
+  /** Why the first input that had no effect was refused, in English; empty = all were taken. */
+  readonly refusal: string;
+}
+
+/** Runs of one plan. */
+export const SCRIPTS_MAX = 16;
+
+declare module './messages.ts' {
+  interface Requests {
+    /** The figures of each run of a plan. The host does nothing else meanwhile. */
+    'run.measure': [RunPlan, readonly RunFigures[]];
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * A list of timed faults: `0 kill A`, `2..8 DISK B FULL`, `30 heal`. The number is seconds after the list begins; between
+ * two numbers each seed draws a moment. Behind it stands what lessons or the control port would say.
+ */
+import { checkInput } from '../host/checkInput.ts';
+import { readDeeds } from '../lessons/readDeeds.ts';
+import { hostIp } from '../protocol/expandSetup.ts';
+import type { RunSetup } from '../protocol/RunSetup.ts';
+import type { ProcessAddInput, WorldInput } from '../protocol/WorldInput.ts';
+import { PHRASES, readPhrase, withoutSiteOrder } from './faultPhrases.ts';
+import { Misread, shortened, taken } from './Misread.ts';
+import { Places } from './Places.ts';
+import { FAULTS_MAX, LINE_CHARS_MAX } from './Question.ts';
+
+export interface FaultLine {
+  /** It happens between these, both included. */
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly inputs: readonly WorldInput[];
+}
+
+/** A list is no longer than a day. */
+const SECONDS_MAX = 86_400;
+const TIMED = /^\+?(\d+(?:\.\d+)?)(?: ?\.\. ?(\d+(?:\.\d+)?))?(?: ?s)?:?\s(.+)$/;
+/** A new server listens by then. */
+const STARTED_US = 500_000;
+const FIRST_PORT = 7_000;
+
+/** @throws Misread */
+export function readFaults(lines: readonly string[], setup: RunSetup): readonly FaultLine[] {
+  if (lines.length > FAULTS_MAX || lines.some(({ length }) => length > LINE_CHARS_MAX)) {
+    const text = `A list has at most ${FAULTS_MAX} lines of ${LINE_CHARS_MAX} characters.`;
+    throw new Misread('longList', text, { lines: FAULTS_MAX, chars: LINE_CHARS_MAX });
+  }
+  const places = new Places(setup);
+  return lines.flatMap((written) => {
+    const line = written.trim();
+    if (line === '' || line.startsWith('#')) return [];
+    const [, from, to = from, text = ''] = TIMED.exec(line.replace(/\s+/, ' ')) ?? [];
+    if (from === undefined || Number(to) < Number(from) || Number(to) > SECONDS_MAX) {
+      const text = `"${shortened(line)}" must begin with its second, 0 to ${SECONDS_MAX}, as in "0 kill A" or "2..8 kill A".`;
+      throw new Misread('noSecond', text, { line: shortened(line), max: SECONDS_MAX });
+    }
+    const [fromUs, toUs] = [Math.round(Number(from) * 1e6), Math.round(Number(to) * 1e6)];
+    const [, master] = /^add master (\S+)$/i.exec(text) ?? [];
+    const inputs = readDeed(master === undefined ? text.trim() : `add server ${master}`, places);
+    const joining = inputs.find((input) => input.type === 'process.add');
+    if (joining === undefined) return [{ fromUs, toUs, inputs }];
+    places.admit(joining);
+    // Later lines count on it: it has no moment of its own in each run.
+    const started = { fromUs, toUs: fromUs, inputs };
+    return master === undefined ? [started] : [started, introduction(places, fromUs + STARTED_US)];
+  });
+}
+
+/** One line without its second. @throws Misread */
+export function readDeed(text: string, places: Places): readonly WorldInput[] {
+  const inputs = ownDeed(text, places) ?? faultsIn(text, places) ?? typedIn(text, places);
+  return inputs.map((input) => taken(checkInput(input, places.nodes.length)));
+}
+
+function faultsIn(written: string, places: Places): readonly unknown[] | null {
+  if (/^\S+> /.test(written)) return null;
+  const text = withoutSiteOrder(written.replaceAll(/\s+/g, ' '));
+  // The longest: `cut A from B and clients` names no node "clients".
+  const [phrase] = PHRASES.filter(({ like }) => like.test(text)).toSorted(
+    (a, b) => b.text.length - a.text.length,
+  );
+  return phrase === undefined ? null : readPhrase(phrase, text, places);
+}
+
+/** Commands at a console, as lessons type them. */
+function typedIn(text: string, places: Places): readonly WorldInput[] {
+  const [, who] = /^(\S+)> /.exec(text) ?? [];
+  if (who !== undefined) places.group(who);
+  const inputs = readDeeds(text, places.names);
+  if (typeof inputs !== 'string') return inputs;
+  const line = shortened(text);
+  const said = `"${line}" is not understood; it could be "kill A", "cut A from all" or "A> SET k v".`;
+  throw new Misread('noFault', said, { line });
+}
+
+function ownDeed(text: string, places: Places): readonly WorldInput[] | null {
+  const [, name] = /^add server (\S+)$/i.exec(text) ?? [];
+  if (name !== undefined) return [emptyServer(name, places)];
+  if (text.toLowerCase() !== 'rebalance') return null;
+  return [program(2, `rebalance ${addressOf(places, 0)} --cluster-use-empty-masters`)];
+}
+
+/** On a machine of its own, at the next address and port. */
+function emptyServer(name: string, { nodes }: Places): ProcessAddInput {
+  if (nodes.some((node) => node.name === name))
+    throw new Misread('nameTaken', `There is a node ${name} already.`, { name });
+  let at = nodes.length;
+  const isTaken = (place: number): boolean =>
+    nodes.some(({ ip, port }) => ip === hostIp(place) || port === FIRST_PORT + place);
+  while (isTaken(at)) at++;
+  const shard = Math.max(...nodes.map((node) => node.shard)) + 1;
+  const process = { kind: 'server', name, shard, port: FIRST_PORT + at } as const;
+  return { type: 'process.add', process, on: { ip: hostIp(at) } };
+}
+
+function introduction(places: Places, atUs: number): FaultLine {
+  const addresses = `${addressOf(places, places.nodes.length - 1)} ${addressOf(places, 0)}`;
+  return { fromUs: atUs, toUs: atUs, inputs: [program(1, `add-node ${addresses}`)] };
+}
+
+function addressOf({ nodes }: Places, node: number): string {
+  return `${nodes[node]?.ip}:${nodes[node]?.port}`;
+}
+
+/** In a console of its own: what is typed at another is no answer to it. */
+function program(console: number, line: string): WorldInput {
+  const argv = `redis-cli --cluster ${line}`.split(' ');
+  return { type: 'console.command', console, node: 0, argv, follow: false };
+}

@@ -1,0 +1,100 @@
+/** Settings that change who there is, and what Sentinels are told. */
+import type { CountedSetup } from '../protocol/CountedSetup.ts';
+import { countSetup } from '../protocol/countSetup.ts';
+import { hasSlots, isSentinel, MODES, type Mode } from '../protocol/deployment.ts';
+import { expandSetup } from '../protocol/expandSetup.ts';
+import { DOWN_AFTER_MS_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
+import type { ProcessSetup, RunSetup } from '../protocol/RunSetup.ts';
+import { mastersNamed } from '../protocol/sentinel/mastersNamed.ts';
+import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
+import { PLAIN, SENTINELS, WATCHED } from '../scenarios/watched.ts';
+import { Misread, shortened } from './Misread.ts';
+import { settingCalled, wholeOf, type Setting } from './Setting.ts';
+
+const USUAL: Readonly<Record<Mode, CountedSetup>> = {
+  cluster: DEFAULT_SETUP,
+  sentinel: WATCHED,
+  replication: PLAIN,
+};
+const COUNTS = ['mode', 'masters', 'replicas', 'sentinels'];
+const SENTINEL_OPTIONS = [
+  'quorum',
+  'down-after-milliseconds',
+  'failover-timeout',
+  'parallel-syncs',
+];
+const MASTERS_MAX = 50;
+const REPLICAS_MAX = 5;
+
+export function isOfTopology({ name }: Setting): boolean {
+  return COUNTS.includes(name);
+}
+
+export function isOfSentinels({ name }: Setting): boolean {
+  return SENTINEL_OPTIONS.includes(name);
+}
+
+export function modeOf(setup: RunSetup): Mode {
+  if (hasSlots(setup)) return 'cluster';
+  return setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
+}
+
+/** Other counts make the usual deployment of that size, with the directives and the clients of this one. */
+export function withTopology(base: RunSetup, settings: readonly Setting[]): RunSetup {
+  const own = countSetup(base);
+  const counted = inMode(own, modeOf(base), settingCalled(settings, 'mode'));
+  const count = (name: string, min: number, max: number): number | undefined => {
+    const setting = settingCalled(settings, name);
+    return setting && wholeOf(setting, min, max);
+  };
+  const sentinels = count('sentinels', 1, SENTINELS_MAX);
+  if (sentinels !== undefined && hasSlots(counted)) throw noSentinels('sentinels');
+  const { topology: former } = counted;
+  const topology = {
+    ...former,
+    masters: count('masters', 1, MASTERS_MAX) ?? former.masters,
+    replicasPerMaster: count('replicas', 0, REPLICAS_MAX) ?? former.replicasPerMaster,
+    ...(sentinels !== undefined && {
+      sentinels: { ...(former.sentinels ?? SENTINELS), count: sentinels },
+    }),
+  };
+  const isSame = JSON.stringify(topology) === JSON.stringify(own.topology);
+  return isSame ? base : expandSetup({ ...counted, topology });
+}
+
+function inMode(counted: CountedSetup, present: Mode, setting: Setting | undefined): CountedSetup {
+  if (setting === undefined || setting.value === present) return counted;
+  const mode = MODES.find((one) => one === setting.value);
+  if (mode === undefined) {
+    const [allowed, given] = [MODES.join(', '), shortened(setting.value)];
+    const text = `mode must be one of ${allowed}, not '${given}'.`;
+    throw new Misread('notOneOf', text, { name: 'mode', allowed, given });
+  }
+  const kept = Object.entries(counted.config).filter(([name]) => !name.startsWith('cluster-'));
+  const { topology, config } = USUAL[mode];
+  return { ...counted, topology, config: { ...config, ...Object.fromEntries(kept) } };
+}
+
+/** Every Sentinel is told the same, of each master that it watches. */
+export function withSentinelLines(setup: RunSetup, settings: readonly Setting[]): RunSetup {
+  const options = settings.filter(isOfSentinels);
+  if (options[0] === undefined) return setup;
+  if (!setup.processes.some(isSentinel)) throw noSentinels(options[0].name);
+  const told = (process: ProcessSetup): ProcessSetup => {
+    const config = { ...process.config };
+    for (const { line, name, ip, port } of mastersNamed(process.config)) {
+      for (const option of options) {
+        const value = wholeOf(option, 1, DOWN_AFTER_MS_MAX);
+        if (option.name === 'quorum') config[line] = `${ip} ${port} ${value}`;
+        else config[`sentinel ${option.name} ${name}`] = String(value);
+      }
+    }
+    return { ...process, config };
+  };
+  return { ...setup, processes: setup.processes.map((one) => (isSentinel(one) ? told(one) : one)) };
+}
+
+function noSentinels(name: string): Misread {
+  const text = `${name} is for Sentinels, and this deployment has none; "mode sentinel" makes one that has.`;
+  return new Misread('noSentinels', text, { name });
+}

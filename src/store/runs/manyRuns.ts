@@ -1,0 +1,120 @@
+/** The question that is being asked on the page, and its answer as far as it has come. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { WallError } from '../../protocol/messages.ts';
+import { inquire, playInquiry, type Inquiry } from '../../questions/Inquiry.ts';
+import type { WholeRun } from '../../questions/ManyRuns.ts';
+import type { Question } from '../../questions/Question.ts';
+import { usualQuestion, type Topic } from '../../questions/usualQuestions.ts';
+import { openRun } from '../actions.ts';
+import { openDialog } from '../layout.ts';
+import { inputsOfBranch, runStore } from '../run.ts';
+import { STOPPED, WorkerPool } from './WorkerPool.ts';
+
+export interface ManyRunsState {
+  /** As it stands in the form; null = the form was never open. */
+  readonly question: Question | null;
+  /** The usual question that it began as, and still is if `isUntouched`; null = it came as a link or a file. */
+  readonly topic: Topic | null;
+  readonly isUntouched: boolean;
+  /** The question that was asked last; the form may have changed since. */
+  readonly inquiry: Inquiry | null;
+  /** Counts up when the inquiry has more figures. */
+  readonly version: number;
+  readonly isPlaying: boolean;
+  /** Time on the wall that its runs have taken. */
+  readonly elapsedMs: number;
+  readonly error: WallError | null;
+}
+
+/** The answer is drawn anew no more often than this. */
+const REDRAW_MS = 300;
+/** A run opens so long before its fault. */
+const LEAD_US = 1_500_000;
+
+export const manyRunsStore = createStore<ManyRunsState>()(() => ({
+  question: null,
+  topic: null,
+  isUntouched: false,
+  inquiry: null,
+  version: 0,
+  isPlaying: false,
+  elapsedMs: 0,
+  error: null,
+}));
+
+let pool: WorkerPool | null = null;
+
+export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
+  return useStore(manyRunsStore, select);
+}
+
+/** The form opens: one in which nothing was written or asked follows the open run. */
+export function prepareQuestion(): void {
+  const { question, topic, isUntouched, inquiry } = manyRunsStore.getState();
+  if (question === null || (isUntouched && inquiry === null)) chooseTopic(topic ?? 'timeout');
+}
+
+/** Puts a usual question to the open run. */
+export function chooseTopic(topic: Topic): void {
+  const { setup } = runStore.getState();
+  if (setup === null) return;
+  const question = usualQuestion(topic, setup, inputsOfBranch());
+  manyRunsStore.setState({ question, topic, isUntouched: true, error: null });
+}
+
+export function editQuestion(question: Question): void {
+  manyRunsStore.setState({ question, isUntouched: false, error: null });
+}
+
+/** Somebody else's question takes the page, and is computed again. */
+export function openQuestion(question: Question): void {
+  manyRunsStore.setState({ question, topic: null, isUntouched: false });
+  openDialog('runs');
+  void playQuestion();
+}
+
+/** Plays the form's question; if that is the one that was stopped, the runs that are missing. */
+export async function playQuestion(): Promise<void> {
+  stopPlaying();
+  const { question, inquiry: former, elapsedMs } = manyRunsStore.getState();
+  if (question === null) return;
+  const isResumed = former?.many.question === question;
+  const read = isResumed ? ({ ok: true, value: former } as const) : inquire(question);
+  if (!read.ok) return manyRunsStore.setState({ error: read.error });
+  const own = (pool = new WorkerPool());
+  const beganMs = performance.now() - (isResumed ? elapsedMs : 0);
+  let drawnMs = 0;
+  const tell = (more: Partial<ManyRunsState>): void => {
+    drawnMs = performance.now();
+    manyRunsStore.setState(({ version }) => ({
+      version: version + 1,
+      elapsedMs: drawnMs - beganMs,
+      ...more,
+    }));
+  };
+  tell({ inquiry: read.value, isPlaying: true, error: null });
+  const failure = await playInquiry(read.value, own, () => {
+    if (performance.now() - drawnMs >= REDRAW_MS) tell({});
+  });
+  if (pool !== own) return;
+  stopPlaying();
+  tell({ error: failure === STOPPED ? null : failure });
+}
+
+/** What has been played stays. */
+export function stopPlaying(): void {
+  if (pool === null) return;
+  pool.close();
+  pool = null;
+  manyRunsStore.setState(({ version }) => ({ version: version + 1, isPlaying: false }));
+}
+
+export function opensAtUs({ faultUs }: WholeRun): number {
+  return Math.max(0, faultUs - LEAD_US);
+}
+
+/** The answer stays, for who comes back to it. */
+export async function openWholeRun(run: WholeRun): Promise<void> {
+  if (await openRun(run.setup, run.inputs, opensAtUs(run))) openDialog(null);
+}

@@ -1,0 +1,88 @@
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { FigureName } from '../../questions/figures.ts';
+import { isAnswered, type Inquiry } from '../../questions/Inquiry.ts';
+import type { ManyRuns } from '../../questions/ManyRuns.ts';
+import { runCount } from '../../questions/Question.ts';
+import { useManyRuns } from '../../store/runs/manyRuns.ts';
+import styles from './Answer.module.css';
+import { FigureChart } from './FigureChart.tsx';
+import { FigureTable } from './FigureTable.tsx';
+import { sayAnswer, sayRefusals } from './sayAnswer.ts';
+import { captionOf } from './sayQuestion.ts';
+import { WorstList } from './WorstList.tsx';
+
+/** The sentence, a chart for each figure that matters, and the worst that was found; it grows while runs are played. */
+export function Answer({ inquiry }: { readonly inquiry: Inquiry }) {
+  const t = useT();
+  useManyRuns((state) => state.version);
+  const isChanged = useManyRuns(({ question }) => question !== inquiry.many.question);
+  const isPlaying = useManyRuns((state) => state.isPlaying);
+  const { many, search } = inquiry;
+  const [verdict, ...reasons] = sayAnswer(t, inquiry);
+  const runs = runCount(many.question);
+  const caption = captionOf(t, many.question);
+  return (
+    <>
+      {isChanged && <p className={styles.note}>{t('runs.changed')}</p>}
+      {(verdict !== undefined || (isPlaying && runs > 0)) && (
+        <div
+          className={styles.sentence}
+          aria-live="polite"
+          data-testid="verdict"
+          aria-busy={!isAnswered(inquiry)}
+        >
+          {verdict !== undefined && many.done < runs && (
+            <span className={styles.soFar}>
+              {t('runs.soFar', { done: formatWhole(many.done), runs: formatWhole(runs) })}{' '}
+            </span>
+          )}
+          <b>{verdict ?? t('runs.starting')}</b>
+          {reasons.map((reason, index) => (
+            <p key={index}>{reason}</p>
+          ))}
+        </div>
+      )}
+      {sayRefusals(t, many).map((refusal, index) => (
+        <p key={index} className={styles.note}>
+          {refusal}
+        </p>
+      ))}
+      {many.done > 0 && (
+        <>
+          <div className={styles.charts}>
+            {chartsOf(many).map(([inCase, figure]) => (
+              <FigureChart
+                key={`${inCase} ${figure}`}
+                many={many}
+                inCase={inCase}
+                figure={figure}
+                caption={caption}
+              />
+            ))}
+          </div>
+          <p className={styles.legend}>{t('runs.legend')}</p>
+          <FigureTable many={many} />
+        </>
+      )}
+      {search !== null && <WorstList search={search} question={many.question} />}
+    </>
+  );
+}
+
+/** What each case is there for and what is demanded of it; then every other loss of writes, which is never left unsaid. */
+function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: FigureName])[] {
+  const { cases, choices, must } = many.question;
+  const asked = cases.flatMap(({ figures }, inCase) => {
+    const demanded = must
+      .filter((one) => (one.case ?? inCase) === inCase)
+      .map(({ figure }) => figure);
+    return [...new Set([...figures, ...demanded])].map((figure) => [inCase, figure] as const);
+  });
+  const losses = [...cases.keys()]
+    .filter((inCase) => !asked.some(([other, figure]) => other === inCase && figure === 'lost'))
+    .filter((inCase) =>
+      choices.some((_, choice) => many.values(choice, inCase, 'lost').some((lost) => lost > 0)),
+    );
+  return [...asked, ...losses.map((inCase) => [inCase, 'lost'] as const)];
+}

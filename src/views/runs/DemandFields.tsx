@@ -1,0 +1,101 @@
+import { useT } from '../../i18n/useT.ts';
+import { FIGURE_NAMES, type FigureName } from '../../questions/figures.ts';
+import { DEMANDS_MAX, type Demand } from '../../questions/Question.ts';
+import { deployedBy } from '../../questions/usualQuestions.ts';
+import { editQuestion } from '../../store/runs/manyRuns.ts';
+import { NumberInput, Part, Remove, type FieldsProps } from './fields.tsx';
+import styles from './Runs.module.css';
+import { sayCase } from './sayQuestion.ts';
+
+const USUAL: Demand = { figure: 'outage', atMost: 10, percent: 95, case: null };
+
+export function DemandFields({ question }: FieldsProps) {
+  const t = useT();
+  const { must, cases } = question;
+  if (cases.length === 0) return null;
+  const deployed = deployedBy(question);
+  const caseNames = cases.map((one) => sayCase(t, one, deployed));
+  const setMust = (others: readonly Demand[]): void => editQuestion({ ...question, must: others });
+  return (
+    <Part title={t('runs.must')}>
+      {must.map((demand, index) => (
+        <DemandField
+          key={index}
+          name={t('runs.demand', { number: index + 1 })}
+          demand={demand}
+          caseNames={caseNames}
+          onChange={(other) =>
+            setMust(other === null ? must.toSpliced(index, 1) : must.with(index, other))
+          }
+        />
+      ))}
+      {must.length < DEMANDS_MAX && (
+        <button type="button" className={styles.add} onClick={() => setMust([...must, USUAL])}>
+          {t('runs.addDemand')}
+        </button>
+      )}
+    </Part>
+  );
+}
+
+interface DemandFieldProps {
+  readonly name: string;
+  readonly demand: Demand;
+  readonly caseNames: readonly string[];
+  /** Null: it is removed. */
+  readonly onChange: (demand: Demand | null) => void;
+}
+
+function DemandField({ name, demand, caseNames, onChange }: DemandFieldProps) {
+  const t = useT();
+  const change = (part: Partial<Demand>): void => onChange({ ...demand, ...part });
+  return (
+    <fieldset aria-label={name} className={styles.editor}>
+      <div className={styles.line}>
+        <select
+          aria-label={t('runs.figure')}
+          value={demand.figure}
+          onChange={({ target }) => change({ figure: target.value as FigureName })}
+        >
+          {FIGURE_NAMES.map((figure) => (
+            <option key={figure} value={figure}>
+              {t(`runs.figure_${figure}`)}
+            </option>
+          ))}
+        </select>
+        <Remove name={name} onClick={() => onChange(null)} />
+      </div>
+      <div className={styles.line}>
+        <NumberInput
+          label={t('runs.atMost')}
+          value={demand.atMost}
+          min={0}
+          max={1e9}
+          decimals={3}
+          onChange={(atMost) => change({ atMost })}
+        />
+        <NumberInput
+          label={t('runs.percent')}
+          value={demand.percent}
+          min={1}
+          max={100}
+          onChange={(percent) => change({ percent })}
+        />
+      </div>
+      <select
+        aria-label={t('runs.inCase')}
+        value={demand.case ?? ''}
+        onChange={({ target }) =>
+          change({ case: target.value === '' ? null : Number(target.value) })
+        }
+      >
+        <option value="">{t('runs.everyCase')}</option>
+        {caseNames.map((caseName, index) => (
+          <option key={index} value={index}>
+            {caseName}
+          </option>
+        ))}
+      </select>
+    </fieldset>
+  );
+}

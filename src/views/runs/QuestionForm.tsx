@@ -1,0 +1,172 @@
+import { useMemo, useState } from 'react';
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import { useT } from '../../i18n/useT.ts';
+import { inquire, isAnswered } from '../../questions/Inquiry.ts';
+import { runCount, SEED_MAX, SEEDS_MAX, type Question } from '../../questions/Question.ts';
+import { TOPICS, type Topic } from '../../questions/usualQuestions.ts';
+import { useRun } from '../../store/run.ts';
+import {
+  chooseTopic,
+  editQuestion,
+  playQuestion,
+  stopPlaying,
+  useManyRuns,
+} from '../../store/runs/manyRuns.ts';
+import { Button } from '../../ui/Button.tsx';
+import { useMedia } from '../../ui/useMedia.ts';
+import { CaseFields } from './CaseFields.tsx';
+import { ChoiceFields } from './ChoiceFields.tsx';
+import { DemandFields } from './DemandFields.tsx';
+import { NumberInput, Part, type FieldsProps } from './fields.tsx';
+import styles from './Runs.module.css';
+import { sayError } from './sayRun.ts';
+import { SiteFields } from './SiteFields.tsx';
+
+const USUAL_SEEDS = [20, 100, 1_000];
+
+/** All that can be said of a question; on a phone it is folded above the answer. */
+export function QuestionForm({ question }: FieldsProps) {
+  const t = useT();
+  const isNarrow = useMedia('(max-width: 900px)');
+  const [isUnfolded, setUnfolded] = useState(false);
+  return (
+    <section className={styles.left} aria-label={t('runs.question')}>
+      <div className={styles.fields}>
+        <TopicField question={question} />
+        {isNarrow && (
+          <Button aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+            {t('runs.edit')}
+          </Button>
+        )}
+        {(!isNarrow || isUnfolded) && (
+          <>
+            <ChoiceFields question={question} />
+            <CaseFields question={question} />
+            <SiteFields question={question} />
+            <SeedFields question={question} />
+            <DemandFields question={question} />
+          </>
+        )}
+      </div>
+      <RunButton question={question} />
+    </section>
+  );
+}
+
+function TopicField({ question }: FieldsProps) {
+  const t = useT();
+  const topic = useManyRuns((state) => (state.isUntouched ? state.topic : null));
+  const setup = useRun((run) => run.setup);
+  return (
+    <div className={styles.part}>
+      <select
+        aria-label={t('runs.question')}
+        className={styles.topic}
+        value={topic ?? ''}
+        onChange={(event) => chooseTopic(event.target.value as Topic)}
+      >
+        {topic === null && <option value="">{t('runs.ownQuestion')}</option>}
+        {TOPICS.map((one) => (
+          <option key={one} value={one}>
+            {t(`runs.topic_${one}`)}
+          </option>
+        ))}
+      </select>
+      {setup !== null && setup !== question.setup && (
+        <button
+          type="button"
+          className={styles.add}
+          onClick={() => editQuestion({ ...question, setup })}
+        >
+          {t('runs.takeOpenRun')}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function SeedFields({ question }: FieldsProps) {
+  const t = useT();
+  const setSeeds = (seeds: number): void => editQuestion({ ...question, seeds });
+  return (
+    <Part title={t('runs.often')}>
+      <div className={styles.line}>
+        {USUAL_SEEDS.map((seeds) => (
+          <button
+            key={seeds}
+            type="button"
+            className={styles.chip}
+            aria-pressed={seeds === question.seeds}
+            onClick={() => setSeeds(seeds)}
+          >
+            {seeds}
+          </button>
+        ))}
+      </div>
+      <div className={styles.line}>
+        <NumberInput
+          label={t('runs.seeds')}
+          value={question.seeds}
+          min={1}
+          max={SEEDS_MAX}
+          onChange={setSeeds}
+        />
+        <NumberInput
+          label={t('runs.firstSeed')}
+          value={question.firstSeed}
+          min={0}
+          max={SEED_MAX}
+          onChange={(firstSeed) => editQuestion({ ...question, firstSeed })}
+        />
+      </div>
+    </Part>
+  );
+}
+
+function RunButton({ question }: FieldsProps) {
+  const t = useT();
+  const { inquiry, isPlaying, error } = useManyRuns((state) => state);
+  const refusal = useMemo(() => refusalOf(question), [question]);
+  const runs = runCount(question);
+  const isAsked = inquiry?.many.question === question;
+  const isOver = isAsked && isAnswered(inquiry);
+  const problem = refusal ?? error;
+  const isEmpty = runs === 0 && question.worst === 0;
+  const whyNot = refusal ? sayError(refusal) : isEmpty ? t('runs.nothingHappens') : null;
+  const begin = runs === 0 ? t('runs.runSearch') : t('runs.run', { runs: formatWhole(runs) });
+  const all = inquiry === null ? 0 : runCount(inquiry.many.question);
+  const done = inquiry?.many.done ?? 0;
+  return (
+    <div className={styles.go}>
+      {(problem ?? whyNot) !== null && (
+        <p role="alert" className={styles.wrong}>
+          {problem ? sayError(problem) : whyNot}
+        </p>
+      )}
+      {isPlaying && isAsked ? (
+        <Button onClick={stopPlaying}>{t('runs.stop')}</Button>
+      ) : (
+        <Button
+          look="strong"
+          whyNot={isOver ? t('runs.answered') : whyNot}
+          onClick={() => void playQuestion()}
+        >
+          {isOver ? t('runs.answered') : isAsked && error === null ? t('runs.resume') : begin}
+        </Button>
+      )}
+      {isPlaying && !isAsked && <Button onClick={stopPlaying}>{t('runs.stop')}</Button>}
+      {(isPlaying || done < all) && (
+        <progress
+          aria-label={t('runs.progress')}
+          max={all || 1}
+          {...(done < all && { value: done })}
+        />
+      )}
+    </div>
+  );
+}
+
+function refusalOf(question: Question) {
+  const read = inquire(question);
+  return read.ok ? null : read.error;
+}

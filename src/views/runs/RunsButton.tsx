@@ -1,0 +1,32 @@
+import { ChartScatter } from 'lucide-react';
+import { useT } from '../../i18n/useT.ts';
+import { runCount } from '../../questions/Question.ts';
+import { openDialog } from '../../store/layout.ts';
+import { useRun } from '../../store/run.ts';
+import { useManyRuns } from '../../store/runs/manyRuns.ts';
+import { Button } from '../../ui/Button.tsx';
+import styles from './Runs.module.css';
+
+/** The way to many runs, in the bar; it tells how far they are while somebody looks at the open one. */
+export function RunsButton() {
+  const t = useT();
+  const isLive = useRun((run) => run.isLive);
+  const percent = useManyRuns(({ inquiry, isPlaying }) => {
+    const runs = isPlaying && inquiry !== null ? runCount(inquiry.many.question) : 0;
+    return runs === 0 ? null : Math.floor((100 * (inquiry?.many.done ?? 0)) / runs);
+  });
+  if (isLive) return null;
+  return (
+    <Button
+      look="quiet"
+      title={t('runs.title')}
+      aria-label={t('runs.title')}
+      aria-haspopup="dialog"
+      onClick={() => openDialog('runs')}
+    >
+      <ChartScatter size={16} aria-hidden />
+      <span className={styles.wide}>{t('runs.title')}</span>
+      {percent !== null && <span className={styles.quiet}>{percent} %</span>}
+    </Button>
+  );
+}

@@ -1,0 +1,91 @@
+import { useLayoutEffect, useRef } from 'react';
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import { chooseRunFile } from '../../files/openJson.ts';
+import { linkOfQuestion, saveQuestionFile } from '../../files/sharedQuestions.ts';
+import { useT } from '../../i18n/useT.ts';
+import { runsPlayed } from '../../questions/Inquiry.ts';
+import type { Question } from '../../questions/Question.ts';
+import { runRows } from '../../questions/runRows.ts';
+import { openDialog, useLayout } from '../../store/layout.ts';
+import { notify } from '../../store/notices.ts';
+import { prepareQuestion, useManyRuns } from '../../store/runs/manyRuns.ts';
+import { Button } from '../../ui/Button.tsx';
+import { WholePage } from '../../ui/WholePage.tsx';
+import { SaveChart } from '../SaveChart.tsx';
+import { Answer } from './Answer.tsx';
+import { QuestionForm } from './QuestionForm.tsx';
+import styles from './Runs.module.css';
+import { captionOf, sayDeployment } from './sayQuestion.ts';
+import { Topics } from './Topics.tsx';
+
+/** Many runs: the question at the left, its answer at the right. */
+export function RunsPage() {
+  const isOpen = useLayout((layout) => layout.dialog === 'runs');
+  const question = useManyRuns((state) => state.question);
+  useLayoutEffect(() => {
+    if (isOpen) prepareQuestion();
+  }, [isOpen]);
+  return isOpen && question !== null ? <OpenPage question={question} /> : null;
+}
+
+function OpenPage({ question }: { readonly question: Question }) {
+  const t = useT();
+  const inquiry = useManyRuns((state) => state.inquiry);
+  const answer = useRef<HTMLDivElement>(null);
+  const bar = (
+    <>
+      <span className={styles.deployment}>{sayDeployment(t, question)}</span>
+      <Played />
+      <Button onClick={() => void copyLink(question, t('runs.linkTooLong'))}>
+        {t('runs.copyLink')}
+      </Button>
+      <Button onClick={() => saveQuestionFile(question)}>{t('runs.saveFile')}</Button>
+      <Button onClick={chooseRunFile}>{t('runs.openFile')}</Button>
+      {inquiry && (
+        <SaveChart
+          name="many-runs"
+          title={t('runs.answer')}
+          chart={answer}
+          rows={() => runRows(inquiry.many)}
+          caption={captionOf(t, inquiry.many.question)}
+        />
+      )}
+    </>
+  );
+  return (
+    <WholePage
+      title={t('runs.title')}
+      closeLabel={t('runs.back')}
+      onClose={() => openDialog(null)}
+      bar={bar}
+    >
+      <div className={styles.both}>
+        <QuestionForm question={question} />
+        <section className={styles.right} aria-label={t('runs.answer')}>
+          <div ref={answer}>{inquiry === null ? <Topics /> : <Answer inquiry={inquiry} />}</div>
+        </section>
+      </div>
+    </WholePage>
+  );
+}
+
+function Played() {
+  const t = useT();
+  const runs = useManyRuns(({ inquiry }) => (inquiry === null ? 0 : runsPlayed(inquiry)));
+  const seconds = useManyRuns(({ elapsedMs }) => Math.round(elapsedMs / 1_000));
+  return (
+    runs > 0 && (
+      <span className={styles.quiet}>{t('runs.played', { runs: formatWhole(runs), seconds })}</span>
+    )
+  );
+}
+
+async function copyLink(question: Question, tooLong: string): Promise<void> {
+  const link = linkOfQuestion(question);
+  if (link === null) return notify('questionTooLong', 'bad', {}, tooLong);
+  const isCopied = await navigator.clipboard?.writeText(link).then(
+    () => true,
+    () => false,
+  );
+  notify(isCopied ? 'copied' : 'copyFailed', isCopied ? 'calm' : 'bad');
+}

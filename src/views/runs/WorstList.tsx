@@ -1,0 +1,107 @@
+import { useRef } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import type { Spread } from '../../questions/figures.ts';
+import { undoneAfterS } from '../../questions/mishaps.ts';
+import type { Question } from '../../questions/Question.ts';
+import { SEARCH_SEEDS, type Finding, type WorstSearch } from '../../questions/WorstSearch.ts';
+import { editQuestion, openWholeRun, playQuestion } from '../../store/runs/manyRuns.ts';
+import { Button } from '../../ui/Button.tsx';
+import { SaveChart } from '../SaveChart.tsx';
+import styles from './Answer.module.css';
+import { captionOf, sayChoice, sayRow, saySpread } from './sayQuestion.ts';
+import { sayReason } from './sayRun.ts';
+
+interface WorstListProps {
+  readonly search: WorstSearch;
+  readonly question: Question;
+}
+
+/** The faults that lost most, and what was tried against the worst. */
+export function WorstList({ search, question }: WorstListProps) {
+  const t = useT();
+  const chart = useRef<HTMLElement>(null);
+  const { findings, cures, tried, done } = search;
+  if (findings === null)
+    return <p className={styles.sentence}>{t('runs.worstSearching', { done })}</p>;
+  if (findings.length === 0) return null;
+  const title = t('runs.worstTitle', { tried });
+  const top = Math.max(1, ...[...findings, ...cures].map(({ lost }) => lost.median));
+  const ask = ({ faults }: Finding): void => {
+    const choices = ['', ...cures.map(({ settings }) => settings)];
+    const cases = [{ name: '', faults, figures: ['lost', 'unwritten'] as const }];
+    editQuestion({ ...question, choices, cases, must: [], worst: 0 });
+    void playQuestion();
+  };
+  return (
+    <figure ref={chart} className={styles.worst} aria-label={title}>
+      <figcaption>
+        <h3>{title}</h3>
+        <SaveChart
+          name="worst"
+          title={title}
+          chart={chart}
+          caption={captionOf(t, { ...question, seeds: SEARCH_SEEDS })}
+        />
+      </figcaption>
+      <ol>
+        {findings.map((finding, index) => {
+          const row = sayRow(t, finding.row);
+          return (
+            <li key={index}>
+              <Loss name={row} lost={finding.lost} top={top} />
+              <span className={styles.quiet}>{sayReason(finding.middle.figures)}</span>
+              <span className={styles.buttons} data-no-picture>
+                <Button
+                  aria-label={t('runs.worstOpenRow', { row })}
+                  onClick={() => void openWholeRun(search.runOf(finding))}
+                >
+                  {t('runs.worstOpen')}
+                </Button>
+                <Button aria-label={t('runs.worstAskRow', { row })} onClick={() => ask(finding)}>
+                  {t('runs.worstAsk')}
+                </Button>
+              </span>
+            </li>
+          );
+        })}
+      </ol>
+      <h3>{t('runs.cures')}</h3>
+      <ul>
+        {cures.map(({ settings, lost }) => (
+          <li key={settings}>
+            <Loss name={sayChoice(t, settings)} lost={lost} top={top} />
+          </li>
+        ))}
+      </ul>
+      <p className={styles.quiet}>
+        {t('runs.worstNote', {
+          seconds: undoneAfterS(search.deployment.setup),
+          seeds: SEARCH_SEEDS,
+        })}
+      </p>
+    </figure>
+  );
+}
+
+function Loss({
+  name,
+  lost,
+  top,
+}: {
+  readonly name: string;
+  readonly lost: Spread;
+  readonly top: number;
+}) {
+  const t = useT();
+  const [median, range] = saySpread(t, 'lost', lost);
+  return (
+    <>
+      <span>{name}</span>
+      <div className={styles.bar}>
+        <i style={{ width: `${(100 * lost.median) / top}%` }} />
+      </div>
+      <span className={styles.median}>{median}</span>
+      <span className={styles.range}>{range}</span>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+/** Every figure of every case and choice as a table, for the page and the command line. */
+import type { T } from '../../i18n/translate.ts';
+import { FIGURE_NAMES, spreadOf, type FigureName } from '../../questions/figures.ts';
+import type { ManyRuns } from '../../questions/ManyRuns.ts';
+import { deployedBy } from '../../questions/usualQuestions.ts';
+import { sayCase, sayChoice, saySpread } from './sayQuestion.ts';
+
+export interface FigureRows {
+  readonly figures: readonly FigureName[];
+  readonly cases: readonly {
+    readonly name: string;
+    /** For each figure its median and its range. */
+    readonly choices: readonly {
+      readonly name: string;
+      readonly cells: readonly (readonly [string, string])[];
+    }[];
+  }[];
+}
+
+const ALWAYS: readonly FigureName[] = ['outage', 'replaced', 'lost', 'unwritten'];
+
+export function figureRows(t: T, many: ManyRuns): FigureRows {
+  const { question } = many;
+  const asked = [
+    ...question.cases.flatMap((one) => one.figures),
+    ...question.must.map(({ figure }) => figure),
+  ];
+  const figures = FIGURE_NAMES.filter(
+    (figure) => ALWAYS.includes(figure) || asked.includes(figure),
+  );
+  const deployed = deployedBy(question);
+  const cases = question.cases.map((one, inCase) => ({
+    name: sayCase(t, one, deployed),
+    choices: question.choices.map((choice, index) => ({
+      name: sayChoice(t, choice),
+      cells: figures.map((figure) =>
+        saySpread(t, figure, spreadOf(many.values(index, inCase, figure))),
+      ),
+    })),
+  }));
+  return { figures, cases };
+}

@@ -1,0 +1,94 @@
+/** The answer in sentences: the verdict first, then what speaks against each other choice. Each names its runs. */
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import type { T } from '../../i18n/translate.ts';
+import { FIGURES, spreadOf } from '../../questions/figures.ts';
+import type { Inquiry } from '../../questions/Inquiry.ts';
+import { judge, type Judged } from '../../questions/judge.ts';
+import type { ManyRuns } from '../../questions/ManyRuns.ts';
+import { deployedBy } from '../../questions/usualQuestions.ts';
+import { SEARCH_SEEDS, type WorstSearch } from '../../questions/WorstSearch.ts';
+import { sayCase, sayChoice, sayChoices, sayRow, sayValue, sayWithUnit } from './sayQuestion.ts';
+
+/** @returns none while some choice has no run yet */
+export function sayAnswer(t: T, { many, search }: Inquiry): readonly string[] {
+  const { choices, must } = many.question;
+  const runs = Math.min(...choices.map((_, choice) => many.played(choice, 0).length));
+  const ofRuns =
+    runs === 0 ? [] : must.length > 0 ? sayVerdict(t, many, runs) : [sayMedians(t, many, runs)];
+  return [...ofRuns, ...(search?.findings ? [sayWorst(t, search)] : [])];
+}
+
+/** Actions that the engine refused, such as the resuming of a node that is dead: the figures are of runs without them. */
+export function sayRefusals(t: T, many: ManyRuns): readonly string[] {
+  const { choices, cases } = many.question;
+  return cases.flatMap((one, inCase) => {
+    const runs = choices.flatMap((_, choice) => many.played(choice, inCase));
+    const why = runs.find(({ figures }) => figures.refusal !== '')?.figures.refusal;
+    return why === undefined
+      ? []
+      : [t('runs.refused', { case: sayCase(t, one, deployedBy(many.question)), why })];
+  });
+}
+
+function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
+  const { question } = many;
+  const { judged, holding } = judge(many);
+  const names = question.choices.map((choice) => sayChoice(t, choice));
+  const choices = holding.map((choice) => names[choice]).join(t('runs.or'));
+  const isAlone = names.length === 1;
+  const head =
+    holding.length === 0
+      ? t(isAlone ? 'runs.holdsNot' : 'runs.holdsNone')
+      : t(holding.length === names.length ? 'runs.holdsAll' : 'runs.holds', { choices, runs });
+  const against = judged.flatMap((all, choice) => {
+    const broken = all.find(({ holds }) => !holds);
+    if (broken === undefined) return [];
+    const { figure, spread, within, atMost } = broken;
+    const isTelling = FIGURES[figure].unit !== 'runs' && spread.median > atMost;
+    return t('runs.broken', {
+      choice: names[choice],
+      what: sayBroken(t, broken),
+      over: spread.runs - within,
+      runs: spread.runs,
+      case: sayCase(t, question.cases[broken.case], deployedBy(question)),
+      median: isTelling
+        ? t('runs.brokenMedian', { median: sayWithUnit(t, figure, spread.median) })
+        : '',
+    });
+  });
+  return [head, ...against];
+}
+
+function sayBroken(t: T, { figure, atMost: bound }: Judged): string {
+  if (figure === 'outage') return t('runs.broken_outage', { bound });
+  if (figure === 'replaced' && bound < 1) return t('runs.broken_replaced');
+  if (figure === 'lost')
+    return t(bound < 1 ? 'runs.broken_lostAny' : 'runs.broken_lost', { bound });
+  return t('runs.brokenOther', { figure: t(`runs.figure_${figure}`), bound });
+}
+
+/** Where nothing must hold: the main figure of the first case. */
+function sayMedians(t: T, many: ManyRuns, runs: number): string {
+  const { question } = many;
+  const figure = question.cases[0]?.figures[0] ?? 'outage';
+  const isByRuns = FIGURES[figure].unit === 'runs';
+  const [names] = sayChoices(t, question.choices);
+  const medians = names.map((choice, index) => {
+    const spread = spreadOf(many.values(index, 0, figure));
+    const median = sayValue(t, figure, isByRuns ? spread.some : spread.median);
+    return names.length === 1 ? median : t('runs.toldChoice', { median, choice });
+  });
+  return t(isByRuns ? 'runs.toldRuns' : 'runs.told', {
+    figure: t(`runs.figure_${figure}`),
+    case: sayCase(t, question.cases[0], deployedBy(question)),
+    runs,
+    medians: medians.join(t('runs.and')),
+  });
+}
+
+function sayWorst(t: T, { findings, tried }: WorstSearch): string {
+  const worst = findings?.[0];
+  if (worst === undefined) return t('runs.worstNone', { tried });
+  const lost = formatWhole(worst.lost.median);
+  return t('runs.worstIs', { row: sayRow(t, worst.row), lost, seeds: SEARCH_SEEDS });
+}

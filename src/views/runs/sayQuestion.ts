@@ -1,0 +1,111 @@
+/** The parts of a question and its figures in words, for the page and the command line. */
+import { shorten } from '../../base/shorten.ts';
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import type { T } from '../../i18n/translate.ts';
+import { holdsData, isSentinel } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { sitesOf } from '../../questions/editQuestion.ts';
+import { FIGURES, type FigureName, type Spread } from '../../questions/figures.ts';
+import type { Row } from '../../questions/mishaps.ts';
+import type { Case, Question } from '../../questions/Question.ts';
+import { splitSettings } from '../../questions/Setting.ts';
+import { kindOf } from '../../questions/usualCases.ts';
+import { deployedBy } from '../../questions/usualQuestions.ts';
+import { modeOf } from '../../questions/withTopology.ts';
+
+const LABEL_CHARS = 70;
+
+export function sayDeployment(t: T, question: Question): string {
+  const setup = deployedBy(question);
+  const { shards: masters, processes, workload } = setup;
+  const counts = {
+    masters,
+    replicas: processes.filter((one) => holdsData(one) && one.shard < masters).length - masters,
+    sentinels: processes.filter(isSentinel).length,
+  };
+  const nodes = t(`runs.deployed_${modeOf(setup)}`, counts);
+  const sites = sitesOf(question).names.length;
+  const deployment = sites > 1 ? t('runs.deployedSites', { deployment: nodes, sites }) : nodes;
+  const rate = workload.clients === 0 ? 0 : workload.ratePerSecond || '∞';
+  return t('runs.deployedLoad', { deployment, rate });
+}
+
+export function sayChoice(t: T, choice: string): string {
+  return (
+    shorten(
+      splitSettings(choice)
+        .map(({ text }) => text)
+        .join(', '),
+      LABEL_CHARS,
+    ) || t('runs.asItIs')
+  );
+}
+
+/** Values alone where all choices are of one setting, which is then the second of the answer. */
+export function sayChoices(t: T, choices: readonly string[]): readonly [readonly string[], string] {
+  const settings = choices.map(splitSettings);
+  const first = settings[0]?.[0];
+  const isOne =
+    choices.length > 1 && settings.every((all) => all.length === 1 && all[0]?.name === first?.name);
+  if (!isOne) return [choices.map((choice) => sayChoice(t, choice)), ''];
+  return [
+    settings.map(([one]) => shorten(one?.value ?? '', LABEL_CHARS)),
+    first?.text.split(' ')[0] ?? '',
+  ];
+}
+
+export function sayCase(t: T, one: Case | undefined, deployed: RunSetup): string {
+  const name = one?.name.trim() ?? '';
+  const faults = (one?.faults ?? [])
+    .map((line) => line.trim())
+    .filter((line) => /^[^#]/.test(line));
+  const usual = kindOf(faults, deployed);
+  if (name !== '' || faults.length === 0) return name || t('runs.caseCalm');
+  return usual
+    ? t(`runs.case_${usual.kind}`, usual)
+    : `“${shorten(faults.join(', '), LABEL_CHARS)}”`;
+}
+
+/** Without its unit. */
+export function sayValue(t: T, figure: FigureName, value: number): string {
+  if (!Number.isFinite(value)) return t('runs.never');
+  const { unit } = FIGURES[figure];
+  if (value === 0 || value >= 100 || (unit !== 's' && unit !== 'ms')) return formatWhole(value);
+  return value.toFixed(value < 1 ? 2 : 1);
+}
+
+export function sayWithUnit(t: T, figure: FigureName, value: number): string {
+  const { unit } = FIGURES[figure];
+  const hasUnit = Number.isFinite(value) && (unit === 's' || unit === 'ms');
+  return hasUnit ? `${sayValue(t, figure, value)} ${unit}` : sayValue(t, figure, value);
+}
+
+/** The median, and the range of 5 to 95 in 100; of a figure that is counted by runs, in how many of how many. */
+export function saySpread(t: T, figure: FigureName, spread: Spread): readonly [string, string] {
+  const { runs, some, low, median, high, most } = spread;
+  if (runs === 0) return ['', ''];
+  if (FIGURES[figure].unit === 'runs') return [formatWhole(some), t('runs.ofRuns', { runs })];
+  const say = (value: number): string => sayValue(t, figure, value);
+  // What is too rare for the range must not look like never.
+  if (high === 0 && most > 0)
+    return [say(median), t('runs.rarely', { some, runs, most: say(most) })];
+  return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];
+}
+
+export function sayRow(t: T, row: Row): string {
+  return row.reduce((said, { act, who, second }, at) => {
+    const [, site] = /^site (\d)$/.exec(who) ?? [];
+    const deed = t(`runs.act_${act}`, { who: site === undefined ? who : t('runs.site', { site }) });
+    const seconds = second - (row[at - 1]?.second ?? 0);
+    return at === 0 ? deed : t('runs.later', { row: said, seconds, act: deed });
+  }, '');
+}
+
+/** The line below a saved picture. */
+export function captionOf(t: T, question: Question): string {
+  const { firstSeed: first, seeds, given } = question;
+  const deployment = [sayDeployment(t, question), given.trim()]
+    .filter((part) => part !== '')
+    .join(' · ');
+  return t('runs.caption', { deployment, first, last: first + seeds - 1 });
+}

@@ -1,0 +1,30 @@
+/** What came of one run, in words. */
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/translate.ts';
+import { sayCode } from '../../i18n/useT.ts';
+import type { RunFigures } from '../../protocol/Measuring.ts';
+import type { WallError } from '../../protocol/messages.ts';
+
+export function sayRun(t: T, figures: RunFigures): string {
+  const { isBack, outageUs, endUs, replaced, lost, atRisk, unwritten } = figures;
+  const parts = [
+    !isBack && t('runs.runNotBack', { at: formatClock(endUs, 1e6) }),
+    isBack && outageUs > 0 && t('runs.runOutage', { outage: formatDuration(outageUs) }),
+    replaced > 0 && t('runs.runReplaced'),
+    lost > 0 && t('runs.runLost', { lost: formatWhole(lost), reason: sayReason(figures) }),
+    atRisk > 0 && t('runs.runAtRisk', { atRisk: formatWhole(atRisk) }),
+    unwritten > 0 && t('runs.runUnwritten', { unwritten: formatWhole(unwritten) }),
+  ].filter((part) => part !== false);
+  return parts.length === 0 ? t('runs.runHarmless') : parts.join(' · ');
+}
+
+/** In the words of the panel of clients. */
+export function sayReason({ reason }: RunFigures): string {
+  if (reason === null) return '';
+  return sayCode(`clients.loss${reason.charAt(0).toUpperCase()}${reason.slice(1)}`, {}, reason);
+}
+
+export function sayError({ code, params = {}, text }: WallError): string {
+  return sayCode(`runs.error_${code}`, params, sayCode(`notices.error.${code}`, params, text));
+}

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { inquire } from '../../src/questions/Inquiry.ts';
+import {
+  readQuestionFile,
+  readQuestionLink,
+  writeQuestionFile,
+  writeQuestionLink,
+} from '../../src/questions/questionFile.ts';
+import { readSettings } from '../../src/questions/readSettings.ts';
+import { TOPICS, usualQuestion } from '../../src/questions/usualQuestions.ts';
+import { questionOf, USUAL_CLUSTER, valueOf } from '../support/manyRuns.ts';
+
+const DEPLOYMENTS = [
+  '',
+  'mode sentinel; sites 3',
+  'mode replication',
+  'masters 5; replicas 0; sites 2',
+];
+
+test.each(DEPLOYMENTS)(
+  'every usual question can be put to "%s", and comes back from file and link',
+  (settings) => {
+    const { setup } = readSettings(USUAL_CLUSTER, settings);
+    for (const topic of TOPICS) {
+      const question = usualQuestion(topic, setup, []);
+
+      expect([topic, inquire(question)]).toMatchObject([topic, { ok: true }]);
+      expect(valueOf(readQuestionFile(writeQuestionFile(question)))).toEqual(question);
+      expect(valueOf(readQuestionLink(`${writeQuestionLink(question)}).`))).toEqual(question);
+    }
+  },
+);
+
+test('a question by hand needs nothing but its faults', () => {
+  const read = readQuestionFile('{ "question": 1, "cases": [{ "faults": ["0 kill A"] }] }');
+
+  expect(valueOf(read)).toEqual(questionOf({ seeds: 100 }));
+});
+
+test('a link keeps names in any script; half of one is called damaged, and a long question has none', () => {
+  const question = questionOf({ cases: [{ name: '机房断电 ✕', faults: [], figures: [] }] });
+  const link = writeQuestionLink(question) ?? '';
+
+  expect(valueOf(readQuestionLink(link))).toEqual(question);
+  expect(readQuestionLink(link.slice(0, 90))).toMatchObject({ error: { code: 'linkDamaged' } });
+  expect(
+    writeQuestionLink(questionOf({ choices: Array.from({ length: 12 }, () => 'x'.repeat(4_000)) })),
+  ).toBeNull();
+});
+
+const CASES = '"question": 1, "cases": [{ "faults": [] }]';
+
+test.each([
+  ['{', 'no JSON'],
+  ['{ "cases": [] }', 'lacks "question"'],
+  ['{ "question": 2 }', 'later version'],
+  ['{ "question": 1 }', 'cases must be a list of 1 to 12'],
+  [`{ ${CASES}, "musts": [] }`, 'no field "musts"'],
+  [`{ ${CASES}, "seeds": 10001 }`, 'from 1 to 10000'],
+  [`{ ${CASES}, "must": [{ "figure": "lost" }] }`, 'must.atMost'],
+  [`{ ${CASES}, "must": [{ "figure": "lost", "atMost": 0, "case": 1 }] }`, 'must.case'],
+  [
+    `{ ${CASES}, "setup": { "network": { "sites": { "ofHost": [9], "latencyUs": 1 } } } }`,
+    'sites.ofHost',
+  ],
+])('%s is refused with its cause', (text, cause) => {
+  expect(readQuestionFile(text)).toMatchObject({ error: { text: expect.stringContaining(cause) } });
+});
+
+test('more runs than a question may have are refused before any is planned', () => {
+  const question = questionOf({ seeds: 10_000, choices: Array.from({ length: 11 }, () => '') });
+
+  expect(inquire(question)).toMatchObject({ error: { code: 'tooManyRuns' } });
+});
