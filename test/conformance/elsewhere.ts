@@ -51,5 +51,12 @@ export const ELSEWHERE: Readonly<Record<string, string>> = {
       'count-failure-reports',
     ].map((name) => [`cluster|${name}`, CLUSTER]),
   ),
+  'latency|graph': 'needs events that were slow: test/conformance/latency.test.ts',
+  ...Object.fromEntries(
+    ['load', 'loadex', 'unload'].map((name) => [
+      `module|${name}`,
+      'always an error here: the family `modules`',
+    ]),
+  ),
   pfselftest: 'takes a real server most of a second: test/engine/commands/hyperloglog',
 };

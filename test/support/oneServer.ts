@@ -34,7 +34,7 @@ import { markActive } from '../../src/engine/server/activity.ts';
 import { onServerTimer, runServerLoop } from '../../src/engine/server/loop.ts';
 import { pauseExtension } from '../../src/engine/server/pause.ts';
 import { startServer } from '../../src/engine/server/process.ts';
-import type { Reply } from '../../src/engine/server/Reply.ts';
+import type { PushReply, Reply } from '../../src/engine/server/Reply.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
 import { transactionsExtension } from '../../src/engine/transactions/transactionsExtension.ts';
 
@@ -108,7 +108,9 @@ export class OneServer {
   /** What the n-th client was sent since last asked, a message as its words. */
   heard(index: number): unknown[] {
     return this.taken(index).map((reply) =>
-      typeof reply === 'object' && reply !== null && 'push' in reply ? reply.push : reply,
+      typeof reply === 'object' && reply !== null && Object.hasOwn(reply, 'push')
+        ? (reply as PushReply).push
+        : reply,
     );
   }
 

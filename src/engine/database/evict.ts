@@ -12,6 +12,7 @@ import type { Database } from '../keyspace/Database.ts';
 import { randomKey, type Below } from '../keyspace/randomKey.ts';
 import { uncountedBytes } from '../server/buffers.ts';
 import { configBool, configNumber, configText } from '../server/config.ts';
+import { latencyAddSampleIfNeeded } from '../server/latency.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { isPaused } from '../server/pause.ts';
 import { propagateNow } from '../server/propagation.ts';
@@ -64,7 +65,9 @@ export function excessBytes(server: ServerState): number {
 /** Source: evict.c, performEvictions. */
 export function performEvictions(world: World, server: ServerState): EvictionOutcome {
   if (!isSafeToPerformEvictions(server)) return 'enough';
+  const startUs = server.cpuUs;
   const outcome = makeRoom(world, server);
+  latencyAddSampleIfNeeded(world, server, 'eviction-cycle', server.cpuUs - startUs);
   const { eviction } = server;
   const isExceeded = outcome !== 'enough';
   if (isExceeded === eviction.exceededSinceUs >= 0) return outcome;

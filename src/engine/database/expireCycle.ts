@@ -11,6 +11,7 @@ import type { World } from '../kernel/World.ts';
 import { configNumber } from '../server/config.ts';
 import { hzOf } from '../server/hz.ts';
 import { serverMs } from '../server/clock.ts';
+import { latencyAddSampleIfNeeded } from '../server/latency.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { isPaused } from '../server/pause.ts';
 import { propagateNow } from '../server/propagation.ts';
@@ -110,7 +111,9 @@ function runCycle(world: World, server: ServerState, limitUs: number, effort: nu
   }
   const share = cycle.sampled === 0 ? 0 : cycle.expired / cycle.sampled;
   expiry.staleShare = share * 0.05 + expiry.staleShare * 0.95;
-  expiry.cycleUs += serverNowUs(server) - cycle.startUs;
+  const tookUs = serverNowUs(server) - cycle.startUs;
+  expiry.cycleUs += tookUs;
+  latencyAddSampleIfNeeded(world, server, 'expire-cycle', tookUs);
 }
 
 /** Rounds of sampling until few enough are expired, or time runs out. */

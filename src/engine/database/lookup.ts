@@ -14,6 +14,10 @@ import { configBool } from '../server/config.ts';
 import { isPaused } from '../server/pause.ts';
 import { alsoPropagate } from '../server/propagation.ts';
 import type { ServerState } from '../server/ServerState.ts';
+import {
+  trackingInvalidateKey,
+  trackingInvalidateKeysOnFlush,
+} from '../server/tracking/invalidate.ts';
 import { touchWatchedDatabase, touchWatchedKey, type KeyFate } from '../server/watch.ts';
 import { freshAccess, keptAccess, nextAccess } from './access.ts';
 import { database, selected } from './keyspaceSlice.ts';
@@ -128,7 +132,8 @@ export function deleteExpired(world: World, server: ServerState, db: Database, k
   dbDelete(server, db, key);
   server.stats.expiredKeys++;
   notifyKeyspaceEvent(world, server, NotifyClass.expired, 'expired', db.index, key);
-  signalModifiedKey(server, db, key);
+  if (server.watched.size > 0) touchWatchedKey(server, db.index, key, false);
+  if (server.tracking !== null) trackingInvalidateKey(server, key, true);
 }
 
 /**
@@ -190,9 +195,13 @@ export function setExpire(call: Call, key: string, entry: Entry, expireMs: numbe
   signalModifiedKey(call.server, db, key);
 }
 
-/** A key's value or time to live changed: transactions that watch it will fail. Source: db.c, signalModifiedKey. */
+/**
+ * A key's value or time to live changed: transactions that watch it will fail, and clients that track it are told.
+ * Source: db.c, signalModifiedKey.
+ */
 export function signalModifiedKey(server: ServerState, db: Database, key: string): void {
   if (server.watched.size > 0) touchWatchedKey(server, db.index, key, db.keys.has(key));
+  if (server.tracking !== null) trackingInvalidateKey(server, key);
 }
 
 /** The fates of a database's keys, for its watchers. */
@@ -209,6 +218,11 @@ export const GONE = (): KeyFate => 'missing';
 
 /** Empties one database. @returns keys removed */
 export function flushDatabase(server: ServerState, index: number): number {
+  trackingInvalidateKeysOnFlush(server);
+  return emptyDatabase(server, index);
+}
+
+function emptyDatabase(server: ServerState, index: number): number {
   const db = database(server, index);
   const removed = db.size;
   if (server.watched.size > 0) touchWatchedDatabase(server, index, fatesIn(server, db), GONE);
@@ -219,8 +233,9 @@ export function flushDatabase(server: ServerState, index: number): number {
 
 /** Empties every database. @returns keys removed */
 export function flushAll(server: ServerState): number {
+  trackingInvalidateKeysOnFlush(server);
   let removed = 0;
-  for (const db of server.keyspace.databases) removed += flushDatabase(server, db.index);
+  for (const db of server.keyspace.databases) removed += emptyDatabase(server, db.index);
   server.keyspace.localExpires.clear();
   return removed;
 }

@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, cluster.c, clusterCommand, countKeysInSlot, delKeysInSlot.
  */
 import type { ServerState } from '../server/ServerState.ts';
+import { touchWatchedKey } from '../server/watch.ts';
 import { database } from './keyspaceSlice.ts';
-import { signalModifiedKey } from './lookup.ts';
 import { dbDelete } from './waitingKeys.ts';
 
 /** Keys in a slot, expired ones that are still there included. */
@@ -21,6 +21,7 @@ export function keysInSlot(server: ServerState, slot: number, count: number): st
 /**
  * Deletes the keys of a slot that this node no longer owns, here only: 7.0.15 sends no DEL to replicas or
  * the append-only file, so a replica keeps them.
+ * Clients that track them are not told. Differs from Redis: transactions that watch them fail.
  * Source: cluster.c, delKeysInSlot.
  *
  * @returns keys deleted
@@ -30,7 +31,7 @@ export function delKeysInSlot(server: ServerState, slot: number): number {
   const keys = db.keysInSlot(slot, Infinity);
   for (const key of keys) {
     dbDelete(server, db, key);
-    signalModifiedKey(server, db, key);
+    touchWatchedKey(server, db.index, key, false);
   }
   return keys.length;
 }

@@ -13,6 +13,7 @@ import type { World } from '../kernel/World.ts';
 import { noteChild } from '../database/keyspaceSlice.ts';
 import { configText } from '../server/config.ts';
 import { markActive } from '../server/activity.ts';
+import { latencyAddSampleIfNeeded } from '../server/latency.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { memoryBytes } from './dataset.ts';
@@ -48,6 +49,8 @@ export function forkRdbChild(
   server.cpuUs += forkUs;
   stats.forks++;
   stats.latestForkUs = Math.round(forkUs);
+  server.latency.forkRate = (megabytes * 1_048_576) / forkUs;
+  latencyAddSampleIfNeeded(world, server, 'fork', forkUs);
   const child: ForkedChild = {
     ticket: persistence.nextTicket++,
     target,

@@ -25,6 +25,7 @@ import { disconnectReplicas } from './replicas.ts';
 import type { Transfer } from './ReplicationState.ts';
 import { removeFileOfMaster } from './syncFiles.ts';
 import { isLastPart, NEWLINE_REQUEST, type BulkPart, type LinkPayload } from './wire.ts';
+import { trackingInvalidateKeysOnFlush } from '../server/tracking/invalidate.ts';
 
 /** Bytes taken in one iteration at most, at the cost of reads of 16 KB each. */
 const BYTES_PER_LOOP = 262_144;
@@ -172,6 +173,7 @@ export function sendNewlineToMaster(world: World, server: ServerState): void {
 function noteSwap(world: World, server: ServerState): void {
   attachToNewMaster(world, server);
   log(world, server, 'notice', 'MASTER <-> REPLICA sync: Swapping active DB with loaded DB');
+  trackingInvalidateKeysOnFlush(server);
   log(world, server, 'notice', 'MASTER <-> REPLICA sync: Discarding old DB in background');
 }
 

@@ -16,6 +16,7 @@ import type { Call } from './CommandSpec.ts';
 import { countError } from './countError.ts';
 import { SleepOrder, type ServerExtension } from './Extension.ts';
 import { kitOf } from './kit.ts';
+import { latencyAddSampleIfNeeded } from './latency.ts';
 import { isError, NULL_ARRAY, type Reply } from './Reply.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
@@ -109,6 +110,7 @@ export function noteServed(
   if (waited === null || spec === undefined) return;
   const durationUs = waited.us + replyUs;
   countServed(server, spec, durationUs, hasFailed);
+  latencyAddSampleIfNeeded(world, server, 'command-unblocking', replyUs);
   const { argv } = waited;
   const call: Call = { world, server, client, command: asCommand(argv), argv };
   for (const extension of kitOf(server).extensions) extension.onServed?.(call, spec, durationUs);

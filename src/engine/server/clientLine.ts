@@ -11,6 +11,8 @@ import { idleSeconds } from './bufferCron.ts';
 import type { Client } from './Client.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 import { clientMemory } from './clientMemory.ts';
+import { trackerOf } from './tracking/trackers.ts';
+import type { Tracker } from './tracking/TrackingState.ts';
 
 /** First descriptor of a client: after the standard ones, the log, epoll and the listening socket. */
 const FIRST_FD = 8;
@@ -53,7 +55,7 @@ export function clientType(client: Client): ClientType {
   return client.kind === 'normal' && client.subscriptions !== null ? 'pubsub' : client.kind;
 }
 
-function flagsOf(client: Client): string {
+function flagsOf(client: Client, tracker: Tracker | undefined): string {
   let flags = '';
   if (client.isMonitor) flags += 'O';
   if (client.kind === 'replica') flags += 'S';
@@ -61,6 +63,9 @@ function flagsOf(client: Client): string {
   if (clientType(client) === 'pubsub') flags += 'P';
   if (client.multi !== null) flags += 'x';
   if (client.blocked !== null) flags += 'b';
+  if (tracker !== undefined) flags += 't';
+  if (tracker?.isRedirectBroken === true) flags += 'R';
+  if (tracker?.mode === 'bcast') flags += 'B';
   if (client.watchBroken) flags += 'd';
   if (client.closeAfterReply) flags += 'c';
   if (client.closeAsap) flags += 'A';
@@ -85,6 +90,7 @@ export function catClientInfoString(
   const seconds = (sinceUs: number): number => Math.floor(nowUs / 1e6) - Math.floor(sinceUs / 1e6);
   const idleS = idleSeconds(server, client);
   const { subscriptions, multi } = client;
+  const tracker = trackerOf(server, client);
   const memory = Object.entries(clientMemory(server, client, argv));
   return [
     `id=${client.id}`,
@@ -94,7 +100,7 @@ export function catClientInfoString(
     `name=${client.name}`,
     `age=${seconds(client.createdUs)}`,
     `idle=${idleS}`,
-    `flags=${flagsOf(client)}`,
+    `flags=${flagsOf(client, tracker)}`,
     `db=${client.db}`,
     `sub=${subscriptions?.channels.size ?? 0}`,
     `psub=${subscriptions?.patterns.size ?? 0}`,
@@ -104,7 +110,7 @@ export function catClientInfoString(
     client.outputBytes > 0 && !client.pendingWrite ? 'events=rw' : 'events=r',
     `cmd=${client.lastCommand}`,
     `user=${client.kind === 'master' ? '(superuser)' : client.user}`,
-    'redir=-1',
+    `redir=${tracker?.redirect ?? -1}`,
     `resp=${client.resp}`,
   ].join(' ');
 }

@@ -100,17 +100,22 @@ function addCalls(durations: Map<number, number>, us: number, calls: number): vo
 }
 
 /** Longest duration of the bucket that `ns` falls into. */
-function bucketOf(ns: number): number {
+export function bucketOf(ns: number): number {
   const clamped = Math.min(NS_MAX, Math.max(NS_MIN, ns));
   const shift = Math.max(0, 32 - Math.clz32(clamped) - BUCKET_BITS);
   return ((clamped >> shift) + 1) * 2 ** shift - 1;
 }
 
-/** The durations, ns, that these shares of the calls did not exceed. @param percentiles 0..100 */
-export function durationsAt(stats: CallStats, percentiles: readonly number[]): number[] {
+/** Buckets (the longest duration of each, ns) with their calls, the shortest first. */
+export function durationCounts(stats: CallStats): [number, number][] {
   const all = new Map(stats.durations);
   addCalls(all, stats.lastUs, stats.lastCalls);
-  const sorted = [...all].toSorted(([a], [b]) => a - b);
+  return [...all].toSorted(([a], [b]) => a - b);
+}
+
+/** The durations, ns, that these shares of the calls did not exceed. @param percentiles 0..100 */
+export function durationsAt(stats: CallStats, percentiles: readonly number[]): number[] {
+  const sorted = durationCounts(stats);
   const total = sorted.reduce((sum, [, count]) => sum + count, 0);
   return percentiles.map((percentile) => {
     const wanted = Math.max(1, Math.floor((percentile / 100) * total + 0.5));

@@ -21,6 +21,8 @@ import { NO_REPLY, QUEUED, isError, type ErrorReply, type NoReply, type Reply } 
 import type { ServerState } from './ServerState.ts';
 import { beginUnit, endCommand, recordEffects } from './propagation.ts';
 import { nextSilence } from './silence.ts';
+import { afterTrackedCommand, beforeTrackedCommand } from './tracking/aroundCommand.ts';
+import { trackingRememberKeys } from './tracking/trackers.ts';
 import { discardTransaction, queueMultiCommand } from './transaction.ts';
 
 /** Commands that a transaction runs at once instead of queueing. */
@@ -98,6 +100,12 @@ export function runCommand(
 ): void {
   if (runIfPlain(world, server, client, command)) return;
   markActive(server);
+  if (server.tracking !== null) beforeTrackedCommand(world, server, server.tracking, client);
+  processCommand(world, server, client, command);
+  if (server.tracking !== null) afterTrackedCommand(server, server.tracking, client);
+}
+
+function processCommand(world: World, server: ServerState, client: Client, command: Command): void {
   const startCpuUs = server.cpuUs;
   chargeCommand(server, command);
   const { argv } = command;
@@ -242,6 +250,7 @@ export function callCommand(
     countWaiting(server, spec, durationUs);
     blocked.call = { name: spec.name, argv: call.argv, us: durationUs };
   }
+  if (server.tracking !== null) trackingRememberKeys(call, spec);
   const { onCall } = kitOf(server);
   onCall[0]?.(call, spec, durationUs);
   onCall[1]?.(call, spec, durationUs);

@@ -87,6 +87,8 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     ...defaultConfig(kitOf({ kind }).configs),
     clients: new Map(),
     watched: new Map(),
+    tracking: null,
+    latency: { events: new Map(), forkRate: 0 },
     pubsub: createPubsub(),
     waits: 0,
     nextClientId: 3 + nextBelow(world.random, random, 4),

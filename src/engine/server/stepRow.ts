@@ -15,8 +15,9 @@ export type StepRow = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
+  ...[ServerStep, ServerStep],
 ];
-const PLACES = 20;
+const PLACES = 22;
 
 /** These steps in their order; steps that do nothing fill the row. */
 export function stepRow(steps: readonly ServerStep[]): StepRow {
@@ -46,6 +47,8 @@ export function takeSteps(row: StepRow, world: World, server: ServerState): void
   row[17](world, server);
   row[18](world, server);
   row[19](world, server);
+  row[20](world, server);
+  row[21](world, server);
 }
 
 /** The few steps that are taken after plain commands on a server that can skip its gates (see `activity.ts`). */

@@ -4,7 +4,7 @@ import type { ServerStep } from '../../../src/engine/server/Extension.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { stepRow, takeSteps } from '../../../src/engine/server/stepRow.ts';
 
-const PLACES = 20;
+const PLACES = 22;
 
 /** Steps that note their numbers. */
 function noting(count: number): { steps: ServerStep[]; taken: number[] } {

@@ -187,8 +187,6 @@ const tls = remarked(
 
 const absent = remarked(
   'what it is about is not simulated yet',
-  long('tracking-table-max-keys', 1_000_000),
-  long('latency-monitor-threshold', 0),
   long('busy-reply-threshold', 5000, 0, { alias: 'lua-time-limit' }),
   choice('propagation-error-behavior', 'ignore', ['ignore', 'panic', 'panic-on-replicas']),
   choice('sanitize-dump-payload', 'no', ['no', 'yes', 'clients']),

@@ -80,6 +80,8 @@ const server: readonly ConfigSpec[] = [
   text('notify-keyspace-events', '', { check: checkNotify, print: printNotify }),
   long('slowlog-log-slower-than', 10_000, -1),
   long('slowlog-max-len', 128),
+  long('tracking-table-max-keys', 1_000_000),
+  long('latency-monitor-threshold', 0),
   yesNo('latency-tracking', 'yes'),
   text('latency-tracking-info-percentiles', '50 99 99.9', {
     isBinary: true,

@@ -1,5 +1,5 @@
 /**
- * CLIENT and its subcommands, without KILL.
+ * CLIENT and its subcommands, without KILL and those of tracking.
  *
  * Source: redis 7.0.15, networking.c, clientCommand.
  */
@@ -14,6 +14,7 @@ import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts
 import { badWords } from '../../server/table/badWords.ts';
 import { catClientInfoString, clientType, type ClientType } from '../../server/clientLine.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
+import { clientTrackingRows } from './clientTracking.ts';
 import { setName } from './connection.ts';
 
 const TYPES: Readonly<Record<string, ClientType>> = {
@@ -133,13 +134,6 @@ function runUnblock(call: Call): Reply {
   return 1;
 }
 
-/** The answer of both commands for a client that does not track keys: none does here. */
-const NO_REDIRECTION = -1;
-
-function trackingInfo(): Reply {
-  return { map: ['flags', { set: ['off'] }, 'redirect', NO_REDIRECTION, 'prefixes', []] };
-}
-
 export const clientRows: readonly CommandSpec[] = [
   containerRow('client'),
   commandRow('client|id', (call) => call.client.id),
@@ -152,7 +146,6 @@ export const clientRows: readonly CommandSpec[] = [
   commandRow('client|reply', reply),
   commandRow('client|no-evict', noEvict),
   commandRow('client|unblock', runUnblock),
-  commandRow('client|getredir', () => NO_REDIRECTION),
-  commandRow('client|trackinginfo', trackingInfo),
+  ...clientTrackingRows,
   helpRow('client'),
 ];

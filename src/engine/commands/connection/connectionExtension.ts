@@ -1,14 +1,19 @@
-/** Connections join a server: their commands, the first gates, closing of idle and slow clients. */
+/** Connections join a server: their commands, the first gates, tracking, closing of idle and slow clients. */
 import type { World } from '../../kernel/World.ts';
 import { closeClient } from '../../server/clients.ts';
 import { configNumber } from '../../server/config.ts';
-import { CronOrder, type ServerExtension } from '../../server/Extension.ts';
+import { CronOrder, SleepOrder, type ServerExtension } from '../../server/Extension.ts';
 import { isPeriod } from '../../server/loop.ts';
 import {
   closeClientOnOutputBufferLimitReached,
   REPLY_BUFFER_BYTES_MIN,
 } from '../../server/outputLimits.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
+import {
+  trackingBroadcastInvalidationMessages,
+  trackingLimitUsedSlots,
+} from '../../server/tracking/invalidate.ts';
+import { disableTracking } from '../../server/tracking/trackers.ts';
 import { clientRows } from './clientCommands.ts';
 import { clientKillRows } from './clientKill.ts';
 import { clientType } from '../../server/clientLine.ts';
@@ -39,10 +44,27 @@ function closeIdle(world: World, server: ServerState): void {
   }
 }
 
+/** While anybody does, no command takes the short way: what it reads has to be remembered. */
+function isNobodyTracking({ tracking }: ServerState): boolean {
+  return tracking === null || tracking.trackers.size === 0;
+}
+
 export const connectionExtension: ServerExtension = {
   name: 'connection',
   commands: [...connectionRows, ...clientRows, ...clientKillRows],
   gates: basicGates,
   onAccept: denyStranger,
-  cron: [{ at: CronOrder.clients, step: lookAtClients, everyMs: LOOK_MS }],
+  beforeSleep: [
+    {
+      at: SleepOrder.failover + 1,
+      step: trackingBroadcastInvalidationMessages,
+      isIdle: isNobodyTracking,
+    },
+  ],
+  cron: [
+    { at: CronOrder.clients, step: lookAtClients, everyMs: LOOK_MS },
+    { at: CronOrder.sentinel + 1, step: trackingLimitUsedSlots, isIdle: isNobodyTracking },
+  ],
+  onClientClosed: (_world, server, client) => disableTracking(server, client),
+  onClientReset: disableTracking,
 };

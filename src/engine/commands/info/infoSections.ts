@@ -76,7 +76,7 @@ function clientLines(world: World, server: ServerState): string[] {
     `client_recent_max_input_buffer:${recent.input}`,
     `client_recent_max_output_buffer:${recent.output}`,
     `blocked_clients:${blocked.length}`,
-    'tracking_clients:0',
+    `tracking_clients:${server.tracking?.trackers.size ?? 0}`,
     `clients_in_timeout_table:${timed.length}`,
   ];
 }
@@ -137,7 +137,7 @@ function evictionLines(server: ServerState): string[] {
 }
 
 function pubsubAndForkLines(server: ServerState): string[] {
-  const { stats, pubsub } = server;
+  const { stats, pubsub, tracking } = server;
   return [
     `pubsub_channels:${pubsub.channels.size}`,
     `pubsub_patterns:${pubsub.patterns.size}`,
@@ -152,9 +152,9 @@ function pubsubAndForkLines(server: ServerState): string[] {
     'active_defrag_key_misses:0',
     'total_active_defrag_time:0',
     'current_active_defrag_time:0',
-    'tracking_total_keys:0',
-    'tracking_total_items:0',
-    'tracking_total_prefixes:0',
+    `tracking_total_keys:${tracking?.table.size ?? 0}`,
+    `tracking_total_items:${tracking?.items ?? 0}`,
+    `tracking_total_prefixes:${tracking?.prefixes.size ?? 0}`,
   ];
 }
 

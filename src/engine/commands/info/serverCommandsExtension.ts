@@ -10,10 +10,20 @@ import { infoSections } from './infoSections.ts';
 import { createMetrics, sampleMetrics } from './metrics.ts';
 import { serverConfigs } from '../config/serverConfigs.ts';
 import { serverRows } from './serverCommands.ts';
+import { memoryRows } from '../memory/memoryCommand.ts';
+import { moduleRows } from './moduleCommand.ts';
 
 export const serverCommandsExtension: ServerExtension = {
   name: 'serverCommands',
-  commands: [...configRows, ...infoRows, ...commandRows, ...serverRows, ...debugRows],
+  commands: [
+    ...configRows,
+    ...infoRows,
+    ...commandRows,
+    ...serverRows,
+    ...debugRows,
+    ...memoryRows,
+    ...moduleRows,
+  ],
   debug: debugSubcommands,
   configs: [...serverConfigs, ...idleConfigs, ...aofConfigs, ...lastIdleConfigs],
   info: infoSections,

@@ -44,7 +44,6 @@ function addKey(
   db.put(key, undefined, value, from.expireMs, lru, from.isRaw);
   rememberReplicaKeyWithExpire(call, db.index, key, from.expireMs);
   keyAdded(call, db, key, value);
-  signalModifiedKey(call.server, db, key);
 }
 
 function rename(call: Call, onlyIfAbsent: boolean): Reply {
@@ -60,6 +59,7 @@ function rename(call: Call, onlyIfAbsent: boolean): Reply {
   addKey(call, db, to, entry.value, entry, entry.lru);
   dbDelete(call.server, db, from);
   signalModifiedKey(call.server, db, from);
+  signalModifiedKey(call.server, db, to);
   announce(call, 'rename_from', db, from);
   announce(call, 'rename_to', db, to);
   call.server.dirty++;
@@ -113,6 +113,7 @@ function copy(call: Call): Reply {
   // The copy of a shared integer is an object of its own.
   const isRaw = entry.isRaw || typeof value === 'number';
   addKey(call, target, to, duplicate(value), { ...entry, isRaw }, freshAccess(server));
+  signalModifiedKey(call.server, target, to);
   announce(call, 'copy_to', target, to);
   server.dirty++;
   return 1;
@@ -131,6 +132,7 @@ function move(call: Call): Reply {
   const entry = lookupKeyWrite(call, key);
   if (entry === undefined || lookupKeyWrite(call, key, target) !== undefined) return 0;
   addKey(call, target, key, entry.value, entry, entry.lru);
+  signalModifiedKey(call.server, target, key);
   dbDelete(server, source, key);
   signalModifiedKey(server, source, key);
   announce(call, 'move_from', source, key);

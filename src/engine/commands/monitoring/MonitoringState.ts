@@ -23,7 +23,7 @@ export interface MonitoringSlice {
   nextSlowId: number;
   /** slowlog-log-slower-than: commands of this duration (µs) and more are logged; Infinity = none. */
   slowUs: number;
-  /** Shorter commands are no news to anybody here: the lesser of `slowUs` and `BUSY_US`. */
+  /** Shorter commands are no news to anybody here: the least of `slowUs`, `BUSY_US` and the latency monitor's threshold. */
   longUs: number;
 }
 

@@ -1,9 +1,11 @@
-/** MONITOR and SLOWLOG join a server; without a monitor a command costs them two comparisons. */
+/** MONITOR, SLOWLOG and LATENCY join a server; without a monitor a command costs them two comparisons. */
 import { Ring } from '../../../base/Ring.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
+import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { configNumber } from '../../server/config.ts';
 import { GateOrder, type ServerExtension } from '../../server/Extension.ts';
+import { latencyAddSampleIfNeeded, latencyThresholdUs } from '../../server/latency.ts';
 import type { ServerState } from '../../server/ServerState.ts';
+import { latencyRows } from '../latency/latencyCommand.ts';
 import { BUSY_US, noteBusy } from './busy.ts';
 import { feedMonitors, forgetMonitor, monitorGate, monitorRows, showOwnLines } from './monitor.ts';
 import { noteSlow, slowlogRows } from './slowlog.ts';
@@ -14,10 +16,15 @@ function onCall(call: Call, spec: CommandSpec, durationUs: number): void {
 }
 
 function onSlow(call: Call, spec: CommandSpec, durationUs: number): void {
-  const { monitoring } = call.server;
-  if (durationUs < monitoring.longUs) return;
+  if (durationUs < call.server.monitoring.longUs) return;
+  const event = hasFlag(spec, 'fast') ? 'fast-command' : 'command';
+  latencyAddSampleIfNeeded(call.world, call.server, event, durationUs);
+  noteLong(call, spec, durationUs);
+}
+
+function noteLong(call: Call, spec: CommandSpec, durationUs: number): void {
   noteBusy(call, spec, durationUs);
-  if (durationUs >= monitoring.slowUs) noteSlow(call, spec, durationUs);
+  if (durationUs >= call.server.monitoring.slowUs) noteSlow(call, spec, durationUs);
 }
 
 /** Negative = nothing is logged. */
@@ -26,12 +33,16 @@ function slowUs(server: ServerState): number {
   return us < 0 ? Infinity : us;
 }
 
+function limitsOf(server: ServerState): { slowUs: number; longUs: number } {
+  const longUs = Math.min(BUSY_US, slowUs(server), latencyThresholdUs(server));
+  return { slowUs: slowUs(server), longUs };
+}
+
 export const monitoringExtension: ServerExtension = {
   name: 'monitoring',
-  commands: [...monitorRows, ...slowlogRows],
+  commands: [...monitorRows, ...slowlogRows, ...latencyRows],
   create: (_world, server) => {
-    const limits = { slowUs: slowUs(server), longUs: Math.min(BUSY_US, slowUs(server)) };
-    server.monitoring = { monitors: [], slowlog: new Ring(), nextSlowId: 0, ...limits };
+    server.monitoring = { monitors: [], slowlog: new Ring(), nextSlowId: 0, ...limitsOf(server) };
   },
   gates: [
     {
@@ -42,15 +53,14 @@ export const monitoringExtension: ServerExtension = {
   ],
   onCall,
   onPlainCommand: onSlow,
-  onServed: onSlow,
+  onServed: noteLong,
   afterReply: (_world, server) => {
     if (server.monitoring.monitors.length > 0) showOwnLines(server);
   },
   onClientClosed: (_world, server, client) => forgetMonitor(server, client),
   onClientReset: forgetMonitor,
   onConfigSet: (_world, server, name) => {
-    if (name !== 'slowlog-log-slower-than') return;
-    server.monitoring.slowUs = slowUs(server);
-    server.monitoring.longUs = Math.min(BUSY_US, slowUs(server));
+    if (name === 'slowlog-log-slower-than' || name === 'latency-monitor-threshold')
+      Object.assign(server.monitoring, limitsOf(server));
   },
 };

@@ -11,6 +11,7 @@ import { syncFileLater } from '../../disk/durable.ts';
 import type { World } from '../../kernel/World.ts';
 import { configBool, configText } from '../../server/config.ts';
 import { exitFatally } from '../../server/fatalExit.ts';
+import { latencyAddSampleIfNeeded } from '../../server/latency.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, hostOfServer, type AofState } from './AofState.ts';
@@ -57,7 +58,13 @@ function flush(world: World, server: ServerState, aof: AofState, isForced: boole
     return;
   }
   if (isSyncing && !isForced && mayWait(world, server, aof)) return;
-  if (!write(world, server, aof)) return onWriteError(world, server, aof, policy);
+  const startUs = server.cpuUs;
+  const isWritten = write(world, server, aof);
+  const tookUs = server.cpuUs - startUs;
+  const alone = server.persistence.child === null ? 'aof-write-alone' : 'aof-write-active-child';
+  latencyAddSampleIfNeeded(world, server, isSyncing ? 'aof-write-pending-fsync' : alone, tookUs);
+  latencyAddSampleIfNeeded(world, server, 'aof-write', tookUs);
+  if (!isWritten) return onWriteError(world, server, aof, policy);
   sync(world, server, aof, policy, isSyncing);
 }
 
@@ -120,7 +127,11 @@ function sync(
   isSyncing: boolean,
 ): void {
   if (configBool(server, 'no-appendfsync-on-rewrite') && server.persistence.child !== null) return;
-  if (policy === 'always') return syncNow(world, server, aof);
+  if (policy === 'always') {
+    const startUs = server.cpuUs;
+    syncNow(world, server, aof);
+    return latencyAddSampleIfNeeded(world, server, 'aof-fsync-always', server.cpuUs - startUs);
+  }
   if (policy !== 'everysec' || server.unixtime <= aof.lastFsyncUnix) return;
   if (!isSyncing) syncInBackground(world, server, aof);
   aof.lastFsyncUnix = server.unixtime;

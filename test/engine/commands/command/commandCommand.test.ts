@@ -86,20 +86,15 @@ describe('COMMAND LIST', () => {
 });
 
 describe('what comes later', () => {
-  test.each(['EVAL', 'FCALL', 'FUNCTION', 'SCRIPT', 'MEMORY', 'LATENCY', 'MODULE'])(
-    '%s is an unknown command',
-    (name) => {
-      const server = oneServer();
-      expect(server.command(name, 'x')).toEqual({
-        error: `ERR unknown command '${name}', with args beginning with: 'x' `,
-      });
-      expect(server.command('COMMAND', 'INFO', name)).toEqual([null]);
-    },
-  );
+  test.each(['EVAL', 'FCALL', 'FUNCTION', 'SCRIPT'])('%s is an unknown command', (name) => {
+    const server = oneServer();
+    expect(server.command(name, 'x')).toEqual({
+      error: `ERR unknown command '${name}', with args beginning with: 'x' `,
+    });
+    expect(server.command('COMMAND', 'INFO', name)).toEqual([null]);
+  });
 
   test.each([
-    ['CLIENT', 'TRACKING'],
-    ['CLIENT', 'CACHING'],
     ['CLIENT', 'SETINFO'],
     ['CLIENT', 'NO-TOUCH'],
   ])('%s %s is an unknown subcommand', (name, sub) => {

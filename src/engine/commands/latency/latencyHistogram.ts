@@ -1,0 +1,38 @@
+/**
+ * LATENCY HISTOGRAM: how many calls of a command took up to 1, 2, 4, … µs.
+ *
+ * Source: redis 7.0.15, latency.c, fillCommandCDF; hdr_histogram.c, hdr_iter_log_init.
+ */
+import type { CallStats } from '../../server/CallStats.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { configBool } from '../../server/config.ts';
+import { bucketOf, durationCounts } from '../../server/countCalls.ts';
+import type { Reply } from '../../server/Reply.ts';
+
+/** End of the first step, ns. */
+const FIRST_NS = 1024;
+
+/** Of all commands, or of the named ones, each with its subcommands. */
+export function latencyHistogram({ server, argv }: Call): Reply {
+  if (!configBool(server, 'latency-tracking')) return { map: [] };
+  const timed = server.stats.calls
+    .filter((each) => each !== null)
+    .filter(({ lastCalls }) => lastCalls > 0);
+  const named = (word: string): CallStats[] =>
+    timed.filter(({ name }) => name === word || name.split('|')[0] === word);
+  const shown =
+    argv.length === 2 ? timed : argv.slice(2).flatMap((word) => named(word.toLowerCase()));
+  return { map: shown.flatMap((stats) => [stats.name, distributionOf(stats)]) };
+}
+
+/** A step ends with the bucket that holds its power of two: so 32.768 µs is told as 33. */
+function distributionOf(stats: CallStats): Reply {
+  const steps = new Map<number, number>();
+  let calls = 0;
+  let stepNs = FIRST_NS;
+  for (const [bucketNs, count] of durationCounts(stats)) {
+    while (bucketOf(stepNs) < bucketNs) stepNs *= 2;
+    steps.set(Math.floor(bucketOf(stepNs) / 1000), (calls += count));
+  }
+  return { map: ['calls', calls, 'histogram_usec', { map: [...steps].flat() }] };
+}

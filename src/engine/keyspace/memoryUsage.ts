@@ -1,0 +1,88 @@
+/**
+ * What MEMORY USAGE tells of a key. Redis adds up the sizes of its structures, not what the allocator gave for them,
+ * and judges a large collection by its first few elements: so this is not `memoryBytes`.
+ *
+ * Differs from Redis: what depends on a value's past or on dice is left out. A string that grew in place has no spare
+ * room, a hash table is as large as its elements need, and each node of a skiplist is of average height.
+ * Source: redis 7.0.15, object.c, objectComputeSize, memoryCommand.
+ */
+import type { Collection } from './Collection.ts';
+import { valueBytes, type Entry } from './Entry.ts';
+import { Hash } from './Hash.ts';
+import { List } from './List.ts';
+import { bytesOf } from './listNode.ts';
+import { LISTPACK_FRAME_BYTES } from './listpack.ts';
+import { allocated, OBJECT_BYTES, sdsBytes, tableBytes } from './memory.ts';
+import { SetValue } from './SetValue.ts';
+import { SortedSet } from './SortedSet.ts';
+import { Stream } from './stream/Stream.ts';
+import { streamComputeSize } from './stream/streamSize.ts';
+
+/** OBJ_COMPUTE_SIZE_DEF_SAMPLES. */
+export const USUAL_SAMPLES = 5;
+
+/** sizeof(dictEntry), and the two pointers that chain the keys of a slot. */
+export const DICT_ENTRY_BYTES = 24;
+export const SLOT_LINK_BYTES = 16;
+/** sizeof(dict), quicklist, quicklistNode. */
+const DICT_BYTES = 56;
+const QUICKLIST_BYTES = 40;
+const QUICKLIST_NODE_BYTES = 40;
+/** sizeof(zset) and zskiplist, and its first node, which has 32 levels. */
+const SKIPLIST_BYTES = 16 + 32 + 640;
+/** 48 bytes with one level, 16 more for each further one, which every fourth has. */
+const SKIPLIST_NODE_BYTES = 48 + 16 / 3;
+
+/** @param samples elements, or nodes of a list, to look at; Infinity = all */
+export function memoryUsage(key: string, { value, isRaw, slot }: Entry, samples: number): number {
+  const own = DICT_ENTRY_BYTES + (slot < 0 ? 0 : SLOT_LINK_BYTES) + sdsBytes(key.length);
+  if (typeof value === 'object') return own + Math.floor(objectComputeSize(value, samples));
+  // Also an integer that all keys share.
+  return own + (typeof value === 'number' ? OBJECT_BYTES : valueBytes(value, isRaw));
+}
+
+function objectComputeSize(value: Collection, samples: number): number {
+  if (value instanceof Stream) return streamComputeSize(value, samples);
+  if (value instanceof List) {
+    const node = (run: readonly string[]): number =>
+      QUICKLIST_NODE_BYTES + allocated(LISTPACK_FRAME_BYTES + bytesOf(run));
+    return OBJECT_BYTES + QUICKLIST_BYTES + meanOf(value.runs(), node, samples) * value.nodeCount;
+  }
+  if (value instanceof SetValue && value.table !== null)
+    return tabledBytes(value, meanOf(value.table.keys(), textBytes, samples));
+  if (value instanceof Hash && value.table !== null) {
+    const pair = ([field, text]: readonly [string, string]): number =>
+      textBytes(field) + textBytes(text);
+    return tabledBytes(value, meanOf(value.table.entries(), pair, samples));
+  }
+  if (value instanceof SortedSet && value.table !== null) {
+    const { members } = value.stretch(0, Math.min(samples, value.size));
+    return (
+      SKIPLIST_BYTES + tabledBytes(value, SKIPLIST_NODE_BYTES + meanOf(members, textBytes, samples))
+    );
+  }
+  return value.memoryBytes;
+}
+
+function textBytes({ length }: string): number {
+  return sdsBytes(length);
+}
+
+function tabledBytes({ size }: Collection, elementBytes: number): number {
+  return OBJECT_BYTES + DICT_BYTES + tableBytes(size) + (DICT_ENTRY_BYTES + elementBytes) * size;
+}
+
+/** Of the first `samples` items; there is at least one. */
+function meanOf<Item>(
+  items: Iterable<Item>,
+  bytes: (item: Item) => number,
+  samples: number,
+): number {
+  let sum = 0;
+  let count = 0;
+  for (const item of items) {
+    sum += bytes(item);
+    if (++count >= samples) break;
+  }
+  return sum / count;
+}

@@ -1,0 +1,72 @@
+/**
+ * The latency monitor: for each kind of event, the seconds in which one took latency-monitor-threshold ms or more of
+ * virtual time.
+ *
+ * Source: redis 7.0.15, latency.c, latencyAddSample; latency.h, latencyAddSampleIfNeeded.
+ */
+import type { World } from '../kernel/World.ts';
+import { serverMs } from './clock.ts';
+import type { ServerState } from './ServerState.ts';
+
+/** Those of Redis's events that can take time here. */
+export type LatencyEvent =
+  | 'command'
+  | 'fast-command'
+  | 'command-unblocking'
+  | 'fork'
+  | 'expire-cycle'
+  | 'eviction-cycle'
+  | 'aof-write'
+  | 'aof-write-alone'
+  | 'aof-write-active-child'
+  | 'aof-write-pending-fsync'
+  | 'aof-fsync-always';
+
+/** The longest event of one second. */
+export type LatencySample = readonly [unix: number, ms: number];
+
+export interface LatencySeries {
+  /** Oldest first; never empty. */
+  readonly samples: LatencySample[];
+  /** Since the last LATENCY RESET, also of samples that have been dropped. */
+  maxMs: number;
+}
+
+export interface LatencySlice {
+  readonly events: Map<string, LatencySeries>;
+  /** Memory by the time that the latest fork took, bytes a µs. */
+  forkRate: number;
+}
+
+declare module './ServerState.ts' {
+  interface ServerSlices {
+    latency: LatencySlice;
+  }
+}
+
+/** LATENCY_TS_LEN. */
+const SAMPLES_MAX = 160;
+
+/** From so many µs on an event is a sample; Infinity = the monitor is off. */
+export function latencyThresholdUs(server: ServerState): number {
+  return (server.numbers['latency-monitor-threshold'] ?? 0) * 1000 || Infinity;
+}
+
+/** An event has just ended, after so many virtual µs. */
+export function latencyAddSampleIfNeeded(
+  world: World,
+  server: ServerState,
+  event: LatencyEvent,
+  us: number,
+): void {
+  if (us < 1000 || us < latencyThresholdUs(server)) return;
+  const ms = Math.floor(us / 1000);
+  const unix = Math.floor(serverMs(world, server) / 1000);
+  const series = server.latency.events.get(event) ?? { samples: [], maxMs: 0 };
+  server.latency.events.set(event, series);
+  series.maxMs = Math.max(series.maxMs, ms);
+  const { samples } = series;
+  const sameSecondMs = samples.at(-1)?.[0] === unix ? (samples.pop()?.[1] ?? 0) : 0;
+  samples.push([unix, Math.max(ms, sameSecondMs)]);
+  if (samples.length > SAMPLES_MAX) samples.shift();
+}

@@ -1,0 +1,89 @@
+/**
+ * A key has changed, or all are gone: who may have them in a cache is told, once, and then forgotten.
+ *
+ * Source: redis 7.0.15, tracking.c, trackingInvalidateKey, trackingInvalidateKeysOnFlush,
+ * trackingBroadcastInvalidationMessages, trackingLimitUsedSlots.
+ */
+import { nextBelow, randomStream } from '../../../base/random.ts';
+import type { World } from '../../kernel/World.ts';
+import { randomKey } from '../../keyspace/randomKey.ts';
+import { configNumber } from '../config.ts';
+import { commandInHand } from '../propagation.ts';
+import type { ServerState } from '../ServerState.ts';
+import { sendTrackingMessage, trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';
+import { NOBODY, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';
+
+/** @param isByServer it has expired: no client has changed it, whoever's command is running */
+export function trackingInvalidateKey(server: ServerState, key: string, isByServer = false): void {
+  const { tracking } = server;
+  if (tracking === null) return;
+  const by = isByServer || !isExecuting() ? NOBODY : tracking.current;
+  for (const [prefix, { keys }] of tracking.prefixes) if (key.startsWith(prefix)) keys.set(key, by);
+  tellReaders(server, tracking, key);
+}
+
+function isExecuting(): boolean {
+  return commandInHand().length > 0;
+}
+
+function tellReaders(server: ServerState, tracking: TrackingSlice, key: string): void {
+  const ids = tracking.table.get(key);
+  if (ids === undefined) return;
+  tracking.table.delete(key);
+  tracking.items -= ids.length;
+  for (const id of ids) {
+    const tracker = tracking.trackers.get(id);
+    if (tracker === undefined || tracker.mode === 'bcast') continue;
+    if (!tracker.isNoLoop || id !== tracking.current) tell(server, tracking, tracker, [key]);
+  }
+}
+
+/** No message stands amid the reply to the client's own command. */
+function tell(server: ServerState, tracking: TrackingSlice, tracker: Tracker, keys: Invalidated) {
+  if (tracker.client !== tracking.current) return sendTrackingMessage(server, tracker, keys);
+  tracking.pending.push({ tracker, keys });
+  if (!isExecuting()) trackingHandlePendingKeyInvalidations(server, tracking);
+}
+
+/** One database or all were emptied: every tracking client is told that all its keys are stale. */
+export function trackingInvalidateKeysOnFlush(server: ServerState): void {
+  const { tracking } = server;
+  if (tracking === null) return;
+  for (const tracker of tracking.trackers.values()) tell(server, tracking, tracker, null);
+  tracking.table.clear();
+  tracking.items = 0;
+}
+
+/** Step before sleep: one message for each prefix and client, with all keys that changed in this iteration. */
+export function trackingBroadcastInvalidationMessages(_world: World, server: ServerState): void {
+  const { tracking } = server;
+  if (tracking === null) return;
+  const due = [...tracking.prefixes].filter(([, { keys }]) => keys.size > 0);
+  for (const [, { clients, keys }] of due.sort(([a], [b]) => (a < b ? -1 : 1))) {
+    const all = [...keys.keys()].sort();
+    for (const id of clients) {
+      const tracker = tracking.trackers.get(id) as Tracker;
+      const told = tracker.isNoLoop ? all.filter((key) => keys.get(key) !== id) : all;
+      if (told.length > 0) sendTrackingMessage(server, tracker, told);
+    }
+    keys.clear();
+  }
+}
+
+/** Keys that one call gives up at most; as many more for each call before it that did not suffice. */
+const EFFORT = 100;
+
+/** Keeps the table within tracking-table-max-keys: random keys are given up as if they had changed. */
+export function trackingLimitUsedSlots(world: World, server: ServerState): void {
+  const { tracking } = server;
+  if (tracking === null || tracking.trackers.size === 0) return;
+  const keysMax = configNumber(server, 'tracking-table-max-keys');
+  if (keysMax === 0) return;
+  const { table } = tracking;
+  for (let left = EFFORT * (tracking.timeouts + 1); left > 0 && table.size > keysMax; left--) {
+    const stream = randomStream(world.random, `tracking:${server.process}`);
+    const key = randomKey(table, (bound) => nextBelow(world.random, stream, bound));
+    tellReaders(server, tracking, key);
+  }
+  tracking.timeouts = table.size > keysMax ? tracking.timeouts + 1 : 0;
+}

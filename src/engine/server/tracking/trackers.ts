@@ -1,0 +1,86 @@
+/**
+ * Turning tracking on and off, and remembering what a client has read.
+ *
+ * Source: redis 7.0.15, tracking.c, enableTracking, disableTracking, trackingRememberKeys.
+ */
+import { ChunkedMap } from '../../../base/ChunkedMap.ts';
+import type { Client } from '../Client.ts';
+import { keyPositions } from '../commandKeys.ts';
+import { hasFlag, type Call, type CommandSpec } from '../CommandSpec.ts';
+import type { ServerState } from '../ServerState.ts';
+import { NOBODY, type Tracker, type TrackingSlice } from './TrackingState.ts';
+
+export type TrackingOptions = Pick<Tracker, 'redirect' | 'mode' | 'isNoLoop' | 'prefixes'>;
+
+/** Undefined: its tracking is off. */
+export function trackerOf({ tracking }: ServerState, { id }: Client): Tracker | undefined {
+  return tracking?.trackers.get(id);
+}
+
+/** The options replace those that the client had; prefixes are added to its own. */
+export function enableTracking(
+  server: ServerState,
+  client: Client,
+  options: TrackingOptions,
+): void {
+  const tracking = (server.tracking ??= createTracking());
+  tracking.current = client.id;
+  const former = trackerOf(server, client);
+  const isOfAll = options.mode === 'bcast' && options.prefixes.length === 0;
+  const added = isOfAll ? [''] : options.prefixes;
+  for (const prefix of added) {
+    const broadcast = tracking.prefixes.get(prefix) ?? { clients: new Set(), keys: new Map() };
+    broadcast.clients.add(client.id);
+    tracking.prefixes.set(prefix, broadcast);
+  }
+  tracking.trackers.set(client.id, {
+    ...options,
+    client: client.id,
+    isRedirectBroken: false,
+    hasCaching: former?.hasCaching ?? false,
+    prefixes: [...new Set([...(former?.prefixes ?? []), ...added])].sort(),
+  });
+}
+
+function createTracking(): TrackingSlice {
+  return {
+    trackers: new Map(),
+    table: new ChunkedMap(),
+    items: 0,
+    prefixes: new Map(),
+    timeouts: 0,
+    current: NOBODY,
+    pending: [],
+  };
+}
+
+/** Its id stays in the table until those keys change: looking for it would take too long. */
+export function disableTracking(server: ServerState, client: Client): void {
+  const { tracking } = server;
+  if (tracking === null) return;
+  for (const prefix of trackerOf(server, client)?.prefixes ?? []) {
+    const broadcast = tracking.prefixes.get(prefix);
+    broadcast?.clients.delete(client.id);
+    if (broadcast?.clients.size === 0) tracking.prefixes.delete(prefix);
+  }
+  tracking.trackers.delete(client.id);
+}
+
+/** After each command, also inside EXEC: the keys of one that only reads are remembered, missing ones too. */
+export function trackingRememberKeys({ server, client, argv }: Call, spec: CommandSpec): void {
+  const { tracking } = server;
+  if (tracking === null || !hasFlag(spec, 'readonly')) return;
+  const tracker = tracking.trackers.get(client.id);
+  if (tracker === undefined || !isRemembered(tracker)) return;
+  for (const at of keyPositions(spec, argv)) {
+    const key = argv[at] as string;
+    const ids = tracking.table.get(key) ?? [];
+    if (ids.includes(client.id)) continue;
+    tracking.table.set(key, [...ids, client.id]);
+    tracking.items++;
+  }
+}
+
+function isRemembered({ mode, hasCaching }: Tracker): boolean {
+  return mode === 'default' || mode === (hasCaching ? 'optin' : 'optout');
+}

@@ -1,0 +1,44 @@
+/**
+ * The way of an invalidation to its client: as a push in RESP3, or to another connection that listens.
+ *
+ * Differs from Redis: the null that stands for all keys is in the protocol of the connection that gets it; Redis writes
+ * it in that of the tracking client, which a receiver in RESP2 cannot read if that is RESP3.
+ * Source: redis 7.0.15, tracking.c, sendTrackingMessage, trackingHandlePendingKeyInvalidations.
+ */
+import { charge } from '../charge.ts';
+import { addPush } from '../output.ts';
+import type { ServerState } from '../ServerState.ts';
+import type { Invalidated, Tracker, TrackingSlice } from './TrackingState.ts';
+
+const CHANNEL = '__redis__:invalidate';
+/** As a share of what a command costs, like a published message. */
+const MESSAGE_COST = 0.25;
+
+export function sendTrackingMessage(
+  server: ServerState,
+  tracker: Tracker,
+  keys: Invalidated,
+): void {
+  const client = server.clients.get(tracker.client);
+  if (client === undefined) return;
+  charge(server, MESSAGE_COST);
+  const target = tracker.redirect === 0 ? client : server.clients.get(tracker.redirect);
+  if (target === undefined) {
+    tracker.isRedirectBroken = true;
+    if (client.resp === 3)
+      addPush(server, client, { push: ['tracking-redir-broken', tracker.redirect] });
+  } else if (target.resp === 3) addPush(server, target, { push: ['invalidate', keys] });
+  // In RESP2 only a connection that has subscribed, to whatever, can tell a message from a reply.
+  else if (tracker.redirect !== 0 && target.subscriptions !== null)
+    addPush(server, target, { push: ['message', CHANNEL, keys] });
+}
+
+/** Sends what was kept for the client whose command has now been answered; it may have turned tracking off since. */
+export function trackingHandlePendingKeyInvalidations(
+  server: ServerState,
+  tracking: TrackingSlice,
+): void {
+  if (tracking.pending.length === 0) return;
+  for (const { tracker, keys } of tracking.pending.splice(0))
+    sendTrackingMessage(server, tracking.trackers.get(tracker.client) ?? tracker, keys);
+}

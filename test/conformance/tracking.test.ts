@@ -1,0 +1,193 @@
+/**
+ * Several clients that track keys, at a bridge and at a real server: each must hear the same messages, at the same
+ * places among its replies. The data commands of all families show that every change is told, and nothing else.
+ */
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { openSocket } from './bridge/rawSocket.ts';
+import { RunningBridge } from './bridge/RunningBridge.ts';
+import { Draw } from './Draw.ts';
+import { familiesNamed } from './families.ts';
+import type { Argv } from './Family.ts';
+import { encodeCommand, RealServer } from './RealServer.ts';
+import { readNode } from './replies.ts';
+
+const CLIENTS = 5;
+/**
+ * The others get what is redirected, and change no data: whether a message about that stands before or after the
+ * reply depends on the command in Redis, and not here.
+ */
+const WORKERS = 3;
+const STEPS = 2500;
+
+/** Ends what a client says in one step; as a subcommand of CLIENT it leaves CLIENT CACHING in force. */
+const END: Argv = ['CLIENT', 'LIST', 'TYPE', 'end'];
+const IS_END = /^-ERR (Unknown client type 'end'|Can't execute 'client\|list')/;
+
+class Connection {
+  id = '';
+  #bytes = '';
+  readonly socket: Socket;
+
+  constructor(socket: Socket) {
+    this.socket = socket.setEncoding('latin1');
+    socket.on('data', (data) => (this.#bytes += String(data)));
+  }
+
+  static async open(port: number): Promise<Connection> {
+    const connection = new Connection(await openSocket(port));
+    onTestFinished(() => void connection.socket.destroy());
+    connection.id = (await connection.say([['CLIENT', 'ID']])).join().slice(1, -2);
+    return connection;
+  }
+
+  /** Everything that has come since the last step, up to the last reply of this one. */
+  async say(commands: readonly Argv[]): Promise<string[]> {
+    this.socket.write([...commands, END].map(encodeCommand).join(''), 'latin1');
+    const heard: string[] = [];
+    for (;;) {
+      const end = readNode(this.#bytes, 0)?.end;
+      if (end === undefined) {
+        await once(this.socket, 'data');
+        continue;
+      }
+      const one = this.#bytes.slice(0, end);
+      this.#bytes = this.#bytes.slice(end);
+      if (IS_END.test(one)) return heard;
+      heard.push(one);
+    }
+  }
+}
+
+const DATA = familiesNamed(
+  'strings keys lists hashes sets zsets bits hyperloglog geo sorting dump streams'.split(' '),
+);
+/** They wait, or let chance or clocks decide what changes. */
+const UNFIT =
+  /^(b[lrz]|xread|xclaim|xautoclaim|spop|select|flush|swapdb|debug|config|multi|exec)|expire|etex$/i;
+const ENDS = /^p?[ex]x(at)?(\0|$)/i;
+
+function dataCommands(draw: Draw): Argv[] {
+  const isFit = (argv: Argv): boolean =>
+    !UNFIT.test(argv[0] ?? '') && !argv.some((word) => ENDS.test(word) || word.length > 1000);
+  const drawn = draw.many(1, 4, () => draw.pick(DATA).next(draw)).flat();
+  const ends = draw.chance(5)
+    ? [['PEXPIREAT', draw.anyKey(), draw.pick(['1', '99999999999999'])]]
+    : [];
+  return [['EXISTS', ...draw.many(1, 6, () => draw.anyKey())], ...drawn.filter(isFit), ...ends];
+}
+
+/** `#2` stands for the id of the third client. */
+function turnOn(draw: Draw): Argv {
+  const prefixes = draw.many(0, 3, () => ['PREFIX', draw.pick(['s', 'set', 'list:', 'h', 'z'])]);
+  const mode = draw.pick([[], [], ['OPTIN'], ['OPTOUT'], ['BCAST', ...prefixes.flat()]]);
+  const redirect = draw.chance(30) ? ['REDIRECT', `#${draw.between(WORKERS, CLIENTS - 1)}`] : [];
+  return ['CLIENT', 'TRACKING', 'ON', ...mode, ...redirect, ...draw.options(30, ['NOLOOP'])];
+}
+
+function ownCommands(draw: Draw): Argv[] {
+  return draw.pick<() => Argv[]>([
+    () => [turnOn(draw)],
+    () => [['CLIENT', 'TRACKING', 'OFF'], turnOn(draw)],
+    () => [['CLIENT', 'TRACKING', 'OFF'], turnOn(draw)],
+    () => [['CLIENT', 'CACHING', draw.pick(['YES', 'NO'])]],
+    () => [
+      ['CLIENT', 'TRACKINGINFO'],
+      ['CLIENT', 'GETREDIR'],
+      ['CLIENT', 'INFO'],
+    ],
+    () => [['INFO', 'clients', 'stats']],
+    () => [draw.pick([['SUBSCRIBE', '__redis__:invalidate'], ['UNSUBSCRIBE']])],
+    () => [[draw.pick(['FLUSHDB', 'FLUSHALL', 'PING', 'PING'])]],
+  ])();
+}
+
+function step(draw: Draw): Argv[] {
+  if (draw.chance(25)) return ownCommands(draw);
+  if (draw.chance(2)) return [['RESET'], ['HELLO', draw.pick(['2', '3', '3'])], turnOn(draw)];
+  const caching = draw.chance(20) ? [['CLIENT', 'CACHING', draw.pick(['YES', 'NO'])]] : [];
+  if (draw.chance(80)) return [...caching, ...dataCommands(draw)];
+  const inside = [...dataCommands(draw), ...(draw.chance(20) ? [turnOn(draw)] : [])];
+  return [...caching, ['MULTI'], ...inside, ...dataCommands(draw), ['EXEC']];
+}
+
+const IS_MESSAGE = /^(>|\*3\r\n\$7\r\nmessage\r\n)/;
+/** Of the replies themselves only this is compared: other tests compare the rest. */
+const OF_TRACKING =
+  /tracking_\w+:\d+|flags=\w+|redir=\S+|^-ERR (Prefix|CLIENT|You).*|^..\r\n\$5\r\nflags[^]*/g;
+
+/** @param ids of the clients so far, in the order of their coming */
+function comparable(heard: readonly string[], ids: readonly string[]): string[] {
+  const named = (text: string): string =>
+    text.replaceAll(/(?<=redir=|\n:)\d+/g, (id) => (id === '0' ? id : `#${ids.indexOf(id)}`));
+  // The null of a flush is in the protocol of its receiver: see trackingMessage.ts.
+  return heard.map((one) =>
+    named(
+      IS_MESSAGE.test(one)
+        ? one.replace(/\$-1\r\n$/, '_\r\n')
+        : (one.match(OF_TRACKING)?.join() ?? 'reply'),
+    ),
+  );
+}
+
+/** What the speaker of each step heard. */
+async function play(port: number, seed: number): Promise<string[][]> {
+  const draw = new Draw(seed);
+  const ids: string[] = [];
+  const open = async (): Promise<Connection> => {
+    const connection = await Connection.open(port);
+    ids.push(connection.id);
+    await connection.say([['HELLO', ids.length % 4 === 0 ? '2' : '3']]);
+    return connection;
+  };
+  const clients: Connection[] = [];
+  while (clients.length < CLIENTS) clients.push(await open());
+  await clients[0]?.say([['FLUSHALL']]);
+  const withIds = (argv: Argv): Argv =>
+    argv.map((word, at) =>
+      argv[at - 1] === 'REDIRECT' ? (clients[Number(word[1])]?.id ?? '') : word,
+    );
+  const steps: string[][] = [];
+  while (steps.length < STEPS) {
+    const at = draw.below(draw.chance(50) ? WORKERS : CLIENTS);
+    const client = clients[at] as Connection;
+    const commands = at < WORKERS ? step(draw) : ownCommands(draw);
+    const heard = comparable(await client.say(commands.map(withIds)), ids);
+    steps.push([`step ${steps.length}, client ${at}: ${JSON.stringify(commands)}`, ...heard]);
+    if (!draw.chance(1)) continue;
+    await quit(client);
+    clients[at] = await open();
+  }
+  for (const client of clients) await quit(client);
+  return steps;
+}
+
+async function quit({ socket }: Connection): Promise<void> {
+  socket.write(encodeCommand(['QUIT']));
+  await once(socket, 'close');
+}
+
+let bridge: RunningBridge;
+let real: RealServer;
+beforeAll(async () => {
+  bridge = await RunningBridge.start({ nodes: 1, flags: ['--mode', 'standalone'] });
+  real = await RealServer.start();
+});
+afterAll(async () => {
+  await bridge.stop();
+  real.stop();
+});
+
+test.each([1, 2])(`${STEPS} steps of ${CLIENTS} clients that track keys, seed %i`, async (seed) => {
+  const [wanted, found] = await Promise.all([play(real.port, seed), play(bridge.port, seed)]);
+
+  for (const [at, heard] of wanted.entries()) expect(found[at]).toEqual(heard);
+  const all = wanted.flat();
+  for (const kind of [
+    '>2\r\n$10\r\ninvalidate\r\n*',
+    '*3\r\n$7\r\nmessage',
+    '>2\r\n$21\r\ntracking-redir',
+  ])
+    expect(all.filter((one) => one.startsWith(kind)).length).toBeGreaterThan(5);
+});

@@ -1,0 +1,233 @@
+import { expect, test } from 'vitest';
+import { copyState } from '../../../../src/base/stateCopy.ts';
+import { evictionExtension } from '../../../../src/engine/database/evictionExtension.ts';
+import { delKeysInSlot } from '../../../../src/engine/database/slotKeys.ts';
+import { keySlot } from '../../../../src/engine/keyspace/keySlot.ts';
+import { closeClient } from '../../../../src/engine/server/clients.ts';
+import { bulkText, OK, QUEUED } from '../../../../src/engine/server/Reply.ts';
+import { oneServer, type OneServer, type OneServerOptions } from '../../../support/oneServer.ts';
+import { Servers } from '../../../support/replicationPair.ts';
+
+const [READER, WRITER, LISTENER] = [0, 1, 2];
+
+function say(server: OneServer, client: number, ...lines: string[]): unknown[] {
+  for (const line of lines) server.run(client, ...line.split(' '));
+  return server.heard(client);
+}
+
+/** A server whose first client speaks RESP3 and tracks keys. */
+function tracked(options = '', more: OneServerOptions = {}): OneServer {
+  const server = oneServer(more);
+  say(server, READER, 'HELLO 3', `CLIENT TRACKING ON ${options}`.trim());
+  return server;
+}
+
+const invalidate = (...keys: string[]): unknown => ['invalidate', keys];
+
+function info(server: OneServer): string {
+  const text = bulkText(server.commandOf(WRITER, 'INFO', 'clients', 'stats')) ?? '';
+  return [...text.matchAll(/tracking_\w+:(\d+)/g)].map(([, count]) => count).join(' ');
+}
+
+test('[TK1] a key that was read is told of once, whether it was there or not, in any database', () => {
+  const server = tracked();
+  say(server, READER, 'MGET a b', 'GET a', 'SET c 1');
+  expect(info(server)).toBe('1 2 2 0');
+
+  say(server, WRITER, 'SET a 1', 'SET a 2', 'SET c 2', 'SELECT 3', 'SET b 1');
+
+  expect(server.heard(READER)).toEqual([invalidate('a'), invalidate('b')]);
+  expect(info(server)).toBe('1 0 0 0');
+});
+
+test('[TK1] a server that serves plain commands the short way remembers them, too', () => {
+  const s = new Servers({ count: 1 });
+  const reader = s.dial(0);
+  s.run(1000);
+  s.post(reader, 'HELLO 3', 'CLIENT TRACKING ON');
+  s.run(1000);
+  s.post(reader, 'GET a');
+  s.run(1000);
+
+  s.ask(0, 'SET a 1');
+  s.run(10);
+
+  expect(reader.replies.at(-1)).toEqual({ push: invalidate('a') });
+});
+
+test('[TK1] a copy of the world has a table of its own', () => {
+  const server = tracked();
+  say(server, READER, 'GET a');
+  const copy = copyState(server.server);
+
+  say(server, WRITER, 'SET a 1');
+
+  expect([copy.tracking?.table.size, server.server.tracking?.table.size]).toEqual([1, 0]);
+});
+
+test('[TK2] a message about its own transaction follows the reply, and NOLOOP spares it', () => {
+  const lines = ['MULTI', 'GET a', 'SET a 1', 'GET a', 'EXEC'];
+  const replies = [OK, QUEUED, QUEUED, QUEUED, [null, OK, '1']];
+
+  expect(say(tracked(), READER, ...lines)).toEqual([...replies, invalidate('a')]);
+  expect(say(tracked('NOLOOP'), READER, ...lines)).toEqual(replies);
+});
+
+test('[TK3] in RESP2 only another connection that has subscribed gets messages', () => {
+  const server = oneServer();
+  say(server, READER, `CLIENT TRACKING ON REDIRECT ${server.client(LISTENER).id}`, 'MGET a b');
+  say(server, WRITER, 'SET a 1');
+  expect(say(server, LISTENER, 'SUBSCRIBE any')).toEqual([['subscribe', 'any', 1]]);
+
+  say(server, WRITER, 'SET b 1');
+
+  expect(server.heard(LISTENER)).toEqual([['message', '__redis__:invalidate', ['b']]]);
+  expect(server.heard(READER)).toEqual([]);
+});
+
+test('[TK3] a client whose messages have nowhere to go is told so, and marked', () => {
+  const server = tracked();
+  const { id } = server.client(LISTENER);
+  say(server, READER, `CLIENT TRACKING ON REDIRECT ${id}`, 'GET a');
+  closeClient(server.world, server.server, server.client(LISTENER));
+
+  say(server, WRITER, 'SET a 1');
+
+  expect(server.heard(READER)).toEqual([['tracking-redir-broken', id]]);
+  expect(bulkText(server.command('CLIENT', 'INFO'))).toMatch(`flags=tR `);
+  expect(bulkText(server.command('CLIENT', 'INFO'))).toMatch(` redir=${id} `);
+});
+
+test.each([
+  ['OPTIN', 'YES', ['b', 'd', 'e']],
+  ['OPTOUT', 'NO', ['a', 'c', 'f']],
+])('[TK4] %s with CACHING %s', (mode, word, told) => {
+  const server = tracked(mode);
+  const caching = `CLIENT CACHING ${word}`;
+  say(server, READER, 'GET a', caching, 'CLIENT ID', 'GET b', 'GET c');
+  say(server, READER, caching, 'MULTI', 'GET d', 'GET e', 'EXEC', 'GET f');
+
+  say(server, WRITER, 'MSET a 1 b 1 c 1 d 1 e 1 f 1');
+
+  expect(server.heard(READER)).toEqual(told.map((key) => invalidate(key)));
+});
+
+test('[TK4] CACHING outlasts a pause of the command that it is for', () => {
+  const server = tracked('OPTIN');
+  say(server, READER, 'CLIENT CACHING YES');
+  say(server, WRITER, 'CLIENT PAUSE 50');
+  say(server, READER, 'GET a');
+
+  server.advance(300);
+
+  expect(server.server.tracking?.table.has('a')).toBe(true);
+});
+
+test('[TK5] a broadcast gathers the keys of each prefix until the loop sleeps', () => {
+  const s = new Servers({ count: 1 });
+  const [reader, writer] = [s.dial(0), s.dial(0)];
+  s.post(reader, 'HELLO 3', 'CLIENT TRACKING ON BCAST PREFIX b PREFIX a NOLOOP', 'SET a:own 1');
+  s.run(500);
+
+  s.post(writer, 'MSET b:2 1 other 1 b:1 1', 'SET a:1 1', 'DEL b:2');
+  s.run(10);
+
+  expect(reader.replies.slice(3)).toEqual([
+    { push: invalidate('a:1') },
+    { push: invalidate('b:1', 'b:2') },
+  ]);
+});
+
+test('[TK5] with NOLOOP a client hears of a key that its own read finds expired', () => {
+  const server = tracked('BCAST NOLOOP');
+  server.server.keyspace.expiry.isOn = false;
+  say(server, READER, 'SET a 1 PX 10');
+  server.advance(20);
+
+  say(server, READER, 'GET a');
+
+  expect([...(server.server.tracking?.prefixes.get('')?.keys ?? [])]).toEqual([['a', -1]]);
+});
+
+test('[TK6] a key expires while nobody asks for it', () => {
+  const s = new Servers({ count: 1 });
+  const reader = s.dial(0);
+  s.post(reader, 'HELLO 3', 'CLIENT TRACKING ON NOLOOP', 'SET a 1 PX 100', 'GET a');
+
+  s.run(500);
+
+  expect(reader.replies.slice(3)).toEqual(['1', { push: invalidate('a') }]);
+});
+
+test('[TK6] a key that gives way to a command is told of before its reply', () => {
+  const server = tracked('', { extensions: [evictionExtension] });
+  say(server, READER, 'SET a 1', 'GET a', 'CONFIG SET maxmemory-policy allkeys-random maxmemory 1');
+
+  expect(say(server, READER, 'GET a')).toEqual([invalidate('a'), null]);
+});
+
+test.each(['disabled', 'swapdb'])(
+  "[TK6] [TK7] a replica tells of its full sync and of its master's writes, repl-diskless-load %s",
+  (load) => {
+    const s = new Servers({ config: { 'repl-diskless-load': load } });
+    const reader = s.dial(1);
+    s.post(reader, 'HELLO 3', 'CLIENT TRACKING ON');
+    s.follow(1, 0);
+    s.post(reader, 'GET a');
+    s.run(20);
+
+    s.ask(0, 'SET a 1');
+    s.run(100);
+
+    expect(reader.replies.slice(2)).toEqual([
+      { push: ['invalidate', null] },
+      null,
+      { push: invalidate('a') },
+    ]);
+  },
+);
+
+test('[TK7] a flush sends one null, and neither SWAPDB nor a lost slot sends anything', () => {
+  const server = tracked();
+  say(server, READER, 'GET a');
+  expect(say(server, READER, 'SWAPDB 0 1', 'FLUSHALL')).toEqual([OK, OK, ['invalidate', null]]);
+  expect(info(server)).toBe('1 0 0 0');
+
+  const node = tracked('', { config: { 'cluster-enabled': 'yes' } });
+  say(node, READER, 'SET a 1', 'GET a');
+  expect(delKeysInSlot(node.server, keySlot('a'))).toBe(1);
+  expect(node.heard(READER)).toEqual([]);
+});
+
+test('[TK8] a table that is too large loses keys, more with each command', () => {
+  const server = tracked();
+  server.run(READER, 'EXISTS', ...Array.from({ length: 500 }, (_, at) => `k${at}`));
+  say(server, READER, 'CONFIG SET tracking-table-max-keys 10');
+
+  const told = [1, 2, 3, 4].map(() => say(server, READER, 'PING').length - 1);
+
+  expect(told).toEqual([100, 200, 190, 0]);
+});
+
+test('[TK8] the cron does it for a server that gets no commands', () => {
+  const server = tracked('', { config: { 'tracking-table-max-keys': '1' } });
+  say(server, READER, 'MGET a b c');
+
+  server.advance(200);
+
+  expect(server.server.tracking?.table.size).toBe(1);
+});
+
+test('[TK9] tracking ends with OFF, RESET and the connection', () => {
+  const ends = [
+    (server: OneServer) => say(server, READER, 'CLIENT TRACKING OFF'),
+    (server: OneServer) => say(server, READER, 'RESET'),
+    (server: OneServer) => closeClient(server.world, server.server, server.client(READER)),
+  ];
+  for (const end of ends) {
+    const server = tracked('BCAST PREFIX a PREFIX b');
+    expect(info(server)).toBe('1 0 0 2');
+    end(server);
+    expect(info(server)).toBe('0 0 0 0');
+  }
+});
