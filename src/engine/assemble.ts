@@ -52,6 +52,7 @@ import {
 } from './persistence/persistenceExtension.ts';
 import { pubsubExtension } from './pubsub/pubsubExtension.ts';
 import { replicationExtension } from './replication/replicationExtension.ts';
+import { scriptingExtension } from './scripting/scriptingExtension.ts';
 import { inSentinelMode } from './sentinel/sentinelExtension.ts';
 import { blockingExtension } from './server/blocked.ts';
 import { clientsExtension } from './server/clientsExtension.ts';
@@ -86,6 +87,7 @@ export const SERVER_EXTENSIONS: readonly ServerExtension[] = [
   monitoringExtension,
   pubsubExtension,
   transactionsExtension,
+  scriptingExtension,
   persistenceExtension,
   replicationExtension,
   clusterExtension,

@@ -66,6 +66,7 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
   EventKind.diskDone,
   EventKind.childDone,
   EventKind.processStart,
+  EventKind.callOver,
 ]);
 
 /** The process of an event that was handled outside any loop: the short ways of what is expected, timers, starts. */

@@ -15,7 +15,7 @@ export type Reason = 'command' | 'key' | 'channel' | 'auth';
 export interface LogEntry {
   readonly count: number;
   readonly reason: Reason;
-  readonly context: 'toplevel' | 'multi';
+  readonly context: 'toplevel' | 'multi' | 'lua';
   /** The command, key or channel; of a failed login, the command's name as it was sent. */
   readonly object: string;
   readonly username: string;

@@ -22,6 +22,7 @@ import { machineProfile } from '../server/MachineProfile.ts';
 import { beginUnit, endUnit } from '../server/propagation.ts';
 import { error, isError, NO_REPLY } from '../server/Reply.ts';
 import type { ErrorReply, NoReply, Reply } from '../server/Reply.ts';
+import { isInsideYieldingLongCommand } from '../server/scriptClient.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { lookupQuietly } from './lookup.ts';
 import { keyOf, startWaiting, stopWaiting } from './waitingKeys.ts';
@@ -114,7 +115,7 @@ export function keysWaitedFor(client: Client): readonly string[] {
  */
 export function handleClientsBlockedOnKeys(world: World, server: ServerState): void {
   const { ready } = server.waitingKeys;
-  if (ready.size === 0) return;
+  if (ready.size === 0 || isInsideYieldingLongCommand(server)) return;
   for (const name of ready) {
     ready.delete(name);
     updateClock(world, server);

@@ -12,6 +12,7 @@ import {
   type ServerExtension,
 } from '../server/Extension.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
+import { isInsideYieldingLongCommand } from '../server/scriptClient.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { callHasFlag } from '../server/transaction.ts';
 import { selected } from './keyspaceSlice.ts';
@@ -19,7 +20,14 @@ import { usedMemory } from './snapshot.ts';
 import { performEvictions, excessBytes } from './evict.ts';
 import { evictClients, forgetUsage, weighAll, weighClients } from '../server/evictClients.ts';
 
-const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
+declare module './evict.ts' {
+  interface EvictionSlice {
+    /** Before the latest command no room could be made: a script's commands are judged by that. */
+    wasShort: boolean;
+  }
+}
+
+export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
 /** The commands that a transaction may go on with when memory is short: no others may be queued. */
 const NOT_QUEUED: ReadonlySet<string> = new Set(['exec', 'discard', 'quit', 'reset']);
@@ -27,8 +35,9 @@ const NOT_QUEUED: ReadonlySet<string> = new Set(['exec', 'discard', 'quit', 'res
 /** Source: redis 7.0.15, server.c, processCommand. */
 function maxmemoryGate(call: Call, spec: CommandSpec): ErrorReply | Held | null {
   const { world, server, client } = call;
-  if (server.eviction.limitBytes === 0) return null;
+  if (server.eviction.limitBytes === 0 || isInsideYieldingLongCommand(server)) return null;
   const outcome = performEvictions(world, server);
+  server.eviction.wasShort = outcome === 'failed';
   const db = selected(call);
   if (db.isFull) db.roomBytes = -excessBytes(server);
   // A replica whose own output they overflow.
@@ -48,7 +57,7 @@ function clientsGate({ world, server, client }: Call): Held | null {
 /** Goes on with what time did not suffice for. Source: redis 7.0.15, evict.c, evictionTimeProc. */
 function goOn(world: World, server: ServerState): void {
   const { eviction } = server;
-  if (!eviction.isUnderWay) return;
+  if (!eviction.isUnderWay || isInsideYieldingLongCommand(server)) return;
   eviction.isUnderWay = false;
   if (eviction.limitBytes === 0 || performEvictions(world, server) !== 'underWay') return;
   const process = world.processes[server.process] as Process;
@@ -85,6 +94,7 @@ export const evictionExtension: ServerExtension = {
       pool: [],
       lastDatabase: 0,
       isUnderWay: false,
+      wasShort: false,
       exceededSinceUs: -1,
       exceededUs: 0,
       clients: null,

@@ -30,6 +30,8 @@ export interface Process {
 }
 
 export const NOT_WAITING = -1;
+/** `awaits` of a process that is in the middle of long work of its own, as of a script. */
+export const OWN_WORK = -2;
 /** `busyUntilUs` of a process that waits in a system call: nobody knows how long. */
 export const IN_CALL = Infinity;
 

@@ -81,7 +81,8 @@ export function parseSortScore(text: string): number | null {
   return isCut || Number.isNaN(value) ? null : value;
 }
 
-function readPrefix(text: string): Prefix {
+/** `strtod` itself: the number that a text begins with. */
+export function readPrefix(text: string): Prefix {
   const hex = HEX.exec(text);
   if (hex !== null) return readHex(hex);
   const decimal = DECIMAL.exec(text)?.[0];

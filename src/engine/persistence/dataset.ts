@@ -6,13 +6,21 @@ import { loadSnapshot, mergeSnapshot, snapshotKeyspace, usedMemory } from '../da
 import type { KeyspaceSnapshot } from '../database/snapshot.ts';
 import { flushAll } from '../database/lookup.ts';
 import type { World } from '../kernel/World.ts';
+import {
+  flushLibraries,
+  libraryCodes,
+  rdbLibraries,
+  restoreLibraries,
+} from '../scripting/libraries.ts';
 import { serverMs } from '../server/clock.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 
-/** An immutable copy of every database. */
+/** An immutable copy of every database, and of the libraries. */
 export interface DatasetSnapshot {
   readonly keys: number;
-  /** Bytes of the keys and values as an RDB holds them, without its header and trailer. */
+  /** The code of each library of functions. */
+  readonly libraries: readonly string[];
+  /** Bytes of the libraries, keys and values as an RDB holds them, without its header and trailer. */
   readonly rdbBytes: number;
   /** When it was taken, virtual µs: it holds what was executed until then. Absent in files from outside. */
   readonly takenUs?: number;
@@ -28,17 +36,24 @@ export interface ExpiredKey {
 
 /** @param isEmpty a copy without any key, whatever there is */
 export function takeSnapshot(server: ServerState, isEmpty = false): DatasetSnapshot {
-  const shared = snapshotKeyspace(server, isEmpty);
-  return { keys: shared.keys, rdbBytes: shared.bytes, takenUs: serverNowUs(server), shared };
+  const dataset = datasetOf(snapshotKeyspace(server, isEmpty), libraryCodes(server));
+  return { ...dataset, takenUs: serverNowUs(server) };
+}
+
+export function datasetOf(shared: KeyspaceSnapshot, libraries: readonly string[]): DatasetSnapshot {
+  const rdbBytes = rdbLibraries(libraries, shared.options.isCompressed).length + shared.bytes;
+  return { keys: shared.keys, libraries, rdbBytes, shared };
 }
 
 export function loadDataset(server: ServerState, snapshot: DatasetSnapshot): void {
   loadSnapshot(server, snapshot.shared);
+  restoreLibraries(server, snapshot.libraries, 'flush');
 }
 
 /** Loads a copy beside what is there; a key that is in both becomes the copy's. */
 export function mergeDataset(server: ServerState, snapshot: DatasetSnapshot): void {
   mergeSnapshot(server, snapshot.shared);
+  restoreLibraries(server, snapshot.libraries, 'replace');
 }
 
 /** Why an RDB cannot be loaded beside what is there: a key that is in both; null = there is none. */
@@ -69,6 +84,7 @@ export function dropExpired(world: World, server: ServerState): ExpiredKey[] {
 
 export function clearDataset(server: ServerState): void {
   flushAll(server);
+  flushLibraries(server);
 }
 
 export function keyCount(server: ServerState): number {

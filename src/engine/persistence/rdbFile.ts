@@ -9,6 +9,7 @@ import type { Database } from '../keyspace/Database.ts';
 import { putRdbEntry, type RdbOptions } from '../keyspace/rdbEntry.ts';
 import { rdbLength, rdbString } from '../keyspace/rdbString.ts';
 import { RdbWriter } from '../keyspace/RdbWriter.ts';
+import { rdbLibraries } from '../scripting/libraries.ts';
 import type { RdbContent } from './PersistenceState.ts';
 
 /** RDB_VERSION. */
@@ -39,6 +40,7 @@ function* checkedPieces(content: RdbContent): IterableIterator<string> {
   const { databases, options } = content.dataset.shared;
   const out = new RdbWriter();
   out.put(rdbHeader(content));
+  out.put(rdbLibraries(content.dataset.libraries, options.isCompressed));
   for (const db of databases) {
     if (db.size === 0) continue;
     out.put(SELECT_DATABASE + rdbLength(db.index));

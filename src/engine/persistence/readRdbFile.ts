@@ -1,7 +1,7 @@
 /**
  * An RDB file's bytes as a dataset: versions 1 to 10, as real servers write them.
  *
- * Differs from Redis: functions and what modules keep refuse the whole file.
+ * Differs from Redis: what modules keep refuses the whole file.
  * Source: redis 7.0.15, rdb.c, rdbLoadRioWithLoadingCtx, rdbReportError.
  */
 import { Crc64 } from '../../base/crc64.ts';
@@ -15,9 +15,10 @@ import { storedValue } from '../keyspace/storedValue.ts';
 import { isClusterMode } from '../database/keyspaceSlice.ts';
 import { rdbLimits } from '../database/rdbLimits.ts';
 import { snapshotOf } from '../database/snapshot.ts';
+import { LIBRARY_OPCODE, refuseLibraries } from '../scripting/libraries.ts';
 import { configNumber } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { duplicatedKey } from './dataset.ts';
+import { datasetOf, duplicatedKey } from './dataset.ts';
 import type { RdbContent, RdbImage, ReplicationAux } from './PersistenceState.ts';
 
 /** RDB_VERSION. */
@@ -28,7 +29,6 @@ const HEADER_BYTES = 9;
 const CHECKSUM_BYTES = 8;
 
 const Opcode = {
-  functions: 0xf5,
   moduleAux: 0xf7,
   idle: 0xf8,
   frequency: 0xf9,
@@ -45,8 +45,7 @@ const ABSENT: Readonly<Record<number, string>> = {
   6: 'a value of a module',
   7: 'a value of a module',
   21: 'a stream of Redis 7.2 or later',
-  [Opcode.functions]: 'a library of functions',
-  0xf6: 'a library of functions',
+  0xf6: 'a library of functions from a release candidate of 7.0',
   [Opcode.moduleAux]: 'data of a module',
 };
 
@@ -62,6 +61,7 @@ interface Reading {
   readonly aux: Map<string, string>;
   /** Collections without elements, which old servers could leave behind: passed over. */
   readonly emptyKeys: string[];
+  readonly libraries: string[];
   db: number;
   expireMs: number;
   lru: number | null;
@@ -82,6 +82,8 @@ export function readRdbFile(server: ServerState, text: string): Result<RdbImage,
   const reading = beginReading(server, reader);
   const refusal = readAll(reading);
   if (refusal !== null) return fail(refusal);
+  const broken = refuseLibraries(server, reading.libraries);
+  if (broken !== null) return fail([`Failed loading library, ${broken}`, ...short(server, 0)]);
   const checked = version < CHECKED_VERSION ? ok(true) : check(server, text, reader);
   if (!checked.ok) return checked;
   return ok({ bytes: reader.position, shared: contentOf(reading, checked.value) });
@@ -110,7 +112,7 @@ function beginReading(server: ServerState, reader: RdbReader): Reading {
   const databases = server.keyspace.databases.map(({ index }) => new Database(index, isCluster));
   const limits = rdbLimits(server);
   const aux = new Map<string, string>();
-  const nothing = { emptyKeys: [], db: 0, expireMs: NO_EXPIRE, lru: null };
+  const nothing = { emptyKeys: [], libraries: [], db: 0, expireMs: NO_EXPIRE, lru: null };
   return { reader, server, limits, databases, aux, ...nothing };
 }
 
@@ -123,7 +125,7 @@ function readAll(reading: Reading): string[] | null {
     const absent = type === null ? undefined : ABSENT[type];
     if (absent !== undefined) return [`The RDB file holds ${absent}, which is not simulated.`];
     const isRead =
-      type !== null && (type >= Opcode.idle ? readMark(reading, type) : readKey(reading, type));
+      type !== null && (type >= LIBRARY_OPCODE ? readMark(reading, type) : readKey(reading, type));
     if (typeof isRead === 'string') return [isRead];
     if (!isRead) return short(server, reader.position);
   }
@@ -133,6 +135,10 @@ function readAll(reading: Reading): string[] | null {
 function readMark(reading: Reading, type: number): boolean | string {
   const { reader, server } = reading;
   switch (type) {
+    case LIBRARY_OPCODE: {
+      const code = reader.string();
+      return code !== null && reading.libraries.push(code) > 0;
+    }
     case Opcode.aux: {
       const [name, value] = [reader.string(), reader.string()];
       if (name === null || value === null) return false;
@@ -214,10 +220,10 @@ function hex(bytes: string): string {
   return digits.join('').replace(/^0+(?=.)/, '');
 }
 
-function contentOf({ server, databases, aux, emptyKeys }: Reading, isChecked: boolean): RdbContent {
-  const shared = snapshotOf(databases, server);
+function contentOf(reading: Reading, isChecked: boolean): RdbContent {
+  const { server, databases, libraries, aux, emptyKeys } = reading;
   return {
-    dataset: { keys: shared.keys, rdbBytes: shared.bytes, shared },
+    dataset: datasetOf(snapshotOf(databases, server), libraries),
     replication: replicationOf(aux),
     createdUnix: Number(aux.get('ctime') ?? server.unixtime),
     usedMemory: Number(aux.get('used-mem') ?? 0),

@@ -38,6 +38,8 @@ export interface CommandSpec {
   readonly isPlain?: boolean;
   /** Texts for a command that `commandTexts.table.ts` does not know. */
   readonly texts?: CommandTexts;
+  /** The row by which the gates judge this call: a script's flags are its own. */
+  readonly rowFor?: (call: Call) => CommandSpec;
   readonly run: (call: Call) => Reply | NoReply;
 }
 

@@ -58,6 +58,7 @@ export const GateOrder = {
   pubsubContext: 110,
   masterDown: 120,
   loading: 130,
+  busy: 140,
   replicaKeyspace: 160,
   clientPause: 170,
 } as const;

@@ -12,7 +12,16 @@ import { logAt, serverNowUs, type ServerState } from './ServerState.ts';
 /** Redis logs its ready-made errors as they are sent, others without `-ERR `. */
 const READY_MADE: ReadonlySet<ErrorReply> = new Set(Object.values(Errors));
 
+const counted = new WeakSet<ErrorReply>();
+
+/** Marks the answer of a script that only hands on the error of one of its commands. */
+export function asCounted(reply: ErrorReply): ErrorReply {
+  counted.add(reply);
+  return reply;
+}
+
 export function countError(server: ServerState, client: Client, reply: ErrorReply): void {
+  if (counted.delete(reply)) return;
   const { stats } = server;
   const { error } = reply;
   stats.totalErrorReplies++;

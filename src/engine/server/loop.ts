@@ -17,7 +17,7 @@ import { hasUnread, isOpen, raise, takeEvents } from '../network/sockets.ts';
 import { markActive, allHold, noteSkippableGates, touch } from './activity.ts';
 import { acceptClient, dropFirst } from './clients.ts';
 import { updateClock } from './clock.ts';
-import { SocketRole, type ServerStep } from './Extension.ts';
+import { SleepOrder, SocketRole, type ServerStep } from './Extension.ts';
 import { hzOf } from './hz.ts';
 import { kit, kitOf } from './kit.ts';
 import { machineProfile, type MachineProfile } from './MachineProfile.ts';
@@ -49,6 +49,28 @@ export function runServerLoop(world: World, process: Process, socket: number): v
   if ((server.idle & IDLE) === 0 && server.activeUs !== server.loopStartUs) settle(server);
   // A command that had been put off waits in a system call: it ends when that does.
   if (process.awaits === NOT_WAITING) sleep(world, server, process);
+}
+
+/**
+ * Serves sockets in the middle of long work: no timer runs, and of the steps before sleep only those that write.
+ * Source: redis 7.0.15, networking.c, processEventsWhileBlocked; server.c, beforeSleep.
+ *
+ * @param mustWait whether a socket is left for the next whole iteration
+ */
+export function processEventsWhileBlocked(
+  world: World,
+  server: ServerState,
+  mustWait: (socket: number) => boolean,
+): void {
+  const process = world.processes[server.process] as Process;
+  const served = process.ready.filter((socket) => !mustWait(socket));
+  if (served.length === 0 && server.pendingWrites.length === 0) return;
+  process.ready = process.ready.filter(mustWait);
+  for (const socket of served) if (isAlive(world, server)) handleIfOurs(world, server, socket);
+  for (const { at, step } of kitOf(server).beforeSleep.placed) {
+    const isWriting = at >= SleepOrder.appendOnlyFile && at <= SleepOrder.closeAsap;
+    if (isWriting && isAlive(world, server)) step(world, server);
+  }
 }
 
 /** Nothing but the timer is due, and all that ticks is what is never idle. */

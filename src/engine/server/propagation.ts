@@ -12,6 +12,17 @@ import type { Call, CommandSpec } from './CommandSpec.ts';
 import { kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
 
+/** A script may keep an effect from replicas, or from the append-only file. */
+interface Effect extends Command {
+  readonly only?: 'file' | 'replicas';
+}
+
+/** Effects in order, with the database of each. */
+export interface Effects {
+  readonly dbs: number[];
+  readonly effects: Effect[];
+}
+
 /** The running unit. Never alive between events, so not part of any state. */
 const unit = {
   depth: 0,
@@ -63,6 +74,30 @@ export function keepEffect({ client, command }: Call): void {
 }
 
 /**
+ * Executes a command whose effects go to one of the two only, or nowhere. Keys that it finds expired are deleted
+ * everywhere all the same. Source: server.c, call; db.c, propagateDeletion.
+ */
+export function keepEffectFor<T>(only: Effect['only'] | null, call: Call, execute: () => T): T {
+  const first = unit.effects.length;
+  const { expiredKeys } = call.server.stats;
+  const result = execute();
+  keepEffect(call);
+  const own = first + call.server.stats.expiredKeys - expiredKeys;
+  const dbs = unit.dbs.splice(own);
+  for (const [at, { argv, bytes }] of unit.effects.splice(own).entries())
+    if (only) addEffect(dbs[at] as number, { argv, bytes, only });
+  return result;
+}
+
+/** A unit that outlasts its event keeps its effects in state meanwhile. @returns those that it had so far */
+export function swapEffects(next: Effects | null): Effects {
+  const { dbs, effects } = unit;
+  unit.dbs = next?.dbs ?? [];
+  unit.effects = next?.effects ?? [];
+  return { dbs, effects };
+}
+
+/**
  * Ends a unit of work of the server's own, or of a command with several effects.
  *
  * @param isWhole several effects stand between MULTI and EXEC
@@ -74,8 +109,11 @@ export function endUnit(world: World, server: ServerState, isWhole = true): void
   unit.effects = [];
   const isWrapped = isWhole && effects.length > 1;
   if (isWrapped) feed(world, server, dbs[0] as number, asCommand(['MULTI']));
-  for (let i = 0; i < effects.length; i++)
-    feed(world, server, dbs[i] as number, effects[i] as Command);
+  for (let i = 0; i < effects.length; i++) {
+    const effect = effects[i] as Effect;
+    if (effect.only !== 'replicas') append(world, server, dbs[i] as number, effect);
+    if (effect.only !== 'file') replicate(world, server, dbs[i] as number, effect);
+  }
   // In the database of the last effect, so that no SELECT comes between.
   if (isWrapped) feed(world, server, dbs.at(-1) as number, asCommand(['EXEC']));
 }
@@ -90,7 +128,15 @@ export function appendWith(append: Appender): void {
 }
 
 function feed(world: World, server: ServerState, db: number, command: Command): void {
+  append(world, server, db, command);
+  replicate(world, server, db, command);
+}
+
+function append(world: World, server: ServerState, db: number, command: Command): void {
   if (server.keepsAof) file.append?.(world, server, db, command);
+}
+
+function replicate(world: World, server: ServerState, db: number, command: Command): void {
   const hooks = kitOf(server).onPropagate;
   for (let i = 0; i < hooks.length; i++) hooks[i]?.(world, server, db, command);
 }
@@ -120,7 +166,7 @@ export function alsoPropagate(db: number, argv: readonly string[]): void {
   addEffect(db, asCommand(argv));
 }
 
-function addEffect(db: number, command: Command): void {
+function addEffect(db: number, command: Effect): void {
   unit.dbs.push(db);
   unit.effects.push(command);
 }

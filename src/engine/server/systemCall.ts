@@ -3,7 +3,7 @@
  * answers, or a replica loads from its master's socket. Everything that comes meanwhile lies in its sockets.
  */
 import { EventKind } from '../kernel/EventKind.ts';
-import { IN_CALL, NOT_WAITING, wakeProcess, type Process } from '../kernel/Process.ts';
+import { IN_CALL, NOT_WAITING, OWN_WORK, wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
 import { machineProfile } from './MachineProfile.ts';
@@ -35,11 +35,20 @@ export function awaitSocket(
   socket: number,
   timeoutUs: number,
 ): void {
+  stopUntil(world, server, socket, serverNowUs(server) + timeoutUs);
+}
+
+/** Stops the server until `untilUs`, whatever comes; then goes on with what is named for the role `OWN_WORK`. */
+export function awaitOwnWork(world: World, server: ServerState, untilUs: number): void {
+  server.stats.cpuUs += server.cpuUs;
+  stopUntil(world, server, OWN_WORK, Math.max(untilUs, world.nowUs + 1));
+}
+
+function stopUntil(world: World, server: ServerState, awaited: number, untilUs: number): void {
   const process = world.processes[server.process] as Process;
-  process.awaits = socket;
+  process.awaits = awaited;
   process.busyUntilUs = IN_CALL;
   server.waits++;
-  const untilUs = serverNowUs(server) + timeoutUs;
   const { index, incarnation } = process;
   world.wheel.push(untilUs, EventKind.callOver, index, incarnation, server.waits);
 }
@@ -64,11 +73,13 @@ const PAUSED_US = 10_000;
 function goOn(world: World, process: Process, isOver: boolean): void {
   const server = world.servers[process.index];
   if (server === null || server === undefined) return;
-  const role = world.net.words[process.awaits * SOCKET_WORDS + Word.role] as number;
+  const { awaits } = process;
+  const hasSlept = awaits !== OWN_WORK;
+  const role = hasSlept ? (world.net.words[awaits * SOCKET_WORDS + Word.role] as number) : OWN_WORK;
   process.awaits = NOT_WAITING;
-  process.busyUntilUs = world.nowUs;
+  if (hasSlept) process.busyUntilUs = world.nowUs;
   server.loopStartUs = world.nowUs;
-  server.cpuUs = machineProfile(server.machine).wakeUs;
+  server.cpuUs = hasSlept ? machineProfile(server.machine).wakeUs : 0;
   after.get(role)?.(world, server, isOver);
   if (process.awaits !== NOT_WAITING || world.servers[process.index] !== server) return;
   // Back in the event loop, whose iteration goes on with what has come meanwhile.

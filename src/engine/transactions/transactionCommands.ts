@@ -5,6 +5,9 @@
  * single write. The cluster re-checks the keys of `client.multi.commands` at EXEC in its own gate.
  * Source: redis 7.0.15, multi.c.
  */
+import { must } from '../../base/assert.ts';
+import { resumeExecWith } from '../scripting/busy.ts';
+import type { ExecProgress } from '../scripting/ScriptingState.ts';
 import { commandRow } from '../server/table/commandRow.ts';
 import { isExpired } from '../database/lookup.ts';
 import { selected } from '../database/keyspaceSlice.ts';
@@ -18,6 +21,7 @@ import { countError } from '../server/countError.ts';
 import { Errors } from '../server/errors.ts';
 import { keepEffect, preventPropagation } from '../server/propagation.ts';
 import { error, NO_REPLY, NULL_ARRAY, OK, type NoReply, type Reply } from '../server/Reply.ts';
+import { isInsideYieldingLongCommand } from '../server/scriptClient.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { isSilent } from '../server/silence.ts';
 import { discardTransaction, openTransaction } from '../server/transaction.ts';
@@ -74,29 +78,43 @@ function exec(call: Call): Reply | NoReply {
     return transaction.isDirty ? Errors.execAbort : NULL_ARRAY;
   }
   unwatchAllKeys(server, client);
-  const reply = runAll(call, transaction.commands);
-  discardTransaction(server, client);
+  const { commands } = transaction;
+  const hasHead = !isSilent(client.replies);
+  const reply = runRest(call, { commands, done: 0, replies: [], hasHead, isWhole: hasHead });
   // Its commands were recorded one by one; EXEC itself is not an effect.
   preventPropagation();
   return reply;
 }
 
 /** The array of answers; where CLIENT REPLY took some away, what is left of it is sent here. */
-function runAll(call: Call, commands: readonly Command[]): Reply | NoReply {
-  const { server, client } = call;
-  const hasHead = !isSilent(client.replies);
-  const replies: Reply[] = [];
-  let isWhole = hasHead;
-  for (const command of commands) {
-    const reply = answerOf(call, command);
-    if (reply === NO_REPLY) isWhole = false;
-    else replies.push(reply as Reply);
+function runRest(call: Call, progress: ExecProgress): Reply | NoReply {
+  const { world, server, client } = call;
+  const { commands, replies, hasHead } = progress;
+  while (progress.done < commands.length) {
+    const reply = answerOf(call, commands[progress.done++] as Command);
+    if (reply !== NO_REPLY) replies.push(reply as Reply);
+    if (world.servers[server.process] !== server) return NO_REPLY;
+    if (isInsideYieldingLongCommand(server)) return waitForScript(server, progress);
+    if (reply === NO_REPLY) progress.isWhole = false;
   }
-  if (isWhole) return replies;
+  discardTransaction(server, client);
+  if (progress.isWhole) return replies;
   const several = hasHead ? [{ arrayHead: commands.length }, ...replies] : replies;
   if (several.length > 0) addUnsilenced(server, client, { several });
   return NO_REPLY;
 }
+
+/** A script of the transaction goes on in later events, and the rest after it. */
+function waitForScript({ scripting }: ServerState, progress: ExecProgress): NoReply {
+  must(scripting.running, 'a script is under way').transaction = progress;
+  return NO_REPLY;
+}
+
+resumeExecWith((call, progress, reply) => {
+  if (isSilent(call.client.replies)) progress.isWhole = false;
+  else progress.replies.push(reply);
+  return runRest(call, progress);
+});
 
 /** A queued command's answer, behind what it sent its own client (SUBSCRIBE's messages, a message to itself). */
 function answerOf(call: Call, command: Command): Reply | NoReply {

@@ -33,13 +33,11 @@ async function idOf(side: Side, node: number): Promise<string> {
 }
 
 /**
- * Without colours, waiting time and the order in which a node's table happens to list the others. Functions are not
- * simulated: what becomes of them is left out.
+ * Without colours, waiting time and the order in which a node's table happens to list the others.
  */
 async function plain(text: string, side: Side): Promise<string> {
   let told = stripVTControlCharacters(text)
     .replaceAll(/^\.+$/gm, '')
-    .replaceAll(/^>>> (Send FUNCTION|Failed retrieving Functions).*\n/gm, '')
     // The empty line that follows an error belongs to the node that gave it.
     .replaceAll(/^(127\.0\.0\.1:\d+: .*)\n\n/gm, '$1 and an empty line\n');
   for (let node = 0; node < NODES; node++) {

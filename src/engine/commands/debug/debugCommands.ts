@@ -23,7 +23,6 @@ const WITHOUT_EFFECT: readonly (readonly [name: string, min: number, max: number
   ['aof-flush-sleep', 3, 3],
   ['pause-cron', 3, 3],
   ['leak', 3, 3],
-  ['set-disable-deny-scripts', 3, 3],
 ];
 
 export const debugSubcommands: readonly DebugCommand[] = [

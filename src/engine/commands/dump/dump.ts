@@ -40,7 +40,7 @@ import { storedValue } from '../../keyspace/storedValue.ts';
 /** RDB_VERSION. */
 const VERSION = 10;
 const VERSION_BYTES = 2;
-const FOOTER_BYTES = 10;
+export const FOOTER_BYTES = 10;
 
 const TOO_LONG = error('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
 
@@ -55,8 +55,13 @@ export function dumpPayload(server: ServerState, value: Value): string | null {
   const isCompressed = server.numbers['rdbcompression'] !== 0;
   const body = bodyOf(value, isCompressed);
   if (body === null) return null;
-  const payload = String.fromCharCode(rdbType(value)) + body + littleEndian(VERSION, VERSION_BYTES);
-  chargeBytes(server, payload.length);
+  chargeBytes(server, 1 + body.length + VERSION_BYTES);
+  return withFooter(String.fromCharCode(rdbType(value)) + body);
+}
+
+/** Bytes with the version and the checksum behind them. */
+export function withFooter(bytes: string): string {
+  const payload = bytes + littleEndian(VERSION, VERSION_BYTES);
   return payload + crc64(payload);
 }
 
@@ -74,7 +79,7 @@ function bodyOf(value: Value, isCompressed: boolean): string | null {
 }
 
 /** Whether the version is one we know and the checksum is right. */
-function isIntact(server: ServerState, payload: string): boolean {
+export function isIntact(server: ServerState, payload: string): boolean {
   const end = payload.length - FOOTER_BYTES;
   if (end < 0) return false;
   const version = payload.charCodeAt(end) + 256 * payload.charCodeAt(end + 1);

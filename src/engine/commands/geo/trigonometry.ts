@@ -3,55 +3,17 @@
  *
  * Distances are stored as scores (STOREDIST) and shown with 17 digits, so the last bit is visible, and the
  * functions of JavaScript engines differ in it. Here the leading terms of the series are summed as pairs of
- * doubles (the second holds what the first rounds away), some 70 bits in all; the result is one rounding.
- * Pairs follow T. J. Dekker, "A floating-point technique for extending the available precision" (1971).
+ * doubles, some 70 bits in all; the result is one rounding.
  */
-
-/** The sum of both, |low| at most half a unit of high's last place. */
-interface Pair {
-  readonly high: number;
-  readonly low: number;
-}
-
-const SPLITTER = 2 ** 27 + 1;
-
-function sumOf(a: number, b: number): Pair {
-  const high = a + b;
-  const other = high - a;
-  return { high, low: a - (high - other) + (b - other) };
-}
-
-function productOf(a: number, b: number): Pair {
-  const high = a * b;
-  const bigA = SPLITTER * a;
-  const topA = bigA - (bigA - a);
-  const lowA = a - topA;
-  const bigB = SPLITTER * b;
-  const topB = bigB - (bigB - b);
-  const lowB = b - topB;
-  return { high, low: topA * topB - high + topA * lowB + lowA * topB + lowA * lowB };
-}
-
-function add(a: Pair, b: Pair): Pair {
-  const { high, low } = sumOf(a.high, b.high);
-  return sumOf(high, low + a.low + b.low);
-}
-
-function multiply(a: Pair, b: Pair): Pair {
-  const { high, low } = productOf(a.high, b.high);
-  return sumOf(high, low + a.high * b.low + a.low * b.high);
-}
-
-function negated({ high, low }: Pair): Pair {
-  return { high: -high, low: -low };
-}
-
-/** 1 / divisor, for divisors that a double holds. */
-function inverse(divisor: number): Pair {
-  const high = 1 / divisor;
-  const { high: whole, low: rest } = productOf(high, divisor);
-  return { high, low: (1 - whole - rest) / divisor };
-}
+import {
+  add,
+  inverse,
+  multiply,
+  negated,
+  productOf,
+  sumOf,
+  type Pair,
+} from '../../../base/Pair.ts';
 
 const ONE: Pair = { high: 1, low: 0 };
 const HALF_PI: Pair = { high: 1.5707963267948966, low: 6.123233995736766e-17 };
@@ -93,7 +55,7 @@ function smallCosine(x: Pair): Pair {
 }
 
 /** Sine of x + quarters × pi/2, any number of quarters. */
-function sineFrom(x: number, quarters: number): Pair {
+export function sineFrom(x: number, quarters: number): Pair {
   const turns = Math.round(x / HALF_PI.high);
   const { high, low } = productOf(turns, HALF_PI.high);
   const rest = add(sumOf(x, -high), { high: -low - turns * HALF_PI.low, low: 0 });

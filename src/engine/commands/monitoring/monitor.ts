@@ -17,6 +17,7 @@ import {
   type NoReply,
   type Reply,
 } from '../../server/Reply.ts';
+import { isScriptClient } from '../../server/scriptClient.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { isSilent } from '../../server/silence.ts';
 import { callHasFlag } from '../../server/transaction.ts';
@@ -85,7 +86,8 @@ function lineOf(call: Call, spec: CommandSpec): string {
   const us = serverWallUs(world, server);
   const time = `${Math.floor(us / 1e6)}.${String(us % 1e6).padStart(6, '0')}`;
   const words = shownWords(spec.name, argv).map(quoteBytes).join(' ');
-  return `${time} [${client.db} ${clientAddress(world, client)}] ${words}`;
+  const caller = isScriptClient(client) ? 'lua' : clientAddress(world, client);
+  return `${time} [${client.db} ${caller}] ${words}`;
 }
 
 const NO_KEYSPACE = error("ERR Replica can't interact with the keyspace");

@@ -20,6 +20,7 @@ import { SortedSet } from '../../keyspace/SortedSet.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
 import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { isScriptClient } from '../../server/scriptClient.ts';
 import { chargeElements } from '../../server/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
@@ -203,8 +204,9 @@ function sort(call: Call, mayStore: boolean): Reply {
   const found = sortableAt(call, call.argv[1] as string);
   if ('error' in found) return found;
   const { value } = found;
-  // A stored result must be the same on replicas, whose hash tables differ.
-  if (!options.isSorted && value instanceof SetValue && options.store !== null)
+  // A stored result must be the same on replicas, whose hash tables differ; a script may store it, too.
+  const mayBeStored = options.store !== null || isScriptClient(call.client);
+  if (!options.isSorted && value instanceof SetValue && mayBeStored)
     Object.assign(options, { isSorted: true, isAlpha: true, by: null });
   const bounds = boundsOf(options, value.size);
   chargeElements(call.server, options.isSorted ? value.size : bounds.end - bounds.start + 1);

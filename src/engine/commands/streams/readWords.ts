@@ -4,6 +4,7 @@ import { parseInteger } from '../../keyspace/integers.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
 import { error, type ErrorReply } from '../../server/Reply.ts';
+import { isScriptClient } from '../../server/scriptClient.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
 
 export interface Reader {
@@ -68,6 +69,8 @@ function takeOption(
     return (call.argv.length - words.keysAt) % 2 === 0 ? at + 1 : UNBALANCED;
   }
   if (option !== 'block' && option !== 'count') return Errors.syntax;
+  if (option === 'block' && isScriptClient(call.client))
+    return error(`ERR ${call.argv[0]} command is not allowed with BLOCK option from scripts`);
   const number = option === 'block' ? readDeadline(call, value) : readInteger(value);
   if (typeof number !== 'number') return number;
   if (option === 'block') words.deadlineUs = number;

@@ -49,7 +49,7 @@ function writeCommands(world: World, server: ServerState, path: string, image: R
   const host = hostOfServer(world, server);
   if (!openToAppend(world, host, path, new StreamEntries())) return false;
   const stamp = configBool(server, 'aof-timestamp-enabled') ? [annotation(server.unixtime)] : [];
-  const commands = [...stamp, ...rewriteCommands(image.shared.dataset.shared)];
+  const commands = [...stamp, ...rewriteCommands(image.shared.dataset)];
   const bytes = commands.reduce((sum, command) => sum + command.bytes, 0);
   return appendToFile(world, host, path, commands, bytes);
 }

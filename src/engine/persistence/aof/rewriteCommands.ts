@@ -4,7 +4,6 @@
  * Source: redis 7.0.15, aof.c, rewriteAppendOnlyFileRio, rewriteListObject and its siblings.
  */
 import { unreachable } from '../../../base/assert.ts';
-import type { KeyspaceSnapshot } from '../../database/snapshot.ts';
 import { printDouble } from '../../keyspace/doubleText.ts';
 import { isString, NO_EXPIRE, textOf, type Value } from '../../keyspace/Entry.ts';
 import { Hash } from '../../keyspace/Hash.ts';
@@ -13,13 +12,18 @@ import { SetValue } from '../../keyspace/SetValue.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
 import { Stream } from '../../keyspace/stream/Stream.ts';
 import { asCommand, type Command } from '../../server/Command.ts';
+import type { DatasetSnapshot } from '../dataset.ts';
 import { rewriteStreamObject } from './rewriteStreamObject.ts';
 
 /** Elements of a collection in one command (AOF_REWRITE_ITEMS_PER_CMD). */
 const ITEMS_PER_COMMAND = 64;
 
-export function* rewriteCommands({ databases }: KeyspaceSnapshot): IterableIterator<Command> {
-  for (const db of databases) {
+export function* rewriteCommands({
+  libraries,
+  shared,
+}: DatasetSnapshot): IterableIterator<Command> {
+  for (const code of libraries) yield asCommand(['FUNCTION', 'LOAD', code]);
+  for (const db of shared.databases) {
     if (db.size === 0) continue;
     yield asCommand(['SELECT', String(db.index)]);
     for (const [key, { value, expireMs }] of db.keys.entries()) {

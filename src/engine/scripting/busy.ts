@@ -1,0 +1,54 @@
+/**
+ * A script that takes long: what others are told meanwhile, and how it is killed.
+ *
+ * Source: redis 7.0.15, server.c, processCommand; script.c, scriptKill; db.c, shutdownCommand.
+ */
+import { must } from '../../base/assert.ts';
+import { hasFlag, type Call, type CommandSpec } from '../server/CommandSpec.ts';
+import { error, OK, type ErrorReply, type NoReply, type Reply } from '../server/Reply.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { isOption } from '../server/table/arguments.ts';
+import type { ExecProgress, ScriptRun } from './ScriptingState.ts';
+
+export function killCommandOf({ record }: ScriptRun): string {
+  return record.isEval ? 'SCRIPT KILL' : 'FUNCTION KILL';
+}
+
+export function busyError(run: ScriptRun): ErrorReply {
+  return error(
+    `BUSY Redis is busy running a script. You can only call ${killCommandOf(run)} or SHUTDOWN NOSAVE.`,
+  );
+}
+
+export function busyGate({ server, argv }: Call, spec: CommandSpec): ErrorReply | null {
+  const { running } = server.scripting;
+  if (running === null) return null;
+  const wouldSave = spec.name === 'shutdown' && !argv.some((word) => isOption(word, 'nosave'));
+  return hasFlag(spec, 'allow_busy') && !wouldSave ? null : busyError(running);
+}
+
+const NOT_BUSY = error('NOTBUSY No scripts in execution right now.');
+const UNKILLABLE = error(
+  'UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the ' +
+    'script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.',
+);
+
+export function scriptKill({ scripting: { running } }: ServerState, isEval: boolean): Reply {
+  if (running === null) return NOT_BUSY;
+  if (running.hasWritten) return UNKILLABLE;
+  if (running.record.isEval !== isEval) return busyError(running);
+  running.isKilled = true;
+  return OK;
+}
+
+/** Goes on with a transaction whose script has given this answer at last. */
+type ExecResumer = (call: Call, progress: ExecProgress, reply: Reply) => Reply | NoReply;
+
+const transactions: { resume: ExecResumer | null } = { resume: null };
+
+export function resumeExecWith(resume: ExecResumer): void {
+  transactions.resume = resume;
+}
+
+export const resumeExec: ExecResumer = (call, progress, reply) =>
+  must(transactions.resume, 'who runs transactions resumes them')(call, progress, reply);

@@ -1,0 +1,121 @@
+/** Calls and returns: each only changes which frame is the machine's. Source: Lua 5.1.5, ldo.c. */
+import { allocate, Bytes } from './meter.ts';
+import { rawGet } from './table.ts';
+import {
+  ALL_RESULTS,
+  Frame,
+  LuaFunction,
+  LuaTable,
+  NONE,
+  runError,
+  typeName,
+  type Instruction,
+  type LuaError,
+  type Machine,
+  type Proto,
+  type Value,
+} from './values.ts';
+
+/** Lua doubles its room for calls, and fails when that passes LUAI_MAXCALLS, 20,000. */
+export const DEPTH_MAX = 16_384;
+/** LUAI_MAXCCALLS. */
+export const NESTING_MAX = 200;
+
+/** The metatable of all strings; the string library fills it. */
+export const STRING_META = new LuaTable();
+
+export function metatableOf(value: Value): LuaTable | null {
+  if (value instanceof LuaTable) return value.meta;
+  return typeof value === 'string' ? STRING_META : null;
+}
+
+export function metamethod(value: Value, event: string): Value {
+  const meta = metatableOf(value);
+  return meta === null ? undefined : rawGet(meta, event);
+}
+
+/** @param what the variable that holds it, as `local 'x'`; empty = none does */
+export function typeError(value: Value, action: string, what: string): LuaError {
+  const kind = `a ${typeName(value)} value`;
+  return runError(`attempt to ${action} ${what === '' ? kind : `${what} (${kind})`}`);
+}
+
+/** The machine's frame calls. Results reach it by `deliver`, at once or when the callee returns. */
+export function call(
+  machine: Machine,
+  callee: Value,
+  args: Value[],
+  nesting: number,
+  what: string,
+): void {
+  if (!(callee instanceof LuaFunction)) {
+    const handler = metamethod(callee, '__call');
+    if (!(handler instanceof LuaFunction)) throw typeError(callee, 'call', what);
+    return call(machine, handler, [callee, ...args], nesting, what);
+  }
+  const { code } = callee;
+  if (typeof code !== 'function') return enterLua(machine, code, callee, args, nesting);
+  machine.nativeNesting = nesting;
+  const results = code(args, machine, callee);
+  machine.nativeNesting = -1;
+  if (results !== null) deliver(machine.frame, results);
+}
+
+/** A call as C makes it: nothing yields across it. @param into see `Frame.into` */
+export function callNested(machine: Machine, callee: Value, args: Value[], into: number): void {
+  const { frame, thread } = machine;
+  if (thread.nesting + frame.nesting + 1 === NESTING_MAX) throw runError('C stack overflow');
+  frame.into = into;
+  call(machine, callee, args, frame.nesting + 1, '');
+}
+
+function enterLua(
+  machine: Machine,
+  proto: Proto,
+  callee: LuaFunction,
+  args: Value[],
+  nesting: number,
+): void {
+  const registers = proto.registers.slice();
+  const { parameters } = proto;
+  for (let at = 0; at < parameters; at++) registers[at] = args[at];
+  const frame = pushFrame(machine, proto, registers, nesting);
+  frame.upvalues = callee.upvalues;
+  if (!proto.isVararg || args.length <= parameters) return;
+  allocate(args.length * Bytes.item);
+  frame.varargs = args.slice(parameters);
+}
+
+function pushFrame(machine: Machine, proto: Proto, registers: Value[], nesting: number): Frame {
+  const depth = machine.frame.depth + 1;
+  if (depth >= DEPTH_MAX) throw runError('stack overflow');
+  allocate(Bytes.object + registers.length * Bytes.item);
+  const frame = new Frame(proto, registers, machine.frame);
+  frame.depth = depth;
+  frame.nesting = nesting;
+  machine.frame = frame;
+  return frame;
+}
+
+/** A library function that calls back goes on in a frame of its own. @returns what the function returns then */
+export function enterSteps(machine: Machine, steps: Proto, registers: Value[]): null {
+  pushFrame(machine, steps, registers, machine.nativeNesting);
+  return null;
+}
+
+/** The code of such a frame. */
+export function stepsOf(code: readonly Instruction[], catchAt = -1): Proto {
+  const nothing = { lines: [], callNames: new Map(), registers: NONE, parameters: 0 };
+  return { code, source: null, ...nothing, isVararg: false, catchAt };
+}
+
+export function deliver(frame: Frame, results: Value[]): void {
+  if (frame.into === ALL_RESULTS) frame.results = results;
+  else frame.registers[frame.into] = results[0];
+}
+
+/** The machine's frame returns. */
+export function leave(machine: Machine, results: Value[]): void {
+  machine.frame = machine.frame.caller as Frame;
+  deliver(machine.frame, results);
+}

@@ -1,0 +1,58 @@
+/** The names that the function being parsed can see, within Lua's limits. Source: Lua 5.1.5, lparser.c. */
+import type { LuaError } from '../values.ts';
+import type { Lexer } from './Lexer.ts';
+import type { Place, Variable } from './syntax.ts';
+
+/** LUAI_MAXVARS, LUAI_MAXUPVALUES. */
+const LOCALS_MAX = 200;
+const UPVALUES_MAX = 60;
+
+export class Scope {
+  /** Visible now, innermost last. */
+  readonly locals: Variable[] = [];
+  readonly upvalues: Variable[] = [];
+  isVararg = false;
+  usesVararg = false;
+  /** Loops around the present statement. */
+  loops = 0;
+  private readonly lexer: Lexer;
+  private readonly outer: Scope | null;
+  private readonly line: number;
+
+  constructor(lexer: Lexer, outer: Scope | null, line: number) {
+    this.lexer = lexer;
+    this.outer = outer;
+    this.line = line;
+  }
+
+  /** A variable that is not visible yet. @param pending others of the same statement */
+  create(name: string, pending = 0): Variable {
+    if (this.locals.length + pending >= LOCALS_MAX)
+      throw this.tooMany(LOCALS_MAX, 'local variables');
+    return { name, isCaptured: false };
+  }
+
+  /** A variable that is visible at once. */
+  declare(name: string): Variable {
+    const variable = this.create(name);
+    this.locals.push(variable);
+    return variable;
+  }
+
+  resolve(name: string, line: number): Place {
+    const local = this.locals.findLast((variable) => variable.name === name);
+    if (local !== undefined) return { kind: 'local', variable: local };
+    const found = this.outer?.resolve(name, line);
+    if (found === undefined || !('variable' in found)) return { kind: 'global', name, line };
+    const { variable } = found;
+    variable.isCaptured = true;
+    if (!this.upvalues.includes(variable) && this.upvalues.push(variable) > UPVALUES_MAX)
+      throw this.tooMany(UPVALUES_MAX, 'upvalues');
+    return { kind: 'upvalue', variable };
+  }
+
+  private tooMany(limit: number, what: string): LuaError {
+    const who = this.outer === null ? 'main function' : `function at line ${this.line}`;
+    return this.lexer.error(`${who} has more than ${limit} ${what}`, null);
+  }
+}

@@ -1,0 +1,201 @@
+/** Expressions as instructions. */
+import { unreachable } from '../../../../base/assert.ts';
+import type { ArithmeticEvent, Names } from '../operators.ts';
+import { ALL_RESULTS, type Instruction } from '../values.ts';
+import type { Emitter } from './Emitter.ts';
+import * as make from './instructions.ts';
+import type { Label, List } from './instructions.ts';
+import { isOpen, type Binary, type Call, type Expression, type Field } from './syntax.ts';
+import type { FunctionBody, Variable } from './syntax.ts';
+
+const EVENTS: Readonly<Record<string, ArithmeticEvent>> = {
+  '+': '__add',
+  '-': '__sub',
+  '*': '__mul',
+  '/': '__div',
+  '%': '__mod',
+  '^': '__pow',
+};
+
+/** LFIELDS_PER_FLUSH: items of a constructor that are stored together. */
+const ITEMS_AT_ONCE = 50;
+
+function nameOf(expression: Expression): [kind: string, name: string] | null {
+  if (expression.kind === 'parentheses') return nameOf(expression.inner);
+  if (expression.kind === 'global') return ['global', expression.name];
+  if ('variable' in expression) return [expression.kind, expression.variable.name];
+  if (expression.kind !== 'index') return null;
+  const { key } = expression;
+  return ['field', key.kind === 'constant' && typeof key.value === 'string' ? key.value : '?'];
+}
+
+/** As errors name it: `local 'x'`, or not at all. */
+export function describe(expression: Expression): string {
+  const found = nameOf(expression);
+  return found === null ? '' : `${found[0]} '${found[1]}'`;
+}
+
+export function homeOf(out: Emitter, variable: Variable): number {
+  return out.homes.get(variable) as number;
+}
+
+/** A register that holds its value: its own if it has one. */
+export function operand(out: Emitter, expression: Expression): number {
+  if (expression.kind === 'constant') return out.constant(expression.value);
+  if (expression.kind === 'local' && !expression.variable.isCaptured)
+    return homeOf(out, expression.variable);
+  return copied(out, expression);
+}
+
+/** A new register with its value. */
+export function copied(out: Emitter, expression: Expression): number {
+  const register = out.take();
+  compileInto(out, register, expression);
+  return register;
+}
+
+export function compileList(out: Emitter, expressions: readonly Expression[]): List {
+  const last = expressions.at(-1);
+  if (last === undefined || !isOpen(last))
+    return { registers: expressions.map((each) => operand(out, each)), isOpen: false };
+  const registers = expressions.slice(0, -1).map((each) => operand(out, each));
+  compileInto(out, ALL_RESULTS, last);
+  return { registers, isOpen: true };
+}
+
+/** @param to a register that the expression does not read; for a call or `...` also `ALL_RESULTS` */
+export function compileInto(out: Emitter, to: number, expression: Expression): void {
+  out.within(() => compileValue(out, to, expression));
+}
+
+function compileValue(out: Emitter, to: number, e: Expression): void {
+  switch (e.kind) {
+    case 'constant':
+      return out.emit(make.move(to, out.constant(e.value)));
+    case 'local':
+      return out.emit(
+        (e.variable.isCaptured ? make.readCell : make.move)(to, homeOf(out, e.variable)),
+      );
+    case 'upvalue':
+      return out.emit(make.readUpvalue(to, out.body.upvalues.indexOf(e.variable)));
+    case 'global':
+      return out.emit(make.readGlobal(to, e.name), e.line);
+    case 'index': {
+      const [object, key] = [operand(out, e.object), operand(out, e.key)];
+      return out.emit(make.readField(to, object, key, describe(e.object)), e.line);
+    }
+    case 'vararg':
+      return out.emit(make.readVarargs(to));
+    case 'parentheses':
+      return compileValue(out, to, e.inner);
+    case 'function':
+      return compileClosure(out, to, e.body);
+    case 'table':
+      return compileTable(out, to, e.fields);
+    case 'call':
+      return compileCall(out, e, (callee, args, what) => make.invoke(to, callee, args, what));
+    case 'unary':
+      return out.emit(unary(to, e.operator, operand(out, e.operand), describe(e.operand)), e.line);
+    case 'binary':
+      return compileChain(out, to, e);
+    default:
+      return unreachable(e);
+  }
+}
+
+function unary(to: number, operator: string, from: number, what: string): Instruction {
+  if (operator === 'not') return make.not(to, from);
+  if (operator === '#') return make.length(to, from, what);
+  return make.arithmetic(to, '__unm', [from, from], [what, what]);
+}
+
+/** `a + b + c + …` leans to the left as far as it is long, so it is walked in a loop. */
+function compileChain(out: Emitter, to: number, last: Binary): void {
+  const chain = [last];
+  for (let link = last.left; link.kind === 'binary'; link = link.left) chain.push(link);
+  let left = operand(out, (chain.at(-1) as Binary).left);
+  for (const link of chain.toReversed()) {
+    out.within(() => compileLink(out, to, left, link));
+    left = to;
+  }
+}
+
+function compileLink(out: Emitter, to: number, left: number, link: Binary): void {
+  const { operator, right, line } = link;
+  if (operator !== 'and' && operator !== 'or') {
+    const names = [describe(link.left), describe(right)] as const;
+    return out.emit(binary(to, operator, left, operand(out, right), names), line);
+  }
+  const end: Label = { pc: 0 };
+  if (left !== to) out.emit(make.move(to, left));
+  out.emit(make.jumpIf(to, operator === 'or', end));
+  compileInto(out, to, right);
+  out.place(end);
+}
+
+function binary(to: number, operator: string, a: number, b: number, names: Names): Instruction {
+  const event = EVENTS[operator];
+  if (event !== undefined) return make.arithmetic(to, event, [a, b], names);
+  if (operator === '..') return make.join(to, a, b, names);
+  if (operator.startsWith('<')) return make.order(to, a, b, operator === '<=');
+  if (operator.startsWith('>')) return make.order(to, b, a, operator === '>=');
+  return make.equality(to, a, b, operator === '==');
+}
+
+export function compileCall(
+  out: Emitter,
+  { callee, method, args, line }: Call,
+  invoke: (callee: number, args: List, what: string) => Instruction,
+): void {
+  const first = operand(out, callee);
+  const target = method === null ? first : out.take();
+  if (method !== null)
+    out.emit(make.readField(target, first, out.constant(method), describe(callee)), line);
+  const list = compileList(out, args);
+  const name = method ?? nameOf(callee)?.[1];
+  if (name !== undefined) out.nameCall({ name, isMethod: method !== null });
+  if (method === null) return out.emit(invoke(target, list, describe(callee)), line);
+  const withSelf = { ...list, registers: [first, ...list.registers] };
+  out.emit(invoke(target, withSelf, `method '${method}'`), line);
+}
+
+function compileClosure(out: Emitter, to: number, body: FunctionBody): void {
+  const cells = body.upvalues.map(
+    (variable) => out.homes.get(variable) ?? ~out.body.upvalues.indexOf(variable),
+  );
+  out.emit(make.makeFunction(to, out.compile(body), cells));
+}
+
+/** A constructor's sizes are kept with four significant bits, rounded up. Source: lobject.c, luaO_int2fb. */
+function roundedSize(size: number): number {
+  let [digits, shift] = [size, 0];
+  for (; digits >= 16; shift++) digits = (digits + 1) >> 1;
+  return digits << shift;
+}
+
+function compileTable(out: Emitter, to: number, fields: readonly Field[]): void {
+  const last = fields.at(-1);
+  const open = last?.key === null && isOpen(last.value) ? last : null;
+  const named = fields.filter(({ key }) => key !== null).length;
+  const items = fields.length - named - (open === null ? 0 : 1);
+  out.emit(make.makeTable(to, roundedSize(items), roundedSize(named)));
+  for (let at = 0, stored = 0; at < fields.length; stored += ITEMS_AT_ONCE) {
+    out.within(() => {
+      const registers: number[] = [];
+      while (at < fields.length && registers.length < ITEMS_AT_ONCE) {
+        const field = fields[at++] as Field;
+        if (field === open) compileInto(out, ALL_RESULTS, field.value);
+        else if (field.key === null) registers.push(operand(out, field.value));
+        else compileField(out, to, field.key, field);
+      }
+      const list = { registers, isOpen: open !== null && at === fields.length };
+      if (list.isOpen || registers.length > 0) out.emit(make.fillTable(to, stored, list));
+    });
+  }
+}
+
+function compileField(out: Emitter, table: number, key: Expression, field: Field): void {
+  out.within(() =>
+    out.emit(make.writeField(table, operand(out, key), operand(out, field.value), ''), field.line),
+  );
+}

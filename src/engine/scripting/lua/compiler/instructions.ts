@@ -1,0 +1,277 @@
+/**
+ * The instructions: each function here makes one, for given registers. `to` is the register of the result. They do the
+ * usual case themselves and leave the rest to `operators.ts`.
+ */
+import { call, callNested, leave } from '../calls.ts';
+import { allocate, Bytes, meter } from '../meter.ts';
+import { toNumber } from '../numbers.ts';
+import {
+  ARITHMETIC,
+  assign,
+  calculate,
+  concatenate,
+  equal,
+  index,
+  less,
+  measure,
+  type ArithmeticEvent,
+  type Names,
+} from '../operators.ts';
+import { listOf, newTable, rawGet, rawSet, resize } from '../table.ts';
+import {
+  ALL_RESULTS,
+  Cell,
+  isTrue,
+  LuaFunction,
+  LuaTable,
+  newFunction,
+  runError,
+  type Frame,
+  type Instruction,
+  type Proto,
+  type Value,
+} from '../values.ts';
+
+/** The place that a jump goes to; known when the function is complete. */
+export interface Label {
+  pc: number;
+}
+
+/** Values in registers, and perhaps behind them all results of the instruction before. */
+export interface List {
+  readonly registers: readonly number[];
+  readonly isOpen: boolean;
+}
+
+function gather(r: Value[], frame: Frame, { registers, isOpen }: List): Value[] {
+  const values: Value[] = [];
+  for (let at = 0; at < registers.length; at++) values.push(r[registers[at] as number]);
+  if (!isOpen) return values;
+  meter.left -= frame.results.length;
+  return values.concat(frame.results);
+}
+
+/** The register of a captured variable holds its cell. */
+const cellIn = (r: Value[], register: number): Cell => r[register] as unknown as Cell;
+
+export function move(to: number, from: number): Instruction {
+  return (r) => (r[to] = r[from]);
+}
+
+export function makeCell(register: number): Instruction {
+  return (r) => (r[register] = new Cell(r[register]) as unknown as Value);
+}
+
+export function readCell(to: number, cell: number): Instruction {
+  return (r) => (r[to] = cellIn(r, cell).value);
+}
+
+export function writeCell(cell: number, from: number): Instruction {
+  return (r) => (cellIn(r, cell).value = r[from]);
+}
+
+export function readUpvalue(to: number, upvalue: number): Instruction {
+  return (r, frame) => (r[to] = (frame.upvalues[upvalue] as Cell).value);
+}
+
+export function writeUpvalue(upvalue: number, from: number): Instruction {
+  return (r, frame) => ((frame.upvalues[upvalue] as Cell).value = r[from]);
+}
+
+export function readGlobal(to: number, name: string): Instruction {
+  return (_r, _frame, m) => index(m, to, m.globals, name, '');
+}
+
+export function writeGlobal(name: string, from: number): Instruction {
+  return (r, _frame, m) => assign(m, m.globals, name, r[from], '');
+}
+
+export function readField(to: number, object: number, key: number, what: string): Instruction {
+  return (r, _frame, m) => {
+    const table = r[object];
+    if (table instanceof LuaTable && table.meta === null) r[to] = rawGet(table, r[key]);
+    else index(m, to, table, r[key], what);
+  };
+}
+
+export function writeField(object: number, key: number, from: number, what: string): Instruction {
+  return (r, _frame, m) => assign(m, r[object], r[key], r[from], what);
+}
+
+export function makeTable(to: number, items: number, fields: number): Instruction {
+  return (r) => (r[to] = newTable(items, fields));
+}
+
+/** Items of a constructor, behind the first `before`. */
+export function fillTable(register: number, before: number, list: List): Instruction {
+  return (r, frame) => {
+    const table = r[register] as LuaTable;
+    const items = gather(r, frame, list);
+    const last = before + items.length;
+    if (last > table.array.length) resize(table, last, table.keys.length);
+    for (let at = 0; at < items.length; at++) table.array[before + at] = items[at];
+  };
+}
+
+export function makeArg(to: number): Instruction {
+  return (r, { varargs }) => {
+    const table = listOf([...varargs]);
+    rawSet(table, 'n', varargs.length);
+    r[to] = table;
+  };
+}
+
+/** @param cells for each upvalue the register of its cell, or the complement of its number among the frame's own */
+export function makeFunction(to: number, proto: Proto, cells: readonly number[]): Instruction {
+  return (r, { upvalues }) => {
+    const captured = cells.map((at) => (at < 0 ? (upvalues[~at] as Cell) : cellIn(r, at)));
+    r[to] = newFunction(proto, captured);
+  };
+}
+
+export function arithmetic(
+  to: number,
+  event: ArithmeticEvent,
+  [left, right]: readonly [number, number],
+  names: Names,
+): Instruction {
+  const operate = ARITHMETIC[event];
+  return (r, _frame, m) => {
+    const a = r[left];
+    const b = r[right];
+    if (typeof a !== 'number' || typeof b !== 'number') calculate(m, to, event, [a, b], names);
+    else r[to] = event === '__add' ? a + b : operate(a, b);
+  };
+}
+
+export function join(to: number, left: number, right: number, names: Names): Instruction {
+  return (r, _frame, m) => concatenate(m, to, r[left], r[right], names);
+}
+
+export function equality(to: number, left: number, right: number, wanted: boolean): Instruction {
+  return (r, _frame, m) => equal(m, to, r[left], r[right], wanted);
+}
+
+export function order(to: number, left: number, right: number, orEqual: boolean): Instruction {
+  return (r, _frame, m) => {
+    const a = r[left];
+    const b = r[right];
+    if (typeof a !== 'number' || typeof b !== 'number') less(m, to, a, b, orEqual);
+    else r[to] = orEqual ? a <= b : a < b;
+  };
+}
+
+export function not(to: number, from: number): Instruction {
+  return (r) => (r[to] = !isTrue(r[from]));
+}
+
+export function length(to: number, from: number, what: string): Instruction {
+  return (r) => (r[to] = measure(r[from], what));
+}
+
+export function jump(label: Label): Instruction {
+  return (_r, frame) => (frame.pc = label.pc);
+}
+
+export function jumpIf(register: number, truth: boolean, label: Label): Instruction {
+  return (r, frame) => {
+    if (isTrue(r[register]) === truth) frame.pc = label.pc;
+  };
+}
+
+/** Steps that `spin` takes at once. */
+const SPIN_STEPS = 250_000;
+
+/** `while true do end`: its time passes without the work. */
+export const spin: Instruction = (_r, frame) => {
+  frame.pc--;
+  meter.left -= SPIN_STEPS;
+};
+
+/** Steps that a call takes beside its instruction. */
+const CALL_STEPS = 4;
+
+/** @param to a register, or `ALL_RESULTS` */
+export function invoke(to: number, callee: number, args: List, what: string): Instruction {
+  return (r, frame, m) => {
+    frame.into = to;
+    meter.left -= CALL_STEPS;
+    call(m, r[callee], gather(r, frame, args), frame.nesting, what);
+  };
+}
+
+/** A function in Lua takes the caller's place; any other is called as usual, and a return follows. */
+export function invokeLast(callee: number, args: List, what: string): Instruction {
+  const usual = invoke(ALL_RESULTS, callee, args, what);
+  return (r, frame, m) => {
+    const next = r[callee];
+    if (!(next instanceof LuaFunction) || typeof next.code === 'function')
+      return usual(r, frame, m);
+    m.frame = frame.caller as Frame;
+    call(m, next, gather(r, frame, args), frame.nesting, what);
+    m.frame.tailCalls = frame.tailCalls + 1;
+  };
+}
+
+export function giveBack(list: List): Instruction {
+  return (r, frame, m) => {
+    const results = gather(r, frame, list);
+    if (list.isOpen) allocate(results.length * Bytes.item);
+    leave(m, results);
+  };
+}
+
+/** @param to a register, or `ALL_RESULTS` */
+export function readVarargs(to: number): Instruction {
+  if (to === ALL_RESULTS) return (_r, frame) => (frame.results = frame.varargs);
+  return (r, frame) => (r[to] = frame.varargs[0]);
+}
+
+export function spread(registers: readonly number[]): Instruction {
+  return (r, { results }) => {
+    for (let at = 0; at < registers.length; at++) r[registers[at] as number] = results[at];
+  };
+}
+
+/** The three registers that a `for` has for itself. */
+export type Controls = readonly [number, number, number];
+
+export function beginCount(controls: Controls, test: Label): Instruction {
+  const [counter, , step] = controls;
+  return (r, frame) => {
+    for (const [at, register] of controls.entries()) {
+      r[register] = toNumber(r[register]);
+      if (r[register] === undefined)
+        throw runError(`'for' ${['initial value', 'limit', 'step'][at]} must be a number`);
+    }
+    (r[counter] as number) -= r[step] as number;
+    frame.pc = test.pc;
+  };
+}
+
+export function count(to: number, [counter, limit, step]: Controls, body: Label): Instruction {
+  return (r, frame) => {
+    const by = r[step] as number;
+    const next = (r[counter] as number) + by;
+    if (!(by > 0 ? next <= (r[limit] as number) : (r[limit] as number) <= next)) return;
+    r[counter] = r[to] = next;
+    frame.pc = body.pc;
+  };
+}
+
+export function askIterator([iterator, state, control]: Controls): Instruction {
+  return (r, _frame, m) => {
+    meter.left -= CALL_STEPS;
+    callNested(m, r[iterator], [r[state], r[control]], ALL_RESULTS);
+  };
+}
+
+export function iterate(registers: readonly number[], control: number, body: Label): Instruction {
+  const take = spread(registers);
+  return (r, frame, m) => {
+    if (frame.results[0] === undefined) return;
+    r[control] = frame.results[0];
+    take(r, frame, m);
+    frame.pc = body.pc;
+  };
+}

@@ -1,0 +1,85 @@
+/** Arguments of library functions, counted from 1 as their messages do. Source: Lua 5.1.5, lauxlib.c. */
+import { cString } from '../../../../base/cString.ts';
+import { toLong, toNumber, toText } from '../numbers.ts';
+import { callerOf, libraryError } from '../positions.ts';
+import { newTable, rawSet } from '../table.ts';
+import { LuaFunction, LuaTable, typeName } from '../values.ts';
+import type { LuaError, Machine, Native, Value } from '../values.ts';
+
+/** LUAI_MAXCSTACK: values that one library function can hold, its arguments included. */
+export const STACK_MAX = 8000;
+
+export function argumentError(m: Machine, at: number, problem: string): LuaError {
+  const caller = callerOf(m);
+  const { name = '?', isMethod = false } = caller?.proto.callNames.get(caller.pc - 1) ?? {};
+  if (isMethod && at === 1) return libraryError(m, `calling '${name}' on bad self (${problem})`);
+  return libraryError(m, `bad argument #${isMethod ? at - 1 : at} to '${name}' (${problem})`);
+}
+
+function wrongType(m: Machine, args: Value[], at: number, wanted: string): never {
+  const got = at > args.length ? 'no value' : typeName(args[at - 1]);
+  throw argumentError(m, at, `${wanted} expected, got ${got}`);
+}
+
+export function anyAt(m: Machine, args: Value[], at: number): Value {
+  if (at > args.length) throw argumentError(m, at, 'value expected');
+  return args[at - 1];
+}
+
+/** @param absent what nil stands for; left out: nil is refused */
+export function textAt(m: Machine, args: Value[], at: number, absent?: string): string {
+  const value = args[at - 1];
+  return (value === undefined ? absent : toText(value)) ?? wrongType(m, args, at, 'string');
+}
+
+export function numberAt(m: Machine, args: Value[], at: number, absent?: number): number {
+  const value = args[at - 1];
+  return (value === undefined ? absent : toNumber(value)) ?? wrongType(m, args, at, 'number');
+}
+
+/** As a `long`. */
+export function longAt(m: Machine, args: Value[], at: number, absent?: number): number {
+  return toLong(numberAt(m, args, at, absent));
+}
+
+/** As an `int`: the lower 32 bits of that. */
+export function intAt(m: Machine, args: Value[], at: number, absent?: number): number {
+  return longAt(m, args, at, absent) | 0;
+}
+
+export function tableAt(m: Machine, args: Value[], at: number): LuaTable {
+  const value = args[at - 1];
+  return value instanceof LuaTable ? value : wrongType(m, args, at, 'table');
+}
+
+export function functionAt(m: Machine, args: Value[], at: number): LuaFunction {
+  const value = args[at - 1];
+  return value instanceof LuaFunction ? value : wrongType(m, args, at, 'function');
+}
+
+/** @returns the place of the word among the options */
+export function optionAt(
+  m: Machine,
+  args: Value[],
+  at: number,
+  options: readonly string[],
+  absent?: string,
+): number {
+  const word = cString(textAt(m, args, at, absent));
+  if (!options.includes(word)) throw argumentError(m, at, `invalid option '${word}'`);
+  return options.indexOf(word);
+}
+
+export type Members = Readonly<Record<string, Native | Value>>;
+
+/** Adds members in this order, which decides that of `pairs`. */
+export function addMembers(table: LuaTable, members: Members): LuaTable {
+  for (const [name, member] of Object.entries(members))
+    rawSet(table, name, typeof member === 'function' ? new LuaFunction(member) : member);
+  return table;
+}
+
+/** A table with room for just these functions. Source: lauxlib.c, luaL_register. */
+export function library(functions: Members): LuaTable {
+  return addMembers(newTable(0, Object.keys(functions).length), functions);
+}

@@ -1,0 +1,173 @@
+/** The library `cmsgpack`: MessagePack. Source: redis 7.0.15, deps/lua/src/lua_cmsgpack.c. */
+import { counted, spend } from '../meter.ts';
+import { libraryError } from '../positions.ts';
+import { entriesOf, listOf, newTable, rawGet, rawSet } from '../table.ts';
+import { LuaTable, type Machine, type Value } from '../values.ts';
+import { addMembers, argumentError, longAt, STACK_MAX, textAt } from './arguments.ts';
+import { floatBytes, readFloat, readWhole, wholeBytes } from './binary.ts';
+
+/** LUACMSGPACK_MAX_NESTING: tables deeper than this become nil. */
+const NESTING_MAX = 16;
+const VALUE_STEPS = 10;
+
+/** First bytes. Those of a family follow each other, each with twice as many bytes behind it. */
+const Mark = {
+  smallMap: 0x80,
+  smallArray: 0x90,
+  smallText: 0xa0,
+  nil: 0xc0,
+  false: 0xc2,
+  true: 0xc3,
+  float32: 0xca,
+  float64: 0xcb,
+  unsigned8: 0xcc,
+  signed8: 0xd0,
+  text8: 0xd9,
+  array16: 0xdc,
+  map16: 0xde,
+  smallNegative: 0xe0,
+} as const;
+
+const byte = String.fromCharCode;
+
+/** The shortest of a family that holds the number. @param firstSize bytes behind its first mark */
+function marked(firstMark: number, firstSize: number, value: number): string {
+  let [mark, size] = [firstMark, firstSize];
+  const fits = (): boolean => (value < 0 ? -value <= 2 ** (8 * size - 1) : value < 2 ** (8 * size));
+  for (; !fits(); size *= 2) mark++;
+  return byte(mark) + wholeBytes(BigInt(value), size);
+}
+
+function packNumber(value: number): string {
+  if (Number.isInteger(value) && value >= -(2 ** 63) && value < 2 ** 63) {
+    if (value >= -32 && value < 128) return byte(value & 255);
+    return marked(value < 0 ? Mark.signed8 : Mark.unsigned8, 1, value);
+  }
+  if (Math.fround(value) === value) return byte(Mark.float32) + floatBytes(value, 4);
+  return byte(Mark.float64) + floatBytes(value, 8);
+}
+
+function packTable(table: LuaTable, level: number): string {
+  const entries = entriesOf(table);
+  const { length } = entries;
+  const isList = entries.every(
+    ([key]) => typeof key === 'number' && Number.isInteger(key) && key >= 1 && key <= length,
+  );
+  const [small, large] = isList ? [Mark.smallArray, Mark.array16] : [Mark.smallMap, Mark.map16];
+  const items = isList ? entries.map((_, at) => rawGet(table, at + 1)) : entries.flat();
+  const head = length < 16 ? byte(small + length) : marked(large, 2, length);
+  return head + items.map((item) => packValue(item, level + 1)).join('');
+}
+
+function packValue(value: Value, level: number): string {
+  spend(VALUE_STEPS);
+  if (typeof value === 'number') return counted(packNumber(value));
+  if (typeof value === 'boolean') return byte(value ? Mark.true : Mark.false);
+  if (value instanceof LuaTable && level < NESTING_MAX) return counted(packTable(value, level));
+  if (typeof value !== 'string') return byte(Mark.nil);
+  const { length } = counted(value);
+  return (length < 32 ? byte(Mark.smallText + length) : marked(Mark.text8, 1, length)) + value;
+}
+
+function pack(args: Value[], m: Machine): Value[] {
+  if (args.length === 0) throw argumentError(m, 0, 'MessagePack pack needs input.');
+  if (2 * args.length > STACK_MAX)
+    throw argumentError(m, 0, 'Too many arguments for MessagePack pack.');
+  return [args.map((value) => packValue(value, 0)).join('')];
+}
+
+class Unpacker {
+  at: number;
+  private readonly m: Machine;
+  private readonly bytes: string;
+
+  constructor(m: Machine, bytes: string, at: number) {
+    this.m = m;
+    this.bytes = bytes;
+    this.at = at;
+  }
+
+  /** @param held values that Lua's stack would hold by now */
+  value(held: number): Value {
+    const mark = this.take(1).charCodeAt(0);
+    spend(VALUE_STEPS);
+    if (held >= STACK_MAX) {
+      const advice = 'too many return values at once; use unpack_one or unpack_limit instead.';
+      throw libraryError(this.m, `stack overflow (${advice})`);
+    }
+    if (mark < Mark.smallMap) return mark;
+    if (mark < Mark.smallArray) return this.map(mark - Mark.smallMap, held);
+    if (mark < Mark.smallText) return this.list(mark - Mark.smallArray, held);
+    if (mark < Mark.nil) return counted(this.take(mark - Mark.smallText));
+    if (mark >= Mark.smallNegative) return mark - 256;
+    if (mark >= Mark.map16) return this.map(this.whole(2 << (mark - Mark.map16)), held);
+    if (mark >= Mark.array16) return this.list(this.whole(2 << (mark - Mark.array16)), held);
+    if (mark >= Mark.text8) return counted(this.take(this.whole(1 << (mark - Mark.text8))));
+    return this.scalar(mark);
+  }
+
+  private scalar(mark: number): Value {
+    if (mark === Mark.nil) return undefined;
+    if (mark === Mark.false || mark === Mark.true) return mark === Mark.true;
+    if (mark < Mark.float32 || mark > Mark.signed8 + 3)
+      throw libraryError(this.m, 'Bad data format in input.');
+    if (mark <= Mark.float64) return readFloat(this.take(4 << (mark - Mark.float32)));
+    const size = 1 << (mark & 3);
+    return readWhole(this.take(size), mark >= Mark.signed8 || size === 8);
+  }
+
+  private take(size: number): string {
+    if (this.at + size > this.bytes.length) throw libraryError(this.m, 'Missing bytes in input.');
+    return this.bytes.slice(this.at, (this.at += size));
+  }
+
+  private whole(size: number): number {
+    return readWhole(this.take(size), false);
+  }
+
+  private list(length: number, held: number): LuaTable {
+    const items: Value[] = [];
+    while (items.length < length) items.push(this.value(held + 2));
+    if (!items.includes(undefined)) return listOf(items);
+    const table = newTable();
+    for (const [at, item] of items.entries()) rawSet(table, at + 1, item);
+    return table;
+  }
+
+  private map(length: number, held: number): LuaTable {
+    const table = newTable();
+    for (let left = length; left > 0; left--)
+      rawSet(table, this.value(held + 1), this.value(held + 2));
+    return table;
+  }
+}
+
+/** With neither a limit nor an offset: all values. Otherwise the offset of the rest comes first; -1 = there is none. */
+function unpack(args: Value[], m: Machine, limit: number, offset: number): Value[] {
+  const bytes = textAt(m, args, 1);
+  const { length } = bytes;
+  if (offset < 0 || limit < 0)
+    throw libraryError(
+      m,
+      `Invalid request to unpack with offset of ${offset | 0} and limit of ${length}.`,
+    );
+  if (offset > length)
+    throw libraryError(m, `Start offset ${offset | 0} greater than input length ${length}.`);
+  const isAll = limit === 0 && offset === 0;
+  const unpacker = new Unpacker(m, bytes, offset);
+  const values: Value[] = [];
+  while (unpacker.at < length && (isAll || values.length < limit))
+    values.push(unpacker.value(1 + values.length));
+  return isAll ? values : [unpacker.at === length ? -1 : unpacker.at, ...values];
+}
+
+export const CMSGPACK = addMembers(newTable(), {
+  pack,
+  unpack: (args, m) => unpack(args, m, 0, 0),
+  unpack_one: (args, m) => unpack(args, m, 1, longAt(m, args, 2, 0)),
+  unpack_limit: (args, m) => unpack(args, m, longAt(m, args, 2), longAt(m, args, 3, 0)),
+  _NAME: 'cmsgpack',
+  _VERSION: 'lua-cmsgpack 0.4.0',
+  _COPYRIGHT: 'Copyright (C) 2012, Salvatore Sanfilippo',
+  _DESCRIPTION: 'MessagePack C implementation for Lua',
+});

@@ -1,0 +1,94 @@
+/** Coroutines: each has frames of its own, and the machine changes between them. Source: Lua 5.1.5, lbaselib.c. */
+import { deliver, enterSteps, leave, NESTING_MAX, stepsOf } from '../calls.ts';
+import { allocate, Bytes } from '../meter.ts';
+import { toText } from '../numbers.ts';
+import { positionOf } from '../positions.ts';
+import { callFirst } from '../run.ts';
+import { Cell, Frame, LuaError, LuaFunction, newFunction, runError, Thread } from '../values.ts';
+import type { Machine, Native, Proto, Value } from '../values.ts';
+import { argumentError, library } from './arguments.ts';
+
+/** The running coroutine stops, and who resumed it gets these results. */
+function handBack(m: Machine, status: 'suspended' | 'dead', results: Value[]): null {
+  const { thread } = m;
+  thread.frame = m.frame;
+  thread.status = status;
+  m.thread = thread.resumer as Thread;
+  thread.resumer = null;
+  m.thread.status = 'running';
+  m.frame = m.thread.frame;
+  m.frame.results = results;
+  return null;
+}
+
+const BODY = stepsOf(
+  [
+    callFirst,
+    (_r, { results }, m) => handBack(m, 'dead', [true, ...results]),
+    (_r, { results }, m) => handBack(m, 'dead', [false, results[0]]),
+  ],
+  2,
+);
+
+const RESUMING = stepsOf([(_r, { results }, m) => leave(m, results)]);
+
+const UNWRAPPING = stepsOf([
+  (_r, { results: [isFine, ...values], caller }, m) => {
+    if (isFine === true) return leave(m, values);
+    const text = toText(values[0]);
+    throw new LuaError(text === undefined ? values[0] : positionOf(caller) + text);
+  },
+]);
+
+/** @param after takes the coroutine's answer: whether all is well, and its values */
+function resume(m: Machine, thread: Thread, args: Value[], after: Proto): null {
+  enterSteps(m, after, []);
+  const nesting = m.thread.nesting + m.frame.nesting + 1;
+  if (thread.status !== 'suspended' || nesting > NESTING_MAX) {
+    const isDeep = thread.status === 'suspended';
+    m.frame.results = [
+      false,
+      isDeep ? 'C stack overflow' : `cannot resume ${thread.status} coroutine`,
+    ];
+    return null;
+  }
+  m.thread.frame = m.frame;
+  m.thread.status = 'normal';
+  thread.resumer = m.thread;
+  thread.status = 'running';
+  thread.nesting = nesting;
+  m.thread = thread;
+  m.frame = thread.frame;
+  deliver(m.frame, args);
+  return null;
+}
+
+function create([body]: Value[], m: Machine): Thread {
+  if (!(body instanceof LuaFunction) || typeof body.code === 'function')
+    throw argumentError(m, 1, 'Lua function expected');
+  allocate(2 * Bytes.object);
+  return new Thread(new Frame(BODY, [body], null));
+}
+
+function threadIn([thread]: Value[], m: Machine): Thread {
+  if (thread instanceof Thread) return thread;
+  throw argumentError(m, 1, 'coroutine expected');
+}
+
+function giveWay(args: Value[], m: Machine): null {
+  if (m.thread.resumer === null || m.nativeNesting > 0)
+    throw runError('attempt to yield across metamethod/C-call boundary');
+  return handBack(m, 'suspended', [true, ...args]);
+}
+
+const wrapped: Native = (args, m, { upvalues }) =>
+  resume(m, upvalues[0]?.value as Thread, args, UNWRAPPING);
+
+export const COROUTINE = library({
+  create: (args, m) => [create(args, m)],
+  resume: (args, m) => resume(m, threadIn(args, m), args.slice(1), RESUMING),
+  running: (_args, { thread }) => [thread.resumer === null ? undefined : thread],
+  status: (args, m) => [threadIn(args, m).status],
+  wrap: (args, m) => [newFunction(wrapped, [new Cell(create(args, m))])],
+  yield: giveWay,
+});

@@ -1,0 +1,100 @@
+/** `cjson.encode`. Source: redis 7.0.15, deps/lua/src/lua_cjson.c. */
+import { counted, spend } from '../meter.ts';
+import { isNegative, numberText, printGeneral } from '../numbers.ts';
+import { libraryError } from '../positions.ts';
+import { entriesOf, rawGet } from '../table.ts';
+import { LuaTable, typeName, type LuaError, type Machine, type Value } from '../values.ts';
+
+export interface EncodeSettings {
+  /** Whether a list with too many holes is written as an object; and what is too many. */
+  readonly convertsSparse: number;
+  readonly sparseRatio: number;
+  readonly sparseSafe: number;
+  readonly encodeDepth: number;
+  readonly precision: number;
+  /** NaN and infinities: 0 are refused, 1 are written, 2 become null. */
+  readonly encodesInvalid: number;
+}
+
+const VALUE_STEPS = 10;
+const ESCAPED = /[^ !#-.0-[\]-~\x80-\xff]/g;
+
+function quoted(text: string): string {
+  spend(text.length >> 2);
+  const escaped = counted(text).replace(ESCAPED, (sign) => {
+    if (sign === '/') return '\\/';
+    return counted(sign === '\x7f' ? '\\u007f' : JSON.stringify(sign).slice(1, -1));
+  });
+  return `"${escaped}"`;
+}
+
+export class JsonEncoder {
+  private readonly m: Machine;
+  private readonly settings: EncodeSettings;
+
+  constructor(m: Machine, settings: EncodeSettings) {
+    this.m = m;
+    this.settings = settings;
+  }
+
+  /** @param depth tables around it */
+  value(value: Value, depth: number): string {
+    spend(VALUE_STEPS);
+    if (typeof value === 'string') return quoted(value);
+    if (typeof value === 'number') return counted(this.number(value));
+    if (value instanceof LuaTable) return this.table(value, depth + 1);
+    if (value === undefined || value === null) return counted('null');
+    if (typeof value === 'boolean') return counted(String(value));
+    throw this.refusal(value, 'type not supported');
+  }
+
+  private refusal(value: Value, reason: string): LuaError {
+    return libraryError(this.m, `Cannot serialise ${typeName(value)}: ${reason}`);
+  }
+
+  private number(value: number): string {
+    const { encodesInvalid, precision } = this.settings;
+    if (!Number.isFinite(value)) {
+      if (encodesInvalid === 0) throw this.refusal(value, 'must not be NaN or Inf');
+      if (encodesInvalid === 2) return 'null';
+      if (Number.isNaN(value)) return 'nan';
+    }
+    if (precision === 14) return numberText(value);
+    return (isNegative(value) ? '-' : '') + printGeneral(Math.abs(value), precision);
+  }
+
+  private table(table: LuaTable, depth: number): string {
+    if (depth > this.settings.encodeDepth)
+      throw libraryError(this.m, `Cannot serialise, excessive nesting (${depth})`);
+    const entries = entriesOf(table);
+    const length = this.listLength(entries);
+    let text = counted('');
+    for (let at = 1; at <= length; at++)
+      text += (at > 1 ? ',' : '') + this.value(rawGet(table, at), depth);
+    if (length > 0) return `[${text}]`;
+    for (const [key, value] of entries)
+      text += `${text === '' ? '' : ','}${this.key(key)}:${this.value(value, depth)}`;
+    return `{${text}}`;
+  }
+
+  private key(key: Value): string {
+    if (typeof key === 'string') return quoted(key);
+    if (typeof key === 'number') return `"${this.number(key)}"`;
+    throw this.refusal(key, 'table key must be a number or string');
+  }
+
+  /** 0 = it is written as an object. */
+  private listLength(entries: readonly [Value, Value][]): number {
+    const { convertsSparse, sparseRatio, sparseSafe } = this.settings;
+    let last = 0;
+    for (const [key] of entries) {
+      if (typeof key !== 'number' || Math.floor(key) !== key || key < 1) return 0;
+      // As an `int`: a key beyond its range makes it negative.
+      if (key > last) last = key < 2 ** 31 ? key : -1;
+    }
+    if (sparseRatio === 0 || last <= entries.length * sparseRatio || last <= sparseSafe)
+      return Math.max(0, last);
+    if (convertsSparse === 1) return 0;
+    throw libraryError(this.m, 'Cannot serialise table: excessively sparse array');
+  }
+}

@@ -1,0 +1,45 @@
+/** Chunks that a script compiles itself. Redis reads every chunk as text, so bytecode is a mistake of syntax. */
+import { callNested, enterSteps, leave, stepsOf } from '../calls.ts';
+import { compile } from '../compiler/compile.ts';
+import { counted, spend } from '../meter.ts';
+import { toText } from '../numbers.ts';
+import { libraryError } from '../positions.ts';
+import { LuaError, newFunction, type Machine, type Value } from '../values.ts';
+import { functionAt, textAt } from './arguments.ts';
+
+/** Steps that compiling takes, beside those for each byte. */
+const COMPILE_STEPS = 500;
+
+function loaded(text: string, source: string): Value[] {
+  spend(COMPILE_STEPS + 10 * text.length);
+  try {
+    return [newFunction(compile(text, source), [])];
+  } catch (thrown) {
+    if (thrown instanceof LuaError) return [undefined, thrown.value];
+    throw thrown;
+  }
+}
+
+export function loadstring(args: Value[], m: Machine): Value[] {
+  const text = textAt(m, args, 1);
+  return loaded(text, textAt(m, args, 2, text));
+}
+
+/** Registers: the latest piece, the reader, the chunk's name, the text so far. */
+const READING = stepsOf([
+  (r, _frame, m) => callNested(m, r[1], [], 0),
+  (r, frame, m) => {
+    const piece = r[0] === undefined ? '' : toText(r[0]);
+    if (piece === undefined)
+      return leave(m, [undefined, libraryError(m, 'reader function must return a string').value]);
+    if (piece === '') return leave(m, loaded(r[3] as string, r[2] as string));
+    r[3] = (r[3] as string) + counted(piece);
+    frame.pc = 0;
+  },
+]);
+
+/** Differs from Redis: an error of the reader is raised, not returned. */
+export function load(args: Value[], m: Machine): null {
+  const source = textAt(m, args, 2, '=(load)');
+  return enterSteps(m, READING, [undefined, functionAt(m, args, 1), source, '']);
+}

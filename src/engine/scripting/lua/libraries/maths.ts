@@ -1,0 +1,85 @@
+/** The library `math`; Redis brings its own random numbers. Source: Lua 5.1.5, lmathlib.c. */
+import { cosine, sine, sineFrom } from '../../../commands/geo/trigonometry.ts';
+import * as exact from '../elementary.ts';
+import { spend } from '../meter.ts';
+import { computed } from '../numbers.ts';
+import { ARITHMETIC } from '../operators.ts';
+import { LuaFunction, type LuaTable, type Native } from '../values.ts';
+import { addMembers, intAt, library, numberAt } from './arguments.ts';
+
+/** Steps that a function takes which sums a series. */
+const SERIES_STEPS = 12;
+const RADIANS_PER_DEGREE = Math.PI / 180;
+
+function unary(compute: (x: number) => number, steps = SERIES_STEPS): Native {
+  return (args, m) => {
+    const x = numberAt(m, args, 1);
+    spend(steps);
+    return [computed(compute(x), x)];
+  };
+}
+
+function binary(compute: (x: number, y: number) => number): Native {
+  return (args, m) => {
+    // C works out the last argument first, and so complains of it first.
+    const [y, x] = [numberAt(m, args, 2), numberAt(m, args, 1)];
+    spend(SERIES_STEPS);
+    return [computed(compute(x, y), x, y)];
+  };
+}
+
+function extreme(isBetter: (next: number, best: number) => boolean): Native {
+  return (args, m) => {
+    let best = numberAt(m, args, 1);
+    for (let at = 2; at <= args.length; at++) {
+      const next = numberAt(m, args, at);
+      if (isBetter(next, best)) best = next;
+    }
+    return [best];
+  };
+}
+
+const ldexp: Native = (args, m) => {
+  const exponent = intAt(m, args, 2);
+  return [exact.ldexp(numberAt(m, args, 1), exponent)];
+};
+
+const modf: Native = (args, m) => {
+  const x = numberAt(m, args, 1);
+  return [Math.trunc(x), Math.abs(x) === Infinity ? 1 / x : x % 1];
+};
+
+export function mathLibrary(random: Native, randomseed: Native): LuaTable {
+  const fmod = new LuaFunction(binary((x, y) => x % y));
+  const table = library({
+    abs: unary(Math.abs, 1),
+    acos: unary(exact.acos),
+    asin: unary(exact.asin),
+    atan2: binary(exact.atan2),
+    atan: unary((x) => exact.atan2(x, 1)),
+    ceil: unary(Math.ceil, 1),
+    cosh: unary(exact.cosh),
+    cos: unary(cosine),
+    deg: unary((x) => x / RADIANS_PER_DEGREE, 1),
+    exp: unary(exact.exp),
+    floor: unary(Math.floor, 1),
+    fmod,
+    frexp: (args, m) => exact.frexp(numberAt(m, args, 1)),
+    ldexp,
+    log10: unary(exact.log10),
+    log: unary(exact.log),
+    max: extreme((next, best) => next > best),
+    min: extreme((next, best) => next < best),
+    modf,
+    pow: binary(ARITHMETIC.__pow),
+    rad: unary((x) => x * RADIANS_PER_DEGREE, 1),
+    random,
+    randomseed,
+    sinh: unary(exact.sinh),
+    sin: unary((x) => (x === 0 ? x : sine(x))),
+    sqrt: unary(Math.sqrt, 1),
+    tanh: unary(exact.tanh),
+    tan: unary((x) => (x === 0 ? x : exact.quotient(sineFrom(x, 0), sineFrom(x, 1)))),
+  });
+  return addMembers(table, { pi: Math.PI, huge: Infinity, mod: fmod });
+}

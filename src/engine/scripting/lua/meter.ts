@@ -1,0 +1,66 @@
+/**
+ * Counts the work and the memory of the Lua that is running. A machine lends it its own counts for each turn
+ * (`run.ts`), so nothing here has a meaning between events.
+ */
+import { ownCopy } from '../../../base/ownCopy.ts';
+
+/** Objects with a lower number are the libraries' own: read-only, and shared by all machines. */
+export const FIRST_OWN_ID = 1024;
+
+/** Bytes that a machine may hold. Differs from Redis: there only the operating system sets a limit. */
+export const MEMORY_BYTES_MAX = 128 * 1024 * 1024;
+
+/** Steps that one call of a library may take beyond the end of a turn: nothing can interrupt it. */
+const OVERTIME_STEPS_MAX = 100_000_000;
+
+/** Bytes that are copied in the time of one step. */
+const BYTES_PER_STEP = 16;
+
+export const meter = {
+  /** Steps until the turn is over. One is an instruction, or about as much work in a library. */
+  left: Infinity,
+  /** Bytes held when they were last measured, and all that were allocated since. */
+  bytes: 0,
+  /** Number of the latest object. */
+  ids: 0,
+  /** JavaScript has one NaN, C has two. Differs from Redis: all have the sign of the one that was made last. */
+  isNanPositive: false,
+};
+
+/** Ends the process that runs the script; no `pcall` catches it. */
+export class FatalError extends Error {}
+
+export function spend(steps: number): void {
+  meter.left -= steps;
+  if (meter.left < -OVERTIME_STEPS_MAX)
+    throw new FatalError('a script is stuck in one call of a library function');
+}
+
+/** Call it before the memory is taken. Garbage counts until the turn is over, hence the slack. */
+export function allocate(bytes: number): void {
+  meter.bytes += bytes;
+  if (bytes > MEMORY_BYTES_MAX || meter.bytes > 4 * MEMORY_BYTES_MAX) throw outOfMemory();
+  spend(Math.ceil(bytes / BYTES_PER_STEP));
+}
+
+export function outOfMemory(): FatalError {
+  return new FatalError(`a script needs more than ${MEMORY_BYTES_MAX / 1024 / 1024} MB of memory`);
+}
+
+/** About what things take, bytes. */
+export const Bytes = { object: 96, item: 16, node: 56, string: 24 } as const;
+
+/** A string that was just made, counted. */
+export function counted(text: string): string {
+  allocate(Bytes.string + text.length);
+  return text;
+}
+
+/** A part of a longer string would keep all of that alive, unseen by the meter. */
+const SHARED_BYTES_MAX = 1024;
+
+/** Part of a string, counted. */
+export function partOf(text: string, from: number, to: number): string {
+  const part = text.slice(from, to);
+  return counted(text.length > SHARED_BYTES_MAX ? ownCopy(part) : part);
+}

@@ -1,0 +1,107 @@
+/** Numbers to text and back, and to whole numbers, as C does it on x86-64. */
+import { cString } from '../../../base/cString.ts';
+import { readPrefix } from '../../keyspace/parseDouble.ts';
+import { meter, spend } from './meter.ts';
+import type { Value } from './values.ts';
+
+/** Steps that printing or reading a number takes. */
+const CONVERSION_STEPS = 30;
+/** Decimals that JavaScript prints at most; they tell an exact half from a number next to it. */
+const DECIMALS_MAX = 100;
+
+/** `%.14g`, as Lua prints every number. */
+export function numberText(value: number): string {
+  spend(CONVERSION_STEPS);
+  if (Number.isInteger(value) && Math.abs(value) < 1e14 && value !== 0) return String(value);
+  return (isNegative(value) ? '-' : '') + printGeneral(Math.abs(value), 14);
+}
+
+/** Whether its sign bit is set. */
+export function isNegative(value: number): boolean {
+  return Number.isNaN(value) ? !meter.isNanPositive : value < 0 || Object.is(value, -0);
+}
+
+/** `%.Ne` of a finite number without a sign: its N + 1 digits and its exponent. A tie goes to the even digit. */
+function digitsOf(magnitude: number, decimals: number): [digits: string, exponent: number] {
+  let text = magnitude.toExponential(decimals);
+  if (magnitude.toExponential(decimals + 1).includes('5e')) {
+    const exact = magnitude.toExponential(DECIMALS_MAX);
+    const isDown = /^[02468]\.?50*e/.test(exact.slice(decimals === 0 ? 0 : decimals + 1));
+    if (isDown) text = exact.slice(0, decimals + 2) + exact.slice(exact.indexOf('e'));
+  }
+  const [digits = '', exponent] = text.split('e');
+  return [digits.replace('.', ''), Number(exponent)];
+}
+
+function exponentText(exponent: number): string {
+  return `e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
+}
+
+/** `%.Ne` without the sign. @param decimals 0 to 99 */
+export function printExponential(magnitude: number, decimals: number, hasPoint: boolean): string {
+  const [digits, exponent] = digitsOf(magnitude, decimals);
+  const point = decimals > 0 || hasPoint ? '.' : '';
+  return digits.slice(0, 1) + point + digits.slice(1) + exponentText(exponent);
+}
+
+/** `%.Ng` without the sign. @param precision 1 to 99 @param keepsZeros the flag `#` */
+export function printGeneral(magnitude: number, precision: number, keepsZeros = false): string {
+  if (!Number.isFinite(magnitude)) return Number.isNaN(magnitude) ? 'nan' : 'inf';
+  const [digits, exponent] = digitsOf(magnitude, precision - 1);
+  const isPlain = exponent >= -4 && exponent < precision;
+  const padded = isPlain && exponent < 0 ? '0'.repeat(-exponent) + digits : digits;
+  const point = isPlain && exponent > 0 ? exponent + 1 : 1;
+  const text = `${padded.slice(0, point)}.${padded.slice(point)}`;
+  return (keepsZeros ? text : text.replace(/\.?0*$/, '')) + (isPlain ? '' : exponentText(exponent));
+}
+
+const WHOLE = /^-?\d{1,15}$/;
+const FIRST_WORD = /^[ \t-\r]*([^ \t-\r]+)[ \t-\r]*$/;
+
+/** `strtod`: the number at the beginning of a text, and its length; 0 = there is none. */
+export function readNumber(text: string): { readonly value: number; readonly length: number } {
+  const found = readPrefix(text);
+  if (Number.isNaN(found.value)) meter.isNanPositive = !text.startsWith('-');
+  return found;
+}
+
+/** Source: Lua 5.1.5, lobject.c, luaO_str2d. */
+export function parseNumber(text: string): number | undefined {
+  spend(CONVERSION_STEPS + text.length);
+  if (WHOLE.test(text)) return Number(text);
+  const word = FIRST_WORD.exec(cString(text))?.[1];
+  if (word === undefined) return undefined;
+  const { value, length } = readNumber(word);
+  return length === word.length ? value : undefined;
+}
+
+/** A number, or a string that is one. */
+export function toNumber(value: Value): number | undefined {
+  if (typeof value === 'number') return value;
+  return typeof value === 'string' ? parseNumber(value) : undefined;
+}
+
+/** A string, or a number as one. */
+export function toText(value: Value): string | undefined {
+  if (typeof value === 'string') return value;
+  return typeof value === 'number' ? numberText(value) : undefined;
+}
+
+const LONG_LIMIT = 2 ** 63;
+
+/** `(long)`: what does not fit becomes the lowest. */
+export function toLong(value: number): number {
+  return Math.abs(value) < LONG_LIMIT ? Math.trunc(value) + 0 : -LONG_LIMIT;
+}
+
+/** `(unsigned long)`. */
+export function toUnsignedLong(value: number): bigint {
+  if (value >= 2 * LONG_LIMIT) return 0n;
+  return BigInt.asUintN(64, BigInt(value >= LONG_LIMIT ? value : toLong(value)));
+}
+
+/** The result of an operation on numbers: a NaN that the processor makes is negative. */
+export function computed(result: number, a: number, b = 0): number {
+  if (Number.isNaN(result) && !Number.isNaN(a) && !Number.isNaN(b)) meter.isNanPositive = false;
+  return result;
+}

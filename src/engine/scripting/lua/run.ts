@@ -1,0 +1,110 @@
+/** Starts a call and lets it run for a turn; errors find the frame that catches them. */
+import { call, callNested, DEPTH_MAX, NESTING_MAX, stepsOf } from './calls.ts';
+import { meter, spend } from './meter.ts';
+import { callerOf, lineOf, positionOf } from './positions.ts';
+import {
+  ALL_RESULTS,
+  Frame,
+  LuaError,
+  LuaFunction,
+  Machine,
+  Thread,
+  type Instruction,
+  type LuaTable,
+  type Value,
+} from './values.ts';
+
+/** The first step of a thread: register 0 is called with the frame's results. */
+export const callFirst: Instruction = (r, frame, m) => call(m, r[0], frame.results, 0, '');
+
+const MAIN = stepsOf(
+  [
+    callFirst,
+    (_r, frame, m) => (m.outcome = [true, frame.results[0]]),
+    (_r, frame, m) => (m.outcome = [false, ...frame.results]),
+  ],
+  2,
+);
+
+export function startCall(
+  callee: LuaFunction,
+  args: Value[],
+  globals: LuaTable,
+  registry: LuaTable,
+): Machine {
+  const frame = new Frame(MAIN, [callee], null);
+  frame.results = args;
+  const thread = new Thread(frame);
+  thread.status = 'running';
+  thread.nesting = 1;
+  return new Machine(thread, globals, registry);
+}
+
+/** Runs until the call is over or the meter has no steps left. */
+export function runTurn(machine: Machine): void {
+  while (meter.left > 0 && machine.outcome === null) {
+    try {
+      runInstructions(machine);
+    } catch (thrown) {
+      if (!(thrown instanceof LuaError)) throw thrown;
+      raise(machine, thrown);
+    }
+  }
+}
+
+function runInstructions(machine: Machine): void {
+  while (meter.left > 0 && machine.outcome === null) {
+    const { frame } = machine;
+    meter.left--;
+    (frame.proto.code[frame.pc++] as Instruction)(frame.registers, frame, machine);
+  }
+}
+
+/** Steps that an error takes: here far more than in C, which keeps a loop of them from slowing the simulation. */
+const ERROR_STEPS = 300;
+
+/** Register of a catching frame that holds the handler of `xpcall`. */
+export const HANDLER = 1;
+
+function catcherOf(top: Frame): Frame {
+  let frame = top;
+  while (frame.proto.catchAt < 0) frame = frame.caller as Frame;
+  spend(ERROR_STEPS + Math.max(0, top.depth - frame.depth));
+  return frame;
+}
+
+/** Chunk and line that Redis's handler of errors tells. Source: redis 7.0.15, eval.c, scriptingInit. */
+export function placeOf(machine: Machine): [source: string, line: number] {
+  const isInLua = machine.nativeNesting < 0 && machine.frame.proto.source !== null;
+  const frame = (isInLua ? machine.frame : callerOf(machine)) ?? machine.frame;
+  return [frame.proto.source ?? '=[C]', lineOf(frame)];
+}
+
+function raise(machine: Machine, { value, lacksPosition }: LuaError): void {
+  const { frame, thread } = machine;
+  const hasPosition = lacksPosition && machine.nativeNesting < 0;
+  const error = hasPosition ? positionOf(frame) + (value as string) : value;
+  const place = placeOf(machine);
+  machine.nativeNesting = -1;
+  const catcher = catcherOf(frame);
+  if (catcher.registers.length <= HANDLER) return unwind(machine, catcher, [error, ...place]);
+  const handler = catcher.registers[HANDLER];
+  const isHopeless = thread.nesting + frame.nesting >= NESTING_MAX * (9 / 8);
+  if (isHopeless || !(handler instanceof LuaFunction))
+    return unwind(machine, catcher, ['error in error handling']);
+  machine.frame = new Frame(HANDLING, [handler, error], frame);
+  // A handler has room even when the error is that there is none.
+  machine.frame.depth = Math.min(frame.depth, DEPTH_MAX - NESTING_MAX);
+  machine.frame.nesting = frame.nesting + 1;
+}
+
+const HANDLING = stepsOf([
+  (r, _frame, m) => callNested(m, r[0], [r[1]], ALL_RESULTS),
+  (_r, frame, m) => unwind(m, catcherOf(frame), [frame.results[0]]),
+]);
+
+function unwind(machine: Machine, catcher: Frame, results: Value[]): void {
+  machine.frame = catcher;
+  catcher.pc = catcher.proto.catchAt;
+  catcher.results = results;
+}

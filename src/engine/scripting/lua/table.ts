@@ -1,0 +1,250 @@
+/**
+ * Tables without their metamethods.
+ *
+ * Keys take the places that they take in Lua: an array part, nodes with main positions, a pointer to free nodes that only
+ * moves down. Looking a key up needs none of that, and compares or asks a `Map`.
+ *
+ * Differs from Redis: tables and functions as keys are placed by their number, there by their address.
+ * Source: Lua 5.1.5, ltable.c; redis 7.0.15, deps/lua/src/lstring.c.
+ */
+import { allocate, Bytes, spend } from './meter.ts';
+import { LuaTable, NONE, runError, type Value } from './values.ts';
+
+/** Up to so many nodes are searched one by one. */
+const FEW_NODES = 8;
+/** MAXBITS: the array part ends at 2 to this power. */
+const ARRAY_BITS_MAX = 26;
+
+export function newTable(arraySize = 0, nodes = 0): LuaTable {
+  allocate(Bytes.object);
+  const table = new LuaTable();
+  if (arraySize > 0 || nodes > 0) resize(table, arraySize, nodes);
+  return table;
+}
+
+/** A table that was given these values one after the other: its array part has doubled as often as needed. */
+export function listOf(values: Value[]): LuaTable {
+  const table = newTable();
+  if (values.length === 0) return table;
+  const size = 1 << ceilLog2(values.length);
+  allocate(size * Bytes.item);
+  while (values.length < size) values.push(undefined);
+  table.array = values;
+  return table;
+}
+
+/** A table that was given these fields in this order. */
+export function recordOf(fields: Readonly<Record<string, Value>>, nodes = 0): LuaTable {
+  const table = newTable(0, nodes);
+  for (const name in fields) rawSet(table, name, fields[name]);
+  return table;
+}
+
+function isInArray({ array }: LuaTable, key: Value): key is number {
+  return typeof key === 'number' && (key | 0) === key && key > 0 && key <= array.length;
+}
+
+export function rawGet(table: LuaTable, key: Value): Value {
+  if (isInArray(table, key)) return table.array[key - 1];
+  const node = nodeOf(table, key);
+  return node < 0 ? undefined : table.values[node];
+}
+
+/** Also nil takes a node, as in Lua. */
+export function rawSet(table: LuaTable, key: Value, value: Value): void {
+  if (isInArray(table, key)) {
+    table.array[key - 1] = value;
+    return;
+  }
+  let node = nodeOf(table, key);
+  if (node < 0) node = addKey(table, key);
+  if (node >= 0) table.values[node] = value;
+  else {
+    rehash(table, key);
+    rawSet(table, key, value);
+  }
+}
+
+/** As `rawSet`, for scripts: Redis's own tables refuse it. */
+export function checkedSet(table: LuaTable, key: Value, value: Value): void {
+  checkWritable(table);
+  rawSet(table, key, value);
+}
+
+export function checkWritable(table: LuaTable): void {
+  if (table.isReadonly) throw runError('Attempt to modify a readonly table');
+}
+
+function nodeOf(table: LuaTable, key: Value): number {
+  const { keys } = table;
+  if (key === undefined) return -1;
+  if (keys.length <= FEW_NODES) return keys.indexOf(key);
+  table.lookup ??= new Map(keys.map((each, node) => [each, node]));
+  return table.lookup.get(key) ?? -1;
+}
+
+const bits = new DataView(new ArrayBuffer(8));
+
+function mainPosition({ keys }: LuaTable, key: Value): number {
+  const mask = keys.length - 1;
+  if (typeof key === 'string') return hashOf(key) & mask;
+  if (typeof key === 'boolean') return Number(key) & mask;
+  if (key === 0 || key === null || key === undefined) return 0;
+  if (typeof key === 'object') return key.id % (mask | 1);
+  bits.setFloat64(0, key);
+  return ((bits.getUint32(0) + bits.getUint32(4)) >>> 0) % (mask | 1);
+}
+
+function hashOf(text: string): number {
+  let hash = text.length;
+  spend(hash >> 2);
+  for (let at = text.length - 1; at >= 0; at--)
+    hash ^= (hash << 5) + (hash >>> 2) + text.charCodeAt(at);
+  return hash;
+}
+
+/** @returns the key's node; -1 = there is no room */
+function addKey(table: LuaTable, key: Value): number {
+  if (key === undefined) throw runError('table index is nil');
+  if (Number.isNaN(key)) throw runError('table index is NaN');
+  const { keys, values, chain } = table;
+  if (keys.length === 0) return -1;
+  const main = mainPosition(table, key);
+  if (values[main] === undefined) {
+    table.lookup?.delete(keys[main]);
+    return putKey(table, main, key);
+  }
+  do if (--table.free < 0) return -1;
+  while (keys[table.free] !== undefined);
+  const { free } = table;
+  let before = mainPosition(table, keys[main]);
+  if (before === main) {
+    chain[free] = chain[main] as number;
+    chain[main] = free;
+    return putKey(table, free, key);
+  }
+  // The key that is there belongs elsewhere, and gives way.
+  while (chain[before] !== main) before = chain[before] as number;
+  chain[before] = free;
+  chain[free] = chain[main] as number;
+  chain[main] = -1;
+  values[putKey(table, free, keys[main])] = values[main];
+  return putKey(table, main, key);
+}
+
+function putKey(table: LuaTable, node: number, key: Value): number {
+  table.keys[node] = key;
+  table.lookup?.set(key, node);
+  return node;
+}
+
+function ceilLog2(count: number): number {
+  return 32 - Math.clz32(count - 1);
+}
+
+/** Makes room for one more key. The array part becomes the largest power of two that is more than half full. */
+function rehash(table: LuaTable, newKey: Value): void {
+  const { array, keys, values } = table;
+  if (array.length + keys.length === 0 && newKey !== 1) return resize(table, 0, 1);
+  /** Whole keys by the power of two that they need. */
+  const byPower: number[] = [];
+  let total = 0;
+  const count = (key: Value): void => {
+    total++;
+    if (typeof key !== 'number' || (key | 0) !== key || key < 1 || key > 1 << ARRAY_BITS_MAX)
+      return;
+    const power = ceilLog2(key);
+    while (byPower.length <= power) byPower.push(0);
+    (byPower[power] as number)++;
+  };
+  spend(array.length >> 1);
+  for (let at = 0; at < array.length; at++) if (array[at] !== undefined) count(at + 1);
+  for (let node = 0; node < keys.length; node++) if (values[node] !== undefined) count(keys[node]);
+  count(newKey);
+  let [size, inArray, upToHere] = [0, 0, 0];
+  for (const [power, found] of byPower.entries()) {
+    upToHere += found;
+    if (found > 0 && upToHere > (1 << power) >> 1) [size, inArray] = [1 << power, upToHere];
+  }
+  resize(table, size, total - inArray);
+}
+
+export function resize(table: LuaTable, arraySize: number, nodes: number): void {
+  const { keys, values } = table;
+  const size = nodes === 0 ? 0 : 1 << ceilLog2(nodes);
+  allocate(Math.max(0, arraySize - table.array.length) * Bytes.item + size * Bytes.node);
+  if (table.array.length === 0 && arraySize > 0) table.array = [];
+  const { array } = table;
+  while (array.length < arraySize) array.push(undefined);
+  const cutOff = array.length > arraySize ? array.splice(arraySize) : NONE;
+  table.keys = filled(size, undefined);
+  table.values = filled(size, undefined);
+  table.chain = filled(size, -1);
+  table.free = size;
+  table.lookup = null;
+  for (let at = 0; at < cutOff.length; at++)
+    if (cutOff[at] !== undefined) rawSet(table, arraySize + at + 1, cutOff[at]);
+  for (let node = keys.length - 1; node >= 0; node--)
+    if (values[node] !== undefined) rawSet(table, keys[node], values[node]);
+}
+
+function filled<T extends Value>(size: number, value: T): T[] {
+  if (size === 0) return NONE as T[];
+  const list = [value];
+  while (list.length < size) list.push(value);
+  return list;
+}
+
+/** The key that follows this one, and its value; null behind the last. */
+export function nextEntry(table: LuaTable, key: Value): [Value, Value] | null {
+  const { array, keys, values } = table;
+  let from = 0;
+  if (isInArray(table, key)) from = key;
+  else if (key !== undefined) {
+    from = array.length + nodeOf(table, key) + 1;
+    if (from === array.length) throw runError("invalid key to 'next'");
+  }
+  const end = array.length + keys.length;
+  let at = from;
+  while (at < array.length && array[at] === undefined) at++;
+  if (at >= array.length) while (at < end && values[at - array.length] === undefined) at++;
+  spend((at - from) >> 2);
+  if (at < array.length) return [at + 1, array[at]];
+  return at < end ? [keys[at - array.length], values[at - array.length]] : null;
+}
+
+/** All keys with their values, as `pairs` gives them. */
+export function entriesOf({ array, keys, values }: LuaTable): [Value, Value][] {
+  const entries: [Value, Value][] = [];
+  spend(4 * (array.length + keys.length));
+  for (let at = 0; at < array.length; at++)
+    if (array[at] !== undefined) entries.push([at + 1, array[at]]);
+  for (let node = 0; node < keys.length; node++)
+    if (values[node] !== undefined) entries.push([keys[node], values[node]]);
+  return entries;
+}
+
+/** `#`: some key with a value behind which comes nil, found by halving. */
+export function lengthOf(table: LuaTable): number {
+  const { array } = table;
+  let low = 0;
+  let high = array.length;
+  if (high === 0 || array[high - 1] !== undefined) {
+    if (table.keys.length === 0) return high;
+    for (low = high++; rawGet(table, high) !== undefined; high *= 2) low = high;
+  }
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2);
+    if (rawGet(table, middle) === undefined) high = middle;
+    else low = middle;
+  }
+  return low;
+}
+
+/** Makes a table read-only, with all that it leads to. Source: script_lua.c, luaSetTableProtectionRecursively. */
+export function protect(table: LuaTable): LuaTable {
+  if (table.isReadonly) return table;
+  table.isReadonly = true;
+  for (const value of [...table.values, table.meta]) if (value instanceof LuaTable) protect(value);
+  return table;
+}

@@ -1,0 +1,83 @@
+/** Runs the code of a library. Source: redis 7.0.15, functions.c, functionsCreateWithLibraryCtx; function_lua.c. */
+import { fail, ok, type Result } from '../../../base/Result.ts';
+import { splitWords } from '../../../base/splitWords.ts';
+import { machineProfile } from '../../server/MachineProfile.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { LuaState } from '../lua/LuaState.ts';
+import { meter } from '../lua/meter.ts';
+import { runTurn, startCall } from '../lua/run.ts';
+import { rawSet } from '../lua/table.ts';
+import { newFunction, type Proto } from '../lua/values.ts';
+import type { Library, LibraryFunction } from '../ScriptingState.ts';
+import { firstLine } from '../shebang.ts';
+import { compileScript } from './evalCommand.ts';
+import { LOADING_GLOBALS } from './globals.ts';
+import { inHand, STEP_US } from './inHand.ts';
+import { raisedText } from './luaToReply.ts';
+import { BAD_NAME, NAME } from './registerFunction.ts';
+
+/** LOAD_TIMEOUT_MS. Differs from Redis: it holds for what a master or a file brings, too. */
+const TIMEOUT_STEPS = 500_000 / STEP_US;
+/** Steps between two looks at the memory. */
+const TURN_STEPS = 100_000;
+
+/** The library's name. Source: functions.c, functionExtractLibMetaData. */
+function nameOf(code: string): Result<string, string> {
+  if (!code.startsWith('#!')) return fail('Missing library metadata');
+  const [engine, ...options] = splitWords(firstLine(code) ?? '') ?? [];
+  if (engine === undefined) return fail('Invalid library metadata');
+  for (const [at, option] of options.entries()) {
+    if (!/^name=/i.test(option)) return fail(`Invalid metadata value given: ${option}`);
+    if (at > 0) return fail('Invalid metadata value, name argument was given multiple times');
+  }
+  const name = options[0]?.slice('name='.length);
+  if (name === undefined) return fail('Library name was not given');
+  if (!NAME.test(name)) return fail(BAD_NAME);
+  return /^#!lua$/i.test(engine) ? ok(name) : fail(`Engine '${engine.slice(2)}' not found`);
+}
+
+export function createLibrary(
+  server: ServerState,
+  code: string,
+  isTaken: (name: string) => boolean,
+): Result<Library, string> {
+  const name = nameOf(code);
+  if (!name.ok) return name;
+  if (isTaken(name.value)) return fail(`Library '${name.value}' already exists`);
+  const proto = compileScript(server, code, '@user_function');
+  if (!proto.ok) return fail(`Error compiling function: ${proto.error}`);
+  const functions = new Map<string, LibraryFunction>();
+  inHand.registration = { server, functions };
+  const failure = register(server, proto.value);
+  inHand.registration = null;
+  const library = { name: name.value, code, functions: [...functions.values()] };
+  if (failure === null) return functions.size > 0 ? ok(library) : fail('No functions registered');
+  freeLibrary(server, library);
+  return fail(`Error registering functions: ${failure}`);
+}
+
+/** @returns what went wrong; null = nothing did */
+function register(server: ServerState, proto: Proto): string | null {
+  const lua = (server.scripting.functionsLua ??= new LuaState());
+  lua.enter(TURN_STEPS);
+  const machine = startCall(newFunction(proto, []), [], LOADING_GLOBALS, lua.registry);
+  lua.machine = machine;
+  let steps = 0;
+  while (machine.outcome === null && steps < TIMEOUT_STEPS) {
+    runTurn(machine);
+    steps += TURN_STEPS - meter.left;
+    lua.leave();
+    lua.enter(TURN_STEPS);
+  }
+  lua.machine = null;
+  lua.leave();
+  server.cpuUs += steps * STEP_US * machineProfile(server.machine).commandUs;
+  if (machine.outcome === null) return 'ERR FUNCTION LOAD timeout';
+  return machine.outcome[0] === true ? null : raisedText(machine.outcome[1]);
+}
+
+export function freeLibrary({ scripting }: ServerState, { functions }: Library): void {
+  const registry = scripting.functionsLua?.registry;
+  if (registry !== undefined)
+    for (const { reference } of functions) rawSet(registry, reference, undefined);
+}

@@ -1,0 +1,168 @@
+/**
+ * Finds the script that a command names, and begins it.
+ *
+ * Source: redis 7.0.15, eval.c, evalGenericCommand, luaCreateFunction; functions.c, fcallCommandGeneric; script.c,
+ * scriptPrepareForRun.
+ */
+import { cString } from '../../../base/cString.ts';
+import { fail, ok, type Result } from '../../../base/Result.ts';
+import { digestHex, sha1 } from '../../../base/sha1.ts';
+import { feedMonitors } from '../../commands/monitoring/monitor.ts';
+import { keySlot } from '../../keyspace/keySlot.ts';
+import { charge } from '../../server/charge.ts';
+import { createClient, type Client } from '../../server/Client.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { error, type ErrorReply, type NoReply, type Reply } from '../../server/Reply.ts';
+import type { ScriptClient } from '../../server/scriptClient.ts';
+import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
+import { readInteger } from '../../server/table/arguments.ts';
+import { commandRow } from '../../server/table/commandRow.ts';
+import { openTransaction } from '../../server/transaction.ts';
+import { compile } from '../lua/compiler/compile.ts';
+import { LuaState } from '../lua/LuaState.ts';
+import { startCall } from '../lua/run.ts';
+import { listOf, rawGet, rawSet } from '../lua/table.ts';
+import { LuaError, newFunction, type LuaFunction, type Proto } from '../lua/values.ts';
+import type { LibraryFunction, Script, ScriptRun } from '../ScriptingState.ts';
+import { evalExtractShebangFlags } from '../shebang.ts';
+import { EVAL_GLOBALS, FUNCTION_GLOBALS } from './globals.ts';
+import { isShortOfMemory, refuseRun } from './refusals.ts';
+import { Target } from './scriptCall.ts';
+import { beginTurns, FIRST_TURN_STEPS, luaOf } from './turns.ts';
+
+const NO_SCRIPT = error('NOSCRIPT No matching script. Please use EVAL.');
+const SHA_LENGTH = 40;
+
+/** In units of a small command: compiling a byte, and setting a script going. */
+const COMPILE_COST = 0.03;
+const START_COST = 1;
+
+/** A shebang is left out; its line stays, so that the others keep their numbers. */
+export function compileScript(
+  server: ServerState,
+  text: string,
+  source: string,
+): Result<Proto, string> {
+  charge(server, text.length * COMPILE_COST);
+  new LuaState().enter(Infinity);
+  try {
+    return ok(compile(text.startsWith('#!') ? text.slice(text.indexOf('\n')) : text, source));
+  } catch (thrown) {
+    if (thrown instanceof LuaError) return fail(cString(thrown.value as string));
+    throw thrown;
+  }
+}
+
+function luaCreateFunction(server: ServerState, body: string): Script | ErrorReply {
+  const { scripts, byBody } = server.scripting;
+  const known = byBody.get(body);
+  if (known !== undefined) return known;
+  const flags = evalExtractShebangFlags(body);
+  if (!flags.ok) return error(`ERR ${flags.error}`);
+  const proto = compileScript(server, body, '@user_script');
+  if (!proto.ok) return error(`ERR Error compiling script (new function): ${proto.error}`);
+  const script = { sha: digestHex(sha1(body)), body, flags: flags.value, shared: proto.value };
+  scripts.set(script.sha, script);
+  byBody.set(body, script);
+  return script;
+}
+
+export function loadScript(server: ServerState, body: string): Reply {
+  const script = luaCreateFunction(server, body);
+  return 'error' in script ? script : script.sha;
+}
+
+function refuseKeyCount(argv: readonly string[], notNumber?: string): ErrorReply | null {
+  const count = readInteger(argv[2] as string, -Infinity, Infinity, notNumber);
+  if (typeof count !== 'number') return count;
+  if (count > argv.length - 3)
+    return error("ERR Number of keys can't be greater than number of args");
+  return count < 0 ? error("ERR Number of keys can't be negative") : null;
+}
+
+function find({ server, argv }: Call, name: string): Script | LibraryFunction | ErrorReply {
+  const { scripts, functions } = server.scripting;
+  const word = argv[1] as string;
+  if (name.startsWith('fcall')) {
+    const found = functions.get(word.toLowerCase());
+    if (found === undefined) return error('ERR Function not found');
+    return refuseKeyCount(argv, 'ERR Bad number of keys provided') ?? found;
+  }
+  if (!name.startsWith('evalsha')) return refuseKeyCount(argv) ?? luaCreateFunction(server, word);
+  if (word.length !== SHA_LENGTH) return NO_SCRIPT;
+  return refuseKeyCount(argv) ?? scripts.get(word) ?? scripts.get(word.toLowerCase()) ?? NO_SCRIPT;
+}
+
+/** Monitors are shown a script before its commands, as if it were any other command. */
+const SHOWN = commandRow('echo', () => null);
+
+export function runCommand(call: Call, name: string): Reply | NoReply {
+  const { server, argv } = call;
+  if (server.monitoring.monitors.length > 0) feedMonitors(call, SHOWN);
+  const found = find(call, name);
+  if ('error' in found) return found;
+  const refusal = refuseRun(call, found.flags, name.endsWith('_ro'));
+  if (refusal !== null) return refusal;
+  const run = createRun(call, name, found);
+  const lua = luaOf(server, run);
+  const { registry } = lua;
+  charge(server, START_COST);
+  lua.enter(FIRST_TURN_STEPS);
+  const firstArg = 3 + Number(argv[2]);
+  const [keys, args] = [listOf(argv.slice(3, firstArg)), listOf(argv.slice(firstArg))];
+  if ('sha' in found) {
+    rawSet(registry, 'KEYS', keys);
+    rawSet(registry, 'ARGV', args);
+    lua.machine = startCall(newFunction(found.shared, []), [], EVAL_GLOBALS, registry);
+  } else {
+    const callback = rawGet(registry, found.reference) as LuaFunction;
+    lua.machine = startCall(callback, [keys, args], FUNCTION_GLOBALS, registry);
+  }
+  return beginTurns(call, run);
+}
+
+/** Like a client in a transaction, it is not made to wait. */
+function createScriptClient(caller: Client, nowUs: number): ScriptClient {
+  const client = Object.assign(createClient(caller.id, -1, nowUs), { caller });
+  client.db = caller.db;
+  client.user = caller.user;
+  openTransaction(client);
+  return client;
+}
+
+function createRun(call: Call, commandName: string, found: Script | LibraryFunction): ScriptRun {
+  const { server, client, command, argv } = call;
+  const { flags } = found;
+  const isEval = 'sha' in found;
+  const startUs = serverNowUs(server);
+  const mayCrossSlots = flags === null || flags.includes('allow-cross-slot-keys');
+  return {
+    record: {
+      name: isEval ? found.sha : found.name,
+      isEval,
+      startUs,
+      durationUs: null,
+      steps: [],
+      commands: 0,
+      writes: 0,
+      firstKey: null,
+      error: null,
+    },
+    client: createScriptClient(client, startUs),
+    command,
+    commandName,
+    isReadOnly: commandName.endsWith('_ro') || flags?.includes('no-writes') === true,
+    mayCrossSlots,
+    isShortOfMemory: isShortOfMemory(call) && flags?.includes('allow-oom') !== true,
+    slot: mayCrossSlots || argv[2] === '0' ? -1 : keySlot(argv[3] as string),
+    snapshotMs: server.commandMs,
+    targets: Target.all,
+    hasWritten: false,
+    isTimedOut: false,
+    isKilled: false,
+    turnEndUs: startUs,
+    effects: null,
+    writtenBytes: 0,
+    transaction: null,
+  };
+}

@@ -1,0 +1,104 @@
+/**
+ * The sandbox: the global variables of scripts, of functions, and of a library while it is loaded. Nobody can change them,
+ * so all servers share them. They are given their values in Redis's order, which decides that of `pairs`.
+ *
+ * As Debian builds 7.0.15: without `getfenv`, `setfenv` and `newproxy`.
+ * Source: redis 7.0.15, script_lua.c, luaRegisterRedisAPI; eval.c, scriptingInit; function_lua.c, luaEngineInitEngine.
+ */
+import { assert } from '../../../base/assert.ts';
+import { STRING_META } from '../lua/calls.ts';
+import { addMembers, type Members } from '../lua/libraries/arguments.ts';
+import { BASE, plainText } from '../lua/libraries/base.ts';
+import { BIT } from '../lua/libraries/bit.ts';
+import { CJSON } from '../lua/libraries/cjson.ts';
+import { CMSGPACK } from '../lua/libraries/cmsgpack.ts';
+import { COROUTINE } from '../lua/libraries/coroutine.ts';
+import { load, loadstring } from '../lua/libraries/load.ts';
+import { mathLibrary } from '../lua/libraries/maths.ts';
+import { pcall, xpcall } from '../lua/libraries/protectedCalls.ts';
+import { STRING } from '../lua/libraries/strings.ts';
+import { STRUCT } from '../lua/libraries/struct.ts';
+import { TABLE } from '../lua/libraries/tables.ts';
+import { FIRST_OWN_ID, meter } from '../lua/meter.ts';
+import { toText } from '../lua/numbers.ts';
+import { libraryError } from '../lua/positions.ts';
+import { placeOf } from '../lua/run.ts';
+import { checkedSet, newTable, protect, rawSet, recordOf } from '../lua/table.ts';
+import { LuaTable, type Machine, type Value } from '../lua/values.ts';
+import { LOG_AND_VERSION, random, randomseed, REDIS, REDIS_OF_EVAL } from './redisLibrary.ts';
+import { registerFunction } from './registerFunction.ts';
+
+/** Source: script_lua.c, luaProtectedTableError. */
+function refuseName(args: Value[], m: Machine): never {
+  const me = 'luaProtectedTableError';
+  if (args.length !== 2) throw libraryError(m, `Wrong number of arguments to ${me}`);
+  const name = toText(args[1]);
+  if (name === undefined)
+    throw libraryError(m, `Second argument to ${me} must be a string or number`);
+  throw libraryError(m, `Script attempted to access nonexistent global variable '${name}'`);
+}
+
+/** A table that refuses to tell of names that it does not have. */
+function strict(members: Members, table = newTable()): LuaTable {
+  addMembers(table, members).meta = addMembers(newTable(), { __index: refuseName });
+  return protect(table);
+}
+
+/** For scripts that call Redis's handler of errors themselves; what they leave uncaught is told by `raisedReply`. */
+function handleError([raised]: Value[], m: Machine): Value[] {
+  const table = raised instanceof LuaTable ? raised : recordOf({ err: `ERR ${plainText(raised)}` });
+  const [source, line] = placeOf(m);
+  checkedSet(table, 'source', source);
+  checkedSet(table, 'line', line);
+  return [table];
+}
+
+/** Names that Lua registers and Redis refuses are nil here, and have taken a node all the same. */
+const BASE_NAMES =
+  'assert collectgarbage dofile error gcinfo getfenv getmetatable loadfile load loadstring next pcall print rawequal ' +
+  'rawget rawset select setfenv setmetatable tonumber tostring type unpack xpcall _VERSION ipairs pairs newproxy';
+
+const MATH = mathLibrary(random, randomseed);
+
+function globalsWith(redis: Members, more: Members): LuaTable {
+  const table = newTable(0, 2);
+  const base: Members = { ...BASE, load, loadstring, pcall, xpcall, _VERSION: 'Lua 5.1' };
+  addMembers(table, {
+    _G: table,
+    ...Object.fromEntries(BASE_NAMES.split(' ').map((name) => [name, base[name]])),
+    coroutine: COROUTINE,
+    table: TABLE,
+    string: STRING,
+    math: MATH,
+    debug: true,
+    cjson: CJSON,
+    struct: STRUCT,
+    cmsgpack: CMSGPACK,
+    bit: BIT,
+    redis: addMembers(newTable(), redis),
+  });
+  rawSet(table, 'debug', undefined);
+  return strict(more, table);
+}
+
+/** An empty table before another one. */
+function facade(behind: LuaTable): LuaTable {
+  const table = newTable();
+  table.meta = recordOf({ __index: behind });
+  return protect(table);
+}
+
+/** KEYS and ARGV are lent to it for each turn of a script. */
+export const EVAL_GLOBALS = globalsWith(
+  { ...REDIS, ...REDIS_OF_EVAL },
+  { __redis__err__handler: handleError, KEYS: false, ARGV: false },
+);
+
+export const FUNCTION_GLOBALS = facade(globalsWith(REDIS, {}));
+
+export const LOADING_GLOBALS = facade(
+  strict({ redis: strict({ register_function: registerFunction, ...LOG_AND_VERSION }) }),
+);
+
+protect(STRING_META);
+assert(meter.ids < FIRST_OWN_ID, 'the libraries have numbers of their own');

@@ -1,0 +1,108 @@
+/** What a script returns or raises, as a reply. Source: redis 7.0.15, script_lua.c, luaReplyToRedisReply, luaCallFunction. */
+import { cString } from '../../../base/cString.ts';
+import { printDouble } from '../../keyspace/doubleText.ts';
+import { asCounted } from '../../server/countError.ts';
+import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { STACK_MAX } from '../lua/libraries/arguments.ts';
+import { plainText } from '../lua/libraries/base.ts';
+import { allocate, Bytes, counted, FatalError } from '../lua/meter.ts';
+import { isNegative, toLong, toText } from '../lua/numbers.ts';
+import { entriesOf, rawGet } from '../lua/table.ts';
+import { LuaTable, type Value } from '../lua/values.ts';
+import { IS_COUNTED } from './replyToLua.ts';
+
+/** Tables inside each other that Lua's stack holds while a reply is made of them. */
+const DEPTH_MAX = STACK_MAX - 5;
+/** From here on lists are written one after the other, so that nobody has to recurse into them. */
+const NESTED_MAX = 64;
+/** Differs from Redis: maps and sets reach the limit of the stack this deep already. */
+const MAPS_MAX = 200;
+
+const TOO_DEEP = error('ERR reached lua stack limit');
+
+const oneLine = (text: string): string => text.replace(/[\r\n]/g, ' ');
+
+/** @param resp that of the script's own client @param depth tables around it */
+export function luaToReply(value: Value, resp: 2 | 3, depth = 0): Reply {
+  allocate(Bytes.object);
+  if (typeof value === 'string') return counted(value);
+  if (typeof value === 'number') return integerOf(toLong(value));
+  if (typeof value === 'boolean') return resp === 3 ? { bool: value } : value ? 1 : null;
+  if (!(value instanceof LuaTable)) return null;
+  const tagged = taggedReply(value, resp, depth);
+  if (tagged !== null) return tagged;
+  if (depth >= NESTED_MAX) return flatList(value, resp, depth);
+  return itemsOf(value).map((item) => luaToReply(item, resp, depth + 1));
+}
+
+function integerOf(value: number): Reply {
+  return Number.isSafeInteger(value) ? value : { integer: BigInt(value).toString() };
+}
+
+function itemsOf(table: LuaTable): Value[] {
+  const items: Value[] = [];
+  for (let item; (item = rawGet(table, items.length + 1)) !== undefined;) items.push(item);
+  return items;
+}
+
+function flatList(first: LuaTable, resp: 2 | 3, firstDepth: number): Reply {
+  const several: Reply[] = [];
+  const waiting: [Value, number][] = [[first, firstDepth]];
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    const [value, depth] = next;
+    if (depth >= DEPTH_MAX) several.push(TOO_DEEP);
+    else if (!(value instanceof LuaTable)) several.push(luaToReply(value, resp, depth));
+    else {
+      const tagged = taggedReply(value, resp, depth);
+      const items = tagged === null ? itemsOf(value) : [];
+      allocate((1 + items.length) * Bytes.object);
+      several.push(tagged ?? { arrayHead: items.length });
+      for (const item of items.toReversed()) waiting.push([item, depth + 1]);
+    }
+  }
+  return { several };
+}
+
+/** What a table stands for by one of its fields; null = it is a list. */
+function taggedReply(table: LuaTable, resp: 2 | 3, depth: number): Reply {
+  if (table.keys.length === 0) return null;
+  const [err, ok, double, big, verbatim, map, set] = FIELDS.map((name) => rawGet(table, name));
+  if (typeof err === 'string') return errorIn(table, cString(counted(err)));
+  if (typeof ok === 'string') return { simple: oneLine(cString(counted(ok))) };
+  if (typeof double === 'number')
+    return { double: Number.isNaN(double) && isNegative(double) ? '-nan' : printDouble(double) };
+  if (typeof big === 'string') return { bigNumber: oneLine(counted(big)) };
+  if (verbatim instanceof LuaTable) {
+    const [format, text] = [rawGet(verbatim, 'format'), rawGet(verbatim, 'string')];
+    if (typeof format === 'string' && typeof text === 'string')
+      return { format: cString(format).slice(0, 3).padEnd(3), text: counted(text) };
+  }
+  const inner = (value: Value): Reply =>
+    depth >= MAPS_MAX ? TOO_DEEP : luaToReply(value, resp, depth + 1);
+  if (map instanceof LuaTable) return { map: entriesOf(map).flat().map(inner) };
+  return set instanceof LuaTable ? { set: entriesOf(set).map(([key]) => inner(key)) } : null;
+}
+
+const FIELDS = ['err', 'ok', 'double', 'big_number', 'verbatim_string', 'map', 'set'];
+
+function errorIn(table: LuaTable, text: string): ErrorReply {
+  return rawGet(table, IS_COUNTED) === true ? asCounted(error(text)) : error(text);
+}
+
+/** The text of what was raised. @throws FatalError for a table without one: a real server crashes on it, too */
+export function raisedText(raised: Value): string {
+  if (!(raised instanceof LuaTable)) return `ERR ${cString(plainText(raised))}`;
+  const text = toText(rawGet(raised, 'err'));
+  if (text === undefined) throw new FatalError("a script raised a table without the field 'err'");
+  return cString(text);
+}
+
+/** @param name of the script @param outcome see `Machine.outcome` */
+export function raisedReply(name: string, [, raised, source, line]: Value[]): ErrorReply {
+  // Redis's handler fails to write the place into it.
+  if (raised instanceof LuaTable && raised.isReadonly)
+    return error(`ERR Error running script ${name}, error in error handling`);
+  const place = `${cString(source as string)}:${line as number}`;
+  const text = `${raisedText(raised)} script: ${name}, on ${place}.`;
+  return raised instanceof LuaTable ? errorIn(raised, text) : error(text);
+}

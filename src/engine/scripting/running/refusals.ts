@@ -1,0 +1,145 @@
+/**
+ * Why a script may not begin, or may not send a command. Whether writes are possible at all is asked of the gates that
+ * every client's command passes.
+ *
+ * Source: redis 7.0.15, script.c, scriptPrepareForRun and the functions scriptVerify….
+ */
+import { judgedUser } from '../../acl/aclGate.ts';
+import { addAclLogEntry } from '../../acl/aclLog.ts';
+import { checkAllUserCommandPerm, type Denial } from '../../acl/judge.ts';
+import { OUT_OF_MEMORY } from '../../database/evictionExtension.ts';
+import { isClusterMode } from '../../database/keyspaceSlice.ts';
+import { keySlot } from '../../keyspace/keySlot.ts';
+import { channelPositions, keyPositions } from '../../server/commandKeys.ts';
+import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
+import { Errors } from '../../server/errors.ts';
+import { GateOrder } from '../../server/Extension.ts';
+import { kit } from '../../server/kit.ts';
+import { error, type ErrorReply } from '../../server/Reply.ts';
+import { commandRow } from '../../server/table/commandRow.ts';
+import type { ScriptFlags, ScriptRun } from '../ScriptingState.ts';
+
+/** What the gate at this place says. */
+function askGate(at: number, call: Call, spec: CommandSpec): ErrorReply | null {
+  const answer = kit.gates.find((placed) => placed.at === at)?.gate(call, spec) ?? null;
+  return answer !== null && 'error' in answer ? answer : null;
+}
+
+/** Stands for any write when a gate is asked. */
+const A_WRITE = commandRow('set', () => null);
+
+const NO_CLUSTER = error("ERR Can not run script on cluster, 'no-cluster' flag is set.");
+const STALE = error(
+  "MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and 'allow-stale' flag is not set on the script.",
+);
+const ON_REPLICA = error('READONLY Can not run script with write flag on readonly replica');
+const WRITES_IN_RO = error('ERR Can not execute a script with write flag using *_ro command.');
+const NO_MEMORY = error(
+  "OOM allow-oom flag is not set on the script, can not run it when used memory > 'maxmemory'",
+);
+
+function diskRefusal({ error: text }: ErrorReply): ErrorReply {
+  const isRdb = text.includes('RDB');
+  return error(
+    `MISCONF Redis is configured to ${isRdb ? 'save RDB snapshots' : 'persist data to AOF'}, but it's currently ` +
+      "unable to persist to disk. Writable scripts are blocked. Use 'no-writes' flag for read only scripts." +
+      (isRdb ? '' : ` AOF error${text.slice(text.lastIndexOf(':'))}`),
+  );
+}
+
+export function isShortOfMemory({ server, client }: Call): boolean {
+  return server.eviction.limitBytes > 0 && server.eviction.wasShort && client.kind !== 'master';
+}
+
+/** @param isReadOnly it came by one of the commands that end in _RO */
+export function refuseRun(call: Call, flags: ScriptFlags, isReadOnly: boolean): ErrorReply | null {
+  const isStale = call.server.isReplica && askGate(GateOrder.masterDown, call, A_WRITE) !== null;
+  if (flags === null) return isStale ? Errors.masterDown : null;
+  if (flags.includes('no-cluster') && isClusterMode(call.server)) return NO_CLUSTER;
+  if (isStale && !flags.includes('allow-stale')) return STALE;
+  if (flags.includes('no-writes')) return null;
+  if (askGate(GateOrder.readOnlyReplica, call, A_WRITE) !== null) return ON_REPLICA;
+  const disk = call.client.kind === 'master' ? null : askGate(GateOrder.diskError, call, A_WRITE);
+  if (disk !== null) return diskRefusal(disk);
+  if (isReadOnly) return WRITES_IN_RO;
+  const isShort = isShortOfMemory(call) && !flags.includes('allow-oom');
+  return askGate(GateOrder.minReplicas, call, A_WRITE) ?? (isShort ? NO_MEMORY : null);
+}
+
+/** @param call a script's command, as if the client that runs the script had sent it */
+export function denialOf(call: Call, spec: CommandSpec): Denial | null {
+  const user = judgedUser(call);
+  return user === null ? null : checkAllUserCommandPerm(call.server.kind, user, spec, call.argv);
+}
+
+const DENIED: Readonly<Record<Denial['reason'], string>> = {
+  command: "can't run this command or subcommand",
+  key: "can't access at least one of the keys mentioned in the command arguments",
+  channel: "can't publish to the channel mentioned in the command",
+};
+
+function scriptVerifyAcl(call: Call, spec: CommandSpec): ErrorReply | null {
+  const denial = denialOf(call, spec);
+  if (denial === null) return null;
+  const { reason, at } = denial;
+  const object = reason === 'command' ? spec.name : (call.argv[at] as string);
+  addAclLogEntry(call, { reason, context: 'lua', object, username: call.client.user });
+  return error(`ERR The user executing the script ${DENIED[reason]}`);
+}
+
+const READ_ONLY = error('ERR Write commands are not allowed from read-only scripts.');
+
+/** Once a script has written it is not stopped half-way. */
+function scriptVerifyWrite(call: Call, spec: CommandSpec, run: ScriptRun): ErrorReply | null {
+  const isWrite = hasFlag(spec, 'write');
+  if (run.isReadOnly && (isWrite || hasFlag(spec, 'may_replicate'))) return READ_ONLY;
+  if (run.hasWritten) return null;
+  const refusal = isWrite
+    ? (askGate(GateOrder.readOnlyReplica, call, spec) ??
+      askGate(GateOrder.diskError, call, spec) ??
+      askGate(GateOrder.minReplicas, call, spec))
+    : null;
+  return refusal ?? (run.isShortOfMemory && hasFlag(spec, 'denyoom') ? OUT_OF_MEMORY : null);
+}
+
+/** By the text with which a client would be refused. */
+const ATTEMPTS: Readonly<Record<string, string>> = {
+  'CLUSTERDOWN The cluster is down': 'execute a command while the cluster is down',
+  'CLUSTERDOWN The cluster is down and only accepts read commands':
+    'execute a write command while the cluster is down and readonly',
+};
+
+function scriptVerifyClusterState(
+  call: Call,
+  spec: CommandSpec,
+  run: ScriptRun,
+): ErrorReply | null {
+  if (!isClusterMode(call.server) || call.client.kind === 'master') return null;
+  const refusal = askGate(GateOrder.clusterRedirect, call, spec);
+  if (refusal !== null) {
+    const attempt = ATTEMPTS[refusal.error] ?? 'access a non local key in a cluster node';
+    return error(`ERR Script attempted to ${attempt}`);
+  }
+  if (run.mayCrossSlots) return null;
+  const first = keyPositions(spec, call.argv)[0] ?? channelPositions(spec, call.argv)[0];
+  if (first === undefined) return null;
+  const slot = keySlot(call.argv[first] as string);
+  if (run.slot < 0) run.slot = slot;
+  if (run.slot === slot) return null;
+  return error('ERR Script attempted to access keys that do not hash to the same slot');
+}
+
+const NOT_FROM_SCRIPT = error('ERR This Redis command is not allowed from script');
+const ON_STALE_REPLICA = error('ERR Can not execute the command on a stale replica');
+
+/** @param call see `denialOf` */
+export function refuseCommand(call: Call, spec: CommandSpec, run: ScriptRun): ErrorReply | null {
+  const { server } = call;
+  if (hasFlag(spec, 'noscript') && !server.scripting.allowsEveryCommand) return NOT_FROM_SCRIPT;
+  if (server.isReplica && askGate(GateOrder.masterDown, call, spec) !== null)
+    return ON_STALE_REPLICA;
+  const refusal = scriptVerifyAcl(call, spec) ?? scriptVerifyWrite(call, spec, run);
+  if (refusal !== null) return refusal;
+  if (hasFlag(spec, 'write')) run.hasWritten = true;
+  return scriptVerifyClusterState(call, spec, run);
+}

@@ -1,0 +1,94 @@
+/** One command of a script. Source: redis 7.0.15, script.c, scriptCall. */
+import { ownCopy } from '../../../base/ownCopy.ts';
+import { asCommand } from '../../server/Command.ts';
+import { keyPositions } from '../../server/commandKeys.ts';
+import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
+import { countRejected } from '../../server/countCalls.ts';
+import { countError } from '../../server/countError.ts';
+import { arityFits, callCommand, commandOf } from '../../server/dispatch.ts';
+import { charge, chargeBytes } from '../../server/charge.ts';
+import { keepEffect, keepEffectFor } from '../../server/propagation.ts';
+import { error, isError, NO_REPLY, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { Bytes, FatalError, meter } from '../lua/meter.ts';
+import type { ScriptRecord, ScriptStep } from '../ScriptingState.ts';
+import { chargeSteps, STEP_US, type Turn } from './inHand.ts';
+import { refuseCommand } from './refusals.ts';
+
+const UNKNOWN = error('ERR Unknown Redis command called from script');
+const WRONG_ARITY = error('ERR Wrong number of args calling Redis command from script');
+
+/** Bits of `ScriptRun.targets`. */
+export const Target = { none: 0, file: 1, replicas: 2, all: 3 } as const;
+
+/** A script's command is not parsed, and its reply not sent: it costs this much of a client's. */
+const COMMAND_SHARE = 0.6;
+
+export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
+  const { server, run } = turn;
+  chargeSteps(turn);
+  const { cpuUs, dirty } = server;
+  const reply = execute(turn, argv);
+  const outcome = server.dirty > dirty ? 'wrote' : isError(reply) ? 'failed' : 'read';
+  noteStep(run.record, argv, outcome);
+  // The server has been charged; but the turn is that much nearer to its end.
+  meter.left -= Math.max(COMMAND_SHARE, server.cpuUs - cpuUs) / STEP_US;
+  turn.charged = meter.left;
+  return reply;
+}
+
+function execute({ world, server, run }: Turn, argv: readonly string[]): Reply {
+  const { client } = run;
+  const reject = (refusal: ErrorReply, spec?: CommandSpec): Reply => {
+    countError(server, client, refusal);
+    if (spec !== undefined) countRejected(server, spec);
+    return refusal;
+  };
+  const spec = commandOf(server, argv);
+  if ('error' in spec) return reject(UNKNOWN);
+  if (!arityFits(spec, argv.length)) return reject(WRONG_ARITY, spec);
+  const command = asCommand(argv);
+  const refusal = refuseCommand({ world, server, client: client.caller, command, argv }, spec, run);
+  if (refusal !== null) return reject(refusal, spec);
+  const call: Call = { world, server, client, command, argv };
+  const { cpuUs, dirty } = server;
+  charge(server, COMMAND_SHARE);
+  chargeBytes(server, command.bytes);
+  client.lastCommand = spec.name;
+  const reply =
+    run.targets === Target.all ? callCommand(call, spec, cpuUs) : callFor(call, spec, run.targets);
+  keepEffect(call);
+  if (world.servers[server.process] !== server) throw new FatalError('the server has ended');
+  if (server.dirty > dirty) run.record.firstKey ??= argv[keyPositions(spec, argv)[0] ?? -1] ?? null;
+  if (server.dirty > dirty || hasFlag(spec, 'may_replicate'))
+    run.writtenBytes += Bytes.object + command.bytes;
+  return reply === NO_REPLY ? null : (reply as Reply);
+}
+
+function callFor(call: Call, spec: CommandSpec, targets: number): ReturnType<typeof callCommand> {
+  const isFiled = targets === Target.file && call.server.keepsAof;
+  const only = targets === Target.replicas ? 'replicas' : isFiled ? 'file' : null;
+  return keepEffectFor(only, call, () => callCommand(call, spec));
+}
+
+/** As much of a run as people are shown. */
+const STEPS_MAX = 24;
+const WORDS_MAX = 12;
+const WORD_BYTES_MAX = 64;
+
+function noteStep(
+  record: ScriptRecord,
+  argv: readonly string[],
+  outcome: ScriptStep['outcome'],
+): void {
+  record.commands++;
+  if (outcome === 'wrote') record.writes++;
+  if (record.steps.length === STEPS_MAX) return;
+  const isShort = argv.length <= WORDS_MAX && argv.every(({ length }) => length <= WORD_BYTES_MAX);
+  record.steps.push({ argv: isShort ? argv : shortened(argv), outcome });
+}
+
+function shortened(argv: readonly string[]): string[] {
+  const cut = (word: string): string =>
+    word.length > WORD_BYTES_MAX ? `${ownCopy(word.slice(0, WORD_BYTES_MAX))}...` : word;
+  return [...argv.slice(0, WORDS_MAX).map(cut), ...(argv.length > WORDS_MAX ? ['...'] : [])];
+}

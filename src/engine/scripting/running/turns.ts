@@ -1,0 +1,227 @@
+/**
+ * A script runs in turns. Nearly every one ends within its first, and is a command like any other.
+ *
+ * One that does not keeps its process to itself: no socket is read, no cron runs, no heartbeat leaves. Its client counts as
+ * blocked, its effects wait with it, and events of its own bring the next turns, so that the rest of the world goes on
+ * and can be copied at any moment. After busy-reply-threshold sockets are served between turns, the cron still is not.
+ *
+ * Source: redis 7.0.15, script.c, scriptInterrupt; script_lua.c, luaMaskCountHook.
+ */
+import { must } from '../../../base/assert.ts';
+import { usedMemory } from '../../database/snapshot.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { SOCKET_WORDS, Word } from '../../network/Network.ts';
+import { blockClient, noteServed, unblockClient } from '../../server/blocked.ts';
+import type { Call } from '../../server/CommandSpec.ts';
+import { configNumber } from '../../server/config.ts';
+import { countError } from '../../server/countError.ts';
+import { crashServer } from '../../server/crashServer.ts';
+import { SocketRole } from '../../server/Extension.ts';
+import { kit } from '../../server/kit.ts';
+import { processEventsWhileBlocked } from '../../server/loop.ts';
+import { machineProfile } from '../../server/MachineProfile.ts';
+import { addReply } from '../../server/output.ts';
+import { beginUnit, endUnit, preventPropagation, swapEffects } from '../../server/propagation.ts';
+import { isError, NO_REPLY, type NoReply, type Reply } from '../../server/Reply.ts';
+import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
+import { awaitOwnWork } from '../../server/systemCall.ts';
+import { killCommandOf, resumeExec } from '../busy.ts';
+import { LuaState } from '../lua/LuaState.ts';
+import { FatalError, meter } from '../lua/meter.ts';
+import { placeOf, runTurn } from '../lua/run.ts';
+import { rawGet, rawSet } from '../lua/table.ts';
+import type { Machine } from '../lua/values.ts';
+import type { ScriptRun } from '../ScriptingState.ts';
+import { EVAL_GLOBALS } from './globals.ts';
+import { chargeSteps, inHand, STEP_US } from './inHand.ts';
+import { luaToReply, raisedReply } from './luaToReply.ts';
+
+/** Steps after which Redis first looks at the clock. */
+export const FIRST_TURN_STEPS = 100_000;
+/** A host looks at its own clock every few hundred events, so no event stands for more work than this. */
+const TURN_STEPS = 10_000;
+const EVENT_US_MAX = 100;
+/** A script from a master or a file cannot be interrupted. Differs from Redis: after so many turns it ends the server. */
+const UNINTERRUPTED_TURNS_MAX = 20_000;
+/** Runs that are kept for people to look at. */
+const RECENT_MAX = 20;
+
+export function luaOf({ scripting }: ServerState, { record }: ScriptRun): LuaState {
+  if (record.isEval) return (scripting.evalLua ??= new LuaState());
+  return (scripting.functionsLua ??= new LuaState());
+}
+
+/** The meter counts for the script's Lua already. */
+export function beginTurns({ world, server, client }: Call, run: ScriptRun): Reply | NoReply {
+  const { recent } = server.scripting;
+  if (recent.push(run.record) > RECENT_MAX) recent.shift();
+  let reply = takeTurn(world, server, run, STEP_US * machineProfile(server.machine).commandUs);
+  for (let turns = 0; reply === undefined && client.kind !== 'normal'; turns++) {
+    if (turns === UNINTERRUPTED_TURNS_MAX)
+      reply = crash(world, server, run, 'a script does not end');
+    else reply = takeLaterTurn(world, server, run);
+  }
+  // Its commands were recorded one by one; the script itself is no effect.
+  preventPropagation();
+  if (reply !== undefined) return reply;
+  server.scripting.running = run;
+  blockClient(server, client, 'script', Infinity);
+  holdEffects(server, run);
+  awaitTurn(world, server, run);
+  return NO_REPLY;
+}
+
+/** Even on a machine whose work is free these take time, or an endless loop would never be slow. */
+function takeLaterTurn(
+  world: World,
+  server: ServerState,
+  run: ScriptRun,
+): Reply | NoReply | undefined {
+  luaOf(server, run).enter(TURN_STEPS);
+  return takeTurn(world, server, run, STEP_US);
+}
+
+/** @returns undefined: it is not over; no reply: the server is */
+function takeTurn(
+  world: World,
+  server: ServerState,
+  run: ScriptRun,
+  stepUs: number,
+): Reply | NoReply | undefined {
+  const lua = luaOf(server, run);
+  const machine = must(lua.machine, 'a script has a machine');
+  const turn = (inHand.turn = { world, server, run, stepUs, charged: meter.left });
+  const writtenBefore = run.writtenBytes;
+  const usedBefore =
+    server.scripting.running === run && run.hasWritten ? usedMemory(server) : Infinity;
+  lendArguments(machine, run.record.isEval);
+  try {
+    if (run.isKilled) kill(world, server, machine);
+    runTurn(machine);
+    const reply = machine.outcome === null ? undefined : replyOf(machine, run);
+    chargeSteps(turn);
+    if (usedBefore < Infinity && run.writtenBytes > writtenBefore)
+      run.writtenBytes += Math.max(0, usedMemory(server) - usedBefore);
+    if (reply !== undefined) finish(server, run, reply);
+    lua.leave(reply === undefined ? run.writtenBytes : 0);
+    return reply;
+  } catch (thrown) {
+    if (!(thrown instanceof FatalError)) throw thrown;
+    return crash(world, server, run, thrown.message);
+  } finally {
+    inHand.turn = null;
+    lendArguments(machine, false);
+  }
+}
+
+function lendArguments({ registry }: Machine, isLent: boolean): void {
+  rawSet(EVAL_GLOBALS, 'KEYS', isLent && rawGet(registry, 'KEYS'));
+  rawSet(EVAL_GLOBALS, 'ARGV', isLent && rawGet(registry, 'ARGV'));
+}
+
+/** Redis raises this at every line from then on, so no `pcall` holds it. */
+function kill(world: World, server: ServerState, machine: Machine): void {
+  log(world, server, 'warning', 'Lua script killed by user with SCRIPT KILL.');
+  machine.outcome = [false, 'Script killed by user with SCRIPT KILL...', ...placeOf(machine)];
+}
+
+function replyOf({ outcome }: Machine, { client, record }: ScriptRun): Reply {
+  if (outcome?.[0] === true) return luaToReply(outcome[1], client.resp);
+  return raisedReply(record.name, outcome ?? []);
+}
+
+/** Characters of an error that people are shown. */
+const ERROR_BYTES_MAX = 300;
+
+function finish(server: ServerState, run: ScriptRun, reply: Reply): void {
+  const { record } = run;
+  const lua = luaOf(server, run);
+  record.durationUs = serverNowUs(server) - record.startUs;
+  record.error = isError(reply) ? reply.error.slice(0, ERROR_BYTES_MAX) : null;
+  lua.machine = null;
+  if (record.isEval) for (const name of ['KEYS', 'ARGV']) rawSet(lua.registry, name, undefined);
+  if (server.scripting.running === run) lua.measure();
+}
+
+/** What it has written reaches nobody. */
+function crash(world: World, server: ServerState, run: ScriptRun, error: string): NoReply {
+  swapEffects(null);
+  const words = [run.command.argv[0] as string, run.record.name];
+  if (world.servers[server.process] === server)
+    crashServer(
+      world,
+      world.processes[server.process] as Process,
+      { error, command: words.join(' ') },
+      words,
+    );
+  return NO_REPLY;
+}
+
+function holdEffects(server: ServerState, run: ScriptRun): void {
+  run.effects = swapEffects(null);
+  run.turnEndUs = serverNowUs(server);
+}
+
+function awaitTurn(world: World, server: ServerState, { turnEndUs }: ScriptRun): void {
+  awaitOwnWork(world, server, Math.min(turnEndUs, world.nowUs + EVENT_US_MAX));
+}
+
+export function goOn(world: World, server: ServerState): void {
+  const run = must(server.scripting.running, 'a script is under way');
+  if (world.nowUs < run.turnEndUs) return awaitTurn(world, server, run);
+  scriptInterrupt(world, server, run);
+  if (world.servers[server.process] !== server) return;
+  server.commandMs = run.snapshotMs;
+  server.unixtime = Math.floor(run.snapshotMs / 1000);
+  beginUnit(run.command.argv);
+  swapEffects(run.effects);
+  const reply = takeLaterTurn(world, server, run);
+  if (reply !== undefined && reply !== NO_REPLY) return answer(world, server, run, reply as Reply);
+  holdEffects(server, run);
+  endUnit(world, server);
+  if (reply === undefined) awaitTurn(world, server, run);
+}
+
+function scriptInterrupt(world: World, server: ServerState, run: ScriptRun): void {
+  if (!run.isTimedOut) {
+    const elapsedMs = Math.floor((world.nowUs - run.record.startUs) / 1000);
+    const thresholdMs = configNumber(server, 'busy-reply-threshold');
+    if (thresholdMs === 0 || elapsedMs < thresholdMs) return;
+    run.isTimedOut = true;
+    const text =
+      `Slow script detected: still in execution after ${elapsedMs} milliseconds. You can try killing the script ` +
+      `using the ${killCommandOf(run)} command. Script name is: ${run.record.name}.`;
+    log(world, server, 'warning', text);
+  }
+  processEventsWhileBlocked(world, server, (socket) => mustWait(world, server, run, socket));
+}
+
+/** The script's own client is not read meanwhile, nor is our master. */
+function mustWait({ net }: World, server: ServerState, run: ScriptRun, socket: number): boolean {
+  const role = net.words[socket * SOCKET_WORDS + Word.role];
+  if (role === SocketRole.masterLink || socket === run.client.caller.socket) return true;
+  const client = server.clients.get(net.words[socket * SOCKET_WORDS + Word.ref] as number);
+  return client?.socket === socket && client.kind === 'master';
+}
+
+/** What follows every command, for a script that has taken more than one turn. */
+function answer(world: World, server: ServerState, run: ScriptRun, scriptReply: Reply): void {
+  const { command, commandName: name, transaction } = run;
+  const { argv } = command;
+  const client = run.client.caller;
+  const call: Call = { world, server, client, command, argv };
+  // A change of role ends every wait, with an answer of its own.
+  const isHeard = client.blocked !== null;
+  server.scripting.running = null;
+  unblockClient(server, client);
+  if (isError(scriptReply)) countError(server, client, scriptReply);
+  const us = run.record.durationUs ?? 0;
+  noteServed(world, server, client, { name, argv, us: 0 }, us, isError(scriptReply));
+  const reply = transaction === null ? scriptReply : resumeExec(call, transaction, scriptReply);
+  if (isHeard && reply !== NO_REPLY) addReply(server, client, reply as Reply);
+  endUnit(world, server);
+  const spec = must(kit.commands.get(name), 'a command began the script');
+  for (const hook of kit.onCommandDone) hook(call, spec);
+  for (const step of kit.afterReply) step(world, server);
+}

@@ -1,0 +1,33 @@
+/** Scripts and functions join a server. */
+import { atoi } from '../../base/atoi.ts';
+import { OWN_WORK } from '../kernel/Process.ts';
+import type { Call } from '../server/CommandSpec.ts';
+import { GateOrder, type ServerExtension } from '../server/Extension.ts';
+import { OK, type Reply } from '../server/Reply.ts';
+import { goOnWith } from '../server/systemCall.ts';
+import { busyGate } from './busy.ts';
+import { functionRows } from './functionCommands.ts';
+import { LUA_ENGINE } from './luaEngine.ts';
+import { scriptRows } from './scriptCommands.ts';
+import { runScriptsWith, scriptEngine } from './ScriptEngine.ts';
+import { createScripting } from './ScriptingState.ts';
+
+runScriptsWith(LUA_ENGINE);
+goOnWith(OWN_WORK, (world, server) => scriptEngine().goOn(world, server));
+
+function allowEveryCommand({ server, argv }: Call): Reply {
+  server.scripting.allowsEveryCommand = atoi(argv[2] as string) !== 0;
+  return OK;
+}
+
+export const scriptingExtension: ServerExtension = {
+  name: 'scripting',
+  commands: [...scriptRows, ...functionRows],
+  debug: [{ name: 'set-disable-deny-scripts', min: 3, max: 3, run: allowEveryCommand }],
+  create: (_world, server) => {
+    server.scripting = createScripting();
+  },
+  gates: [
+    { at: GateOrder.busy, gate: busyGate, isIdle: ({ scripting }) => scripting.running === null },
+  ],
+};
