@@ -273,6 +273,8 @@ export interface ClientsSummary {
   readonly okPerSecond: number;
   readonly errorsPerSecond: number;
   readonly redirectsPerSecond: number;
+  /** In that second, and in the one that has begun since. */
+  readonly errorsLately: number;
   /** Since the start of the run. */
   readonly ok: number;
   readonly errors: number;

@@ -2,7 +2,7 @@
 import type { Diagnosis, HarmKind, Trial } from '../protocol/Diagnosis.ts';
 import type { Risk, Survey } from '../protocol/Survey.ts';
 import type { Offer } from './offers.ts';
-import type { StoryCode } from './story.ts';
+import type { StoryCode } from './StoryCode.ts';
 
 /** Harms that go on until somebody acts. Lost writes and a replaced master are over, and a replica harms no client. */
 const ACUTE: ReadonlySet<HarmKind> = new Set(['unserved', 'restless', 'flapping', 'abandoned']);

@@ -28,7 +28,12 @@ export function isServing({ nodes, summary, isCluster }: Service, node: NodeInde
 /** All may run, and somebody is refused: a master that has just come back waits, or clients have not found the new one. */
 export function isAnybodyRefused({ nodes, summary, isCluster }: Service): boolean {
   const isWaiting = nodes.some((one) => isMasterUp(one) && one.slots > 0 && !one.isClusterOk);
-  return (isCluster && isWaiting) || summary.clients.shardOk.includes(0);
+  return (isCluster && isWaiting) || areClientsFailing(summary.clients);
+}
+
+/** A shard whose reads succeed may refuse every write. */
+export function areClientsFailing({ shardOk, errorsLately }: RunSummary['clients']): boolean {
+  return shardOk.includes(0) || errorsLately > 0;
 }
 
 /**

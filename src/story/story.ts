@@ -12,12 +12,13 @@ import type {
   StandingCause,
 } from '../protocol/Summary.ts';
 import type { LinkFault, NodeIndex } from '../protocol/WorldInput.ts';
-import { currentFailover } from './currentFailover.ts';
+import { failoverToTell } from './currentFailover.ts';
 import type { FormStep } from './formCluster.ts';
-import { tellMove, type MoveTopic, type SlotMove } from './moveStory.ts';
+import { tellMove, type SlotMove } from './moveStory.ts';
 import { bringBack, type Offer } from './offers.ts';
-import { sentinelCode, type SentinelCode } from './sentinelStory.ts';
+import { sentinelCode } from './sentinelStory.ts';
 import { isAnybodyRefused, isServing, silenceOf } from './service.ts';
+import type { StoryCode } from './StoryCode.ts';
 import {
   hasMajorityOfSentinels,
   heirOf,
@@ -44,57 +45,6 @@ export interface StoryFacts {
   /** Null = the cluster was formed when the run began. */
   readonly strangers: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
 }
-
-export type StoryCode =
-  | SentinelCode
-  | MoveTopic['code']
-  | 'deadUnnoticed'
-  | 'cutUnnoticed'
-  | 'silentUnnoticed'
-  | 'suspected'
-  | 'suspectedBusy'
-  | 'failed'
-  | 'delay'
-  | 'votes'
-  | 'votesRefused'
-  | 'blocked'
-  | 'neverCopied'
-  | 'noMajority'
-  | 'apart'
-  | 'noReplica'
-  | 'alone'
-  | 'returned'
-  | 'won'
-  | 'replaced'
-  | 'split'
-  | 'minority'
-  | 'emptied'
-  | 'rejoined'
-  | 'whole'
-  | 'unsettled'
-  | 'slotless'
-  | 'forgetful'
-  | 'replicaDown'
-  | 'copyGone'
-  | 'serverDown'
-  | 'copiedDown'
-  | 'emptyHeir'
-  | 'slotlessDown'
-  | 'sentinelDown'
-  | 'sentinelsFew'
-  | 'linkCut'
-  | 'linkSlow'
-  | 'linkLossy'
-  | 'outOfSync'
-  | 'refusesWrites'
-  | 'mistrusted'
-  | 'notServed'
-  | 'dissolved'
-  | 'merged'
-  // strangers on their way to a cluster
-  | 'unacquainted'
-  | 'homeless'
-  | 'uncopied';
 
 export interface Story {
   readonly code: StoryCode | null;
@@ -133,7 +83,7 @@ export function tellStory(facts: StoryFacts): Story {
   const step = failovers.length === 0 ? nextFormStep(facts) : null;
   if (step !== null)
     return { ...NO_STORY, code: FORMING[step], offers: [{ deed: step, node: -1 }] };
-  const last = currentFailover(failovers);
+  const last = failoverToTell(failovers, facts.nodes);
   const isWaiting = last !== null && last.waitingFor !== null;
   const topic =
     aboutAll(facts) ??
@@ -176,7 +126,8 @@ function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Top
   }
   const node = slotlessMaster(facts);
   if (node >= 0) return { node, code: isServed(facts.nodes) ? 'slotless' : 'forgetful' };
-  if (!facts.wasBroken) return {};
+  const isWhole = facts.nodes.every(({ state }) => isUp(state));
+  if (!facts.wasBroken || !isWhole) return {};
   return { code: isAnybodyRefused(facts) ? 'unsettled' : 'whole' };
 }
 
@@ -209,8 +160,7 @@ function aside(facts: StoryFacts, last: FailoverAnatomy | null): Topic | null {
     ({ state, isMaster, slots }) => isOut(state) && !(isMaster && isCluster && slots > 0),
   );
   if (node < 0) return null;
-  if (nodes[node]?.isSentinel === true)
-    return { node, code: hasMajorityOfSentinels(nodes) ? 'sentinelDown' : 'sentinelsFew' };
+  if (nodes[node]?.isSentinel === true) return withoutSentinel(facts, last, node);
   if (nodes[node]?.isMaster !== true) {
     const master = nodes[node]?.master ?? -1;
     if (refusalOf(facts, master) !== null) return null;
@@ -220,6 +170,16 @@ function aside(facts: StoryFacts, last: FailoverAnatomy | null): Topic | null {
   if (isCluster) return { node, code: 'slotlessDown' };
   if (replicaOf(nodes, node) < 0) return { node, code: 'serverDown' };
   return { node, code: heirOf(nodes, node) < 0 ? 'emptyHeir' : 'copiedDown' };
+}
+
+function withoutSentinel(facts: StoryFacts, last: FailoverAnatomy | null, node: NodeIndex): Topic {
+  if (!hasMajorityOfSentinels(facts.nodes)) return { node, code: 'sentinelsFew' };
+  return (
+    standing(facts, last) ?? {
+      node,
+      code: isAnybodyRefused(facts) ? 'sentinelGone' : 'sentinelDown',
+    }
+  );
 }
 
 /** Until somebody breaks something else. */
@@ -237,9 +197,10 @@ function moving({ summary }: StoryFacts): Topic | null {
 function standing({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic | null {
   // Until everybody has heard of the winner, some still hold the slots for uncovered.
   const isNewsUnderWay = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
+  const replaced = last?.outcome === 'won' ? last.master : -1;
   const cause = summary.causes.find(
     ({ id, stops, nodes }) =>
-      (stops === 'program' || nodes.some((node) => node !== last?.master)) &&
+      (stops === 'program' || nodes.some((node) => node !== replaced)) &&
       !(isNewsUnderWay && (id === 'slotsUncovered' || id === 'inMinority')),
   );
   if (cause === undefined) return null;

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../src/protocol/WorldInput.ts';
-import { tellStory, type StoryCode, type StoryFacts } from '../../src/story/story.ts';
+import { tellStory, type StoryFacts } from '../../src/story/story.ts';
+import type { StoryCode } from '../../src/story/StoryCode.ts';
 import type { StoryNode } from '../../src/story/storyNodes.ts';
 import { emptySummary } from '../support/emptySummary.ts';
 import { NO_WAIT, recordedAnatomy } from '../support/traceFixtures.ts';

@@ -24,6 +24,7 @@ export const emptySummary: RunSummary = {
     masters: [],
     okPerSecond: 0,
     errorsPerSecond: 0,
+    errorsLately: 0,
     redirectsPerSecond: 0,
     ok: 0,
     errors: 0,

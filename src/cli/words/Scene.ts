@@ -120,6 +120,22 @@ export class Scene {
     return this.heirIn(this.ahead, master);
   }
 
+  /** The same before a moment of the run. */
+  heirBefore(master: NodeIndex, untilUs: number): NodeIndex {
+    const afterUs = Math.min(AHEAD_US, untilUs - this.halt.world.nowUs);
+    return afterUs <= 0 ? -1 : this.heirIn(this.later(afterUs), master);
+  }
+
+  /** Whether the trace tells of clients that fail now, or did within this time. */
+  haveClientsFailed(withinUs: number): boolean {
+    const { events, world } = this.halt;
+    const last = new Map<unknown, boolean>();
+    for (const { kind, facts, atUs } of events)
+      if (kind === 'client.failing' || kind === 'client.recovered')
+        last.set(facts['shard'], kind === 'client.failing' || atUs > world.nowUs - withinUs);
+    return [...last.values()].includes(true) || this.summary.clients.ok === 0;
+  }
+
   /** The same if that master, which runs, dies now. */
   heirAfterDeath(master: NodeIndex): NodeIndex {
     return this.heirIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
@@ -132,6 +148,8 @@ export class Scene {
           at !== master &&
           isMasterUp(node) &&
           !isMasterUp(this.nodes[at]) &&
+          // Without Sentinels a replica of another master can take over from that one only.
+          (this.summary.sentinels.length > 0 || this.nodes[at]?.master === master) &&
           this.summary.nodes[at]?.shard === this.summary.nodes[master]?.shard,
       );
     const slot = this.frame.slots.indexOf(master);
@@ -142,6 +160,10 @@ export class Scene {
   /** Slots whose strongest claim is this node's. */
   slotsOf(node: NodeIndex): number {
     return this.frame.slots.reduce((sum, owner) => sum + (owner === node ? 1 : 0), 0);
+  }
+
+  offsetOf(node: NodeIndex): number {
+    return this.frame.nodes[node * NodeField.size + NodeField.replOffset] ?? 0;
   }
 
   keysOf(node: NodeIndex): number {

@@ -30,7 +30,7 @@ export class WordsTally {
     const sum = [...this.checked.values()].reduce((all, one) => all + one, 0);
     return [
       `checked: ${list(this.checked)}`,
-      `nobody can check: ${list(this.unchecked)}`,
+      `without a promise: ${list(this.unchecked)}`,
       `false: ${list(this.wrong)}`,
       `${sum} sentences of ${this.seeds} runs checked, ${this.failed} false`,
     ];

@@ -1,5 +1,6 @@
 /** Halts a random run here and there, and holds what the page would say against the world. */
 import { drawMoments, haltSwarm } from '../../lab/simulation/haltSwarm.ts';
+import { withPasswords, withSlowNetwork } from '../../lab/simulation/drawMishaps.ts';
 import { drawOperated } from '../../lab/simulation/drawOperated.ts';
 import { drawSentinels } from '../../lab/simulation/drawSentinels.ts';
 import { drawStrain } from '../../lab/simulation/drawStrain.ts';
@@ -12,7 +13,7 @@ import { Scene } from './Scene.ts';
 
 export interface WordsResult {
   readonly seed: number;
-  /** Codes of the sentences that were checked, and of those that nobody can check. */
+  /** Codes of the sentences that were checked, and of diagnoses that promise nothing. */
   readonly checked: readonly string[];
   readonly unchecked: readonly string[];
   readonly wrong: readonly WrongSentence[];
@@ -25,7 +26,7 @@ export interface WrongSentence {
   readonly why: string;
 }
 
-const HALTS = 8;
+const HALTS = 11;
 /** Stands among the codes of sentences. One a run is enough: it plays the run many times. */
 const DIAGNOSIS = 'diagnosis';
 /** News travel, and the page tells them ten times a second: what is still said after this is meant. */
@@ -41,15 +42,25 @@ const DRAWERS: readonly ((seed: number) => Swarm)[] = [
   drawTrees,
 ];
 
+/** Of thirteen runs, whatever their kind, two have passwords besides, and one a slow network. */
+const MISHAPS_EVERY = 13;
+const MISHAPS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
+  0: withPasswords,
+  4: withPasswords,
+  11: withSlowNetwork,
+};
+
 export function drawSpoken(seed: number): Swarm {
-  return (DRAWERS[seed % DRAWERS.length] ?? drawOperated)(seed);
+  const swarm = (DRAWERS[seed % DRAWERS.length] ?? drawOperated)(seed);
+  return MISHAPS[seed % MISHAPS_EVERY]?.(swarm) ?? swarm;
 }
 
-export function checkWords(seed: number, halts = HALTS): WordsResult {
+/** @param diagnoses whether what a diagnosis advises is tried, too: that takes most of the time */
+export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {}): WordsResult {
   const swarm = drawSpoken(seed);
   const result = { seed, checked: [] as string[], unchecked: [] as string[] };
   const wrong: WrongSentence[] = [];
-  let isDiagnosed = false;
+  let isDiagnosed = !diagnoses;
   for (const halt of haltSwarm(swarm, drawMoments(swarm, halts))) {
     const scene = new Scene(swarm.setup, halt);
     const { code } = scene.story;
@@ -62,8 +73,8 @@ export function checkWords(seed: number, halts = HALTS): WordsResult {
     }
     if (code === null) continue;
     const why = judge(scene);
-    (why === undefined ? result.unchecked : result.checked).push(code);
-    const lasting = typeof why === 'string' ? stillWrong(scene) : null;
+    result.checked.push(code);
+    const lasting = why !== null ? stillWrong(scene) : null;
     if (lasting !== null)
       wrong.push({ atUs: halt.world.nowUs, code, sentence: sayPlainly(scene), why: lasting });
   }
@@ -77,5 +88,5 @@ function stillWrong(scene: Scene): string | null {
     after.story.code === scene.story.code &&
     after.story.node === scene.story.node &&
     after.story.failover?.id === scene.story.failover?.id;
-  return isSame ? (judge(after) ?? null) : null;
+  return isSame ? judge(after) : null;
 }

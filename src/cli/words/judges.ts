@@ -1,9 +1,10 @@
 /** What must hold in the world if the page says a sentence: one judge for each code of a story. */
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import type { StoryCode } from '../../story/story.ts';
+import type { StoryCode } from '../../story/StoryCode.ts';
 import { isMasterUp, isOut, isUp } from '../../story/storyNodes.ts';
 import { ALL_SLOTS, type Scene } from './Scene.ts';
+import { STATE_JUDGES } from './stateJudges.ts';
 
 /** Says why the sentence is false; null = it is true. */
 type Judge = (scene: Scene) => string | null;
@@ -17,6 +18,9 @@ const about =
 
 /** A write that is held back, and taken later, was refused meanwhile. */
 const SOON_US = 200_000;
+
+/** "A moment ago": in the last full second, or since. */
+const MOMENT_US = 2_000_000;
 
 /** What was left behind is still there. */
 const AGE_US = 10_000_000;
@@ -81,9 +85,10 @@ function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
   return heir < 0 ? null : `${scene.nameOf(heir)} replaces it within 30 s`;
 }
 
-/** The candidate of the sentence gets no further by waiting. */
+/** The candidate of the sentence gets no further by waiting, or not before the moment that is named. */
 const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
-  const heir = scene.heirOf(master);
+  const untilUs = waitingFor?.untilUs ?? -1;
+  const heir = untilUs < 0 ? scene.heirOf(master) : scene.heirBefore(master, untilUs);
   return heir >= 0 && heir === waitingFor?.candidate
     ? `${scene.nameOf(heir)} does replace it within 30 s`
     : null;
@@ -127,7 +132,8 @@ const hasRejoined: FailoverJudge = (scene, { master }) => {
     : `it follows ${scene.nameOf(follows)}`;
 };
 
-const JUDGES: Partial<Record<StoryCode, Judge>> = {
+const JUDGES: Readonly<Record<StoryCode, Judge>> = {
+  ...STATE_JUDGES,
   // failovers on their way, in a cluster
   deadUnnoticed: all(isDead, isUnnoticed),
   cutUnnoticed: all(isUnnoticed, takesWrites),
@@ -166,13 +172,13 @@ const JUDGES: Partial<Record<StoryCode, Judge>> = {
   rejoined: all(hasRejoined),
   // nobody fails over
   whole: isWhole,
-  unsettled: (scene) => (scene.unserved() === 0 ? 'every slot is served' : null),
+  unsettled: (scene) =>
+    scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
+      ? null
+      : 'every slot and client is served',
   dissolved: servesNobody,
   forgetful: (scene) => (scene.unserved() === 0 ? 'every slot is served' : null),
-  slotless: (scene) => {
-    const { node } = scene.story;
-    return scene.keysOf(node) > 0 ? `it holds ${scene.keysOf(node)} keys` : null;
-  },
+  slotless: (scene) => (scene.slotsOf(scene.story.node) > 0 ? 'it has slots' : null),
   replicaDown: (scene) =>
     isOutOfService(scene) ?? takes(scene, scene.nodes[scene.story.node]?.master ?? -1),
   copyGone: isOutOfService,
@@ -182,6 +188,7 @@ const JUDGES: Partial<Record<StoryCode, Judge>> = {
   slotlessDown: (scene) =>
     isOutOfService(scene) ?? (scene.slotsOf(scene.story.node) > 0 ? 'its slots are missed' : null),
   sentinelDown: (scene) => isOutOfService(scene) ?? serves(scene),
+  sentinelGone: isOutOfService,
   sentinelsFew: (scene) => {
     const master = scene.nodes.findIndex(isMasterUp);
     const heir = master < 0 ? -1 : scene.heirAfterDeath(master);
@@ -205,9 +212,9 @@ const JUDGES: Partial<Record<StoryCode, Judge>> = {
   },
 };
 
-/** Undefined = nobody can judge this sentence yet. */
-export function judge(scene: Scene): string | null | undefined {
+/** Says why the sentence is false; null = it is true, or there is none. */
+export function judge(scene: Scene): string | null {
   const { code, isNobodyServing } = scene.story;
-  const judged = code === null ? undefined : JUDGES[code]?.(scene);
+  const judged = code === null ? null : JUDGES[code](scene);
   return judged === null && isNobodyServing ? servesNobody(scene) : judged;
 }

@@ -176,6 +176,7 @@ export function summarizeClients(world: World): ClientsSummary {
     okPerSecond: full?.ok ?? 0,
     errorsPerSecond: full?.errors ?? 0,
     redirectsPerSecond: full?.redirects ?? 0,
+    errorsLately: (full?.errors ?? 0) + (age === 0 ? metrics.now.errors : 0),
     ok: metrics.ok,
     errors: metrics.errors,
     moved: metrics.moved,

@@ -3,7 +3,7 @@ import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
 import type { World } from '../kernel/World.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
 import type { Attempt, FailoverCase } from './failoverCases.ts';
-import { failoverWait, reportsAt } from './failoverWait.ts';
+import { failoverWait, isCleared, reportsAt } from './failoverWait.ts';
 import { num, outSinceUs } from './faultScene.ts';
 import { timeoutOfOthersMs } from './timeoutOfOthers.ts';
 
@@ -16,7 +16,8 @@ const IMPOSSIBLE: ReadonlySet<FailoverWait['kind']> = new Set([
 ]);
 
 export function failoverAnatomy(world: World, one: FailoverCase, bySeq: BySeq): ClusterFailover {
-  const isRunning = one.won === null && one.returned === null;
+  const isBack = one.won === null && (one.returned !== null || isCleared(world, one));
+  const isRunning = one.won === null && !isBack;
   const waitingFor = isRunning ? failoverWait(world, one) : null;
   const cannot = waitingFor !== null && IMPOSSIBLE.has(waitingFor.kind);
   const attempt = attemptOf(one);
@@ -26,7 +27,7 @@ export function failoverAnatomy(world: World, one: FailoverCase, bySeq: BySeq): 
     master: one.master,
     winner: one.won?.node ?? -1,
     epoch: num(one.won ?? attempt?.started ?? one.fault, 'epoch'),
-    outcome: one.won ? 'won' : one.returned ? 'returned' : cannot ? 'noFailover' : 'running',
+    outcome: one.won ? 'won' : isBack ? 'returned' : cannot ? 'noFailover' : 'running',
     faultAtUs: outSinceUs(one.fault, one.firstPfail),
     faultKind: one.fault.kind,
     command: String(one.fault.facts['command'] ?? ''),

@@ -4,7 +4,7 @@
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { keyCount } from '../persistence/dataset.ts';
-import { cellOf, NEAR, Near } from '../cluster/BusTable.ts';
+import { cellOf, NEAR, Near, NodeFlag } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { FailoverWait } from '../../protocol/Summary.ts';
 import type { VoteDenial } from '../../protocol/causes/causes.table.ts';
@@ -117,11 +117,32 @@ export function canTalk(world: World, a: NodeIndex, b: NodeIndex): boolean {
   return isReachable(world, from, to, 'bus') && isReachable(world, to, from, 'bus');
 }
 
+/** Running nodes that hold it for PFAIL or FAIL now, since whenever; a dead or frozen one tells nobody of its doubt. */
+function doubtersOf(world: World, master: NodeIndex): readonly NodeIndex[] {
+  const { bus } = world;
+  const column = columnAt(world, master);
+  return nodesOf(world).filter(
+    (node) =>
+      isAlive(world, node) &&
+      clusterAt(world, node) !== null &&
+      ((bus.flags[cellOf(bus, node, column)] ?? 0) & (NodeFlag.pfail | NodeFlag.fail)) !== 0,
+  );
+}
+
+/** It was suspected and is back; only nodes that no longer run have not taken their doubt back. */
+export function isCleared(world: World, { master, firstPfail }: FailoverCase): boolean {
+  if (firstPfail === null || !isAlive(world, master)) return false;
+  const isHeard = (node: NodeIndex): boolean =>
+    node === master || !isAlive(world, node) || canTalk(world, master, node);
+  return doubtersOf(world, master).length === 0 && nodesOf(world).every(isHeard);
+}
+
 /** No FAIL yet: either nobody suspects, or too few masters say so. */
 function detection(world: World, one: FailoverCase, need: number): FailoverWait {
-  if (one.suspecting.size === 0) return wait('pfail', { untilUs: firstPfailUs(world, one.master) });
+  const doubters = doubtersOf(world, one.master);
+  if (doubters.length === 0) return wait('pfail', { untilUs: firstPfailUs(world, one.master) });
   // A node that does not suspect it itself makes nothing of what others report.
-  const have = Math.max(...[...one.suspecting].map((node) => reportsAt(world, node, one.master)));
+  const have = Math.max(...doubters.map((node) => reportsAt(world, node, one.master)));
   return wait('agreement', { have, need });
 }
 

@@ -51,13 +51,13 @@ export const english = {
   rejoined: '{{master}} has learned that it was replaced: now it is a replica of {{winner}}.',
   forgetful:
     '{{master}} no longer knows of the slots that it had: nobody serves them, and nobody replaces it.',
-  slotless: '{{master}} owns no slots yet: it holds no keys, and no client needs it.',
+  slotless: '{{master}} owns no slots: no client needs it.',
   moving:
     '{{source}} hands slots to {{target}}, one by one. For a key that has left it answers ASK: there, just this once.',
   leftOpen:
     'Slot {{slot}} was left half-way from {{source}} to {{target}}: its keys may lie in two places until somebody repairs it.',
   whole: 'All nodes are up, and all links too.',
-  unsettled: 'All nodes are up, but some clients still get errors.',
+  unsettled: 'All nodes are up, but clients got errors a moment ago, or still wait.',
   replicaDown: '{{master}} was a replica: its master serves on, with one copy less.',
   copyGone: '{{master}} was a replica: there is one copy less now.',
   serverDown: '{{master}} is gone, and without Cluster or Sentinels nobody replaces it.',
@@ -67,6 +67,7 @@ export const english = {
     '{{master}} is gone, and its replica has got nothing from it since it started: only {{master}} itself has the data.',
   slotlessDown: '{{master}} is gone. It owned no slots: no key is missed, and nobody replaces it.',
   sentinelDown: '{{master}} watched the master. The servers go on without it.',
+  sentinelGone: '{{master}} watched the master: there is one Sentinel less now.',
   sentinelsFew:
     'Too few Sentinels are left for a majority: if the master died now, nobody would replace it.',
   sdownDead:

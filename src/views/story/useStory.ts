@@ -7,6 +7,7 @@ import { tellMove } from '../../story/moveStory.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
+import { areClientsFailing } from '../../story/service.ts';
 import { NO_STORY, tellStory, type Story, type StoryFacts } from '../../story/story.ts';
 import { isBreaking, troubleIn } from '../../story/troubleIn.ts';
 
@@ -71,7 +72,7 @@ function stageOf(run: RunState): string {
     ].join();
   const haveMet = strangersOf(run)?.haveMet;
   const mergers = summary.mergers.map(({ atUs, losers }) => [atUs, losers.length].join());
-  const isRefused = summary.clients.shardOk.includes(0);
+  const isRefused = areClientsFailing(summary.clients);
   const counts = [
     isRefused,
     summary.faults.length,

@@ -12,7 +12,7 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
 
 test.each(SEEDS)('no sentence is false, seed %i', { timeout: 60_000 }, (seed) => {
-  const { wrong, checked } = checkWords(seed, 4);
+  const { wrong, checked } = checkWords(seed, { halts: 4 });
   expect(wrong).toEqual([]);
   expect(checked.length).toBeGreaterThan(0);
 });
@@ -29,11 +29,16 @@ const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
     'a node that came back without its files no longer suspected a master, which was said to be suspected',
   ],
   [1140, 'a successor had handed back what it took, and was said to be followed still'],
+  [1081, 'only a frozen node still doubted a master, which was said to be suspected'],
+  [1452, 'a node doubted a master before it died, and none was said to know'],
+  [1176, 'a successor had handed back by CLUSTER FAILOVER, and was said to be a second master'],
+  [1370, 'a Sentinel died while the master refused writes, and the servers were said to go on'],
+  [1583, 'clients wrote to a replica, whose reads succeeded, and all was said to be well'],
   [374, 'no replica was said to be good, as the Sentinel that was asked knew none'],
 ];
 
 test.each(SEEDS_TOLD_WRONGLY)('nor where one was: seed %i, %s', { timeout: 60_000 }, (seed) => {
-  expect(checkWords(seed).wrong).toEqual([]);
+  expect(checkWords(seed, { diagnoses: false }).wrong).toEqual([]);
 });
 
 /** The judgement of a story that is told half a second after A has died, whom A/1 will replace. */

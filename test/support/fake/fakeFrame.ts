@@ -158,6 +158,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
       masters: [],
       okPerSecond: 312,
       errorsPerSecond: 0,
+      errorsLately: 0,
       redirectsPerSecond: 0,
       ok: world.acked,
       errors: 0,

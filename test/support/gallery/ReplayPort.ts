@@ -191,6 +191,7 @@ export class ReplayPort implements WallPort {
         masters: [],
         okPerSecond: Math.round((isFailing ? 130 : 250) + 12 * Math.sin(nowUs / 300_000)),
         errorsPerSecond: isFailing ? Math.round(40 + 20 * Math.sin(nowUs / 200_000)) : 0,
+        errorsLately: 0,
         redirectsPerSecond: isFailing ? 6 : 0,
         ok: acked,
         errors: 184,
