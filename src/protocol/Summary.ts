@@ -2,6 +2,7 @@
  * The summary that the page gets at most ten times a second: names, shards, failovers, clients, ledger.
  * Plain objects; the fast-moving numbers live in `Frame`.
  */
+import type { ProgramGroup } from './Programs.ts';
 import type { ClientLibrary } from './RunSetup.ts';
 import type { LinkFault, NodeFault, NodeIndex } from './WorldInput.ts';
 import type {
@@ -366,6 +367,8 @@ export interface RunSummary {
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;
   readonly clients: ClientsSummary;
+  /** Programs that are not simply served, the worst off first. */
+  readonly programs: readonly ProgramGroup[];
   readonly operators: readonly OperatorView[];
   /** In order of number; of very many the first. */
   readonly openSlots: readonly OpenSlot[];

@@ -17,6 +17,7 @@ export const emptySummary: RunSummary = {
   streams: [],
   operators: [],
   openSlots: [],
+  programs: [],
   clients: {
     clients: 0,
     library: null,

@@ -103,7 +103,10 @@ function masterInUse(world: World, shard: number): NodeIndex {
   const { cache, load } = world.clients;
   const found = load.setup.clients > 0 ? nodeAt(world, cache.groups[shard]?.master ?? -1) : -1;
   // Clients of our own ask anew at the first READONLY.
-  const isLeft = load.setup.library === undefined && load.setup.fixedAddress !== true && world.servers[found]?.isReplica === true;
+  const isLeft =
+    load.setup.library === undefined &&
+    load.setup.fixedAddress !== true &&
+    world.servers[found]?.isReplica === true;
   if (found >= 0 && !isLeft) return found;
   const isOfShard = (node: number): boolean => world.shared.processes[node]?.shard === shard;
   const named = sentinelViews(world).find(({ master }) => isOfShard(master));

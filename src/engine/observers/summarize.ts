@@ -17,6 +17,7 @@ import { FailoverCases, type FailoverCase } from './failoverCases.ts';
 import { lastHandover } from './handovers.ts';
 import { ownCell } from './identity.ts';
 import { lastMerger } from './mergers.ts';
+import { programGroups } from './programGroups.ts';
 import { readTrace } from './readTrace.ts';
 import { openSlots } from './openSlots.ts';
 import { operatorViews } from './operatorViews.ts';
@@ -69,6 +70,7 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
     streams: streamViews(world, past),
     ledger: summarizeLedger(world),
     clients: summarizeClients(world),
+    programs: programGroups(world, sentinels, cases.list.length > 0 || isWatched),
     operators: operatorViews(world),
     openSlots: openSlots(world),
   };

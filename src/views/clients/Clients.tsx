@@ -12,6 +12,7 @@ import { Comparison } from './Comparison.tsx';
 import { Conduct } from './Conduct.tsx';
 import { Counters } from './Counters.tsx';
 import { Ledger } from './Ledger.tsx';
+import { Programs } from './Programs.tsx';
 
 /** How the workload fares: rates, latency, redirects, and the ledger of acknowledged writes. */
 export function Clients() {
@@ -21,7 +22,8 @@ export function Clients() {
   const hasRun = useRun(
     ({ summary }) => (summary?.clients.ok ?? 0) > 0 || (summary?.ledger.acked ?? 0) > 0,
   );
-  if (count === 0 && !hasRun)
+  const hasPrograms = useRun(({ summary }) => (summary?.programs.length ?? 0) > 0);
+  if (count === 0 && !hasRun && !hasPrograms)
     return <EmptyState>{t(isLive ? 'clients.emptyLive' : 'clients.empty')}</EmptyState>;
   return (
     // The panel scrolls and holds no control: the keyboard needs a way in.
@@ -29,6 +31,7 @@ export function Clients() {
     <section className={styles.clients} aria-label={t('clients.title')} tabIndex={0}>
       <Comparison />
       <div className={styles.charts}>
+        <Programs />
         {isLive ? (
           <p className={styles.running}>{t('clients.live')}</p>
         ) : (

@@ -8,6 +8,18 @@ export const chinese: Translated<typeof english> = {
   emptyLive:
     '这个世界里没有模拟的客户端：它的客户端是真实的程序。一旦有程序写入，写入的结果就会显示在这里。',
   live: '这个世界的客户端是真实的程序。每个节点为它们处理了什么，见概览与 INFO。',
+  programs: '正在等待、订阅或被拒绝的程序',
+  connections_other: '{{count}} 个连接',
+  callers: '{{connections}}（{{names}}）',
+  program_refused: '有个程序已 {{times}} 次收到 {{about}}，仍照旧再问。',
+  program_replaced: '仍连着这个已被替换的主节点：{{who}}。它收下的写入会丢失。',
+  program_behind:
+    '{{caller}} 的 {{about}} 用了 {{lasted}}。这段时间里其他连接都得不到回答：{{who}}。',
+  program_paused: '要等节点的暂停结束：{{who}}。',
+  program_blocked: '阻塞在 {{about}} 上：{{who}}。',
+  program_subscribed: '订阅了 {{about}}：{{who}}。',
+  change_replaced: '给程序设置超时，并改用会向集群或 Sentinel 询问主节点的客户端。',
+  change_behind: '用 SCAN 遍历键，用 UNLINK 删除大键，脚本要写得短。',
   running_other: '{{count}} 个客户端',
   conductOurs:
     '它们是本页自带的客户端：1 秒后放弃，重新获取槽映射，从不重复写入。大多数客户端库等得更久；可在设置中选择一个。',

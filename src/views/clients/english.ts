@@ -6,6 +6,22 @@ export const english = {
   emptyLive:
     'No simulated clients run in this world: real programs are its clients. As soon as one has written something, what became of it appears here.',
   live: 'Real programs are the clients of this world. What a node serves them is in its Overview and in INFO.',
+  programs: 'Programs that wait, listen or are refused',
+  connections_one: '{{count}} connection',
+  connections_other: '{{count}} connections',
+  callers: '{{connections}} ({{names}})',
+  program_refused: 'A program was answered {{about}} {{times}} times, and asks again as before.',
+  program_replaced:
+    'Still at this master, which has been replaced: {{who}}. What it takes will be lost.',
+  program_behind:
+    '{{about}} of {{caller}} took {{lasted}}. Nobody else was answered meanwhile: {{who}}.',
+  program_paused: 'Held back until a pause of the node ends: {{who}}.',
+  program_blocked: 'Waiting in {{about}}: {{who}}.',
+  program_subscribed: 'Listening to {{about}}: {{who}}.',
+  change_replaced:
+    'Give the program a time-out, and a client that asks the Cluster or the Sentinels for the master.',
+  change_behind:
+    'Go through keys with SCAN, delete large ones with UNLINK, and keep scripts short.',
   running_one: '{{count}} client',
   running_other: '{{count}} clients',
   conductOurs:

@@ -142,6 +142,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     streams: [],
     operators: [],
     openSlots: [],
+    programs: [],
     ledger: {
       acked: world.acked,
       kept: world.acked - world.lost,

@@ -175,6 +175,7 @@ export class ReplayPort implements WallPort {
       streams: [],
       operators: [],
       openSlots: [],
+      programs: [],
       ledger: {
         acked,
         kept: acked - lost - 2,

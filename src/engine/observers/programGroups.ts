@@ -1,0 +1,163 @@
+/** Looks at the connections of programs, real and simulated, for those that are not simply served. */
+import { shorten } from '../../base/shorten.ts';
+import { holdsData } from '../../protocol/deployment.ts';
+import type { ProgramGroup, ProgramState } from '../../protocol/Programs.ts';
+import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { standingRefusals } from '../checkers/refusals.ts';
+import { BUSY_US } from '../commands/monitoring/busy.ts';
+import type { SlowEntry } from '../commands/monitoring/MonitoringState.ts';
+import type { World } from '../kernel/World.ts';
+import { peerHost } from '../network/sockets.ts';
+import type { Client } from '../server/Client.ts';
+import { clientAddress } from '../server/clientLine.ts';
+import { quoteBytes } from '../server/quoteBytes.ts';
+import { serverNowUs, type ServerState } from '../server/ServerState.ts';
+import { everyNode, isAlive, isMasterNode, isVoter } from './identity.ts';
+import { godSlotCounts } from './slotOwners.ts';
+
+/** A slow command, and a program's last one, are told for so long, s. */
+const LATELY_S = 10;
+const CALLERS_MAX = 3;
+const CHANNELS_MAX = 4;
+const WORDS_MAX = 4;
+const ABOUT_CHARS_MAX = 80;
+/** More than anybody reads. */
+const GROUPS_MAX = 200;
+
+const ORDER: readonly ProgramState[] = [
+  'refused',
+  'replaced',
+  'behind',
+  'paused',
+  'blocked',
+  'subscribed',
+];
+
+/** @param mayBeReplaced false = no master has ever been in doubt */
+export function programGroups(
+  world: World,
+  views: readonly SentinelView[],
+  mayBeReplaced: boolean,
+): readonly ProgramGroup[] {
+  const refused = standingRefusals(world).map(({ node, error, times }): ProgramGroup => ({
+    node,
+    state: 'refused',
+    about: error,
+    count: times,
+    callers: [],
+    lastedUs: 0,
+  }));
+  const replaced = mayBeReplaced ? replacedMasters(world, views) : [];
+  const hostsOfNodes = new Set(world.processes.map(({ host }) => host));
+  const others = everyNode(world).flatMap((node) => {
+    const server = world.servers[node];
+    if (!server || !isAlive(world, node)) return [];
+    const programs = programsAt(world, server, hostsOfNodes);
+    return [
+      ...behind(server, programs),
+      ...grouped(world, server, programs, replaced.includes(node)),
+    ];
+  });
+  return [...refused, ...others]
+    .toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state))
+    .slice(0, GROUPS_MAX);
+}
+
+/** Replicas and Sentinels call from the machine of a node. */
+function programsAt(
+  world: World,
+  server: ServerState,
+  hostsOfNodes: ReadonlySet<number>,
+): readonly Client[] {
+  return [...server.clients.values()].filter(
+    ({ kind, socket, outside }) =>
+      kind === 'normal' &&
+      socket >= 0 &&
+      (outside !== null || !hostsOfNodes.has(peerHost(world, socket))),
+  );
+}
+
+/** Those that hold themselves for masters, while a newer epoch has their slots or Sentinels name another. */
+function replacedMasters(world: World, views: readonly SentinelView[]): readonly NodeIndex[] {
+  const masters = everyNode(world).filter((node) => isMasterNode(world, node));
+  if (views.length === 0) {
+    const slots = godSlotCounts(world);
+    return masters.filter((node) => isVoter(world, node) && slots[node] === 0);
+  }
+  const shardOf = (node: NodeIndex): number | undefined => world.shared.processes[node]?.shard;
+  const newestFirst = views.toSorted((a, b) => b.configEpoch - a.configEpoch);
+  return masters.filter(
+    (node) =>
+      (newestFirst.find(({ address }) => shardOf(address) === shardOf(node))?.address ?? node) !==
+      node,
+  );
+}
+
+/** As redis-cli would have to be given them. */
+function shown(words: readonly string[], between = ' '): string {
+  const quoted = words.map((word) =>
+    /^[!-~]+$/.test(word) ? word : quoteBytes(word.slice(0, ABOUT_CHARS_MAX)),
+  );
+  return shorten(quoted.join(between), ABOUT_CHARS_MAX);
+}
+
+function behind(server: ServerState, programs: readonly Client[]): readonly ProgramGroup[] {
+  const slow = programs.length < 2 || !holdsData(server) ? undefined : slowLately(server);
+  if (slow === undefined) return [];
+  const about = shown(slow.argv.slice(0, WORDS_MAX));
+  const callers = [slow.name || slow.address];
+  const count = programs.length - 1;
+  return [
+    { node: server.process, state: 'behind', about, count, callers, lastedUs: slow.durationUs },
+  ];
+}
+
+/** The latest command in the slow log that others will have felt. */
+function slowLately({ monitoring: { slowlog }, unixtime }: ServerState): SlowEntry | undefined {
+  for (let at = slowlog.length - 1; at >= 0; at--) {
+    const entry = slowlog.at(at) as SlowEntry;
+    if (unixtime - entry.unix > LATELY_S + entry.durationUs / 1e6) return undefined;
+    if (entry.durationUs >= BUSY_US) return entry;
+  }
+  return undefined;
+}
+
+function grouped(
+  world: World,
+  server: ServerState,
+  programs: readonly Client[],
+  isReplaced: boolean,
+): readonly ProgramGroup[] {
+  const groups = new Map<string, ProgramGroup>();
+  for (const client of programs) {
+    const found = stateOf(server, client, isReplaced);
+    if (found === null) continue;
+    const [state, about] = found;
+    const { count = 0, callers = [] } = groups.get(`${state} ${about}`) ?? {};
+    const named = [...callers, client.name || clientAddress(world, client)].slice(0, CALLERS_MAX);
+    const group = { node: server.process, state, about, count: count + 1, callers: named };
+    groups.set(`${state} ${about}`, { ...group, lastedUs: 0 });
+  }
+  return [...groups.values()];
+}
+
+function stateOf(
+  server: ServerState,
+  { blocked, subscriptions, lastInteractionUs }: Client,
+  isReplaced: boolean,
+): readonly [ProgramState, string] | null {
+  if (isReplaced && serverNowUs(server) - lastInteractionUs <= LATELY_S * 1e6)
+    return ['replaced', ''];
+  if (blocked !== null)
+    return blocked.call === null
+      ? ['paused', '']
+      : ['blocked', shown(blocked.call.argv.slice(0, WORDS_MAX))];
+  if (subscriptions === null) return null;
+  const { channels, patterns, shardChannels } = subscriptions;
+  const names = [channels, patterns, shardChannels].flatMap((set) =>
+    [...set].slice(0, CHANNELS_MAX + 1),
+  );
+  const first = names.length > CHANNELS_MAX ? [...names.slice(0, CHANNELS_MAX), '...'] : names;
+  return ['subscribed', shown(first, ', ')];
+}

@@ -1,0 +1,48 @@
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import { useT, type T } from '../../i18n/useT.ts';
+import type { ProgramGroup } from '../../protocol/Programs.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { useRun } from '../../store/run.ts';
+import styles from './Clients.module.css';
+
+/** Who is refused, who waits for what, who talks to a replaced master and who listens where; nothing while there is nobody. */
+export function Programs() {
+  const t = useT();
+  const programs = useRun(({ summary }) => summary?.programs);
+  if (programs === undefined || programs.length === 0) return null;
+  return (
+    <section className={styles.programs} aria-label={t('clients.programs')}>
+      <h3>{t('clients.programs')}</h3>
+      <ul>
+        {programs.map((group) => {
+          const { node, state, about } = group;
+          return (
+            <li key={`${node} ${state} ${about}`}>
+              <strong>{nameOf(node)}</strong>
+              <span>
+                {sayGroup(group, t)}
+                {(state === 'replaced' || state === 'behind') && (
+                  <small>{t(`clients.change_${state}`)}</small>
+                )}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}
+
+function sayGroup({ state, about, count, callers, lastedUs }: ProgramGroup, t: T): string {
+  const connections = t('clients.connections', { count });
+  const names = [...callers, ...(count > callers.length ? ['…'] : [])].join(', ');
+  const who = state === 'behind' ? connections : t('clients.callers', { connections, names });
+  const facts = {
+    about,
+    who,
+    times: count,
+    caller: callers[0] ?? '',
+    lasted: formatDuration(lastedUs),
+  };
+  return t(`clients.program_${state}`, facts);
+}
