@@ -1,14 +1,27 @@
 /** The package as `npm pack` makes it, installed in an empty folder: nothing is left to build or to download. */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { freePorts, lineOf } from '../conformance/bridge/RunningBridge.ts';
 import { runProgram } from '../conformance/bridge/runProgram.ts';
-import { nodeOf } from './controls.ts';
+import { findGo, findPython } from '../support/otherLanguages.ts';
+import { expectFailover, nodeOf, openPage } from './controls.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
+const installed = join(folder, 'node_modules/slotscope');
+/** A project of somebody's, with the examples as its tests, and our own client libraries. */
+const project = join(folder, 'project');
 const started: ChildProcess[] = [];
 
 test.beforeAll(async () => {
@@ -16,6 +29,10 @@ test.beforeAll(async () => {
   const [packed = ''] = readdirSync(folder);
   const args = ['install', '--offline', '--prefix', folder, join(folder, packed)];
   await runProgram('npm', args);
+  cpSync(join(installed, 'examples'), project, { recursive: true });
+  mkdirSync(join(project, 'node_modules'));
+  for (const name of ['ioredis', 'redis', 'vitest', '@types'])
+    symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
 });
 
 test.afterAll(() => {
@@ -49,4 +66,108 @@ test('its bridge serves the page of a live world', async ({ page }) => {
   await page.goto(/http:\S+/.exec(line)?.[0] ?? '');
 
   await expect(nodeOf(page, 'A/1')).toBeAttached();
+});
+
+test('it is one package of 4.7 MB at most', () => {
+  const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
+  const stats = files.map((file) => statSync(join(installed, file))).filter((one) => one.isFile());
+
+  const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
+  expect(packages).toEqual(['slotscope']);
+  expect(stats.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(4.7 * 2 ** 20);
+});
+
+/** @returns what a program printed that has ended well */
+async function passed(cwd: string, program: string, args: string[], env = {}): Promise<string> {
+  const options = { cwd, env: { ...env, NO_COLOR: '1', npm_config_offline: 'true' } };
+  const { stdout, stderr, code } = await runProgram(program, args, {
+    ...options,
+    timeoutMs: 110_000,
+  });
+  expect(code, `${stdout}${stderr}`).toBe(0);
+  return stdout;
+}
+
+/** Runs a module of the project. */
+function script(name: string, text: string): Promise<string> {
+  writeFileSync(join(project, name), text);
+  return passed(project, process.execPath, [name]);
+}
+
+test('its examples for vitest pass', async () => {
+  const vitest = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--testTimeout=100000'];
+
+  expect(await passed(project, process.execPath, vitest)).toContain('3 passed');
+});
+
+test('its example for pytest passes', async () => {
+  const python = findPython();
+  test.skip(python === null, 'Debian has what this needs as python3-pytest and python3-redis');
+  // npx looks for the command beside the nearest package.json or node_modules.
+  const printed = await passed(folder, python ?? '', ['-m', 'pytest', 'project/pytest']);
+
+  expect(printed).toContain('2 passed');
+});
+
+test('its example for Go passes', async () => {
+  const env = findGo();
+  test.skip(
+    env === null,
+    'Debian has what this needs as golang-go and golang-github-mna-redisc-dev',
+  );
+  cpSync(join(project, 'go'), join(folder, 'go'), { recursive: true });
+
+  expect(await passed(join(folder, 'go'), 'go', ['test', '-v'], env ?? {})).toContain('--- PASS');
+});
+
+test('its types fit those of ioredis and node-redis, and refuse what is wrong', async () => {
+  const text = `import { Cluster, Redis } from 'ioredis';
+    import { createClient, createCluster, createSentinel } from 'redis';
+    import { startCluster, startSentinel, startServer, type World } from 'slotscope';
+    await using cluster: World = await startCluster({ masters: 5 });
+    const [{ sentinels, name }, { url }] = [await startSentinel(), await startServer()];
+    export const clients = [new Cluster(cluster.nodes), new Redis({ sentinels, name }), createClient({ url }),
+      createCluster({ rootNodes: cluster.nodes }), createSentinel({ name, sentinelRootNodes: sentinels })];
+    export const found: string = await cluster.until(() => new Redis(url).get('order'));
+    // @ts-expect-error: an await is missing
+    await cluster.kill(cluster.ownerOf('order'));`;
+  writeFileSync(join(project, 'typed.mts'), text);
+  const flags = '--ignoreConfig --noEmit --strict --module nodenext --target es2022 --types node';
+  const tsc = [resolve('node_modules/typescript/bin/tsc'), ...flags.split(' '), 'typed.mts'];
+
+  expect(await passed(project, process.execPath, tsc)).toBe('');
+});
+
+test('a world in a process of its own answers a program that blocks ours, and all ends by itself', async () => {
+  const ping = `require('net').connect(process.argv[1], '127.0.0.1').end('PING\\r\\n').pipe(process.stdout)`;
+  const text = `const { execFileSync } = require('node:child_process');
+    const { startServer } = require('slotscope');
+    (async () => {
+      const world = await startServer({ ownProcess: true });
+      console.log(String(execFileSync(process.execPath, ['-e', ${JSON.stringify(ping)}, String(world.port)])));
+      await world.kill(1).catch(({ message }) => console.log(message));
+      await startServer({ ownProcess: true, port: world.port }).catch(({ message }) => console.log(message));
+      await world.close();
+      console.log(await world.report());
+    })();`;
+
+  expect(await script('blocking.cjs', text)).toMatch(
+    /^\+PONG[^]*'1' is no node[^]*is in use by another program[^]*Ready to accept/,
+  );
+});
+
+test("the link of a test's world opens its failover in the page", async ({ page }) => {
+  const text = `import { Cluster } from 'ioredis';
+    import { startCluster } from 'slotscope';
+    const world = await startCluster();
+    const redis = new Cluster(world.nodes);
+    await redis.set('b', '1');
+    await world.kill(await world.ownerOf('b'));
+    await world.settled();
+    console.log(await world.link());
+    redis.disconnect();
+    await world.close();`;
+
+  await openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
+  await expectFailover(page, 'A');
 });

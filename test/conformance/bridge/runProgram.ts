@@ -10,6 +10,9 @@ export interface Ran {
 
 export interface RunOptions {
   readonly input?: string;
+  readonly cwd?: string;
+  /** Beside our own. */
+  readonly env?: Readonly<Record<string, string>>;
   /** Stopped after this long, as a person presses Ctrl-C. */
   readonly timeoutMs?: number;
   /** Stopped when what it has printed satisfies this. */
@@ -21,10 +24,10 @@ export interface RunOptions {
 export function runProgram(
   program: string,
   args: readonly string[],
-  { input, timeoutMs = 60_000, until, onOutput }: RunOptions = {},
+  { input, cwd, env, timeoutMs = 60_000, until, onOutput }: RunOptions = {},
 ): Promise<Ran> {
   return new Promise((resolve, reject) => {
-    const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] });
+    const child = spawn(program, args, { cwd, env: { ...process.env, ...env } });
     let [stdout, stderr] = ['', ''];
     const timer = setTimeout(() => child.kill('SIGTERM'), timeoutMs);
     child.stdout.on('data', (bytes: Buffer) => {

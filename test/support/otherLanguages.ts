@@ -1,0 +1,20 @@
+/** What the examples in Python and Go are run with, where it is installed. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+
+/** Where Debian's packages of Go libraries lie. */
+const GOPATH = '/usr/share/gocode';
+
+/** A Python that has pytest and redis-py; Debian's need not be the first on the PATH. */
+export function findPython(): string | null {
+  const hasBoth = (python: string): boolean =>
+    spawnSync(python, ['-c', 'import pytest, redis']).status === 0;
+  return ['python3', '/usr/bin/python3'].find(hasBoth) ?? null;
+}
+
+/** The environment in which Go finds the example's libraries, and downloads nothing. */
+export function findGo(): Readonly<Record<string, string>> | null {
+  const isThere =
+    existsSync(`${GOPATH}/src/github.com/mna/redisc`) && spawnSync('go', ['version']).status === 0;
+  return isThere ? { GOPATH, GO111MODULE: 'off', GOFLAGS: '', CGO_ENABLED: '0' } : null;
+}
