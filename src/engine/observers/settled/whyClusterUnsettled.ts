@@ -5,32 +5,37 @@ import { announcedOffset } from '../../cluster/slotsReply.ts';
 import { firstReason, type Side } from './Side.ts';
 
 export function whyClusterUnsettled(side: Side): string | null {
-  // Who knows nobody and owns nothing waits for an operator.
-  const all = members(side.world).filter(
-    (one) => side.has(one.process) && (!one.isStranger || one.cluster.owner.includes(one.column)),
-  );
-  const [first] = all;
-  if (first === undefined) return null;
+  const all = membersOf(side);
   return (
-    whyUnserved(side, first) ??
+    firstReason(all, (one) => whyUnserved(side, one)) ??
     firstReason(all, (one) => whyAstray(side, one)) ??
     firstReason(all, (one) => firstReason(all, (other) => whyMistaken(side, one, other))) ??
-    firstReason(all, (one) => whyUnnoticed(side, one)) ??
-    firstReason(all, (one) => whyOtherOwners(side, one, first))
+    firstReason(all, (one) => whyUnnoticed(side, one))
   );
 }
 
-function whyUnserved(side: Side, { cluster }: Member): string | null {
+export function whySlotsDisputed(side: Side): string | null {
+  const [first, ...others] = membersOf(side);
+  return first === undefined
+    ? null
+    : firstReason(others, (one) => whyOtherOwners(side, one, first));
+}
+
+/** Who knows nobody and owns nothing waits for an operator. */
+function membersOf(side: Side): readonly Member[] {
+  return members(side.world).filter(
+    (one) => side.has(one.process) && (!one.isStranger || one.cluster.owner.includes(one.column)),
+  );
+}
+
+function whyUnserved(side: Side, { cluster, process }: Member): string | null {
   const { world } = side;
-  let former = NOBODY;
-  for (const owner of cluster.owner) {
-    if (owner === former || owner === NOBODY) continue;
-    former = owner;
-    const node = processOf(world, owner);
-    if (!side.has(node) || !isAlive(world, owner))
-      return `master ${side.name(node)} is gone and has not been replaced`;
-  }
-  return null;
+  return firstReason(cluster.known, (column) => {
+    const node = processOf(world, column);
+    const hasSlots = (world.bus.numSlots[cellOf(world.bus, process, column)] as number) > 0;
+    if (!hasSlots || (side.has(node) && isAlive(world, column))) return null;
+    return `master ${side.name(node)} is gone and has not been replaced`;
+  });
 }
 
 function whyAstray(side: Side, { cluster, process, master }: Member): string | null {

@@ -8,7 +8,7 @@ import { isStillLoading, syncCause } from '../../replication/linkNow.ts';
 import { isLinkUp } from '../../replication/role.ts';
 import { masterNodeOf } from '../identity.ts';
 import { replicationLag } from '../replicationLag.ts';
-import { whyClusterUnsettled } from './whyClusterUnsettled.ts';
+import { whyClusterUnsettled, whySlotsDisputed } from './whyClusterUnsettled.ts';
 import { whySentinelsUnsettled } from './whySentinelsUnsettled.ts';
 import { firstReason, Side } from './Side.ts';
 
@@ -22,7 +22,9 @@ export function whyUnsettled(world: World): string | null {
     ) ??
     whyClusterUnsettled(side) ??
     whySentinelsUnsettled(side) ??
-    firstReason(side.nodes, (node) => whyBehind(side, node))
+    firstReason(side.nodes, (node) => whyBehind(side, node)) ??
+    // Last, for it takes longest.
+    whySlotsDisputed(side)
   );
 }
 
