@@ -10,9 +10,8 @@ import type { ControlContext } from './control/ControlContext.ts';
 import { ControlServer } from './control/ControlServer.ts';
 import { crashText } from './crashText.ts';
 import { leap } from './leap.ts';
-import { nodeMb } from './memory.ts';
 import { MemoryWatch } from './MemoryWatch.ts';
-import { nodeCount, serverCount, type Options } from './parseOptions.ts';
+import { nodeCount, type Options } from './parseOptions.ts';
 import { inFreeBlock } from './PortBlock.ts';
 import { protectedModeWarning } from './protectedMode.ts';
 import { monotonicMs } from './realTime.ts';
@@ -45,9 +44,8 @@ export class OpenBridge {
   static async open(wished: Options, manner: Manner): Promise<OpenBridge> {
     const ip = await announcedIp(wished.host);
     for (const remark of remarksOn(wished, ip)) manner.say(remark);
-    const config = { maxmemory: `${nodeMb(serverCount(wished))}mb`, ...wished.config };
     const openAt = (port: number): Promise<OpenBridge> => {
-      const bridge = new OpenBridge({ ...wished, config, port }, ip, manner);
+      const bridge = new OpenBridge({ ...wished, port }, ip, manner);
       return bridge.orClose(() => bridge.server.open());
     };
     const [bridge, block] =

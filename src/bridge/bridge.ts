@@ -4,7 +4,7 @@
  * The world and its ports are `OpenBridge.ts`; here are only flags, what is said at the start, and a clean end.
  */
 import { helpText } from './help.ts';
-import { memoryNotice } from './memory.ts';
+import { memoryNotice, nodeMb } from './memory.ts';
 import { OpenBridge } from './OpenBridge.ts';
 import { clientsMax, tooFewFiles } from './openFiles.ts';
 import { nodeCount, parseOptions, serverCount } from './parseOptions.ts';
@@ -37,7 +37,11 @@ async function main(): Promise<void> {
   process.on('disconnect', end);
   const warning = tooFewFiles(nodeCount(options));
   if (warning !== null) say(warning);
-  const config = { maxclients: String(clientsMax(nodeCount(options))), ...options.config };
+  const config = {
+    maxclients: String(clientsMax(nodeCount(options))),
+    maxmemory: `${nodeMb(serverCount(options))}mb`,
+    ...options.config,
+  };
   bridge = await OpenBridge.open({ ...options, config }, { say, isGuest: false }).catch(
     (problem: Error) => fail(problem.message),
   );

@@ -19,6 +19,7 @@ test.each([2_000, 60_000])('a cluster is ready at once, with a node timeout of %
   const master = plainClient(await world.ownerOf('é{订单}'));
   expect(await master.set('é{订单}', '1')).toBe('OK');
   expect(await master.wait(2, 0)).toBe(2);
+  expect(await master.config('GET', 'maxmemory')).toEqual(['maxmemory', '0']);
 });
 
 test('Sentinels know everybody at once, and the password', async () => {
