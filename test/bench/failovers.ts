@@ -107,14 +107,16 @@ for (const [name, start] of Object.entries({ library, real })) {
   const deployment = await timed(`${name}, start`, start);
   const nodes = deployment.ports.map((port) => ({ host: '127.0.0.1', port }));
   const redis = new Cluster(nodes, { retryDelayOnFailover: 10, maxRedirections: 100 });
-  await timed(`${name}, ten failovers`, async () => {
-    for (let round = 1; round <= 10; round++) {
-      await redis.set('order', round);
-      await deployment.failOver();
-      strictEqual(await redis.get('order'), String(round));
-    }
-  }).finally(() => {
+  try {
+    await timed(`${name}, ten failovers`, async () => {
+      for (let round = 1; round <= 10; round++) {
+        await redis.set('order', round);
+        await deployment.failOver();
+        strictEqual(await redis.get('order'), String(round));
+      }
+    });
+  } finally {
     redis.disconnect();
-    return deployment.close();
-  });
+    await deployment.close();
+  }
 }
