@@ -6,9 +6,13 @@ import { foldConstants } from './scripts/foldConstants.mjs';
 import { lessonPages } from './scripts/lessonPages.mjs';
 import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
 import { openingFile } from './scripts/openingFile.mjs';
+import { loadCourse } from './scripts/ownCourse.mjs';
 import { runPictures } from './scripts/runPictures.mjs';
+import { teachingPage } from './scripts/teachingPage.mjs';
 import { LESSONS } from './src/lessons/courses.ts';
 import { picturedRuns } from './src/scenarios/picturedRuns.ts';
+
+const course = await loadCourse();
 
 /** `base: './'` lets one build be served under any path; the worker is an ES module like the page. */
 export default defineConfig({
@@ -18,7 +22,9 @@ export default defineConfig({
     contentSecurityPolicy(),
     openingFile(),
     runPictures(picturedRuns()),
-    lessonPages(LESSONS),
+    course.plugin,
+    lessonPages([...course.lessons, ...LESSONS]),
+    teachingPage(),
     offlineFiles(),
   ],
   worker: {

@@ -5,6 +5,8 @@ import { ROOT, runTool } from './run.mjs';
 
 /** Everything the page is built from. */
 const SOURCES = [
+  'course',
+  'docs/teaching.md',
   'index.html',
   'package-lock.json',
   'public',

@@ -1,5 +1,6 @@
 import { useLayout } from '../store/layout.ts';
 import { useLesson } from '../store/lesson/lesson.ts';
+import { EndCard } from '../views/lesson/EndCard.tsx';
 import { Invitation } from '../views/lesson/Invitation.tsx';
 import { LessonBar } from '../views/lesson/LessonBar.tsx';
 import { PhaseStrip } from '../views/lesson/PhaseStrip.tsx';
@@ -26,6 +27,7 @@ export function LessonLayout() {
           <PanelPane panel={stage} />
           <Invitation />
         </div>
+        <EndCard />
         {panel !== undefined && (
           <aside className={styles.side}>
             <PanelPane panel={panel} />

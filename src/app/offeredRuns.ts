@@ -1,5 +1,6 @@
 /** The scenarios as the sheet of lessons and runs shows them: whatever is offered has a card there. */
 import type { RunPicture } from '../protocol/Miniature.ts';
+import { openRunFile } from '../files/sharedRuns.ts';
 import { hasSlots, isSentinel } from '../protocol/deployment.ts';
 import { expandSetup } from '../protocol/expandSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
@@ -8,8 +9,10 @@ import { OFFERED } from '../scenarios/offered.ts';
 import pictureLines from '../scenarios/pictures.jsonl?raw';
 import type { Choice } from '../scenarios/Scenario.ts';
 import { openRun } from '../store/actions.ts';
+import { notify } from '../store/notices.ts';
 import { sayScenario } from '../views/sayScenario.ts';
 import type { OfferedRun, RunKind } from '../views/start/OfferedRun.ts';
+import { OWN_RUNS, type OwnRun } from './ownRuns.ts';
 
 const PICTURES = pictureLines
   .split('\n')
@@ -47,7 +50,16 @@ export function offeredRuns(): readonly OfferedRun[] {
   );
   const placeOf = ({ name, kind }: OfferedRun): number =>
     FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length + Number(kind === 'toBreak');
-  return all.toSorted((a, b) => placeOf(a) - placeOf(b));
+  return [...OWN_RUNS.map(offerOwn), ...all.toSorted((a, b) => placeOf(a) - placeOf(b))];
+}
+
+function offerOwn({ load, ...card }: OwnRun): OfferedRun {
+  const open = (): Promise<void> =>
+    load().then(
+      ({ text }) => openRunFile(new File([text], card.title)),
+      () => notify('problem', 'bad', { text: card.title }),
+    );
+  return { ...card, kind: 'course', group: '', about: undefined, runs: [], open };
 }
 
 /** Whether nobody needs to keep this run: it is a click away, or a lesson's world in which nothing was done. */

@@ -9,6 +9,11 @@ export async function isJsonFile(file: Blob): Promise<boolean> {
   return BEGINNING.test(await decodeFile(file.slice(0, BEGINNING_BYTES)));
 }
 
+/** Whether it is meant as a lesson, and not as a saved run. */
+export function isLessonText(json: string): boolean {
+  return /"(?:steps|says|opensAtS)"\s*:/.test(json);
+}
+
 export async function readJsonFile(file: Blob): Promise<string> {
   const text = await decodeFile(file);
   const before = BEFORE.exec(text)?.[0] ?? '';

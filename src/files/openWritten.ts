@@ -1,6 +1,6 @@
-import type { Lesson, LessonWorld } from '../lessons/Lesson.ts';
+import type { Lesson } from '../lessons/Lesson.ts';
 import { readLesson } from '../lessons/readLesson.ts';
-import { setupOf } from '../lessons/setupOf.ts';
+import { setupsOf } from '../lessons/setupOf.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify } from '../store/notices.ts';
 import { playLesson } from '../store/lesson/playLesson.ts';
@@ -16,12 +16,7 @@ export async function openWritten(text: string): Promise<boolean> {
 
 /** Only the host knows which settings there are, and what they may be. @returns the first that no node can have */
 async function refuseWorlds(lesson: Lesson): Promise<string | null> {
-  const worlds: (readonly [string, LessonWorld])[] = [['world', {}]];
-  for (const [at, { world, acts = [] }] of lesson.steps.entries())
-    for (const own of [world, ...acts.map((act) => act.world)])
-      if (own !== undefined) worlds.push([`step ${at + 1}, world`, own]);
-  for (const [place, changes] of worlds) {
-    const setup = setupOf(lesson, changes);
+  for (const [place, setup] of setupsOf(lesson)) {
     const tried = await askHost('run.try', { setup, inputs: [], untilUs: 0 });
     if (!tried.ok) return `${place}: ${tried.error.text}`;
   }

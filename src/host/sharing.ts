@@ -53,7 +53,7 @@ export function openFile(
   else reply(opened);
 }
 
-function readerOf({ engine }: HostContext): RunReader {
+export function readerOf({ engine }: Pick<HostContext, 'engine'>): RunReader {
   return {
     engineVersion: engine.version,
     refuseConfig: (...directive) => engine.look.refuseConfig(...directive),

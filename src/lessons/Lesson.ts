@@ -68,6 +68,8 @@ export interface Step {
   /** The bet before is decided here. */
   readonly reveals?: true;
   readonly acts?: readonly Act[];
+  /** The goal of a line that the learner types, in words: it is reached by what the next step waits for. */
+  readonly task?: Said;
   /** First back to the opening moment; the list is what then happens by itself. */
   readonly again?: readonly string[];
   /** With `again`: in another world than before. */
@@ -86,6 +88,8 @@ export interface Lesson {
   /** Virtual second at which it opens, standing still. */
   readonly opensAtS: number;
   readonly steps: readonly Step[];
+  /** The sentence to take home. */
+  readonly knows?: Said;
   /** Holds at the end if the acts that solve were chosen. */
   readonly goal: Claim;
   /** The claim that comes true within 30 virtual seconds if nobody does anything. */

@@ -19,7 +19,7 @@ import {
 import { LessonWorldKeeper, type Place } from './LessonWorldKeeper.ts';
 import type { LessonHost } from './LessonHost.ts';
 import { readingSeconds } from './reading.ts';
-import { missedAt } from './secondRound.ts';
+import { missedAt, truthsAt } from './secondRound.ts';
 import { aheadOf, isOpening, judgeLast, stepAfter, UNTOUCHED } from './stepStates.ts';
 
 /** An event that has not come after a minute will not come. */
@@ -120,11 +120,11 @@ export class LessonPlayer {
     if (wish !== this.wish) return;
     if (!isThere) return this.giveUp();
     this.places.length = at;
-    const { bets, missed, round } = state;
+    const { bets, missed, truths, round } = state;
     // A try that was not seen to its end does not count.
     const tries = state.tries.filter(({ isSolved }) => isSolved !== null);
     const others = at === state.at ? state.others : [];
-    await this.tell({ ...former.state, bets, tries, missed, round, others }, true);
+    await this.tell({ ...former.state, bets, tries, missed, truths, round, others }, true);
   }
 
   /** Asks once more the bets that came out otherwise than was said. */
@@ -258,6 +258,15 @@ export class LessonPlayer {
     if (this.state?.phase === 'there') await this.arrive(plays);
   }
 
+  /** A line was typed for the step's task: the steps go on if it reaches the goal, else its answer is waited for. */
+  async tryTyped(): Promise<void> {
+    const { state, step, wish } = this;
+    const goal = state?.lesson.steps[placeAfter(state)]?.waits;
+    const isReached = await this.world.isReachedByLine(goal);
+    const act = step?.acts?.[0];
+    if (isReached && wish === this.wish && act !== undefined) await this.actDone(act);
+  }
+
   /** The same, of something that the step did not propose. */
   async goOwnWay(): Promise<void> {
     this.note(OWN_WAY);
@@ -290,7 +299,12 @@ export class LessonPlayer {
   private async tell(state: LessonState, plays: boolean): Promise<void> {
     this.places[state.at] = { state, place: this.world.place };
     this.ahead = null;
-    this.set({ ...state, missed: missedAt(state), tries: judgeLast(state) });
+    this.set({
+      ...state,
+      missed: missedAt(state),
+      truths: truthsAt(state),
+      tries: judgeLast(state),
+    });
     if (plays) await this.setOut(state);
   }
 

@@ -23,6 +23,8 @@ export interface LessonState {
   readonly deeds: Readonly<Record<number, Act>>;
   /** Places of the bets that came out otherwise than was said. */
   readonly missed: readonly number[];
+  /** The options that came true, by the place of their bet. */
+  readonly truths: Readonly<Record<number, Option>>;
   /** Places of the bets that are asked again; null = all are asked for the first time. */
   readonly round: readonly number[] | null;
   /** Tries where there was a choice, the latest last, and whether each reached the goal. */

@@ -1,4 +1,5 @@
 /** The run of a lesson: how it is opened, what was given to it, and how to come back to a moment of it. */
+import type { Claim } from '../protocol/claims/Claim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Ahead } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
@@ -19,6 +20,8 @@ export interface Place {
 }
 
 const US_PER_S = 1_000_000;
+/** Time for a node to answer a line. */
+const ANSWER_US = 200_000;
 
 export class LessonWorldKeeper {
   nowUs = 0;
@@ -124,6 +127,17 @@ export class LessonWorldKeeper {
     const names = this.setup?.processes.map(({ name }) => name) ?? [];
     for (const input of insist(readDeeds(line, names))) await this.host.ask('input.give', input);
     await this.look();
+  }
+
+  /** Whether the line that was just typed makes a claim come true. If not, the run goes on until it is answered. */
+  async isReachedByLine(claim: Claim | undefined): Promise<boolean> {
+    const waits = claim === undefined ? [] : [claim];
+    const ahead = await this.host.ask('run.ahead', { waits, withinUs: ANSWER_US });
+    if (!ahead.ok) return false;
+    if (ahead.value.foundUs.length === waits.length) return true;
+    [this.inputs, this.nowUs] = [ahead.value.inputs, ahead.value.nowUs];
+    await this.host.ask('transport.seek', { atUs: this.nowUs });
+    return false;
   }
 
   /** All that is known of the run at the end of a stretch; what happened before another beginning counts no more. */

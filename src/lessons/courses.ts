@@ -1,16 +1,20 @@
 /** All lessons, in the order in which they are offered. */
+import { DELAY } from './cluster/delay.ts';
 import { MOVING } from './cluster/moving.ts';
 import { RANKS } from './cluster/ranks.ts';
 import { SLOTS } from './cluster/slots.ts';
 import { STRANGERS } from './cluster/strangers.ts';
+import { ANYBODY } from './failover/anybody.ts';
 import { CUT_OFF } from './failover/cutOff.ts';
 import { HOW_MANY } from './failover/howMany.ts';
+import { ONE_SERVER } from './failover/oneServer.ts';
 import { PATIENCE } from './failover/patience.ts';
 import { TAKEOVER } from './failover/takeover.ts';
 import type { Course, Lesson } from './Lesson.ts';
 import { MYTHS_LESSON } from './myths/myths.ts';
 import { ADDRESS } from './operating/address.ts';
 import { SWITCH_OVER } from './operating/switchOver.ts';
+import { OWN_COURSES } from './ownCourses.ts';
 import { HURRY } from './persistence/hurry.ts';
 import { LOG } from './persistence/log.ts';
 import { SNAPSHOT } from './persistence/snapshot.ts';
@@ -26,10 +30,11 @@ import { PAYMENT } from './stories/payment.ts';
 import { TICKETS } from './stories/tickets.ts';
 
 export const COURSES: readonly Course[] = [
+  ...OWN_COURSES,
   {
     name: 'failover',
     title: { en: 'How Redis fails over', zh: 'Redis 如何故障转移' },
-    lessons: [TAKEOVER, PATIENCE, HOW_MANY, CUT_OFF],
+    lessons: [ONE_SERVER, TAKEOVER, PATIENCE, HOW_MANY, CUT_OFF, ANYBODY],
   },
   {
     name: 'replication',
@@ -40,7 +45,7 @@ export const COURSES: readonly Course[] = [
   {
     name: 'cluster',
     title: { en: 'Cluster', zh: '集群' },
-    lessons: [SLOTS, STRANGERS, RANKS, MOVING],
+    lessons: [SLOTS, STRANGERS, DELAY, RANKS, MOVING],
   },
   {
     name: 'persistence',

@@ -13,9 +13,9 @@ type Given = Readonly<Record<string, unknown>>;
 
 /** The fields of each part of a lesson. A name that begins with `_`, `$` or `//` is a note of its author. */
 const FIELDS = {
-  lesson: 'name title world script opensAtS steps goal idle',
+  lesson: 'name title world script opensAtS steps knows goal idle',
   world: 'kind masters replicas emptyNodes strangers sentinels config workload network',
-  step: 'says orElse waits waitsS quickly joins bet reveals acts again world look',
+  step: 'says orElse waits waitsS quickly joins bet reveals acts task again world look',
   bet: 'asks options',
   option: 'says isTrue',
   act: 'says does script world solves',
@@ -70,10 +70,12 @@ function readWhole(given: Given): Lesson {
   const script = lines(given['script'] ?? [], 'script', namesOf(world), readTimed);
   const everybody = [...new Set(worldsIn(steps, world).flatMap(namesOf))];
   const whole = { ...given, name: given['name'], title, world, opensAtS, script };
+  const knows = given['knows'] === undefined ? {} : { knows: said(given['knows'], 'knows') };
   // Nodes have the names of the world that was opened last.
   let here = world;
   return {
     ...whole,
+    ...knows,
     steps: steps.map((step, at) => {
       const place = `step ${at + 1}`;
       const own = record(step, place)['world'];
@@ -125,13 +127,23 @@ function readStep(
   const acts = list(step['acts'] ?? [], `${place}, acts`).map((one, at) =>
     readAct(one, `${place}, act ${at + 1}`, here),
   );
+  if (step['task'] !== undefined && !isTyped(acts))
+    throw new Objection(
+      `${place}: a task needs one act, which begins with a line such as "A> GET user:1"`,
+    );
   return {
     ...step,
+    ...(step['task'] === undefined ? {} : { task: said(step['task'], `${place}, task`) }),
     says: told(step['says'], `${place}, says`),
     ...(step['orElse'] === undefined ? {} : { orElse: told(step['orElse'], `${place}, orElse`) }),
     ...(bet === undefined ? {} : { bet }),
     ...(acts.length === 0 ? {} : { acts }),
   };
+}
+
+function isTyped(acts: readonly Given[]): boolean {
+  const [line] = list(acts[0]?.['does'] ?? [], 'does');
+  return acts.length === 1 && /^\S+> /.test(String(line));
 }
 
 function readBet(value: unknown, place: string, everybody: Names) {

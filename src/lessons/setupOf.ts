@@ -8,6 +8,16 @@ import type { Lesson, LessonWorld } from './Lesson.ts';
 
 const KINDS = { cluster: DEFAULT_SETUP, plain: PLAIN, watched: WATCHED } as const;
 
+/** Every setup that a lesson can come to, with its place in the lesson. */
+export function setupsOf(lesson: Lesson): readonly (readonly [place: string, setup: RunSetup])[] {
+  const others = lesson.steps.flatMap(({ world, acts = [] }, at) =>
+    [world, ...acts.map((act) => act.world)].flatMap((changes) =>
+      changes === undefined ? [] : [[`step ${at + 1}, world`, setupOf(lesson, changes)] as const],
+    ),
+  );
+  return [['world', setupOf(lesson)], ...others];
+}
+
 /** @param changes of an act, the last one first */
 export function setupOf(
   { name, world }: Pick<Lesson, 'name' | 'world'>,

@@ -13,6 +13,7 @@ export const UNTOUCHED = {
   bets: {},
   deeds: {},
   missed: [],
+  truths: {},
   round: null,
   tries: [],
   first: null,

@@ -80,6 +80,29 @@ test.describe('on a phone', () => {
   });
 });
 
+test('a newcomer types at one server until the goal ticks, and is told at the end what they had said', async ({
+  page,
+}) => {
+  const bar = await openLesson(page, 'one-server');
+  const line = bar.getByRole('textbox', { name: 'A command for A' });
+  await expect(line).toBeFocused();
+  await page.keyboard.type('kill me\n');
+  await expect(bar).toContainText("unknown command 'kill'");
+  await expect(bar).toContainText('Goal: A answers OK');
+  await page.keyboard.type('set city Oslo\n');
+  await expect(bar).toContainText('Reached: A answers OK');
+  await expectAccessible(page);
+  await page.keyboard.type('get city\n');
+  await expect(bar).toContainText('“Oslo”');
+
+  await openLesson(page, 'one-server/5');
+  await bar.getByRole('button', { name: 'yes, by itself' }).click();
+  const card = page.getByRole('complementary', { name: 'Now you know' });
+  await pressUntil(page, 'PageDown', () => expect(card).toBeVisible({ timeout: 2_000 }));
+  await expect(card).toContainText(/Before, you said.*yes, by itself It was: no\..*A copy keeps/);
+  await expectAccessible(page);
+});
+
 test('by keys: the same vote with another seed, and the failover at real speed', async ({
   page,
 }) => {

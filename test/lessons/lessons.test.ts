@@ -10,6 +10,11 @@ import { LessonBench } from '../support/LessonBench.ts';
 
 /** What comes true of each bet, by its lesson and step. */
 const TRUE: Readonly<Record<string, string>> = {
+  'one-server/5': 'no',
+  'anybody/1': 'no',
+  'anybody/3': 'yes',
+  'anybody/5': 'no',
+  'delay/1': 'after 0.5 s or more',
   'takeover/1': 'the other masters',
   'patience/1': 'it is replaced',
   'how-many/1': 'none',

@@ -113,6 +113,10 @@ export const MOVING: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'Slots move while clients work: redirections lead them to wherever a key is.',
+    zh: '槽可以在客户端工作时迁移：重定向会把它们带到键所在之处。',
+  },
   goal: {
     all: [
       { not: { event: 'client.failing' } },

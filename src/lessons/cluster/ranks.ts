@@ -86,6 +86,10 @@ export const RANKS: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'In a cluster the copy with the newest data asks first. Its priority plays no part.',
+    zh: '在集群里，数据最新的副本先请求投票。优先级不起作用。',
+  },
   goal: { event: 'failover.won', node: 'A/2' },
   idle: { not: { event: 'failover.won' } },
 };

@@ -77,6 +77,10 @@ export const SLOTS: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'The name of a key decides its slot, and the slot its master. Clients go there themselves.',
+    zh: '键名决定槽，槽决定主节点。客户端要自己去找它。',
+  },
   goal: { reply: '*', like: 'OK' },
   idle: { not: { reply: '*', like: 'OK' } },
 };

@@ -102,6 +102,10 @@ export const STRANGERS: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'Each node needs to meet only one other: gossip introduces the rest.',
+    zh: '每个节点只需认识另一个：其余的由 gossip 介绍。',
+  },
   goal: { event: 'cluster.state', facts: { state: 'ok' } },
   idle: { not: { event: 'node.met' } },
 };

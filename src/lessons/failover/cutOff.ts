@@ -126,6 +126,10 @@ export const CUT_OFF: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A master that is cut off says OK until it notices. Those writes are lost if it is replaced.',
+    zh: '失联的主节点在察觉之前一直回答 OK。它若被接替，这些写入就会丢失。',
+  },
   goal: {
     all: [
       { figure: 'lost', atMost: 0 },

@@ -95,6 +95,10 @@ export const HOW_MANY: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A majority of the masters must be left, and a copy of each dead one. More copies make no majority.',
+    zh: '须剩下多数主节点，且每个死者都有副本。副本再多也凑不成多数。',
+  },
   goal: {
     all: [
       { figure: 'replaced', atLeast: 2 },

@@ -122,6 +122,10 @@ export const PATIENCE: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A short wait replaces healthy masters; a long one prolongs every outage. Choose it longer than your longest freeze.',
+    zh: '等得短，会换掉健康的主节点；等得长，每次中断都更久。应比最长的卡顿更长。',
+  },
   goal: BOTH,
   idle: { figure: 'replaced', atMost: 0 },
 };

@@ -88,6 +88,10 @@ export const TAKEOVER: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'Nobody is in charge: a majority of the masters finds a master dead, and elects its copy.',
+    zh: '没有谁说了算：多数主节点认定某个主节点已死，再选出它的副本。',
+  },
   goal: {
     all: [
       { figure: 'replaced', atLeast: 1 },

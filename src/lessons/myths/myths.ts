@@ -233,6 +233,10 @@ export const MYTHS_LESSON: Lesson = {
     },
     ...MYTHS.flatMap(stepsOf),
   ],
+  knows: {
+    en: 'What everybody says can be tried: a run takes seconds.',
+    zh: '人人都说的话也可以验证：运行只需几秒。',
+  },
   goal: { reply: '*', like: 'OK' },
   idle: { figure: 'served', atLeast: 3 },
 };

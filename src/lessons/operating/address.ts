@@ -61,6 +61,10 @@ export const ADDRESS: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'After a failover the master has another address, and clients have to ask for it.',
+    zh: '故障转移之后，主节点的地址变了，客户端必须重新询问。',
+  },
   goal: { reply: '*', like: 'OK' },
   idle: { not: { reply: '*', like: 'OK' } },
 };

@@ -89,6 +89,10 @@ export const SWITCH_OVER: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'Before a planned switch the master has to stop taking writes, so that its copy can catch up.',
+    zh: '有计划地换主之前，主节点要先暂停写入，让副本追上来。',
+  },
   goal: {
     all: [
       { figure: 'lost', atMost: 0 },

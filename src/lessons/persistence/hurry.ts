@@ -84,6 +84,10 @@ export const HURRY: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A master that comes back empty before it is replaced empties its copies, too.',
+    zh: '主节点若在被接替之前空着回来，也会清空它的副本。',
+  },
   goal: {
     all: [
       { figure: 'lost', atMost: 0 },

@@ -98,6 +98,10 @@ export const LOG: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'The log outlives a killed process. It outlives a power cut only as far as it was flushed.',
+    zh: '日志能挺过进程被杀；断电时，只有已刷盘的部分能留下。',
+  },
   goal: { figure: 'lost', atMost: 0 },
   idle: { figure: 'lost', atMost: 0 },
 };

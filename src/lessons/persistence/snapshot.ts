@@ -75,6 +75,10 @@ export const SNAPSHOT: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'What was written after the last snapshot is lost with the power.',
+    zh: '上一次快照之后写入的内容，会随断电而丢失。',
+  },
   goal: { figure: 'lost', atLeast: 1, atMost: LOST_MAX },
   idle: { figure: 'lost', atMost: 0 },
 };

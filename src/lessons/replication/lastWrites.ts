@@ -79,6 +79,10 @@ export const LAST_WRITES: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'OK means that the master has it. It answers first and copies later.',
+    zh: 'OK 只代表主节点有了。它先回答，后复制。',
+  },
   goal: {
     all: [
       { figure: 'replaced', atLeast: 1 },

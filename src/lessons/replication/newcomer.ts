@@ -66,6 +66,10 @@ export const NEWCOMER: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A new copy begins with all of the data, and its master pays for sending it.',
+    zh: '新副本从全部数据开始，发送的代价由主节点承担。',
+  },
   goal: { event: 'repl.loaded', node: 'A/1' },
   idle: { not: { event: 'repl.loaded' } },
 };

@@ -74,6 +74,10 @@ export const PLAIN: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'Without Cluster or Sentinels a copy stays a copy, until somebody promotes it.',
+    zh: '没有 Cluster 或 Sentinel，副本就一直是副本，直到有人提升它。',
+  },
   goal: { event: 'client.recovered' },
   idle: { not: { event: 'role.master' } },
 };

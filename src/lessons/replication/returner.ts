@@ -76,6 +76,10 @@ export const RETURNER: Lesson = {
       orElse: { en: 'No: everything was sent once more.', zh: '不行：又全部重传了一次。' },
     },
   ],
+  knows: {
+    en: 'A copy gets only what it missed, as long as that still fits into the backlog. Else it gets everything.',
+    zh: '只要错过的内容还在积压缓冲区里，副本就只补这部分；否则全部重传。',
+  },
   goal: { event: 'repl.continue' },
   idle: { not: { event: 'repl.fullresync' } },
 };

@@ -62,6 +62,10 @@ export const QUORUM: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A quorum calls a master down. Replacing it takes a majority of all Sentinels, too.',
+    zh: '法定人数可以宣布主节点下线。要换掉它，还需要全部 Sentinel 中的多数。',
+  },
   goal: { event: 'sentinel.event', facts: { event: '+convert-to-slave' } },
   idle: { not: { event: 'sentinel.event', facts: { event: '+odown' } } },
 };

@@ -84,6 +84,10 @@ export const WITNESS: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'One Sentinel has an opinion. It takes a quorum to call a master down.',
+    zh: '一个 Sentinel 只有自己的看法。要达到法定人数，才能宣布主节点下线。',
+  },
   goal: { event: 'client.recovered' },
   idle: { not: { event: 'sentinel.event', facts: { event: '+sdown' } } },
 };

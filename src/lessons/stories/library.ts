@@ -65,6 +65,10 @@ export const LIBRARY: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A full server refuses writes, or drops keys. Copies add no room.',
+    zh: '内存满了，服务器要么拒绝写入，要么丢弃键。副本不会增加容量。',
+  },
   goal: { not: { event: 'client.failing' } },
   idle: { event: 'client.failing' },
 };

@@ -77,6 +77,10 @@ export const ONE_KEY: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'One key lives at one master, however many masters there are.',
+    zh: '主节点再多，一个键也只住在其中一个上。',
+  },
   goal: { figure: 'rate', atLeast: 200_000 },
   idle: { figure: 'rate', atMost: 150_000 },
 };

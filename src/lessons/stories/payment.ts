@@ -85,6 +85,10 @@ export const PAYMENT: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A write that is not confirmed may have happened, or not. Only looking again tells.',
+    zh: '未确认的写入可能生效了，也可能没有。只有再查才知道。',
+  },
   goal: { reply: 'A/1', like: '(integer) 1' },
   idle: { not: { reply: 'A/1', like: '(integer) 1' } },
 };

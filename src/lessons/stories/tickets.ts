@@ -112,6 +112,10 @@ export const TICKETS: Lesson = {
       },
     },
   ],
+  knows: {
+    en: 'A failover can forget a write that was confirmed, and so the same thing can be sold again.',
+    zh: '故障转移可能忘掉已确认的写入，于是同一样东西可以再卖出去。',
+  },
   goal: ONCE,
   idle: { not: { reply: 'A', like: '4' } },
 };

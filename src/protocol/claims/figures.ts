@@ -30,6 +30,8 @@ export const FIGURES = {
       return outageUs === null || silentUs === null ? null : outageUs - silentUs;
     },
   },
+  /** How long the replica that planned an election last chose to wait before it. */
+  delay: { unit: 'us', read: (facts) => inUs(factOf(facts, 'failover.scheduled', 'delayMs')) },
   votes: { unit: 'count', read: (facts) => lastFailover(facts)?.votes ?? null },
   /** From the request to the majority. */
   vote: {
@@ -89,13 +91,7 @@ export const FIGURES = {
   stale: { unit: 'count', read: ({ summary }) => summary.ledger.staleReads },
   latency: { unit: 'us', read: ({ summary }) => summary.clients.latencyP50Us },
   /** From the first client that failed to the first that did not. */
-  waited: {
-    unit: 'us',
-    read: (facts) => {
-      const ms = factOf(facts, 'client.recovered', 'outageMs');
-      return ms === null ? null : ms * 1_000;
-    },
-  },
+  waited: { unit: 'us', read: (facts) => inUs(factOf(facts, 'client.recovered', 'outageMs')) },
   /** Slots that are on their way. */
   open: { unit: 'count', read: ({ summary }) => summary.openSlots.length },
   /** Since the lesson's opening moment. */
@@ -127,6 +123,10 @@ function sizeOf(text: string): number | null {
 function factOf(facts: RunFacts, kind: TraceKind, name: string): number | null {
   const value = lastEvent(facts, kind)?.facts[name];
   return typeof value === 'number' ? value : null;
+}
+
+function inUs(ms: number | null): number | null {
+  return ms === null ? null : ms * 1_000;
 }
 
 const REDIS_TIMEOUT_MS = 15_000;

@@ -302,6 +302,9 @@ const STANDING: Beat = { name: 'pass', untilUs: 0, seconds: 0 };
 lessonStore.subscribe(({ deeds, state, own }, former) => {
   if (deeds.length <= former.deeds.length || state === null || own === 'aside') return;
   const acts = isAsked(state) ? (state.lesson.steps[state.at]?.acts ?? []) : [];
+  const isTyped = deeds.every(({ type }) => type === 'console.command');
+  if (acts.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
+    return void (isActing() || busy((player) => player.tryTyped()));
   const names = state.facts.summary.nodes.map(({ name }) => name);
   const done = doneByHand(acts, deeds, names);
   if (done !== null && done !== 'begun') void busy((player) => player.actDone(done));

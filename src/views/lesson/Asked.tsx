@@ -12,6 +12,7 @@ import { chooseOption, doAct } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Extras } from './Extras.tsx';
 import styles from './LessonBar.module.css';
+import { Reached, Task } from './Task.tsx';
 import { Truth } from './Truth.tsx';
 import { useSaid } from '../useSaid.ts';
 
@@ -21,8 +22,11 @@ export function Asked({ state }: { readonly state: LessonState }) {
   const step = lesson.steps[at];
   if (step?.bet !== undefined && isQuestionOpen(state)) return <Question bet={step.bet} />;
   if (isAsked(state) && offersChoice(step)) return <Choice acts={step?.acts ?? []} />;
+  if (isAsked(state) && step?.task !== undefined)
+    return <Task key={at} state={state} goal={step.task} />;
   return (
     <div className={styles.asked}>
+      <Reached state={state} />
       {step?.reveals === true ? <Truth state={state} /> : <Remembered state={state} />}
       <Extras state={state} />
     </div>

@@ -92,15 +92,15 @@ function Head({ state }: { readonly state: LessonState }) {
           onClick={() => void goBack()}
         />
       )}
-      {canOpenStart() && (
-        <IconButton
-          label={t('topbar.start')}
-          keys="G"
-          icon={<LayoutGrid size={16} />}
-          onClick={() => openDialog('start')}
-        />
-      )}
       <span className={styles.room}>
+        {canOpenStart() && (
+          <IconButton
+            label={t('topbar.start')}
+            keys="G"
+            icon={<LayoutGrid size={16} />}
+            onClick={() => openDialog('start')}
+          />
+        )}
         <IconButton
           label={t('lesson.room')}
           keys="Z"

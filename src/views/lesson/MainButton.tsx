@@ -36,7 +36,8 @@ function Onwards({ state }: { readonly state: LessonState }) {
   const say = useSaid();
   const isTouched = useLesson(({ own }) => own !== null);
   const isPresenting = useLayout((layout) => layout.isPresenting);
-  const acts = state.lesson.steps[state.at]?.acts ?? [];
+  const { acts = [], task } = state.lesson.steps[state.at] ?? {};
+  const isToFind = acts.length > 1 || task !== undefined;
   const [act] = acts;
   const isToAct = isAsked(state) && !needsBet(state) && act !== undefined && !isTouched;
   const isAway = state.first !== null;
@@ -44,11 +45,11 @@ function Onwards({ state }: { readonly state: LessonState }) {
   const word = needsBet(state)
     ? t(isPresenting ? 'lesson.handsUp' : 'lesson.unsure')
     : isToAct
-      ? acts.length === 1
-        ? say(act.says)
-        : t('lesson.showMe')
+      ? isToFind
+        ? t('lesson.showMe')
+        : say(act.says)
       : t(state.phase === 'moving' ? 'lesson.skip' : onwards);
-  const isQuiet = needsBet(state) || state.phase === 'moving' || (isToAct && acts.length > 1);
+  const isQuiet = needsBet(state) || state.phase === 'moving' || (isToAct && isToFind);
   return (
     <Button
       look={isQuiet ? 'plain' : 'strong'}

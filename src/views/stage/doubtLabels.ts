@@ -48,7 +48,7 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
   // It sees no majority: that matters more than whom it misses.
   if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
-    return [{ text: words.clusterDown, tone: 'failed' }];
+    return [{ text: words.clusterDown, short: words.say('lesson.refuses'), tone: 'failed' }];
   return [
     { text: words.say('stage.suspects', { names: namesOf(scene, suspects) }), tone: 'suspect' },
   ];

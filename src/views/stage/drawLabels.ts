@@ -24,7 +24,7 @@ export function drawLabels(scene: Scene): void {
     const isAsked = scene.selected.has(place.index) || scene.hovered === place.index;
     if (layout.detail !== 'marks' || isAsked) drawName(scene, place);
     if (layout.detail === 'full')
-      drawFacts(scene, place, told?.get(place.index) ?? [factsOf(scene, place.index)]);
+      drawFacts(scene, place, told?.get(place.index) ?? [usualLabel(scene, place.index)]);
   }
   drawClientsLabel(scene);
   scene.context.globalAlpha = 1;
@@ -96,6 +96,11 @@ function drawFacts(scene: Scene, place: NodePlace, labels: readonly Label[]): vo
     drawWords(scene, place, top, at === 0 ? { ...label, text: prefix + label.text } : label);
     top += layout.labelPx + 6;
   }
+}
+
+function usualLabel(scene: Scene, index: number): Label {
+  const fact = factsOf(scene, index);
+  return laterMarks.now()?.withRole(scene, index, fact) ?? fact;
 }
 
 /** The one thing worth saying about a node now. */

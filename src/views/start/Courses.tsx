@@ -51,6 +51,11 @@ export function Courses({ isNarrow }: { readonly isNarrow: boolean }) {
             {t(isNew ? 'start.begin' : 'start.goOn', { title: say(next.title) })}
           </Button>
         )}
+        {!isNarrow && (
+          <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
+            {t('start.plans')}
+          </a>
+        )}
         <Button
           look="quiet"
           className={styles.unfold}

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { formatClock } from '../../charts/time/formatTime.ts';
-import { saveText } from '../../files/saveText.ts';
+import { download } from '../../files/download.ts';
 import { openRunFile, saveRunFile } from '../../files/sharedRuns.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { KeptRun } from '../../store/kept/KeptRun.ts';
@@ -124,7 +124,7 @@ function KeptRow({ run }: { readonly run: KeptRun }) {
   };
   const save = async (): Promise<void> => {
     const text = await fileOfKept(run);
-    if (text !== null) saveText(fileName, text, 'application/json');
+    if (text !== null) download(new Blob([text], { type: 'application/json' }), fileName);
   };
   return (
     <OwnRow

@@ -18,6 +18,7 @@ export const chinese: Translated<typeof english> = {
   begin: '开始：{{title}}',
   goOn: '继续：{{title}}',
   allLessons: '全部课程',
+  plans: '教案（英文）',
   runs: '运行',
   kind_all: '全部',
   kind_course: '本课程',

@@ -15,6 +15,7 @@ export const english = {
   begin: 'Begin: {{title}}',
   goOn: 'Go on: {{title}}',
   allLessons: 'All lessons',
+  plans: 'Plans for teachers',
   runs: 'Runs',
   kind_all: 'All',
   kind_course: 'Of this course',

@@ -11,7 +11,7 @@ export function LearnOffer() {
   return (
     <Button
       className={styles.offer}
-      onClick={() => void (hasLeft ? returnToLesson() : openLesson('takeover'))}
+      onClick={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}
     >
       {t(hasLeft ? 'lesson.toLesson' : 'lesson.learn')}
     </Button>

@@ -1,0 +1,68 @@
+/** A Vite plugin that puts somebody's own lessons and saved runs on the page: see docs/hosting.md. */
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { readCourse, titleOfRun } from './readCourse.mjs';
+import { ROOT, run } from './run.mjs';
+
+/** @typedef {import('./readCourse.mjs').CourseFiles} CourseFiles */
+/** @typedef {import('../src/cli/playCourse.ts').PlayedRun} PlayedRun */
+
+const RUN = 'course-run-';
+
+/** Reads and plays the course; one with a fault ends the build, for its class would miss a part of it. */
+export async function loadCourse() {
+  const folder = process.env['SLOTSCOPE_COURSE'] || join(ROOT, 'course');
+  const course = await readCourse(folder);
+  const played = typeof course === 'string' ? course : await playedRunsOf(course);
+  if (typeof course !== 'string' && typeof played !== 'string')
+    return { lessons: course.lessons, plugin: ownCourse(course, played) };
+  console.error(
+    `The course in ${folder} cannot be built. ${typeof played === 'string' ? played : ''}`,
+  );
+  return process.exit(1);
+}
+
+/**
+ * @param {CourseFiles} course
+ * @param {readonly PlayedRun[]} played one for each of its runs
+ * @returns {import('vite').Plugin}
+ */
+function ownCourse({ title, lessons, runs }, played) {
+  const courses = lessons.length === 0 ? [] : [{ name: 'own', title, lessons }];
+  const cards = runs.map(({ file }, at) => {
+    const card = { name: RUN + at, title: titleOfRun(file), ...played[at] };
+    return `{ ...${JSON.stringify(card)}, load: () => import('${RUN}${at}') }`;
+  });
+  return {
+    name: 'slotscope:own-course',
+    enforce: 'pre',
+    resolveId: { filter: { id: /^course-run-\d+$/ }, handler: (id) => `\0${id}` },
+    load: {
+      filter: { id: /\/src\/(lessons\/ownCourses|app\/ownRuns)\.ts$|course-run-\d+$/ },
+      handler(id) {
+        if (id.endsWith('/ownCourses.ts'))
+          return `export const OWN_COURSES = ${JSON.stringify(courses)};`;
+        if (id.endsWith('/ownRuns.ts')) return `export const OWN_RUNS = [${cards.join(', ')}];`;
+        return `export const text = ${JSON.stringify(runs[Number(id.split(RUN)[1])]?.text)};`;
+      },
+    },
+  };
+}
+
+/**
+ * In a process of its own, which has the engine; a page without a course needs none.
+ *
+ * @param {CourseFiles} course
+ * @returns {Promise<readonly PlayedRun[] | string>} a text: the first thing that is wrong
+ */
+async function playedRunsOf({ worlds, runs }) {
+  if (worlds.length + runs.length === 0) return [];
+  const file = join(ROOT, `.build/course.${process.pid}.json`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, JSON.stringify({ worlds, runs }));
+  const code = await run(process.execPath, ['scripts/runNode.mjs', 'src/cli/course.ts', file]);
+  const played =
+    code === 0 ? JSON.parse(readFileSync(file, 'utf8')) : 'its runs could not be played';
+  rmSync(file);
+  return played;
+}

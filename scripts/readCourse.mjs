@@ -1,0 +1,58 @@
+/** Reads the folder of somebody's course: lessons and saved runs as `.json`, and its title in `title.txt`. */
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { decodeText, hasNoText } from '../src/files/decodeText.ts';
+import { isLessonText, readJsonFile } from '../src/files/jsonFile.ts';
+import { LESSONS } from '../src/lessons/courses.ts';
+import { readLesson } from '../src/lessons/readLesson.ts';
+import { setupsOf } from '../src/lessons/setupOf.ts';
+
+/** @typedef {import('../src/lessons/Lesson.ts').Lesson} Lesson */
+/** @typedef {import('../src/cli/playCourse.ts').CourseJob} CourseJob */
+/** @typedef {{ title: { en: string, zh: string }, lessons: readonly Lesson[] } & CourseJob} CourseFiles */
+
+/**
+ * In the order of the files' names; a folder that is not there is an empty one.
+ *
+ * @param {string} folder
+ * @returns {Promise<CourseFiles | string>} a text: the first thing that is wrong
+ */
+export async function readCourse(folder) {
+  const files = (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((file) => /^[^.].*\.json$/i.test(file))
+    .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  /** @type {Lesson[]} */
+  const lessons = [];
+  /** @type {CourseJob['worlds'][number][]} */
+  const worlds = [];
+  const runs = [];
+  for (const file of files) {
+    const text = await readJsonFile(new Blob([readFileSync(join(folder, file))]));
+    if (!isLessonText(text)) {
+      runs.push({ file, text });
+      continue;
+    }
+    if (hasNoText(text)) return `${file}: its text is not UTF-8; save it as UTF-8`;
+    const lesson = readLesson(text);
+    if (typeof lesson === 'string') return `${file}: ${lesson}`;
+    if ([...LESSONS, ...lessons].some(({ name }) => name === lesson.name))
+      return `${file}: there is a lesson "${lesson.name}" already; give this one another name`;
+    lessons.push(lesson);
+    for (const [place, setup] of setupsOf(lesson)) worlds.push([`${file}: ${place}`, setup]);
+  }
+  return { title: titleIn(folder), lessons, worlds, runs };
+}
+
+/** `02 Checkout without WAIT.json` is called `Checkout without WAIT`. @param {string} file */
+export function titleOfRun(file) {
+  const name = file.replace(/\.json$/i, '');
+  return name.replace(/^(?:\d\d[ ._-]+)?(?:slotscope-)?/, '') || name;
+}
+
+/** Its first line, and a second one in Chinese. @param {string} folder */
+function titleIn(folder) {
+  const file = join(folder, 'title.txt');
+  const text = existsSync(file) ? decodeText(readFileSync(file)) : '';
+  const [en, zh = en] = text.split(/[\r\n]+/).flatMap((line) => line.trim() || []);
+  return { en: en ?? 'This course', zh: zh ?? '本课程' };
+}

@@ -1,0 +1,42 @@
+import { useT } from '../../i18n/useT.ts';
+import { hasFailed, isAtEnd } from '../../lessons/LessonState.ts';
+import { lookBack } from '../../lessons/secondRound.ts';
+import { useLesson } from '../../store/lesson/lesson.ts';
+import { useSaid } from '../useSaid.ts';
+import styles from './EndCard.module.css';
+
+/** At a lesson's end: what somebody expected beside what came of it, and the sentence to take home. */
+export function EndCard() {
+  const t = useT();
+  const say = useSaid();
+  const state = useLesson(({ state: now, own }) => (own === null ? now : null));
+  // The sentence would give away a puzzle that is not solved yet.
+  if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
+  const { knows } = state.lesson;
+  const answers = lookBack(state);
+  if (knows === undefined && answers.length === 0) return null;
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
+    <aside className={styles.card} aria-label={t('lesson.nowYouKnow')} tabIndex={0}>
+      {answers.length > 0 && <h2>{t('lesson.beforeYouSaid')}</h2>}
+      {answers.map(({ place, about, said, truth }) => (
+        <p key={place} className={styles.answer}>
+          {say(about)}{' '}
+          {said === truth ? (
+            <b>{say(said.says)} ✓</b>
+          ) : (
+            <>
+              <s>{say(said.says)}</s> <b>{t('lesson.itWas', { truth: say(truth.says) })}</b>
+            </>
+          )}
+        </p>
+      ))}
+      {knows !== undefined && (
+        <>
+          <h2>{t('lesson.nowYouKnow')}</h2>
+          <p className={styles.knows}>{say(knows)}</p>
+        </>
+      )}
+    </aside>
+  );
+}

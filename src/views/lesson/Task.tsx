@@ -1,0 +1,84 @@
+import { Square, SquareCheck } from 'lucide-react';
+import { useState, type KeyboardEvent } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import type { Said } from '../../lessons/Lesson.ts';
+import type { LessonState } from '../../lessons/LessonState.ts';
+import { useConsole } from '../../store/console/consoleLog.ts';
+import { typeAt } from '../../store/console/openConsoleLine.ts';
+import { layoutStore } from '../../store/layout.ts';
+import { goBack, goOn } from '../../store/lesson/playLesson.ts';
+import { useSaid } from '../useSaid.ts';
+import styles from './LessonBar.module.css';
+
+/** A clicker goes on working while the field has the keys. */
+function onClickerKey(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key === 'Escape') event.currentTarget.blur();
+  if (event.key === 'PageDown') void goOn();
+  if (event.key === 'PageUp') void goBack();
+}
+
+/** A line to type at a node, the goal that it is to reach, and what the node answered to a line that did not. */
+export function Task({ state, goal }: { readonly state: LessonState; readonly goal: Said }) {
+  const t = useT();
+  const say = useSaid();
+  const [line, setLine] = useState('');
+  const [hasTried, setTried] = useState(false);
+  const answer = useConsole(({ entries }) => entries.at(-1));
+  const deed = state.lesson.steps[state.at]?.acts?.[0]?.does?.[0] ?? '';
+  const [, name = 'A', example = ''] = /^(\S+)> (?:-c )?(.+)$/.exec(deed) ?? [];
+  const node = state.facts.summary.nodes.findIndex((one) => one.name === name);
+  return (
+    <form
+      className={styles.asked}
+      onSubmit={(event) => {
+        event.preventDefault();
+        setTried(true);
+        setLine('');
+        void typeAt(node, line);
+      }}
+    >
+      <Reached state={state} />
+      <span className={styles.goal}>
+        <Square size={16} aria-hidden />
+        {t('lesson.goal', { goal: say(goal) })}
+      </span>
+      <label className={styles.typed}>
+        {name}&gt;
+        <input
+          ref={takeKeys}
+          value={line}
+          placeholder={t('lesson.typeIt', { example })}
+          aria-label={t('lesson.typeAt', { name })}
+          autoCapitalize="none"
+          autoComplete="off"
+          spellCheck={false}
+          enterKeyHint="send"
+          onChange={(event) => setLine(event.target.value)}
+          onKeyDown={onClickerKey}
+        />
+      </label>
+      <output className={styles.answer}>
+        {hasTried && answer?.kind !== 'prompt' && answer?.text}
+      </output>
+    </form>
+  );
+}
+
+/** Outside the field letters are faults: K kills. But a phone's keyboard would cover the picture, and a room has keys of its own. */
+function takeKeys(field: HTMLInputElement | null): void {
+  if (matchMedia('(pointer: fine)').matches && !layoutStore.getState().isPresenting) field?.focus();
+}
+
+/** The goal of the step before, ticked. */
+export function Reached({ state: { lesson, at, isElse } }: { readonly state: LessonState }) {
+  const t = useT();
+  const say = useSaid();
+  const goal = lesson.steps[at - 1]?.task;
+  if (goal === undefined || isElse) return null;
+  return (
+    <span className={styles.goal} data-reached>
+      <SquareCheck size={16} aria-hidden />
+      <span className="visually-hidden">{t('lesson.reached')}</span> {say(goal)}
+    </span>
+  );
+}

@@ -1,0 +1,62 @@
+/** A teacher's own page, built as the workflow for GitHub Pages builds it. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from '@playwright/test';
+import { runTool } from '../../scripts/run.mjs';
+import { startStaticServer } from '../../scripts/staticServer.mjs';
+import { command, kill, openPage, openSheet, rowOf } from './controls.ts';
+import { test } from './fixtures.ts';
+
+const LESSON = {
+  name: 'week-one',
+  title: 'What is <Redis>?',
+  opensAtS: 5,
+  steps: [{ says: 'Welcome to our course.' }],
+  goal: { event: 'node.pfail' },
+};
+
+test('own lessons and runs stand first in the sheet, with addresses and pictures; the plans are beside it', async ({
+  page,
+}, info) => {
+  test.slow();
+  const [course, site] = [info.outputPath('course'), info.outputPath('site')];
+  mkdirSync(course, { recursive: true });
+  writeFileSync(join(course, 'title.txt'), 'Databases II');
+  writeFileSync(join(course, 'lesson.json'), JSON.stringify(LESSON));
+  await openPage(page);
+  await kill(page, 'B');
+  const download = page.waitForEvent('download');
+  await command(page, 'Save this run as a file');
+  await (await download).saveAs(join(course, '01 The night B died.json'));
+  await page.goto('about:blank');
+  const env = { NODE_ENV: 'production', SLOTSCOPE_COURSE: course };
+  const build = ['build', '--outDir', site, '--sourcemap', 'false', '--logLevel', 'error'];
+  expect(await runTool('vite/bin/vite.js', build, { env })).toBe(0);
+  const server = await startStaticServer({ folder: site, basePath: '/fork/' });
+
+  try {
+    await page.goto(server.url);
+    const sheet = await openSheet(page);
+    await expect(sheet.getByRole('listitem').first()).toContainText(
+      /Databases II.*What is <Redis>\?/,
+    );
+    await sheet.getByRole('button', { name: /^The night B died .* of errors at B/ }).click();
+    await expect(rowOf(page, 'B')).toContainText('killed');
+
+    await page.goto(`${server.url}l/week-one.html`);
+    await expect(page.getByText('Welcome to our course.')).toBeVisible();
+    await expect(page).toHaveURL(/fork\/#week-one$/);
+
+    await openSheet(page);
+    const opened = page.context().waitForEvent('page');
+    await sheet.getByRole('link', { name: 'Plans for teachers' }).click();
+    const plans = await opened;
+    await expect(plans.getByRole('link', { name: '#takeover' })).toHaveJSProperty(
+      'href',
+      `${server.url}#takeover`,
+    );
+  } finally {
+    await page.goto('about:blank');
+    await server.close();
+  }
+});

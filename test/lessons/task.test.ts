@@ -1,0 +1,45 @@
+/** A line to type, and the look back at a lesson's end. */
+import { expect, test } from 'vitest';
+import { LESSONS } from '../../src/lessons/courses.ts';
+import { ANYBODY } from '../../src/lessons/failover/anybody.ts';
+import { ONE_SERVER } from '../../src/lessons/failover/oneServer.ts';
+import { lookBack } from '../../src/lessons/secondRound.ts';
+import { LessonBench } from '../support/LessonBench.ts';
+
+test('only a line that reaches the goal leads on, whatever its words', async () => {
+  const { bench, player } = new LessonBench();
+  const type = async (line: string): Promise<number | undefined> => {
+    const argv = line.split(' ');
+    bench.get('input.give', { type: 'console.command', console: 0, node: 0, argv, follow: true });
+    await player.tryTyped();
+    return player.state?.at;
+  };
+  await player.open(ONE_SERVER, 0, 42);
+
+  expect(await type('SET city')).toBe(0);
+  expect(await type('set city Oslo')).toBe(1);
+  expect(await type('GET name')).toBe(1);
+  expect(await type('GET city')).toBe(2);
+  expect(player.state?.facts.replies.at(-1)?.text).toContain('Oslo');
+});
+
+test('at the end each answer stands beside what came true in its own run', async () => {
+  const end = await new LessonBench().solve(ANYBODY);
+
+  expect(
+    lookBack(end).map(({ about, said, truth }) => [
+      about.en.slice(0, 4),
+      said.says.en,
+      truth.says.en,
+    ]),
+  ).toEqual([
+    ['Two ', 'yes', 'no'],
+    ['B/1 ', 'yes', 'yes'],
+    ['Four', 'yes', 'no'],
+  ]);
+  expect(lookBack({ ...end, bets: { 0: -1 } })).toEqual([]);
+});
+
+test('every lesson has a sentence to take home', () => {
+  expect(LESSONS.filter(({ knows }) => knows === undefined).map(({ name }) => name)).toEqual([]);
+});

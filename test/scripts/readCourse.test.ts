@@ -1,0 +1,94 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { readCourse, titleOfRun } from '../../scripts/readCourse.mjs';
+import { playCourse } from '../../src/cli/playCourse.ts';
+import { LESSONS } from '../../src/lessons/courses.ts';
+
+const lesson = (name: string, more = {}): string =>
+  JSON.stringify({
+    name,
+    title: 'Ours',
+    opensAtS: 5,
+    steps: [{ says: 'Hello.' }],
+    goal: { event: 'node.pfail' },
+    ...more,
+  });
+
+async function read(files: Readonly<Record<string, string | Buffer>>) {
+  const folder = mkdtempSync(join(tmpdir(), 'course-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+  return readCourse(folder);
+}
+
+test('files come as people save them, and stand in the order of their names', async () => {
+  const course = await read({
+    '10 last.JSON': Buffer.from(`\uFEFF${lesson('last')}`, 'utf16le'),
+    '9 first.json': `\uFEFF${lesson('first')}\r\n`,
+    '._9 first.json': 'what a Mac adds',
+    'README.md': '',
+    'title.txt': '\uFEFFDatabases II\r\n数据库\r\n',
+  });
+
+  expect(course).toMatchObject({
+    title: { en: 'Databases II', zh: '数据库' },
+    lessons: [{ name: 'first' }, { name: 'last' }],
+    runs: [],
+  });
+});
+
+test.each([
+  [{ 'a.json': lesson('takeover') }, 'a.json: there is a lesson "takeover" already'],
+  [
+    { 'a.json': lesson('ours'), 'b.json': lesson('ours') },
+    'b.json: there is a lesson "ours" already',
+  ],
+  [{ 'a.json': lesson('ours', { opensAtS: 'soon' }) }, 'a.json: opensAtS must be'],
+  [
+    { 'a.json': lesson('ours', { steps: [{ says: 'Type.', task: 'OK' }] }) },
+    'a.json: step 1: a task needs one act',
+  ],
+  [
+    { 'a.json': lesson('ours', { world: { config: { maxmemory: 'lots' } } }) },
+    /^a\.json: world: .*maxmemory/,
+  ],
+  [{ 'notes.json': '{"a":1}' }, 'notes.json: This is not a run that Slotscope saved.'],
+])('a fault is told with its file: %#', async (files, told) => {
+  const course = await read(files);
+
+  expect(typeof course === 'string' ? course : playCourse(course)).toMatch(told);
+});
+
+test('a run is called like its file', () => {
+  expect(['01 Checkout.json', 'slotscope-three-42.json', '3 masters.json'].map(titleOfRun)).toEqual(
+    ['Checkout', 'three-42', '3 masters'],
+  );
+});
+
+const textOf = (path: string): string =>
+  readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+
+test('the workflow builds with the address that Pages gives it, and publishes what was built', () => {
+  const { steps } = parse(textOf('.github/workflows/pages.yml')).jobs.publish;
+  const said = JSON.stringify(steps);
+
+  expect(said).toMatch(
+    /"id":"pages".*npm ci.*npm run build -- --url.*steps\.pages\.outputs\.base_url.*"path":"dist".*deploy-pages/,
+  );
+});
+
+test('the plans for a class name lessons that there are, and their minutes leave no gap but the break', () => {
+  const plans = textOf('docs/teaching.md');
+  const named = [...plans.matchAll(/`#([a-z-]+)`/g)].map(([, name]) => name);
+  const spans = [...plans.matchAll(/^\| (\d+)-(\d+) \|/gm)].map(([, from, to]) => [
+    Number(from),
+    Number(to),
+  ]);
+
+  expect(LESSONS.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
+  expect(spans.filter(([from], at) => from !== (spans[at - 1]?.[1] ?? 0))).toEqual([[50, 55]]);
+  expect(spans.at(-1)?.[1]).toBe(90);
+});
