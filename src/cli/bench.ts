@@ -20,6 +20,7 @@ import { measureQueue } from '../lab/benchmarks/streamBenchmarks.ts';
 import type { Codec } from '../host/HostPort.ts';
 import { measureMemory, measurePeers } from './benchPeers.ts';
 import { measureBridge, measureReal, measureRealLoad, measureRealWatched } from './benchReal.ts';
+import { measureScripts } from './benchScripts.ts';
 import { readOptions, type OptionSpec } from './arguments.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
@@ -45,6 +46,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
       'realLoad',
       'complexity',
       'streams',
+      'scripts',
       'memory',
       'checkpoint',
       'seek',
@@ -220,6 +222,7 @@ async function main(words: readonly string[]): Promise<number> {
     realLoad: () => measureRealLoad(quick ? 20_000 : 100_000, now),
     complexity: () => measureComplexity(cpuNow, quick ? 100_000 : 1_000_000),
     streams: () => measureQueue(cpuNow, quick ? 100_000 : 1_000_000),
+    scripts: () => measureScripts(cpuNow),
     memory: () => measureMemory(quick ? 100_000 : 1_000_000),
     checkpoint: () => measureCheckpoint(now),
     seek: () => seek(quick),

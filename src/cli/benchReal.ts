@@ -16,7 +16,7 @@ import { measureWatched } from '../lab/benchmarks/sentinelBenchmarks.ts';
 
 type Figures = Record<string, unknown>;
 
-const run = promisify(execFile);
+export const run = promisify(execFile);
 
 const TESTS = 'set,get,incr,lpush,hset,sadd,mset,lrange_100';
 const CLIENTS = 50;
@@ -134,7 +134,7 @@ const WINDOW_MS = 30_000;
 /** Virtual seconds. Within 35 minutes: later moments in µs are beyond V8's small integers and cost a quarter more. */
 const MEASURED = { warm: 300, measured: 1_500 };
 
-async function withPrograms(
+export async function withPrograms(
   measure: (programs: ChildProcess[]) => Promise<Figures[]>,
 ): Promise<Figures[]> {
   const programs: ChildProcess[] = [];
@@ -147,7 +147,7 @@ async function withPrograms(
   }
 }
 
-function startRedis(port: number, more: readonly string[]): ChildProcess {
+export function startRedis(port: number, more: readonly string[]): ChildProcess {
   const folder = newFolder();
   return runIn(folder, ['--port', String(port), '--dir', folder, '--save', '', ...more]);
 }
@@ -187,7 +187,7 @@ async function freePorts(first: number, count: number): Promise<number[]> {
 }
 
 /** A port, its bus port included, that nobody listened on a moment ago. */
-function freePort(wanted = 0): Promise<number> {
+export function freePort(wanted = 0): Promise<number> {
   return new Promise((resolve, reject) => {
     const probe = createServer();
     probe.once('error', reject);
@@ -201,7 +201,7 @@ function freePort(wanted = 0): Promise<number> {
 const BUS_OFFSET = 10_000;
 const PORT_MAX = 65_535 - BUS_OFFSET;
 
-async function answers(port: number): Promise<void> {
+export async function answers(port: number): Promise<void> {
   const endMs = performance.now() + START_MS;
   for (;;) {
     const asked = await run('redis-cli', ['-p', String(port), 'PING']).catch(

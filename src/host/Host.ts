@@ -23,6 +23,7 @@ import { guardLook, LookFailure } from './guardLook.ts';
 import type { HostPort } from './HostPort.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import { HANDLERS } from './handlers.ts';
+import { LuaGate } from './LuaGate.ts';
 import { NOTHING_WANTED } from './Publisher.ts';
 import { Session } from './Session.ts';
 import { Run } from './Run.ts';
@@ -36,6 +37,7 @@ export class Host implements HostContext {
   wants: ViewWants = NOTHING_WANTED;
   readonly port: HostPort;
   readonly engine: Engine;
+  private readonly lua: LuaGate;
   private readonly pool = new FramePool();
   /** Requests not answered yet; a crash answers them all. */
   private readonly open = new Map<number, Reply<RequestName>>();
@@ -48,6 +50,7 @@ export class Host implements HostContext {
 
   constructor(port: HostPort, engine: Engine) {
     this.port = port;
+    this.lua = new LuaGate(port);
     const tell = (text: string): void =>
       port.post({ kind: 'event', name: 'problem', payload: { text } }, []);
     this.engine = { ...engine, look: guardLook(engine.look, tell) };
@@ -62,8 +65,21 @@ export class Host implements HostContext {
   receive(message: unknown): void {
     const { id, name, payload, buffer } = (message ?? {}) as Record<string, unknown>;
     if (name === 'frame.return') this.pool.giveBack(buffer);
-    else if (typeof id === 'number') this.serve(id, name, payload);
+    else if (typeof id === 'number')
+      this.whenReadyFor(payload, (refusal) =>
+        refusal === null ? this.serve(id, name, payload) : this.answer(id, fail(refusal)),
+      );
     this.wake(0);
+  }
+
+  whenReadyFor(payload: unknown, go: (refusal: WallError | null) => void): void {
+    this.lua.pass(payload, (refusal) => {
+      this.guard(
+        () => go(refusal),
+        () => {},
+      );
+      this.wake(0);
+    });
   }
 
   openRun(setup: RunSetup, inputs: readonly TimedInput[]): Session {

@@ -1,5 +1,5 @@
 /** The context in which the host's handlers of requests work. */
-import type { Answer, RequestName, Requests, ViewWants } from '../protocol/messages.ts';
+import type { Answer, RequestName, Requests, ViewWants, WallError } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Engine } from './Engine.ts';
@@ -13,5 +13,7 @@ export interface HostContext {
   wants: ViewWants;
   readonly port: HostPort;
   readonly engine: Engine;
+  /** Calls `go` when the engine has all that `payload` may need, mostly at once; or with why it has not. */
+  whenReadyFor(payload: unknown, go: (refusal: WallError | null) => void): void;
   openRun(setup: RunSetup, inputs: readonly TimedInput[]): Session;
 }

@@ -13,6 +13,8 @@ export interface HostPort {
   /** Sends a message to the page; buffers in `transfer` change hands. */
   post(message: ToPage, transfer: readonly ArrayBuffer[]): void;
   readonly codec: Codec;
+  /** Gives the engine Lua; absent = it has it from the start. */
+  readonly fetchLua?: (done: (isThere: boolean) => void) => void;
 }
 
 /** Raw deflate (RFC 1951). Platforms offer it only asynchronously, hence the callbacks. */

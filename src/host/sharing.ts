@@ -1,5 +1,5 @@
 /** Runs that leave the page and come back: as a link, or as a file where a link would be too long. */
-import { ok, type Result } from '../base/Result.ts';
+import { fail, ok, type Result } from '../base/Result.ts';
 import type { Answer, RunOpened, WallError } from '../protocol/messages.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import { Checker } from './Checker.ts';
@@ -37,7 +37,7 @@ export function openLink(
 ): void {
   const { link } = new Checker().record(payload, 'payload');
   decodeLink(link, context.port.codec, readerOf(context), (opened) => {
-    if (opened.ok) openShared(context, opened.value, reply);
+    if (opened.ok) openWhenReady(context, opened.value, reply);
     else reply(opened);
   });
 }
@@ -49,7 +49,7 @@ export function openFile(
 ): void {
   const { text } = new Checker().record(payload, 'payload');
   const opened = readRunFile(text, readerOf(context));
-  if (opened.ok) openShared(context, opened.value, reply);
+  if (opened.ok) openWhenReady(context, opened.value, reply);
   else reply(opened);
 }
 
@@ -58,6 +58,16 @@ export function readerOf({ engine }: Pick<HostContext, 'engine'>): RunReader {
     engineVersion: engine.version,
     refuseConfig: (...directive) => engine.look.refuseConfig(...directive),
   };
+}
+
+function openWhenReady(
+  context: HostContext,
+  opened: OpenedRun,
+  reply: (answer: Answer<RunOpened>) => void,
+): void {
+  context.whenReadyFor(opened.run, (refusal) =>
+    refusal === null ? openShared(context, opened, reply) : reply(fail(refusal)),
+  );
 }
 
 /** Goes to the moment that was shared, and compares what came of the run with what its sender saw. */

@@ -14,6 +14,7 @@ export type TraceKind =
   | 'node.exited'
   | 'node.filesGiven' // files (count), bytes: of a real server, with which it starts again
   | 'node.busy' // command, lastsUs: nothing else is answered until it is done
+  | 'node.free' // command, lastsUs: a slow script is over, after so long
   | 'node.crashed' // error, command: a fault of our own code, see `process.crash`
   // failure detection (node = the observer)
   | 'node.pfail' // subject, silentMs (since the question without an answer), timeoutMs
@@ -106,3 +107,6 @@ export interface TraceEvent {
   readonly cause: number;
   readonly facts: Readonly<Record<string, number | string>>;
 }
+
+/** `lastsUs` of a `node.busy` whose end is not known yet: a script's. A `node.free` follows. */
+export const UNTIL_FREE_US = Number.MAX_SAFE_INTEGER;

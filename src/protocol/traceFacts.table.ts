@@ -8,6 +8,7 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'node.exited': '',
   'node.filesGiven': 'files bytes',
   'node.busy': 'command lastsUs',
+  'node.free': 'command lastsUs',
   'node.crashed': 'error command',
   'node.pfail': 'subject silentMs timeoutMs',
   'node.pfailCleared': 'subject',

@@ -10,6 +10,7 @@ import {
   TWO_SENTINELS,
 } from './incidents/incidents.ts';
 import { JOB_QUEUE } from './jobQueue.ts';
+import { LOCK_TWICE } from './lockTwice.ts';
 import {
   BARRIER,
   MAJORITY_LOST,
@@ -59,7 +60,7 @@ export const OFFERED: readonly ScenarioGroup[] = [
     name: 'toBreak',
     scenarios: [...SCENARIOS, WATCHED, PLAIN].map((setup) => single({ setup, inputs: [] })),
   },
-  { name: 'cluster', scenarios: [...SCRIPTED_SCENARIOS.map(single), JOB_QUEUE] },
+  { name: 'cluster', scenarios: [...SCRIPTED_SCENARIOS.map(single), JOB_QUEUE, LOCK_TWICE] },
   {
     name: 'operate',
     scenarios: [

@@ -14,6 +14,11 @@ const host = new Host(
     },
     post,
     codec: streamCodec,
+    fetchLua: (done) =>
+      void import('../engine/lua.ts').then(
+        () => done(true),
+        () => done(false),
+      ),
   },
   engineDoor,
 );

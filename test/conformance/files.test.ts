@@ -4,6 +4,7 @@ import { crc64 } from '../../src/base/crc64.ts';
 import { rdbLength, rdbString } from '../../src/engine/keyspace/rdbString.ts';
 import type { GivenFile } from '../../src/protocol/WorldInput.ts';
 import { datasetCommands } from '../support/datasets.ts';
+import { counter } from '../support/scriptCaller.ts';
 import { RealServer, type RealClient } from './RealServer.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
 
@@ -101,6 +102,34 @@ describe.each(SEEDS)('seed %i', (seed) => {
       expect(digest(simulated)).toBe(await digestOf(client));
     },
   );
+});
+
+test.each(['yes', 'no'])('libraries go both ways in files, preamble %s', async (preamble) => {
+  const config = { ...AOF, 'aof-use-rdb-preamble': preamble };
+  const load = [
+    'FUNCTION',
+    'LOAD',
+    `${counter('f')}\n-- ${'long enough to be compressed '.repeat(9)}`,
+  ];
+  const questions = [
+    ['FUNCTION', 'LIST', 'WITHCODE'],
+    ['FUNCTION', 'DUMP'],
+    ['FCALL', 'f', '0'],
+  ];
+  const first = new SimulatedServer(1, config);
+  for (const argv of [load, ['BGREWRITEAOF']]) first.run(argv);
+  first.catchUp(1_000);
+
+  const server = await real(config, first.files());
+  const client = await server.open();
+  await rewritten(client);
+  const second = new SimulatedServer(2);
+  expect(second.giveFiles(folderOf(server))).toBeNull();
+
+  const answers = await client.send(questions);
+  expect(answers.at(-1)).toBe(':1\r\n');
+  for (const simulated of [first, second])
+    expect(questions.map((argv) => simulated.run(argv))).toEqual(answers);
 });
 
 test.each([1, 4, 5, 8, 10])(

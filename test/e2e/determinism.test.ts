@@ -13,6 +13,22 @@ const COMMANDS = [
   'ZADD {bar}zset 1 one 2 two',
   'BGSAVE',
 ];
+/** A library with a variable, and a script without end: one of the moments lies in the middle of it. */
+const SCRIPTS: readonly (readonly [atUs: number, ...argv: string[]])[] = [
+  [
+    2_300_000,
+    'FUNCTION',
+    'LOAD',
+    "#!lua name=l\nlocal t = {} redis.register_function('f', function() t[{}] = math.random() ^ 0.3 end)",
+  ],
+  [2_400_000, 'FCALL', 'f', '0'],
+  [
+    6_500_000,
+    'EVAL',
+    "local t = {} for i = 1, 2000 do t['k' .. i] = math.sin(i) + math.log(i) * math.exp(1 / i) end while true do end",
+    '0',
+  ],
+];
 const INPUTS: readonly TimedInput[] = [
   ...COMMANDS.map((line, at) => ({
     atUs: 2_200_000 + 10_000 * at,
@@ -24,6 +40,10 @@ const INPUTS: readonly TimedInput[] = [
       follow: false,
     } as const,
   })),
+  ...SCRIPTS.map(([atUs, ...argv]) => ({
+    atUs,
+    input: { type: 'console.command', console: 1, node: 2, argv, follow: false } as const,
+  })),
   { atUs: 3_000_000, input: { type: 'node.kill', node: 0 } },
   {
     atUs: 7_000_000,
@@ -32,7 +52,11 @@ const INPUTS: readonly TimedInput[] = [
   { atUs: 9_000_000, input: { type: 'node.restart', node: 0, files: 'kept' } },
   { atUs: 10_000_000, input: { type: 'link.heal', fault: 'all' } },
 ];
-const OPENING: Requests['run.open'][0] = { setup: DEFAULT_RUN, inputs: INPUTS, atUs: 0 };
+const OPENING: Requests['run.open'][0] = {
+  setup: DEFAULT_RUN,
+  inputs: INPUTS.toSorted((a, b) => a.atUs - b.atUs),
+  atUs: 0,
+};
 const MOMENTS_US = [2_000_000, 6_543_210, 12_000_000, 4_000_000];
 
 /** Asks a worker of its own, made from the very file that the page runs. */

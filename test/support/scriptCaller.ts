@@ -40,3 +40,36 @@ export class ScriptCaller {
 export function bulk(text: string): string {
   return encodeReply(text, 2);
 }
+
+/** Follows the first node as a replica does. @returns what tells the writes that it has been sent so far */
+export function followWrites(bench: LiveBench): () => string[] {
+  const replica = new ScriptCaller(bench);
+  replica.send('SYNC');
+  while (!replica.program.received.includes('REDIS')) bench.run(100);
+  replica.program.received = '';
+  return () => {
+    bench.run(5);
+    const commands = replica.program.received.split(/\*\d+\r\n/).slice(1);
+    const lines = commands.map((bytes) =>
+      bytes
+        .replace(/\$\d+\r\n/g, '')
+        .trim()
+        .replaceAll('\r\n', ' '),
+    );
+    return lines.filter((line) => line !== 'ping');
+  };
+}
+
+/** A library whose one function counts its calls. */
+export function counter(name: string, functionName = name): string {
+  return `#!lua name=${name}\nlocal n = 0
+redis.register_function{function_name = '${functionName}', flags = {'no-writes'}, callback = function() n = n + 1 return n end}`;
+}
+
+/** Kills a node, starts it again and lets it catch up. */
+export function restarted(bench: LiveBench, node: number, files: 'kept' | 'lost'): ScriptCaller {
+  bench.give({ type: 'node.kill', node });
+  bench.give({ type: 'node.restart', node, files });
+  bench.run(7_000);
+  return new ScriptCaller(bench, node);
+}

@@ -7,11 +7,12 @@ import type { WriteObserver } from '../clients/writeObserver.ts';
 import { armTick } from '../connections/connections.ts';
 import type { World } from '../kernel/World.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
+import { runsScript, type Call, type CommandSpec } from '../server/CommandSpec.ts';
 import type { Transaction } from '../server/Client.ts';
 import { keyPositions } from '../server/commandKeys.ts';
 import { commandOf } from '../server/dispatch.ts';
 import type { ServerExtension } from '../server/Extension.ts';
+import { isScriptClient } from '../server/scriptClient.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { storedValue } from './copies.ts';
 import { KeyField, keyOffset } from './LedgerKeys.ts';
@@ -19,6 +20,7 @@ import { noteEnd, noteLineage, noteLoad } from './lineage.ts';
 import { offset, WriteField, WriteState } from './LedgerWrites.ts';
 import { beginReign, endReign, isCutOff, nowMs } from './reigns.ts';
 import { notePlace, onHeard, onHungUp, onReplayed, onTyped } from './placedWrites.ts';
+import { noteScriptWrites } from './scriptWrites.ts';
 import { noteArrival, noteRefusal } from './refusals.ts';
 
 function onIssued(world: World, write: number, key: number, valueBytes: number): void {
@@ -123,8 +125,15 @@ function onExecuting(call: Call, spec: CommandSpec): null {
     if (noteExecuted(call, key, resolveWrite(call.world, key, argv[2] as string))) return null;
   }
   if (spec.name === 'restore-asking' && noteMoved(call)) return null;
-  if (spec.flags.includes('write')) noteForeign(call, spec);
+  if (spec.flags.includes('write') && !runsScript(spec)) noteForeign(call, spec);
   return null;
+}
+
+/** A script's commands pass no gate. */
+function onCall(call: Call, spec: CommandSpec): void {
+  const { world, client, argv } = call;
+  if (!isScriptClient(client)) return noteScriptWrites(call, spec);
+  if (spec.flags.includes('write')) forgetKeys(world, spec, argv, keyPositions(spec, argv));
 }
 
 /**
@@ -297,6 +306,8 @@ export const ledgerExtension: ServerExtension = {
   name: 'ledger',
   gates: [{ at: 1000, gate: onExecuting }],
   onRefusal: noteRefusal,
+  onCall,
+  onServed: noteScriptWrites,
   boot: (world, server) => {
     const isFirst = world.processes[server.process]?.incarnation === 1;
     beginReign(world, server, isFirst ? 'start' : 'boot', !server.isReplica);

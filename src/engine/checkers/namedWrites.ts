@@ -10,9 +10,9 @@ import { commandOf } from '../server/dispatch.ts';
 import type { Extent } from './lineage.ts';
 import type { LossReason } from './lossReason.ts';
 
-/** The write that is being executed, or those of the transaction. */
+/** The write or the script that is being executed, or the writes of the transaction. */
 export function nameWrites({ server, client, argv }: Call, key: string): readonly NamedWrite[] {
-  if (client.multi === null) return [{ key, argv }];
+  if (client.multi === null || argv.length > 1) return [{ key, argv }];
   return client.multi.commands.flatMap((queued) => {
     const spec = commandOf(server, queued.argv);
     if ('error' in spec || !spec.flags.includes('write')) return [];

@@ -87,10 +87,12 @@ export function notePlace(call: Call, key: string, writes = 1): void {
   const conn = clients.conns[ref];
   // Its row may be another connection's by now: nobody waits for this answer.
   if (conn?.socket !== (client.socket ^ 1)) return;
-  if (conn.use === ConnUse.replay)
-    ledger.placed.executed.set(conn.owner, placeOf(call, key, writes));
-  else if (conn.use === ConnUse.console)
-    ledger.placed.executed.set(consoleSender(conn.owner), placeOf(call, key, writes));
+  if (conn.use !== ConnUse.replay && conn.use !== ConnUse.console) return;
+  const sender = conn.use === ConnUse.replay ? conn.owner : consoleSender(conn.owner);
+  // A script inside a transaction adds to its writes.
+  const isInside = client.multi !== null && call.argv.length > 1;
+  const before = isInside ? (ledger.placed.executed.get(sender)?.writes ?? 0) : 0;
+  ledger.placed.executed.set(sender, placeOf(call, key, before + writes));
 }
 
 function placeOf({ world, server, client }: Call, key: string, writes: number): Place {

@@ -15,6 +15,8 @@ export interface DirectClient {
   readonly run: (command: Command) => void;
   /** Error replies that the node has given so far, to anybody. */
   readonly errors: () => number;
+  /** Virtual µs that the node has worked in its present iteration. */
+  readonly cpuUs: () => number;
   /** used_memory of INFO, bytes. */
   readonly usedMemory: () => number;
 }
@@ -27,6 +29,7 @@ export function directClient(world: World, node: number): DirectClient {
     prepare: (...argv) => ({ argv, bytes: commandBytes(argv) }),
     run: (command) => runCommand(world, server, client, command),
     errors: () => server.stats.totalErrorReplies,
+    cpuUs: () => server.cpuUs,
     usedMemory: () => usedMemory(server),
   };
 }

@@ -35,6 +35,8 @@ export interface EvictionSlice {
   lastDatabase: number;
   /** Time ran out: eviction goes on in the next iteration. */
   isUnderWay: boolean;
+  /** Before the latest command no room could be made: a script's commands are judged by that. */
+  wasShort: boolean;
   /** Since when memory has been over the limit, virtual µs; -1 = it is not. */
   exceededSinceUs: number;
   /** How long it was before that, µs. */

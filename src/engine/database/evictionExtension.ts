@@ -20,13 +20,6 @@ import { usedMemory } from './snapshot.ts';
 import { performEvictions, excessBytes } from './evict.ts';
 import { evictClients, forgetUsage, weighAll, weighClients } from '../server/evictClients.ts';
 
-declare module './evict.ts' {
-  interface EvictionSlice {
-    /** Before the latest command no room could be made: a script's commands are judged by that. */
-    wasShort: boolean;
-  }
-}
-
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
 /** The commands that a transaction may go on with when memory is short: no others may be queued. */

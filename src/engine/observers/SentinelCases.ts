@@ -12,7 +12,7 @@ import type { FailoverAbort } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { BySeq } from './chainOf.ts';
-import { isApart, num } from './faultScene.ts';
+import { isApart, noteFree, num } from './faultScene.ts';
 
 /** A Sentinel's attempt to replace the master. */
 export interface SentinelTry {
@@ -111,6 +111,8 @@ export class SentinelCases {
       case 'node.busy':
         this.busy.set(event.node, event);
         return;
+      case 'node.free':
+        return noteFree(this.busy, event);
       case 'fault.diskFull':
       case 'fault.diskSlow':
         this.disks.set(event.node, event);

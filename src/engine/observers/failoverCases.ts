@@ -10,6 +10,7 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import {
   commandBehind,
+  noteFree,
   diskBehind,
   isCutOff,
   linkFaultBehind,
@@ -104,6 +105,8 @@ export class FailoverCases {
       case 'node.busy':
         this.onBusy(event);
         return;
+      case 'node.free':
+        return noteFree(this.scene.busy, event);
       case 'role.master':
         this.scene.masters.add(event.node);
         return;

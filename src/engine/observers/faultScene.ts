@@ -77,6 +77,13 @@ export function diskBehind({ disks }: FaultScene, subject: NodeIndex): TraceEven
   return disk?.kind === 'fault.diskSlow' ? disk : undefined;
 }
 
+/** A slow script is over: now it is known how long its node was busy. */
+export function noteFree(busy: Map<NodeIndex, TraceEvent>, { node, atUs }: TraceEvent): void {
+  const begun = busy.get(node);
+  if (begun !== undefined)
+    busy.set(node, { ...begun, facts: { ...begun.facts, lastsUs: atUs - begun.atUs } });
+}
+
 /** The command that kept the node silent when somebody began to suspect it; undefined = none did. */
 export function commandBehind(
   { busy }: FaultScene,

@@ -28,13 +28,17 @@ export function weighWorld(world: World): WorldWeight {
   const tables =
     tableBytes(world.bus) + tableBytes(world.net) + world.net.segUsed * BYTES_PER_SEGMENT;
   let keys = 0;
+  let luaBytes = 0;
   let commands = appendedCommands(world);
   for (const server of world.servers) {
     if (server === null) continue;
     for (const { size } of server.keyspace.databases) keys += size;
-    if (holdsData(server)) commands += server.replication.backlog?.entries.length ?? 0;
+    if (!holdsData(server)) continue;
+    commands += server.replication.backlog?.entries.length ?? 0;
+    const { evalLua, functionsLua } = server.scripting;
+    luaBytes += (evalLua?.heldBytes ?? 0) + (functionsLua?.heldBytes ?? 0);
   }
-  const bytes = keys * BYTES_PER_KEY + commands * BYTES_PER_COMMAND;
+  const bytes = keys * BYTES_PER_KEY + commands * BYTES_PER_COMMAND + luaBytes;
   const own = tables + world.servers.length * BYTES_PER_SERVER + bytes;
   return { bytes: own, files: snapshotsOf(world) };
 }

@@ -92,6 +92,8 @@ export interface ScriptRun {
   /** `redis.set_repl`: 1 = the append-only file, 2 = replicas. */
   targets: number;
   hasWritten: boolean;
+  /** The trace has told that the server is busy. */
+  isTold: boolean;
   /** It has passed busy-reply-threshold. */
   isTimedOut: boolean;
   isKilled: boolean;
@@ -120,6 +122,8 @@ export interface ScriptingState {
   allowsEveryCommand: boolean;
   /** The script that has begun in an earlier event and is not over. */
   running: ScriptRun | null;
+  /** The run that has just ended, until the ledger has taken it. */
+  unwatched: ScriptRecord | null;
   /** The latest runs, oldest first. */
   readonly recent: ScriptRecord[];
 }
@@ -145,6 +149,7 @@ export function createScripting(): ScriptingState {
     random: FIRST_RANDOM,
     allowsEveryCommand: false,
     running: null,
+    unwatched: null,
     recent: [],
   };
 }

@@ -4,6 +4,10 @@
  * Source: redis 7.0.15, server.c, processCommand; script.c, scriptKill; db.c, shutdownCommand.
  */
 import { must } from '../../base/assert.ts';
+import { UNTIL_FREE_US } from '../../protocol/Trace.ts';
+import { BUSY_US, SHOWN_MAX } from '../commands/monitoring/busy.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
 import { hasFlag, type Call, type CommandSpec } from '../server/CommandSpec.ts';
 import { error, OK, type ErrorReply, type NoReply, type Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -39,6 +43,28 @@ export function scriptKill({ scripting: { running } }: ServerState, isEval: bool
   if (running.record.isEval !== isEval) return busyError(running);
   running.isKilled = true;
   return OK;
+}
+
+/** Characters of a SHA1 that tell it from others. */
+const SHORT_SHA = 8;
+
+function shownName({ commandName, record: { name, isEval } }: ScriptRun): string {
+  return `${commandName.toUpperCase()} ${name.slice(0, isEval ? SHORT_SHA : SHOWN_MAX)}`;
+}
+
+/** Says in the trace that the server is busy, once it has missed a tick. Nobody knows for how long. */
+export function noteScriptSlow(world: World, server: ServerState, run: ScriptRun): void {
+  if (run.isTold || world.nowUs - run.record.startUs < BUSY_US) return;
+  run.isTold = true;
+  emit(world, server.process, 'node.busy', { command: shownName(run), lastsUs: UNTIL_FREE_US });
+}
+
+/** The script ends, or its process does. */
+export function noteScriptOver(world: World, { process, scripting }: ServerState): void {
+  const run = scripting.running;
+  if (run?.isTold !== true) return;
+  const lastsUs = world.nowUs - run.record.startUs;
+  emit(world, process, 'node.free', { command: shownName(run), lastsUs });
 }
 
 /** Goes on with a transaction whose script has given this answer at last. */

@@ -5,14 +5,12 @@ import type { Call } from '../server/CommandSpec.ts';
 import { GateOrder, type ServerExtension } from '../server/Extension.ts';
 import { OK, type Reply } from '../server/Reply.ts';
 import { goOnWith } from '../server/systemCall.ts';
-import { busyGate } from './busy.ts';
+import { busyGate, noteScriptOver } from './busy.ts';
 import { functionRows } from './functionCommands.ts';
-import { LUA_ENGINE } from './luaEngine.ts';
 import { scriptRows } from './scriptCommands.ts';
-import { runScriptsWith, scriptEngine } from './ScriptEngine.ts';
+import { scriptEngine } from './ScriptEngine.ts';
 import { createScripting } from './ScriptingState.ts';
 
-runScriptsWith(LUA_ENGINE);
 goOnWith(OWN_WORK, (world, server) => scriptEngine().goOn(world, server));
 
 function allowEveryCommand({ server, argv }: Call): Reply {
@@ -27,6 +25,7 @@ export const scriptingExtension: ServerExtension = {
   create: (_world, server) => {
     server.scripting = createScripting();
   },
+  onExit: noteScriptOver,
   gates: [
     { at: GateOrder.busy, gate: busyGate, isIdle: ({ scripting }) => scripting.running === null },
   ],

@@ -46,3 +46,8 @@ export interface CommandSpec {
 export function hasFlag(spec: CommandSpec, flag: CommandFlag): boolean {
   return spec.flags.includes(flag);
 }
+
+/** EVAL, EVALSHA, FCALL and their read-only forms: no others have this flag. */
+export function runsScript(spec: CommandSpec): boolean {
+  return hasFlag(spec, 'no_mandatory_keys');
+}

@@ -116,13 +116,20 @@ export function noteServed(
   for (const extension of kitOf(server).extensions) extension.onServed?.(call, spec, durationUs);
 }
 
-/** Clients blocked for this reason, or for any but postponement, oldest first. */
+/** To Redis these clients are not blocked. */
+const NOT_WAITING_KINDS: ReadonlySet<string> = new Set(['postponed', 'script']);
+
+/** Clients blocked for this reason, or for any but postponement and their own script, oldest first. */
 export function blockedClients(server: ServerState, kind?: string): Client[] {
   const found: Client[] = [];
   for (const id of server.blocking.clients) {
     const client = server.clients.get(id);
     if (client === undefined || client.blocked === null) continue;
-    if (kind === undefined ? client.blocked.kind !== 'postponed' : client.blocked.kind === kind)
+    if (
+      kind === undefined
+        ? !NOT_WAITING_KINDS.has(client.blocked.kind)
+        : client.blocked.kind === kind
+    )
       found.push(client);
   }
   return found;

@@ -116,13 +116,14 @@ function processCommand(world: World, server: ServerState, client: Client, comma
   client.lastCommand = 'error' in found ? NO_COMMAND : found.name;
   if ('error' in found) return refuse(call, found);
   if (!arityFits(found, argv.length)) return refuse(call, wrongArity(found.name), found);
-  const refusal = passGates(kitHere.gateRow, call, found);
+  const judged = found.rowFor?.(call) ?? found;
+  const refusal = passGates(kitHere.gateRow, call, judged);
   if (refusal !== null) {
     if ('error' in refusal) refuse(call, refusal, found);
     return;
   }
   if (client.multi !== null && !NOT_QUEUED.has(found.name)) {
-    queueMultiCommand(client, found, command);
+    queueMultiCommand(client, judged, command);
     return addReply(server, client, QUEUED);
   }
   execute(call, found, startCpuUs);

@@ -2,19 +2,16 @@
 import type { Client } from './Client.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** The client that sends a script's commands. It has no connection, and never waits. */
+/** The client that sends a script's commands. It has its caller's id and no connection, and never waits. */
 export interface ScriptClient extends Client {
   /** Who runs the script. */
   readonly caller: Client;
+  /** The keys that the script has declared. */
+  readonly keys: readonly string[];
 }
 
 export function isScriptClient(client: Client): client is ScriptClient {
   return client.socket < 0 && 'caller' in client;
-}
-
-/** Who is behind a command: for a script's, the client that runs the script. */
-export function callerOf(client: Client): Client {
-  return isScriptClient(client) ? client.caller : client;
 }
 
 /** A script has begun in an earlier event and is not over: the data is half changed, and nobody else may touch it. */

@@ -61,6 +61,8 @@ export const chinese: Translated<typeof english> = {
   addressNew: '（新地址）',
   filesLost: '（丢弃文件）',
   nodeStarted: '{{node}} 启动',
+  nodeBusyOpen: '{{node}} 仍在运行脚本 {{command}}，不再发送心跳',
+  nodeFree: '{{node}} 上的脚本 {{command}} 结束，历时 {{amount}}',
   nodeBusy: '{{node}} 开始执行 {{command}}，{{amount}} 内无法应答',
   nodeExited: '{{node}} 退出',
   nodeCrashed: '{{node}} 执行 {{command}} 时崩溃：模拟程序自身的代码出错（{{error}}）',

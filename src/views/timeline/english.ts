@@ -62,6 +62,8 @@ export const english = {
   addressNew: ' at another address',
   filesLost: 'without its files',
   nodeStarted: '{{node}} starts',
+  nodeBusyOpen: '{{node}} is still running the script {{command}}, and sends no heartbeat',
+  nodeFree: 'The script {{command}} on {{node}} is over, after {{amount}}',
   nodeBusy: '{{node}} begins {{command}}, and answers nobody for {{amount}}',
   nodeExited: '{{node}} exits',
   nodeCrashed: '{{node}} crashes at {{command}}: the simulation’s own code fails ({{error}})',

@@ -5,7 +5,7 @@ import type { FaultTrace } from '../../protocol/faults/faults.table.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import { sayWhy } from '../sayWhy.ts';
-import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
+import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../protocol/Trace.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
 type PlainKind = Exclude<TraceKind, 'cluster.state' | 'role.master' | 'role.replica' | FaultTrace>;
@@ -13,6 +13,7 @@ type EventKey = `timeline.${Camel<PlainKind>}`;
 type OtherKey =
   | 'timeline.addressNew'
   | 'timeline.becameMaster'
+  | 'timeline.nodeBusyOpen'
   | 'timeline.becameReplica'
   | 'timeline.slotsLearned'
   | 'timeline.slotsOwnedAnew'
@@ -84,6 +85,7 @@ export function eventText(
   if (event.kind === 'slots.owned' && event.facts['from'] === -1) {
     return say(t, 'timeline.slotsOwnedAnew', params);
   }
+  if (event.facts['lastsUs'] === UNTIL_FREE_US) return say(t, 'timeline.nodeBusyOpen', params);
   // It failed at work of its own.
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return say(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);

@@ -45,6 +45,7 @@ export const chinese: Translated<typeof english> = {
   scenario_grow: '从 3 个主节点到 6 个',
   scenario_shrink: '从 6 个主节点到 3 个',
   scenario_crashMidway: '迁槽途中发生崩溃',
+  scenario_lockTwice: '一把锁被拿了两次',
   scenario_jobQueue: '队列里的任务挺过故障转移',
   scenario_hotSlot: '一个槽承担全部工作',
   scenario_severalKeys: '一条命令，多个键',

@@ -42,6 +42,7 @@ export const english = {
   scenario_grow: 'From 3 to 6 masters',
   scenario_shrink: 'From 6 masters to 3',
   scenario_crashMidway: 'Something crashes while slots move',
+  scenario_lockTwice: 'A lock is taken twice',
   scenario_jobQueue: 'A queue’s jobs survive a failover',
   scenario_hotSlot: 'One slot does all the work',
   scenario_severalKeys: 'One command, several keys',

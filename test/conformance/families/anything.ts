@@ -13,7 +13,7 @@ import type { Argv, Family, Rule } from '../Family.ts';
  * or is about the machine.
  */
 const ELSEWHERE =
-  /^(acl|shutdown|quit|reset|hello|auth|monitor|sync|psync|replconf|replicaof|slaveof|failover|migrate|restore-asking|select|swapdb|multi|exec|discard|watch|unwatch|wait|debug|save|bgsave|bgrewriteaof|lolwut|info|role|time|lastsave|config|client|command|slowlog|memory|latency|cluster|asking|readonly|readwrite|object\|help|pfdebug|pfselftest|flushall|flushdb|s?p?(un)?subscribe|p?ssubscribe|xread|b(l|r|z).*)(\||$)/;
+  /^(acl|function|script|shutdown|quit|reset|hello|auth|monitor|sync|psync|replconf|replicaof|slaveof|failover|migrate|restore-asking|select|swapdb|multi|exec|discard|watch|unwatch|wait|debug|save|bgsave|bgrewriteaof|lolwut|info|role|time|lastsave|config|client|command|slowlog|memory|latency|cluster|asking|readonly|readwrite|object\|help|pfdebug|pfselftest|flushall|flushdb|s?p?(un)?subscribe|p?ssubscribe|xread|b(l|r|z).*)(\||$)/;
 
 /** Replies that are random, or in the order of a hash table. */
 const RULES: Readonly<Record<string, Rule>> = {

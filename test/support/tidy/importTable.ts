@@ -123,6 +123,8 @@ const ENGINE_STRANGERS: Readonly<Record<string, readonly string[]>> = { cluster:
 /** Questions that everybody asks of plain data: words of the vocabulary, although they are functions. */
 const QUESTIONS = 'src/protocol/deployment.ts';
 const ENGINE_DOOR = 'src/engine/index.ts';
+/** It exports nothing: loading it gives the engine Lua. */
+const LUA_DOOR = 'src/engine/lua.ts';
 
 /** Why this import is not allowed, or undefined. `path` is the importing file, below src. */
 export function judgeImport(path: string, fact: ImportFact): string | undefined {
@@ -140,7 +142,8 @@ export function judgeImport(path: string, fact: ImportFact): string | undefined 
     ((fact.isVocabulary || target === QUESTIONS) && rule.vocabulary?.includes(to) === true);
   if (!isAllowed)
     return `${from} may not import ${to}${rule.vocabulary?.includes(to) ? ' functions' : ''}`;
-  if (to === 'engine' && target !== ENGINE_DOOR) return `${ENGINE_DOOR} is the engine's only door`;
+  if (to === 'engine' && target !== ENGINE_DOOR && target !== LUA_DOOR)
+    return `${ENGINE_DOOR} is the engine's only door`;
   return undefined;
 }
 

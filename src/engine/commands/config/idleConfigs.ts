@@ -187,7 +187,6 @@ const tls = remarked(
 
 const absent = remarked(
   'what it is about is not simulated yet',
-  long('busy-reply-threshold', 5000, 0, { alias: 'lua-time-limit' }),
   choice('propagation-error-behavior', 'ignore', ['ignore', 'panic', 'panic-on-replicas']),
   choice('sanitize-dump-payload', 'no', ['no', 'yes', 'clients']),
 );

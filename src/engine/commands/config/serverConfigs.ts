@@ -80,6 +80,7 @@ const server: readonly ConfigSpec[] = [
   text('notify-keyspace-events', '', { check: checkNotify, print: printNotify }),
   long('slowlog-log-slower-than', 10_000, -1),
   long('slowlog-max-len', 128),
+  long('busy-reply-threshold', 5000, 0, { alias: 'lua-time-limit' }),
   long('tracking-table-max-keys', 1_000_000),
   long('latency-monitor-threshold', 0),
   yesNo('latency-tracking', 'yes'),

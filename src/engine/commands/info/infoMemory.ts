@@ -10,6 +10,7 @@ import { ownLinks } from '../../server/ownLinks.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { clientMemory } from '../../server/clientMemory.ts';
 import { startupBytes, usedMemory } from '../../database/snapshot.ts';
+import { scriptMemory } from './scriptMemory.ts';
 
 /** Resident bytes beyond the allocator's, and the machine's memory. */
 const PROCESS_BYTES = 5_800_000;
@@ -48,7 +49,7 @@ export function memoryLines(world: World, server: ServerState): string[] {
     `used_memory_dataset:${dataset}`,
     `used_memory_dataset_perc:${share(dataset, used - startup)}%`,
     ...allocatorLines(used),
-    ...scriptLines(),
+    ...scriptLines(server),
     ...both('maxmemory', configNumber(server, 'maxmemory')),
     `maxmemory_policy:${configText(server, 'maxmemory-policy')}`,
     ...fragmentationLines(used),
@@ -73,19 +74,20 @@ function allocatorLines(used: number): string[] {
   ];
 }
 
-function scriptLines(): string[] {
+function scriptLines(server: ServerState): string[] {
+  const { evalLua, functionsLua, evalCache, functionsCache, counts } = scriptMemory(server);
   return [
-    'used_memory_lua:32768',
-    'used_memory_vm_eval:32768',
-    'used_memory_lua_human:32.00K',
-    'used_memory_scripts_eval:0',
-    'number_of_cached_scripts:0',
-    'number_of_functions:0',
-    'number_of_libraries:0',
-    'used_memory_vm_functions:33792',
-    ...both('used_memory_vm_total', 66_560),
-    'used_memory_functions:200',
-    ...both('used_memory_scripts', 200),
+    `used_memory_lua:${evalLua}`,
+    `used_memory_vm_eval:${evalLua}`,
+    `used_memory_lua_human:${humanBytes(evalLua)}`,
+    `used_memory_scripts_eval:${evalCache}`,
+    `number_of_cached_scripts:${counts[0]}`,
+    `number_of_functions:${counts[1]}`,
+    `number_of_libraries:${counts[2]}`,
+    `used_memory_vm_functions:${functionsLua}`,
+    ...both('used_memory_vm_total', evalLua + functionsLua),
+    `used_memory_functions:${functionsCache}`,
+    ...both('used_memory_scripts', evalCache + functionsCache),
   ];
 }
 

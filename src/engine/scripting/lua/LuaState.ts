@@ -16,6 +16,16 @@ function isOwn(value: unknown): value is Part {
   return value instanceof Cell || value instanceof Frame || value instanceof Machine;
 }
 
+/** The values and parts that it leads to. */
+function contentsOf(part: Part): readonly (readonly unknown[])[] {
+  if (part instanceof LuaTable) return [part.array, part.keys, part.values, [part.meta]];
+  if (part instanceof LuaFunction) return [part.upvalues];
+  if (part instanceof Cell) return [[part.value]];
+  if (part instanceof Thread) return [[part.frame, part.resumer]];
+  if (part instanceof Machine) return [[part.thread, part.frame], part.outcome ?? []];
+  return [part.registers, part.upvalues, part.varargs, part.results, [part.caller]];
+}
+
 function shallowCopy(part: Part): Part {
   if (part instanceof LuaTable) return Object.assign(new LuaTable(), part, { lookup: null });
   if (part instanceof LuaFunction) return Object.assign(new LuaFunction(part.code), part);
@@ -71,22 +81,15 @@ export class LuaState {
     return this.heldBytes;
   }
 
-  /** Shows every item of every list and every string. @returns all own parts, in an order that equal states share */
+  /** Shows all that its parts hold. @returns all own parts, in an order that equal states share */
   private walk(visit: (value: unknown) => void): Set<Part> {
     const parts = new Set<Part>([this.registry]);
     if (this.machine !== null) parts.add(this.machine);
-    for (const part of parts) {
-      for (const name in part) {
-        const field = (part as unknown as Fields)[name];
-        if (typeof field === 'string') visit(field);
-        else if (isOwn(field)) parts.add(field);
-        if (!Array.isArray(field)) continue;
-        for (const item of field as unknown[]) {
-          visit(item);
-          if (isOwn(item)) parts.add(item);
-        }
-      }
-    }
+    const take = (value: unknown): void => {
+      visit(value);
+      if (typeof value === 'object' && isOwn(value)) parts.add(value);
+    };
+    for (const part of parts) for (const list of contentsOf(part)) list.forEach(take);
     return parts;
   }
 

@@ -10,7 +10,7 @@ import { digestHex, sha1 } from '../../../base/sha1.ts';
 import { feedMonitors } from '../../commands/monitoring/monitor.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { charge } from '../../server/charge.ts';
-import { createClient, type Client } from '../../server/Client.ts';
+import { createClient } from '../../server/Client.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { error, type ErrorReply, type NoReply, type Reply } from '../../server/Reply.ts';
 import type { ScriptClient } from '../../server/scriptClient.ts';
@@ -122,8 +122,9 @@ export function runCommand(call: Call, name: string): Reply | NoReply {
 }
 
 /** Like a client in a transaction, it is not made to wait. */
-function createScriptClient(caller: Client, nowUs: number): ScriptClient {
-  const client = Object.assign(createClient(caller.id, -1, nowUs), { caller });
+function createScriptClient({ client: caller, argv }: Call, nowUs: number): ScriptClient {
+  const keys = argv.slice(3, 3 + Number(argv[2]));
+  const client = Object.assign(createClient(caller.id, -1, nowUs), { caller, keys });
   client.db = caller.db;
   client.user = caller.user;
   openTransaction(client);
@@ -131,7 +132,7 @@ function createScriptClient(caller: Client, nowUs: number): ScriptClient {
 }
 
 function createRun(call: Call, commandName: string, found: Script | LibraryFunction): ScriptRun {
-  const { server, client, command, argv } = call;
+  const { server, command, argv } = call;
   const { flags } = found;
   const isEval = 'sha' in found;
   const startUs = serverNowUs(server);
@@ -148,7 +149,7 @@ function createRun(call: Call, commandName: string, found: Script | LibraryFunct
       firstKey: null,
       error: null,
     },
-    client: createScriptClient(client, startUs),
+    client: createScriptClient(call, startUs),
     command,
     commandName,
     isReadOnly: commandName.endsWith('_ro') || flags?.includes('no-writes') === true,
@@ -158,6 +159,7 @@ function createRun(call: Call, commandName: string, found: Script | LibraryFunct
     snapshotMs: server.commandMs,
     targets: Target.all,
     hasWritten: false,
+    isTold: false,
     isTimedOut: false,
     isKilled: false,
     turnEndUs: startUs,

@@ -18,13 +18,16 @@ const NESTED_MAX = 64;
 /** Differs from Redis: maps and sets reach the limit of the stack this deep already. */
 const MAPS_MAX = 200;
 
+/** What each part of a reply takes until it is written. */
+const REPLY_BYTES = 2 * Bytes.object;
+
 const TOO_DEEP = error('ERR reached lua stack limit');
 
 const oneLine = (text: string): string => text.replace(/[\r\n]/g, ' ');
 
 /** @param resp that of the script's own client @param depth tables around it */
 export function luaToReply(value: Value, resp: 2 | 3, depth = 0): Reply {
-  allocate(Bytes.object);
+  allocate(REPLY_BYTES);
   if (typeof value === 'string') return counted(value);
   if (typeof value === 'number') return integerOf(toLong(value));
   if (typeof value === 'boolean') return resp === 3 ? { bool: value } : value ? 1 : null;
@@ -55,7 +58,7 @@ function flatList(first: LuaTable, resp: 2 | 3, firstDepth: number): Reply {
     else {
       const tagged = taggedReply(value, resp, depth);
       const items = tagged === null ? itemsOf(value) : [];
-      allocate((1 + items.length) * Bytes.object);
+      allocate((1 + items.length) * REPLY_BYTES);
       several.push(tagged ?? { arrayHead: items.length });
       for (const item of items.toReversed()) waiting.push([item, depth + 1]);
     }
@@ -99,9 +102,11 @@ export function raisedText(raised: Value): string {
 
 /** @param name of the script @param outcome see `Machine.outcome` */
 export function raisedReply(name: string, [, raised, source, line]: Value[]): ErrorReply {
-  // Redis's handler fails to write the place into it.
-  if (raised instanceof LuaTable && raised.isReadonly)
-    return error(`ERR Error running script ${name}, error in error handling`);
+  // Redis's handler fails to write the place into it, and tells of that instead.
+  if (raised instanceof LuaTable && raised.isReadonly) {
+    const failure = 'err_handler_def:10: Attempt to modify a readonly table';
+    return raisedReply(name, [false, failure, '@err_handler_def', 10]);
+  }
   const place = `${cString(source as string)}:${line as number}`;
   const text = `${raisedText(raised)} script: ${name}, on ${place}.`;
   return raised instanceof LuaTable ? errorIn(raised, text) : error(text);

@@ -26,7 +26,7 @@ import { beginUnit, endUnit, preventPropagation, swapEffects } from '../../serve
 import { isError, NO_REPLY, type NoReply, type Reply } from '../../server/Reply.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { awaitOwnWork } from '../../server/systemCall.ts';
-import { killCommandOf, resumeExec } from '../busy.ts';
+import { killCommandOf, noteScriptOver, noteScriptSlow, resumeExec } from '../busy.ts';
 import { LuaState } from '../lua/LuaState.ts';
 import { FatalError, meter } from '../lua/meter.ts';
 import { placeOf, runTurn } from '../lua/run.ts';
@@ -139,6 +139,7 @@ function finish(server: ServerState, run: ScriptRun, reply: Reply): void {
   const lua = luaOf(server, run);
   record.durationUs = serverNowUs(server) - record.startUs;
   record.error = isError(reply) ? reply.error.slice(0, ERROR_BYTES_MAX) : null;
+  if (run.client.caller.kind === 'normal') server.scripting.unwatched = record;
   lua.machine = null;
   if (record.isEval) for (const name of ['KEYS', 'ARGV']) rawSet(lua.registry, name, undefined);
   if (server.scripting.running === run) lua.measure();
@@ -170,6 +171,7 @@ function awaitTurn(world: World, server: ServerState, { turnEndUs }: ScriptRun):
 export function goOn(world: World, server: ServerState): void {
   const run = must(server.scripting.running, 'a script is under way');
   if (world.nowUs < run.turnEndUs) return awaitTurn(world, server, run);
+  noteScriptSlow(world, server, run);
   scriptInterrupt(world, server, run);
   if (world.servers[server.process] !== server) return;
   server.commandMs = run.snapshotMs;
@@ -200,9 +202,9 @@ function scriptInterrupt(world: World, server: ServerState, run: ScriptRun): voi
 /** The script's own client is not read meanwhile, nor is our master. */
 function mustWait({ net }: World, server: ServerState, run: ScriptRun, socket: number): boolean {
   const role = net.words[socket * SOCKET_WORDS + Word.role];
-  if (role === SocketRole.masterLink || socket === run.client.caller.socket) return true;
+  if (role === SocketRole.masterLink) return true;
   const client = server.clients.get(net.words[socket * SOCKET_WORDS + Word.ref] as number);
-  return client?.socket === socket && client.kind === 'master';
+  return client?.socket === socket && (client.kind === 'master' || client === run.client.caller);
 }
 
 /** What follows every command, for a script that has taken more than one turn. */
@@ -211,15 +213,14 @@ function answer(world: World, server: ServerState, run: ScriptRun, scriptReply: 
   const { argv } = command;
   const client = run.client.caller;
   const call: Call = { world, server, client, command, argv };
-  // A change of role ends every wait, with an answer of its own.
-  const isHeard = client.blocked !== null;
+  noteScriptOver(world, server);
   server.scripting.running = null;
   unblockClient(server, client);
   if (isError(scriptReply)) countError(server, client, scriptReply);
   const us = run.record.durationUs ?? 0;
   noteServed(world, server, client, { name, argv, us: 0 }, us, isError(scriptReply));
   const reply = transaction === null ? scriptReply : resumeExec(call, transaction, scriptReply);
-  if (isHeard && reply !== NO_REPLY) addReply(server, client, reply as Reply);
+  if (reply !== NO_REPLY) addReply(server, client, reply as Reply);
   endUnit(world, server);
   const spec = must(kit.commands.get(name), 'a command began the script');
   for (const hook of kit.onCommandDone) hook(call, spec);

@@ -6,7 +6,8 @@
 import { ChunkedMap } from '../../../base/ChunkedMap.ts';
 import type { Client } from '../Client.ts';
 import { keyPositions } from '../commandKeys.ts';
-import { hasFlag, type Call, type CommandSpec } from '../CommandSpec.ts';
+import { hasFlag, runsScript, type Call, type CommandSpec } from '../CommandSpec.ts';
+import { isScriptClient } from '../scriptClient.ts';
 import type { ServerState } from '../ServerState.ts';
 import { NOBODY, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
@@ -69,11 +70,14 @@ export function disableTracking(server: ServerState, client: Client): void {
 /** After each command, also inside EXEC: the keys of one that only reads are remembered, missing ones too. */
 export function trackingRememberKeys({ server, client, argv }: Call, spec: CommandSpec): void {
   const { tracking } = server;
-  if (tracking === null || !hasFlag(spec, 'readonly')) return;
+  if (tracking === null || !hasFlag(spec, 'readonly') || runsScript(spec)) return;
   const tracker = tracking.trackers.get(client.id);
   if (tracker === undefined || !isRemembered(tracker)) return;
-  for (const at of keyPositions(spec, argv)) {
-    const key = argv[at] as string;
+  // Whatever a script reads, it is taken to have read the keys that it declared.
+  const keys = isScriptClient(client)
+    ? client.keys
+    : keyPositions(spec, argv).map((at) => argv[at] as string);
+  for (const key of keys) {
     const ids = tracking.table.get(key) ?? [];
     if (ids.includes(client.id)) continue;
     tracking.table.set(key, [...ids, client.id]);

@@ -23,7 +23,7 @@ export function parseChunk(text: string, source: string): FunctionBody {
   const lexer = new Lexer(text, source);
   const scope = new Scope(lexer, null, 0);
   scope.isVararg = true;
-  const block = statements({ lexer, scope, levels: 0, statements });
+  const block = statements({ lexer, scope, levels: 1, statements });
   lexer.expect('<eof>');
   return { parameters: [], isVararg: true, arg: null, upvalues: [], block };
 }

@@ -7,7 +7,7 @@ import type { Block, Call, Expression, Field, FunctionBody, Variable } from './s
 export interface Parser {
   readonly lexer: Lexer;
   scope: Scope;
-  /** Blocks and expressions that are open. */
+  /** Blocks and expressions that are open, and the call that compiles them. */
   levels: number;
   /** Statements up to the end of their block. */
   readonly statements: (parser: Parser) => Block;

@@ -1,0 +1,45 @@
+/**
+ * What scripts and functions take, for INFO memory. Source: redis 7.0.15, eval.c, evalScriptsMemory; functions.c,
+ * functionsMemoryOverhead.
+ *
+ * Differs from Redis: a Lua counts as an empty one and the length of its texts; none of this is part of used_memory.
+ */
+import { BUCKET_BYTES, bucketsFor, sdsBytes } from '../../keyspace/memory.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+
+/** Measured on 7.0.15: each Lua when it is new, and what the engine of functions takes beside it. */
+const EVAL_LUA_BYTES = 32_768;
+const FUNCTIONS_LUA_BYTES = 33_792;
+const ENGINE_BYTES = 200;
+/** Records and names: of a script, a library, a function. */
+const SCRIPT_BYTES = 88;
+const LIBRARY_BYTES = 40;
+const FUNCTION_BYTES = 88;
+
+export interface ScriptMemory {
+  readonly evalLua: number;
+  readonly functionsLua: number;
+  readonly evalCache: number;
+  readonly functionsCache: number;
+  readonly counts: readonly [scripts: number, functions: number, libraries: number];
+}
+
+const tableOf = (entries: number): number =>
+  entries === 0 ? 0 : bucketsFor(entries) * BUCKET_BYTES;
+const textsOf = (texts: readonly string[]): number =>
+  texts.reduce((sum, { length }) => sum + sdsBytes(length), 0);
+const wholeKilobytes = (bytes: number): number => bytes - (bytes % 1024);
+
+export function scriptMemory({ scripting }: Partial<ServerState>): ScriptMemory {
+  const bodies = [...(scripting?.byBody.keys() ?? [])];
+  const codes = Array.from(scripting?.libraries.values() ?? [], ({ code }) => code);
+  const functions = scripting?.functions.size ?? 0;
+  const records = codes.length * LIBRARY_BYTES + functions * FUNCTION_BYTES + tableOf(functions);
+  return {
+    evalLua: EVAL_LUA_BYTES + wholeKilobytes(textsOf(bodies)),
+    functionsLua: FUNCTIONS_LUA_BYTES + wholeKilobytes(textsOf(codes)),
+    evalCache: textsOf(bodies) + bodies.length * SCRIPT_BYTES + tableOf(bodies.length),
+    functionsCache: ENGINE_BYTES + textsOf(codes) + records,
+    counts: [bodies.length, functions, codes.length],
+  };
+}
