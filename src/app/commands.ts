@@ -17,6 +17,7 @@ import {
   showCentreTab,
 } from '../store/layout.ts';
 import { planFault, runFault } from '../store/runFault.ts';
+import { SITE_ACTIONS, sitesOfRun } from '../store/sites.ts';
 import { isClusterRun, runStore } from '../store/run.ts';
 import { UNTIL, runUntilNext } from '../store/time/runUntilNext.ts';
 import { selectNode, selectionStore } from '../store/selection.ts';
@@ -72,6 +73,12 @@ function faultCommands(t: T): readonly Command[] {
         run: () => void runFault(action),
       };
     }),
+    ...sitesOfRun().flatMap(({ number: site, nodes }) =>
+      SITE_ACTIONS.map((action) => ({
+        name: t(`runs.siteDeed_${action}`, { site }),
+        run: () => void runFault(action, nodes),
+      })),
+    ),
     ...joinCommands(t),
     { name: t('faults.wall'), keys: 'D', run: () => setDrawingWall(true) },
     { name: t('faults.partition'), run: () => openDialog('partition') },

@@ -19,6 +19,8 @@ client. Prints one line \`ready\` with the ports when they accept. Ctrl-C ends i
   --down-after MS             down-after-milliseconds (2000)
   --failover-timeout MS       failover-timeout of the Sentinels (180000)
   --node-timeout MS           cluster-node-timeout (2000)
+  --sites N                   data centres over which the nodes are spread (1)
+  --site-latency MS           there and back between two of them (10)
   --port N                    port of the first node; the others follow (7000); 0 = free ones, also
                               for --control-port and --ui
   --host ADDRESS              address to listen at and to announce (127.0.0.1)

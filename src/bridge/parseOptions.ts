@@ -1,6 +1,7 @@
 /** The bridge's command line: every flag checked, every refusal says what is allowed. */
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
+import { SITES_MAX } from '../protocol/sites.ts';
 
 const MODES = ['cluster', 'standalone', 'sentinel'] as const;
 
@@ -14,6 +15,10 @@ export interface Options {
   /** Null in the other modes. */
   readonly sentinels: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
+  /** 1 = all nodes stand in one place. */
+  readonly sites: number;
+  /** There and back between two sites. */
+  readonly siteLatencyMs: number;
   /** 0 = free ones; so for the two below. */
   readonly port: number;
   readonly host: string;
@@ -50,6 +55,8 @@ const FLAGS = [
   '--down-after',
   '--failover-timeout',
   '--node-timeout',
+  '--sites',
+  '--site-latency',
   '--port',
   '--host',
   '--seed',
@@ -113,6 +120,8 @@ function readOptions(values: Values): Options {
     empty,
     sentinels: readSentinels(mode, values),
     nodeTimeoutMs: whole('--node-timeout', one('--node-timeout') ?? '2000', 1, 3_600_000),
+    sites: whole('--sites', one('--sites') ?? '1', 1, SITES_MAX),
+    siteLatencyMs: whole('--site-latency', one('--site-latency') ?? '10', 0, 10_000),
     port: whole('--port', one('--port') ?? '7000', 0, 65_535),
     host: one('--host') ?? '127.0.0.1',
     seed: whole('--seed', one('--seed') ?? '1', 0, 4_294_967_295),
@@ -122,6 +131,8 @@ function readOptions(values: Values): Options {
     uiPort: portOrNull('--ui', one('--ui')),
     token: one('--token') ?? null,
   };
+  if (values.has('--site-latency') && options.sites === 1)
+    throw new BadFlag('--site-latency is the way between sites; it goes with --sites 2 or more');
   checkTogether(options);
   return options;
 }

@@ -46,10 +46,3 @@ export interface RunFigures {
 
 /** Runs of one plan. */
 export const SCRIPTS_MAX = 16;
-
-declare module './messages.ts' {
-  interface Requests {
-    /** The figures of each run of a plan. The host does nothing else meanwhile. */
-    'run.measure': [RunPlan, readonly RunFigures[]];
-  }
-}

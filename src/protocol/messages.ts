@@ -6,6 +6,7 @@
  */
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
+import type { RunFigures, RunPlan } from './Measuring.ts';
 import type { SharedNote } from './RunOutcome.ts';
 import type { QueueViews } from './QueueView.ts';
 import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
@@ -186,6 +187,8 @@ export interface Requests {
   'run.diagnose': [RunMoment | null, null];
   /** In the same way: what would come of losing each node, machine and site, told as `survey`. */
   'run.survey': [RunMoment | null, null];
+  /** The figures of each run of a plan. The host does nothing else meanwhile. */
+  'run.measure': [RunPlan, readonly RunFigures[]];
   /** When claims will come true, each after the one before; the run stays where it is, and may go on meanwhile. */
   'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Ahead];
   /** Goes back to `atUs` on a branch on which nothing was done from then on but `inputs`, and stays there. */

@@ -17,6 +17,8 @@ test('without flags it is a cluster of three masters with a replica each on 7000
     empty: 0,
     sentinels: null,
     nodeTimeoutMs: 2000,
+    sites: 1,
+    siteLatencyMs: 10,
     port: 7000,
     host: '127.0.0.1',
     seed: 1,

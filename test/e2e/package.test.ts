@@ -51,6 +51,14 @@ test('its bridge names the command by which it is started', async () => {
   expect(await slotscope(['bridge', '--help'], /^npx slotscope bridge \[flags\]$/m)).not.toBe('');
 });
 
+test('it answers a question', async () => {
+  writeFileSync(join(folder, 'q.json'), '{ "question": 1, "cases": [{ "faults": ["0 kill A"] }] }');
+
+  expect(
+    await slotscope(['try', 'q.json', '--seeds', '1'], /^.*a master is killed: .*$/m),
+  ).not.toBe('');
+});
+
 test('it serves the page', async ({ page }) => {
   const port = await freePorts(1);
   const line = await slotscope(['--port', String(port)], /^.*http:.*$/m);

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { inquire } from '../../src/questions/Inquiry.ts';
 import {
@@ -8,7 +9,7 @@ import {
 } from '../../src/questions/questionFile.ts';
 import { readSettings } from '../../src/questions/readSettings.ts';
 import { TOPICS, usualQuestion } from '../../src/questions/usualQuestions.ts';
-import { questionOf, USUAL_CLUSTER, valueOf } from '../support/manyRuns.ts';
+import { caseOf, questionOf, USUAL_CLUSTER, valueOf } from '../support/manyRuns.ts';
 
 const DEPLOYMENTS = [
   '',
@@ -71,4 +72,14 @@ test('more runs than a question may have are refused before any is planned', () 
   const question = questionOf({ seeds: 10_000, choices: Array.from({ length: 11 }, () => '') });
 
   expect(inquire(question)).toMatchObject({ error: { code: 'tooManyRuns' } });
+});
+
+test('the examples of the manual are understood', () => {
+  const page = readFileSync(new URL('../../docs/many-runs.md', import.meta.url), 'utf8');
+  const block = (kind: string): string => page.split(`\`\`\`${kind}\n`)[1]?.split('```')[0] ?? '';
+  const question = valueOf(readQuestionFile(block('json')));
+
+  const { many } = valueOf(inquire({ ...question, cases: [caseOf(...block('text').split('\n'))] }));
+
+  expect(many.choices[1]?.cases[0]).toHaveLength(5);
 });

@@ -11,6 +11,7 @@ import { logText } from './logText.ts';
 import { OK, type Order } from './Order.ts';
 import { OWNER_ORDERS } from './ownerOrders.ts';
 import { readLines, RUN_ORDERS, writeNewFile } from './runOrders.ts';
+import { SITE_ORDER } from './siteOrder.ts';
 import { statusData } from './statusData.ts';
 import { statusText } from './statusText.ts';
 import { TIME_ORDERS } from './timeOrders.ts';
@@ -69,6 +70,7 @@ function saveWorkload(context: ControlContext, [file = '']: readonly string[]): 
 
 export const ORDERS: Readonly<Record<string, Order>> = {
   ...faultOrders(),
+  SITE: SITE_ORDER,
   HEAL: {
     syntax: '[ALL|number]',
     forms: [

@@ -1,6 +1,7 @@
 /** The output of STATUS: a line for each node, below a Sentinel's its beliefs, then what is broken. */
 import type { CopyStatus, NodeStatus } from '../../host/live/LiveEngine.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import { nodesBySite } from '../../protocol/sites.ts';
 import type { LinkFault, NodeFault } from '../../protocol/WorldInput.ts';
 import { beliefText } from './beliefText.ts';
 
@@ -18,6 +19,9 @@ export function statusText(world: LiveWorld): string {
   const lines = [
     `time ${(world.nowUs / 1_000_000).toFixed(3)} s, seed ${world.setup.seed}`,
     ...statuses.flatMap((node) => [nodeLine(node), ...beliefsOf(node)]),
+    ...nodesBySite(world.setup, statuses.length).map(
+      (nodes, site) => `site ${site + 1} ${names(nodes)}`,
+    ),
     `latency ${world.latencyUs() / 1_000} ms`,
     ...world.faults().map((fault) => faultLine(fault, names)),
     ...world.nodeFaults().map((fault) => nodeFaultLine(fault, names)),

@@ -13,6 +13,8 @@ const FLAGS: Readonly<Record<string, string>> = {
   quorum: '--quorum',
   downAfterMs: '--down-after',
   failoverTimeoutMs: '--failover-timeout',
+  sites: '--sites',
+  siteLatencyMs: '--site-latency',
   seed: '--seed',
   port: '--port',
   host: '--host',
@@ -22,7 +24,8 @@ const FLAGS: Readonly<Record<string, string>> = {
   config: '--config',
 };
 
-const COMMON = 'config password seed port host cpu controlPort ui ownProcess'.split(' ');
+const COMMON =
+  'config password sites siteLatencyMs seed port host cpu controlPort ui ownProcess'.split(' ');
 const OPTIONS: Readonly<Record<Mode, readonly string[]>> = {
   cluster: ['masters', 'replicas', 'empty', 'nodeTimeoutMs', ...COMMON],
   sentinel: [

@@ -13,6 +13,10 @@ export interface WorldOptions {
   readonly config?: Readonly<Record<string, string | number>> | undefined;
   /** `requirepass` and `masterauth` of every node. Sentinels are told it, and need none themselves. */
   readonly password?: string | undefined;
+  /** Data centres over which the nodes are spread, for the order `SITE`; 1 unless given. */
+  readonly sites?: number | undefined;
+  /** There and back between two of them; 10 unless given. */
+  readonly siteLatencyMs?: number | undefined;
   /** Every chance in the world derives from it; 1 unless given. */
   readonly seed?: number | undefined;
   /** Port of the first node, which the others follow; free ones unless given. */

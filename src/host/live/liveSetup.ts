@@ -3,6 +3,7 @@ import { fail, ok, type Result } from '../../base/Result.ts';
 import type { WallError } from '../../protocol/messages.ts';
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import { ENGINE_VERSION, NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
+import { spreadOverSites } from '../../protocol/sites.ts';
 import { checkCountedSetup } from '../checkCountedSetup.ts';
 import { badDirective, type RefuseConfig } from '../checkDirectives.ts';
 import { introduceSentinels } from './introduceSentinels.ts';
@@ -15,6 +16,9 @@ export interface LiveOptions {
   /** The counts of the mode `sentinel`. */
   readonly sentinels?: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
+  /** Data centres, and the way there and back between two; absent = one. */
+  readonly sites?: number;
+  readonly siteLatencyMs?: number;
   readonly ip: string;
   readonly port: number;
   readonly seed: number;
@@ -71,5 +75,14 @@ export function liveSetup(
   const checked = checkCountedSetup(setup, refuseConfig);
   if (!checked.ok) return checked;
   const [bad] = checked.value.dropped;
-  return bad === undefined ? ok(introduceSentinels(checked.value.setup)) : fail(badDirective(bad));
+  if (bad !== undefined) return fail(badDirective(bad));
+  return ok(withSites(introduceSentinels(checked.value.setup), options));
+}
+
+function withSites(setup: RunSetup, { sites = 1, siteLatencyMs = 0 }: LiveOptions): RunSetup {
+  if (sites === 1) return setup;
+  return {
+    ...setup,
+    network: { ...setup.network, sites: spreadOverSites(setup, sites, siteLatencyMs * 500) },
+  };
 }

@@ -25,6 +25,8 @@ export interface ManyRunsState {
   /** Time on the wall that its runs have taken. */
   readonly elapsedMs: number;
   readonly error: WallError | null;
+  /** `generation` of the run that was opened from an answer last. */
+  readonly openedGeneration: number;
 }
 
 /** The answer is drawn anew no more often than this. */
@@ -41,6 +43,7 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   isPlaying: false,
   elapsedMs: 0,
   error: null,
+  openedGeneration: -1,
 }));
 
 let pool: WorkerPool | null = null;
@@ -55,9 +58,12 @@ export function prepareQuestion(): void {
   if (question === null || (isUntouched && inquiry === null)) chooseTopic(topic ?? 'timeout');
 }
 
-/** Puts a usual question to the open run. */
+/** Puts a usual question to the open run; if that is just one of an answer's, to the deployment that was asked about. */
 export function chooseTopic(topic: Topic): void {
-  const { setup } = runStore.getState();
+  const { setup: open, generation } = runStore.getState();
+  const { question: former, openedGeneration } = manyRunsStore.getState();
+  const isOfAnswer = generation === openedGeneration && topic !== 'incident';
+  const setup = isOfAnswer ? (former?.setup ?? open) : open;
   if (setup === null) return;
   const question = usualQuestion(topic, setup, inputsOfBranch());
   manyRunsStore.setState({ question, topic, isUntouched: true, error: null });
@@ -116,5 +122,7 @@ export function opensAtUs({ faultUs }: WholeRun): number {
 
 /** The answer stays, for who comes back to it. */
 export async function openWholeRun(run: WholeRun): Promise<void> {
-  if (await openRun(run.setup, run.inputs, opensAtUs(run))) openDialog(null);
+  if (!(await openRun(run.setup, run.inputs, opensAtUs(run)))) return;
+  manyRunsStore.setState({ openedGeneration: runStore.getState().generation });
+  openDialog(null);
 }

@@ -21,6 +21,7 @@ import { FAULT_ICONS } from './faultIcons.tsx';
 import styles from './FaultPalette.module.css';
 
 const LinkPalette = later(() => import('./LinkPalette.tsx').then((part) => part.LinkPalette));
+const SiteMenu = later(() => import('./SiteMenu.tsx').then((part) => part.SiteMenu));
 
 const SIZE = 16;
 
@@ -60,6 +61,7 @@ function NodePalette() {
         <SquareSplitHorizontal size={SIZE} aria-hidden />
         <span className={styles.word}>{t('faults.partition')}</span>
       </Button>
+      <SiteMenu />
       <Fault keys={HEAL} />
       <TargetName />
     </div>

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { inquire, isAnswered } from '../../questions/Inquiry.ts';
 import { runCount, SEED_MAX, SEEDS_MAX, type Question } from '../../questions/Question.ts';
 import { TOPICS, type Topic } from '../../questions/usualQuestions.ts';
@@ -55,24 +56,33 @@ export function QuestionForm({ question }: FieldsProps) {
 
 function TopicField({ question }: FieldsProps) {
   const t = useT();
-  const topic = useManyRuns((state) => (state.isUntouched ? state.topic : null));
+  const topic = useManyRuns((state) => state.topic);
+  const isUntouched = useManyRuns((state) => state.isUntouched);
   const setup = useRun((run) => run.setup);
+  const generation = useRun((run) => run.generation);
+  const isOwnRun = useManyRuns(({ openedGeneration }) => openedGeneration !== generation);
   return (
     <div className={styles.part}>
       <select
         aria-label={t('runs.question')}
         className={styles.topic}
-        value={topic ?? ''}
+        value={isUntouched ? (topic ?? '') : ''}
         onChange={(event) => chooseTopic(event.target.value as Topic)}
       >
-        {topic === null && <option value="">{t('runs.ownQuestion')}</option>}
+        {!isUntouched && (
+          <option value="">
+            {topic === null
+              ? t('runs.ownQuestion')
+              : t('runs.changedTopic', { topic: t(`runs.topic_${topic}`) })}
+          </option>
+        )}
         {TOPICS.map((one) => (
           <option key={one} value={one}>
             {t(`runs.topic_${one}`)}
           </option>
         ))}
       </select>
-      {setup !== null && setup !== question.setup && (
+      {setup !== null && !isSameDeployment(setup, question.setup) && isOwnRun && (
         <button
           type="button"
           className={styles.add}
@@ -83,6 +93,10 @@ function TopicField({ question }: FieldsProps) {
       )}
     </div>
   );
+}
+
+function isSameDeployment(one: RunSetup, other: RunSetup): boolean {
+  return one === other || JSON.stringify(one) === JSON.stringify(other);
 }
 
 function SeedFields({ question }: FieldsProps) {

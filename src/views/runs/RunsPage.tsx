@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { chooseRunFile } from '../../files/openJson.ts';
 import { linkOfQuestion, saveQuestionFile } from '../../files/sharedQuestions.ts';
@@ -6,6 +6,8 @@ import { useT } from '../../i18n/useT.ts';
 import { runsPlayed } from '../../questions/Inquiry.ts';
 import type { Question } from '../../questions/Question.ts';
 import { runRows } from '../../questions/runRows.ts';
+import { order } from '../../store/actions.ts';
+import { useRun } from '../../store/run.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
 import { prepareQuestion, useManyRuns } from '../../store/runs/manyRuns.ts';
@@ -32,6 +34,7 @@ function OpenPage({ question }: { readonly question: Question }) {
   const t = useT();
   const inquiry = useManyRuns((state) => state.inquiry);
   const answer = useRef<HTMLDivElement>(null);
+  useStillRun();
   const bar = (
     <>
       <span className={styles.deployment}>{sayDeployment(t, question)}</span>
@@ -67,6 +70,23 @@ function OpenPage({ question }: { readonly question: Question }) {
       </div>
     </WholePage>
   );
+}
+
+/** The open run waits while nobody can see it: drawing it would slow the others, and it is found where it was left. */
+function useStillRun(): void {
+  const isPlaying = useRun((run) => run.transport.playing);
+  const wasStopped = useRef(false);
+  useEffect(() => {
+    if (!isPlaying) return;
+    wasStopped.current = true;
+    void order('transport.pause', null);
+  }, [isPlaying]);
+  useEffect(() => {
+    const stopped = wasStopped;
+    return () => {
+      if (stopped.current) void order('transport.play', null);
+    };
+  }, []);
 }
 
 function Played() {

@@ -14,6 +14,7 @@ export const chinese: Translated<typeof english> = {
 
   question: '问题',
   ownQuestion: '自己的问题',
+  changedTopic: '{{topic}}（已修改）',
   edit: '修改问题',
   topic_timeout: '超时设多少？',
   topic_replicas: '第二个副本值得吗？',
@@ -65,6 +66,10 @@ export const chinese: Translated<typeof english> = {
   sites_other: '{{count}} 个机房',
   site: '机房 {{site}}',
   moveNode: '把 {{name}} 移到机房 {{site}}',
+  siteMenu: '机房',
+  siteDeed_powerCut: '让机房 {{site}} 断电',
+  siteDeed_powerOn: '恢复机房 {{site}}',
+  siteDeed_isolate: '隔离机房 {{site}}',
   roundTrip: '往返毫秒数',
   often: '运行多少次',
   seeds: '种子数',

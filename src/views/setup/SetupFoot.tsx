@@ -8,7 +8,7 @@ import styles from './SetupDialog.module.css';
 import {
   hasSameNodes,
   isOnlyWorkloadChanged,
-  runOf,
+  runInOnePlace,
   workloadOf,
   type SetupForm,
 } from './setupForm.ts';
@@ -71,13 +71,13 @@ export function SetupFoot({ form, setup, isReplayWrong, onRepeat, onClose }: Foo
 }
 
 function sayTotal(form: SetupForm, t: T): string {
-  const { count, sentinels } = countNodes(runOf(form));
+  const { count, sentinels } = countNodes(runInOnePlace(form));
   if (form.mode === 'cluster') return t('setup.total', { count });
   const servers = t('setup.servers', { count });
   return sentinels === 0 ? servers : `${servers}, ${t('setup.watchers', { count: sentinels })}`;
 }
 
-function countNodes(run: ReturnType<typeof runOf>): {
+function countNodes(run: ReturnType<typeof runInOnePlace>): {
   readonly count: number;
   readonly sentinels: number;
 } {

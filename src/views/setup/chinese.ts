@@ -48,6 +48,8 @@ export const chinese: Translated<typeof english> = {
   seed: '种子',
   config: '更多设置',
   network: '网络',
+  sites: '机房（数据中心）数',
+  siteLatency: '机房间往返延迟（ms）',
   latency: '节点间单向延迟（ms）',
   jitter: '抖动（ms）',
   loss: '丢包（%）',

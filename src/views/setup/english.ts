@@ -49,6 +49,8 @@ export const english = {
   seed: 'Seed',
   config: 'Further settings',
   network: 'Network',
+  sites: 'Sites (data centres)',
+  siteLatency: 'Between sites, there and back (ms)',
   latency: 'Latency between nodes, one way (ms)',
   jitter: 'Jitter (ms)',
   loss: 'Lost packets (%)',

@@ -7,7 +7,9 @@ import {
   type WorkloadSetup,
 } from '../../protocol/RunSetup.ts';
 import type { CountedSetup, SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
-import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
+import { USUAL_SITE_LATENCY_US } from '../../protocol/sites.ts';
+import { inSites, siteCount } from '../../store/sites.ts';
 import type { NodeLine } from '../../files/texts/clusterNodes/NodeLine.ts';
 import { runOfNodes, type RunOfNodes } from '../../files/texts/clusterNodes/runOfNodes.ts';
 import { runOfFile } from '../../files/texts/sentinelConf/runOfFile.ts';
@@ -26,6 +28,8 @@ export interface SetupForm {
   readonly file: SentinelFile | null;
   /** Somebody's own cluster, which comes before the numbers. */
   readonly nodes: readonly NodeLine[] | null;
+  /** Where the hosts of the run that the form began with stand. */
+  readonly sites: SitesSetup | null;
   readonly numbers: Readonly<Record<NumberName, string>>;
   readonly config: Readonly<Record<string, string>>;
   readonly isStrangers: boolean;
@@ -60,6 +64,7 @@ export function formOf(setup: CountedSetup): SetupForm {
     knowReplicas: (topology.sentinels ?? USUAL_SENTINELS).knowReplicas === true,
     file: null,
     nodes: null,
+    sites: network.sites ?? null,
     numbers: {
       ...numbersOf(topology, mode),
       seed: String(setup.seed),
@@ -68,6 +73,8 @@ export function formOf(setup: CountedSetup): SetupForm {
       loss: String(network.lossPermille / 10),
       bandwidth: String(Math.round(network.bandwidthBps / 1_000_000)),
       clientLatency: String(network.clientLatencyUs / 1_000),
+      sites: String(siteCount(network.sites ?? null)),
+      siteLatency: String((network.sites?.latencyUs ?? USUAL_SITE_LATENCY_US) / 500),
       clients: String(workload.clients),
       rate: String(workload.ratePerSecond),
       keySpace: String(workload.keySpace),
@@ -192,6 +199,16 @@ export function workloadOf(form: SetupForm): WorkloadSetup {
 
 /** The run that starts: as the form has it, or as a sentinel.conf or CLUSTER NODES describes it. */
 export function runOf(form: SetupForm): CountedSetup | RunSetup {
+  const { sites, siteLatency } = form.numbers;
+  return inSites(
+    runInOnePlace(form),
+    Number(sites),
+    Math.round(Number(siteLatency) * 500),
+    form.sites,
+  );
+}
+
+export function runInOnePlace(form: SetupForm): CountedSetup | RunSetup {
   const file = fileOf(form);
   const own = clusterOf(form);
   if (own !== null) return own.setup;
@@ -241,7 +258,12 @@ export function hasSameNodes(form: SetupForm, { topology }: CountedSetup): boole
 
 /** Whether the running cluster can simply be given the form's workload instead of a new run. */
 export function isOnlyWorkloadChanged(form: SetupForm, setup: CountedSetup): boolean {
-  const rest = (one: SetupForm) => JSON.stringify({ ...setupOf(one), workload: null });
+  const rest = (one: SetupForm) =>
+    JSON.stringify([
+      { ...setupOf(one), workload: null },
+      one.numbers.sites,
+      one.numbers.siteLatency,
+    ]);
   const isChanged = JSON.stringify(workloadOf(form)) !== JSON.stringify(setup.workload);
   const isCounted = fileOf(form) === null && nodesOf(form) === null;
   return isChanged && isCounted && rest(form) === rest(formOf(setup));

@@ -38,6 +38,8 @@ export const NETWORK_ROWS = [
   { name: 'loss', min: 0, max: 90, decimals: 1 },
   { name: 'bandwidth', min: 0, max: 100_000 },
   { name: 'clientLatency', min: 0.001, max: 10_000, decimals: 3 },
+  { name: 'sites', min: 1, max: 9 },
+  { name: 'siteLatency', min: 0, max: 20_000, decimals: 3 },
 ] as const;
 
 export const START_ROWS = [

@@ -1,0 +1,215 @@
+/** Many runs as a person asks for them, and as a script does. */
+import AxeBuilder from '@axe-core/playwright';
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { bundlePackage } from '../../scripts/bundleNode.mjs';
+import {
+  clockOf,
+  dropFile,
+  faultsOf,
+  kill,
+  openPage,
+  openRunning,
+  rowOf,
+  speedUp,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+
+const CUT_OFF = {
+  question: 1,
+  given: 'sites 2; rate 60',
+  choices: ['', 'WAIT 1 500'],
+  cases: [{ faults: ['0 cut A from all', '6 heal'], figures: ['lost'] }],
+  seeds: 3,
+  must: [{ figure: 'lost', atMost: 0 }],
+};
+const VERDICT = 'WAIT 1 500 meets every demand, in 3 runs of each case.';
+const LINK = `ask.${Buffer.from(JSON.stringify(CUT_OFF)).toString('base64url')}`;
+
+const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: /Many runs|多次运行/ });
+const buttonOf = (page: Page, name: string | RegExp): Locator =>
+  sheetOf(page).getByRole('button', { name, exact: true });
+
+async function answered(page: Page): Promise<void> {
+  await expect(buttonOf(page, /^(Answered|已回答)$/)).toBeVisible({ timeout: 120_000 });
+}
+
+async function downloaded(page: Page, click: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), click()]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+async function savedAs(page: Page, form: string): Promise<string> {
+  await sheetOf(page)
+    .getByRole('button', { name: /Answer$/ })
+    .click();
+  return downloaded(page, () => page.getByRole('menuitem', { name: form }).click());
+}
+
+async function tryQuestion(...args: string[]) {
+  const program = join(await bundlePackage(), 'try.mjs');
+  return spawnSync(process.execPath, [program, ...args], { encoding: 'utf8' });
+}
+
+test('a usual question is asked, stopped and taken up again; its workers end with it', async ({
+  page,
+}) => {
+  await openRunning(page);
+  const workers = page.workers().length;
+  await page.getByRole('button', { name: 'Many runs' }).click();
+  await buttonOf(page, /^Which time-out/).click();
+  await expect(page.getByTestId('verdict')).toContainText('So far');
+  await expect(sheetOf(page).getByText('real 7.0.15')).toHaveCount(3);
+
+  await buttonOf(page, 'Stop').click();
+  await expect.poll(() => page.workers().length).toBe(workers);
+  const done = () =>
+    sheetOf(page)
+      .getByRole('progressbar')
+      .evaluate((bar: HTMLProgressElement) => bar.value);
+  const before = await done();
+  await buttonOf(page, 'Go on').click();
+
+  expect(await done()).toBeGreaterThanOrEqual(before);
+  await expect.poll(done).toBeGreaterThan(before);
+  await buttonOf(page, 'Back to the run').click();
+  await expect(page.getByRole('button', { name: 'Many runs' })).toContainText('%');
+  await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
+});
+
+test('the worst run is opened by keys before its fault, and loses what its dot said', async ({
+  page,
+}) => {
+  await openPage(page, LINK);
+  await answered(page);
+  await expect(page.getByTestId('verdict')).toContainText(VERDICT);
+  expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
+    [],
+  );
+  const runs = page.getByRole('slider', { name: /^Runs of as it is, Acknowledged writes lost/ });
+  await runs.press('End');
+  const said = (await runs.getAttribute('aria-valuetext')) ?? '';
+  const [, seed, lost] =
+    /^Seed (\d).*writes lost: (\d+) \(accepted on the losing side/.exec(said) ?? [];
+
+  await runs.press('Enter');
+
+  await expect(page.getByRole('banner')).toContainText(`Seed ${seed}`);
+  expect(await clockOf(page)).toBeGreaterThan(3);
+  await speedUp(page);
+  await expect(page.getByRole('banner')).toContainText(`${lost} lost`);
+  await page.getByRole('button', { name: 'Many runs' }).click();
+  await expect(page.getByTestId('verdict')).toContainText(VERDICT);
+});
+
+test('link, file and command line give the same runs; a picture holds the answer', async ({
+  page,
+  context,
+}, info) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openPage(page);
+  await dropFile(
+    page,
+    `\uFEFF${JSON.stringify(CUT_OFF, null, 2).replaceAll('\n', '\r\n')}`,
+    'question.json',
+  );
+  await answered(page);
+  const rows = await savedAs(page, 'CSV');
+  const file = info.outputPath('question.json');
+  writeFileSync(
+    file,
+    await downloaded(page, () => buttonOf(page, 'Save question').click()),
+    'utf16le',
+  );
+  await buttonOf(page, 'Copy link').click();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+
+  expect(rows.trim().split('\r\n')).toHaveLength(7);
+  expect(await savedAs(page, 'SVG')).toContain('meets every demand');
+  expect(await tryQuestion(file, '--csv')).toMatchObject({ status: 0, stdout: rows });
+  const each = await tryQuestion('--json', '--each', link);
+  expect([each.status, JSON.parse(each.stdout)]).toMatchObject([
+    1,
+    { holds: false, runs: 6, choices: [{ holds: false }, { holds: true }] },
+  ]);
+  expect(await tryQuestion(`${file}.gone`)).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('cannot be read'),
+  });
+  await page.goto('about:blank');
+  await page.goto(link);
+  await answered(page);
+  expect(await savedAs(page, 'CSV')).toBe(rows);
+});
+
+test('the open run’s actions are a list that can be changed; mistakes are named', async ({
+  page,
+}) => {
+  await openRunning(page);
+  await kill(page, 'B');
+  await page.getByRole('button', { name: 'Many runs' }).click();
+  await sheetOf(page)
+    .getByRole('combobox', { name: 'Question' })
+    .selectOption({ label: 'Our incident, with one thing changed' });
+  const list = sheetOf(page).getByRole('textbox', { name: /^Timed faults/ });
+  await expect(list).toHaveValue('0 kill B');
+  await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('1');
+
+  await list.fill('0 kill B\n1 restart Z');
+  await expect(sheetOf(page).getByRole('alert')).toContainText('There is no node Z');
+  await list.fill('0 KILL 7001\n1 restart B');
+  await sheetOf(page).getByRole('textbox', { name: 'Choice 2' }).fill('appendonly maybe');
+  await buttonOf(page, 'Run 2').click();
+  await expect(sheetOf(page).getByRole('alert')).toContainText('appendonly');
+  await sheetOf(page).getByRole('textbox', { name: 'Choice 2' }).fill('appendonly yes');
+  await buttonOf(page, 'Run 2').click();
+
+  await answered(page);
+  await expect(
+    sheetOf(page).getByRole('figure', { name: /^Acknowledged writes lost/ }),
+  ).toBeVisible();
+});
+
+test('a site of the open run is lost, and brought back, by one action', async ({ page }) => {
+  await openPage(page, LINK);
+  await answered(page);
+  await page.getByRole('slider').first().click();
+  await buttonOf(page, /^Open this run/).click();
+  const choose = async (name: string): Promise<void> => {
+    await faultsOf(page).getByRole('button', { name: 'Sites' }).click();
+    await page.getByRole('menuitem', { name }).click();
+  };
+
+  await choose('Lose site 2');
+  for (const name of ['B', 'A/1', 'C/1']) await expect(rowOf(page, name)).toContainText('no power');
+  await expect(rowOf(page, 'B/1')).not.toContainText('no power');
+  await choose('Bring site 2 back');
+  await expect(rowOf(page, 'C/1')).not.toContainText('no power');
+});
+
+test.describe('on a phone, in Chinese, in the dark', () => {
+  test.use({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    locale: 'zh-CN',
+    colorScheme: 'dark',
+  });
+
+  test('the choices fold above the answer, which fits', async ({ page }) => {
+    await openPage(page, LINK);
+    await answered(page);
+
+    await expect(page.getByTestId('verdict')).toContainText('WAIT 1 500：满足全部要求');
+    await expect(page.getByTestId('verdict')).toBeInViewport();
+    await page.getByRole('slider').first().tap();
+    await buttonOf(page, '修改问题').tap();
+    await expect(sheetOf(page).getByRole('textbox', { name: '选项 2' })).toHaveValue('WAIT 1 500');
+    const chart = await sheetOf(page).getByRole('figure').boundingBox();
+    expect((chart?.x ?? 0) + (chart?.width ?? Infinity)).toBeLessThanOrEqual(390);
+    expect(
+      (await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations,
+    ).toEqual([]);
+  });
+});
