@@ -221,6 +221,8 @@ function keyspace(draw: Draw): Argv {
   return draw.pick<Argv>([
     ['DUMP', TIMELESS],
     ['DUMP', TIMELESS],
+    ['MEMORY', 'USAGE', from, 'SAMPLES', draw.pick(['0', '1', '5'])],
+    ['MEMORY', 'USAGE', from],
     ['TYPE', from],
     ['OBJECT', 'ENCODING', from],
     ['COPY', from, to, 'REPLACE'],
@@ -271,11 +273,20 @@ const MAKERS: readonly Maker[] = (
   ] satisfies [number, Maker][]
 ).flatMap(([weight, make]) => Array.from({ length: weight }, () => make));
 
+/** A command from within a script, in either protocol; there nobody may ask to wait. */
+function scripted(draw: Draw): Argv {
+  const waiting: Maker = () => read(draw, ['BLOCK', '0']);
+  const argv = draw.pick([add, read, read, claim, autoclaim, waiting])(draw);
+  const script = `redis.setresp(${draw.between(2, 3)}) return redis.pcall(unpack(ARGV))`;
+  return ['EVAL', script, '0', ...argv];
+}
+
 function next(draw: Draw): readonly Argv[] {
   if (draw.chance(3)) return draw.chance(88) ? fill(draw) : spread(draw);
   // Within a transaction nobody waits.
   if (draw.chance(2)) return [['MULTI'], read(draw, ['BLOCK', draw.integer(-1, 9)]), ['EXEC']];
   if (draw.chance(1)) return [['COMMAND', 'GETKEYS', ...read(draw), ...draw.options(30, ['x'])]];
+  if (draw.chance(3)) return [scripted(draw)];
   const argv = draw.pick(MAKERS)(draw);
   if (draw.chance(96) || !argv[0]?.startsWith('X')) return [argv];
   return [

@@ -18,6 +18,7 @@ const FLAGS: Readonly<Record<string, (words: readonly string[], place: number) =
   set: (words) => (words.slice(3).some((word) => isOption(word, 'get')) ? CHANGE : OVERWRITE),
   bitfield: (words) =>
     words.some((word) => isOption(word, 'set') || isOption(word, 'incrby')) ? CHANGE : READ,
+  migrate: () => ['RW', 'access', 'delete'],
   sort: (_words, place) => (place === 0 ? READ : OVERWRITE),
   georadius: (_words, place) => (place === 0 ? READ : OVERWRITE),
   georadiusbymember: (_words, place) => (place === 0 ? READ : OVERWRITE),

@@ -31,8 +31,10 @@ export function keysBySpecs(facts: CommandFacts, argv: Argv): SpecKey[] | null {
   for (const spec of facts.keySpecs) {
     const [flags = '', begin = '', find = ''] = spec.split('; ');
     const first = beginOf(begin.split(' '), argv);
+    // A keyword that is not there is no misfit: it has no keys.
+    if (first === 0 && begin.startsWith('keyword')) continue;
     const found = first === 0 ? null : keysFrom(find.split(' '), first, argv);
-    if (found === null) return null;
+    if (found === null || flags.includes('incomplete')) return null;
     for (const at of found) keys.push({ at, flags: flags.split(' ') });
   }
   return keys;

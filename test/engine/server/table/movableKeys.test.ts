@@ -24,7 +24,11 @@ describe('keys of commands that count or name them', () => {
     ['sort a BY x* GET y* STORE b', [1, 7], null],
     ['sort a GET STORE b', [1], null],
     ['georadius a 1 2 3 m STORE b STOREDIST c', [1, 9], [1, 7, 9]],
-    ['georadius a 1 2 3 m WITHDIST', [1], null],
+    ['georadius a 1 2 3 m WITHDIST', [1], [1]],
+    ['migrate host 1  0 9 KEYS a b', [7, 8], null],
+    ['xread COUNT 2 STREAMS a b 0 0', [4, 5], [4, 5]],
+    ['xread STREAMS a b 0', [], [2]],
+    ['xreadgroup COUNT 2 STREAMS a b > >', [4, 5], []],
   ])('%s', (line, routed, bySpecs) => {
     expect(both(line)).toEqual({ routed, bySpecs });
   });
