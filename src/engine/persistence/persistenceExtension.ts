@@ -21,6 +21,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { startOrReapRewrite, aofCron } from './aof/aofCron.ts';
 import { feedAppendOnlyFile } from './aof/feedAppendOnlyFile.ts';
 import { flushAppendOnlyFile } from './aof/flushAppendOnlyFile.ts';
+import { debugLoadAof } from './aof/debugLoadAof.ts';
 import { continueReplay } from './aof/loadAof.ts';
 import { bgrewriteaofCommand } from './aof/rewrite.ts';
 import { applyAofConfig, restartAofAfterSync } from './aof/switching.ts';
@@ -128,7 +129,7 @@ const configs: readonly ConfigSpec[] = [
 
 export const persistenceExtension: ServerExtension = {
   name: 'persistence',
-  debug: [debugReload],
+  debug: [debugReload, debugLoadAof],
   configs,
   commands: [
     commandRow('save', saveCommand),

@@ -181,7 +181,6 @@ export const debugServer: readonly DebugCommand[] = [
     run: clientEviction,
   },
   { name: 'config-rewrite-force-all', min: 2, max: 2, run: rewriteAll },
-  { name: 'loadaof', min: 2, max: -1, run: () => error('ERR DEBUG LOADAOF is not simulated yet') },
   { name: 'crash-and-recover', min: 2, max: -1, run: crashAndRecover },
   ...CRASHES.map((name) => ({ name, min: 2, max: -1, run: crash })),
 ];

@@ -47,6 +47,20 @@ export function loadAppendOnlyFiles(world: World, server: ServerState): void {
   goOnLoading(world, server);
 }
 
+/** The same without turns for clients, in a server that runs. @returns false: it has ended */
+export function loadAtOnce(world: World, server: ServerState): boolean {
+  const names = namesOf(aofOf(server).manifest);
+  const missing = missingFile(world, server, names);
+  if (missing !== null) endWith(world, server, missing);
+  const replay = beginReplay(server, names, 0, 0);
+  while (world.servers[server.process] === server) {
+    const file = currentFile(world, server, replay);
+    if (file === null) break;
+    loadPart(world, server, replay, file);
+  }
+  return world.servers[server.process] === server;
+}
+
 function namesOf({ base, incrs }: Manifest): string[] {
   return [...(base === null ? [] : [base]), ...incrs].map(({ name }) => name);
 }
@@ -76,16 +90,21 @@ export function continueReplay(world: World, server: ServerState): void {
   const { replay } = aofOf(server);
   if (replay === null) return;
   updateClock(world, server);
+  const file = currentFile(world, server, replay);
+  if (file !== null && !loadPart(world, server, replay, file)) return;
+  if (file === null) return finishReplay(world, server, replay);
+  goOnLoading(world, server);
+}
+
+/** The file that is being loaded, or the next one; null after the last. */
+function currentFile(world: World, server: ServerState, replay: Replay): OpenFile | null {
   const name = replay.names[0];
   if (replay.file === null && name !== undefined) {
     replay.names = replay.names.slice(1);
     replay.file = openFile(world, server, name);
     replay.client = createReader(serverNowUs(server));
   }
-  const { file } = replay;
-  if (file !== null && !loadPart(world, server, replay, file)) return;
-  if (file === null) return finishReplay(world, server, replay);
-  goOnLoading(world, server);
+  return replay.file;
 }
 
 /** @returns false: the server has ended */

@@ -1,0 +1,32 @@
+/**
+ * DEBUG LOADAOF: the dataset is dropped and made anew from the append-only files, as a restart would make it.
+ *
+ * Differs from Redis: other clients wait meanwhile, instead of being told LOADING.
+ * Source: redis 7.0.15, debug.c, debugCommand.
+ */
+import type { Call } from '../../server/CommandSpec.ts';
+import type { DebugCommand } from '../../server/DebugCommand.ts';
+import { NO_REPLY, OK, type NoReply, type Reply } from '../../server/Reply.ts';
+import { log } from '../../server/ServerState.ts';
+import { clearDataset } from '../dataset.ts';
+import { flushAppendOnlyFile } from './flushAppendOnlyFile.ts';
+import { loadAtOnce } from './loadAof.ts';
+import { loadManifestFromDisk } from './loadManifestFromDisk.ts';
+
+function loadaof({ world, server }: Call): Reply | NoReply {
+  flushAppendOnlyFile(world, server, true);
+  if (world.servers[server.process] !== server) return NO_REPLY;
+  clearDataset(server);
+  const { keepsAof } = server;
+  // What is read is not written again.
+  server.keepsAof = false;
+  server.isLoading = true;
+  if (!loadManifestFromDisk(world, server) || !loadAtOnce(world, server)) return NO_REPLY;
+  server.isLoading = false;
+  server.keepsAof = keepsAof;
+  server.dirty = 0;
+  log(world, server, 'warning', 'Append Only File loaded by DEBUG LOADAOF');
+  return OK;
+}
+
+export const debugLoadAof: DebugCommand = { name: 'loadaof', min: 2, max: -1, run: loadaof };
