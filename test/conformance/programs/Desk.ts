@@ -1,0 +1,56 @@
+/**
+ * What a queue's one worker does, whichever library calls it. It finishes `first`; fails `flaky` once; has `held` in its
+ * hands when the master dies, with `waiting` behind it; then `delayed` and `last` are added.
+ */
+import { expect, vi } from 'vitest';
+import { PATIENCE, type Site } from './Program.ts';
+
+export interface JobQueue {
+  /** @param delayMs 0 = at once */
+  add(job: string, delayMs: number): Promise<unknown>;
+  /** Jobs that the server has on record as done. */
+  countDone(): Promise<number>;
+}
+
+/** No worker is taken for dead while a test runs. */
+export const STALL_MS = 600_000;
+/** For lost connections: they are reported, and mended by the client. */
+export const ignore = (): void => {};
+
+const DELAY_MS = 100;
+
+export const WORKED = ['first', 'flaky', 'flaky', 'held', 'waiting', 'delayed', 'last'];
+
+export class Desk {
+  readonly #worked: string[] = [];
+  #letGo: () => void = () => {};
+  readonly #isLetGo = new Promise<void>((resolve) => {
+    this.#letGo = resolve;
+  });
+
+  async work(job: string): Promise<string> {
+    const isFirstTry = !this.#worked.includes(job);
+    this.#worked.push(job);
+    if (job === 'flaky' && isFirstTry) throw new Error('try again');
+    if (job === 'held') await this.#isLetGo;
+    return `${job} is done`;
+  }
+
+  /** @returns the jobs in the order in which they were begun */
+  async run(masterDies: Site['masterDies'], queue: JobQueue): Promise<readonly string[]> {
+    const done = (count: number): Promise<void> =>
+      vi.waitFor(async () => expect(await queue.countDone()).toBe(count), PATIENCE);
+    for (const job of ['first', 'flaky']) await queue.add(job, 0);
+    await done(2);
+    for (const job of ['held', 'waiting']) await queue.add(job, 0);
+    await vi.waitUntil(() => this.#worked.includes('held'), PATIENCE);
+    await masterDies();
+    this.#letGo();
+    await done(4);
+    await queue.add('delayed', DELAY_MS);
+    await done(5);
+    await queue.add('last', 0);
+    await done(6);
+    return this.#worked;
+  }
+}

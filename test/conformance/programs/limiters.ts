@@ -1,0 +1,40 @@
+/** Rate limiters: of three requests allowed, two come before the master dies and two after. */
+import type { Options } from 'express-rate-limit';
+import { RedisStore, type RedisReply } from 'rate-limit-redis';
+import { RateLimiterRedis } from 'rate-limiter-flexible';
+import { fate, TAG, type Program } from './Program.ts';
+
+const WINDOW_S = 600;
+
+export const rateLimiterFlexible: Program = {
+  name: 'rate-limiter-flexible',
+  async run(site) {
+    const options = { keyPrefix: `${TAG}flexible`, points: 3, duration: WINDOW_S };
+    const limiter = new RateLimiterRedis({ storeClient: site.connect(), ...options });
+    const left = async (): Promise<number> => (await limiter.consume('ann')).remainingPoints;
+    const before = [await left(), await left()];
+    await site.masterDies();
+    return [...before, await left(), await fate(left()), await fate(limiter.consume('bob'))];
+  },
+  expected: [2, 1, 0, 'refused', 'granted'],
+};
+
+/** It loads its scripts once. The new master has none of them, and says NOSCRIPT. */
+export const rateLimitRedis: Program = {
+  name: 'rate-limit-redis',
+  needsSentinels: true,
+  async run(site) {
+    const client = site.connect();
+    const store = new RedisStore({
+      sendCommand: (name = '', ...words) => client.call(name, ...words) as Promise<RedisReply>,
+    });
+    await store.init({ windowMs: WINDOW_S * 1000 } as Options);
+    const hit = async (): Promise<number> => (await store.increment('ann')).totalHits;
+    const before = [await hit(), await hit()];
+    await site.masterDies();
+    const after = [await hit(), await hit()];
+    await store.resetKey('ann');
+    return [...before, ...after, await hit()];
+  },
+  expected: [1, 2, 3, 4, 1],
+};

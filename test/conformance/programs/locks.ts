@@ -1,0 +1,62 @@
+/** Locks and semaphores: what was held when the master died is still held, and its holder can give it back. */
+import { createRequire } from 'node:module';
+import { Mutex, Semaphore } from 'redis-semaphore';
+import { fate, TAG, type Client, type Program } from './Program.ts';
+
+/** Longer than any test. */
+const HELD_MS = 600_000;
+
+interface Lock {
+  extend(ms: number): Promise<Lock>;
+  unlock(): Promise<void>;
+}
+/** It brings no types. */
+const Redlock = createRequire(import.meta.url)('redlock') as new (
+  clients: Client[],
+  options: { retryCount: number },
+) => { lock(resource: string, ms: number): Promise<Lock> };
+
+export const redlock: Program = {
+  name: 'redlock',
+  async run(site) {
+    const key = `${TAG}redlock`;
+    const ann = new Redlock([site.connect()], { retryCount: 0 });
+    const bob = new Redlock([site.connect()], { retryCount: 0 });
+    const lock = await ann.lock(key, HELD_MS);
+    const before = await fate(bob.lock(key, HELD_MS));
+    await site.masterDies();
+    const after = await fate(bob.lock(key, HELD_MS));
+    await (await lock.extend(HELD_MS)).unlock();
+    return [before, after, await fate(bob.lock(key, HELD_MS))];
+  },
+  expected: ['refused', 'refused', 'granted'],
+};
+
+export const redisSemaphore: Program = {
+  name: 'redis-semaphore',
+  async run(site) {
+    const client = site.connect();
+    const options = { lockTimeout: HELD_MS, acquireAttemptsLimit: 1, acquireTimeout: HELD_MS };
+    const mutex = (): Mutex => new Mutex(client, `${TAG}mutex`, options);
+    const seat = (): Semaphore => new Semaphore(client, `${TAG}seats`, 2, options);
+    const held = [mutex(), seat(), seat()];
+    const late = [mutex(), seat()];
+    const tryAll = (locks: readonly (Mutex | Semaphore)[]): Promise<boolean[]> =>
+      Promise.all(locks.map((lock) => lock.tryAcquire()));
+    const releaseAll = (locks: readonly (Mutex | Semaphore)[]): Promise<unknown> =>
+      Promise.all(locks.map((lock) => lock.release()));
+    const seen = [await tryAll(held), await tryAll(late)];
+    await site.masterDies();
+    seen.push(await tryAll(late));
+    await releaseAll(held);
+    seen.push(await tryAll(late));
+    await releaseAll(late);
+    return seen;
+  },
+  expected: [
+    [true, true, true],
+    [false, false],
+    [false, false],
+    [true, true],
+  ],
+};

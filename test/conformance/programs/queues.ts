@@ -1,0 +1,85 @@
+/** Queues of jobs: each job is worked on once, in its order, also the one that was begun when the master died. */
+import Bull from 'bull';
+import * as BullMq from 'bullmq';
+import * as Resque from 'node-resque';
+import { expect, vi } from 'vitest';
+import { Desk, ignore, STALL_MS, WORKED } from './Desk.ts';
+import { PATIENCE, TAG, type Program } from './Program.ts';
+
+export const bull: Program = {
+  name: 'bull',
+  async run(site) {
+    const desk = new Desk();
+    const queue = new Bull<{ job: string }>('mail', {
+      prefix: `${TAG}bull`,
+      // It reads RESP2, and its types name the ioredis that it brings along.
+      createClient: () => site.connect(2) as never,
+      settings: { lockDuration: STALL_MS },
+    });
+    queue.on('error', ignore);
+    void queue.process(({ data }) => desk.work(data.job));
+    const worked = await desk.run(site.masterDies, {
+      add: (job, delay) => queue.add({ job }, { attempts: 2, delay }),
+      countDone: () => queue.getCompletedCount(),
+    });
+    await queue.close(true);
+    return worked;
+  },
+  expected: WORKED,
+};
+
+export const nodeResque: Program = {
+  name: 'node-resque',
+  needsSentinels: true,
+  async run(site) {
+    const desk = new Desk();
+    const connection = { redis: site.connect() as never };
+    const jobs = { mail: { perform: (job: string) => desk.work(job) } };
+    const queue = new Resque.Queue({ connection }, jobs);
+    const worker = new Resque.Worker({ connection, queues: ['mail'], timeout: 50 }, jobs);
+    const scheduler = new Resque.Scheduler({ connection, timeout: 50 });
+    for (const part of [queue, worker, scheduler]) {
+      (part as Resque.Queue).on('error', ignore);
+      await part.connect();
+    }
+    await Promise.all([worker.start(), scheduler.start()]);
+    const worked = await desk.run(site.masterDies, {
+      add: (job, delayMs) =>
+        delayMs > 0
+          ? queue.enqueueIn(delayMs, 'mail', 'mail', [job])
+          : queue.enqueue('mail', 'mail', [job]),
+      countDone: async () => {
+        // It tries nothing again by itself.
+        for (const failed of await queue.failed(0, -1)) await queue.retryAndRemoveFailed(failed);
+        return Number((await queue.stats())['processed'] ?? 0);
+      },
+    });
+    await Promise.all([worker.end(), scheduler.end(), queue.end()]);
+    return worked;
+  },
+  expected: WORKED,
+};
+
+/** Its events are a stream, at which a reader is blocked when the master dies. */
+export const bullmq: Program = {
+  name: 'bullmq',
+  async run(site) {
+    const desk = new Desk();
+    const options = () => ({ connection: site.connect(), prefix: `${TAG}bullmq` });
+    const queue = new BullMq.Queue('mail', options());
+    const events = new BullMq.QueueEvents('mail', { ...options(), lastEventId: '0' });
+    const patient = { ...options(), lockDuration: STALL_MS };
+    const worker = new BullMq.Worker('mail', ({ name }) => desk.work(name), patient);
+    const told: unknown[] = [];
+    events.on('completed', ({ returnvalue }) => told.push(returnvalue));
+    for (const part of [queue, events, worker]) (part as BullMq.Queue).on('error', ignore);
+    const worked = await desk.run(site.masterDies, {
+      add: (job, delay) => queue.add(job, {}, { attempts: 2, delay }),
+      countDone: () => queue.getCompletedCount(),
+    });
+    await vi.waitFor(() => expect(told).toContain('last is done'), PATIENCE);
+    await Promise.all([worker.close(), events.close(), queue.close()]);
+    return { worked, told };
+  },
+  expected: { worked: WORKED, told: [...new Set(WORKED)].map((job) => `${job} is done`) },
+};

@@ -1,0 +1,44 @@
+/** Two socket.io servers that share a stream: what one broadcasts reaches the other's visitor, once. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { createAdapter } from '@socket.io/redis-streams-adapter';
+import { Server } from 'socket.io';
+import { io } from 'socket.io-client';
+import { expect, vi } from 'vitest';
+import { PATIENCE, TAG, type Program, type Site } from './Program.ts';
+
+async function serve(site: Site): Promise<{ server: Server; port: number }> {
+  const http = createServer();
+  const adapter = createAdapter(site.connect(), { streamName: `${TAG}socket.io` });
+  const server = new Server(http, { adapter });
+  await once(http.listen(0, '127.0.0.1'), 'listening');
+  return { server, port: (http.address() as AddressInfo).port };
+}
+
+export const socketIo: Program = {
+  name: 'socket.io with its streams adapter',
+  async run(site) {
+    const [one, other] = [await serve(site), await serve(site)];
+    const visitor = io(`http://127.0.0.1:${other.port}`, { transports: ['websocket'] });
+    const heard: string[] = [];
+    visitor.on('news', (text: string) => heard.push(text));
+    const tell = async (text: string): Promise<void> => {
+      one.server.emit('news', text);
+      await vi.waitFor(() => expect(heard).toContain(text), PATIENCE);
+    };
+    // What comes before the other server has begun to read is not for it.
+    await vi.waitFor(
+      () => expect(one.server.emit('news', 'hello') && heard).toContain('hello'),
+      PATIENCE,
+    );
+    await tell('before');
+    await site.masterDies();
+    await tell('meanwhile');
+    await tell('after');
+    visitor.close();
+    await Promise.all([one.server.close(), other.server.close()]);
+    return heard.filter((text) => text !== 'hello');
+  },
+  expected: ['before', 'meanwhile', 'after'],
+};
