@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { Cluster, Redis } from 'ioredis';
 import { freePorts, RunningBridge } from '../conformance/bridge/RunningBridge.ts';
-import { clickNode, clockOf, expectFailover, kill, nodeOf, rowOf } from './controls.ts';
+import { clickNode, clockOf, expectFailover, kill, nodeOf, rowOf, storyOf } from './controls.ts';
 import { test as base } from './fixtures.ts';
 
 /** A page attached to a bridge of one's own. */
@@ -142,4 +142,30 @@ test.describe('without Cluster', () => {
     await expect(page.getByRole('row', { name: /^A\/1 A connected/ })).toBeVisible();
     await expect(page.getByText(/cluster_state|not served|As seen by/)).toHaveCount(0);
   });
+});
+
+test('a real program that asks one node only is told what to change, and one that breaks a setting is found out', async ({
+  page,
+  bridge,
+}) => {
+  const single = new Redis(bridge.portOf(0), '127.0.0.1');
+  const asking = setInterval(() => void single.set('foo', 'x').catch(() => {}), 100);
+  try {
+    const story = storyOf(page);
+    await story.getByRole('button', { name: 'Why?', exact: true }).click();
+    const proof = page.getByRole('region', { name: 'Why', exact: true });
+    await expect(proof).toContainText(/A client in cluster mode\s*300 of 300 answered/);
+    await proof.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');
+    await expect(proof).toContainText(
+      `Redis.Cluster([{ host: "127.0.0.1", port: ${bridge.port} }])`,
+    );
+
+    clearInterval(asking);
+    await single.config('SET', 'min-replicas-to-write', '2');
+    await story.getByRole('button', { name: 'Set min-replicas-to-write to 0' }).click();
+    await expect.poll(() => single.set('b', 'x').catch(String)).toBe('OK');
+  } finally {
+    clearInterval(asking);
+    single.disconnect();
+  }
 });

@@ -1,6 +1,29 @@
-import { expect } from '@playwright/test';
-import { openRunning, replies, type } from './controls.ts';
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
+import { chooseRun, kill, openRunning, paste, replies, rowOf, storyOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
+
+async function expectAccessible(page: Page, name: string): Promise<void> {
+  const { violations } = await new AxeBuilder({ page })
+    .include(`section[aria-label="${name}"]`)
+    .analyze();
+  expect(violations.map(({ id }) => id)).toEqual([]);
+}
+
+/** Notes every text that a canvas is given. */
+async function listenToCanvases(page: Page): Promise<() => Promise<readonly string[]>> {
+  await page.evaluate(() => {
+    const drawn = new Set<string>();
+    Object.assign(window, { drawn });
+    const { prototype } = CanvasRenderingContext2D;
+    const fillText = Reflect.get(prototype, 'fillText');
+    prototype.fillText = function note(text, ...rest) {
+      drawn.add(text);
+      fillText.call(this, text, ...rest);
+    };
+  });
+  return () => page.evaluate(() => [...(Reflect.get(window, 'drawn') as Set<string>)]);
+}
 
 test('a setting that keeps clients from writing is found, and taken back by the button that was tried', async ({
   page,
@@ -20,9 +43,77 @@ test('a setting that keeps clients from writing is found, and taken back by the 
   );
   await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText('not served');
 
-  await cure.click();
+  await expectAccessible(page, 'Why');
+
+  await test.step('the timeline shows the copy of the row that arrows lead to', async () => {
+    const drawn = await listenToCanvases(page);
+    await expect.poll(drawn).toContain('a copy: Set maxmemory to 0');
+    await proof.locator('[data-tried]').first().focus();
+    await page.keyboard.press('ArrowDown');
+    const second = proof.locator('[data-tried]').nth(1);
+    await expect(second).toBeFocused();
+    await expect.poll(drawn).toContain(`a copy: ${await second.textContent()}`);
+  });
+
+  await story.focus();
+  await page.keyboard.press('Enter');
   // Nothing is left to prove: the panels that it covered are there again.
   await expect(proof).toBeHidden();
   await expect(cure).toBeHidden();
   await expect(replies(page)).toContainText('CONFIG SET maxmemory 0');
+});
+
+test('the obvious cure would lose every key: the other one is offered, and the loss is named and asked about', async ({
+  page,
+}) => {
+  await openRunning(page);
+  await chooseRun(page, '1 master, 2 replicas, nobody watches');
+  await expect(rowOf(page, 'A/1')).toContainText('behind');
+  await kill(page, 'A');
+  await expect(storyOf(page).getByRole('button', { name: 'Promote A/1' })).toBeVisible();
+  await expect(storyOf(page).getByRole('button', { name: 'Start A again' })).toBeHidden();
+
+  await storyOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
+  const restart = page.getByRole('listitem').filter({ hasText: 'Start A again' });
+  await restart.getByRole('button', { name: /^Lose \d+ writes…/ }).click();
+  const asking = page.getByRole('dialog', { name: 'This loses data' });
+  await asking.getByRole('button', { name: 'Leave it' }).click();
+  await expect(rowOf(page, 'A')).toContainText('killed');
+
+  await restart.getByRole('button', { name: /^Lose/ }).click();
+  await asking.getByRole('button', { name: /^Do it, and lose \d+ writes/ }).click();
+  await expect(storyOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
+});
+
+test('a pasted cluster with two masters on one machine is warned of it, and the warning comes true', async ({
+  page,
+}) => {
+  const id = (letter: string): string => letter.repeat(40);
+  await openRunning(page);
+  await paste(
+    page,
+    [
+      `${id('a')} 10.0.0.22:7000@17000 myself,master - 0 0 1 connected 0-5460`,
+      `${id('b')} 10.0.0.22:7001@17001 master - 0 0 2 connected 5461-10922`,
+      `${id('c')} 10.0.0.23:7000@17000 master - 0 0 3 connected 10923-16383`,
+      `${id('d')} 10.0.0.23:7001@17001 slave ${id('a')} 0 0 1 connected`,
+      `${id('e')} 10.0.0.24:7000@17000 slave ${id('b')} 0 0 2 connected`,
+      `${id('f')} 10.0.0.24:7001@17001 slave ${id('c')} 0 0 3 connected`,
+    ].join('\n'),
+  );
+  const story = storyOf(page);
+  await expect(story).toContainText(
+    '2 of 3 masters stand on 10.0.0.22; lose it, and nobody writes.',
+  );
+
+  await story.getByRole('button', { name: 'What else?' }).click();
+  const safety = page.getByRole('region', { name: 'Is it safe?' });
+  const rowWith = (text: string) => safety.getByRole('listitem').filter({ hasText: text });
+  await expect(rowWith('Lose 10.0.0.23')).toContainText(/Writes succeed again after \d+ s/);
+  await expect(rowWith('Lose 10.0.0.24')).toContainText('all served');
+  await expectAccessible(page, 'Is it safe?');
+
+  await story.getByRole('button', { name: 'Lose 10.0.0.22' }).click();
+  await expect(story).toContainText('too few masters are left for a majority');
+  await expect(safety).toBeHidden();
 });
