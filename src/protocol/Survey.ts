@@ -6,7 +6,7 @@ import type { NodeIndex } from './WorldInput.ts';
 export interface Place {
   /** A `node` is killed; a `machine` and a `site` lose their power. */
   readonly kind: 'node' | 'machine' | 'site';
-  /** The machine's address, the site's name; empty for a node. */
+  /** The machine's address, the site's number from 1; empty for a node. */
   readonly name: string;
   readonly nodes: readonly NodeIndex[];
   /** Those of them that are masters now. */

@@ -20,10 +20,14 @@ export function watchSafety(): () => void {
   return runStore.subscribe(look);
 }
 
-/** Processes share a machine, or it is somebody's own cluster, with the IDs that it has there. */
-function isWorthAsking({ processes }: RunSetup): boolean {
+/** Processes share a machine or a site, or it is somebody's own cluster, with the IDs that it has there. */
+function isWorthAsking({ processes, network }: RunSetup): boolean {
   const isOwn = processes.some(
     ({ files }) => typeof files?.nodesConf === 'object' && 'id' in files.nodesConf,
   );
-  return isOwn || new Set(processes.map(({ host }) => host)).size < processes.length;
+  return (
+    isOwn ||
+    network.sites !== undefined ||
+    new Set(processes.map(({ host }) => host)).size < processes.length
+  );
 }

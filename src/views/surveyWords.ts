@@ -9,7 +9,8 @@ import { sayNodes } from './diagnosisWords.ts';
 type NameOf = (node: NodeIndex) => string;
 
 function sayPlace({ kind, name, nodes }: Place, nameOf: NameOf, t: T): string {
-  return kind === 'node' ? sayNodes(nodes, nameOf, t) : isolate(name);
+  if (kind === 'node') return sayNodes(nodes, nameOf, t);
+  return kind === 'site' ? t('safety.site', { name }) : isolate(name);
 }
 
 /** As a deed: "Lose 10.0.0.22". */

@@ -162,8 +162,8 @@ export class Scene {
     return this.frame.slots.reduce((sum, owner) => sum + (owner === node ? 1 : 0), 0);
   }
 
-  offsetOf(node: NodeIndex): number {
-    return this.frame.nodes[node * NodeField.size + NodeField.replOffset] ?? 0;
+  lagOf(node: NodeIndex): number {
+    return this.frame.nodes[node * NodeField.size + NodeField.lagBytes] ?? 0;
   }
 
   keysOf(node: NodeIndex): number {

@@ -7,8 +7,6 @@ import { ALL_SLOTS, type Scene } from './Scene.ts';
 
 /** Longer than a message takes in any random run. */
 const SOON_US = 200_000;
-/** Long enough for a master to write or ping. */
-const STREAM_US = 1_000_000;
 
 const isInForce =
   (kind: LinkFault['kind']) =>
@@ -41,9 +39,7 @@ function isOutOfSync(scene: Scene): string | null {
   const [node = -1] = scene.story.cause?.nodes ?? [];
   if (scene.nodes[node]?.replLink !== ReplLink.connected) return null;
   // A link can be up while nothing comes through it.
-  return scene.later(STREAM_US).offsetOf(node) === scene.offsetOf(node)
-    ? null
-    : `${scene.nameOf(node)} copies`;
+  return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has all that its master has`;
 }
 
 /** Somebody who runs is held for failed, or will be before the longest time-out of a random run is over. */

@@ -2,6 +2,7 @@
 import type { Standing } from '../../engine/index.ts';
 import type { NodeCard } from '../../protocol/Summary.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { nodesBySite } from '../../protocol/sites.ts';
 import type { Place } from '../../protocol/Survey.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 
@@ -12,7 +13,7 @@ export interface Loss {
 
 /** Those with the most masters first, then those with the most processes: where not all can be tried, they matter most. */
 export function placesOf(
-  { processes }: RunSetup,
+  setup: RunSetup,
   cards: readonly NodeCard[],
   { states, masters }: Standing,
 ): readonly Loss[] {
@@ -23,11 +24,26 @@ export function placesOf(
     nodes,
     masters: nodes.filter((node) => masters.includes(node)),
   });
-  const machines = groups(running, (node) => processes[node]?.host).filter(isSeveral);
+  const hostOf = (node: NodeIndex): number | undefined => setup.processes[node]?.host;
+  const machines = groups(running, hostOf).filter(isSeveral);
+  const sites = nodesBySite(setup, cards.length).map((nodes) =>
+    nodes.filter((node) => running.includes(node)),
+  );
+  // A node that joined later has a machine of its own.
+  const cutPower = (nodes: readonly NodeIndex[]): readonly WorldInput[] =>
+    groups(nodes, (node) => hostOf(node) ?? `${node}`).map(([node = -1]) => ({
+      type: 'host.powerCut',
+      node,
+    }));
   const losses: readonly Loss[] = [
+    ...sites.flatMap((nodes, site) =>
+      nodes.length === 0
+        ? []
+        : [{ place: placeOf('site', String(site + 1), nodes), inputs: cutPower(nodes) }],
+    ),
     ...machines.map((nodes) => ({
       place: placeOf('machine', cards[nodes[0] ?? -1]?.ip ?? '', nodes),
-      inputs: nodes.slice(0, 1).map((node) => ({ type: 'host.powerCut', node }) as const),
+      inputs: cutPower(nodes),
     })),
     ...running.map((node) => ({
       place: placeOf('node', '', [node]),

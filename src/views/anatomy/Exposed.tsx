@@ -21,7 +21,7 @@ export function Exposed() {
           {exposedSentence(one, nameOf, t)}
         </p>
       ))}
-      <Button title={t('safety.how')} onClick={showSafety}>
+      <Button className={styles.ask} title={t('safety.how')} onClick={showSafety}>
         {t('safety.ask')}
       </Button>
     </>

@@ -16,6 +16,7 @@ export const english = {
   thenSome_one: '{{count}} slot takes no writes',
   thenSome_other: '{{count}} slots take no writes',
   once: 'One loss at a time, each tried once. With another seed the seconds differ, and a write that was on its way may be lost.',
+  site: 'site {{name}}',
   kill: 'Kill {{place}}',
   lose: 'Lose {{place}}',
   with: '{{loss}} ({{nodes}})',

@@ -91,6 +91,13 @@ function ShardRow({ shard }: { readonly shard: ShardCard }) {
   const isCluster = useRun(isClusterRun);
   const masters = shard.nodes.filter((node) => isRunningMaster(facts[node]));
   const served = masters.map((node) => facts[node]?.slots ?? 0).filter((slots) => slots > 0);
+  // Reads may succeed all the while.
+  const isRefusing = useRun(({ summary }) =>
+    (summary?.causes ?? []).some(
+      ({ stops, nodes }) =>
+        stops === 'write' && masters.length > 0 && masters.every((node) => nodes.includes(node)),
+    ),
+  );
   const mark = shardMark(shard.index);
   // A server that joined has a shard of its own, which nobody missed before.
   const isNew = useRun(({ setup }) => setup !== null && shard.index >= setup.shards);
@@ -111,7 +118,11 @@ function ShardRow({ shard }: { readonly shard: ShardCard }) {
           {isCluster && !hasNone && <Served counts={served} />}
           {hasNone && <span className={styles.slots}>{t('stage.noSlots')}</span>}
           {!isCluster && <Keys masters={masters} />}
-          {isOk === 0 && <span className={styles.bad}>{t('shards.clientsFail')}</span>}
+          {(isRefusing || isOk === 0) && (
+            <span className={styles.bad}>
+              {t(isRefusing ? 'shards.refuses' : 'shards.clientsFail')}
+            </span>
+          )}
         </div>
       </div>
       <ul>
