@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.mjs';
 import { CONSTANTS, constantFunctions } from './scripts/constantFunctions.mjs';
+import { firstStyles } from './scripts/firstStyles.mjs';
 import { foldConstants } from './scripts/foldConstants.mjs';
 import { lessonPages } from './scripts/lessonPages.mjs';
 import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
@@ -25,6 +26,7 @@ export default defineConfig({
     course.plugin,
     lessonPages([...course.lessons, ...LESSONS]),
     teachingPage(),
+    firstStyles(),
     offlineFiles(),
   ],
   worker: {

@@ -3,9 +3,11 @@ import { useLesson } from '../store/lesson/lesson.ts';
 import { EndCard } from '../views/lesson/EndCard.tsx';
 import { Invitation } from '../views/lesson/Invitation.tsx';
 import { LessonBar } from '../views/lesson/LessonBar.tsx';
+import { OtherRuns } from '../views/lesson/OtherRuns.tsx';
 import { PhaseStrip } from '../views/lesson/PhaseStrip.tsx';
 import { Ruler } from '../views/lesson/Ruler.tsx';
 import { Tally } from '../views/lesson/Tally.tsx';
+import { TimeoutSlider } from '../views/lesson/TimeoutSlider.tsx';
 import { panel as stage } from '../views/stage/panel.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
 import styles from './LessonLayout.module.css';
@@ -22,11 +24,13 @@ export function LessonLayout() {
     <div className={styles.lesson} data-room={isRoom || undefined}>
       <LessonBar story={<StoryLine />} />
       <Ruler />
+      <OtherRuns />
       <div className={styles.middle}>
         <div className={styles.stage}>
           <PanelPane panel={stage} />
           <Invitation />
         </div>
+        <TimeoutSlider />
         <EndCard />
         {panel !== undefined && (
           <aside className={styles.side}>

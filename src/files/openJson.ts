@@ -1,6 +1,6 @@
 /** Runs and lessons that somebody kept in a file. */
 import { chooseFiles } from './chooseFiles.ts';
-import { readJsonFile } from './jsonFile.ts';
+import { isLessonText, readJsonFile } from './jsonFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import { notify } from '../store/notices.ts';
 import { hasNoText } from './decodeText.ts';
@@ -30,7 +30,7 @@ const LESSON_BYTES_MAX = 1_000_000;
 /** @returns false when it is no lesson */
 async function openLessonFile(file: File): Promise<boolean> {
   const text = file.size > LESSON_BYTES_MAX ? '' : await readJsonFile(file);
-  if (!/"(?:steps|says|opensAtS)"\s*:/.test(text)) return false;
+  if (!isLessonText(text)) return false;
   if (hasNoText(text)) {
     notify('lessonBad', 'bad', { why: 'its text is not UTF-8; save it as UTF-8' });
     return true;

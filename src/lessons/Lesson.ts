@@ -74,8 +74,15 @@ export interface Step {
   readonly again?: readonly string[];
   /** With `again`: in another world than before. */
   readonly world?: LessonWorld;
-  /** A panel that shows beside the nodes. */
-  readonly look?: 'console' | 'slots' | 'clients' | 'replication' | 'sentinels' | 'disk';
+  /** A panel that shows beside the nodes; `timeout` is a slider with what the node timeout costs. */
+  readonly look?:
+    | 'console'
+    | 'slots'
+    | 'clients'
+    | 'replication'
+    | 'sentinels'
+    | 'disk'
+    | 'timeout';
 }
 
 export interface Lesson {

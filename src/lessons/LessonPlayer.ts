@@ -40,7 +40,7 @@ export class LessonPlayer {
   private readonly host: LessonHost;
   private readonly world: LessonWorldKeeper;
   /** The place in the run at which each step was told. */
-  private places: LeftLesson['places'][number][] = [];
+  places: LeftLesson['places'][number][] = [];
   /** The future that was found on the way to the next step. */
   private ahead: Ahead | null = null;
   /** Counts what was asked for: what an earlier wish still brings comes too late. */
@@ -160,8 +160,10 @@ export class LessonPlayer {
   /**
    * Is it always so? The same deeds in a run with another seed, up to the same step: the way there is shown, then how it
    * came out. Going on leads back to the lesson's own run.
+   *
+   * @param seed absent = the next one
    */
-  async repeat(): Promise<void> {
+  async repeat(seed?: number): Promise<void> {
     const { state } = this;
     if (state === null || !canRepeat(state)) return;
     const wish = ++this.wish;
@@ -170,7 +172,11 @@ export class LessonPlayer {
     this.set({ ...state, first, phase: 'moving' });
     const scout = new LessonPlayer({ ...this.host, changed: () => {} });
     this.scout = scout;
-    const fromUs = await scout.redo(this.places, state, state.seed + state.others.length + 1);
+    const fromUs = await scout.redo(
+      this.places,
+      state,
+      seed ?? state.seed + state.others.length + 1,
+    );
     const end = scout.state;
     if (wish !== this.wish || end === null) return;
     if (end.at < state.at) return this.set({ ...state, first, phase: 'missed' });
@@ -192,8 +198,8 @@ export class LessonPlayer {
    *
    * @returns the moment at which the bet is open that is decided at the end of it
    */
-  private async redo(
-    places: LessonPlayer['places'],
+  async redo(
+    places: LeftLesson['places'],
     { lesson, at, deeds }: LessonState,
     seed: number,
   ): Promise<number> {

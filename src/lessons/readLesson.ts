@@ -21,7 +21,7 @@ const FIELDS = {
   act: 'says does script world solves',
   text: 'en zh',
 } as const;
-const PANELS = ['console', 'slots', 'clients', 'replication', 'sentinels', 'disk'];
+const PANELS = ['console', 'slots', 'clients', 'replication', 'sentinels', 'disk', 'timeout'];
 const KINDS = ['cluster', 'plain', 'watched'];
 /** Fields of each part of a world; those that only some runs have are added. */
 const SETTINGS = {

@@ -28,3 +28,16 @@ function lastReply({ replies }: RunFacts): string {
 export function figuresIn(text: string): readonly string[] {
   return [...text.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name);
 }
+
+/** From where to where the last figure of a sentence reaches in which runs differ, else how long they took; null = they are alike. */
+export function spreadIn(sentence: string, runs: readonly RunFacts[], say: SayFigure) {
+  for (const name of ['elapsed', ...figuresIn(sentence)].toReversed()) {
+    if (name === REPLY) return null;
+    const { read, unit }: Figure = FIGURES[name as FigureName];
+    const values = runs.flatMap((facts) => read(facts) ?? []);
+    if (values.length === 0) continue;
+    const [least, most] = [say(Math.min(...values), unit), say(Math.max(...values), unit)];
+    if (least !== most) return { least, most, isElapsed: name === 'elapsed' };
+  }
+  return null;
+}

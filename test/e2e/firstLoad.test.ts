@@ -4,10 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
-import { clockOf, kill, openPage, rowOf, waitForClock } from './controls.ts';
+import { clockOf, kill, openPage, pause, rowOf, waitForClock } from './controls.ts';
 
 /** kB of 1000 bytes, gzipped; they may fall. */
 const PAGE_KB_MAX = 200;
+const STYLES_KB_MAX = 10;
 const OPENING_KB_MAX = 25;
 
 function gzippedKb(path: string): number {
@@ -21,6 +22,34 @@ test('the page needs no more script than it was given to begin with', () => {
 
   expect(sizes.length).toBeGreaterThan(0);
   expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(PAGE_KB_MAX);
+});
+
+test('the first picture waits for its own rules only, and looks the same when all have come', async ({
+  page,
+}) => {
+  const [, first = ''] =
+    /href="\.\/(assets\/[^"]+\.css)"/.exec(readFileSync(join(DIST, 'index.html'), 'utf8')) ?? [];
+  expect(gzippedKb(first)).toBeLessThan(STYLES_KB_MAX);
+
+  const whole = page.waitForRequest('**/style-*.css');
+  await page.route('**/style-*.css', () => {});
+  await openPage(page);
+  await pause(page);
+  const address = (await whole).url();
+  const changed = await page.evaluate(
+    async (css) => {
+      const all = [...document.querySelectorAll('body *')];
+      const looks = (): readonly string[] =>
+        all
+          .map((one) => getComputedStyle(one))
+          .map((style) => [...style].map((name) => style.getPropertyValue(name)).join());
+      const before = looks();
+      document.head.append(Object.assign(document.createElement('style'), { textContent: css }));
+      return looks().flatMap((look, at) => (look === before[at] ? [] : [all[at]?.className]));
+    },
+    await (await page.request.get(address)).text(),
+  );
+  expect(changed).toEqual([]);
 });
 
 test('what is shown until the engine is there is small', () => {

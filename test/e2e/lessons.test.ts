@@ -103,6 +103,20 @@ test('a newcomer types at one server until the goal ticks, and is told at the en
   await expectAccessible(page);
 });
 
+test('a slider shows what a wait costs both ways, and leads to the same in many runs', async ({
+  page,
+}) => {
+  await openLesson(page, 'patience/3');
+  const card = page.getByRole('complementary', { name: 'What a wait costs' });
+  await card.getByRole('slider').press('Home');
+  await expect(card).toContainText(/0\.1 s.*replaced in ([2-9]|\d\d) of \1/);
+  await card.getByRole('slider').press('End');
+  await expect(card).toContainText(/15 s.*fail for [12]\d\.\d s.*replaced in 0 of/);
+  await expectAccessible(page);
+  await card.getByRole('button', { name: 'Many runs…' }).click();
+  await expect(page.getByRole('button', { name: 'Back to the run' })).toBeVisible();
+});
+
 test('by keys: the same vote with another seed, and the failover at real speed', async ({
   page,
 }) => {
@@ -113,6 +127,13 @@ test('by keys: the same vote with another seed, and the failover at real speed',
     expect(bar).toContainText(/Again: the other masters. It took [\d.]+ s/, { timeout: 600 }),
   );
   await expect(page).toHaveURL(/#takeover\/6$/);
+  const others = page.getByRole('complementary', { name: 'The same with other seeds' });
+  await expect(others).toContainText('the other masters: 20 of 20', { timeout: 90_000 });
+  await others.getByRole('button', { name: 'Seed 50: the other masters' }).click();
+  await expect(others.getByRole('button', { name: 'Seed 50' })).toHaveAttribute(
+    'aria-current',
+    'true',
+  );
   await page.keyboard.press('PageUp');
   await expect(bar).toContainText(/It was: the other masters. It took [\d.]+ s, in other runs/);
 

@@ -71,6 +71,10 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
   await page.keyboard.press('Escape');
 
   await openSheet(page);
+  await sheet.getByRole('button', { name: 'Many runs…' }).click();
+  await page.getByRole('button', { name: 'Back to the run' }).click();
+
+  await openSheet(page);
   await pasteInto(page.getByPlaceholder('Paste here'), 'https://example.org/slotscope/#slots');
   await expect(page.getByRole('heading', { name: 'Where does a key live?' })).toBeVisible();
   await expect(sheet).toBeHidden();

@@ -70,6 +70,7 @@ export const PATIENCE: Lesson = {
     {
       again: [],
       world: { config: { 'cluster-node-timeout': '15000' } },
+      look: 'timeout',
       says: {
         en: 'Choose a wait: if A dies, writes work again within 4 s; if it freezes, it stays master.',
         zh: '选等待时间：A 死后 4 秒内恢复写入；A 只是卡住，就不换主。',

@@ -9,6 +9,7 @@ import type { Act, Lesson } from '../../lessons/Lesson.ts';
 import type { LessonHost } from '../../lessons/LessonHost.ts';
 import { LessonPlayer } from '../../lessons/LessonPlayer.ts';
 import {
+  canRepeat,
   hasFailed,
   isAsked,
   isAtEnd,
@@ -25,6 +26,7 @@ import { layoutStore } from '../layout.ts';
 import { LESSON_SEED, lessonStore } from './lesson.ts';
 import type { LessonAddress } from './lessonAddress.ts';
 import { markBegun, markDone } from './lessonsDone.ts';
+import { playOtherRuns } from './otherRuns.ts';
 import { askHost } from '../link/link.ts';
 import { notify } from '../notices.ts';
 import { runStore } from '../run.ts';
@@ -221,10 +223,12 @@ export async function goBack(): Promise<void> {
   await goToStep(isAway ? state.at : state.at - 1);
 }
 
-/** Is it always so? */
-export async function repeatStep(): Promise<void> {
+/** Is it always so? One run with another seed is shown, and twenty are played beside it. */
+export async function repeatStep(seed?: number): Promise<void> {
+  const { state = null, places = [] } = visit?.player ?? {};
+  if (state !== null && canRepeat(state)) void playOtherRuns({ state, places: [...places] });
   endShow();
-  await busy((player) => player.repeat());
+  await busy((player) => player.repeat(seed));
 }
 
 /** The failover that has just ended, once more and without slow motion. */
@@ -282,7 +286,8 @@ async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void
 function show(mine: Visit, state: LessonState): void {
   if (state.at < mine.toldFrom) return;
   // A panel beside the nodes shows one of them.
-  const hasPanel = state.lesson.steps[state.at]?.look !== undefined;
+  const { look } = state.lesson.steps[state.at] ?? {};
+  const hasPanel = look !== undefined && look !== 'timeout';
   if (hasPanel && selectionStore.getState().node === null) selectNode(0);
   const isSameStep = lessonStore.getState().state?.at === state.at;
   // A viewer who has just seen it at real speed can still compare how long each phase was.

@@ -3,7 +3,7 @@ import { hasFailed, isAtEnd } from '../../lessons/LessonState.ts';
 import { lookBack } from '../../lessons/secondRound.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { useSaid } from '../useSaid.ts';
-import styles from './EndCard.module.css';
+import styles from './SideCard.module.css';
 
 /** At a lesson's end: what somebody expected beside what came of it, and the sentence to take home. */
 export function EndCard() {

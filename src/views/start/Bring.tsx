@@ -39,6 +39,26 @@ export function Bring({ isFound }: { readonly isFound: boolean }) {
   );
 }
 
+/** Leads to *Many runs*. */
+export function Decide({ isFound }: { readonly isFound: boolean }) {
+  const t = useT();
+  return (
+    <section aria-label={t('start.decide')}>
+      <header className={styles.heading}>
+        <h3>{t('start.decide')}</h3>
+        <Button
+          look={isFound ? 'strong' : 'plain'}
+          className={styles.unfold}
+          onClick={() => openDialog('runs')}
+        >
+          {t('runs.title')}…
+        </Button>
+      </header>
+      <p className={styles.caption}>{t('start.decideHow')}</p>
+    </section>
+  );
+}
+
 /** A text of several lines in the search is no question. */
 export function takeIfLong(event: ClipboardEvent): void {
   const text = event.clipboardData.getData('text/plain').trim();

@@ -9,7 +9,7 @@ import { runStore } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { Sheet } from '../../ui/Sheet.tsx';
-import { Bring, takeIfLong } from './Bring.tsx';
+import { Bring, Decide, takeIfLong } from './Bring.tsx';
 import { Courses, FoundLessons } from './Courses.tsx';
 import { findableLesson, findableRun } from './findable.ts';
 import { Grip } from './Grip.tsx';
@@ -43,7 +43,6 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   useVisit();
   const isSearching = query.trim() !== '';
   const shows = (one: Part, isFound: boolean): boolean => (isSearching ? isFound : part === one);
-  const hasOffers = found.lessons.length + found.runs.length > 0;
   const looks = [styles.sheet, isTall && styles.tall, isInLesson && styles.overLesson];
   return (
     <Sheet
@@ -78,20 +77,7 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
       {isNarrow && !isSearching && <Parts part={part} onChoose={setPart} />}
       <div className={styles.body}>
         <div className={styles.offered}>
-          {isSearching && (
-            <output className={styles.note}>
-              {t(
-                hasOffers || found.isBring || found.yours.length > 0
-                  ? 'start.found'
-                  : 'start.nothing',
-                {
-                  lessons: found.lessons.length,
-                  runs: found.runs.length,
-                  yours: found.yours.length,
-                },
-              )}
-            </output>
-          )}
+          {isSearching && <Counts found={found} />}
           {isSearching && <FoundLessons found={found.lessons} />}
           {!isSearching && (!isNarrow || part === 'offered') && <Courses isNarrow={isNarrow} />}
           {(isSearching || !isNarrow || part === 'offered') && (
@@ -104,6 +90,9 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
           )}
           {(!isNarrow || shows('bring', found.isBring)) && (
             <Bring isFound={isSearching && found.isBring} />
+          )}
+          {(!isNarrow || shows('offered', found.isDecide)) && (
+            <Decide isFound={isSearching && found.isDecide} />
           )}
         </div>
       </div>
@@ -126,6 +115,7 @@ function useFound(query: string, offered: StartSheetProps['offered']) {
   const all = useMemo(
     () => ({
       bring: { title: t('start.bring'), topic: t('start.bringWords'), text: t('start.bringKinds') },
+      decide: { title: t('start.decide'), topic: t('start.decideWords'), text: '' },
       runs: offered().map((run) => ({ run, words: findableRun(run) })),
       lessons: COURSES.flatMap((course) =>
         course.lessons.map((lesson) => ({ lesson, course, words: findableLesson(lesson, course) })),
@@ -137,8 +127,29 @@ function useFound(query: string, offered: StartSheetProps['offered']) {
     lessons: search(query, all.lessons, ({ words }) => words),
     runs: search(query, all.runs, ({ words }) => words).map(({ run }) => run),
     yours: useYours(query),
+    isDecide: search(query, [all.decide], (words) => words).length > 0,
     isBring: search(query, [all.bring], (words) => words).length > 0,
   };
+}
+
+/** Says what the search has found, also beside the lessons and runs. */
+function Counts({ found }: { readonly found: ReturnType<typeof useFound> }) {
+  const t = useT();
+  const counts = {
+    lessons: found.lessons.length,
+    runs: found.runs.length,
+    yours: found.yours.length,
+  };
+  const said = [
+    Object.values(counts).some(Boolean) && t('start.found', counts),
+    found.isBring && t('start.see', { part: t('start.bring') }),
+    found.isDecide && t('start.see', { part: t('start.decide') }),
+  ];
+  return (
+    <output className={styles.note}>
+      {said.filter(Boolean).join(' · ') || t('start.nothing')}
+    </output>
+  );
 }
 
 /** A phone shows one part at a time. */

@@ -6,6 +6,7 @@ export const chinese: Translated<typeof english> = {
   searchFor: '错误、配置项或问题：MOVED、写入丢失、appendfsync',
   examples: 'MOVED、写入丢失、fsync',
   found: '课程：{{lessons}} · 运行：{{runs}} · 你的：{{yours}}',
+  see: '请看“{{part}}”',
   nothing: '没有找到这些词。试试少写几个词，或只写错误的第一个词。',
   runsOn: '你的集群还在下面。',
   back: '返回',
@@ -62,5 +63,8 @@ export const chinese: Translated<typeof english> = {
     'redis.conf、nodes.conf、sentinel.conf、服务器日志、CLUSTER NODES、已保存的运行、课程、链接',
   pasteHere: '粘贴到这里',
   chooseFiles: '选择文件',
+  decide: '选定配置',
+  decideHow: '用大量运行看看要多久、多频繁、丢失多少。',
+  decideWords: '多次运行、比较、选择、最佳超时、统计',
   private: '任何内容都不会离开此页面。',
 };

@@ -3,6 +3,7 @@ export const english = {
   searchFor: 'An error, a setting, a question: MOVED, lost writes, appendfsync',
   examples: 'MOVED, lost writes, fsync',
   found: 'Lessons: {{lessons}} · runs: {{runs}} · yours: {{yours}}',
+  see: 'See “{{part}}”',
   nothing: 'Nothing has these words. Try fewer, or the first word of an error.',
   runsOn: 'Your cluster is still there, below.',
   back: 'Back',
@@ -64,6 +65,9 @@ export const english = {
     'redis.conf, nodes.conf, sentinel.conf, a server’s log, CLUSTER NODES, a saved run, a lesson, a link',
   pasteHere: 'Paste here',
   chooseFiles: 'Choose files',
+  decide: 'Decide a setting',
+  decideHow: 'Hundreds of runs tell how long, how often, and how much is lost.',
+  decideWords: 'many runs, compare, choose, best timeout, statistics',
   private: 'Nothing leaves this page.',
 } as const;
 

@@ -1,0 +1,54 @@
+/** *Always so?* by many runs: the learner's own way through a lesson, gone again with other seeds where nobody watches. */
+import type { RunFacts } from '../protocol/claims/RunFacts.ts';
+import type { WallError } from '../protocol/messages.ts';
+import type { LessonHost } from './LessonHost.ts';
+import { LessonPlayer, type LeftLesson } from './LessonPlayer.ts';
+
+export const OTHER_SEEDS = 20;
+
+export interface OtherRun {
+  readonly seed: number;
+  /** At the step that decides the bet; null = what the lesson waits for on the way there never came. */
+  readonly facts: RunFacts | null;
+}
+
+/**
+ * @param hosts each has one run at a time, and takes the next seed when it is done
+ * @returns null when all were played; else why a host could not go on, which may be that it was closed
+ */
+export async function playOtherSeeds(
+  { state, places }: LeftLesson,
+  hosts: readonly LessonHost['ask'][],
+  onPlayed: (run: OtherRun) => void,
+): Promise<WallError | null> {
+  const seeds = Array.from({ length: OTHER_SEEDS }, (_, at) => seedAfter(state.seed, at));
+  const failures: WallError[] = [];
+  const workOn = async (host: LessonHost['ask']): Promise<void> => {
+    const ask: LessonHost['ask'] = async (name, payload) => {
+      const answer = await host(name, payload);
+      // A deed may be refused in one run and not in another: that is part of how it comes out.
+      if (!answer.ok && name !== 'input.give') failures.push(answer.error);
+      return answer;
+    };
+    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
+      const scout = new LessonPlayer({
+        ask,
+        opened: ignore,
+        play: async () => {},
+        changed: ignore,
+      });
+      await scout.redo(places, state, seed);
+      if (failures.length > 0) return;
+      onPlayed({ seed, facts: scout.state?.at === state.at ? scout.state.facts : null });
+    }
+  };
+  await Promise.all(hosts.map(workOn));
+  return failures[0] ?? null;
+}
+
+/** Seeds have 32 bits. */
+export function seedAfter(seed: number, at: number): number {
+  return (seed + at + 1) % 2 ** 32;
+}
+
+function ignore(): void {}

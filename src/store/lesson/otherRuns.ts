@@ -1,0 +1,54 @@
+/** The runs with other seeds that *Always so?* has begun, for as long as their step stands. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { LeftLesson } from '../../lessons/LessonPlayer.ts';
+import { playOtherSeeds, type OtherRun } from '../../lessons/otherSeeds.ts';
+import type { WallError } from '../../protocol/messages.ts';
+import { WorkerPool } from '../runs/WorkerPool.ts';
+import { lessonStore } from './lesson.ts';
+
+export interface OtherRuns {
+  /** Null = nobody has asked. */
+  readonly runs: readonly OtherRun[] | null;
+  readonly error: WallError | null;
+}
+
+/** Starting a worker takes as long as a few runs. */
+const HOSTS_MAX = 3;
+
+const otherRunsStore = createStore<OtherRuns>()(() => ({ runs: null, error: null }));
+let pools: readonly WorkerPool[] = [];
+
+export function useOtherRuns(): OtherRuns {
+  return useStore(otherRunsStore);
+}
+
+/** Once for a step. */
+export async function playOtherRuns(way: LeftLesson): Promise<void> {
+  if (otherRunsStore.getState().runs !== null) return;
+  // A pool that is asked one thing after the other keeps to one host, and so to one run.
+  const count = Math.min(HOSTS_MAX, new WorkerPool().count);
+  const own = (pools = Array.from({ length: count }, () => new WorkerPool()));
+  otherRunsStore.setState({ runs: [] });
+  const error = await playOtherSeeds(
+    way,
+    own.map((pool) => pool.ask.bind(pool)),
+    (run) => otherRunsStore.setState(({ runs }) => ({ runs: runs && [...runs, run] })),
+  );
+  if (pools !== own) return;
+  closePools();
+  otherRunsStore.setState({ error });
+}
+
+function closePools(): void {
+  for (const pool of pools) pool.close();
+  pools = [];
+}
+
+lessonStore.subscribe(({ state }, { state: former }) => {
+  const isSame =
+    state?.lesson === former?.lesson && state?.at === former?.at && state?.seed === former?.seed;
+  if (isSame) return;
+  closePools();
+  otherRunsStore.setState({ runs: null, error: null });
+});

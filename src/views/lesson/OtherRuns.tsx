@@ -1,0 +1,79 @@
+import { useT } from '../../i18n/useT.ts';
+import type { Option } from '../../lessons/Lesson.ts';
+import { canRepeat, truthOf, type LessonState } from '../../lessons/LessonState.ts';
+import { OTHER_SEEDS, seedAfter, type OtherRun } from '../../lessons/otherSeeds.ts';
+import { spreadIn } from '../../lessons/sayStep.ts';
+import { useLesson } from '../../store/lesson/lesson.ts';
+import { useOtherRuns } from '../../store/lesson/otherRuns.ts';
+import { repeatStep } from '../../store/lesson/playLesson.ts';
+import { sayFigure, useSaid } from '../useSaid.ts';
+import styles from './OtherRuns.module.css';
+
+/** *Always so?* in twenty dots: filled where a run came out like the first one. A click plays that run. */
+export function OtherRuns() {
+  const t = useT();
+  const say = useSaid();
+  const state = useLesson((lesson) => lesson.state);
+  const { runs, error } = useOtherRuns();
+  if (state === null || runs === null) return null;
+  const usual = truthOf(state, state.first ?? state.facts);
+  const truthIn = ({ facts }: OtherRun): Option | undefined =>
+    facts ? truthOf(state, facts) : undefined;
+  const wordsFor = (truth: Option | undefined): string =>
+    truth ? say(truth.says) : t('lesson.otherwise');
+  const counts = [...new Set([usual, ...runs.map(truthIn)])].map((truth) => {
+    const count = runs.filter((run) => truthIn(run) === truth).length;
+    return t('lesson.inSoMany', { truth: wordsFor(truth), count, of: runs.length });
+  });
+  const seeds = Array.from({ length: OTHER_SEEDS }, (_, at) => seedAfter(state.seed, at));
+  return (
+    <aside
+      className={styles.strip}
+      aria-label={t('lesson.otherSeeds')}
+      aria-busy={runs.length < OTHER_SEEDS && error === null}
+    >
+      <div className={styles.dots}>
+        {seeds.map((seed) => {
+          const run = runs.find((one) => one.seed === seed);
+          const name = t('lesson.ofSeed', { seed, truth: run ? wordsFor(truthIn(run)) : '…' });
+          return (
+            <button
+              key={seed}
+              type="button"
+              title={name}
+              aria-label={name}
+              aria-current={seed === state.facts.setup.seed || undefined}
+              data-came={run && (truthIn(run) === usual ? 'alike' : 'otherwise')}
+              onClick={() => canRepeat(state) && void repeatStep(seed)}
+            />
+          );
+        })}
+      </div>
+      <p>
+        {error ? t('notices.problem', { text: error.text }) : counts.join(' · ')}{' '}
+        <Spread state={state} runs={runs} />
+      </p>
+    </aside>
+  );
+}
+
+function Spread({
+  state,
+  runs,
+}: {
+  readonly state: LessonState;
+  readonly runs: readonly OtherRun[];
+}) {
+  const t = useT();
+  const sentence = state.lesson.steps[state.at]?.says.en ?? '';
+  const spread = spreadIn(
+    sentence,
+    runs.flatMap(({ facts }) => facts ?? []),
+    sayFigure,
+  );
+  if (spread === null) return null;
+  const { least, most, isElapsed } = spread;
+  return (
+    <span>{t(isElapsed ? 'lesson.tookBetween' : 'lesson.figureBetween', { least, most })}</span>
+  );
+}

@@ -1,0 +1,43 @@
+import { useEffect, useRef, useState } from 'react';
+import type { WallError } from '../../protocol/messages.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { ManyRuns } from '../../questions/ManyRuns.ts';
+import { costsOf, timeoutQuestion, type TimeoutCosts } from '../../questions/timeoutQuestion.ts';
+import type { Workers } from '../../questions/Workers.ts';
+import { STOPPED, WorkerPool } from '../../store/runs/WorkerPool.ts';
+
+/**
+ * Plays the runs of one timeout in the background. When another one is chosen they stop, and what was played of them is
+ * there when somebody comes back to it.
+ *
+ * @param setup the same for as long as the component lives
+ */
+export function useTimeoutCosts(setup: RunSetup, timeoutMs: number) {
+  const pool = useRef<WorkerPool | null>(null);
+  const known = useRef(new Map<number, ManyRuns>());
+  const [costs, setCosts] = useState<Readonly<Record<number, TimeoutCosts>>>({});
+  const [error, setError] = useState<WallError | null>(null);
+  useEffect(() => {
+    const own = (pool.current = new WorkerPool());
+    return () => own.close();
+  }, []);
+  useEffect(() => {
+    let isWanted = true;
+    const play = async ({ count, measure }: Workers): Promise<WallError | null> => {
+      const read = ManyRuns.of(timeoutQuestion(setup, [timeoutMs]));
+      if (!read.ok) return read.error;
+      const many = known.current.get(timeoutMs) ?? read.value;
+      known.current.set(timeoutMs, many);
+      const whileWanted: Workers['measure'] = async (plan) =>
+        isWanted ? measure(plan) : { ok: false, error: STOPPED };
+      return many.play({ count, measure: whileWanted }, () =>
+        setCosts((all) => ({ ...all, [timeoutMs]: costsOf(many) })),
+      );
+    };
+    if (pool.current) void play(pool.current).then((failure) => isWanted && setError(failure));
+    return () => {
+      isWanted = false;
+    };
+  }, [setup, timeoutMs]);
+  return { costs: costs[timeoutMs] ?? null, error };
+}
