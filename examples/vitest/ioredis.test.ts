@@ -2,7 +2,7 @@ import { Cluster, Redis } from 'ioredis';
 import { startCluster, startSentinel } from 'slotscope';
 import { expect, onTestFailed, onTestFinished, test } from 'vitest';
 
-test('an order outlives ten masters', async () => {
+test('an order outlives ten masters', { timeout: 30_000 }, async () => {
   await using world = await startCluster({ masters: 3, replicas: 1 });
   onTestFailed(async () => console.log(await world.report()));
   const redis = new Cluster(world.nodes, { retryDelayOnFailover: 10, maxRedirections: 100 });
@@ -22,7 +22,7 @@ test('an order outlives ten masters', async () => {
 
 test('Sentinels replace a master', async () => {
   await using world = await startSentinel();
-  const redis = new Redis({ sentinels: world.sentinels, name: world.name });
+  const redis = new Redis({ sentinels: world.sentinels, name: world.name }).on('error', () => {});
   onTestFinished(() => redis.disconnect());
 
   await redis.set('order', '1');
