@@ -68,7 +68,9 @@ export function settleWrites(world: World): boolean {
   if (ledger.isAuditWanted) audit(world, all);
   tellLosses(world);
   ledger.atRisk = countAtRisk(world);
-  return dirty.length > 0 || isOpen || (ledger.isAuditWanted && ledger.keys.size > 0);
+  const hasSettled =
+    ledger.keys.size > 0 || (world.outside !== null && ledger.placed.kept.length > 0);
+  return dirty.length > 0 || isOpen || (ledger.isAuditWanted && hasSettled);
 }
 
 /** @returns true when the key has no unsettled write left */

@@ -166,7 +166,7 @@ export function auditPlaced(world: World, all: readonly Holder[]): void {
   const { placed } = ledger;
   const look: Look = new Map();
   placed.kept = placed.kept.filter((kept) => {
-    const { owner } = copiesIn(world, all, look, kept);
+    const { owner, extents } = copiesIn(world, all, look, kept);
     if (owner === undefined && isNowhere(world, all, kept)) {
       ledger.kept -= kept.writes;
       noteLoss(world, kept.slot, 'emptyRestart', undefined, kept.writes);
@@ -177,6 +177,15 @@ export function auditPlaced(world: World, all: readonly Holder[]): void {
     const extent = extentHeld(world, owner.server, kept.history);
     if (isWithin(extent, kept.lastOffset, kept.lastMs) || wasHandedOver(world, all, kept))
       return true;
+    // An old master that has just come back has the newest reign, and may yet copy from its successor. Runs without
+    // programs outside judge at once all the same: links hold what they counted.
+    if (
+      world.outside !== null &&
+      extents.some((one) => isWithin(one, kept.lastOffset, kept.lastMs))
+    ) {
+      ledger.auditFoundDoubt = true;
+      return true;
+    }
     ledger.kept -= kept.writes;
     const reason = writeLossReason(world, kept, owner, false);
     tellSecondLost(world, kept, reason, extent);
