@@ -62,14 +62,15 @@ function offerOwn({ load, ...card }: OwnRun): OfferedRun {
   return { ...card, kind: 'course', group: '', about: undefined, runs: [], open };
 }
 
-/** Whether nobody needs to keep this run: it is a click away, or a lesson's world in which nothing was done. */
+/** Whether nobody needs to keep this run: it is a click away, or a world of the page's own in which nothing was done. */
 export function isOffered({ scenario, seed }: RunSetup, inputCount: number): boolean {
   if (scenario.startsWith('lesson-')) return inputCount === 0;
   return OFFERED.flatMap(({ scenarios }) => scenarios)
     .flatMap(({ choices }) => choices)
     .some(
       ({ setup, inputs }) =>
-        setup.scenario === scenario && setup.seed === seed && inputs.length === inputCount,
+        setup.scenario === scenario &&
+        (inputCount === 0 || (setup.seed === seed && inputs.length === inputCount)),
     );
 }
 

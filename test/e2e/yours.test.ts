@@ -100,3 +100,23 @@ for (const [trouble, script, said] of [
     await page.keyboard.press('Escape');
     await chooseRun(page, '3 masters without replicas');
   });
+
+test('a run of an answer that is only looked at is not kept; one to which something is done is', async ({
+  page,
+}) => {
+  const question = {
+    question: 1,
+    cases: [{ faults: ['0 kill A'], figures: ['outage'] }],
+    seeds: 1,
+  };
+  await openPage(page, `ask.${Buffer.from(JSON.stringify(question)).toString('base64url')}`);
+  await expect(page.getByRole('button', { name: 'Answered' })).toBeVisible();
+  const dots = page.getByRole('slider', { name: /^Runs of/ });
+  await dots.press('End');
+  await dots.press('Enter');
+  await expect(rowOf(page, 'A')).toContainText('killed');
+  expect(await countKept(page)).toBe(0);
+
+  await kill(page, 'B');
+  await expect.poll(() => countKept(page)).toBe(1);
+});

@@ -8,6 +8,7 @@ import { changeKept, keeper } from '../../store/kept/keptRuns.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
 import { askHost } from '../../store/link/link.ts';
 import { deedsOf, inputsOfBranch, runStore, type RunState } from '../../store/run.ts';
+import { manyRunsStore } from '../../store/runs/manyRuns.ts';
 import { traceStore } from '../../store/trace.ts';
 import { miniatureOf } from './miniatureOf.ts';
 
@@ -24,6 +25,8 @@ let isOffered: IsOffered = () => true;
 /** Deeds and moment of the last state that was kept. */
 let keptDeeds = '';
 let keptUs = -1;
+/** Deeds of the last run that was opened from an answer of *Many runs*: looking at twenty must not push out one's own. */
+let answerDeeds = '';
 let costMs = 0;
 let isWaiting = false;
 
@@ -43,6 +46,9 @@ export function keepOpenRuns(offers: IsOffered): () => void {
     }),
     lessonStore.subscribe((now, former) => {
       if (isLessonOpen(former) && !isLessonOpen(now)) keep();
+    }),
+    manyRunsStore.subscribe(({ openedGeneration }, former) => {
+      if (openedGeneration !== former.openedGeneration) answerDeeds = deedsOf(runStore.getState());
     }),
     () => document.removeEventListener('visibilitychange', keep),
     () => clearTimeout(timer),
@@ -97,7 +103,8 @@ async function keepState(name?: string): Promise<void> {
 function isOwn(): boolean {
   const { phase, isLive, setup, transport } = runStore.getState();
   if (phase !== 'running' || isLive || setup === null) return false;
-  if (isLessonOpen(lessonStore.getState())) return false;
+  if (isLessonOpen(lessonStore.getState()) || deedsOf(runStore.getState()) === answerDeeds)
+    return false;
   return transport.branch > 0 || !isOffered(setup, inputsOfBranch().length);
 }
 

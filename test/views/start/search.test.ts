@@ -1,9 +1,10 @@
 /** What people type into the sheet, against the lessons and runs that the page has. */
 import { expect, test } from 'vitest';
-import { offeredRuns } from '../../../src/app/offeredRuns.ts';
+import { isOffered, offeredRuns } from '../../../src/app/offeredRuns.ts';
 import { english } from '../../../src/app/words.ts';
 import { addWords } from '../../../src/i18n/translate.ts';
 import { COURSES } from '../../../src/lessons/courses.ts';
+import { FIRST_RUN } from '../../../src/scenarios/firstRun.ts';
 import { OFFERED } from '../../../src/scenarios/offered.ts';
 import { findableLesson, findableRun } from '../../../src/views/start/findable.ts';
 import { sayWhen } from '../../../src/views/start/sayWhen.ts';
@@ -60,6 +61,19 @@ test('every scenario has a card, and is found by its title', () => {
   expect(RUNS.filter(({ name, title }) => !runsFor(title).includes(name))).toEqual([]);
   expect(RUNS.find(({ name }) => name === 'minority')?.picture?.miniature.outcome.lost).toBe(110);
   expect(RUNS.find(({ name }) => name === 'three')?.picture).toBeNull();
+});
+
+test.each([
+  ['three', 42, 0, true],
+  ['three', 7, 0, true],
+  ['three', 42, 1, false],
+  ['minority', 42, 2, true],
+  ['minority', 42, 3, false],
+  ['lesson-takeover', 42, 0, true],
+  ['lesson-takeover', 42, 1, false],
+  ['custom', 42, 0, false],
+])('%s with seed %i and %i inputs needs no keeping: %s', (scenario, seed, inputs, expected) => {
+  expect(isOffered({ ...FIRST_RUN.setup, scenario, seed }, inputs)).toBe(expected);
 });
 
 test('a kept run is called by its day as people call it', () => {
