@@ -3,6 +3,7 @@
  * Chromium, as lines of JSON: MB after a collection of garbage, buffers included.
  */
 import { launchChromium } from './chromium.mjs';
+import { askWorker, usedMb } from './heap.mjs';
 import { startStaticServer } from './staticServer.mjs';
 
 const HOURS = [1, 3, 6, 12, 24];
@@ -10,50 +11,6 @@ const HOURS = [1, 3, 6, 12, 24];
 /** Of the run's clock, which reads `h:mm:ss.s` or less. */
 const SECONDS = `document.querySelector('[data-testid="clock"]').textContent.trim().split(':')
   .reduce((sum, part) => sum * 60 + Number.parseFloat(part), 0)`;
-
-/** @typedef {(method: string) => Promise<any>} Ask one command of the DevTools protocol, without parameters */
-
-/** @param {Ask} ask */
-async function usedMb(ask) {
-  await ask('HeapProfiler.collectGarbage');
-  const { usedSize, backingStorageSize } = await ask('Runtime.getHeapUsage');
-  return Math.round((usedSize + backingStorageSize) / 1e5) / 10;
-}
-
-/**
- * Asks the page's worker. Playwright has sessions for pages only: the worker's messages travel inside of the page's.
- *
- * @param {import('@playwright/test').CDPSession} session of the page
- * @returns {Promise<Ask>}
- */
-async function askWorker(session) {
-  /** @type {Map<number, (result: unknown) => void>} */
-  const waiting = new Map();
-  session.on('Target.receivedMessageFromTarget', ({ message }) => {
-    const { id, result } = JSON.parse(message);
-    waiting.get(id)?.(result);
-  });
-  /** @type {Promise<string>} */
-  const attached = new Promise((resolve) =>
-    session.on('Target.attachedToTarget', ({ sessionId, targetInfo }) => {
-      // The other one is the service worker.
-      if (targetInfo.type === 'worker') resolve(sessionId);
-    }),
-  );
-  await session.send('Target.setAutoAttach', {
-    autoAttach: true,
-    waitForDebuggerOnStart: false,
-    flatten: false,
-  });
-  const sessionId = await attached;
-  let id = 0;
-  return (method) =>
-    new Promise((resolve, reject) => {
-      waiting.set(++id, resolve);
-      const message = JSON.stringify({ id, method });
-      session.send('Target.sendMessageToTarget', { sessionId, message }).catch(reject);
-    });
-}
 
 const site = await startStaticServer({ folder: process.argv[2] ?? 'dist' });
 const browser = await launchChromium();

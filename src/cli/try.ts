@@ -12,7 +12,7 @@ import { inquire, playInquiry, runsPlayed } from '../questions/Inquiry.ts';
 import { judge } from '../questions/judge.ts';
 import { SEEDS_MAX, type Question } from '../questions/Question.ts';
 import { readQuestionFile, readQuestionLink } from '../questions/questionFile.ts';
-import { runRows } from '../questions/runRows.ts';
+import { inquiryRows } from '../questions/runRows.ts';
 import { readOptions } from './arguments.ts';
 import { answerJson, answerText } from './try/answerText.ts';
 import { servePlans, Threads } from './try/Threads.ts';
@@ -87,7 +87,7 @@ async function main(words: readonly string[]): Promise<void> {
   if (failure !== null) refuse(failure.text);
   const holds =
     judge(inquiry.many).holding.length >= (options['each'] ? question.choices.length : 1);
-  if (options['csv']) process.stdout.write(csvOf(runRows(inquiry.many)));
+  if (options['csv']) process.stdout.write(csvOf(inquiryRows(inquiry)));
   else console.log(options['json'] ? answerJson(inquiry, holds) : answerText(inquiry));
   process.exitCode = holds ? 0 : 1;
 }

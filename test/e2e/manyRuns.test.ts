@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { bundlePackage } from '../../scripts/bundleNode.mjs';
+import { askWorker, usedMb } from '../../scripts/heap.mjs';
 import {
   clockOf,
   dropFile,
@@ -36,6 +37,12 @@ async function answered(page: Page): Promise<void> {
   await expect(buttonOf(page, /^(Answered|已回答)$/)).toBeVisible({ timeout: 120_000 });
 }
 
+function runsDone(page: Page): Promise<number> {
+  return sheetOf(page)
+    .getByRole('progressbar')
+    .evaluate((bar: HTMLProgressElement) => bar.value);
+}
+
 async function downloaded(page: Page, click: () => Promise<void>): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), click()]);
   return readFileSync(await download.path(), 'utf8');
@@ -65,10 +72,7 @@ test('a usual question is asked, stopped and taken up again; its workers end wit
 
   await buttonOf(page, 'Stop').click();
   await expect.poll(() => page.workers().length).toBe(workers);
-  const done = () =>
-    sheetOf(page)
-      .getByRole('progressbar')
-      .evaluate((bar: HTMLProgressElement) => bar.value);
+  const done = (): Promise<number> => runsDone(page);
   const before = await done();
   await buttonOf(page, 'Go on').click();
 
@@ -187,6 +191,35 @@ test('a site of the open run is lost, and brought back, by one action', async ({
   await expect(rowOf(page, 'B/1')).not.toContainText('no power');
   await choose('Bring site 2 back');
   await expect(rowOf(page, 'C/1')).not.toContainText('no power');
+});
+
+test('ten thousand runs leave their figures in the page, and nothing in their worker', async ({
+  page,
+}) => {
+  test.slow();
+  const cases = Array.from({ length: 12 }, () => ({ faults: [], figures: [] }));
+  const small = {
+    question: 1,
+    given: 'mode replication; replicas 0; clients 1; rate 1; repl-diskless-sync-delay 0',
+    cases,
+    seeds: 5_000,
+  };
+  await openRunning(page);
+  const session = await page.context().newCDPSession(page);
+  const coming = askWorker(session, page.workers().length);
+  await dropFile(page, JSON.stringify(small), 'question.json');
+  const worker = await coming;
+  const usedAfter = async (runs: number) => {
+    await expect.poll(() => runsDone(page), { timeout: 300_000 }).toBeGreaterThan(runs);
+    const workerMb = await usedMb(worker);
+    const pageMb = await usedMb((method) => session.send(method as 'Runtime.getHeapUsage'));
+    return { workerMb, pageMb };
+  };
+
+  const [first, last] = [await usedAfter(1_000), await usedAfter(11_000)];
+
+  expect(last.workerMb - first.workerMb).toBeLessThan(3);
+  expect(last.pageMb - first.pageMb).toBeLessThan(6);
 });
 
 test.describe('on a phone, in Chinese, in the dark', () => {

@@ -7,7 +7,7 @@ import { inquire, isAnswered, playInquiry } from '../../src/questions/Inquiry.ts
 import { judge } from '../../src/questions/judge.ts';
 import { recordedBeside } from '../../src/questions/recordedBeside.ts';
 import { RECORDED_OUTAGES } from '../../src/questions/recordedOutages.table.ts';
-import { runRows } from '../../src/questions/runRows.ts';
+import { inquiryRows, runRows } from '../../src/questions/runRows.ts';
 import { usualQuestion } from '../../src/questions/usualQuestions.ts';
 import type { Workers } from '../../src/questions/Workers.ts';
 import { english } from '../../src/views/runs/english.ts';
@@ -50,22 +50,18 @@ test('the time-out between two sites is decided, and each other value has its re
       /^cluster-node-timeout 15000: .* more than 10 s in 4 of 4 runs when a master is killed \(median \d\d\.\d s\)\.$/,
     ),
   ]);
-}, 60_000);
+});
 
 test.each([
   ['replicas', [1]],
   ['safety', [3]],
   ['sentinels', [2]],
   ['fsync', [1]],
-] as const)(
-  'the usual question of %s has its answer',
-  async (topic, holding) => {
-    const { many } = await answered({ ...usualQuestion(topic, USUAL_CLUSTER, []), seeds: 1 });
+] as const)('the usual question of %s has its answer', async (topic, holding) => {
+  const { many } = await answered({ ...usualQuestion(topic, USUAL_CLUSTER, []), seeds: 1 });
 
-    expect(judge(many).holding).toEqual(holding);
-  },
-  60_000,
-);
+  expect(judge(many).holding).toEqual(holding);
+});
 
 test('runs that were stopped go on where they were, and give the same figures', async () => {
   const own = { seeds: 3, choices: ['', 'hz 20'] };
@@ -119,12 +115,13 @@ test('the worst is found, cut down to what it needs, and tried with cures', asyn
   expect(new Set(findings?.flatMap(({ row }) => row.map(({ who }) => who)))).toEqual(
     new Set(['A']),
   );
+  expect(inquiryRows(inquiry)[1]?.slice(0, 3)).toEqual([findings?.[0]?.faults.join('; '), '', 9]);
   expect(cures[0]).toMatchObject({ settings: 'appendonly yes' });
   expect(cures[0]?.lost.median).toBeLessThan((findings?.[0]?.lost.median ?? 0) / 4);
   expect(sayAnswer(words(), inquiry)).toEqual([
     expect.stringMatching(/^The worst found: .* A.* Writes lost: \d+, in the median of 9 runs\.$/),
   ]);
-}, 120_000);
+});
 
 test.each(Object.values(RECORDED_OUTAGES))(
   'the real runs of $file are those that were recorded',

@@ -2,6 +2,7 @@
 import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Standing } from '../../engine/index.ts';
 import type { EngineWorld, Look } from '../Engine.ts';
@@ -32,6 +33,8 @@ const BUSY_PER_SECOND = 10;
 export class RunWatch {
   private readonly observers: Look;
   private readonly world: EngineWorld;
+  /** Reads on where it stopped. */
+  private readonly past: TracePast;
   private readonly first: RunSummary;
   private readonly standing: Standing;
   private readonly noticeUs: number;
@@ -44,6 +47,7 @@ export class RunWatch {
   private silentSecondsMax = 0;
   private looksAtRest = 0;
 
+  /** @param trace the list that the world writes to */
   constructor(
     look: Look,
     { faultUs, noticeUs }: RunPlan,
@@ -53,7 +57,8 @@ export class RunWatch {
   ) {
     this.observers = look;
     this.world = world;
-    this.first = look.summarize(world, trace);
+    this.past = pastOf(trace);
+    this.first = look.summarize(world, this.past);
     this.standing = look.standingOf(world);
     this.noticeUs = noticeUs;
     this.lastInputUs = script.at(-1)?.atUs ?? faultUs;
@@ -64,7 +69,7 @@ export class RunWatch {
   }
 
   /** @returns null while the run has to go on */
-  look(trace: readonly TraceEvent[]): Course | null {
+  look(): Course | null {
     const { observers, world } = this;
     const { ok, errors, latencyP99Us } = observers.clientSecond(world);
     const isSilent = ok === 0 && this.first.clients.okPerSecond >= BUSY_PER_SECOND;
@@ -78,7 +83,7 @@ export class RunWatch {
       this.looksAtRest = 0;
       return null;
     }
-    const last = observers.summarize(world, trace);
+    const last = observers.summarize(world, this.past);
     const standing = observers.standingOf(world);
     const isAtWork = last.operators.some(({ state }) => state === 'running');
     const isCalm = isServed && !isAtWork && this.isSettled(last, standing);

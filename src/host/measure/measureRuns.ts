@@ -88,7 +88,7 @@ function playScript(
       if (!outcome.ok) refusal ||= outcome.error.text;
     }
     engine.runEvents(world, untilUs, Infinity);
-    const course = watch.look(sink.events);
+    const course = watch.look();
     if (course !== null) return { ...figuresOf(plan, course, sink.events), refusal };
   }
 }

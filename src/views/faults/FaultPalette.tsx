@@ -41,6 +41,8 @@ export function FaultPalette() {
 function NodePalette() {
   const t = useT();
   const isDrawingWall = useLayout((layout) => layout.isDrawingWall);
+  // Their menu takes the room of a word.
+  const hasSites = useRun((run) => run.setup?.network.sites !== undefined);
   return (
     <div className={styles.palette} role="toolbar" aria-label={t('faults.toolbar')}>
       {BUTTONS.filter((keys) => keys !== HEAL).map((keys) => (
@@ -57,11 +59,16 @@ function NodePalette() {
         <span className={styles.word}>{t('faults.wall')}</span>
         <Kbd keys="D" />
       </Button>
-      <Button look="quiet" className={styles.fault} onClick={() => openDialog('partition')}>
+      <Button
+        look="quiet"
+        className={styles.fault}
+        title={hasSites ? t('faults.partition') : undefined}
+        onClick={() => openDialog('partition')}
+      >
         <SquareSplitHorizontal size={SIZE} aria-hidden />
-        <span className={styles.word}>{t('faults.partition')}</span>
+        <span className={hasSites ? styles.hidden : styles.word}>{t('faults.partition')}</span>
       </Button>
-      <SiteMenu />
+      {hasSites && <SiteMenu />}
       <Fault keys={HEAL} />
       <TargetName />
     </div>

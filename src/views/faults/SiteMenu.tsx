@@ -8,15 +8,13 @@ import { useRun } from '../../store/run.ts';
 import { planFault, runFault } from '../../store/runFault.ts';
 import { SITE_ACTIONS, sitesOfRun } from '../../store/sites.ts';
 import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
-import styles from './SiteMenu.module.css';
+import styles from '../SaveChart.module.css';
 
 const NOTE_CHARS = 24;
 
 /** In a run that has sites: each can lose its power, get it back, or be cut off, as one action. */
 export function SiteMenu() {
   const t = useT();
-  const hasSites = useRun((run) => run.setup?.network.sites !== undefined);
-  if (!hasSites) return null;
   return (
     <DropMenu
       className={styles.trigger}

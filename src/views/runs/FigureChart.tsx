@@ -7,6 +7,7 @@ import { useT } from '../../i18n/useT.ts';
 import { FIGURES, spreadOf, type FigureName } from '../../questions/figures.ts';
 import type { ManyRuns, PlayedRun, WholeRun } from '../../questions/ManyRuns.ts';
 import { recordedBeside } from '../../questions/recordedBeside.ts';
+import { runRows } from '../../questions/runRows.ts';
 import { deployedBy } from '../../questions/usualQuestions.ts';
 import { opensAtUs, openWholeRun } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -58,7 +59,13 @@ export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
     <figure ref={chart} className={styles.chart} aria-label={title}>
       <figcaption>
         <h3>{title}</h3>
-        <SaveChart name={figure} title={title} chart={chart} caption={caption} />
+        <SaveChart
+          name={figure}
+          title={title}
+          chart={chart}
+          rows={() => runRows(many, inCase)}
+          caption={caption}
+        />
       </figcaption>
       <div className={styles.rows}>
         {rows.map(({ runs, values, real }, choice) => (

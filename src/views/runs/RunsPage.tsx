@@ -5,7 +5,7 @@ import { linkOfQuestion, saveQuestionFile } from '../../files/sharedQuestions.ts
 import { useT } from '../../i18n/useT.ts';
 import { runsPlayed } from '../../questions/Inquiry.ts';
 import type { Question } from '../../questions/Question.ts';
-import { runRows } from '../../questions/runRows.ts';
+import { inquiryRows } from '../../questions/runRows.ts';
 import { order } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
@@ -49,7 +49,7 @@ function OpenPage({ question }: { readonly question: Question }) {
           name="many-runs"
           title={t('runs.answer')}
           chart={answer}
-          rows={() => runRows(inquiry.many)}
+          rows={() => inquiryRows(inquiry)}
           caption={captionOf(t, inquiry.many.question)}
         />
       )}

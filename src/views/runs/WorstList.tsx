@@ -3,6 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import type { Spread } from '../../questions/figures.ts';
 import { undoneAfterS } from '../../questions/mishaps.ts';
 import type { Question } from '../../questions/Question.ts';
+import { worstRows } from '../../questions/runRows.ts';
 import { SEARCH_SEEDS, type Finding, type WorstSearch } from '../../questions/WorstSearch.ts';
 import { editQuestion, openWholeRun, playQuestion } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -40,6 +41,7 @@ export function WorstList({ search, question }: WorstListProps) {
           name="worst"
           title={title}
           chart={chart}
+          rows={() => worstRows(search)}
           caption={captionOf(t, { ...question, seeds: SEARCH_SEEDS })}
         />
       </figcaption>

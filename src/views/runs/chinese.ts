@@ -34,7 +34,7 @@ export const chinese: Translated<typeof english> = {
   about_worst: '尝试单个故障以及连续两个、三个故障；最严重的再试。',
   intro: '一次运行只是一个种子。请选一个问题：它会用许多种子来考察当前运行的部署。',
 
-  deployed_cluster: '集群：主节点 {{masters}}，副本 {{replicas}}',
+  deployed_cluster: '集群：主节点 {{masters}}，副本共 {{replicas}}',
   deployed_sentinel: '哨兵 {{sentinels}}，主节点 {{masters}}，副本 {{replicas}}',
   deployed_replication: '主从复制：主节点 {{masters}}，副本 {{replicas}}',
   deployedSites: '{{deployment}}，机房 {{sites}}',
@@ -123,6 +123,8 @@ export const chinese: Translated<typeof english> = {
   holdsNone: '没有哪个选项满足全部要求。',
   holdsNot: '要求没有得到满足。',
   broken: '{{choice}}：{{case}}时，{{runs}} 次运行中有 {{over}} 次{{what}}{{median}}。',
+  brokenAlone: '{{case}}时，{{runs}} 次运行中有 {{over}} 次{{what}}{{median}}。',
+  brokenNever: '（多数根本没有恢复）',
   brokenMedian: '（中位数 {{median}}）',
   broken_outage: '写入没有主节点可用超过 {{bound}} 秒',
   broken_replaced: '健康的主节点被换掉',
@@ -130,7 +132,7 @@ export const chinese: Translated<typeof english> = {
   broken_lostAny: '丢失了已确认的写入',
   brokenOther: '“{{figure}}”高于 {{bound}}',
   told: '{{case}}时，{{figure}}：{{runs}} 次运行的中位数是 {{medians}}。',
-  toldChoice: '{{choice}} 为 {{median}}',
+  toldChoice: '{{median}}（{{choice}}）',
   toldRuns: '{{case}}时，{{figure}}：{{runs}} 次运行中出现的次数是 {{medians}}。',
   never: '未恢复',
   refused: '{{case}}时，有一个操作没有生效：{{why}}。',
@@ -156,7 +158,7 @@ export const chinese: Translated<typeof english> = {
   allFigures: '全部指标：中位数，以及 100 次中第 5 至 95',
 
   worstTitle: '丢失写入最多：试过 {{tried}} 种故障及故障序列',
-  worstSearching: '正在搜索最坏情况；已运行 {{done}} 次。',
+  worstSearching: '最坏情况的搜索尚未结束；已运行 {{done}} 次。',
   worstIs: '找到的最坏情况：{{row}}。{{seeds}} 次运行中，丢失写入的中位数是 {{lost}}。',
   worstNone: '试过的 {{tried}} 种故障及故障序列都没有丢失写入。',
   worstNote:

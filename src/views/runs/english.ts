@@ -32,7 +32,7 @@ export const english = {
   intro:
     'One run is one seed. Choose a question: it is put to the open run’s deployment, with many seeds.',
 
-  deployed_cluster: 'Cluster: masters {{masters}}, replicas {{replicas}}',
+  deployed_cluster: 'Cluster: masters {{masters}}, replicas {{replicas}} in all',
   deployed_sentinel: 'Sentinels {{sentinels}}, masters {{masters}}, replicas {{replicas}}',
   deployed_replication: 'Replication: masters {{masters}}, replicas {{replicas}}',
   deployedSites: '{{deployment}}, sites {{sites}}',
@@ -122,6 +122,8 @@ export const english = {
   holdsNone: 'No choice meets every demand.',
   holdsNot: 'A demand is not met.',
   broken: '{{choice}}: {{what}} in {{over}} of {{runs}} runs when {{case}}{{median}}.',
+  brokenAlone: 'When {{case}}, {{what}} in {{over}} of {{runs}} runs{{median}}.',
+  brokenNever: ' (mostly they were not back at all)',
   brokenMedian: ' (median {{median}})',
   broken_outage: 'writes are without a master for more than {{bound}} s',
   broken_replaced: 'a healthy master is replaced',
@@ -156,7 +158,7 @@ export const english = {
   allFigures: 'All figures: median, and 5 to 95 in 100',
 
   worstTitle: 'Most writes lost: {{tried}} faults and rows of faults tried',
-  worstSearching: 'Searching for the worst; runs so far: {{done}}.',
+  worstSearching: 'The search for the worst is not over; runs so far: {{done}}.',
   worstIs: 'The worst found: {{row}}. Writes lost: {{lost}}, in the median of {{seeds}} runs.',
   worstNone: 'None of the {{tried}} faults and rows of faults that were tried lost a write.',
   worstNote:

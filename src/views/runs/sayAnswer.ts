@@ -43,20 +43,24 @@ function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
   const against = judged.flatMap((all, choice) => {
     const broken = all.find(({ holds }) => !holds);
     if (broken === undefined) return [];
-    const { figure, spread, within, atMost } = broken;
-    const isTelling = FIGURES[figure].unit !== 'runs' && spread.median > atMost;
-    return t('runs.broken', {
+    const { spread, within } = broken;
+    return t(isAlone ? 'runs.brokenAlone' : 'runs.broken', {
       choice: names[choice],
       what: sayBroken(t, broken),
       over: spread.runs - within,
       runs: spread.runs,
       case: sayCase(t, question.cases[broken.case], deployedBy(question)),
-      median: isTelling
-        ? t('runs.brokenMedian', { median: sayWithUnit(t, figure, spread.median) })
-        : '',
+      median: sayMedian(t, broken),
     });
   });
   return [head, ...against];
+}
+
+/** Only where the median itself is beyond the bound. */
+function sayMedian(t: T, { figure, spread: { median }, atMost }: Judged): string {
+  if (FIGURES[figure].unit === 'runs' || median <= atMost) return '';
+  if (median === Infinity) return t('runs.brokenNever');
+  return t('runs.brokenMedian', { median: sayWithUnit(t, figure, median) });
 }
 
 function sayBroken(t: T, { figure, atMost: bound }: Judged): string {

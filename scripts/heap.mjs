@@ -1,0 +1,47 @@
+/** What a page of Chromium and its workers keep in memory: MB after a collection of garbage, buffers included. */
+
+/** @typedef {(method: string) => Promise<any>} Ask one command of the DevTools protocol, without parameters */
+
+/** @param {Ask} ask */
+export async function usedMb(ask) {
+  await ask('HeapProfiler.collectGarbage');
+  const { usedSize, backingStorageSize } = await ask('Runtime.getHeapUsage');
+  return Math.round((usedSize + backingStorageSize) / 1e5) / 10;
+}
+
+/**
+ * Asks the page's worker. Playwright has sessions for pages only: the worker's messages travel inside of the page's.
+ *
+ * @param {import('@playwright/test').CDPSession} session of the page
+ * @param {number} earlier workers that were started before the one that is meant
+ * @returns {Promise<Ask>}
+ */
+export async function askWorker(session, earlier = 0) {
+  /** @type {Map<number, (result: unknown) => void>} */
+  const waiting = new Map();
+  session.on('Target.receivedMessageFromTarget', ({ message }) => {
+    const { id, result } = JSON.parse(message);
+    waiting.get(id)?.(result);
+  });
+  let seen = 0;
+  /** @type {Promise<string>} */
+  const attached = new Promise((resolve) =>
+    session.on('Target.attachedToTarget', ({ sessionId, targetInfo }) => {
+      // The other one is the service worker.
+      if (targetInfo.type === 'worker' && seen++ === earlier) resolve(sessionId);
+    }),
+  );
+  await session.send('Target.setAutoAttach', {
+    autoAttach: true,
+    waitForDebuggerOnStart: false,
+    flatten: false,
+  });
+  const sessionId = await attached;
+  let id = 0;
+  return (method) =>
+    new Promise((resolve, reject) => {
+      waiting.set(++id, resolve);
+      const message = JSON.stringify({ id, method });
+      session.send('Target.sendMessageToTarget', { sessionId, message }).catch(reject);
+    });
+}
