@@ -34,7 +34,7 @@ export function xOfValue(value: number, { widthPx, top, hasBeyond }: DotsFrame):
   return MARGIN_PX + (value / top) * (widthPx - 2 * MARGIN_PX - (hasBeyond ? BEYOND_PX : 0));
 }
 
-export function dotRadiusPx(count: number): number {
+function dotRadiusPx(count: number): number {
   return count <= FEW ? 2.6 : 1.8;
 }
 
