@@ -34,7 +34,7 @@ const REDRAW_MS = 300;
 /** A run opens so long before its fault. */
 const LEAD_US = 1_500_000;
 
-const manyRunsStore = createStore<ManyRunsState>()(() => ({
+export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   question: null,
   topic: null,
   isUntouched: false,
