@@ -5,6 +5,7 @@ import { CONSTANTS, constantFunctions } from './scripts/constantFunctions.mjs';
 import { firstStyles } from './scripts/firstStyles.mjs';
 import { foldConstants } from './scripts/foldConstants.mjs';
 import { lessonPages } from './scripts/lessonPages.mjs';
+import { luaOnDemand } from './scripts/luaOnDemand.mjs';
 import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
 import { openingFile } from './scripts/openingFile.mjs';
 import { loadCourse } from './scripts/ownCourse.mjs';
@@ -31,7 +32,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [foldConstants(), constantFunctions()],
+    plugins: () => [luaOnDemand(), foldConstants(), constantFunctions()],
     rolldownOptions: { ...CONSTANTS, checks: { pluginTimings: false } },
   },
   build: {

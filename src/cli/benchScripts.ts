@@ -1,8 +1,7 @@
 /**
- * Scripts in the engine and on a real redis-server, in one run: the time of one call, as the real one's own statistics
- * tell it, and the virtual time that the simulated one is charged for it.
+ * Scripts in the engine and on a real redis-server, in one run: the CPU time of one call, and the virtual time that the
+ * simulated server is charged for it. The real one also reads and answers, a hundred calls at a time.
  */
-import { createHash } from 'node:crypto';
 import { measureScript } from '../lab/benchmarks/scriptBenchmark.ts';
 import type { Clock } from '../lab/benchmarks/measureSlices.ts';
 import { answers, freePort, run, startRedis, withPrograms } from './benchReal.ts';
@@ -34,16 +33,21 @@ export function measureScripts(nowMs: Clock): Promise<Record<string, unknown>[]>
     await answers(port);
     const rows: Record<string, unknown>[] = [];
     for (const [work, times, script] of SCRIPTS) {
-      const words = ['1', createHash('sha1').update(work).digest('hex'), 'value'];
-      await ask('CONFIG', 'RESETSTAT');
-      const how = ['-p', String(port), '-n', String(times), '-P', '10', '-q'];
+      const words = ['1', work, 'value'];
+      const beforeUs = cpuUsIn(await ask('INFO', 'cpu'));
+      const how = ['-p', String(port), '-n', String(times), '-c', '1', '-P', '100', '-q'];
       await run('redis-benchmark', [...how, 'EVAL', script, ...words]);
-      const realUs = Number(
-        /cmdstat_eval:.*?usec_per_call=([\d.]+)/.exec(await ask('INFO', 'commandstats'))?.[1],
-      );
+      const realUs = (cpuUsIn(await ask('INFO', 'cpu')) - beforeUs) / times;
       const ours = measureScript(nowMs, ['EVAL', script, ...words], times);
       rows.push({ work, realUs, ...ours, ratio: realUs / ours.simulatedUs });
     }
     return rows;
   });
+}
+
+function cpuUsIn(info: string): number {
+  const seconds = [...info.matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)].map(([, text]) =>
+    Number(text),
+  );
+  return seconds.reduce((sum, each) => sum + each, 0) * 1e6;
 }

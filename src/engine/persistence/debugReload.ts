@@ -4,6 +4,7 @@
  * Differs from Redis: with NOFLUSH alone a key that is there already is replaced, where Redis ends.
  * Source: redis 7.0.15, debug.c, debugCommand.
  */
+import { restoreLibraries } from '../scripting/libraries.ts';
 import type { DebugCommand } from '../server/DebugCommand.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { error, OK, type Reply } from '../server/Reply.ts';
@@ -30,6 +31,8 @@ function reload({ world, server, argv }: Call): Reply {
   logHeader(world, server, image);
   server.cpuUs += loadWorkUs(server, image);
   const { dataset } = image.shared;
+  const isStrict = isMerging && !options.includes('merge');
+  if (isStrict && restoreLibraries(server, dataset.libraries, 'append') !== null) return NOT_LOADED;
   if (isMerging) mergeDataset(server, dataset);
   else loadDataset(server, dataset);
   const expired = server.isReplica ? [] : dropExpired(world, server);

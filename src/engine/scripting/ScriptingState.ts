@@ -1,4 +1,5 @@
 /** What a server keeps of scripts and functions. */
+import type { ScriptRecord } from '../../protocol/ScriptView.ts';
 import type { Command } from '../server/Command.ts';
 import type { Effects } from '../server/propagation.ts';
 import type { Reply } from '../server/Reply.ts';
@@ -39,30 +40,6 @@ export interface Library {
   readonly name: string;
   readonly code: string;
   readonly functions: readonly LibraryFunction[];
-}
-
-/** A command of a script, for people who look at it. */
-export interface ScriptStep {
-  readonly argv: readonly string[];
-  readonly outcome: 'read' | 'wrote' | 'failed';
-}
-
-/** A run of a script, for people who look at it and for the ledger. */
-export interface ScriptRecord {
-  /** A script's SHA1, or a function's name. */
-  readonly name: string;
-  readonly isEval: boolean;
-  readonly startUs: number;
-  /** Null while it runs. */
-  durationUs: number | null;
-  /** The first of its commands, shortened. */
-  readonly steps: ScriptStep[];
-  commands: number;
-  /** Commands that changed data, and the first key among them. */
-  writes: number;
-  firstKey: string | null;
-  /** The error that it answered. */
-  error: string | null;
 }
 
 /** How far EXEC had come when one of its scripts had to go on in a later event. */
@@ -124,7 +101,8 @@ export interface ScriptingState {
   running: ScriptRun | null;
   /** The run that has just ended, until the ledger has taken it. */
   unwatched: ScriptRecord | null;
-  /** The latest runs, oldest first. */
+  /** Runs so far, and the latest of them, oldest first. */
+  runs: number;
   readonly recent: ScriptRecord[];
 }
 
@@ -150,6 +128,7 @@ export function createScripting(): ScriptingState {
     allowsEveryCommand: false,
     running: null,
     unwatched: null,
+    runs: 0,
     recent: [],
   };
 }

@@ -34,7 +34,7 @@ test.each([
     "return select(2, loadstring(string.rep('(', 999), '=x'))",
     bulk('x:1: chunk has too many syntax levels'),
   ],
-  ["return loadstring('return 0' .. string.rep('+1', 50000))()", ':50000\r\n'],
+  ["return loadstring('return 0' .. string.rep('+#KEYS+1', 20000))()", ':20000\r\n'],
   ['local t = {} t[1] = t return t', `${'*1\r\n'.repeat(7995)}-ERR reached lua stack limit\r\n`],
 ])('[LU2] %s', (script, answer) => {
   const bench = new LiveBench();
@@ -59,7 +59,9 @@ test.each([
 
   expect(caller.send('EVAL', script, '0').answer(60_000)).toBe('');
 
-  expect(caller.program.ended).not.toBeNull();
+  expect(bench.world.takeCrashes()).toMatchObject([
+    { process: 0, error: expect.stringContaining('a script ') },
+  ]);
   expect(new ScriptCaller(bench, 1).run("return redis.call('dbsize')")).toBe(':0\r\n');
 });
 

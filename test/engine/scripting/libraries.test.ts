@@ -66,3 +66,14 @@ test('[LU16] a library that cannot be loaded, or restored, changes nothing', () 
   expect(caller.ask('FUNCTION', 'RESTORE', dump, 'FLUSH')).toBe('+OK\r\n');
   expect(caller.ask('FUNCTION', 'DUMP')).toBe(bulk(dump));
 });
+
+test('[LU15] DEBUG RELOAD loads libraries anew; beside those that are there only with MERGE', () => {
+  const caller = new ScriptCaller(new LiveBench({ config: { 'enable-debug-command': 'yes' } }));
+  caller.ask('FUNCTION', 'LOAD', counter('f'));
+  caller.ask('FCALL', 'f', '0');
+
+  expect(caller.ask('DEBUG', 'RELOAD', 'NOFLUSH')).toMatch(/^-ERR Error trying to load the RDB/);
+  expect(caller.ask('FCALL', 'f', '0')).toBe(':2\r\n');
+  expect(caller.ask('DEBUG', 'RELOAD', 'NOFLUSH', 'MERGE')).toBe('+OK\r\n');
+  expect(caller.ask('FCALL', 'f', '0')).toBe(':1\r\n');
+});

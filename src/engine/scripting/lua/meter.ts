@@ -27,7 +27,7 @@ export const meter = {
   isNanPositive: false,
 };
 
-/** Ends the process that runs the script; no `pcall` catches it. */
+/** No `pcall` catches it: it ends the process that runs the script, as any failure of the engine does. */
 export class FatalError extends Error {}
 
 export function spend(steps: number): void {

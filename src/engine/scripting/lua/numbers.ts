@@ -4,15 +4,21 @@ import { readPrefix } from '../../keyspace/parseDouble.ts';
 import { meter, spend } from './meter.ts';
 import type { Value } from './values.ts';
 
-/** Steps that printing or reading a number takes. */
-const CONVERSION_STEPS = 30;
+/** Steps that printing a number takes, and reading one. */
+const PRINT_STEPS = 100;
+const READ_STEPS = 20;
 /** Decimals that JavaScript prints at most; they tell an exact half from a number next to it. */
 const DECIMALS_MAX = 100;
 
+/** JavaScript writes these as C does, if they have no more than 14 digits. */
+const SHORT_FRACTION = /^-?(?!0\.0000)\d+\.\d+$/;
+
 /** `%.14g`, as Lua prints every number. */
 export function numberText(value: number): string {
-  spend(CONVERSION_STEPS);
+  spend(PRINT_STEPS);
   if (Number.isInteger(value) && Math.abs(value) < 1e14 && value !== 0) return String(value);
+  const shortest = String(value);
+  if (SHORT_FRACTION.test(shortest) && shortest.length <= 15) return shortest;
   return (isNegative(value) ? '-' : '') + printGeneral(Math.abs(value), 14);
 }
 
@@ -67,7 +73,7 @@ export function readNumber(text: string): { readonly value: number; readonly len
 
 /** Source: Lua 5.1.5, lobject.c, luaO_str2d. */
 export function parseNumber(text: string): number | undefined {
-  spend(CONVERSION_STEPS + text.length);
+  spend(READ_STEPS + text.length);
   if (WHOLE.test(text)) return Number(text);
   const word = FIRST_WORD.exec(cString(text))?.[1];
   if (word === undefined) return undefined;

@@ -77,6 +77,16 @@ export const ARITHMETIC = {
 
 export type ArithmeticEvent = keyof typeof ARITHMETIC;
 
+/** By operator. */
+export const EVENTS: Readonly<Record<string, ArithmeticEvent>> = {
+  '+': '__add',
+  '-': '__sub',
+  '*': '__mul',
+  '/': '__div',
+  '%': '__mod',
+  '^': '__pow',
+};
+
 /** The names of both operands. */
 export type Names = readonly [string, string];
 

@@ -8,10 +8,13 @@ import { cString } from '../../../base/cString.ts';
 import { fail, ok, type Result } from '../../../base/Result.ts';
 import { digestHex, sha1 } from '../../../base/sha1.ts';
 import { feedMonitors } from '../../commands/monitoring/monitor.ts';
+import { isClusterMode } from '../../database/keyspaceSlice.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { charge } from '../../server/charge.ts';
 import { createClient } from '../../server/Client.ts';
+import { keyPositions } from '../../server/commandKeys.ts';
 import type { Call } from '../../server/CommandSpec.ts';
+import { commandOf } from '../../server/dispatch.ts';
 import { error, type ErrorReply, type NoReply, type Reply } from '../../server/Reply.ts';
 import type { ScriptClient } from '../../server/scriptClient.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
@@ -121,18 +124,31 @@ export function runCommand(call: Call, name: string): Reply | NoReply {
   return beginTurns(call, run);
 }
 
+/** Copying this is much quicker than making a client. */
+const NOBODY = createClient(0, -1, 0);
+const BLANK: ScriptClient = { ...NOBODY, caller: NOBODY, keys: [] };
+
 /** Like a client in a transaction, it is not made to wait. */
-function createScriptClient({ client: caller, argv }: Call, nowUs: number): ScriptClient {
+function createScriptClient({ client: caller, argv }: Call): ScriptClient {
+  const { id, db, user } = caller;
   const keys = argv.slice(3, 3 + Number(argv[2]));
-  const client = Object.assign(createClient(caller.id, -1, nowUs), { caller, keys });
-  client.db = caller.db;
-  client.user = caller.user;
+  const client: ScriptClient = { ...BLANK, id, db, user, watched: [], caller, keys };
   openTransaction(client);
   return client;
 }
 
+/** The slot of the keys by which the script was sent here: its own, or its transaction's; -1 = there are none. */
+function slotOf({ server, client, command }: Call): number {
+  for (const { argv } of client.multi?.commands ?? [command]) {
+    const spec = commandOf(server, argv);
+    const key = 'error' in spec ? undefined : argv[keyPositions(spec, argv)[0] ?? -1];
+    if (key !== undefined) return keySlot(key);
+  }
+  return -1;
+}
+
 function createRun(call: Call, commandName: string, found: Script | LibraryFunction): ScriptRun {
-  const { server, command, argv } = call;
+  const { server, command } = call;
   const { flags } = found;
   const isEval = 'sha' in found;
   const startUs = serverNowUs(server);
@@ -149,13 +165,13 @@ function createRun(call: Call, commandName: string, found: Script | LibraryFunct
       firstKey: null,
       error: null,
     },
-    client: createScriptClient(call, startUs),
+    client: createScriptClient(call),
     command,
     commandName,
     isReadOnly: commandName.endsWith('_ro') || flags?.includes('no-writes') === true,
     mayCrossSlots,
     isShortOfMemory: isShortOfMemory(call) && flags?.includes('allow-oom') !== true,
-    slot: mayCrossSlots || argv[2] === '0' ? -1 : keySlot(argv[3] as string),
+    slot: mayCrossSlots || !isClusterMode(server) ? -1 : slotOf(call),
     snapshotMs: server.commandMs,
     targets: Target.all,
     hasWritten: false,

@@ -1,5 +1,6 @@
 /** One command of a script. Source: redis 7.0.15, script.c, scriptCall. */
 import { ownCopy } from '../../../base/ownCopy.ts';
+import type { ScriptRecord, ScriptStep } from '../../../protocol/ScriptView.ts';
 import { asCommand } from '../../server/Command.ts';
 import { keyPositions } from '../../server/commandKeys.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
@@ -10,7 +11,6 @@ import { charge, chargeBytes } from '../../server/charge.ts';
 import { keepEffect, keepEffectFor } from '../../server/propagation.ts';
 import { error, isError, NO_REPLY, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { Bytes, FatalError, meter } from '../lua/meter.ts';
-import type { ScriptRecord, ScriptStep } from '../ScriptingState.ts';
 import { chargeSteps, STEP_US, type Turn } from './inHand.ts';
 import { refuseCommand } from './refusals.ts';
 

@@ -9,14 +9,12 @@
  */
 import { must } from '../../../base/assert.ts';
 import { usedMemory } from '../../database/snapshot.ts';
-import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { SOCKET_WORDS, Word } from '../../network/Network.ts';
 import { blockClient, noteServed, unblockClient } from '../../server/blocked.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { configNumber } from '../../server/config.ts';
 import { countError } from '../../server/countError.ts';
-import { crashServer } from '../../server/crashServer.ts';
 import { SocketRole } from '../../server/Extension.ts';
 import { kit } from '../../server/kit.ts';
 import { processEventsWhileBlocked } from '../../server/loop.ts';
@@ -45,7 +43,7 @@ const EVENT_US_MAX = 100;
 /** A script from a master or a file cannot be interrupted. Differs from Redis: after so many turns it ends the server. */
 const UNINTERRUPTED_TURNS_MAX = 20_000;
 /** Runs that are kept for people to look at. */
-const RECENT_MAX = 20;
+const RECENT_MAX = 8;
 
 export function luaOf({ scripting }: ServerState, { record }: ScriptRun): LuaState {
   if (record.isEval) return (scripting.evalLua ??= new LuaState());
@@ -55,12 +53,12 @@ export function luaOf({ scripting }: ServerState, { record }: ScriptRun): LuaSta
 /** The meter counts for the script's Lua already. */
 export function beginTurns({ world, server, client }: Call, run: ScriptRun): Reply | NoReply {
   const { recent } = server.scripting;
+  server.scripting.runs++;
   if (recent.push(run.record) > RECENT_MAX) recent.shift();
   let reply = takeTurn(world, server, run, STEP_US * machineProfile(server.machine).commandUs);
   for (let turns = 0; reply === undefined && client.kind !== 'normal'; turns++) {
-    if (turns === UNINTERRUPTED_TURNS_MAX)
-      reply = crash(world, server, run, 'a script does not end');
-    else reply = takeLaterTurn(world, server, run);
+    if (turns === UNINTERRUPTED_TURNS_MAX) throw new FatalError('a script does not end');
+    reply = takeLaterTurn(world, server, run);
   }
   // Its commands were recorded one by one; the script itself is no effect.
   preventPropagation();
@@ -107,8 +105,10 @@ function takeTurn(
     lua.leave(reply === undefined ? run.writtenBytes : 0);
     return reply;
   } catch (thrown) {
-    if (!(thrown instanceof FatalError)) throw thrown;
-    return crash(world, server, run, thrown.message);
+    if (world.servers[server.process] === server) throw thrown;
+    // One of its commands has ended the server: what it has written reaches nobody.
+    swapEffects(null);
+    return NO_REPLY;
   } finally {
     inHand.turn = null;
     lendArguments(machine, false);
@@ -143,20 +143,6 @@ function finish(server: ServerState, run: ScriptRun, reply: Reply): void {
   lua.machine = null;
   if (record.isEval) for (const name of ['KEYS', 'ARGV']) rawSet(lua.registry, name, undefined);
   if (server.scripting.running === run) lua.measure();
-}
-
-/** What it has written reaches nobody. */
-function crash(world: World, server: ServerState, run: ScriptRun, error: string): NoReply {
-  swapEffects(null);
-  const words = [run.command.argv[0] as string, run.record.name];
-  if (world.servers[server.process] === server)
-    crashServer(
-      world,
-      world.processes[server.process] as Process,
-      { error, command: words.join(' ') },
-      words,
-    );
-  return NO_REPLY;
 }
 
 function holdEffects(server: ServerState, run: ScriptRun): void {

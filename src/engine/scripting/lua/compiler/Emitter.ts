@@ -44,6 +44,7 @@ export class Emitter {
     return label;
   }
 
+  /** As in Lua, of 0 and -0 the one that comes first stands for both. */
   constant(value: Value): number {
     const register = this.constants.get(value) ?? this.registers.push(value) - 1;
     this.constants.set(value, register);

@@ -7,13 +7,13 @@ import {
   compileInto,
   compileList,
   copied,
-  describe,
   homeOf,
   operand,
 } from './compileExpression.ts';
 import { Emitter } from './Emitter.ts';
 import * as make from './instructions.ts';
 import type { Controls, Label } from './instructions.ts';
+import { describe } from './names.ts';
 import { parseChunk } from './parseChunk.ts';
 import { isOpen, type Assignment, type Block, type Branch, type Expression } from './syntax.ts';
 import type { ForLoop, FunctionBody, Place, Statement, Variable } from './syntax.ts';

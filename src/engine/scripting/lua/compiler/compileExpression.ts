@@ -1,39 +1,16 @@
 /** Expressions as instructions. */
 import { unreachable } from '../../../../base/assert.ts';
-import type { ArithmeticEvent, Names } from '../operators.ts';
+import { EVENTS, type Names } from '../operators.ts';
 import { ALL_RESULTS, type Instruction } from '../values.ts';
 import type { Emitter } from './Emitter.ts';
+import { describe, nameOf } from './names.ts';
 import * as make from './instructions.ts';
 import type { Label, List } from './instructions.ts';
 import { isOpen, type Binary, type Call, type Expression, type Field } from './syntax.ts';
 import type { FunctionBody, Variable } from './syntax.ts';
 
-const EVENTS: Readonly<Record<string, ArithmeticEvent>> = {
-  '+': '__add',
-  '-': '__sub',
-  '*': '__mul',
-  '/': '__div',
-  '%': '__mod',
-  '^': '__pow',
-};
-
 /** LFIELDS_PER_FLUSH: items of a constructor that are stored together. */
 const ITEMS_AT_ONCE = 50;
-
-function nameOf(expression: Expression): [kind: string, name: string] | null {
-  if (expression.kind === 'parentheses') return nameOf(expression.inner);
-  if (expression.kind === 'global') return ['global', expression.name];
-  if ('variable' in expression) return [expression.kind, expression.variable.name];
-  if (expression.kind !== 'index') return null;
-  const { key } = expression;
-  return ['field', key.kind === 'constant' && typeof key.value === 'string' ? key.value : '?'];
-}
-
-/** As errors name it: `local 'x'`, or not at all. */
-export function describe(expression: Expression): string {
-  const found = nameOf(expression);
-  return found === null ? '' : `${found[0]} '${found[1]}'`;
-}
 
 export function homeOf(out: Emitter, variable: Variable): number {
   return out.homes.get(variable) as number;

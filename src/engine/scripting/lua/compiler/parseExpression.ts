@@ -1,5 +1,6 @@
 /** The grammar of expressions. Source: Lua 5.1.5, lparser.c. */
 import { NESTING_MAX } from '../calls.ts';
+import { ARITHMETIC, EVENTS } from '../operators.ts';
 import type { Lexer } from './Lexer.ts';
 import { Scope } from './Scope.ts';
 import type { Block, Call, Expression, Field, FunctionBody, Variable } from './syntax.ts';
@@ -55,17 +56,36 @@ export function parseExpression(parser: Parser, limit = 0): Expression {
     if (priority === undefined || priority[0] <= limit) break;
     const operator = lexer.next().kind;
     const right = parseExpression(parser, priority[1]);
-    left = { kind: 'binary', operator, left, right, line: lexer.lastLine };
+    left = folded(operator, left, right) ?? {
+      kind: 'binary',
+      operator,
+      left,
+      right,
+      line: lexer.lastLine,
+    };
   }
   parser.levels--;
   return left;
 }
 
+function numberIn(e: Expression): number | undefined {
+  if (e.kind === 'parentheses') return numberIn(e.inner);
+  return e.kind === 'constant' && typeof e.value === 'number' ? e.value : undefined;
+}
+
+/** Arithmetic on two numbers is done at once. Source: lcode.c, constfolding. */
+function folded(operator: string, left: Expression, right: Expression): Expression | null {
+  const [event, a, b] = [EVENTS[operator], numberIn(left), numberIn(right)];
+  if (event === undefined || a === undefined || b === undefined) return null;
+  const value = b === 0 && event === '__div' ? NaN : ARITHMETIC[event](a, b);
+  return Number.isNaN(value) ? null : { kind: 'constant', value };
+}
+
 function unary(parser: Parser): Expression {
   const operator = parser.lexer.next().kind;
   const operand = parseExpression(parser, UNARY_PRIORITY);
-  const value = operator === '-' && operand.kind === 'constant' ? operand.value : undefined;
-  if (typeof value === 'number' && value !== 0) return { kind: 'constant', value: -value };
+  const value = operator === '-' ? numberIn(operand) : undefined;
+  if (value !== undefined) return { kind: 'constant', value: -value };
   return { kind: 'unary', operator, operand, line: parser.lexer.lastLine };
 }
 

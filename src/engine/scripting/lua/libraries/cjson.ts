@@ -42,6 +42,7 @@ type Setting =
 type JsonFunction = (args: Value[], m: Machine, changed: LuaTable) => Value[];
 
 function settingsIn(changed: LuaTable): Settings {
+  if (rawGet(changed, 'isChanged') === undefined) return DEFAULTS;
   const settings = { ...DEFAULTS };
   for (const name of Object.keys(DEFAULTS) as (keyof Settings)[])
     settings[name] = (rawGet(changed, name) as number | undefined) ?? DEFAULTS[name];
@@ -63,6 +64,7 @@ function configuring(...settings: readonly Setting[]): JsonFunction {
   return (args, m, changed) => {
     if (args.length > settings.length)
       throw argumentError(m, settings.length + 1, 'found too many arguments');
+    rawSet(changed, 'isChanged', true);
     return settings.map((setting, at) => {
       if (args[at] !== undefined)
         rawSet(changed, setting.name, readSetting(setting, args, at + 1, m));

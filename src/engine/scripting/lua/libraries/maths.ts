@@ -1,7 +1,7 @@
 /** The library `math`; Redis brings its own random numbers. Source: Lua 5.1.5, lmathlib.c. */
 import { cosine, sine, sineFrom } from '../../../commands/geo/trigonometry.ts';
 import * as exact from '../elementary.ts';
-import { spend } from '../meter.ts';
+import { meter, spend } from '../meter.ts';
 import { computed } from '../numbers.ts';
 import { ARITHMETIC } from '../operators.ts';
 import { LuaFunction, type LuaTable, type Native } from '../values.ts';
@@ -16,6 +16,15 @@ function unary(compute: (x: number) => number, steps = SERIES_STEPS): Native {
     const x = numberAt(m, args, 1);
     spend(steps);
     return [computed(compute(x), x)];
+  };
+}
+
+/** glibc answers these with a NaN of its own, which is positive. */
+function withPositiveNan(native: Native): Native {
+  return (args, m, self) => {
+    const results = native(args, m, self);
+    if (Number.isNaN(results?.[0])) meter.isNanPositive = true;
+    return results;
   };
 }
 
@@ -52,9 +61,9 @@ const modf: Native = (args, m) => {
 export function mathLibrary(random: Native, randomseed: Native): LuaTable {
   const fmod = new LuaFunction(binary((x, y) => x % y));
   const table = library({
-    abs: unary(Math.abs, 1),
-    acos: unary(exact.acos),
-    asin: unary(exact.asin),
+    abs: withPositiveNan(unary(Math.abs, 1)),
+    acos: withPositiveNan(unary(exact.acos)),
+    asin: withPositiveNan(unary(exact.asin)),
     atan2: binary(exact.atan2),
     atan: unary((x) => exact.atan2(x, 1)),
     ceil: unary(Math.ceil, 1),
@@ -66,7 +75,7 @@ export function mathLibrary(random: Native, randomseed: Native): LuaTable {
     fmod,
     frexp: (args, m) => exact.frexp(numberAt(m, args, 1)),
     ldexp,
-    log10: unary(exact.log10),
+    log10: withPositiveNan(unary(exact.log10)),
     log: unary(exact.log),
     max: extreme((next, best) => next > best),
     min: extreme((next, best) => next < best),

@@ -1,0 +1,32 @@
+/** The names by which errors tell of operands. Source: Lua 5.1.5, ldebug.c, getobjname; lcode.c, luaK_goiftrue. */
+import type { Binary, Expression } from './syntax.ts';
+
+/** Whether Lua's compiler sees that it always has this truth. */
+function isSurely(truth: boolean, e: Expression): boolean {
+  if (e.kind === 'parentheses') return isSurely(truth, e.inner);
+  if (e.kind === 'constant') return (e.value !== undefined && e.value !== false) === truth;
+  if (e.kind === 'unary' && e.operator === 'not') return isSurely(!truth, e.operand);
+  if (e.kind !== 'binary' || !isSurely(truth, e.right)) return false;
+  return e.operator === (truth ? 'or' : 'and') || isItsRight(e);
+}
+
+/** As `true and x`: nothing is left of it but its right side. */
+function isItsRight({ operator, left }: Binary): boolean {
+  return (operator === 'and' || operator === 'or') && isSurely(operator === 'and', left);
+}
+
+export function nameOf(expression: Expression): [kind: string, name: string] | null {
+  if (expression.kind === 'parentheses') return nameOf(expression.inner);
+  if (expression.kind === 'binary') return isItsRight(expression) ? nameOf(expression.right) : null;
+  if (expression.kind === 'global') return ['global', expression.name];
+  if ('variable' in expression) return [expression.kind, expression.variable.name];
+  if (expression.kind !== 'index') return null;
+  const { key } = expression;
+  return ['field', key.kind === 'constant' && typeof key.value === 'string' ? key.value : '?'];
+}
+
+/** As errors name it: `local 'x'`, or not at all. */
+export function describe(expression: Expression): string {
+  const found = nameOf(expression);
+  return found === null ? '' : `${found[0]} '${found[1]}'`;
+}
