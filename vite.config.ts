@@ -33,7 +33,19 @@ export default defineConfig({
   worker: {
     format: 'es',
     plugins: () => [luaOnDemand(), foldConstants(), constantFunctions()],
-    rolldownOptions: { ...CONSTANTS, checks: { pluginTimings: false } },
+    rolldownOptions: {
+      ...CONSTANTS,
+      checks: { pluginTimings: false },
+      output: {
+        ...CONSTANTS.output,
+        // Lua must not import the worker's own file: WebKit would run that a second time, with a second engine.
+        codeSplitting: {
+          groups: [
+            { name: 'engine', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
+          ],
+        },
+      },
+    },
   },
   build: {
     target: 'es2023',

@@ -3,7 +3,13 @@
  *
  * Playwright drives Chromium, and of the others builds of its own only: each file of `browsers` says what it needs.
  */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { DIST } from '../../scripts/buildPage.mjs';
+import { engineDoor } from '../../src/host/engineDoor.ts';
+import { DEFAULT_RUN } from '../support/defaultRun.ts';
+import { HostBench } from '../support/hostBench.ts';
 import { findFirefox, startFirefox } from './browsers/firefox.ts';
 import type { Visitor } from './browsers/Visitor.ts';
 import { findWebKit, startWebKit } from './browsers/webkit.ts';
@@ -40,9 +46,30 @@ async function visit(visitor: Visitor): Promise<void> {
     await expectNode(visitor, 'B', /not started/);
     await visitor.press('End');
     await expectNode(visitor, 'B', /killed/);
+    await expectScriptsAlike(visitor);
   } finally {
     await visitor.leave();
   }
+}
+
+/** Lua is fetched for the engine that is running, and comes to the same state as in Node. */
+async function expectScriptsAlike(visitor: Visitor): Promise<void> {
+  const script = 'return redis.call("set", "b", math.sin(1) ^ math.log(3) .. cjson.encode({0.1}))';
+  const input = {
+    type: 'console.command',
+    console: 0,
+    node: 0,
+    argv: ['EVAL', script, '0'],
+    follow: false,
+  } as const;
+  const opening = { setup: DEFAULT_RUN, inputs: [{ atUs: 2_500_000, input }], atUs: 2_600_000 };
+  const bench = new HostBench(engineDoor);
+  bench.get('run.open', opening);
+  const file = readdirSync(join(DIST, 'assets')).find((name) => /^engine\.worker-.*js$/.test(name));
+
+  const hash = await visitor.ask(hashOfRun, JSON.stringify([`assets/${file}`, opening]));
+
+  expect(hash).toBe(bench.get('run.hash', null));
 }
 
 function expectNode(visitor: Visitor, name: string, text: RegExp): Promise<void> {
@@ -50,6 +77,19 @@ function expectNode(visitor: Visitor, name: string, text: RegExp): Promise<void>
 }
 
 // What follows runs in the page: each function stands alone.
+
+/** @param question the worker's address and what it is to open, as JSON */
+function hashOfRun(question: string): Promise<unknown> {
+  const [address, payload] = JSON.parse(question) as [string, unknown];
+  const worker = new Worker(address, { type: 'module' });
+  return new Promise((resolve) => {
+    worker.onmessage = ({ data }) => {
+      if (data.id === 1) worker.postMessage({ id: 2, name: 'run.hash', payload: null });
+      if (data.id === 2) resolve(data.answer.value);
+    };
+    worker.postMessage({ id: 1, name: 'run.open', payload });
+  });
+}
 
 /** What a screen reader hears of a node. */
 function textOf(name: string): string {
