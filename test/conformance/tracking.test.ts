@@ -42,9 +42,13 @@ class Connection {
     return connection;
   }
 
-  /** Everything that has come since the last step, up to the last reply of this one. */
-  async say(commands: readonly Argv[]): Promise<string[]> {
-    this.socket.write([...commands, END].map(encodeCommand).join(''), 'latin1');
+  /**
+   * Everything that has come since the last step, up to the last reply of this one.
+   *
+   * @param waiting sent in the same write, and answered later
+   */
+  async say(commands: readonly Argv[], waiting: readonly Argv[] = []): Promise<string[]> {
+    this.socket.write([...commands, END, ...waiting].map(encodeCommand).join(''), 'latin1');
     const heard: string[] = [];
     for (;;) {
       const end = readNode(this.#bytes, 0)?.end;
@@ -103,10 +107,37 @@ function ownCommands(draw: Draw): Argv[] {
   ])();
 }
 
+const SCRIPTS = [
+  "return redis.call('exists', ARGV[1])",
+  "return redis.call('del', KEYS[1])",
+  "redis.call('exists', KEYS[1]) return redis.call('set', KEYS[1], 1)",
+  'return 1',
+];
+
+function script(draw: Draw): Argv {
+  const keys = [draw.key('string'), draw.anyKey()];
+  return [draw.pick(['EVAL', 'EVAL', 'EVAL_RO']), draw.pick(SCRIPTS), '2', ...keys, draw.anyKey()];
+}
+
+/** A command that waits for the key `list:w` or `zset:w`, and one that ends the wait. */
+function waitAndFill(draw: Draw): readonly [Argv, Argv] {
+  const push = ['RPUSH', 'list:w', ...draw.many(1, 2, () => 'a')];
+  const add = ['ZADD', 'zset:w', '1', 'a'];
+  return draw.pick<readonly [Argv, Argv]>([
+    [['BLPOP', 'list:w', '0'], push],
+    [['BLMOVE', 'list:w', 'list:to', 'LEFT', 'LEFT', '0'], push],
+    [['BLMPOP', '0', '1', 'list:w', 'LEFT'], push],
+    [['BZPOPMIN', 'zset:w', '0'], add],
+    [['BZMPOP', '0', '1', 'zset:w', 'MIN'], add],
+  ]);
+}
+const WAITED = ['list:w', 'list:to', 'zset:w'];
+
 function step(draw: Draw): Argv[] {
   if (draw.chance(25)) return ownCommands(draw);
   if (draw.chance(2)) return [['RESET'], ['HELLO', draw.pick(['2', '3', '3'])], turnOn(draw)];
   const caching = draw.chance(20) ? [['CLIENT', 'CACHING', draw.pick(['YES', 'NO'])]] : [];
+  if (draw.chance(10)) return [...caching, script(draw)];
   if (draw.chance(80)) return [...caching, ...dataCommands(draw)];
   const inside = [...dataCommands(draw), ...(draw.chance(20) ? [turnOn(draw)] : [])];
   return [...caching, ['MULTI'], ...inside, ...dataCommands(draw), ['EXEC']];
@@ -155,6 +186,23 @@ async function play(port: number, seed: number): Promise<string[][]> {
     const commands = at < WORKERS ? step(draw) : ownCommands(draw);
     const heard = comparable(await client.say(commands.map(withIds)), ids);
     steps.push([`step ${steps.length}, client ${at}: ${JSON.stringify(commands)}`, ...heard]);
+    if (at < WORKERS && draw.chance(5)) {
+      const [wait, fill] = waitAndFill(draw);
+      const other = clients[(at + 1) % WORKERS] as Connection;
+      const before = await client.say(
+        [
+          ['DEL', ...WAITED],
+          ['EXISTS', ...WAITED],
+        ],
+        [wait],
+      );
+      const all = [
+        ...before,
+        ...(await other.say([['UNSUBSCRIBE'], ['EXISTS', ...WAITED], fill])),
+        ...(await client.say([])),
+      ];
+      steps.push([`client ${at} waits: ${wait.join(' ')}`, ...comparable(all, ids)]);
+    }
     if (!draw.chance(1)) continue;
     await quit(client);
     clients[at] = await open();

@@ -24,6 +24,7 @@ import { error, isError, NO_REPLY } from '../server/Reply.ts';
 import type { ErrorReply, NoReply, Reply } from '../server/Reply.ts';
 import { isInsideYieldingLongCommand } from '../server/scriptClient.ts';
 import type { ServerState } from '../server/ServerState.ts';
+import { serveAsCurrent } from '../server/tracking/aroundCommand.ts';
 import { lookupQuietly } from './lookup.ts';
 import { keyOf, startWaiting, stopWaiting } from './waitingKeys.ts';
 
@@ -135,7 +136,9 @@ function serveKey(world: World, server: ServerState, name: string): void {
     type = entry === undefined ? null : typeName(entry.value);
     const serve = type === call.client.blocked?.kind ? servers.get(type) : undefined;
     if (entry !== undefined && serve !== undefined)
-      answer(call, (facts) => serve(call, key, entry, facts));
+      serveAsCurrent(server, call.client, () =>
+        answer(call, (facts) => serve(call, key, entry, facts)),
+      );
     endUnit(world, server);
     if (type === null) break;
   }

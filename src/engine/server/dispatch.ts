@@ -21,7 +21,11 @@ import { NO_REPLY, QUEUED, isError, type ErrorReply, type NoReply, type Reply } 
 import type { ServerState } from './ServerState.ts';
 import { beginUnit, endCommand, recordEffects } from './propagation.ts';
 import { nextSilence } from './silence.ts';
-import { afterTrackedCommand, beforeTrackedCommand } from './tracking/aroundCommand.ts';
+import {
+  afterTrackedCommand,
+  beforeTrackedCommand,
+  noteChanger,
+} from './tracking/aroundCommand.ts';
 import { trackingRememberKeys } from './tracking/trackers.ts';
 import { discardTransaction, queueMultiCommand } from './transaction.ts';
 
@@ -237,6 +241,7 @@ export function callCommand(
 ): Reply | NoReply {
   const { world, server } = call;
   const before = server.dirty;
+  noteChanger(server, call.client);
   const reply = spec.run(call);
   // INFO does not count itself.
   countCommand(world, server);

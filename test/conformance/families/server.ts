@@ -150,7 +150,7 @@ function about(draw: Draw): Argv {
   ])();
 }
 
-/** Clocks, machines, and a table that is shorter here. */
+/** Clocks, machines, and the order of the whole table, which commandTable.test.ts compares. */
 function rule(argv: Argv): Rule | undefined {
   const [name = '', sub = ''] = argv.map((word) => word.toLowerCase());
   if (name === 'info') return 'shape';
@@ -161,7 +161,7 @@ function rule(argv: Argv): Rule | undefined {
   if (name === 'slowlog' && (sub === 'get' || sub === 'len')) return 'any';
   if (name !== 'command') return undefined;
   if (sub === 'list') return argv.length === 2 ? 'any' : 'unordered';
-  return argv.length === 1 || sub === 'count' ? 'any' : undefined;
+  return argv.length === 1 ? 'any' : undefined;
 }
 
 export const server: Family = {

@@ -1,7 +1,6 @@
 /**
  * COMMAND: the table described to clients.
  *
- * Differs from Redis: COMMAND and COMMAND COUNT, LIST, DOCS tell only of commands that exist here.
  * Source: redis 7.0.15, server.c, addReplyCommandInfo, commandListCommand.
  */
 import { matchGlob } from '../../keyspace/glob.ts';

@@ -13,14 +13,9 @@ import type { ServerState } from '../../server/ServerState.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
-import {
-  deleteKey,
-  signalModifiedKey,
-  lookupKeyRead,
-  lookupKeyWrite,
-  setKey,
-} from '../../database/lookup.ts';
+import { signalModifiedKey, lookupKeyRead, lookupKeyWrite, setKey } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
+import { dbDelete } from '../../database/waitingKeys.ts';
 
 /** The list of a record; undefined = no such key. */
 function listOf(entry: Entry | undefined): List | undefined | ErrorReply {
@@ -84,19 +79,19 @@ export function notifyList(call: Call, event: string, key: string): void {
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.list, event, call.client.db, key);
 }
 
-/** Deletes the key if its list has become empty, and announces that. @returns whether it did */
-export function deleteIfEmpty(call: Call, key: string): boolean {
+/** Deletes the key if its list has become empty, and announces that. Signalling the change is the caller's. */
+export function deleteIfEmpty(call: Call, key: string): void {
   const { value } = selected(call).get(key) ?? {};
-  if (!(value instanceof List) || value.size > 0) return false;
-  deleteKey(call, key);
+  if (!(value instanceof List) || value.size > 0) return;
+  dbDelete(call.server, selected(call), key);
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.generic, 'del', call.client.db, key);
-  return true;
 }
 
 /** After elements were popped: event, end of the key, count of changes. */
 export function announcePop(call: Call, key: string, end: ListEnd, count: number): void {
   notifyList(call, popEvent(end), key);
-  if (!deleteIfEmpty(call, key)) signalModifiedKey(call.server, selected(call), key);
+  deleteIfEmpty(call, key);
+  signalModifiedKey(call.server, selected(call), key);
   call.server.dirty += count;
 }
 

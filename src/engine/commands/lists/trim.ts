@@ -34,7 +34,8 @@ function ltrim(call: Call): Reply {
     list.remove(0, before);
   });
   notifyList(call, 'ltrim', key);
-  if (!deleteIfEmpty(call, key)) signalModifiedKey(server, selected(call), key);
+  deleteIfEmpty(call, key);
+  signalModifiedKey(server, selected(call), key);
   server.dirty += before + after;
   return OK;
 }
@@ -55,7 +56,8 @@ function lrem(call: Call): Reply {
   if (removed === 0) return 0;
   server.dirty += removed;
   notifyList(call, 'lrem', key);
-  if (!deleteIfEmpty(call, key)) signalModifiedKey(server, selected(call), key);
+  deleteIfEmpty(call, key);
+  signalModifiedKey(server, selected(call), key);
   return removed;
 }
 

@@ -48,7 +48,9 @@ export interface TrackingSlice {
   timeouts: number;
   /** The client whose command is being handled, or NOBODY. */
   current: number;
-  /** Messages for that client, kept until its reply is complete. */
+  /** To whom a broadcast puts down what changes now: that client while its command runs, but NOBODY in a script. */
+  changer: number;
+  /** Messages for the current client, kept until its reply is complete. */
   pending: { readonly tracker: Tracker; readonly keys: Invalidated }[];
 }
 

@@ -5,6 +5,7 @@
  */
 import type { World } from '../../kernel/World.ts';
 import { postponedCommand, type Client } from '../Client.ts';
+import { isScriptClient } from '../scriptClient.ts';
 import type { ServerState } from '../ServerState.ts';
 import { trackingLimitUsedSlots } from './invalidate.ts';
 import { trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';
@@ -20,6 +21,24 @@ export function beforeTrackedCommand(
   trackingLimitUsedSlots(world, server);
 }
 
+/** A command begins, also inside EXEC or a script: a script's changes are not its caller's. */
+export function noteChanger({ tracking }: ServerState, client: Client): void {
+  if (tracking !== null) tracking.changer = isScriptClient(client) ? NOBODY : client.id;
+}
+
+/** While a client that waited is served it is the current one, not the one whose command has filled the key. */
+export function serveAsCurrent(server: ServerState, client: Client, serve: () => void): void {
+  const { tracking } = server;
+  if (tracking === null) return serve();
+  const { current } = tracking;
+  trackingHandlePendingKeyInvalidations(server, tracking);
+  tracking.current = tracking.changer = client.id;
+  serve();
+  trackingHandlePendingKeyInvalidations(server, tracking);
+  tracking.current = current;
+  tracking.changer = NOBODY;
+}
+
 /** CLIENT CACHING holds through other subcommands of CLIENT, a transaction and a pause. */
 export function afterTrackedCommand(
   server: ServerState,
@@ -28,6 +47,7 @@ export function afterTrackedCommand(
 ): void {
   trackingHandlePendingKeyInvalidations(server, tracking);
   tracking.current = NOBODY;
+  tracking.changer = NOBODY;
   const tracker = tracking.trackers.get(client.id);
   if (tracker === undefined || client.multi !== null || postponedCommand(client) !== null) return;
   if (!client.lastCommand.startsWith('client|')) tracker.hasCaching = false;

@@ -17,13 +17,9 @@ import { NOBODY, type Invalidated, type Tracker, type TrackingSlice } from './Tr
 export function trackingInvalidateKey(server: ServerState, key: string, isByServer = false): void {
   const { tracking } = server;
   if (tracking === null) return;
-  const by = isByServer || !isExecuting() ? NOBODY : tracking.current;
+  const by = isByServer ? NOBODY : tracking.changer;
   for (const [prefix, { keys }] of tracking.prefixes) if (key.startsWith(prefix)) keys.set(key, by);
   tellReaders(server, tracking, key);
-}
-
-function isExecuting(): boolean {
-  return commandInHand().length > 0;
 }
 
 function tellReaders(server: ServerState, tracking: TrackingSlice, key: string): void {
@@ -42,7 +38,9 @@ function tellReaders(server: ServerState, tracking: TrackingSlice, key: string):
 function tell(server: ServerState, tracking: TrackingSlice, tracker: Tracker, keys: Invalidated) {
   if (tracker.client !== tracking.current) return sendTrackingMessage(server, tracker, keys);
   tracking.pending.push({ tracker, keys });
-  if (!isExecuting()) trackingHandlePendingKeyInvalidations(server, tracking);
+  // Keys that are evicted before the command runs.
+  const isBefore = tracking.changer === NOBODY && commandInHand().length === 0;
+  if (isBefore) trackingHandlePendingKeyInvalidations(server, tracking);
 }
 
 /** One database or all were emptied: every tracking client is told that all its keys are stale. */

@@ -51,6 +51,7 @@ function createTracking(): TrackingSlice {
     prefixes: new Map(),
     timeouts: 0,
     current: NOBODY,
+    changer: NOBODY,
     pending: [],
   };
 }
