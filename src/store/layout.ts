@@ -8,13 +8,23 @@ import { runStore } from './run.ts';
 
 export const INSPECTOR_TABS = [
   'overview',
+  'keys',
   'beliefs',
   'replication',
   'info',
   'config',
   'log',
 ] as const;
-export const DIALOGS = ['start', 'setup', 'share', 'help', 'palette', 'partition', 'runs'] as const;
+export const DIALOGS = [
+  'start',
+  'setup',
+  'share',
+  'help',
+  'palette',
+  'partition',
+  'truth',
+  'runs',
+] as const;
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
 

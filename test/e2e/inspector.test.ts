@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { clickNode, kill, openRunning, replies } from './controls.ts';
+import { clickNode, kill, openRunning, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
 
 test('a directive is changed in the inspector by a CONFIG SET that the console shows', async ({
@@ -42,4 +42,21 @@ test('a dead node’s tabs say that it is dead, and show what its disk keeps', a
     await page.getByRole('tab', { name }).last().click();
     await expect(page.getByText('The process is not running')).toBeVisible();
   }
+});
+
+test('the hottest and the biggest keys are a click away, and their names stay text', async ({
+  page,
+}) => {
+  await openRunning(page);
+  await clickNode(page, 'B');
+  await page.getByRole('button', { name: 'hottest and biggest' }).click();
+  await expect(page.getByRole('tab', { name: 'Keys' })).toBeFocused();
+
+  await type(page, 'SETRANGE {user:1}<b> 100000 x');
+
+  const lists = page.getByRole('tabpanel', { name: 'Keys' }).getByRole('list');
+  await expect(lists.first()).toContainText(/key:\d+.* slot \d+ [\d.]+ %/);
+  await expect(lists.last().getByRole('listitem').first()).toHaveText(
+    /\{user:1\}<b>.* string 112 KiB/,
+  );
 });

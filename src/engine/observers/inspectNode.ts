@@ -3,7 +3,6 @@
  *
  * A process that does not run answers nothing; of its files it is shown what they hold.
  */
-import { shorten } from '../../base/shorten.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { InspectAnswer, InspectTopic } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -11,19 +10,16 @@ import { unreachable } from '../../base/assert.ts';
 import { genNodesDescription } from '../cluster/describe.ts';
 import { infoText } from '../commands/info/info.ts';
 import type { World } from '../kernel/World.ts';
-import { ByteString } from '../keyspace/ByteString.ts';
-import { isString, textOf, type Value } from '../keyspace/Entry.ts';
 import { kitOf } from '../server/kit.ts';
 import { loggedBefore } from '../server/logFile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { queueViews } from './queueViews.ts';
 import { savedFiles } from './savedFiles.ts';
 import { savedNodesText } from './savedNodesText.ts';
+import { topKeys } from './topKeys.ts';
 import { writeDepths } from './writeDepths.ts';
 
 type Rows = InspectAnswer['rows'];
-
-const KEYS_SHOWN = 200;
 
 export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic): InspectAnswer {
   if (topic === 'files') return { topic, text: '', rows: savedFiles(world, node) };
@@ -34,6 +30,13 @@ export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic):
     return { topic, text, rows: topic === 'log' ? loggedBefore(world, node) : [] };
   }
   if (topic === 'streams') return { topic, text: '', rows: [], streams: queueViews(world, server) };
+  if (topic === 'keys')
+    return {
+      topic,
+      text: '',
+      rows: [],
+      ...(isSentinel(server) ? {} : { topKeys: topKeys(server) }),
+    };
   const reader = withoutCaches(server);
   const text =
     topic === 'clusterNodes'
@@ -61,7 +64,7 @@ function nodesText(world: World, server: ServerState): string {
 function rowsOf(
   world: World,
   server: ServerState,
-  topic: Exclude<InspectTopic, 'files' | 'disk' | 'streams'>,
+  topic: Exclude<InspectTopic, 'files' | 'disk' | 'streams' | 'keys'>,
 ): Rows {
   switch (topic) {
     case 'clusterNodes':
@@ -75,8 +78,6 @@ function rowsOf(
       return server.log.slice();
     case 'replication':
       return [...sectionRows(world, server, 'Replication'), ...linkRows(server)];
-    case 'keys':
-      return keyRows(server);
     default:
       return unreachable(topic);
   }
@@ -104,25 +105,4 @@ function linkRows(server: ServerState): Rows {
       cachedMaster === null ? 'none' : `${cachedMaster.replId} ${cachedMaster.offset}`,
     ],
   ];
-}
-
-/** The first keys, with what they hold. */
-function keyRows(server: ServerState): Rows {
-  const rows: (readonly (string | number)[])[] = [];
-  for (const database of server.keyspace.databases) {
-    for (const [key, { value }] of database.keys.entries()) {
-      if (rows.length >= KEYS_SHOWN) return rows;
-      rows.push([key, shown(value)]);
-    }
-  }
-  return rows;
-}
-
-/** The start of a string; of a collection its type. */
-function shown(value: Value): string | number {
-  if (typeof value === 'number') return value;
-  if (!isString(value)) return value.type;
-  const text =
-    value instanceof ByteString ? value.slice(0, Math.min(value.size, 81)) : textOf(value);
-  return shorten(text, 80);
 }

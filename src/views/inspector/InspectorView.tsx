@@ -14,6 +14,7 @@ import { TabPanes } from '../../ui/TabPanes.tsx';
 import { ConfigTab } from './ConfigTab.tsx';
 import { InspectorHead } from './InspectorHead.tsx';
 import styles from './InspectorView.module.css';
+import { KeysTab } from './KeysTab.tsx';
 import { OverviewTab } from './OverviewTab.tsx';
 import { RowsTab } from './RowsTab.tsx';
 import { SentinelBeliefs } from './SentinelBeliefs.tsx';
@@ -29,8 +30,12 @@ export function InspectorView() {
   const groupSize = useSelection((selection) => selection.group.length);
   const exists = useRun((run) => node !== null && run.summary?.nodes[node] !== undefined);
   if (node === null || !exists) return <EmptyState>{t('inspector.empty')}</EmptyState>;
-  // It replicates nothing.
-  const tabs = INSPECTOR_TABS.filter((name) => !isWatcher || name !== 'replication');
+  const tabs = INSPECTOR_TABS.filter((name) => {
+    // There is no room for one more tab: the overview leads to this one.
+    if (name === 'keys') return tab === name && !isWatcher;
+    // A Sentinel replicates nothing.
+    return !isWatcher || name !== 'replication';
+  });
   return (
     <section className={styles.inspector} aria-label={t('app.inspector')}>
       <InspectorHead node={node} groupSize={groupSize} />
@@ -64,6 +69,8 @@ function renderTab(
       if (isWatcher) return <SentinelBeliefs node={node} />;
       if (!isCluster) return <EmptyState>{t('inspector.noCluster')}</EmptyState>;
       return <TextTab node={node} topic="clusterNodes" title={t('inspector.clusterNodes')} />;
+    case 'keys':
+      return <KeysTab node={node} />;
     case 'info':
       return <TextTab node={node} topic="info" title="INFO" />;
     case 'config':

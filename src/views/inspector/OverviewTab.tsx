@@ -1,9 +1,12 @@
 import { Copy } from 'lucide-react';
+import type { MouseEvent } from 'react';
+import { flushSync } from 'react-dom';
 import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
 import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
 import { sayCode, useT } from '../../i18n/useT.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { ElectionPhase, NodeField, ProcessState } from '../../protocol/Frame.ts';
+import { showInspectorTab } from '../../store/layout.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
@@ -118,7 +121,7 @@ function Data({ node }: { readonly node: number }) {
         say={formatWhole}
       />
       {!isMaster && <Lag node={node} />}
-      <Live node={node} name={t('inspector.keys')} field={NodeField.keys} say={formatWhole} />
+      <Keys node={node} />
       <Live
         node={node}
         name={t('inspector.memory')}
@@ -234,6 +237,26 @@ function Live({ node, name, hint, field, say }: LiveProps) {
       <LiveText subscribe={onTick} everyMs={200} read={() => say(read(node, field))} />
     </FactRow>
   );
+}
+
+function Keys({ node }: { readonly node: number }) {
+  const t = useT();
+  const count = (): string => formatWhole(read(node, NodeField.keys));
+  return (
+    <FactRow name={t('inspector.keys')}>
+      <button type="button" className={`${styles.link} ${styles.beside}`} onClick={showKeys}>
+        {t('inspector.topKeys')}
+      </button>
+      <LiveText subscribe={onTick} everyMs={200} read={count} />
+    </FactRow>
+  );
+}
+
+/** The button goes with its tab: the new tab takes the focus. */
+function showKeys({ currentTarget }: MouseEvent): void {
+  const inspector = currentTarget.closest('section');
+  flushSync(() => showInspectorTab('keys'));
+  inspector?.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]')?.focus();
 }
 
 function Lag({ node }: { readonly node: number }) {

@@ -1,6 +1,7 @@
 export const english = {
   tab: 'Inspector',
   tab_overview: 'Overview',
+  tab_keys: 'Keys',
   tab_beliefs: 'Beliefs',
   tab_replication: 'Replication',
   tab_streams: 'Streams',
@@ -20,6 +21,20 @@ export const english = {
   offset: 'Replication offset',
   lagBytes: 'Behind its master',
   keys: 'Keys',
+  topKeys: 'hottest and biggest',
+  hottest: 'Hottest',
+  hintHottest:
+    'The share of commands that begin with this key. More shards do not help a hot key: it lies in one slot, on one master.',
+  ofCommands_zero: 'no command with a key has come yet',
+  ofCommands_one: 'in its only command with a key',
+  ofCommands_other: 'in its last {{count}} commands with a key',
+  inSlot: 'slot {{slot}}',
+  biggest: 'Biggest',
+  hintBiggest:
+    'As MEMORY USAGE answers. Deleting, reading or moving a big key as a whole holds up everybody else.',
+  ofKeys_zero: 'it holds no key',
+  ofKeys_one: 'its only key',
+  ofKeys_other: 'of {{keys}} keys',
   memory: 'Memory used',
   ops: 'Commands',
   cpu: 'CPU',

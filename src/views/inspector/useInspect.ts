@@ -8,6 +8,8 @@ export interface Inspected {
 }
 
 const PERIOD_MS = 500;
+/** The biggest keys are found by a look at all: so many make the pause between two looks longer by a period. */
+const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };
 
 /** Asks again twice a second while the tab shows; an equal answer renders nothing. */
@@ -16,6 +18,7 @@ export function useInspect(node: number, topic: InspectTopic): Inspected {
   const [state, setState] = useState({ key, inspected: NOTHING });
   useEffect(() => {
     let isStale = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
     const look = async () => {
       const answer = await askHost('inspect.node', { node, topic });
       if (isStale) return;
@@ -23,12 +26,13 @@ export function useInspect(node: number, topic: InspectTopic): Inspected {
         ? { answer: answer.value, error: null }
         : { answer: null, error: answer.error };
       setState((former) => keepEqual(former, { key, inspected }));
+      const keys = inspected.answer?.topKeys?.count ?? 0;
+      timer = setTimeout(() => void look(), PERIOD_MS * (1 + keys / KEYS_PER_PERIOD));
     };
     void look();
-    const timer = setInterval(() => void look(), PERIOD_MS);
     return () => {
       isStale = true;
-      clearInterval(timer);
+      clearTimeout(timer);
     };
   }, [key, node, topic]);
   // An answer about another node must not stand under this one's name, not even for a moment.

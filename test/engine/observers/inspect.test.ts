@@ -52,7 +52,7 @@ describe('inspecting a node', () => {
     expect(text).toContain('cluster_enabled:1');
   });
 
-  test('config, log, replication and keys come as rows', () => {
+  test('config, log and replication come as rows', () => {
     const rows = (topic: InspectTopic) => inspectNode(run.world, 4, topic).rows;
 
     expect(rows('config')).toContainEqual(['cluster-node-timeout', '2000']);
@@ -61,8 +61,6 @@ describe('inspecting a node', () => {
     );
     expect(rows('replication')).toContainEqual(['master_link_status', 'up']);
     expect(rows('replication')).toContainEqual(['link state', 'connected']);
-    expect(rows('keys').length).toBeGreaterThan(50);
-    expect(rows('keys')[0]?.[0]).toMatch(/^key:\d+$/);
   });
 });
 

@@ -25,6 +25,9 @@ export interface MonitoringSlice {
   slowUs: number;
   /** Shorter commands are no news to anybody here: the least of `slowUs`, `BUSY_US` and the latency monitor's threshold. */
   longUs: number;
+  /** First keys of the latest commands: a ring, whose next place is `recentAt`. */
+  recentKeys: string[];
+  recentAt: number;
 }
 
 declare module '../../server/ServerState.ts' {

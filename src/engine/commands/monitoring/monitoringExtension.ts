@@ -1,4 +1,4 @@
-/** MONITOR, SLOWLOG and LATENCY join a server; without a monitor a command costs them two comparisons. */
+/** MONITOR, SLOWLOG and LATENCY join a server; without a monitor a command costs them two comparisons and a store. */
 import { Ring } from '../../../base/Ring.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { configNumber } from '../../server/config.ts';
@@ -8,11 +8,18 @@ import type { ServerState } from '../../server/ServerState.ts';
 import { latencyRows } from '../latency/latencyCommand.ts';
 import { BUSY_US, noteBusy } from './busy.ts';
 import { feedMonitors, forgetMonitor, monitorGate, monitorRows, showOwnLines } from './monitor.ts';
+import { noteFirstKey, noteKey } from './recentKeys.ts';
 import { noteSlow, slowlogRows } from './slowlog.ts';
 
 function onCall(call: Call, spec: CommandSpec, durationUs: number): void {
+  noteFirstKey(call, spec);
   onSlow(call, spec, durationUs);
   if (call.server.monitoring.monitors.length > 0) feedMonitors(call, spec);
+}
+
+function onPlainCommand(call: Call, spec: CommandSpec, durationUs: number): void {
+  noteKey(call.server.monitoring, call.argv[1] as string);
+  onSlow(call, spec, durationUs);
 }
 
 function onSlow(call: Call, spec: CommandSpec, durationUs: number): void {
@@ -42,7 +49,14 @@ export const monitoringExtension: ServerExtension = {
   name: 'monitoring',
   commands: [...monitorRows, ...slowlogRows, ...latencyRows],
   create: (_world, server) => {
-    server.monitoring = { monitors: [], slowlog: new Ring(), nextSlowId: 0, ...limitsOf(server) };
+    server.monitoring = {
+      monitors: [],
+      slowlog: new Ring(),
+      nextSlowId: 0,
+      recentKeys: [],
+      recentAt: 0,
+      ...limitsOf(server),
+    };
   },
   gates: [
     {
@@ -52,7 +66,7 @@ export const monitoringExtension: ServerExtension = {
     },
   ],
   onCall,
-  onPlainCommand: onSlow,
+  onPlainCommand,
   onServed: noteLong,
   afterReply: (_world, server) => {
     if (server.monitoring.monitors.length > 0) showOwnLines(server);
