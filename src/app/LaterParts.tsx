@@ -16,6 +16,9 @@ const HelpDialog = later(() =>
 );
 const Start = later(() => import('./Start.tsx').then((part) => part.Start));
 const RunsPage = later(() => import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage));
+const TruthDialog = later(() =>
+  import('../views/truth/TruthDialog.tsx').then((part) => part.TruthDialog),
+);
 const Palette = later(() => import('./Palette.tsx').then((part) => part.Palette));
 const HarmWatch = later(() => import('./HarmWatch.ts').then((part) => part.HarmWatch));
 const Notices = later(() => import('./Notices.tsx').then((part) => part.Notices));
@@ -31,6 +34,7 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       <HelpDialog panels={PANELS} />
       <Start isNarrow={isNarrow} />
       <RunsPage />
+      <TruthDialog />
       <Palette />
       <HarmWatch />
       <Notices isNarrow={isNarrow} />

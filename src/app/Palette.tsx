@@ -1,6 +1,15 @@
+import type { T } from '../i18n/useT.ts';
+import { openDialog } from '../store/layout.ts';
+import type { CommandRow } from '../ui/CommandBox.tsx';
 import { PaletteDialog } from '../views/help/PaletteDialog.tsx';
+import { saveStageCommands } from '../views/saveStageCommands.ts';
 import { commands } from './commands.ts';
 
 export function Palette() {
-  return <PaletteDialog commands={commands} />;
+  return <PaletteDialog commands={allCommands} />;
+}
+
+function allCommands(t: T): readonly CommandRow[] {
+  const truth = { name: t('truth.title'), run: () => openDialog('truth') };
+  return [...commands(t), ...saveStageCommands(t), truth];
 }

@@ -2,10 +2,11 @@
  * `npm run fidelity`: re-runs the recorded experiments and prints recorded beside simulated.
  *
  * `-- --scenario kill --masters 4 …` runs one experiment with any values and prints its phases in the
- * recorded files' own shape (`--json`).
+ * recorded files' own shape (`--json`). `-- --write` keeps the comparison for the page "How true is this?".
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { comparedFile } from '../lab/fidelity/comparedFile.ts';
 import {
   CRASHES,
   CUTS,
@@ -16,8 +17,8 @@ import {
   REFRESHES,
   SCENARIOS,
   SYNCS,
-  cleanRuns,
   compareGroup,
+  countedRuns,
   groupsOf,
   inRecordedShape,
   isLarge,
@@ -40,10 +41,14 @@ import {
   type ScenarioName,
   type ScenarioOptions,
 } from '../lab/fidelity/fidelity.ts';
+import type { ComparedExperiment } from '../protocol/Comparison.ts';
 import { readOptions, type Options, type OptionSpec } from './arguments.ts';
 
 const RECORDED = 'test/fidelity/recorded';
 const RUNS = 200;
+const COMPARISON = 'src/views/truth/comparison.json';
+/** Each is a dot in the page. */
+const SHOWN_RUNS = 40;
 /** The deployment that the recorded Sentinels watched. */
 const WATCHED = { masters: 1, replicas: 2 };
 
@@ -87,10 +92,12 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   large: { kind: 'flag' },
   only: { kind: 'text' },
   json: { kind: 'flag' },
+  write: { kind: 'flag' },
 };
 
 function main(words: readonly string[]): number {
   const options = readOptions(words, SPECS);
+  if (options['write'] === true) return writeComparison(options);
   return options['scenario'] === undefined ? compareAll(options) : runScenario(options);
 }
 
@@ -192,16 +199,42 @@ function scenarioOf(options: Options): ScenarioOptions {
   };
 }
 
+/** Those that `--only` names, each with its name. */
+function recordedFiles(options: Options): (readonly [string, RecordedFile])[] {
+  const only = (options['only'] as string | undefined) ?? '';
+  const names = readdirSync(RECORDED).filter(
+    (name) => name.endsWith('.json') && name.includes(only),
+  );
+  return names
+    .sort()
+    .map((name) => [
+      name.replace('.json', ''),
+      JSON.parse(readFileSync(join(RECORDED, name), 'utf8')) as RecordedFile,
+    ]);
+}
+
+/** An experiment a line. Each file's are written when they are ready, in the place of those that it had. */
+function writeComparison(options: Options): number {
+  let all = JSON.parse(readFileSync(COMPARISON, 'utf8')) as ComparedExperiment[];
+  for (const [name, file] of recordedFiles(options)) {
+    const own = comparedFile(name, file, numberOf(options, 'runs', SHOWN_RUNS));
+    const [before, after] = [
+      all.filter((one) => one.file < name),
+      all.filter((one) => one.file > name),
+    ];
+    all = [...before, ...own, ...after];
+    writeFileSync(COMPARISON, `[\n${all.map((one) => JSON.stringify(one)).join(',\n')}\n]\n`);
+    console.log(`${name}: ${own.length} written to ${COMPARISON}`);
+  }
+  return 0;
+}
+
 function compareAll(options: Options): number {
   const runs = numberOf(options, 'runs', RUNS);
-  const only = (options['only'] as string | undefined) ?? '';
   const comparisons: GroupComparison[] = [];
-  for (const name of readdirSync(RECORDED).sort()) {
-    if (!name.endsWith('.json') || !name.includes(only) || name.startsWith('h_failover')) continue;
-    const file = JSON.parse(readFileSync(join(RECORDED, name), 'utf8')) as RecordedFile;
-    // Counters live in redis: a stalled harness does not spoil the idle-bus rows.
-    const clean = name.startsWith('h_bus') ? file.runs : cleanRuns(file);
-    for (const group of groupsOf(name.replace('.json', ''), file, clean)) {
+  for (const [name, file] of recordedFiles(options)) {
+    if (name.startsWith('h_failover')) continue;
+    for (const group of groupsOf(name, file, countedRuns(name, file))) {
       if (isLarge(group.options) && options['large'] !== true) {
         console.log(`\n${group.name}   left out: a million keys take long, --large compares them`);
         continue;

@@ -2,9 +2,13 @@
 import { csvOf, type Rows } from '../base/csv.ts';
 import { pictureOf, pngFile, svgFile } from '../ui/picture/pictureOf.ts';
 
-export function pictureFile(chart: Element, caption: string, form: 'svg' | 'png'): Promise<Blob> {
-  const picture = pictureOf(chart, caption);
-  return form === 'png' ? pngFile(picture) : Promise.resolve(svgFile(picture));
+export async function pictureFile(
+  chart: Element,
+  caption: string,
+  form: 'svg' | 'png',
+): Promise<Blob> {
+  const picture = await pictureOf(chart, caption);
+  return form === 'png' ? pngFile(picture) : svgFile(picture);
 }
 
 /** Marks that keep names from turning a sentence round on screen; in a cell they would spoil comparisons. */

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { Resvg } from '@resvg/resvg-js';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { expectFailover, kill, openRunning, pause, speedUp } from './controls.ts';
+import { command, expectFailover, kill, openRunning, pause } from './controls.ts';
 import { test } from './fixtures.ts';
 
 async function save(page: Page, title: string, form: string): Promise<Buffer> {
@@ -24,7 +24,9 @@ function shareUnlike(page: Page, saved: Buffer, shown: Buffer): Promise<number> 
       const read = (png: string): Promise<ImageBitmap> =>
         createImageBitmap(new Blob([Uint8Array.from(atob(png), (c) => c.charCodeAt(0))]));
       const [file, screen] = await Promise.all([read(savedPng), read(shownPng)]);
-      const [width, height] = [screen.width >> 2, screen.height >> 2];
+      // The file has twice the pixels, a margin and a caption, and ends where nothing more is drawn.
+      const width = Math.min(screen.width, file.width / 2 - 24) >> 2;
+      const height = Math.min(screen.height, file.height / 2 - 47) >> 2;
       const blocks = (image: ImageBitmap, margin: number, density: number): Uint8ClampedArray => {
         const context = new OffscreenCanvas(width, height).getContext('2d');
         if (context === null) throw new Error('no canvas');
@@ -112,10 +114,16 @@ test('every chart is saved as it shows, and with its figures', async ({ page }) 
   await page.setViewportSize({ width: 1600, height: 1400 });
   await openRunning(page);
   await kill(page, 'B');
-  await speedUp(page);
   await expectFailover(page, 'B');
   await pause(page);
   expect(fetched.filter((url) => url.includes('chartFile'))).toEqual([]);
+
+  const [stage] = await Promise.all([
+    page.waitForEvent('download'),
+    command(page, 'Save the Stage as PNG'),
+  ]);
+  const drawn = await page.locator('#stage').screenshot();
+  expect(await shareUnlike(page, readFileSync(await stage.path()), drawn)).toBeLessThan(0.05);
 
   for (const { title, tab, shown, text, rows } of CHARTS) {
     await test.step(title, async () => {
@@ -126,6 +134,7 @@ test('every chart is saved as it shows, and with its figures', async ({ page }) 
       expect(svg).toMatch(/as Slotscope simulates it · seed \d+/);
       // A reader that is no browser takes it, too.
       expect(new Resvg(svg, { font: { loadSystemFonts: false } }).width).toBeGreaterThan(300);
+      expect(svg.match(/<text /g)?.length).toBeGreaterThan(8);
       if (rows !== null) expect((await save(page, title, 'CSV')).toString()).toMatch(rows);
       const png = await save(page, title, 'PNG');
       const style = '[data-no-picture], input, [aria-haspopup] { visibility: hidden }';

@@ -77,6 +77,11 @@ export function cleanRuns(file: RecordedFile): RecordedRun[] {
   return file.runs.filter((run) => (run.lagMax ?? 0) <= LAG_MS_MAX);
 }
 
+/** The same, but that counters live in redis: a stalled harness does not spoil the rows of the idle bus. */
+export function countedRuns(name: string, file: RecordedFile): readonly RecordedRun[] {
+  return name.startsWith('h_bus') ? file.runs : cleanRuns(file);
+}
+
 /** Values of a phase over runs, those in which it did not happen left out. */
 export function valuesOf(runs: readonly { readonly phases: Phases }[], phase: string): number[] {
   return runs

@@ -21,7 +21,7 @@ export {
 export { FAILOVER_MODES, KILLED, REFRESHES } from './operate/variants.ts';
 export { CRASHES, CUTS, KEPT, SYNCS } from './replicate/variants.ts';
 export { readingOf } from './phases.ts';
-export { cleanRuns, valuesOf, type Phases, type RecordedFile } from './Recorded.ts';
+export { cleanRuns, countedRuns, valuesOf, type Phases, type RecordedFile } from './Recorded.ts';
 export { groupsOf } from './recordedGroups.ts';
 export { runTrial } from './scenarios.ts';
 export {

@@ -14,24 +14,31 @@ export interface Picture {
 const MARGIN_PX = 12;
 const CAPTION_PX = 11;
 
-export function pictureOf(element: Element, caption: string): Picture {
+export async function pictureOf(element: Element, caption: string): Promise<Picture> {
   const box = element.getBoundingClientRect();
   const { sans, colour } = palette();
+  const paper = paint('fill', paperOf(element));
+  const definitions = new Definitions();
+  const inner = elementAsSvg(element, definitions);
+  const shown = (marginPx: number): string => {
+    const transform = `translate(${short(marginPx - box.x)} ${short(marginPx - box.y)})`;
+    return definitions.markup + tag('g', { transform }, inner);
+  };
+  const used = await usedSize(framed(Math.ceil(box.width), Math.ceil(box.height), [shown(0)]));
   const ruler = scratchContext(1, 1);
   ruler.font = `${CAPTION_PX}px ${sans}`;
-  const width = Math.ceil(Math.max(box.width, ruler.measureText(caption).width)) + 2 * MARGIN_PX;
-  const height = Math.ceil(box.height) + 3 * MARGIN_PX + CAPTION_PX;
-  const definitions = new Definitions();
-  const shown = elementAsSvg(element, definitions);
-  const transform = `translate(${short(MARGIN_PX - box.x)} ${short(MARGIN_PX - box.y)})`;
+  const width = Math.ceil(Math.max(used.width, ruler.measureText(caption).width)) + 2 * MARGIN_PX;
+  const height = used.height + 3 * MARGIN_PX + CAPTION_PX;
   const font = { 'font-family': sans, 'font-size': CAPTION_PX, ...paint('fill', colour['ink-3']) };
-  const parts = [
+  return framed(width, height, [
     tag('title', {}, escaped(caption)),
-    definitions.markup,
-    tag('rect', { width, height, ...paint('fill', paperOf(element)) }),
-    tag('g', { transform }, shown),
+    tag('rect', { width, height, ...paper }),
+    shown(MARGIN_PX),
     tag('text', { x: MARGIN_PX, y: height - MARGIN_PX, ...font }, escaped(caption)),
-  ];
+  ]);
+}
+
+function framed(width: number, height: number, parts: readonly string[]): Picture {
   const frame = {
     xmlns: 'http://www.w3.org/2000/svg',
     'xmlns:xlink': 'http://www.w3.org/1999/xlink',
@@ -39,6 +46,25 @@ export function pictureOf(element: Element, caption: string): Picture {
     viewBox: `0 0 ${width} ${height}`,
   };
   return { svg: `${tag('svg', { ...frame, width, height }, parts.join('\n'))}\n`, width, height };
+}
+
+/** A panel is often larger than its chart: this is how far from its top left corner anything is drawn. */
+async function usedSize(picture: Picture): Promise<{ width: number; height: number }> {
+  const context = await painted(picture, 1);
+  const { width, height, data } = context.getImageData(
+    0,
+    0,
+    context.canvas.width,
+    context.canvas.height,
+  );
+  let [right, bottom] = [0, 0];
+  for (let pixel = 0; pixel < width * height; pixel++) {
+    if (data[4 * pixel + 3] === 0) continue;
+    right = Math.max(right, (pixel % width) + 1);
+    bottom = Math.floor(pixel / width) + 1;
+  }
+  const scale = picture.width / width;
+  return { width: Math.ceil(right * scale), height: Math.ceil(bottom * scale) };
 }
 
 export function svgFile({ svg }: Picture): Blob {
@@ -50,8 +76,8 @@ const DENSITY = 2;
 /** The largest canvas of Safari on phones. */
 const PIXELS_MAX = 4096 * 4096;
 
-export async function pngFile(picture: Picture): Promise<Blob> {
-  const density = Math.min(DENSITY, Math.sqrt(PIXELS_MAX / (picture.width * picture.height)));
+async function painted(picture: Picture, wanted: number): Promise<CanvasRenderingContext2D> {
+  const density = Math.min(wanted, Math.sqrt(PIXELS_MAX / (picture.width * picture.height)));
   const context = scratchContext(picture.width * density, picture.height * density);
   const { canvas } = context;
   const image = new Image();
@@ -62,6 +88,11 @@ export async function pngFile(picture: Picture): Promise<Blob> {
   } finally {
     URL.revokeObjectURL(image.src);
   }
+  return context;
+}
+
+export async function pngFile(picture: Picture): Promise<Blob> {
+  const { canvas } = await painted(picture, DENSITY);
   const file = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
   if (file === null) throw new Error('the picture is too large for this browser');
   return file;

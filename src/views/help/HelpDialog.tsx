@@ -8,6 +8,7 @@ import {
   useSettings,
   type Motion,
 } from '../../store/settings.ts';
+import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import type { Panel } from '../Panel.ts';
 import styles from './HelpDialog.module.css';
@@ -64,6 +65,9 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
           </dl>
           <h3 className={styles.title}>{t('help.simplified')}</h3>
           <p className={styles.quiet}>{t('help.simplifiedText')}</p>
+          <Button className={styles.truth} onClick={() => openDialog('truth')}>
+            {t('truth.title')}
+          </Button>
         </section>
         <section>
           <KeyList panels={panels} />

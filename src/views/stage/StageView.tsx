@@ -56,7 +56,13 @@ export function StageView() {
         onPointerLeave={pointer.onLeave}
         onContextMenu={(event) => setTarget(pointer.onMenu(event))}
       >
-        <canvas ref={canvas} className={styles.canvas} aria-hidden style={{ width, height }} />
+        <canvas
+          ref={canvas}
+          id="stage"
+          className={styles.canvas}
+          aria-hidden
+          style={{ width, height }}
+        />
         <NodeButtons layout={layout} />
         <NextPacket />
         <StageTip tip={pointer.tip} width={width} />

@@ -12,6 +12,7 @@ import { selectionStore } from '../../store/selection.ts';
 import { isMotionReduced } from '../../store/settings.ts';
 import { slowMotionStore } from '../../store/time/slowMotion.ts';
 import { fitCanvas } from '../../ui/fitCanvas.ts';
+import { painters } from '../../ui/painters.ts';
 import { onPaletteChange, palette } from '../../ui/palette.ts';
 import { drawStage } from './drawStage.ts';
 import { countSlots, isSeenByOther } from './eyes.ts';
@@ -77,13 +78,19 @@ export function useStageCanvas(
         const isMoving = motion.step(timeMs, scene.isMotionReduced, scene.nodeCount, (node) =>
           targetOf(scene, node),
         );
-        drawStage(scene);
+        drawOn(element, scene);
         pen.drawn(scene, isMoving || laterMarks.now()?.isSwinging() === true);
       }),
     ];
     return () => stops.forEach((stop) => stop());
   }, [canvas, layout, pen, t]);
   return pen;
+}
+
+/** A picture of the canvas draws the same scene once more. */
+function drawOn(canvas: HTMLCanvasElement, scene: Scene): void {
+  drawStage(scene);
+  painters.set(canvas, (context) => drawStage({ ...scene, context, written: [] }));
 }
 
 /** Which packets are seen on their way, at this speed and in this network. */

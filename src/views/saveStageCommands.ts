@@ -1,0 +1,13 @@
+import type { T } from '../i18n/useT.ts';
+import type { CommandRow } from '../ui/CommandBox.tsx';
+import { saveChartAs } from './saveChartAs.ts';
+
+/** The Stage has no bar for a button of its own: the command palette saves it. */
+export function saveStageCommands(t: T): CommandRow[] {
+  const chart = { current: document.getElementById('stage') };
+  return (['svg', 'png'] as const).map((form) => ({
+    name: t('picture.saveStage', { form: form.toUpperCase() }),
+    whyNot: (chart.current?.clientWidth ?? 0) === 0 ? t('picture.noStage') : null,
+    run: () => void saveChartAs({ name: 'stage', title: t('stage.tab'), chart }, form, t),
+  }));
+}

@@ -1,0 +1,38 @@
+import { useRef } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import type { ComparedExperiment } from '../../protocol/Comparison.ts';
+import { SaveChart } from '../SaveChart.tsx';
+import { dotRows } from './comparison.ts';
+import { FigureRow } from './FigureRow.tsx';
+import styles from './Truth.module.css';
+import { sayScenario, saySettings } from './truthWords.ts';
+
+/** One experiment: what was done, and a row for each of its figures. */
+export function Experiment({ experiment }: { readonly experiment: ComparedExperiment }) {
+  const t = useT();
+  const chart = useRef<HTMLDivElement>(null);
+  const { file, scenario, recordedRuns, figures } = experiment;
+  const title = sayScenario(scenario);
+  const told = [saySettings(experiment), t('truth.runs', { count: recordedRuns })];
+  return (
+    <div ref={chart} className={styles.experiment}>
+      <div className={styles.head}>
+        <h4>
+          {title} <small title={`${file}.json`}>{told.filter(Boolean).join(' · ')}</small>
+        </h4>
+        <SaveChart
+          name={file}
+          title={title}
+          chart={chart}
+          rows={() => dotRows(experiment)}
+          caption={t('truth.caption', { title: t('truth.title') })}
+        />
+      </div>
+      <ul>
+        {figures.map((figure) => (
+          <FigureRow key={figure.name} figure={figure} />
+        ))}
+      </ul>
+    </div>
+  );
+}

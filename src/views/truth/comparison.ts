@@ -1,0 +1,50 @@
+/** The comparison that `npm run fidelity -- --write` has made: fetching it, and finding things in it. */
+import type { Rows } from '../../base/csv.ts';
+import type { Agreement, ComparedExperiment } from '../../protocol/Comparison.ts';
+import { unitOf } from './truthWords.ts';
+
+export async function fetchComparison(): Promise<readonly ComparedExperiment[]> {
+  const answer = await fetch(new URL('./comparison.json', import.meta.url));
+  if (!answer.ok) throw new Error(`${answer.status} ${answer.url}`);
+  return (await answer.json()) as ComparedExperiment[];
+}
+
+/** The experiments that have figures with this verdict, each with only those. */
+export function withOnly(
+  all: readonly ComparedExperiment[],
+  agreement: Agreement,
+): ComparedExperiment[] {
+  return all
+    .map((one) => ({
+      ...one,
+      figures: one.figures.filter((figure) => figure.agreement === agreement),
+    }))
+    .filter(({ figures }) => figures.length > 0);
+}
+
+export function countFigures(experiments: readonly ComparedExperiment[]): number {
+  return experiments.reduce((sum, { figures }) => sum + figures.length, 0);
+}
+
+export function countRuns(experiments: readonly ComparedExperiment[]): number {
+  return experiments.reduce((sum, { recordedRuns }) => sum + recordedRuns, 0);
+}
+
+const SOURCES = ['recorded', 'stalled', 'simulated'] as const;
+
+/** A row for each dot, for a file. */
+export function dotRows({ file, figures }: ComparedExperiment): Rows {
+  const rows = figures.flatMap((figure) =>
+    SOURCES.flatMap((source) =>
+      figure[source].map((value) => [
+        file,
+        figure.name,
+        figure.agreement,
+        source,
+        value,
+        unitOf(figure.name),
+      ]),
+    ),
+  );
+  return [['recording', 'figure', 'agreement', 'source', 'value', 'unit'], ...rows];
+}

@@ -1,0 +1,33 @@
+/** Experiments, their figures and values in words. The names come from the recordings; a test finds each a string. */
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import { sayCode } from '../../i18n/useT.ts';
+import type { ComparedExperiment } from '../../protocol/Comparison.ts';
+
+export function sayScenario(scenario: string): string {
+  return sayCode(`truth.scenario_${scenario}`, {}, scenario);
+}
+
+export function sayFigure(name: string): string {
+  return sayCode(`truth.figure_${name}`, {}, name);
+}
+
+export function saySettings({ settings }: ComparedExperiment): string {
+  const said = Object.entries(settings).map(([name, value]) =>
+    sayCode(`truth.set_${name}_${value}`, {}, sayCode(`truth.set_${name}`, { value }, name)),
+  );
+  return said.join(' · ');
+}
+
+/** Figures that count something; all others are milliseconds. */
+const COUNTS =
+  /^(?:votes_n|vote_denied|elections|(?:auto)?failovers.*|tries|aborted|connect_attempts|other|ops|multiKeyOps|[A-Z]+|ask_percent|(?:write_)?rate|lost_acked.*|acked_(?!behind).*|keys_after.*|.*_sent_per_node|(?!reconf).*_sent)$/;
+
+export function unitOf(figure: string): 'ms' | '' {
+  return COUNTS.test(figure) ? '' : 'ms';
+}
+
+export function sayValue(figure: string, value: number): string {
+  const size = Math.abs(value);
+  const digits = size >= 100 ? formatWhole(Math.round(size)) : String(Number(size.toPrecision(3)));
+  return `${value < 0 ? '−' : ''}${digits} ${unitOf(figure)}`.trim();
+}

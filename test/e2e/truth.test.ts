@@ -1,0 +1,34 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect } from '@playwright/test';
+import { command, openPage } from './controls.ts';
+import { test } from './fixtures.ts';
+
+test('the help and the palette lead to real runs beside simulated ones, the worst first', async ({
+  page,
+}) => {
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  await openPage(page);
+  await page.getByRole('button', { name: /^Help/ }).click();
+  await expect(page.getByRole('button', { name: 'How true is this?' })).toBeVisible();
+  expect(fetched.filter((url) => url.includes('comparison'))).toEqual([]);
+
+  await page.getByRole('button', { name: 'How true is this?' }).click();
+
+  const truth = page.getByRole('dialog', { name: 'How true is this?' });
+  await expect(truth).toContainText(/real runs of \d+ experiments .* \d+ do not agree/);
+  await expect(truth.getByRole('heading', { level: 3 }).first()).toHaveText('Do not agree');
+  await expect(truth.locator('[data-agreement]').first()).toContainText('does not agree');
+  await truth.locator('summary', { hasText: 'A master is frozen' }).click();
+  const promoted = truth.locator('details[open] li', { hasText: 'replica is promoted' });
+  await expect(promoted).toContainText(/real \d\s\d{3} ms\s*simulated \d\s\d{3} ms/);
+  await expect(promoted.locator('svg path[d*="a"]').first()).toBeVisible();
+  expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
+    [],
+  );
+
+  await page.keyboard.press('Escape');
+  await expect(truth).toBeHidden();
+  await command(page, 'How true is this?');
+  await expect(truth).toBeVisible();
+});
