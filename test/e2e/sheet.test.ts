@@ -118,6 +118,20 @@ for (const [width, height, colorScheme, locale] of [
     });
   });
 
+test('the button leaves room for the rest of the bar at any width', async ({ page }) => {
+  await openPage(page);
+  const bar = page.getByRole('banner');
+  for (const width of [320, 360, 920, 1101, 1280]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect(bar.getByRole('button', { name: 'Lessons and runs' })).toBeInViewport({
+      ratio: 1,
+    });
+    await expect(bar.getByRole('button', { name: /^(More|Help and keys)$/ })).toBeInViewport({
+      ratio: 1,
+    });
+  }
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

@@ -36,6 +36,8 @@ test('a scenario to watch plays by itself and is told meanwhile', async ({ page 
   const story = storyOf(page);
 
   await expect(story).toContainText('In a moment A is cut off');
+  // On a busy machine the promotion would be over before its menu is open.
+  await page.keyboard.press('Space');
   await runUntil(page, 'promotion');
   await expect(story).toContainText('A/1 has replaced A. A has not heard of it');
   // The script heals the network itself: nothing is suggested but to let it go on.

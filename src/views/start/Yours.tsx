@@ -96,13 +96,14 @@ function OpenRow({ kept }: { readonly kept: KeptRun | undefined }) {
   const t = useT();
   const scenario = useRun((run) => run.setup?.scenario ?? '');
   const second = useRun((run) => Math.floor(run.transport.nowUs / 1_000_000));
-  const [miniature] = useState(miniatureOfOpenRun);
+  // Drawn anew each second, as the run goes on.
+  const miniature = miniatureOfOpenRun();
   if (miniature === null) return null;
   return (
     <OwnRow
       title={kept ? titleOf(kept) : sayScenario(scenario)}
       name={kept?.name ?? ''}
-      miniature={kept?.miniature ?? miniature}
+      miniature={miniature}
       onOpen={() => openDialog(null)}
       onName={(name) => void nameOpenRun(name)}
       onSave={() => void saveRunFile()}

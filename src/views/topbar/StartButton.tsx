@@ -25,11 +25,12 @@ export function StartButton() {
         aria-haspopup="dialog"
         aria-expanded={isOpen}
         aria-keyshortcuts="G"
+        title={t('topbar.start')}
         data-toggles-sheet
         onClick={() => openDialog(isOpen ? null : 'start')}
       >
         <LayoutGrid size={14} aria-hidden />
-        {t('topbar.start')}
+        <span>{t('topbar.start')}</span>
       </Button>
       <span className={styles.name} data-testid="run-name">
         {sayScenario(current)}
