@@ -87,9 +87,13 @@ function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
 
 /** The candidate of the sentence gets no further by waiting, or not before the moment that is named. */
 const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
+  const candidate = waitingFor?.candidate ?? -1;
+  // This reason ends with one message, whenever that comes.
+  if (waitingFor?.block === 'masterNotFail')
+    return scene.doubters(master, 'fail').includes(candidate) ? 'it holds its master for failed' : null;
   const untilUs = waitingFor?.untilUs ?? -1;
   const heir = untilUs < 0 ? scene.heirOf(master) : scene.heirBefore(master, untilUs);
-  return heir >= 0 && heir === waitingFor?.candidate
+  return heir >= 0 && heir === candidate
     ? `${scene.nameOf(heir)} does replace it within 30 s`
     : null;
 };
