@@ -90,7 +90,9 @@ const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
   const candidate = waitingFor?.candidate ?? -1;
   // This reason ends with one message, whenever that comes.
   if (waitingFor?.block === 'masterNotFail')
-    return scene.doubters(master, 'fail').includes(candidate) ? 'it holds its master for failed' : null;
+    return scene.doubters(master, 'fail').includes(candidate)
+      ? 'it holds its master for failed'
+      : null;
   const untilUs = waitingFor?.untilUs ?? -1;
   const heir = untilUs < 0 ? scene.heirOf(master) : scene.heirBefore(master, untilUs);
   return heir >= 0 && heir === candidate
