@@ -1,7 +1,7 @@
 /** Tells a failover by Sentinels as a bystander would. */
 import { ENDED } from '../protocol/Frame.ts';
 import type { SentinelFailover } from '../protocol/Summary.ts';
-import { DEADLY, isOut, type StoryNode } from './storyNodes.ts';
+import { DEADLY, isOut, isUp, type StoryNode } from './storyNodes.ts';
 
 export type SentinelCode =
   | 'sdownDead'
@@ -48,7 +48,7 @@ export function sentinelCode(
     case 'retry':
       return 'retrying';
     case 'blocked':
-      if (waitingFor?.block === 'noAuthPass') return 'misjudged';
+      if (waitingFor?.block === 'noAuthPass' && isUp(master?.state ?? -1)) return 'misjudged';
       return waitingFor?.block === 'noGoodReplica' ? 'barredReplica' : 'barred';
   }
 }

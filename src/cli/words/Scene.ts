@@ -154,7 +154,8 @@ export class Scene {
       );
     const slot = this.frame.slots.indexOf(master);
     const owner = slot < 0 ? -1 : (ahead.frame.slots[slot] ?? -1);
-    return owner !== master && isMasterUp(ahead.nodes[owner]) ? owner : -1;
+    // Another master may be handed the slot, and replaces nobody by that.
+    return isMasterUp(ahead.nodes[owner]) && this.nodes[owner]?.isMaster === false ? owner : -1;
   }
 
   /** Slots whose strongest claim is this node's. */

@@ -169,7 +169,9 @@ function patience(world: World, there: readonly SentinelView[]): SentinelWait {
     const { node: sentinel, step, votes: have, votesNeeded: need, stepUntilUs: untilUs } = leader;
     return wait(step === 'wait_start' ? 'votes' : 'choice', { sentinel, have, need, untilUs });
   }
-  const agreeing = there.toSorted((a, b) => b.agreed - a.agreed);
+  const agreeing = there.toSorted(
+    (a, b) => Number(b.isSdown) - Number(a.isSdown) || b.agreed - a.agreed,
+  );
   const [first] = agreeing;
   if (first === undefined || !first.isSdown)
     return wait('sdown', { untilUs: sdownUs(world, there) });
@@ -206,15 +208,17 @@ function masterSeen(world: World, { node, name }: SentinelView): Master | undefi
   return world.servers[node]?.sentinel?.masters.find((master) => master.name === name);
 }
 
-/** A node that runs wants a password which the Sentinel does not have. Users of their own may have any. */
+/** The master, or each replica that runs, wants a password which the Sentinel does not have. Users of their own may have any. */
 function lacksPassword(world: World, view: SentinelView): boolean {
   const master = masterSeen(world, view);
   if (master === undefined || master.authUser !== null) return false;
-  return [view.master, ...view.replicas.map(({ node }) => node)].some((node) => {
+  const isLocked = (node: NodeIndex): boolean => {
     const server = isAlive(world, node) ? world.servers[node] : null;
     const wanted = server ? configText(server, 'requirepass') : '';
     return wanted !== '' && wanted !== master.authPass;
-  });
+  };
+  const running = view.replicas.map(({ node }) => node).filter((node) => isAlive(world, node));
+  return isLocked(view.master) || (running.length > 0 && running.every(isLocked));
 }
 
 /** The earliest moment at which some Sentinel may have waited long enough for an answer. */

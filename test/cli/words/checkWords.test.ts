@@ -34,6 +34,8 @@ const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
   [1176, 'a successor had handed back by CLUSTER FAILOVER, and was said to be a second master'],
   [1370, 'a Sentinel died while the master refused writes, and the servers were said to go on'],
   [1583, 'clients wrote to a replica, whose reads succeeded, and all was said to be well'],
+  [2210, 'one replica had a password, and its dead master was said to run'],
+  [2252, 'one Sentinel found the master down, and none was said to'],
   [374, 'no replica was said to be good, as the Sentinel that was asked knew none'],
 ];
 
