@@ -118,8 +118,8 @@ export const chinese: Translated<typeof english> = {
   figure_redirects: '重定向',
   figure_moving: '迁移槽的用时，秒',
 
-  holds: '{{choices}}：满足全部要求，每种情形运行 {{runs}} 次。',
-  holdsAll: '全部要求都满足，每种情形运行 {{runs}} 次。',
+  holds_other: '{{choices}}：满足全部要求，每种情形运行 {{runs}} 次。',
+  holdsAll_other: '全部要求都满足，每种情形运行 {{runs}} 次。',
   holdsNone: '没有哪个选项满足全部要求。',
   holdsNot: '要求没有得到满足。',
   broken: '{{choice}}：{{case}}时，{{runs}} 次运行中有 {{over}} 次{{what}}{{median}}。',

@@ -117,8 +117,10 @@ export const english = {
   figure_redirects: 'Redirections',
   figure_moving: 'Time to move slots, s',
 
-  holds: '{{choices}} meets every demand, in {{runs}} runs of each case.',
-  holdsAll: 'Every demand is met, in {{runs}} runs of each case.',
+  holds_one: '{{choices}} meets every demand, in {{runs}} run of each case.',
+  holds_other: '{{choices}} meets every demand, in {{runs}} runs of each case.',
+  holdsAll_one: 'Every demand is met, in {{runs}} run of each case.',
+  holdsAll_other: 'Every demand is met, in {{runs}} runs of each case.',
   holdsNone: 'No choice meets every demand.',
   holdsNot: 'A demand is not met.',
   broken: '{{choice}}: {{what}} in {{over}} of {{runs}} runs when {{case}}{{median}}.',

@@ -39,7 +39,11 @@ function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
   const head =
     holding.length === 0
       ? t(isAlone ? 'runs.holdsNot' : 'runs.holdsNone')
-      : t(holding.length === names.length ? 'runs.holdsAll' : 'runs.holds', { choices, runs });
+      : t(holding.length === names.length ? 'runs.holdsAll' : 'runs.holds', {
+          choices,
+          runs,
+          count: runs,
+        });
   const against = judged.flatMap((all, choice) => {
     const broken = all.find(({ holds }) => !holds);
     if (broken === undefined) return [];
