@@ -8,7 +8,7 @@ import { Checker } from '../host/Checker.ts';
 import { laterVersion, readSetup } from '../host/packedRun.ts';
 import { packSetup, unpackSetup } from '../host/packedSetup.ts';
 import type { WallError } from '../protocol/messages.ts';
-import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
+import { ENGINE_VERSION, type RunSetup } from '../protocol/RunSetup.ts';
 import { FIGURE_NAMES } from './figures.ts';
 import { shortened } from './Misread.ts';
 import {
@@ -43,6 +43,13 @@ const FIELDS = [
 
 function packQuestion({ setup, ...rest }: Question): object {
   return { question: FORMAT, ...rest, setup: packSetup(setup) };
+}
+
+/** Whether a file would hold the same of both, whatever their seeds and names. */
+export function isSameDeployment(one: RunSetup, other: RunSetup): boolean {
+  const written = (setup: RunSetup): string =>
+    JSON.stringify(packSetup({ ...setup, seed: 0, scenario: '' }));
+  return one === other || written(one) === written(other);
 }
 
 export function writeQuestionFile(question: Question): string {

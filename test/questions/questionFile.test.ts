@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { inquire } from '../../src/questions/Inquiry.ts';
 import {
+  isSameDeployment,
   readQuestionFile,
   readQuestionLink,
   writeQuestionFile,
@@ -82,4 +83,11 @@ test('the examples of the manual are understood', () => {
   const { many } = valueOf(inquire({ ...question, cases: [caseOf(...block('text').split('\n'))] }));
 
   expect(many.choices[1]?.cases[0]).toHaveLength(5);
+});
+
+test('a deployment that came by a file is the same as the open one, with any seed', () => {
+  const { setup } = valueOf(readQuestionFile(writeQuestionFile(questionOf())));
+
+  expect(isSameDeployment(setup, { ...USUAL_CLUSTER, seed: 7 })).toBe(true);
+  expect(isSameDeployment(setup, readSettings(USUAL_CLUSTER, 'hz 20').setup)).toBe(false);
 });

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { inquire, isAnswered } from '../../questions/Inquiry.ts';
 import { runCount, SEED_MAX, SEEDS_MAX, type Question } from '../../questions/Question.ts';
+import { isSameDeployment } from '../../questions/questionFile.ts';
 import { TOPICS, type Topic } from '../../questions/usualQuestions.ts';
 import { useRun } from '../../store/run.ts';
 import {
@@ -93,10 +93,6 @@ function TopicField({ question }: FieldsProps) {
       )}
     </div>
   );
-}
-
-function isSameDeployment(one: RunSetup, other: RunSetup): boolean {
-  return one === other || JSON.stringify(one) === JSON.stringify(other);
 }
 
 function SeedFields({ question }: FieldsProps) {
