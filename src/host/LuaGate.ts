@@ -2,8 +2,12 @@
 import type { WallError } from '../protocol/messages.ts';
 import type { HostPort } from './HostPort.ts';
 
-/** Commands that run Lua, a directive that may give them other names, and files, which may hold libraries. */
-const SIGNS = /^(?:(?:eval|evalsha|fcall)(?:_ro)?|script|function|files\.give)$|^rename-command /i;
+/**
+ * Commands that run Lua, a directive that may give them other names, files, which may hold libraries, and bytes of real
+ * programs, which only a node can read.
+ */
+const SIGNS =
+  /^(?:(?:eval|evalsha|fcall)(?:_ro)?|script|function|files\.give|outside\.data)$|^rename-command /i;
 
 /** Whether any text or name in it, however deep, is one of the signs. A false alarm costs a download. */
 export function mayNeedLua(payload: unknown): boolean {

@@ -164,12 +164,14 @@ test('a world in a process of its own answers a program that blocks ours, and al
   );
 });
 
-test("the link of a test's world opens its failover in the page", async ({ page }) => {
+test("the link of a test's world opens its script and its failover in the page", async ({
+  page,
+}) => {
   const text = `import { Cluster } from 'ioredis';
     import { startCluster } from 'slotscope';
     const world = await startCluster();
     const redis = new Cluster(world.nodes);
-    await redis.set('b', '1');
+    await redis.eval("return redis.call('set', KEYS[1], '1')", 1, 'b');
     await world.kill(await world.ownerOf('b'));
     await world.settled();
     console.log(await world.link());
@@ -177,5 +179,6 @@ test("the link of a test's world opens its failover in the page", async ({ page 
     await world.close();`;
 
   await openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
+  await expect(page.getByText('1 acked')).toBeVisible();
   await expectFailover(page, 'A');
 });

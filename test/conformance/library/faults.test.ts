@@ -24,6 +24,22 @@ test('a master that is cut off loses what it took, and lost() names it', async (
   ]);
 });
 
+test('scripts run, and one whose write is lost is named', async () => {
+  const world = await kept(startCluster({ nodeTimeoutMs: 60_000 }));
+  const script = "return redis.call('incr', KEYS[1])";
+  const redis = clusterClient(world);
+  const master = await world.ownerOf('count');
+  await world.cut(master, await world.replicasOf(master));
+  expect(await redis.eval(script, 1, 'count')).toBe(1);
+  await world.kill(master);
+  await world.settled();
+
+  expect(await redis.eval(script, 1, 'count')).toBe(1);
+  expect(await world.lost()).toMatchObject([
+    { key: 'count', command: ['eval', script, '1', 'count'] },
+  ]);
+});
+
 test('pause, power and clock', async () => {
   const world = await kept(startServer({ config: { appendonly: 'yes', appendfsync: 'always' } }));
   const redis = plainClient(world);

@@ -39,7 +39,10 @@ test('ten failovers by Sentinels lose nothing that had settled', async () => {
 
 test('node-redis finds the new master of a cluster, and that of Sentinels', async () => {
   const [cluster, watched] = [await kept(startCluster()), await kept(startSentinel())];
-  const one = createCluster({ rootNodes: cluster.nodes }).on('error', () => {});
+  const one = createCluster({
+    rootNodes: cluster.nodes,
+    topologyRefreshOnReconnectionAttemptStrategy: 10,
+  }).on('error', () => {});
   const other = createSentinel({ name: watched.name, sentinelRootNodes: watched.sentinels });
   other.on('error', () => {});
   onTestFinished(() => one.destroy());
@@ -53,8 +56,6 @@ test('node-redis finds the new master of a cluster, and that of Sentinels', asyn
     await world.settled();
     const old = await world.ownerOf('order');
     await world.kill(old);
-    await world.settled();
-    await world.restart(old);
     await world.settled();
     expect(await world.until(() => redis.incr('order'), { graceMs: 60_000 })).toBeGreaterThan(1);
   }
