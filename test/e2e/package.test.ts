@@ -179,6 +179,6 @@ test("the link of a test's world opens its script and its failover in the page",
     await world.close();`;
 
   await openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
-  await expect(page.getByText('1 acked')).toBeVisible();
+  await expect(page.getByRole('button', { name: '1 acked 0 lost' })).toBeVisible();
   await expectFailover(page, 'A');
 });
