@@ -15,7 +15,7 @@ export interface LostWrite extends NamedWrite {
   readonly reason: WriteLossReason;
 }
 
-export const WRITES_MAX = 100_000;
+const WRITES_MAX = 100_000;
 const BYTES_MAX = 32 * 1024 * 1024;
 
 export class WriteJournal {
