@@ -1,20 +1,10 @@
 /** Locks and semaphores: what was held when the master died is still held, and its holder can give it back. */
-import { createRequire } from 'node:module';
 import { Mutex, Semaphore } from 'redis-semaphore';
-import { fate, TAG, type Client, type Program } from './Program.ts';
+import Redlock from 'redlock';
+import { fate, TAG, type Program } from './Program.ts';
 
 /** Longer than any test. */
 const HELD_MS = 600_000;
-
-interface Lock {
-  extend(ms: number): Promise<Lock>;
-  unlock(): Promise<void>;
-}
-/** It brings no types. */
-const Redlock = createRequire(import.meta.url)('redlock') as new (
-  clients: Client[],
-  options: { retryCount: number },
-) => { lock(resource: string, ms: number): Promise<Lock> };
 
 export const redlock: Program = {
   name: 'redlock',
