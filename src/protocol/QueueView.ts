@@ -6,6 +6,8 @@
 export interface QueueViews {
   /** Streams that the node has. */
   readonly count: number;
+  /** Keys of any type, among which they were looked for. */
+  readonly keyCount: number;
   readonly shown: readonly QueueView[];
 }
 

@@ -9,6 +9,7 @@ import { runStore } from './run.ts';
 export const INSPECTOR_TABS = [
   'overview',
   'keys',
+  'streams',
   'beliefs',
   'replication',
   'info',

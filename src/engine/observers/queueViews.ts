@@ -9,6 +9,7 @@ import type { ConsumerGroup } from '../keyspace/stream/ConsumerGroup.ts';
 import { lagOf } from '../keyspace/stream/lag.ts';
 import { Stream, type StreamEntry } from '../keyspace/stream/Stream.ts';
 import { ID_MAX, ID_MIN, idText } from '../keyspace/stream/streamId.ts';
+import { keyCount } from '../persistence/dataset.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 const STREAMS_SHOWN = 20;
@@ -36,7 +37,7 @@ export function queueViews(world: World, server: ServerState): QueueViews {
   held.sort((a, b) => hasNoGroup(a) - hasNoGroup(b) || a.db - b.db || (a.key < b.key ? -1 : 1));
   const nowMs = wallMs(world, (world.processes[server.process] as Process).host, world.nowUs);
   const shown = held.slice(0, STREAMS_SHOWN).map((each) => queueView(server, each, nowMs));
-  return { count: held.length, shown };
+  return { count: held.length, keyCount: keyCount(server), shown };
 }
 
 function queueView(server: ServerState, { db, key, stream }: Held, nowMs: number): QueueView {

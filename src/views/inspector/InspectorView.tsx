@@ -18,6 +18,7 @@ import { KeysTab } from './KeysTab.tsx';
 import { OverviewTab } from './OverviewTab.tsx';
 import { RowsTab } from './RowsTab.tsx';
 import { SentinelBeliefs } from './SentinelBeliefs.tsx';
+import { StreamsTab } from './streams/StreamsTab.tsx';
 import { TextTab } from './TextTab.tsx';
 
 /** Shows the selected node's state, knowledge and beliefs: its own words wherever it has any. */
@@ -31,8 +32,8 @@ export function InspectorView() {
   const exists = useRun((run) => node !== null && run.summary?.nodes[node] !== undefined);
   if (node === null || !exists) return <EmptyState>{t('inspector.empty')}</EmptyState>;
   const tabs = INSPECTOR_TABS.filter((name) => {
-    // There is no room for one more tab: the overview leads to this one.
-    if (name === 'keys') return tab === name && !isWatcher;
+    // There is no room for one more tab: the overview leads to these.
+    if (name === 'keys' || name === 'streams') return tab === name && !isWatcher;
     // A Sentinel replicates nothing.
     return !isWatcher || name !== 'replication';
   });
@@ -71,6 +72,8 @@ function renderTab(
       return <TextTab node={node} topic="clusterNodes" title={t('inspector.clusterNodes')} />;
     case 'keys':
       return <KeysTab node={node} />;
+    case 'streams':
+      return <StreamsTab node={node} />;
     case 'info':
       return <TextTab node={node} topic="info" title="INFO" />;
     case 'config':

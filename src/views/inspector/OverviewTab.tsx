@@ -6,7 +6,7 @@ import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
 import { sayCode, useT } from '../../i18n/useT.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { ElectionPhase, NodeField, ProcessState } from '../../protocol/Frame.ts';
-import { showInspectorTab } from '../../store/layout.ts';
+import { showInspectorTab, type InspectorTab } from '../../store/layout.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
@@ -244,18 +244,25 @@ function Keys({ node }: { readonly node: number }) {
   const count = (): string => formatWhole(read(node, NodeField.keys));
   return (
     <FactRow name={t('inspector.keys')}>
-      <button type="button" className={`${styles.link} ${styles.beside}`} onClick={showKeys}>
-        {t('inspector.topKeys')}
-      </button>
+      {(['streams', 'keys'] as const).map((tab) => (
+        <button
+          key={tab}
+          type="button"
+          className={`${styles.link} ${styles.beside}`}
+          onClick={(event) => leadTo(tab, event)}
+        >
+          {t(tab === 'keys' ? 'inspector.topKeys' : 'inspector.toStreams')}
+        </button>
+      ))}
       <LiveText subscribe={onTick} everyMs={200} read={count} />
     </FactRow>
   );
 }
 
 /** The button goes with its tab: the new tab takes the focus. */
-function showKeys({ currentTarget }: MouseEvent): void {
+function leadTo(tab: InspectorTab, { currentTarget }: MouseEvent): void {
   const inspector = currentTarget.closest('section');
-  flushSync(() => showInspectorTab('keys'));
+  flushSync(() => showInspectorTab(tab));
   inspector?.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]')?.focus();
 }
 

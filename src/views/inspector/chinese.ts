@@ -63,6 +63,7 @@ export const chinese: Translated<typeof english> = {
   hintCpu: '上一秒占单个核心的比例',
   noCluster: '这些服务器没有启用 Cluster：它们对彼此没有任何看法。',
   copyId: '复制 ID',
+  toStreams: 'Stream',
   noStreams: '这个节点没有 Stream。在控制台里建一个：XADD jobs * mail kim',
   entries: '条目',
   hintLastId: '它给出过的最大 ID：先是毫秒，再是这一毫秒内的序号。',

@@ -66,6 +66,7 @@ export const english = {
   hintCpu: 'Share of one core, last second',
   noCluster: 'These servers run without Cluster: they hold no beliefs about each other.',
   copyId: 'Copy the ID',
+  toStreams: 'streams',
   noStreams: 'This node holds no stream. Make one in the console: XADD jobs * mail kim',
   entries: 'Entries',
   hintLastId: 'The greatest ID it ever gave: milliseconds, then a count within them.',

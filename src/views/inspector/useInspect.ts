@@ -8,7 +8,7 @@ export interface Inspected {
 }
 
 const PERIOD_MS = 500;
-/** The biggest keys are found by a look at all: so many make the pause between two looks longer by a period. */
+/** Streams and the biggest keys are found by a look at all: so many make the pause between two looks longer by a period. */
 const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };
 
@@ -26,7 +26,7 @@ export function useInspect(node: number, topic: InspectTopic): Inspected {
         ? { answer: answer.value, error: null }
         : { answer: null, error: answer.error };
       setState((former) => keepEqual(former, { key, inspected }));
-      const keys = inspected.answer?.topKeys?.count ?? 0;
+      const keys = inspected.answer?.topKeys?.count ?? inspected.answer?.streams?.keyCount ?? 0;
       timer = setTimeout(() => void look(), PERIOD_MS * (1 + keys / KEYS_PER_PERIOD));
     };
     void look();

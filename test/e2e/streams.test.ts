@@ -1,0 +1,47 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import {
+  chooseRun,
+  clickNode,
+  consoleLine,
+  openRunning,
+  replies,
+  speedUp,
+  type,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+
+async function showStreams(page: Page, node: string): Promise<Locator> {
+  await clickNode(page, node);
+  await page.getByRole('button', { name: 'streams', exact: true }).click();
+  return page.getByRole('tabpanel', { name: 'Streams' });
+}
+
+test('a queue that is made in the console can be watched in the inspector', async ({ page }) => {
+  await openRunning(page);
+  const shown = await showStreams(page, 'B');
+  await expect(shown).toContainText('This node holds no stream');
+  await consoleLine(page).fill('xautoc');
+  await consoleLine(page).press('Tab');
+  await expect(consoleLine(page)).toHaveValue('XAUTOCLAIM');
+
+  await type(page, 'XGROUP CREATE jobs workers $ MKSTREAM');
+  for (const job of ['1 mail <b>kim</b>', '2 邮件 李', '3 mail max'])
+    await type(page, `XADD jobs ${job}`);
+  await type(page, 'XREADGROUP GROUP workers ann COUNT 2 STREAMS jobs >');
+  await type(page, 'XACK jobs workers 1');
+
+  await expect(replies(page)).toContainText('"2-0"');
+  await expect(shown).toContainText(/1 done.*1 pending.*1 unread/);
+  await expect(shown.getByRole('row', { name: /^2-0 with ann 1 / })).toBeVisible();
+  await expect(shown).toContainText(/邮件 李.*mail <b>kim<\/b>/);
+});
+
+test('the run with a queue ends with all jobs done at the new master', async ({ page }) => {
+  await openRunning(page);
+  await chooseRun(page, 'A queue’s jobs survive a failover');
+  const shown = await showStreams(page, 'B/1');
+  await speedUp(page);
+
+  await expect(shown).toContainText(/4 done.*0 pending.*0 unread/, { timeout: 60_000 });
+  await expect(shown.getByRole('row', { name: /^bob 0 / })).toBeVisible();
+});
