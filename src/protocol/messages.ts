@@ -10,6 +10,7 @@ import type { RunFigures, RunPlan } from './Measuring.ts';
 import type { SharedNote } from './RunOutcome.ts';
 import type { QueueViews } from './QueueView.ts';
 import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
+import type { ScriptViews } from './ScriptView.ts';
 import type { AnswerCounts, OpenSlot, RunSummary, SlotTransfer } from './Summary.ts';
 import type { Survey } from './Survey.ts';
 import type { TraceEvent } from './Trace.ts';
@@ -91,6 +92,7 @@ export const INSPECT_TOPICS = [
   'replication',
   'keys',
   'streams',
+  'scripts',
   'files',
   'disk',
 ] as const;
@@ -124,6 +126,8 @@ export interface InspectAnswer {
   readonly rows: readonly (readonly (string | number)[])[];
   /** Of the topic `streams`, if the process runs. */
   readonly streams?: QueueViews;
+  /** Of the topic `scripts`, if the process runs and holds data. */
+  readonly scripts?: ScriptViews;
 }
 
 /** The effect of a line of a redis.conf on a node here. */

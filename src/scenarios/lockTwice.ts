@@ -27,8 +27,8 @@ const BOB_AGAIN = at(16, take(B1, 'bob'));
 export const LOCK_TWICE: Scenario = operation(
   'lockTwice',
   {
-    en: 'A script gives ann a lock for a minute, and refuses bob. B dies at 10 s, and at 16 s bob asks B/1. If B was cut off, B/1 never heard of ann: both hold the lock. Watch the console, and Scripts in the inspector.',
-    zh: '一个脚本把锁交给 ann 一分钟，并拒绝了 bob。B 在第 10 秒死亡，第 16 秒 bob 去问 B/1。如果 B 之前已被切断，B/1 从未听说过 ann：两人同时持有这把锁。请看控制台和检视器里的“脚本”。',
+    en: 'A script gives ann a lock for a minute, and refuses bob. B dies at 10 s, and at 16 s bob asks B/1. If B was cut off, B/1 never heard of ann: both hold the lock. Watch the console; the inspector has each script under Replication.',
+    zh: '一个脚本把锁交给 ann 一分钟，并拒绝了 bob。B 在第 10 秒死亡，第 16 秒 bob 去问 B/1。如果 B 之前已被切断，B/1 从未听说过 ann：两人同时持有这把锁。请看控制台；检视器的“复制”页列出了每个脚本。',
   },
   { en: 'In its last second B is', zh: '最后一秒里 B' },
   [

@@ -16,6 +16,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { queueViews } from './queueViews.ts';
 import { savedFiles } from './savedFiles.ts';
 import { savedNodesText } from './savedNodesText.ts';
+import { scriptViews } from './scriptViews.ts';
 import { topKeys } from './topKeys.ts';
 import { writeDepths } from './writeDepths.ts';
 
@@ -36,6 +37,13 @@ export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic):
       text: '',
       rows: [],
       ...(isSentinel(server) ? {} : { topKeys: topKeys(server) }),
+    };
+  if (topic === 'scripts')
+    return {
+      topic,
+      text: '',
+      rows: [],
+      ...(isSentinel(server) ? {} : { scripts: scriptViews(server) }),
     };
   const reader = withoutCaches(server);
   const text =
@@ -64,7 +72,7 @@ function nodesText(world: World, server: ServerState): string {
 function rowsOf(
   world: World,
   server: ServerState,
-  topic: Exclude<InspectTopic, 'files' | 'disk' | 'streams' | 'keys'>,
+  topic: Exclude<InspectTopic, 'files' | 'disk' | 'streams' | 'scripts' | 'keys'>,
 ): Rows {
   switch (topic) {
     case 'clusterNodes':

@@ -6,6 +6,7 @@ import type { InspectAnswer, InspectTopic } from '../../protocol/messages.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useIsSeen } from '../../ui/useIsSeen.ts';
 import styles from './RowsTab.module.css';
+import { Scripts } from './scripts/Scripts.tsx';
 import { Silent } from './Silent.tsx';
 import { useInspect } from './useInspect.ts';
 
@@ -22,7 +23,13 @@ export function RowsTab({ node, topic }: RowsTabProps) {
   if (!answer) return null;
   const { rows } = answer;
   if (rows.length === 0) return <Silent node={node} />;
-  return topic === 'log' ? <LogTable rows={rows} /> : <ValueTable rows={rows} />;
+  if (topic === 'log') return <LogTable rows={rows} />;
+  return (
+    <>
+      {topic === 'replication' && <Scripts key={node} node={node} />}
+      <ValueTable rows={rows} />
+    </>
+  );
 }
 
 function ValueTable({ rows }: { readonly rows: InspectAnswer['rows'] }) {

@@ -1,6 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { inspectNode } from '../../../src/engine/index.ts';
+import { healthyCluster } from '../../support/cluster.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
-import { bulk, followWrites, restarted, ScriptCaller } from '../../support/scriptCaller.ts';
+import {
+  bulk,
+  counter,
+  followWrites,
+  restarted,
+  ScriptCaller,
+} from '../../support/scriptCaller.ts';
 
 const SET = "return redis.call('set', 'k', 'v')";
 const OK = '+OK\r\n';
@@ -175,4 +183,25 @@ test('[LU3] SCRIPT FLUSH forgets texts and settings, but not the random numbers'
     ':1000\r\n',
     ':343\r\n',
   ]);
+});
+
+test('the inspector is shown what the latest scripts did, without end to its length', () => {
+  const c = healthyCluster({ masters: 1 });
+  const many = "for i = 1, 100 do redis.call('set', 'k', string.rep('x', 999)) end error('no')";
+  c.node('A').ask('FUNCTION', 'LOAD', counter('l', 'f'));
+  for (let run = 0; run < 20; run++) c.node('A').ask('FCALL', 'f', '0');
+  c.node('A').ask('EVAL', many, '0');
+
+  const { cached, libraries, runs = [] } = inspectNode(c.world, 0, 'scripts').scripts ?? {};
+
+  expect([cached, libraries]).toEqual([1, [{ name: 'l', functions: ['f'] }]]);
+  expect(runs.map(({ number }) => number)).toEqual([21, 20, 19, 18, 17, 16, 15, 14]);
+  expect(runs[0]).toMatchObject({
+    text: many,
+    writes: 100,
+    error: expect.stringContaining(' no '),
+  });
+  expect(runs[0]?.steps).toEqual(
+    Array(24).fill({ argv: ['set', 'k', `${'x'.repeat(64)}...`], outcome: 'wrote' }),
+  );
 });
