@@ -16,12 +16,12 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   await page.getByRole('button', { name: 'How true is this?' }).click();
 
   const truth = page.getByRole('dialog', { name: 'How true is this?' });
-  await expect(truth).toContainText(/real runs of \d+ experiments .* \d+ do not agree/);
+  await expect(truth).toContainText(/real runs of \d+ experiments .* Not in agreement: \d+/);
   await expect(truth.getByRole('heading', { level: 3 }).first()).toHaveText('Do not agree');
   await expect(truth.locator('[data-agreement]').first()).toContainText('does not agree');
   await truth.locator('summary', { hasText: 'A master is frozen' }).click();
   const promoted = truth.locator('details[open] li', { hasText: 'replica is promoted' });
-  await expect(promoted).toContainText(/real \d\s\d{3} ms\s*simulated \d\s\d{3} ms/);
+  await expect(promoted).toContainText(/real 4043 ms\s*simulated \d{4} ms/);
   await expect(promoted.locator('svg path[d*="a"]').first()).toBeVisible();
   expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
     [],

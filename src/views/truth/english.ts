@@ -6,7 +6,7 @@ export const english = {
   failed: 'The recordings could not be loaded.',
   again: 'Try again',
   summary:
-    '{{runs}} real runs of {{experiments}} experiments give {{judged}} figures that can be compared: {{agrees}} agree, {{uncertain}} are uncertain, {{differs}} do not agree.',
+    '{{runs}} real runs of {{experiments}} experiments give {{judged}} figures that can be compared. In agreement: {{agrees}}. Uncertain: {{uncertain}}. Not in agreement: {{differs}}.',
   real: 'real',
   simulated: 'simulated',
   stalled: 'real, but the recording machine stalled: not counted',
