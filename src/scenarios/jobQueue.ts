@@ -38,8 +38,8 @@ const after = (done: string): readonly TimedInput[] => [
 export const JOB_QUEUE: Scenario = operation(
   'jobQueue',
   {
-    en: 'ann works on a stream of jobs, and dies with B at 10 s. B/1 knows which job she held, and bob claims it at 18 s: watch Streams in its inspector. If B was cut off before, job 2 is done twice and job 4 never.',
-    zh: 'ann 处理一个 Stream 里的任务，第 10 秒和 B 一起死亡。B/1 知道她手里是哪个任务，第 18 秒 bob 把它认领：请看检视器里的 Stream。如果 B 之前已被切断，任务 2 会做两次，任务 4 永远不会做。',
+    en: 'ann works on a stream of jobs, and dies with B at 10 s. B/1 knows which job she held, and bob claims it at 18 s: click B/1, then “streams” beside its keys. If B was cut off before, job 2 is done twice and job 4 never.',
+    zh: 'ann 处理一个 Stream 里的任务，第 10 秒和 B 一起死亡。B/1 知道她手里是哪个任务，第 18 秒 bob 把它认领：点击 B/1，再点键数旁的“Stream”。如果 B 之前已被切断，任务 2 会做两次，任务 4 永远不会做。',
   },
   { en: 'In its last second B is', zh: '最后一秒里 B' },
   [
