@@ -169,7 +169,7 @@ async function play(port: number, seed: number): Promise<string[][]> {
   const open = async (): Promise<Connection> => {
     const connection = await Connection.open(port);
     ids.push(connection.id);
-    await connection.say([['HELLO', ids.length % 4 === 0 ? '2' : '3']]);
+    await connection.say([['HELLO', ids.length % 2 === 0 && ids.length > WORKERS ? '2' : '3']]);
     return connection;
   };
   const clients: Connection[] = [];
@@ -203,7 +203,7 @@ async function play(port: number, seed: number): Promise<string[][]> {
       ];
       steps.push([`client ${at} waits: ${wait.join(' ')}`, ...comparable(all, ids)]);
     }
-    if (!draw.chance(1)) continue;
+    if (!draw.chance(at < WORKERS ? 1 : 8)) continue;
     await quit(client);
     clients[at] = await open();
   }
