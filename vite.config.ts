@@ -9,6 +9,7 @@ import { luaOnDemand } from './scripts/luaOnDemand.mjs';
 import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
 import { openingFile } from './scripts/openingFile.mjs';
 import { loadCourse } from './scripts/ownCourse.mjs';
+import { packedComparison } from './scripts/packedComparison.mjs';
 import { runPictures } from './scripts/runPictures.mjs';
 import { teachingPage } from './scripts/teachingPage.mjs';
 import { LESSONS } from './src/lessons/courses.ts';
@@ -20,6 +21,7 @@ const course = await loadCourse();
 export default defineConfig({
   base: './',
   plugins: [
+    packedComparison(),
     react(),
     contentSecurityPolicy(),
     openingFile(),

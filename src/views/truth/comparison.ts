@@ -6,7 +6,11 @@ import { unitOf } from './truthWords.ts';
 export async function fetchComparison(): Promise<readonly ComparedExperiment[]> {
   const answer = await fetch(new URL('./comparison.json', import.meta.url));
   if (!answer.ok) throw new Error(`${answer.status} ${answer.url}`);
-  return (await answer.json()) as ComparedExperiment[];
+  // The build packs it (scripts/packedComparison.mjs); the development server does not.
+  const text = answer.url.endsWith('.bin')
+    ? new Response(answer.body?.pipeThrough(new DecompressionStream('gzip')))
+    : answer;
+  return (await text.json()) as ComparedExperiment[];
 }
 
 /** The experiments that have figures with this verdict, each with only those. */
