@@ -64,7 +64,7 @@ function runInstructions(machine: Machine): void {
 const ERROR_STEPS = 300;
 
 /** Register of a catching frame that holds the handler of `xpcall`. */
-export const HANDLER = 1;
+const HANDLER = 1;
 
 function catcherOf(top: Frame): Frame {
   let frame = top;
