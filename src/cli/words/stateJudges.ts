@@ -42,15 +42,18 @@ function isOutOfSync(scene: Scene): string | null {
   return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has all that its master has`;
 }
 
-/** Somebody who runs is held for failed, or will be before the longest time-out of a random run is over. */
+/**
+ * Somebody who runs is held for failed, now or again soon: a Sentinel gives a slow link up only once it is 15 s old
+ * (redis 7.0.15, sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and then waits its time-out.
+ */
 function isMistrusted(scene: Scene): string | null {
   const isAnybodyDoubted = (at: Scene): boolean =>
     at.nodes.some(
       ({ state }, node) => isUp(state) && at.doubters(node, 'pfail', 'fail').length > 0,
     ) || at.summary.sentinels.some(({ isSdown }) => isSdown);
   let at = scene;
-  for (let look = 0; look < 50 && !isAnybodyDoubted(at); look++) at = at.later(SOON_US);
-  return isAnybodyDoubted(at) ? null : 'nobody is doubted within 10 s';
+  for (let look = 0; look < 125 && !isAnybodyDoubted(at); look++) at = at.later(SOON_US);
+  return isAnybodyDoubted(at) ? null : 'nobody is doubted within 25 s';
 }
 
 const slotsOwned = ({ nodes }: Scene): number => nodes.reduce((sum, { slots }) => sum + slots, 0);

@@ -30,6 +30,7 @@ import { clusterAt, isAlive, masterNodeOf, nodeCountOf, ownCell } from './identi
 import { hasForgottenOwners } from './ownersForgotten.ts';
 import { havePeersMoved } from './peersMoved.ts';
 import { programCauses } from './programCauses.ts';
+import { replicationLag } from './replicationLag.ts';
 
 /** The command that a node is busy with now; undefined = it answers. */
 export type CommandOf = (node: NodeIndex) => string | undefined;
@@ -86,7 +87,8 @@ function isStalled(world: World, server: ServerState): boolean {
   if (!source) return false;
   const period = configNumber(source, 'repl-ping-replica-period');
   const isLate = secondsSinceMasterInteraction(server) > period + LATE_SECONDS;
-  return isLate && syncCause(world, server) === null;
+  // A master that is a replica itself sends no pings of its own.
+  return isLate && replicationLag(world, server).bytes > 0 && syncCause(world, server) === null;
 }
 
 function factsOf(
