@@ -46,6 +46,7 @@ export type StoryCode =
   | 'outOfSync'
   | 'refusesWrites'
   | 'mistrusted'
+  | 'impatient'
   | 'notServed'
   | 'dissolved'
   | 'merged'

@@ -107,7 +107,9 @@ function isClusterDown(nodes: readonly StoryNode[]): boolean {
 /** A topic that concerns everybody explains the failovers that come of it. */
 function aboutAll({ summary, nodes }: StoryFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'trust');
-  if (cause !== undefined) return { cause, code: 'mistrusted' };
+  // Below its time-out a Sentinel misses an answer only if it gives the link up at the wrong moment.
+  const isSure = cause?.id !== 'downAfterTooShort' || cause.have > cause.need;
+  if (cause !== undefined) return { cause, code: isSure ? 'mistrusted' : 'impatient' };
   const isGone = summary.causes.some(({ id }) => id === 'filesGone');
   return isGone && nodes.every(({ slots }) => slots === 0) ? { code: 'dissolved' } : null;
 }

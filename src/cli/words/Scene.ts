@@ -9,7 +9,14 @@ import { finish, Listener } from '../../host/trials/TrialRun.ts';
 import type { Halt } from '../../lab/simulation/haltSwarm.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
-import { Belief, BELIEF_MASK, NodeField, readFrame, type FrameView } from '../../protocol/Frame.ts';
+import {
+  Belief,
+  BELIEF_MASK,
+  NodeField,
+  readFrame,
+  ReplLink,
+  type FrameView,
+} from '../../protocol/Frame.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -161,6 +168,22 @@ export class Scene {
   /** Slots whose strongest claim is this node's. */
   slotsOf(node: NodeIndex): number {
     return this.frame.slots.reduce((sum, owner) => sum + (owner === node ? 1 : 0), 0);
+  }
+
+  isLinked(node: NodeIndex): boolean {
+    return this.nodes[node]?.replLink === ReplLink.connected;
+  }
+
+  /** The last second at which a replica still has its link, if nobody does anything for half a minute. */
+  linkEndsUs(node: NodeIndex, withinUs = AHEAD_US): number {
+    const next = withinUs > 0 ? this.later(SECOND_US) : null;
+    return next?.isLinked(node) === true
+      ? next.linkEndsUs(node, withinUs - SECOND_US)
+      : this.halt.world.nowUs;
+  }
+
+  longestAnswerMs(): number {
+    return engineDoor.look.longestAnswerMs(this.halt.world);
   }
 
   lagOf(node: NodeIndex): number {

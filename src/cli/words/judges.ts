@@ -93,7 +93,9 @@ const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
     return scene.doubters(master, 'fail').includes(candidate)
       ? 'it holds its master for failed'
       : null;
-  const untilUs = waitingFor?.untilUs ?? -1;
+  // Its data count as fresh again when it gives up a silent link (cluster.c, clusterHandleSlaveFailover: repl_down_since).
+  const isLinked = waitingFor?.block === 'dataTooOld' && scene.isLinked(candidate);
+  const untilUs = isLinked ? scene.linkEndsUs(candidate) : (waitingFor?.untilUs ?? -1);
   const heir = untilUs < 0 ? scene.heirOf(master) : scene.heirBefore(master, untilUs);
   return heir >= 0 && heir === candidate
     ? `${scene.nameOf(heir)} does replace it within 30 s`

@@ -1,5 +1,4 @@
 /** Judges of the sentences about links, copies, slots on their way and what Sentinels are at. */
-import { ReplLink } from '../../protocol/Frame.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 import { isUp } from '../../story/storyNodes.ts';
@@ -37,7 +36,7 @@ const named =
 
 function isOutOfSync(scene: Scene): string | null {
   const [node = -1] = scene.story.cause?.nodes ?? [];
-  if (scene.nodes[node]?.replLink !== ReplLink.connected) return null;
+  if (!scene.isLinked(node)) return null;
   // A link can be up while nothing comes through it.
   return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has all that its master has`;
 }
@@ -64,6 +63,10 @@ export const STATE_JUDGES = {
   linkLossy: isInForce('lossy'),
   outOfSync: isOutOfSync,
   mistrusted: isMistrusted,
+  impatient: (scene: Scene) =>
+    scene.summary.sentinels.some(({ downAfterMs }) => scene.longestAnswerMs() * 2 > downAfterMs)
+      ? null
+      : 'every answer comes in half the time-out',
   moving: ({ summary }: Scene) =>
     summary.operators.some(({ state }) => state !== 'ended') ? null : 'no program is at work',
   sdown: named(({ isSdown }) => isSdown, 'does not find it down'),

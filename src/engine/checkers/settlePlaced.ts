@@ -177,12 +177,8 @@ export function auditPlaced(world: World, all: readonly Holder[]): void {
     const extent = extentHeld(world, owner.server, kept.history);
     if (isWithin(extent, kept.lastOffset, kept.lastMs) || wasHandedOver(world, all, kept))
       return true;
-    // An old master that has just come back has the newest reign, and may yet copy from its successor. Runs without
-    // programs outside judge at once all the same: links hold what they counted.
-    if (
-      world.outside !== null &&
-      extents.some((one) => isWithin(one, kept.lastOffset, kept.lastMs))
-    ) {
+    // An old master that has just come back has the newest reign, and may yet copy from its successor.
+    if (extents.some((one) => isWithin(one, kept.lastOffset, kept.lastMs))) {
       ledger.auditFoundDoubt = true;
       return true;
     }

@@ -41,7 +41,11 @@ export function failoverWait(world: World, one: FailoverCase): FailoverWait {
   const best = bestCandidate(world, one.master);
   if (best === null) return wait('noReplica');
   const { candidate, have, need } = best;
-  if (have < need) {
+  // Without a cut every replica reaches the same voters.
+  if (
+    have < need &&
+    (world.net.faults.length === 0 || have + heirsSeenBy(world, candidate, one.master) < need)
+  ) {
     const kind = hasMajorityElsewhere(world, one.master, need) ? 'apart' : 'noMajority';
     return wait(kind, { candidate, have, need });
   }
@@ -103,6 +107,17 @@ function votersSeenBy(world: World, from: NodeIndex, master: NodeIndex): number 
   const isReached = (node: NodeIndex): boolean => node === from || canTalk(world, from, node);
   return nodesOf(world).filter((node) => node !== master && isVoter(world, node) && isReached(node))
     .length;
+}
+
+/** Other masters that are out and have a replica which can be elected: that one votes, too, as soon as it is. */
+function heirsSeenBy(world: World, from: NodeIndex, master: NodeIndex): number {
+  const running = nodesOf(world).filter((node) => isAlive(world, node));
+  const followed = new Set(running.map((node) => masterNodeOf(world, node)));
+  return [...followed].filter((other) => {
+    if (other === NOBODY || other === master || isAlive(world, other)) return false;
+    const best = bestCandidate(world, other);
+    return best !== null && best.have >= best.need && canTalk(world, from, best.candidate);
+  }).length;
 }
 
 /** Enough masters reach each other to vote, though no replica of this one reaches them. */

@@ -24,6 +24,7 @@ export const chinese: Translated<typeof english> = {
   outOfSync_other: '{{count}} 个副本未同步。{{node}}：{{reason}}。',
   refusesWrites_other: '{{count}} 个主节点不接受写入。{{node}}：{{reason}}。',
   mistrusted: '仍在运行的节点被认定为失效：{{reason}}。',
+  impatient: '仍在运行的主节点可能被当成故障：{{reason}}。',
   notServed: '{{node}} 的一个程序得不到服务：{{reason}}。',
   dissolved: '再没有槽得到服务：节点回来时没有了文件，彼此互不相识。',
   merged: '两个集群相遇了（CLUSTER MEET）。{{to}} 拿走了 {{from}} 的全部槽，后者丢掉了自己的键。',

@@ -29,6 +29,7 @@ export const english = {
   refusesWrites_one: '{{node}} takes no writes: {{reason}}.',
   refusesWrites_other: '{{count}} masters take no writes. {{node}}: {{reason}}.',
   mistrusted: 'Nodes that run are taken for failed: {{reason}}.',
+  impatient: 'A master that runs can be taken for failed: {{reason}}.',
   notServed: 'A program at {{node}} is not served: {{reason}}.',
   dissolved:
     'No slot is served any more: the nodes came back without their files, and are strangers to each other.',

@@ -36,6 +36,9 @@ const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
   [1583, 'clients wrote to a replica, whose reads succeeded, and all was said to be well'],
   [2210, 'one replica had a password, and its dead master was said to run'],
   [2252, 'one Sentinel found the master down, and none was said to'],
+  [294, 'another failover was about to bring the majority back, and there was said to be none'],
+  [235, 'a replica had all that its silent master had, and was said to be out of sync'],
+  [434, 'Sentinels could have lost patience and did not, and were said to'],
   [374, 'no replica was said to be good, as the Sentinel that was asked knew none'],
 ];
 
