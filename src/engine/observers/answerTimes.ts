@@ -102,7 +102,8 @@ function bySentinels(world: World, views: readonly SentinelView[]): readonly Sta
   const names = [...new Set(views.map(({ name }) => name))];
   return names.flatMap((name) => {
     const own = views.filter((view) => view.name === name && isAlive(world, view.node));
-    const late = own.flatMap(({ node: from, master: to, downAfterMs: timeoutMs }) => {
+    const judging = own.filter(({ tiltUntilUs }) => tiltUntilUs < 0);
+    const late = judging.flatMap(({ node: from, master: to, downAfterMs: timeoutMs }) => {
       const answer = answerMs(world, from, to);
       const isLate = isAlive(world, to) && answer > timeoutMs / 2;
       return isLate ? [{ from, to, answerMs: answer, timeoutMs }] : [];

@@ -38,7 +38,7 @@ const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
   [2252, 'one Sentinel found the master down, and none was said to'],
   [294, 'another failover was about to bring the majority back, and there was said to be none'],
   [235, 'a replica had all that its silent master had, and was said to be out of sync'],
-  [434, 'Sentinels could have lost patience and did not, and were said to'],
+  [434, 'a Sentinel in TILT judges nobody, and was said to take a slow master for failed'],
   [374, 'no replica was said to be good, as the Sentinel that was asked knew none'],
 ];
 
