@@ -7,6 +7,7 @@ import { readDeeds } from '../lessons/readDeeds.ts';
 import { hostIp } from '../protocol/expandSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { ProcessAddInput, WorldInput } from '../protocol/WorldInput.ts';
+import { stepsOf, wordsNear } from './everydayWords.ts';
 import { PHRASES, readPhrase, withoutSiteOrder } from './faultPhrases.ts';
 import { Misread, shortened, taken } from './Misread.ts';
 import { Places } from './Places.ts';
@@ -37,20 +38,38 @@ export function readFaults(lines: readonly string[], setup: RunSetup): readonly 
     const line = written.trim();
     if (line === '' || line.startsWith('#')) return [];
     const [, from, to = from, text = ''] = TIMED.exec(line.replace(/\s+/, ' ')) ?? [];
-    if (from === undefined || Number(to) < Number(from) || Number(to) > SECONDS_MAX) {
+    const steps = stepsOf(text.trim());
+    const lastS = Number(to) + Math.max(...steps.map(({ afterS }) => afterS));
+    if (from === undefined || Number(to) < Number(from) || lastS > SECONDS_MAX) {
       const text = `"${shortened(line)}" must begin with its second, 0 to ${SECONDS_MAX}, as in "0 kill A" or "2..8 kill A".`;
       throw new Misread('noSecond', text, { line: shortened(line), max: SECONDS_MAX });
     }
-    const [fromUs, toUs] = [Math.round(Number(from) * 1e6), Math.round(Number(to) * 1e6)];
-    const [, master] = /^add master (\S+)$/i.exec(text) ?? [];
-    const inputs = readDeed(master === undefined ? text.trim() : `add server ${master}`, places);
-    const joining = inputs.find((input) => input.type === 'process.add');
-    if (joining === undefined) return [{ fromUs, toUs, inputs }];
-    places.admit(joining);
-    // Later lines count on it: it has no moment of its own in each run.
-    const started = { fromUs, toUs: fromUs, inputs };
-    return master === undefined ? [started] : [started, introduction(places, fromUs + STARTED_US)];
+    if (steps.length > 1 && Number(to) > Number(from)) {
+      const text = `"${shortened(line)}" has several steps, so it needs one second, not a range.`;
+      throw new Misread('rangeOfSteps', text, { line: shortened(line) });
+    }
+    return steps.flatMap(({ afterS, text: deed }) => {
+      const usOf = (second: string | undefined): number =>
+        Math.round((Number(second) + afterS) * 1e6);
+      return readStep(deed, usOf(from), usOf(to), places);
+    });
   });
+}
+
+function readStep(
+  text: string,
+  fromUs: number,
+  toUs: number,
+  places: Places,
+): readonly FaultLine[] {
+  const [, master] = /^add master (\S+)$/i.exec(text) ?? [];
+  const inputs = readDeed(master === undefined ? text : `add server ${master}`, places);
+  const joining = inputs.find((input) => input.type === 'process.add');
+  if (joining === undefined) return [{ fromUs, toUs, inputs }];
+  places.admit(joining);
+  // Later lines count on it: it has no moment of its own in each run.
+  const started = { fromUs, toUs: fromUs, inputs };
+  return master === undefined ? [started] : [started, introduction(places, fromUs + STARTED_US)];
 }
 
 /** One line without its second. @throws Misread */
@@ -76,8 +95,9 @@ function typedIn(text: string, places: Places): readonly WorldInput[] {
   const inputs = readDeeds(text, places.names);
   if (typeof inputs !== 'string') return inputs;
   const line = shortened(text);
-  const said = `"${line}" is not understood; it could be "kill A", "cut A from all" or "A> SET k v".`;
-  throw new Misread('noFault', said, { line });
+  const near = wordsNear(text).join(' · ');
+  const said = `"${line}" is not understood. You can write: ${near}`;
+  throw new Misread('noFault', said, { line, near });
 }
 
 function ownDeed(text: string, places: Places): readonly WorldInput[] | null {

@@ -131,7 +131,9 @@ test('link, file and command line give the same runs; a picture holds the answer
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
   expect(rows.trim().split('\r\n')).toHaveLength(7);
-  expect(await savedAs(page, 'SVG')).toContain('meets every demand');
+  const picture = await savedAs(page, 'SVG');
+  expect(picture).toContain('meets every demand');
+  expect(picture).toContain('cluster-node-timeout 2000');
   expect(await tryQuestion(file, '--csv')).toMatchObject({ status: 0, stdout: rows });
   const each = await tryQuestion('--json', '--each', link);
   expect([each.status, JSON.parse(each.stdout)]).toMatchObject([
@@ -171,6 +173,7 @@ test('the open run’s actions are a list that can be changed; mistakes are name
   await buttonOf(page, 'Run 2').click();
 
   await answered(page);
+  await expect(page.getByTestId('basis')).toContainText('cluster-node-timeout 2000');
   await expect(
     sheetOf(page).getByRole('figure', { name: /^Acknowledged writes lost/ }),
   ).toBeVisible();

@@ -30,6 +30,20 @@ test.each([
   expect(inputsOf(`0 ${control}`)).toEqual(inputsOf(`0 ${lesson}`));
 });
 
+test.each([
+  ['1 freeze A for 12 s', '1 pause A', '13 resume A'],
+  ['0 kill A, B for 0.5s', '0 kill A, B', '0.5 restart A, B'],
+  ['0 lose site 2 for 5 s', '0 power off site 2', '5 power on site 2'],
+])('a fault that lasts is undone: %s', (line, ...lines) => {
+  expect(readFaults([line], SETUP)).toEqual(readFaults(lines, SETUP));
+});
+
+test('what is typed at a console keeps its words', () => {
+  expect(inputsOf('0 A> SET k "x, 1 s later y"')).toMatchObject([
+    { argv: ['SET', 'k', 'x, 1 s later y'] },
+  ]);
+});
+
 test('a site is all its nodes, and a loss of packets is no loss of a site', () => {
   expect(inputsOf('0 lose site 2')).toEqual(
     [1, 3, 5].map((node) => ({ type: 'host.powerCut', node })),
@@ -62,6 +76,9 @@ test.each([
   ['0 Z> PING', 'noNode', 'no node Z'],
   ['0 lose site 3', 'noSite', 'site 3'],
   ['0 murder A', 'noFault', '"murder A" is not understood'],
+  ['0 pause A a while', 'noFault', 'You can write: pause A · pause A for 12 s'],
+  ['2..8 pause A for 3 s', 'rangeOfSteps', 'not a range'],
+  ['1 pause A for 86400 s', 'noSecond', '0 to 86400'],
   ['0 DISK A SLOW 0', 'badNumber', 'addedUs'],
   [`0 A> SET k ${'x'.repeat(4_000)}`, 'longList', '500 lines of 4000'],
   ['0 add master A', 'nameTaken', 'A already'],

@@ -9,6 +9,7 @@ import type { WorstSearch } from '../../questions/WorstSearch.ts';
 import { english } from '../../views/runs/english.ts';
 import { figureRows } from '../../views/runs/figureRows.ts';
 import { sayAnswer, sayRefusals } from '../../views/runs/sayAnswer.ts';
+import { sayBasis } from '../../views/runs/sayBasis.ts';
 import { captionOf, sayChoice, sayRow, saySpread } from '../../views/runs/sayQuestion.ts';
 
 function englishWords(): T {
@@ -28,7 +29,8 @@ export function answerText(inquiry: Inquiry): string {
   );
   const sentences = [...sayAnswer(t, inquiry), ...sayRefusals(t, many)].join('\n');
   const worst = search?.findings?.length ? [worstText(t, search)] : [];
-  return [sentences, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
+  const basis = sayBasis(t, many.question).map(isolate).join('\n');
+  return [sentences, basis, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
 }
 
 function worstText(t: T, { findings, cures, tried }: WorstSearch): string {

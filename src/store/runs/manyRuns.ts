@@ -11,12 +11,16 @@ import { openDialog } from '../layout.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
 import { STOPPED, WorkerPool } from './WorkerPool.ts';
 
+type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
+
 export interface ManyRunsState {
   /** As it stands in the form; null = the form was never open. */
   readonly question: Question | null;
   /** The usual question that it began as, and still is if `isUntouched`; null = it came as a link or a file. */
   readonly topic: Topic | null;
   readonly isUntouched: boolean;
+  /** Seeds that somebody chose: they stay when another usual question is taken. */
+  readonly ownSeeds: OwnSeeds;
   /** The question that was asked last; the form may have changed since. */
   readonly inquiry: Inquiry | null;
   /** Counts up when the inquiry has more figures. */
@@ -38,6 +42,7 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   question: null,
   topic: null,
   isUntouched: false,
+  ownSeeds: {},
   inquiry: null,
   version: 0,
   isPlaying: false,
@@ -61,16 +66,22 @@ export function prepareQuestion(): void {
 /** Puts a usual question to the open run; if that is just one of an answer's, to the deployment that was asked about. */
 export function chooseTopic(topic: Topic): void {
   const { setup: open, generation } = runStore.getState();
-  const { question: former, openedGeneration } = manyRunsStore.getState();
+  const { question: former, openedGeneration, ownSeeds } = manyRunsStore.getState();
   const isOfAnswer = generation === openedGeneration && topic !== 'incident';
   const setup = isOfAnswer ? (former?.setup ?? open) : open;
   if (setup === null) return;
-  const question = usualQuestion(topic, setup, inputsOfBranch());
+  const question = { ...usualQuestion(topic, setup, inputsOfBranch()), ...ownSeeds };
   manyRunsStore.setState({ question, topic, isUntouched: true, error: null });
 }
 
 export function editQuestion(question: Question): void {
   manyRunsStore.setState({ question, isUntouched: false, error: null });
+}
+
+export function chooseSeeds(chosen: OwnSeeds): void {
+  const { question, ownSeeds } = manyRunsStore.getState();
+  manyRunsStore.setState({ ownSeeds: { ...ownSeeds, ...chosen } });
+  if (question !== null) editQuestion({ ...question, ...chosen });
 }
 
 /** Somebody else's question takes the page, and is computed again. */

@@ -9,6 +9,7 @@ import styles from './Answer.module.css';
 import { FigureChart } from './FigureChart.tsx';
 import { FigureTable } from './FigureTable.tsx';
 import { sayAnswer, sayRefusals } from './sayAnswer.ts';
+import { sayBasis, sayUnwritten } from './sayBasis.ts';
 import { captionOf } from './sayQuestion.ts';
 import { WorstList } from './WorstList.tsx';
 
@@ -22,6 +23,7 @@ export function Answer({ inquiry }: { readonly inquiry: Inquiry }) {
   const [verdict, ...reasons] = sayAnswer(t, inquiry);
   const runs = runCount(many.question);
   const caption = captionOf(t, many.question);
+  const charts = chartsOf(many);
   return (
     <>
       {isChanged && <p className={styles.note}>{t('runs.changed')}</p>}
@@ -43,6 +45,12 @@ export function Answer({ inquiry }: { readonly inquiry: Inquiry }) {
           ))}
         </div>
       )}
+      {verdict === undefined && !isPlaying && runs > 0 && (
+        <p className={styles.sentence}>{t('runs.stoppedEarly')}</p>
+      )}
+      <p className={styles.basis} data-testid="basis">
+        {sayBasis(t, many.question).join(' ')}
+      </p>
       {sayRefusals(t, many).map((refusal, index) => (
         <p key={index} className={styles.note}>
           {refusal}
@@ -51,7 +59,7 @@ export function Answer({ inquiry }: { readonly inquiry: Inquiry }) {
       {many.done > 0 && (
         <>
           <div className={styles.charts}>
-            {chartsOf(many).map(([inCase, figure]) => (
+            {charts.map(([inCase, figure]) => (
               <FigureChart
                 key={`${inCase} ${figure}`}
                 many={many}
@@ -63,6 +71,9 @@ export function Answer({ inquiry }: { readonly inquiry: Inquiry }) {
           </div>
           <p className={styles.legend}>{t('runs.legend')}</p>
           <FigureTable many={many} />
+          {charts.every(([, figure]) => figure !== 'unwritten') && (
+            <p className={styles.legend}>{sayUnwritten(t, many)}</p>
+          )}
         </>
       )}
       {search !== null && <WorstList search={search} question={many.question} />}

@@ -16,6 +16,11 @@ import { sayCase } from './sayQuestion.ts';
 const EXAMPLES = [
   '0 kill A',
   '2..8 restart A without files',
+  '0 pause A',
+  '12 resume A',
+  '0 pause A for 12 s',
+  '0 power off A',
+  '5 power on A',
   '0 cut A, B/1 from all',
   '0 lose site 2',
   '5 DISK 7001 FULL',

@@ -16,6 +16,7 @@ import { SaveChart } from '../SaveChart.tsx';
 import styles from './Answer.module.css';
 import { colourOf } from './ChoiceFields.tsx';
 import { RecordedDots, RunsPlot } from './RunsPlot.tsx';
+import { sayUnwritten } from './sayBasis.ts';
 import { sayCase, sayChoices, saySpread } from './sayQuestion.ts';
 import { sayRun } from './sayRun.ts';
 
@@ -103,6 +104,7 @@ export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
       {rows.some(({ real }) => real.length > 0) && (
         <p className={styles.quiet}>{t('runs.realNote')}</p>
       )}
+      {figure === 'unwritten' && <p className={styles.quiet}>{sayUnwritten(t, many)}</p>}
       {picked && <PickedRun run={picked.run} whole={whole(picked.choice, picked.run)} />}
     </figure>
   );

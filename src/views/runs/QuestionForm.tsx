@@ -5,8 +5,10 @@ import { inquire, isAnswered } from '../../questions/Inquiry.ts';
 import { runCount, SEED_MAX, SEEDS_MAX, type Question } from '../../questions/Question.ts';
 import { isSameDeployment } from '../../questions/questionFile.ts';
 import { TOPICS, type Topic } from '../../questions/usualQuestions.ts';
+import { SEARCH_SEEDS } from '../../questions/WorstSearch.ts';
 import { useRun } from '../../store/run.ts';
 import {
+  chooseSeeds,
   chooseTopic,
   editQuestion,
   playQuestion,
@@ -97,7 +99,7 @@ function TopicField({ question }: FieldsProps) {
 
 function SeedFields({ question }: FieldsProps) {
   const t = useT();
-  const setSeeds = (seeds: number): void => editQuestion({ ...question, seeds });
+  const setSeeds = (seeds: number): void => chooseSeeds({ seeds });
   return (
     <Part title={t('runs.often')}>
       <div className={styles.line}>
@@ -126,9 +128,12 @@ function SeedFields({ question }: FieldsProps) {
           value={question.firstSeed}
           min={0}
           max={SEED_MAX}
-          onChange={(firstSeed) => editQuestion({ ...question, firstSeed })}
+          onChange={(firstSeed) => chooseSeeds({ firstSeed })}
         />
       </div>
+      {question.worst > 0 && (
+        <p className={styles.quiet}>{t('runs.searchSeeds', { seeds: SEARCH_SEEDS })}</p>
+      )}
     </Part>
   );
 }

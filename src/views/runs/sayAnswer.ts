@@ -1,20 +1,25 @@
 /** The answer in sentences: the verdict first, then what speaks against each other choice. Each names its runs. */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
-import { FIGURES, spreadOf } from '../../questions/figures.ts';
+import { FIGURES, spreadOf, type FigureName } from '../../questions/figures.ts';
 import type { Inquiry } from '../../questions/Inquiry.ts';
 import { judge, type Judged } from '../../questions/judge.ts';
 import type { ManyRuns } from '../../questions/ManyRuns.ts';
 import { deployedBy } from '../../questions/usualQuestions.ts';
 import { SEARCH_SEEDS, type WorstSearch } from '../../questions/WorstSearch.ts';
-import { sayCase, sayChoice, sayChoices, sayRow, sayValue, sayWithUnit } from './sayQuestion.ts';
+import { sayCase, sayChoice, sayRow, sayWithUnit } from './sayQuestion.ts';
+
+interface Told {
+  readonly inCase: number;
+  readonly figure: FigureName;
+  readonly runs: number;
+}
 
 /** @returns none while some choice has no run yet */
 export function sayAnswer(t: T, { many, search }: Inquiry): readonly string[] {
-  const { choices, must } = many.question;
+  const { choices } = many.question;
   const runs = Math.min(...choices.map((_, choice) => many.played(choice, 0).length));
-  const ofRuns =
-    runs === 0 ? [] : must.length > 0 ? sayVerdict(t, many, runs) : [sayMedians(t, many, runs)];
+  const ofRuns = runs === 0 ? [] : sayRuns(t, many, runs);
   return [...ofRuns, ...(search?.findings ? [sayWorst(t, search)] : [])];
 }
 
@@ -28,6 +33,17 @@ export function sayRefusals(t: T, many: ManyRuns): readonly string[] {
       ? []
       : [t('runs.refused', { case: sayCase(t, one, deployedBy(many.question)), why })];
   });
+}
+
+/** The main figure of the first case leads where nothing must hold, and where the question is how long slots move. */
+function sayRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
+  const { cases, must } = many.question;
+  const figure = cases[0]?.figures[0] ?? 'outage';
+  const isLed = must.length === 0 || figure === 'moving';
+  return [
+    ...(isLed ? [sayMedians(t, many, { inCase: 0, figure, runs })] : []),
+    ...(must.length > 0 ? sayVerdict(t, many, runs) : []),
+  ];
 }
 
 function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
@@ -53,11 +69,16 @@ function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
       what: sayBroken(t, broken),
       over: spread.runs - within,
       runs: spread.runs,
+      count: spread.runs,
       case: sayCase(t, question.cases[broken.case], deployedBy(question)),
       median: sayMedian(t, broken),
     });
   });
-  return [head, ...against];
+  // A choice that loses nothing may do so by writing nothing.
+  const inCase = question.cases.findIndex(({ figures }) => figures.includes('unwritten'));
+  if (inCase < 0 || holding.length === 0) return [head, ...against];
+  const cost = sayMedians(t, many, { inCase, figure: 'unwritten', runs }, holding);
+  return [`${head} ${cost}`, ...against];
 }
 
 /** Only where the median itself is beyond the bound. */
@@ -75,23 +96,38 @@ function sayBroken(t: T, { figure, atMost: bound }: Judged): string {
   return t('runs.brokenOther', { figure: t(`runs.figure_${figure}`), bound });
 }
 
-/** Where nothing must hold: the main figure of the first case. */
-function sayMedians(t: T, many: ManyRuns, runs: number): string {
+/** One figure of one case, for these choices or for all. */
+function sayMedians(
+  t: T,
+  many: ManyRuns,
+  { inCase, figure, runs }: Told,
+  choices: readonly number[] = [...many.question.choices.keys()],
+): string {
   const { question } = many;
-  const figure = question.cases[0]?.figures[0] ?? 'outage';
   const isByRuns = FIGURES[figure].unit === 'runs';
-  const [names] = sayChoices(t, question.choices);
-  const medians = names.map((choice, index) => {
-    const spread = spreadOf(many.values(index, 0, figure));
-    const median = sayValue(t, figure, isByRuns ? spread.some : spread.median);
-    return names.length === 1 ? median : t('runs.toldChoice', { median, choice });
+  const medians = choices.map((index) => {
+    const spread = spreadOf(many.values(index, inCase, figure));
+    const value = isByRuns ? spread.some : spread.median;
+    const median = value === Infinity ? t('runs.toldNever') : sayWithUnit(t, figure, value);
+    const choice = sayChoice(t, question.choices[index] ?? '');
+    if (choices.length === 1) return median;
+    return t(choice === t('runs.asItIs') ? 'runs.toldAsItIs' : 'runs.toldChoice', {
+      median,
+      choice,
+    });
   });
   return t(isByRuns ? 'runs.toldRuns' : 'runs.told', {
-    figure: t(`runs.figure_${figure}`),
-    case: sayCase(t, question.cases[0], deployedBy(question)),
+    figure: isTime(figure) ? t(`runs.time_${figure}`) : t(`runs.figure_${figure}`),
+    case: sayCase(t, question.cases[inCase], deployedBy(question)),
     runs,
+    count: runs,
     medians: medians.join(t('runs.and')),
   });
+}
+
+/** Their names in charts end with the unit; in a sentence it stands behind the number. */
+function isTime(figure: FigureName): figure is 'outage' | 'latency' | 'slowest' | 'moving' {
+  return FIGURES[figure].unit === 's' || FIGURES[figure].unit === 'ms';
 }
 
 function sayWorst(t: T, { findings, tried }: WorstSearch): string {

@@ -4,6 +4,7 @@ import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { directivesOf } from '../../questions/directivesOf.ts';
 import { sitesOf } from '../../questions/editQuestion.ts';
 import { FIGURES, type FigureName, type Spread } from '../../questions/figures.ts';
 import type { Row } from '../../questions/mishaps.ts';
@@ -14,6 +15,8 @@ import { deployedBy } from '../../questions/usualQuestions.ts';
 import { modeOf } from '../../questions/withTopology.ts';
 
 const LABEL_CHARS = 70;
+/** A caption is one line, and its picture as wide as that. */
+const DIRECTIVES_CHARS = 120;
 
 export function sayDeployment(t: T, question: Question): string {
   const setup = deployedBy(question);
@@ -104,7 +107,18 @@ export function sayRow(t: T, row: Row): string {
 /** The line below a saved picture. */
 export function captionOf(t: T, question: Question): string {
   const { firstSeed: first, seeds, given } = question;
-  const deployment = [sayDeployment(t, question), given.trim()]
+  const setup = deployedBy(question);
+  const settings = splitSettings(given);
+  const directives = directivesOf(setup).filter((line) =>
+    settings.every(({ text }) => text !== line),
+  );
+  const isEmpty = setup.workload.clients > 0 && settings.every(({ name }) => name !== 'keys');
+  const deployment = [
+    sayDeployment(t, question),
+    shorten(directives.join('; '), DIRECTIVES_CHARS),
+    given.trim(),
+    isEmpty ? t('runs.captionEmpty') : '',
+  ]
     .filter((part) => part !== '')
     .join(' · ');
   return t('runs.caption', { deployment, first, last: first + seeds - 1 });

@@ -1,0 +1,48 @@
+/** What the figures of an answer are of: deployment, directives and load, before any choice changes them. */
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import type { T } from '../../i18n/translate.ts';
+import { directivesOf } from '../../questions/directivesOf.ts';
+import type { ManyRuns } from '../../questions/ManyRuns.ts';
+import type { Question } from '../../questions/Question.ts';
+import { settingCalled, splitSettings } from '../../questions/Setting.ts';
+import { deployedBy } from '../../questions/usualQuestions.ts';
+import { sayDeployment } from './sayQuestion.ts';
+
+export function sayBasis(t: T, question: Question): readonly string[] {
+  const setup = deployedBy(question);
+  const directives = directivesOf(setup).join('; ');
+  const mbit = setup.network.bandwidthBps / 1e6;
+  return [
+    t('runs.basis', { deployment: sayDeployment(t, question) }),
+    directives === '' ? t('runs.basisDefaults') : t('runs.basisDirectives', { directives }),
+    ...(mbit > 0 ? [t('runs.basisBandwidth', { mbit })] : []),
+    ...sayLoad(t, question),
+  ];
+}
+
+function sayLoad(t: T, question: Question): readonly string[] {
+  const { clients, readPercent, valueBytes, keySpace, waitMs, replay } =
+    deployedBy(question).workload;
+  if (clients === 0) return [];
+  if (replay !== null) return [t('runs.basisReplay')];
+  const isFilled = settingCalled(splitSettings(question.given), 'keys') !== undefined;
+  return [
+    t('runs.basisLoad', { clients, reads: readPercent, bytes: formatWhole(valueBytes) }),
+    ...(waitMs === undefined ? [] : [t('runs.basisWait', { ms: waitMs })]),
+    t(isFilled ? 'runs.basisFilled' : 'runs.basisEmpty', { keys: formatWhole(keySpace) }),
+  ];
+}
+
+/** What counts as not written, and how many writes are due where all choices have the same steady load. */
+export function sayUnwritten(t: T, { choices }: ManyRuns): string {
+  const [due = 0, ...others] = new Set(
+    choices.map(({ setup: { workload } }) =>
+      workload.clients === 0 || workload.replay !== null
+        ? 0
+        : Math.round((workload.ratePerSecond * (100 - workload.readPercent)) / 100),
+    ),
+  );
+  const scale =
+    due > 0 && others.length === 0 ? t('runs.unwrittenDue', { due: formatWhole(due) }) : '';
+  return t('runs.unwrittenNote', { scale });
+}
