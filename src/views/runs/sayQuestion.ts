@@ -70,7 +70,7 @@ export function sayCase(t: T, one: Case | undefined, deployed: RunSetup): string
 }
 
 /** Without its unit. */
-export function sayValue(t: T, figure: FigureName, value: number): string {
+function sayValue(t: T, figure: FigureName, value: number): string {
   if (!Number.isFinite(value)) return t('runs.never');
   const { unit } = FIGURES[figure];
   if (value === 0 || value >= 100 || (unit !== 's' && unit !== 'ms')) return formatWhole(value);
