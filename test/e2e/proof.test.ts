@@ -34,7 +34,7 @@ test('a setting that keeps clients from writing is found, and taken back by the 
   await expect(story).toContainText('Some writes fail: CONFIG SET maxmemory 1mb was typed at A.');
   const cure = story.getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(cure).toBeVisible();
-  await expect(page.getByRole('navigation', { name: 'Shards' })).toContainText('takes no writes');
+  await expect(page.getByRole('navigation', { name: 'Shards' })).toContainText('no writes');
 
   await story.getByRole('button', { name: 'Why?' }).click();
   const proof = page.getByRole('region', { name: 'Why', exact: true });

@@ -9,7 +9,7 @@ export const chinese: Translated<typeof english> = {
   noMaster: '无人服务',
   owners: '{{count}} 个节点都声称拥有',
   noLink: '无连接',
-  refuses: '不接受写入',
+  refuses: '拒绝写入',
   clientsFail: '客户端失败',
   selectShard: '选中分片 {{letter}} 的所有节点',
   empty: '打开一次运行后，分片会显示在这里。',

@@ -6,7 +6,7 @@ export const english = {
   noMaster: 'not served',
   owners: '{{count}} claim its slots',
   noLink: 'no link',
-  refuses: 'takes no writes',
+  refuses: 'no writes',
   clientsFail: 'clients fail',
   selectShard: 'Select all nodes of shard {{letter}}',
   sentinels: 'Sentinels',
