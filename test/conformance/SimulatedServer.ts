@@ -158,6 +158,8 @@ export class SimulatedServer implements Looking {
     // A Sentinel with a slow disk writes its file each time, others once before their event loop goes to sleep.
     if (server.sentinel) diskOf(this.#world, 0).addedSyncUs = 1;
     runCommand(this.#world, server, client, { argv, bytes: commandBytes(argv) });
+    // A long script goes on in events of its own.
+    while (client.blocked?.kind === 'script') runEvents(this.#world, Infinity, 1);
   }
 
   #take(client: Client, resp: 2 | 3): string {

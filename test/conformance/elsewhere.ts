@@ -7,6 +7,7 @@ const CLUSTER = 'cluster mode: test/conformance/cluster, test/engine/cluster';
 const CONNECTION = 'ends, fills or holds up its connection: test/engine/commands';
 const MACHINE =
   'ends, saves or describes the machine: test/engine, and redis-cli through the bridge';
+const SLOW_SCRIPT = 'an error unless a script is slow: test/engine/scripting/slow.test.ts';
 
 export const ELSEWHERE: Readonly<Record<string, string>> = {
   psync: LINK,
@@ -58,5 +59,8 @@ export const ELSEWHERE: Readonly<Record<string, string>> = {
       'always an error here: the family `modules`',
     ]),
   ),
+  'script|kill': SLOW_SCRIPT,
+  'function|kill': SLOW_SCRIPT,
+  'script|debug': 'a real server refuses it in a pipeline, and there is no debugger here',
   pfselftest: 'takes a real server most of a second: test/engine/commands/hyperloglog',
 };
