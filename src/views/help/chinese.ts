@@ -54,7 +54,7 @@ export const chinese: Translated<typeof english> = {
   key_palette: '所有命令',
   key_speed: '减速、加速',
   simplified: '简化之处',
-  simplifiedText: 'CPU、磁盘和网络开销取自一台机器的实测值。脚本和函数尚未模拟。',
+  simplifiedText: 'CPU、磁盘和网络开销取自一台机器的实测值。模块、TLS 和多线程没有模拟。',
   motion: '动效',
   motion_system: '跟随系统',
   motion_reduced: '减弱',

@@ -59,7 +59,7 @@ export const english = {
   key_speed: 'Slower, faster',
   simplified: 'What is simplified',
   simplifiedText:
-    'CPU, disk and network costs are measured numbers of one machine. Scripts and functions are not simulated yet.',
+    'CPU, disk and network costs are measured numbers of one machine. Modules, TLS and threads are not simulated.',
   motion: 'Motion',
   motion_system: 'As the system',
   motion_reduced: 'Reduced',

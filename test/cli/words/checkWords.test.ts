@@ -1,6 +1,6 @@
 /** What the page says of random runs is true, and who checks it notices when it is not. */
 import { expect, test } from 'vitest';
-import { checkWords } from '../../../src/cli/words/checkWords.ts';
+import { checkWords, drawSpoken } from '../../../src/cli/words/checkWords.ts';
 import { judge } from '../../../src/cli/words/judges.ts';
 import { Scene } from '../../../src/cli/words/Scene.ts';
 import type { Story } from '../../../src/story/story.ts';
@@ -12,7 +12,9 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
 
 test.each(SEEDS)('no sentence is false, seed %i', { timeout: 60_000 }, (seed) => {
-  const { wrong, checked } = checkWords(seed, { halts: 4 });
+  // A run that strains replication writes 10 MB a second: playing it many times is left to `npm run sim`.
+  const diagnoses = drawSpoken(seed).setup.scenario !== 'strain';
+  const { wrong, checked } = checkWords(seed, { halts: 4, diagnoses });
   expect(wrong).toEqual([]);
   expect(checked.length).toBeGreaterThan(0);
 });

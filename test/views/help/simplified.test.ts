@@ -5,7 +5,8 @@ import { english } from '../../../src/views/help/english.ts';
 test('the help calls missing what is missing', () => {
   const names = new Set(commandHelp().map(({ name }) => name.toLowerCase()));
 
-  expect(english.simplifiedText).toContain('Scripts and functions are not simulated yet');
-  expect(['eval', 'fcall'].filter((name) => names.has(name))).toEqual([]);
-  expect(['cluster failover', 'migrate', 'xadd'].filter((name) => !names.has(name))).toEqual([]);
+  const missing = /([^.]+) are not simulated/.exec(english.simplifiedText)?.[1];
+  expect(missing?.trim()).toBe('Modules, TLS and threads');
+  const simulated = ['cluster failover', 'migrate', 'xadd', 'eval', 'fcall'];
+  expect(simulated.filter((name) => !names.has(name))).toEqual([]);
 });
