@@ -94,6 +94,7 @@ function StorySentence() {
         {why.map((offer) => (
           <OfferButton key={offer.deed} offer={offer} cast={cast} />
         ))}
+        {isLeft && <LearnOffer />}
       </Proven>
     );
   return (
