@@ -172,7 +172,11 @@ test.describe('on a phone', () => {
     await draw(100);
     await expect(sheet).toBeHidden();
 
-    await button.tap();
+    // A tap right after so quick a swipe may only end its fling, and be no click.
+    await expect(async () => {
+      if (!(await sheet.isVisible())) await button.tap();
+      await expect(sheet).toBeVisible({ timeout: 5_000 });
+    }).toPass();
     await sheet.getByRole('button', { name: /^3 masters without replicas/ }).tap();
     await expect(page.locator('[data-node]').filter({ hasText: /^[A-C]/ })).toHaveCount(3);
   });

@@ -31,6 +31,8 @@ export interface ManyRunsState {
   readonly error: WallError | null;
   /** `generation` of the run that was opened from an answer last. */
   readonly openedGeneration: number;
+  /** The inputs that it was opened with. */
+  readonly openedInputs: number;
 }
 
 /** The answer is drawn anew no more often than this. */
@@ -49,6 +51,7 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   elapsedMs: 0,
   error: null,
   openedGeneration: -1,
+  openedInputs: 0,
 }));
 
 let pool: WorkerPool | null = null;
@@ -134,6 +137,9 @@ export function opensAtUs({ faultUs }: WholeRun): number {
 /** The answer stays, for who comes back to it. */
 export async function openWholeRun(run: WholeRun): Promise<void> {
   if (!(await openRun(run.setup, run.inputs, opensAtUs(run)))) return;
-  manyRunsStore.setState({ openedGeneration: runStore.getState().generation });
+  manyRunsStore.setState({
+    openedGeneration: runStore.getState().generation,
+    openedInputs: run.inputs.length,
+  });
   openDialog(null);
 }

@@ -25,8 +25,6 @@ let isOffered: IsOffered = () => true;
 /** Deeds and moment of the last state that was kept. */
 let keptDeeds = '';
 let keptUs = -1;
-/** Deeds of the last run that was opened from an answer of *Many runs*: looking at twenty must not push out one's own. */
-let answerDeeds = '';
 let costMs = 0;
 let isWaiting = false;
 
@@ -46,9 +44,6 @@ export function keepOpenRuns(offers: IsOffered): () => void {
     }),
     lessonStore.subscribe((now, former) => {
       if (isLessonOpen(former) && !isLessonOpen(now)) keep();
-    }),
-    manyRunsStore.subscribe(({ openedGeneration }, former) => {
-      if (openedGeneration !== former.openedGeneration) answerDeeds = deedsOf(runStore.getState());
     }),
     () => document.removeEventListener('visibilitychange', keep),
     () => clearTimeout(timer),
@@ -103,9 +98,19 @@ async function keepState(name?: string): Promise<void> {
 function isOwn(): boolean {
   const { phase, isLive, setup, transport } = runStore.getState();
   if (phase !== 'running' || isLive || setup === null) return false;
-  if (isLessonOpen(lessonStore.getState()) || deedsOf(runStore.getState()) === answerDeeds)
-    return false;
+  if (isLessonOpen(lessonStore.getState()) || isOnlyLookedAt()) return false;
   return transport.branch > 0 || !isOffered(setup, inputsOfBranch().length);
+}
+
+/** A run of an answer of *Many runs* to which nothing was done: looking at twenty must not push out one's own. */
+function isOnlyLookedAt(): boolean {
+  const { generation, transport } = runStore.getState();
+  const { openedGeneration, openedInputs } = manyRunsStore.getState();
+  return (
+    generation === openedGeneration &&
+    transport.branch === 0 &&
+    inputsOfBranch().length <= openedInputs
+  );
 }
 
 function hasNews(): boolean {
