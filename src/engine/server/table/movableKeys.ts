@@ -155,9 +155,15 @@ const XREAD_OPTION_WORDS = new Map(Object.entries({ block: 2, count: 2, group: 3
 
 const STORED = countedRule(1, 2, 3);
 const PLAIN = countedRule(0, 1, 2);
-const AFTER_TIMEOUT = countedRule(0, 2, 3);
+const AFTER_ONE_WORD = countedRule(0, 2, 3);
 
 const OLDER_RULES: Readonly<Record<string, (argv: Argv) => number[]>> = {
+  eval: AFTER_ONE_WORD,
+  eval_ro: AFTER_ONE_WORD,
+  evalsha: AFTER_ONE_WORD,
+  evalsha_ro: AFTER_ONE_WORD,
+  fcall: AFTER_ONE_WORD,
+  fcall_ro: AFTER_ONE_WORD,
   zunionstore: STORED,
   zinterstore: STORED,
   zdiffstore: STORED,
@@ -168,8 +174,8 @@ const OLDER_RULES: Readonly<Record<string, (argv: Argv) => number[]>> = {
   sintercard: PLAIN,
   lmpop: PLAIN,
   zmpop: PLAIN,
-  blmpop: AFTER_TIMEOUT,
-  bzmpop: AFTER_TIMEOUT,
+  blmpop: AFTER_ONE_WORD,
+  bzmpop: AFTER_ONE_WORD,
   migrate: migrateRule,
   xread: xreadRule,
   xreadgroup: xreadRule,
