@@ -55,7 +55,7 @@ test('it answers a question', async () => {
   writeFileSync(join(folder, 'q.json'), '{ "question": 1, "cases": [{ "faults": ["0 kill A"] }] }');
 
   expect(
-    await slotscope(['try', 'q.json', '--seeds', '1'], /^.*a master is killed: .*$/m),
+    await slotscope(['try', 'q.json', '--seeds', '1'], /a master is killed \(1 run\): [\d.]+ s/),
   ).not.toBe('');
 });
 
