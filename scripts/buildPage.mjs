@@ -12,6 +12,7 @@ const SOURCES = [
   'public',
   'scripts',
   'src',
+  'tools/build',
   'tsconfig.base.json',
   'tsconfig.json',
   'vite.config.ts',

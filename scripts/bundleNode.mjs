@@ -13,6 +13,7 @@ const SOURCES = [
   'src',
   'test/support',
   'test/conformance',
+  'tools',
 ];
 
 /** The programs of the package, by the names of their files. */

@@ -1,7 +1,7 @@
 /** `npm run check`: every check that needs no browser. All of them run; the failed ones are named last. */
 import { runTool } from './run.mjs';
 
-const FOLDERS = ['src', 'test', 'scripts'];
+const FOLDERS = ['src', 'test', 'scripts', 'tools'];
 const FILES = [...FOLDERS, 'vite.config.ts', 'vitest.config.ts', 'playwright.config.ts'];
 const PROJECTS = [
   'tsconfig.json',

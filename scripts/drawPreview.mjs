@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { Resvg } from '@resvg/resvg-js';
 import satori from 'satori';
 import { shardMark } from '../src/charts/shardMark.ts';
-import { setupOf } from '../src/lessons/setupOf.ts';
+import { setupOf } from '../src/formats/lessons/setupOf.ts';
 import { ROOT } from './run.mjs';
 
-/** @typedef {import('../src/lessons/Lesson.ts').Lesson} Lesson */
+/** @typedef {import('../src/formats/lessons/Lesson.ts').Lesson} Lesson */
 /** @typedef {{ name: string, shard: number, isMaster: boolean, fate: 'dies' | 'cut' | 'lives' }} Actor */
 /** @typedef {import('react').CSSProperties} Style */
 /** @typedef {{ type: string, props: { style: Style, children: Children | undefined } }} Box */

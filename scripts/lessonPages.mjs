@@ -3,7 +3,7 @@
  * what follows `#`. Whoever opens it is led on to the lesson. Pictures need a full address, so there are some only if the
  * build is told where the page will be.
  *
- * @param {readonly import('../src/lessons/Lesson.ts').Lesson[]} lessons
+ * @param {readonly import('../src/formats/lessons/Lesson.ts').Lesson[]} lessons
  * @returns {import('vite').Plugin}
  */
 export function lessonPages(lessons) {
@@ -28,7 +28,7 @@ export function lessonPages(lessons) {
   };
 }
 
-/** @param {import('../src/lessons/Lesson.ts').Lesson} lesson @param {string | null} url */
+/** @param {import('../src/formats/lessons/Lesson.ts').Lesson} lesson @param {string | null} url */
 function pageOf({ name, title, steps }, url) {
   const [first] = steps;
   const question = escape(title.en);

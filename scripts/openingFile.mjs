@@ -48,7 +48,7 @@ export function openingFile() {
 async function record() {
   const file = join(ROOT, `.build/opening.${process.pid}.bin`);
   mkdirSync(dirname(file), { recursive: true });
-  const code = await run(process.execPath, ['scripts/runNode.mjs', 'src/cli/opening.ts', file]);
+  const code = await run(process.execPath, ['scripts/runNode.mjs', 'tools/build/opening.ts', file]);
   if (code !== 0) throw new Error('the first run could not be recorded');
   const source = readFileSync(file);
   rmSync(file);

@@ -5,7 +5,7 @@ import { readCourse, titleOfRun } from './readCourse.mjs';
 import { ROOT, run } from './run.mjs';
 
 /** @typedef {import('./readCourse.mjs').CourseFiles} CourseFiles */
-/** @typedef {import('../src/cli/playCourse.ts').PlayedRun} PlayedRun */
+/** @typedef {import('../tools/build/playCourse.ts').PlayedRun} PlayedRun */
 
 const RUN = 'course-run-';
 
@@ -60,7 +60,7 @@ async function playedRunsOf({ worlds, runs }) {
   const file = join(ROOT, `.build/course.${process.pid}.json`);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, JSON.stringify({ worlds, runs }));
-  const code = await run(process.execPath, ['scripts/runNode.mjs', 'src/cli/course.ts', file]);
+  const code = await run(process.execPath, ['scripts/runNode.mjs', 'tools/build/course.ts', file]);
   const played =
     code === 0 ? JSON.parse(readFileSync(file, 'utf8')) : 'its runs could not be played';
   rmSync(file);

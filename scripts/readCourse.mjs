@@ -1,14 +1,14 @@
 /** Reads the folder of somebody's course: lessons and saved runs as `.json`, and its title in `title.txt`. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { decodeText, hasNoText } from '../src/files/decodeText.ts';
-import { isLessonText, readJsonFile } from '../src/files/jsonFile.ts';
+import { decodeText, hasNoText } from '../src/formats/decodeText.ts';
+import { isLessonText, readJsonFile } from '../src/formats/jsonFile.ts';
 import { LESSONS } from '../src/lessons/courses.ts';
-import { readLesson } from '../src/lessons/readLesson.ts';
-import { setupsOf } from '../src/lessons/setupOf.ts';
+import { readLesson } from '../src/formats/lessons/readLesson.ts';
+import { setupsOf } from '../src/formats/lessons/setupOf.ts';
 
-/** @typedef {import('../src/lessons/Lesson.ts').Lesson} Lesson */
-/** @typedef {import('../src/cli/playCourse.ts').CourseJob} CourseJob */
+/** @typedef {import('../src/formats/lessons/Lesson.ts').Lesson} Lesson */
+/** @typedef {import('../tools/build/playCourse.ts').CourseJob} CourseJob */
 /** @typedef {{ title: { en: string, zh: string }, lessons: readonly Lesson[] } & CourseJob} CourseFiles */
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Runs a TypeScript entry in Node: `node scripts/runNode.mjs [node flags] src/cli/sim.ts [arguments]`.
+ * Runs a TypeScript entry in Node: `node scripts/runNode.mjs [node flags] tools/sim.ts [arguments]`.
  *
  * An entry that wants worker threads can start itself again by `import.meta.filename`: its program is one file.
  */

@@ -49,7 +49,7 @@ export async function completePictures(kept, wanted, drawMissing) {
 async function draw(names) {
   const file = join(ROOT, `.build/pictures.${process.pid}.jsonl`);
   mkdirSync(dirname(file), { recursive: true });
-  const program = ['scripts/runNode.mjs', 'src/cli/pictures.ts', file, ...names];
+  const program = ['scripts/runNode.mjs', 'tools/build/pictures.ts', file, ...names];
   if ((await run(process.execPath, program)) !== 0)
     throw new Error(`these runs could not be played: ${names.join(', ')}`);
   const text = readFileSync(file, 'utf8');

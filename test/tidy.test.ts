@@ -7,7 +7,7 @@ import { listFiles, readSources, readText } from './support/tidy/SourceFile.ts';
 import { ruleIdsIn, testedIdsIn } from './support/tidy/specRules.ts';
 
 /** The house rules that a machine can judge; each failure names the place. */
-const sources = readSources(['src', 'test', 'scripts']);
+const sources = readSources(['src', 'test', 'scripts', 'tools']);
 const product = sources.filter((file) => file.path.startsWith('src/'));
 const tests = sources.filter((file) => /^test\/.*\.test\.tsx?$/.test(file.path));
 
@@ -71,7 +71,7 @@ describe('tidy', () => {
   test('a folder is named after a part of the machine', () => {
     const vague = /\/(utils?|helpers?|common|misc|types)\//;
 
-    expect(listFiles(['src', 'test']).filter((path) => vague.test(path))).toEqual([]);
+    expect(listFiles(['src', 'test', 'tools']).filter((path) => vague.test(path))).toEqual([]);
   });
 });
 

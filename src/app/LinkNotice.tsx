@@ -2,7 +2,7 @@ import { isolate } from '../base/isolate.ts';
 import { sayCode, useT, type T } from '../i18n/useT.ts';
 import type { SharedNote } from '../protocol/RunOutcome.ts';
 import { nameAt } from '../protocol/deployment.ts';
-import { newsOf, outcomeChanges } from '../story/outcomeChanges.ts';
+import { newsOf, outcomeChanges } from '../analysis/story/outcomeChanges.ts';
 import { runStore, useRun } from '../store/run.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './LinkNotice.module.css';

@@ -9,14 +9,14 @@ import {
   ENGLISH_CAUSES,
   type AdvisedCause,
   type ForeseeableCause,
-} from '../protocol/causes/english.table.ts';
+} from '../i18n/causes/english.table.ts';
 
 type Key = `why_${CauseId}` | `advice_${AdvisedCause}` | `beforehand_${ForeseeableCause}`;
 
 export const english = wordsOf(ENGLISH_CAUSES, ' ');
 
 export const loadChinese = async (): Promise<{ readonly chinese: Translated<typeof english> }> => {
-  const { CHINESE_CAUSES } = await import('../protocol/causes/chinese.table.ts');
+  const { CHINESE_CAUSES } = await import('../i18n/causes/chinese.table.ts');
   return { chinese: wordsOf(CHINESE_CAUSES, '') };
 };
 

@@ -16,7 +16,7 @@ type Key = `${'name' | 'signal' | 'link'}_${FaultAction}` | `${'event' | 'mark'}
 export const english = wordsOf(FAULT_ROWS);
 
 export const loadChinese = async (): Promise<{ readonly chinese: Translated<typeof english> }> => {
-  const { CHINESE_FAULTS } = await import('../protocol/faults/chinese.table.ts');
+  const { CHINESE_FAULTS } = await import('../i18n/faults/chinese.table.ts');
   return { chinese: wordsOf(CHINESE_FAULTS) };
 };
 

@@ -2,7 +2,7 @@
 import type { RunPicture } from '../protocol/Miniature.ts';
 import { openRunFile } from '../files/sharedRuns.ts';
 import { hasSlots, isSentinel } from '../protocol/deployment.ts';
-import { expandSetup } from '../protocol/expandSetup.ts';
+import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { OFFERED } from '../scenarios/offered.ts';

@@ -2,7 +2,7 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
-import { liveEngineDoor } from '../host/live/liveEngineDoor.ts';
+import { liveEngineApi } from '../host/live/liveEngineApi.ts';
 import { drownsInGossip } from '../base/drownsInGossip.ts';
 import { isLoopback } from './access.ts';
 import { beginWorld, type Life } from './beginWorld.ts';
@@ -170,7 +170,7 @@ function gossipWarning({ mode, masters, replicas, nodeTimeoutMs, config }: Optio
 /** Sentences about options that will not do what people expect. */
 function remarksOn(options: Options, ip: string): readonly string[] {
   const onConfig = Object.entries(options.config).map(([name, value]) =>
-    liveEngineDoor.look.remarkOnConfig(name, value),
+    liveEngineApi.look.remarkOnConfig(name, value),
   );
   return [protectedModeWarning({ ...options, ip }), gossipWarning(options), ...onConfig].filter(
     (one) => one !== null,

@@ -5,11 +5,11 @@
 import { fail, type Result } from '../base/Result.ts';
 import type { Awaitable } from '../base/whenThere.ts';
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
-import type { WallError } from '../protocol/messages.ts';
+import type { RequestError } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
 import { PortRefused, type Doors } from './Doors.ts';
 
-type Given = Result<null, WallError>;
+type Given = Result<null, RequestError>;
 type Act = <T>(work: (world: LiveWorld) => T) => T;
 
 /** Ports that are tried for a node that shall come back at any other one. */

@@ -1,6 +1,6 @@
 /** A live world as options ask for it, at the moment when its nodes serve. */
 import { guardLook } from '../host/guardLook.ts';
-import { liveEngineDoor } from '../host/live/liveEngineDoor.ts';
+import { liveEngineApi } from '../host/live/liveEngineApi.ts';
 import { liveSetup, WARM_UP_US } from '../host/live/liveSetup.ts';
 import { LiveWorld } from '../host/live/LiveWorld.ts';
 import { WorkloadRecorder } from '../host/live/WorkloadRecorder.ts';
@@ -23,12 +23,12 @@ export interface Life {
 export function beginWorld(options: Options, ip: string, say: (text: string) => void): Life {
   const startWallUs = wallMs() * 1_000 - WARM_UP_US;
   const clock = new Clock(WARM_UP_US, startWallUs);
-  const { look } = liveEngineDoor;
+  const { look } = liveEngineApi;
   const setup = liveSetup({ ...options, ip, startWallUs }, (name, value) =>
     look.refuseConfig(name, value),
   );
   if (!setup.ok) throw new Error(setup.error.text);
-  const engine = { ...liveEngineDoor, look: guardLook(look, say) };
+  const engine = { ...liveEngineApi, look: guardLook(look, say) };
   const world = new LiveWorld(engine, setup.value, options.uiPort !== null);
   while (!world.advance(WARM_UP_US, 100_000));
   world.history.remember(world.world);

@@ -1,7 +1,7 @@
 /** The bridge's command line: every flag checked, every refusal says what is allowed. */
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
-import { SITES_MAX } from '../protocol/sites.ts';
+import { SITES_MAX } from '../formats/setup/sites.ts';
 
 const MODES = ['cluster', 'standalone', 'sentinel'] as const;
 

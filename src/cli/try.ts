@@ -5,14 +5,14 @@ import { isMainThread } from 'node:worker_threads';
 import { csvOf } from '../base/csv.ts';
 import { isolate } from '../base/isolate.ts';
 import type { Result } from '../base/Result.ts';
-import { readJsonFile } from '../files/jsonFile.ts';
+import { readJsonFile } from '../formats/jsonFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
-import type { WallError } from '../protocol/messages.ts';
-import { inquire, playInquiry, runsPlayed } from '../questions/Inquiry.ts';
-import { judge } from '../questions/judge.ts';
-import { SEEDS_MAX, type Question } from '../questions/Question.ts';
-import { readQuestionFile, readQuestionLink } from '../questions/questionFile.ts';
-import { inquiryRows } from '../questions/runRows.ts';
+import type { RequestError } from '../protocol/messages.ts';
+import { planExperiment, playExperiment, runsPlayed } from '../analysis/experiments/Experiment.ts';
+import { checkRequirements } from '../analysis/experiments/requirements.ts';
+import { SEEDS_MAX, type Question } from '../formats/questions/Question.ts';
+import { readQuestionFile, readQuestionLink } from '../formats/questions/questionFile.ts';
+import { inquiryRows } from '../analysis/experiments/runRows.ts';
 import { readOptions } from './arguments.ts';
 import { answerJson, answerText } from './try/answerText.ts';
 import { servePlans, Threads } from './try/Threads.ts';
@@ -40,7 +40,7 @@ function refuse(text: string): never {
   process.exit(2);
 }
 
-function taken<T>(result: Result<T, WallError>): T {
+function taken<T>(result: Result<T, RequestError>): T {
   return result.ok ? result.value : refuse(result.error.text);
 }
 
@@ -69,7 +69,7 @@ async function main(words: readonly string[]): Promise<void> {
     if (!Number.isInteger(options[name] ?? 1)) refuse(`--${name} must be a whole number`);
   const question = await readQuestion(words[at] ?? refuse(`which question?\n\n${HELP}`));
   const inquiry = taken(
-    inquire({ ...question, seeds: Number(options['seeds'] ?? question.seeds) }),
+    planExperiment({ ...question, seeds: Number(options['seeds'] ?? question.seeds) }),
   );
   const threads = new Threads(
     new URL(import.meta.url),
@@ -77,7 +77,7 @@ async function main(words: readonly string[]): Promise<void> {
   );
   const tell = (text: string): unknown =>
     process.stderr.isTTY && process.stderr.write(`\r\u001B[K${text}`);
-  const failure = await playInquiry(
+  const failure = await playExperiment(
     inquiry,
     threads,
     () => void tell(`${runsPlayed(inquiry)} runs`),
@@ -86,7 +86,8 @@ async function main(words: readonly string[]): Promise<void> {
   await threads.close();
   if (failure !== null) refuse(failure.text);
   const holds =
-    judge(inquiry.many).holding.length >= (options['each'] ? question.choices.length : 1);
+    checkRequirements(inquiry.many).holding.length >=
+    (options['each'] ? question.choices.length : 1);
   if (options['csv']) process.stdout.write(csvOf(inquiryRows(inquiry)));
   else console.log(options['json'] ? answerJson(inquiry, holds) : answerText(inquiry));
   process.exitCode = holds ? 0 : 1;

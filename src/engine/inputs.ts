@@ -6,7 +6,7 @@
 import { unreachable } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
 import type { NodeIndex, OutsideInput, WorldInput } from '../protocol/WorldInput.ts';
-import type { WallError } from '../protocol/messages.ts';
+import type { RequestError } from '../protocol/messages.ts';
 import { onConsoleCommand, onConsoleInterrupt } from './clients/console.ts';
 import { closeOutside, openOutside, noteOutsideTaken, takeOutsideData } from './clients/outside.ts';
 import { setWorkload } from './clients/Workload.ts';
@@ -27,7 +27,7 @@ import { activityOf, markActive } from './server/activity.ts';
 import { canBeForced } from './server/forcedErrors.ts';
 import { addProcess } from './setup/addProcess.ts';
 
-type Outcome = Result<null, WallError>;
+type Outcome = Result<null, RequestError>;
 
 /** Carries out an input now. */
 export function giveInput(world: World, input: WorldInput): Outcome {

@@ -2,10 +2,10 @@
 import { REPLAY_BYTES_MAX } from '../protocol/limits.ts';
 import { withoutBinaries } from './binaryFiles.ts';
 import { giveTexts, readGivenText } from './givenTexts.ts';
-import { isJsonFile } from './jsonFile.ts';
+import { isJsonFile } from '../formats/jsonFile.ts';
 import { notifyTooLarge } from '../store/notices.ts';
 import { openJson } from './openJson.ts';
-import { decodeText } from './decodeText.ts';
+import { decodeText } from '../formats/decodeText.ts';
 
 /** Texts that come together belong together. */
 export async function dropFiles(files: readonly File[]): Promise<void> {

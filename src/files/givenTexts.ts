@@ -5,9 +5,21 @@ import { openRun } from '../store/actions.ts';
 import { openDialog } from '../store/layout.ts';
 import { notify } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
-import { configOfAll, gather, NOTHING, withoutSource, type Gathered } from './texts/gather.ts';
-import { readCommands, readDirectives, readTexts, readUnmarked } from './texts/readTexts.ts';
-import type { TextReading } from './texts/TextReading.ts';
+import {
+  configOfAll,
+  gather,
+  NOTHING,
+  withoutSource,
+  type Gathered,
+} from '../formats/texts/gather.ts';
+import {
+  readCommands,
+  readDirectives,
+  readTexts,
+  readUnmarked,
+} from '../formats/texts/readTexts.ts';
+import type { TextReading } from '../formats/texts/TextReading.ts';
+import { engineChecks } from './engineChecks.ts';
 
 interface GivenTexts {
   readonly gathered: Gathered;
@@ -35,8 +47,8 @@ export interface GivenText extends TextReading {
 }
 
 export async function readGivenText(source: string, text: string): Promise<readonly GivenText[]> {
-  const told = await readTexts(text);
-  const all = told.length > 0 ? told : [await readUnmarked(text)];
+  const told = await readTexts(text, engineChecks);
+  const all = told.length > 0 ? told : [await readUnmarked(text, engineChecks)];
   return all.map((one) => ({ ...one, source }));
 }
 
@@ -65,7 +77,7 @@ function gatheredBefore(texts: readonly GivenText[]): Gathered {
 async function openNodes({ nodes, settings }: Gathered): Promise<boolean> {
   const like = runStore.getState().setup;
   if (like === null || nodes === null) return false;
-  const { runOfNodes } = await import('./texts/clusterNodes/runOfNodes.ts');
+  const { runOfNodes } = await import('../formats/texts/clusterNodes/runOfNodes.ts');
   const { setup, inputs, atUs } = runOfNodes(nodes, like, configOfAll(settings));
   return openRun(setup, inputs, atUs);
 }
@@ -91,8 +103,9 @@ let lastTyped = 0;
 export async function giveTyped(field: TextField, text: string): Promise<void> {
   lastTyped += 1;
   const serial = lastTyped;
-  const told = text.trim() === '' ? [] : await readTexts(text);
-  const all = told.length > 0 || text.trim() === '' ? told : [await FIELDS[field](text)];
+  const told = text.trim() === '' ? [] : await readTexts(text, engineChecks);
+  const all =
+    told.length > 0 || text.trim() === '' ? told : [await FIELDS[field](text, engineChecks)];
   // Somebody types faster than a text is read.
   if (serial !== lastTyped) return;
   givenTextsStore.setState((now) => ({ gathered: withoutSource(now.gathered, field) }));

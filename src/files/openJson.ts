@@ -1,9 +1,9 @@
 /** Runs and lessons that somebody kept in a file. */
 import { chooseFiles } from './chooseFiles.ts';
-import { isLessonText, readJsonFile } from './jsonFile.ts';
+import { isLessonText, readJsonFile } from '../formats/jsonFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import { notify } from '../store/notices.ts';
-import { hasNoText } from './decodeText.ts';
+import { hasNoText } from '../formats/decodeText.ts';
 import { openRunFile } from './sharedRuns.ts';
 
 /** Opens a question, a lesson or a saved run. */

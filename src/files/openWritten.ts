@@ -1,6 +1,6 @@
-import type { Lesson } from '../lessons/Lesson.ts';
-import { readLesson } from '../lessons/readLesson.ts';
-import { setupsOf } from '../lessons/setupOf.ts';
+import type { Lesson } from '../formats/lessons/Lesson.ts';
+import { readLesson } from '../formats/lessons/readLesson.ts';
+import { setupsOf } from '../formats/lessons/setupOf.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify } from '../store/notices.ts';
 import { playLesson } from '../store/lesson/playLesson.ts';

@@ -1,11 +1,11 @@
 /** Questions that leave the page and come back, as links and as files. */
-import type { Question } from '../questions/Question.ts';
+import type { Question } from '../formats/questions/Question.ts';
 import {
   readQuestionFile,
   readQuestionLink,
   writeQuestionFile,
   writeQuestionLink,
-} from '../questions/questionFile.ts';
+} from '../formats/questions/questionFile.ts';
 import { notify } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
 import { openQuestion } from '../store/runs/manyRuns.ts';

@@ -1,8 +1,8 @@
 /** Runs that leave the page and come back: links, and files for what is too long for one. */
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
-import type { WallError } from '../protocol/messages.ts';
+import type { RequestError } from '../protocol/messages.ts';
 import { becomeOpened } from '../store/actions.ts';
-import { readJsonFile } from './jsonFile.ts';
+import { readJsonFile } from '../formats/jsonFile.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify, notifyTooLarge } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
@@ -34,7 +34,7 @@ export async function openRunFile(file: File): Promise<void> {
   else notifyFileError(answer.error);
 }
 
-function notifyFileError({ code, params = {}, text }: WallError): void {
+function notifyFileError({ code, params = {}, text }: RequestError): void {
   notify(code, 'bad', params, text);
 }
 

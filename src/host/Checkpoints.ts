@@ -6,7 +6,7 @@
  * copy of its start, which is made anew, and two others at least: where it was furthest, and where somebody looks.
  */
 import { must } from '../base/assert.ts';
-import type { EngineWorld, Weight } from './Engine.ts';
+import type { EngineWorld, Weight } from '../engine/Engine.ts';
 import { isBefore, type Moment } from './Moment.ts';
 
 export interface Checkpoint {

@@ -2,7 +2,7 @@
 import { must } from '../base/assert.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
-import type { Engine, EngineWorld, HistorySink } from './Engine.ts';
+import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import { isBefore, type Moment } from './Moment.ts';
 
 const SECOND_US = 1_000_000;

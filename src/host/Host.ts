@@ -15,9 +15,9 @@ import {
   type CrashReport,
   type RequestName,
   type ViewWants,
-  type WallError,
+  type RequestError,
 } from '../protocol/messages.ts';
-import type { Engine } from './Engine.ts';
+import type { Engine } from '../engine/Engine.ts';
 import { FramePool } from './FramePool.ts';
 import { guardLook, LookFailure } from './guardLook.ts';
 import type { HostPort } from './HostPort.ts';
@@ -72,7 +72,7 @@ export class Host implements HostContext {
     this.wake(0);
   }
 
-  whenReadyFor(payload: unknown, go: (refusal: WallError | null) => void): void {
+  whenReadyFor(payload: unknown, go: (refusal: RequestError | null) => void): void {
     this.lua.pass(payload, (refusal) => {
       this.guard(
         () => go(refusal),
@@ -167,7 +167,7 @@ function reproductionOf(run: Run): Pick<CrashReport, 'setup' | 'inputs'> {
   return { setup: run.setup, inputs: run.inputsSoFar() };
 }
 
-function unknownRequest(name: unknown): WallError {
+function unknownRequest(name: unknown): RequestError {
   const shown = String(name).slice(0, 64);
   return {
     code: 'unknownRequest',
@@ -176,6 +176,6 @@ function unknownRequest(name: unknown): WallError {
   };
 }
 
-function crashed(claim: string): WallError {
+function crashed(claim: string): RequestError {
   return { code: 'crashed', text: `The simulation stopped itself: ${claim}.`, params: { claim } };
 }

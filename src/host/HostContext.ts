@@ -1,8 +1,14 @@
 /** The context in which the host's handlers of requests work. */
-import type { Answer, RequestName, Requests, ViewWants, WallError } from '../protocol/messages.ts';
+import type {
+  Answer,
+  RequestName,
+  Requests,
+  ViewWants,
+  RequestError,
+} from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
-import type { Engine } from './Engine.ts';
+import type { Engine } from '../engine/Engine.ts';
 import type { HostPort } from './HostPort.ts';
 import type { Session } from './Session.ts';
 
@@ -14,6 +20,6 @@ export interface HostContext {
   readonly port: HostPort;
   readonly engine: Engine;
   /** Calls `go` when the engine has all that `payload` may need, mostly at once; or with why it has not. */
-  whenReadyFor(payload: unknown, go: (refusal: WallError | null) => void): void;
+  whenReadyFor(payload: unknown, go: (refusal: RequestError | null) => void): void;
   openRun(setup: RunSetup, inputs: readonly TimedInput[]): Session;
 }

@@ -4,6 +4,7 @@
  * The worker, the bridge and the tests each bring their own; the host itself runs anywhere.
  */
 import type { ToPage } from '../protocol/messages.ts';
+import type { Codec } from '../formats/runs/Codec.ts';
 
 export interface HostPort {
   /** Monotonic wall clock in ms; only pacing and slice lengths depend on it, never the run. */
@@ -15,11 +16,4 @@ export interface HostPort {
   readonly codec: Codec;
   /** Gives the engine Lua; absent = it has it from the start. */
   readonly fetchLua?: (done: (isThere: boolean) => void) => void;
-}
-
-/** Raw deflate (RFC 1951). Platforms offer it only asynchronously, hence the callbacks. */
-export interface Codec {
-  deflate(bytes: Uint8Array, done: (packed: Uint8Array) => void): void;
-  /** `null`: damaged, or longer than `bytesMax` once inflated. */
-  inflate(packed: Uint8Array, bytesMax: number, done: (bytes: Uint8Array | null) => void): void;
 }

@@ -1,5 +1,5 @@
 /** Holds back what may bring a script until the engine has Lua. Requests keep their order. */
-import type { WallError } from '../protocol/messages.ts';
+import type { RequestError } from '../protocol/messages.ts';
 import type { HostPort } from './HostPort.ts';
 
 /**
@@ -23,12 +23,12 @@ export function mayNeedLua(payload: unknown): boolean {
   return false;
 }
 
-const NOT_FETCHED: WallError = {
+const NOT_FETCHED: RequestError = {
   code: 'noLua',
   text: 'The part of the page that runs scripts could not be fetched. Check the connection and load the page again.',
 };
 
-type Go = (refusal: WallError | null) => void;
+type Go = (refusal: RequestError | null) => void;
 
 export class LuaGate {
   /** Null: Lua is there. */

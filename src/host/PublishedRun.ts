@@ -1,7 +1,7 @@
 /** The things that a page is shown: a world, the history around it, and what consoles printed. */
 import type { Branch } from './Branch.ts';
 import type { ClientLog } from './ClientLog.ts';
-import type { EngineWorld, NumberedReply } from './Engine.ts';
+import type { EngineWorld, NumberedReply } from '../engine/Engine.ts';
 import type { TraceLog } from './TraceLog.ts';
 
 export interface PublishedRun {

@@ -16,7 +16,7 @@ import type { TracePast } from '../protocol/TracePast.ts';
 import { branchCard } from './Branch.ts';
 import { Cadence } from './Cadence.ts';
 import type { ClientLog } from './ClientLog.ts';
-import type { Engine, NumberedReply } from './Engine.ts';
+import type { Engine, NumberedReply } from '../engine/Engine.ts';
 import type { HostPort } from './HostPort.ts';
 import type { FramePool } from './FramePool.ts';
 import type { PublishedRun } from './PublishedRun.ts';

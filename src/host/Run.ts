@@ -6,7 +6,7 @@
  */
 import { assert, must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
-import type { WallError } from '../protocol/messages.ts';
+import type { RequestError } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
@@ -14,9 +14,9 @@ import { Checkpoints, type Checkpoint } from './Checkpoints.ts';
 import { ClientLog } from './ClientLog.ts';
 import { Cursor } from './Cursor.ts';
 import { crashInput, isCrashedAgain } from './crashInput.ts';
-import type { Engine, EngineWorld, HistorySink, NumberedReply } from './Engine.ts';
+import type { Engine, EngineWorld, HistorySink, NumberedReply } from '../engine/Engine.ts';
 import { isHeavy } from './isHeavy.ts';
-import { beyond } from './keepWithin.ts';
+import { beyond } from '../formats/validation/keepWithin.ts';
 import { isBefore, START, type Moment } from './Moment.ts';
 import { TraceLog } from './TraceLog.ts';
 
@@ -153,7 +153,7 @@ export class Run {
    *
    * @returns whether a branch was made; a refusal has changed nothing but finished the microsecond
    */
-  give(input: WorldInput): Result<boolean, WallError> {
+  give(input: WorldInput): Result<boolean, RequestError> {
     const { cursor, engine } = this;
     this.finishMicrosecond();
     const kept = cursor.isLookingBack ? cursor.moment.inputs : cursor.branch.inputs.length;
@@ -164,7 +164,7 @@ export class Run {
     const timed = { atUs: this.nowUs, input };
     this.sink.isOn = true;
     this.inHand = timed;
-    let given: Result<null, WallError>;
+    let given: Result<null, RequestError>;
     try {
       given = engine.giveInput(cursor.world, input);
     } catch (thrown) {

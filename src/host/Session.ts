@@ -9,13 +9,13 @@ import type {
   RunUntil,
   TransportState,
   ViewWants,
-  WallError,
+  RequestError,
 } from '../protocol/messages.ts';
 import { ok, type Result } from '../base/Result.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { CheckpointPolicy } from './CheckpointPolicy.ts';
 import { COPIES_BYTES_MAX } from './Checkpoints.ts';
-import type { Engine } from './Engine.ts';
+import type { Engine } from '../engine/Engine.ts';
 import type { FramePool } from './FramePool.ts';
 import type { HostPort } from './HostPort.ts';
 import type { Job } from './Job.ts';
@@ -156,7 +156,7 @@ export class Session {
   }
 
   give(input: WorldInput): Answer<{ readonly branched: boolean; readonly branch: number }> {
-    const given: Result<boolean, WallError> = this.run.give(input);
+    const given: Result<boolean, RequestError> = this.run.give(input);
     this.publisher.noteChange();
     this.player.restart(this.port.nowMs());
     if (!given.ok) return given;

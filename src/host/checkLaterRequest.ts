@@ -7,7 +7,7 @@ import {
   type RunUntil,
 } from '../protocol/messages.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
-import type { Checker } from './Checker.ts';
+import type { Checker } from '../formats/validation/Checker.ts';
 import type { StepBy } from './stepJob.ts';
 
 /** An hour on screen is more than anybody watches. */

@@ -1,6 +1,6 @@
 /** The small requests that the first run gets, checked: where to go, how fast, what to show. */
 import type { ViewWants } from '../protocol/messages.ts';
-import type { Checker } from './Checker.ts';
+import type { Checker } from '../formats/validation/Checker.ts';
 import { NODES_MAX, RUN_US_MAX } from '../protocol/limits.ts';
 
 type Given = Readonly<Record<string, unknown>>;

@@ -6,15 +6,15 @@
  */
 import { fail, type Result } from '../base/Result.ts';
 import type { Awaitable } from '../base/whenThere.ts';
-import type { Answer, WallError } from '../protocol/messages.ts';
+import type { Answer, RequestError } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
-import { checkInput } from './checkInput.ts';
+import { checkInput } from '../formats/validation/checkInput.ts';
 
 type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
 
 /** More nodes than any run has. */
 const INPUTS_MAX = 2_000;
-const BAD_LIST: WallError = {
+const BAD_LIST: RequestError = {
   code: 'badList',
   text: `A deed is a list of 1 to ${INPUTS_MAX} inputs.`,
 };
@@ -29,7 +29,7 @@ export function giveTogether(
     return fail(BAD_LIST);
   const inputs: WorldInput[] = [];
   for (const each of payload) {
-    const checked: Result<WorldInput, WallError> = checkInput(each, nodeCount);
+    const checked: Result<WorldInput, RequestError> = checkInput(each, nodeCount);
     if (!checked.ok) return checked;
     inputs.push(checked.value);
   }

@@ -2,7 +2,7 @@
  * Observers change nothing, so one that throws costs only what it was to show: the run goes on, and who looks is
  * told once what went wrong.
  */
-import type { Look } from './Engine.ts';
+import type { Observers } from '../engine/Engine.ts';
 
 /** An error that was thrown while looking at the world. */
 export class LookFailure extends Error {
@@ -10,7 +10,7 @@ export class LookFailure extends Error {
 }
 
 /** The same observers; what one of them throws is a `LookFailure`, and `tell` hears of each kind once. */
-export function guardLook(look: Look, tell: (text: string) => void): Look {
+export function guardLook(look: Observers, tell: (text: string) => void): Observers {
   const told = new Set<string>();
   const guarded = Object.entries(look).map(([name, see]) => [
     name,
@@ -26,5 +26,5 @@ export function guardLook(look: Look, tell: (text: string) => void): Look {
       }
     },
   ]);
-  return Object.fromEntries(guarded) as Look;
+  return Object.fromEntries(guarded) as Observers;
 }

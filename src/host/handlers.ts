@@ -6,24 +6,24 @@
 import { assert } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
 import { whenThere } from '../base/whenThere.ts';
-import type { RequestName, Requests, WallError } from '../protocol/messages.ts';
+import type { RequestName, Requests, RequestError } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
 import { branchCard } from './Branch.ts';
-import { lookAhead } from './ahead.ts';
-import { Checker } from './Checker.ts';
-import { checkHistory } from './checkHistory.ts';
-import { checkInput, checkInputs } from './checkInput.ts';
+import { lookAhead } from './lookAhead.ts';
+import { Checker } from '../formats/validation/Checker.ts';
+import { checkHistory } from '../formats/validation/checkHistory.ts';
+import { checkInput, checkInputs } from '../formats/validation/checkInput.ts';
 import { readGlide, readStep, readTopic, readUntil } from './checkLaterRequest.ts';
 import { readMoment, readSpeed, readWants } from './checkRequest.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import type { Session } from './Session.ts';
-import { foresee } from './foresee.ts';
+import { dryRun } from './dryRun.ts';
 import { giveTogether } from './giveTogether.ts';
-import { measureRuns } from './measure/measureRuns.ts';
+import { measureRuns } from '../analysis/experiments/measureRuns.ts';
 import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
-import { askForTrials } from './trials/askForTrials.ts';
+import { diagnosisHandler } from './diagnosisHandler.ts';
 import { tryRun } from './tryRun.ts';
 
 type Handler<K extends RequestName> = (
@@ -36,8 +36,8 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.open': onRunOpen,
   'run.try': tryRun,
   'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
-  'run.diagnose': askForTrials('run.diagnose'),
-  'run.survey': askForTrials('run.survey'),
+  'run.diagnose': diagnosisHandler('run.diagnose'),
+  'run.survey': diagnosisHandler('run.survey'),
   'run.ahead': withRun(lookAhead),
   'run.again': withRun(onAgain),
   'run.free': withRun((session, _context, _payload, reply) => {
@@ -100,7 +100,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     if (check.error !== null) return reply(fail(check.error));
     reply(ok(context.engine.look.inspectSlot(session.run.cursor.world, key, seenBy)));
   }),
-  'operator.foresee': withRun(foresee),
+  'operator.foresee': withRun(dryRun),
   'console.commands': (context, _payload, reply) => reply(ok(context.engine.look.commandHelp())),
   'config.read': (context, payload, reply) => reply(readConfig(context.engine.look, payload)),
   'workload.set': withRun((session, _context, payload, reply) => {
@@ -111,7 +111,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'debug.crash': now(() => assert(false, 'nobody asks for a crash')),
 };
 
-const NO_RUN: WallError = { code: 'noRun', text: 'No run is open.' };
+const NO_RUN: RequestError = { code: 'noRun', text: 'No run is open.' };
 
 /** Acts on the open run as soon as no seek or step is under way. */
 function withRun<K extends RequestName>(
@@ -180,7 +180,7 @@ function onBranchSwitch(
 ): void {
   const { branch } = new Checker().record(payload, 'payload');
   const text = 'There is no such branch.';
-  const unknown: Result<null, WallError> = fail({ code: 'noBranch', text });
+  const unknown: Result<null, RequestError> = fail({ code: 'noBranch', text });
   session.switchTo(branch as number, (isThere) => reply(isThere ? ok(null) : unknown));
 }
 

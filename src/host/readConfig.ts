@@ -1,11 +1,11 @@
 /** Directives of somebody's redis.conf or sentinel.conf, each told what it would do. */
 import { fail, ok } from '../base/Result.ts';
 import type { Answer, DirectiveVerdict } from '../protocol/messages.ts';
-import { Checker } from './Checker.ts';
-import type { Look } from './Engine.ts';
+import { Checker } from '../formats/validation/Checker.ts';
+import type { Observers } from '../engine/Engine.ts';
 import { COMMAND_BYTES_MAX, CONFIG_LINES_MAX } from '../protocol/limits.ts';
 
-export function readConfig(look: Look, payload: unknown): Answer<readonly DirectiveVerdict[]> {
+export function readConfig(look: Observers, payload: unknown): Answer<readonly DirectiveVerdict[]> {
   const check = new Checker();
   const lines = check.list(payload, 'lines', 0, CONFIG_LINES_MAX).map((line) => {
     const { name, value } = check.record(line, 'line');

@@ -3,7 +3,7 @@ import { assert } from '../base/assert.ts';
 import { FrameHeader, readFrame } from '../protocol/Frame.ts';
 import type { Requests, RequestName, RunOpened, ToPage, ViewWants } from '../protocol/messages.ts';
 import type { Opening, EventMessage } from '../protocol/Opening.ts';
-import type { Engine } from './Engine.ts';
+import type { Engine } from '../engine/Engine.ts';
 import { Host } from './Host.ts';
 
 /** The host of a page that gives each frame back at once. */

@@ -1,12 +1,12 @@
 /** Runs that leave the page and come back: as a link, or as a file where a link would be too long. */
 import { fail, ok, type Result } from '../base/Result.ts';
-import type { Answer, RunOpened, WallError } from '../protocol/messages.ts';
+import type { Answer, RunOpened, RequestError } from '../protocol/messages.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
-import { Checker } from './Checker.ts';
+import { Checker } from '../formats/validation/Checker.ts';
 import type { HostContext, Reply } from './HostContext.ts';
-import { decodeLink, encodeLink } from './link.ts';
-import type { OpenedRun, RunReader, SharedRun } from './packedRun.ts';
-import { readRunFile, writeRunFile } from './runFile.ts';
+import { decodeLink, encodeLink } from '../formats/runs/link.ts';
+import type { OpenedRun, RunReader, SharedRun } from '../formats/runs/packedRun.ts';
+import { readRunFile, writeRunFile } from '../formats/runs/runFile.ts';
 import { describe } from './describeRun.ts';
 import type { Session } from './Session.ts';
 
@@ -14,7 +14,7 @@ export function writeLink(session: Session, context: HostContext, reply: Reply<'
   encodeLink(shareRun(session, context), context.port.codec, reply);
 }
 
-export function writeFile(session: Session, context: HostContext): Result<string, WallError> {
+export function writeFile(session: Session, context: HostContext): Result<string, RequestError> {
   return writeRunFile(shareRun(session, context));
 }
 

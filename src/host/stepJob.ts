@@ -5,7 +5,7 @@
  * step by message ends where the next one is about to arrive: it is seen in flight, and the next step
  * delivers it.
  */
-import type { Look } from './Engine.ts';
+import type { Observers } from '../engine/Engine.ts';
 import { EVENTS_PER_LOOK, inTurn, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
 import { seekToEvent } from './seekJob.ts';
@@ -17,7 +17,7 @@ const QUIET_US = 1_000_000;
 /** How long before its arrival a message is shown. */
 const DOOR_US = 1;
 
-export function stepForward(run: Run, look: Look, by: StepBy): Job {
+export function stepForward(run: Run, look: Observers, by: StepBy): Job {
   if (by !== 'message') return runToStep(run, look, by);
   const isAtDoor = look.nextArrivalUs(run.cursor.world) <= run.nowUs + DOOR_US;
   return isAtDoor
@@ -26,7 +26,7 @@ export function stepForward(run: Run, look: Look, by: StepBy): Job {
 }
 
 /** Goes on until the next message is about to arrive. */
-function approach(run: Run, look: Look): Job {
+function approach(run: Run, look: Observers): Job {
   const quietUs = run.nowUs + QUIET_US;
   return {
     work() {
@@ -39,7 +39,7 @@ function approach(run: Run, look: Look): Job {
   };
 }
 
-function runToStep(run: Run, look: Look, by: StepBy): Job {
+function runToStep(run: Run, look: Observers, by: StepBy): Job {
   const untilUs = run.nowUs + QUIET_US;
   return {
     work() {
@@ -52,7 +52,7 @@ function runToStep(run: Run, look: Look, by: StepBy): Job {
   };
 }
 
-export function stepBack(run: Run, look: Look, by: StepBy): Job {
+export function stepBack(run: Run, look: Observers, by: StepBy): Job {
   const { events, nowUs } = run.cursor.moment;
   if (by === 'event') return seekToEvent(run, Math.max(0, events - 1), nowUs);
   return new BackJob(run, look, by, events, nowUs);
@@ -61,7 +61,7 @@ export function stepBack(run: Run, look: Look, by: StepBy): Job {
 /** Looks for the last step of its kind before `end`, one checkpoint interval after the other. */
 class BackJob implements Job {
   private readonly run: Run;
-  private readonly look: Look;
+  private readonly look: Observers;
   private readonly by: StepBy;
   private readonly untilUs: number;
   private from = 0;
@@ -69,7 +69,7 @@ class BackJob implements Job {
   private found = -1;
   private landing: Job | null = null;
 
-  constructor(run: Run, look: Look, by: StepBy, events: number, untilUs: number) {
+  constructor(run: Run, look: Observers, by: StepBy, events: number, untilUs: number) {
     this.run = run;
     this.look = look;
     this.by = by;
@@ -114,6 +114,6 @@ class BackJob implements Job {
   }
 }
 
-function isStep(run: Run, look: Look, by: StepBy): boolean {
+function isStep(run: Run, look: Observers, by: StepBy): boolean {
   return by === 'event' || look.wasStep(run.cursor.world, by);
 }

@@ -1,7 +1,7 @@
 /** A run that is computed beside the open one, in slices between its turns, only to see what comes of it. */
 import { fail, ok } from '../base/Result.ts';
-import { tooLargeToTry } from '../protocol/tooLargeToTry.ts';
-import { checkHistory } from './checkHistory.ts';
+import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
+import { checkHistory } from '../formats/validation/checkHistory.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import { EVENTS_PER_LOOK } from './Job.ts';
 import { Run } from './Run.ts';

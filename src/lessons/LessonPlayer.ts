@@ -3,9 +3,9 @@
  * whoever watches goes on. It knows no page: `LessonHost` brings a run and the eyes that watch it.
  */
 import type { Ahead } from '../protocol/messages.ts';
-import { isTrue } from '../protocol/claims/judge.ts';
+import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import { asItWas, planBeats, shortened, type Beat } from './beats.ts';
-import type { Act, Lesson, Said, Step } from './Lesson.ts';
+import type { Act, Lesson, Said, Step } from '../formats/lessons/Lesson.ts';
 import {
   betBefore,
   canRepeat,

@@ -1,7 +1,7 @@
 /** The progress of a lesson, and what that asks of the learner. */
-import { isTrue } from '../protocol/claims/judge.ts';
+import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
-import type { Act, Lesson, Option, Step } from './Lesson.ts';
+import type { Act, Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
 
 export interface LessonState {
   readonly lesson: Lesson;

@@ -3,12 +3,12 @@ import type { Claim } from '../protocol/claims/Claim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Ahead } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import { nodesBySite } from '../protocol/sites.ts';
+import { nodesBySite } from '../formats/setup/sites.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
-import type { Lesson, LessonWorld } from './Lesson.ts';
+import type { Lesson, LessonWorld } from '../formats/lessons/Lesson.ts';
 import type { LessonHost } from './LessonHost.ts';
-import { readDeeds, readTimed } from './readDeeds.ts';
-import { setupOf } from './setupOf.ts';
+import { readDeeds, readTimed } from '../formats/faults/readDeeds.ts';
+import { setupOf } from '../formats/lessons/setupOf.ts';
 
 export interface Place {
   readonly setup: RunSetup;

@@ -12,7 +12,7 @@ import { PATIENCE } from './failover/patience.ts';
 import { TAKEOVER } from './failover/takeover.ts';
 import { GOSSIP } from './large/gossip.ts';
 import { RACK } from './large/rack.ts';
-import type { Course, Lesson } from './Lesson.ts';
+import type { Course, Lesson } from '../formats/lessons/Lesson.ts';
 import { MYTHS_LESSON } from './myths/myths.ts';
 import { ADDRESS } from './operating/address.ts';
 import { SWITCH_OVER } from './operating/switchOver.ts';

@@ -1,7 +1,7 @@
 /** Recognises a step's deed when it is done by other means than its button: by a key, in a menu, at a console. */
 import type { WorldInput } from '../protocol/WorldInput.ts';
-import type { Act } from './Lesson.ts';
-import { readDeeds, type Names, type Sites } from './readDeeds.ts';
+import type { Act } from '../formats/lessons/Lesson.ts';
+import { readDeeds, type Names, type Sites } from '../formats/faults/readDeeds.ts';
 
 /**
  * @param deeds what was done, in any order

@@ -1,6 +1,6 @@
 /** *Always so?* by many runs: the learner's own way through a lesson, gone again with other seeds where nobody watches. */
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
-import type { WallError } from '../protocol/messages.ts';
+import type { RequestError } from '../protocol/messages.ts';
 import type { LessonHost } from './LessonHost.ts';
 import { LessonPlayer, type LeftLesson } from './LessonPlayer.ts';
 
@@ -20,9 +20,9 @@ export async function playOtherSeeds(
   { state, places }: LeftLesson,
   hosts: readonly LessonHost['ask'][],
   onPlayed: (run: OtherRun) => void,
-): Promise<WallError | null> {
+): Promise<RequestError | null> {
   const seeds = Array.from({ length: OTHER_SEEDS }, (_, at) => seedAfter(state.seed, at));
-  const failures: WallError[] = [];
+  const failures: RequestError[] = [];
   const workOn = async (host: LessonHost['ask']): Promise<void> => {
     const ask: LessonHost['ask'] = async (name, payload) => {
       const answer = await host(name, payload);

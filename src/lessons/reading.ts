@@ -1,5 +1,5 @@
 /** How long a sentence takes to read, and how long it may be. */
-import type { Step } from './Lesson.ts';
+import type { Step } from '../formats/lessons/Lesson.ts';
 
 /** Characters that fit into the bar of a projector. */
 export const LENGTH_MAX = { en: 90, zh: 40 } as const;

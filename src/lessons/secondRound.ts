@@ -1,5 +1,5 @@
 /** Asks the missed bets again, and about nothing else. */
-import type { Lesson, Option, Said } from './Lesson.ts';
+import type { Lesson, Option, Said } from '../formats/lessons/Lesson.ts';
 import { betBefore, offersChoice, ownAnswer, truthOf, type LessonState } from './LessonState.ts';
 
 /** Bets that came out otherwise than was said, with the one that this step decides. */

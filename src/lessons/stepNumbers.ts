@@ -2,7 +2,7 @@
  * Numbers of steps in addresses, from 0. They stay as they are when a lesson gets another step, so that a link to a step
  * goes on leading to it.
  */
-import type { Lesson } from './Lesson.ts';
+import type { Lesson } from '../formats/lessons/Lesson.ts';
 
 export function numberOfStep({ steps }: Lesson, at: number): number {
   return steps.slice(1, at + 1).filter(({ joins }) => joins !== true).length;

@@ -1,8 +1,8 @@
 /** The state of a lesson when a step is reached, and what its player keeps beside it. */
-import { isTrue } from '../protocol/claims/judge.ts';
+import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Ahead } from '../protocol/messages.ts';
-import type { Act } from './Lesson.ts';
+import type { Act } from '../formats/lessons/Lesson.ts';
 import { placeAfter, type LessonState, type Try } from './LessonState.ts';
 
 /** The state of a lesson in which nobody has done anything. */

@@ -6,7 +6,7 @@ import type { ProgramCause } from './causes/causes.table.ts';
 import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, WorldInput } from './WorldInput.ts';
 
-export type HarmKind =
+export type SymptomKind =
   /** Writes to some slots, or to the master that clients use, are refused or not answered. */
   | 'unserved'
   /** All slots are served, and a program is answered the same error over and over. */
@@ -28,8 +28,8 @@ export type HarmKind =
   /** Replicas that run and copy nobody. */
   | 'uncopied';
 
-export interface Harm {
-  readonly kind: HarmKind;
+export interface Symptom {
+  readonly kind: SymptomKind;
   /** Slots, writes, masters, replicas; times within half a minute; of an open slot its number. */
   readonly amount: number;
   /** First word of the answer that most of the failing clients get; empty = nothing at all. */
@@ -141,7 +141,7 @@ export interface Diagnosis {
   /** The moment of the run that was looked at. */
   readonly atUs: number;
   /** Null: clients get what they ask for. */
-  readonly harm: Harm | null;
+  readonly harm: Symptom | null;
   /** µs from then until it is over by itself; -1 = it lasts. */
   readonly passesAfterUs: number;
   /** Null while it is looked for, or when no single thing prevents the harm. */

@@ -16,7 +16,7 @@ export interface RunPlan {
 }
 
 /** What came of one run, from its first fault until it was at rest. */
-export interface RunFigures {
+export interface RunMetrics {
   /** The moment at which it was measured. */
   readonly endUs: number;
   /** The longest time that the clients of a shard were without a master. */

@@ -6,7 +6,7 @@
  */
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
-import type { RunFigures, RunPlan } from './Measuring.ts';
+import type { RunMetrics, RunPlan } from './Measuring.ts';
 import type { SharedNote } from './RunOutcome.ts';
 import type { QueueViews } from './QueueView.ts';
 import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
@@ -19,7 +19,7 @@ import type { NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
 export const PROTOCOL_VERSION = 1;
 
 /** `code` is stable and translated by the page; `params` fill its sentence; `text` is English. */
-export interface WallError {
+export interface RequestError {
   readonly code: string;
   readonly text: string;
   readonly params?: Readonly<Record<string, string | number>>;
@@ -27,7 +27,7 @@ export interface WallError {
 
 export type Answer<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: WallError };
+  | { readonly ok: false; readonly error: RequestError };
 
 /** A branch of history: inputs up to `forkedAtUs` are those of its parent. */
 export interface BranchCard {
@@ -192,7 +192,7 @@ export interface Requests {
   /** In the same way: what would come of losing each node, machine and site, told as `survey`. */
   'run.survey': [RunMoment | null, null];
   /** The figures of each run of a plan. The host does nothing else meanwhile. */
-  'run.measure': [RunPlan, readonly RunFigures[]];
+  'run.measure': [RunPlan, readonly RunMetrics[]];
   /** When claims will come true, each after the one before; the run stays where it is, and may go on meanwhile. */
   'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Ahead];
   /** Goes back to `atUs` on a branch on which nothing was done from then on but `inputs`, and stays there. */

@@ -1,4 +1,4 @@
-import { expandSetup } from '../protocol/expandSetup.ts';
+import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { Opening } from '../protocol/Opening.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 

@@ -2,9 +2,9 @@
  * Clusters of hundreds of nodes, which start settled: masters with a replica each, that go round the sites, each replica
  * one site further.
  */
-import { expandSetup } from '../protocol/expandSetup.ts';
+import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import { nodesBySite, overSites } from '../protocol/sites.ts';
+import { nodesBySite, overSites } from '../formats/setup/sites.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 import type { Choice, Said, Scenario } from './Scenario.ts';

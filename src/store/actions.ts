@@ -1,12 +1,18 @@
 /** The person's actions on the run; refusals become a notice, never an exception. */
-import type { Answer, RequestName, Requests, RunOpened, WallError } from '../protocol/messages.ts';
+import type {
+  Answer,
+  RequestName,
+  Requests,
+  RunOpened,
+  RequestError,
+} from '../protocol/messages.ts';
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
-import { expandSetup } from '../protocol/expandSetup.ts';
+import { expandSetup } from '../formats/setup/expandSetup.ts';
 import { FEW_NODES_MAX } from '../protocol/Frame.ts';
 import type { RunSetup, WorkloadSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { dropClockStep } from './link/applyTransport.ts';
-import { topologyOf } from './countSetup.ts';
+import { topologyOf } from '../formats/setup/countSetup.ts';
 import { cursorStore } from './time/cursor.ts';
 import { noteDeed } from './lesson/lesson.ts';
 import { isolateNames } from './isolateNames.ts';
@@ -41,7 +47,7 @@ export async function order<K extends RequestName>(
 }
 
 /** Refusals of a live world have sentences of their own. */
-function notifyRefusal({ code, params = {}, text }: WallError): void {
+function notifyRefusal({ code, params = {}, text }: RequestError): void {
   const isOfLive = code.startsWith('live');
   // A bound that a person met has a sentence of its own.
   notify(

@@ -4,9 +4,9 @@
  * Cluster it becomes a replica of whoever is the master now.
  */
 import { isSentinel } from '../protocol/deployment.ts';
-import { hostIp, shardLetter } from '../protocol/expandSetup.ts';
+import { hostIp, shardLetter } from '../formats/setup/expandSetup.ts';
 import type { NodeCard } from '../protocol/Summary.ts';
-import { mastersNamed } from '../protocol/sentinel/mastersNamed.ts';
+import { mastersNamed } from '../formats/setup/mastersNamed.ts';
 import type { SentinelView } from '../protocol/sentinel/SentinelView.ts';
 import type { ProcessAddInput } from '../protocol/WorldInput.ts';
 import { giveInput } from './actions.ts';

@@ -3,7 +3,12 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { hasSlots } from '../protocol/deployment.ts';
 import type { Diagnosis } from '../protocol/Diagnosis.ts';
-import type { BranchCard, CrashReport, TransportState, WallError } from '../protocol/messages.ts';
+import type {
+  BranchCard,
+  CrashReport,
+  TransportState,
+  RequestError,
+} from '../protocol/messages.ts';
 import type { SharedNote } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
@@ -22,7 +27,7 @@ export interface RunState {
   readonly branches: readonly BranchCard[];
   readonly crash: CrashReport | null;
   /** Why the link in the address bar could not be opened. */
-  readonly linkError: WallError | null;
+  readonly linkError: RequestError | null;
   /** The note of a shared run about itself, until it is read; null = the run began here. */
   readonly sharedNote: SharedNote | null;
   /** The title that the sender of the link gave it. */

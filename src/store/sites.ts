@@ -1,8 +1,8 @@
 /** The sites of the open run, what can be done to each as a whole, and the sites of a run that is being set up. */
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
-import { expandSetup } from '../protocol/expandSetup.ts';
+import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { RunSetup, SitesSetup } from '../protocol/RunSetup.ts';
-import { nodesBySite, spreadOverSites } from '../protocol/sites.ts';
+import { nodesBySite, spreadOverSites } from '../formats/setup/sites.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { runStore } from './run.ts';
 

@@ -2,7 +2,7 @@ import { useState, type ComponentProps } from 'react';
 import { useT } from '../i18n/useT.ts';
 import type { Trial } from '../protocol/Diagnosis.ts';
 import { nameOf } from '../store/nodeNames.ts';
-import { doRemedy } from '../story/doRemedy.ts';
+import { doRemedy } from '../store/story/doRemedy.ts';
 import { Button } from '../ui/Button.tsx';
 import { Modal } from '../ui/Modal.tsx';
 import { sayOutcome, sayRemedy } from './diagnosisWords.ts';

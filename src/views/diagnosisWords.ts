@@ -1,7 +1,7 @@
 /** A diagnosis in words: what is wrong, why, and what comes of each remedy. */
 import { formatClock, formatDuration } from '../charts/time/formatTime.ts';
 import type { T } from '../i18n/useT.ts';
-import type { Diagnosis, Element, Harm, Remedy, Trial } from '../protocol/Diagnosis.ts';
+import type { Diagnosis, Element, Symptom, Remedy, Trial } from '../protocol/Diagnosis.ts';
 import { FAULT_ROWS, type FaultType } from '../protocol/faults/faults.table.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import { SLOT_COUNT } from '../base/slotCount.ts';
@@ -17,7 +17,7 @@ export function sayNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): str
   return nodes.map(nameOf).join(', ');
 }
 
-function sayHarm({ kind, amount, node }: Harm, nameOf: NameOf, t: T): string {
+function sayHarm({ kind, amount, node }: Symptom, nameOf: NameOf, t: T): string {
   if (kind === 'unserved')
     return t(amount < SLOT_COUNT ? 'proof.unservedSome' : 'proof.unservedAll');
   const about = { count: amount, slot: String(amount), node: nameOf(node) };

@@ -1,6 +1,6 @@
 /** The names and numbers for sentences about a standing reason. */
 import type { StandingCause } from '../protocol/Summary.ts';
-import { patienceMs } from '../story/patienceMs.ts';
+import { patienceMs } from '../analysis/story/patienceMs.ts';
 import type { CauseFacts } from './sayWhy.ts';
 
 export function factsOfCause(

@@ -4,7 +4,7 @@ import {
   ENGLISH_CAUSES,
   type AdvisedCause,
   type ForeseeableCause,
-} from '../protocol/causes/english.table.ts';
+} from '../i18n/causes/english.table.ts';
 import type { CauseFacts, SayKey } from './sayWhy.ts';
 
 /** The advice against it, with what that may cost; empty where only time helps. */

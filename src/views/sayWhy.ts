@@ -1,6 +1,6 @@
 /** A reason in words, out of its table: every part of the page that tells why says it by this. */
 import type { CauseId } from '../protocol/causes/causes.table.ts';
-import type { AdvisedCause, ForeseeableCause } from '../protocol/causes/english.table.ts';
+import type { AdvisedCause, ForeseeableCause } from '../i18n/causes/english.table.ts';
 
 /** The names and numbers that a reason's sentences may use. */
 export interface CauseFacts {

@@ -1,6 +1,6 @@
 import { formatBytes, formatWhole } from '../charts/formatQuantity.ts';
 import { formatDuration } from '../charts/time/formatTime.ts';
-import type { Said } from '../lessons/Lesson.ts';
+import type { Said } from '../formats/lessons/Lesson.ts';
 import type { SayFigure } from '../lessons/sayStep.ts';
 import { useSettings } from '../store/settings.ts';
 

@@ -1,5 +1,5 @@
 /** Raw deflate by the browser's own streams. */
-import type { Codec } from '../host/HostPort.ts';
+import type { Codec } from '../formats/runs/Codec.ts';
 
 /** A copy on a buffer of its own: streams take no views on shared ones. */
 type Bytes = Uint8Array<ArrayBuffer>;

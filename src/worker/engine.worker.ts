@@ -1,5 +1,5 @@
 /** The Web Worker in which the simulation runs: nothing but the host and its surroundings. */
-import { engineDoor } from '../host/engineDoor.ts';
+import { engineApi } from '../engine/engineApi.ts';
 import { Host } from '../host/Host.ts';
 import type { ToPage } from '../protocol/messages.ts';
 import { streamCodec } from './codec.ts';
@@ -20,7 +20,7 @@ const host = new Host(
         () => done(false),
       ),
   },
-  engineDoor,
+  engineApi,
 );
 
 function post(message: ToPage, transfer: readonly ArrayBuffer[]): void {

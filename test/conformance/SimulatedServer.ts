@@ -22,7 +22,7 @@ import { encodeReply } from '../../src/engine/server/encodeReply.ts';
 import { kit } from '../../src/engine/server/kit.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION, NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { Argv, Looking } from './Family.ts';
 import type { Propagated } from './RealReplica.ts';

@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { findFirefox, startFirefox } from './browsers/firefox.ts';
@@ -63,7 +63,7 @@ async function expectScriptsAlike(visitor: Visitor): Promise<void> {
     follow: false,
   } as const;
   const opening = { setup: DEFAULT_RUN, inputs: [{ atUs: 2_500_000, input }], atUs: 2_600_000 };
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', opening);
   const file = readdirSync(join(DIST, 'assets')).find((name) => /^engine\.worker-.*js$/.test(name));
 

@@ -1,7 +1,7 @@
 /** The panels around the Stage in a run of 66 nodes, of which three masters of one site are killed, a whole shard, and one more replica. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { MadeCrowd } from '../support/MadeCrowd.ts';
@@ -16,7 +16,7 @@ function linkToTrouble(): string {
     atUs: 100_000,
     input: { type: 'node.kill', node: made.node(name) },
   }));
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   const setup = { ...made.setup, config, settled: true } as const;
   bench.get('run.open', { setup, inputs, atUs: 5_000_000 });
   return bench.get('run.link', null);

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import type { RequestName, Requests } from '../../src/protocol/messages.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -90,7 +90,7 @@ test('Node and Chromium come to the same states, and to each other by link', asy
   const started = page.waitForEvent('worker');
   await page.goto('./');
   const url = (await started).url();
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', OPENING);
   const expected = MOMENTS_US.map((atUs) => {
     bench.get('transport.seek', { atUs });
@@ -111,7 +111,7 @@ test('Node and Chromium come to the same states, and to each other by link', asy
 
   expect(answers.filter((one) => /^[0-9a-f]{16}$/.test(String(one)))).toEqual(expected);
   const link = String(answers.at(-1));
-  expect(new HostBench(engineDoor).get('run.openLink', { link })).toMatchObject({
+  expect(new HostBench(engineApi).get('run.openLink', { link })).toMatchObject({
     nowUs: MOMENTS_US.at(-1),
     shared: { isSameState: true },
   });

@@ -1,7 +1,7 @@
 /** The longest sentences, questions and answers of all lessons, on every size and in a room: nothing leaves its place. */
 import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Said, Step } from '../../src/lessons/Lesson.ts';
+import type { Said, Step } from '../../src/formats/lessons/Lesson.ts';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
 

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { bundlePackage } from '../../scripts/bundleNode.mjs';
-import { askWorker, usedMb } from '../../scripts/heap.mjs';
+import { askWorker, usedMb } from '../../tools/measure/heap.mjs';
 import {
   clockOf,
   dropFile,

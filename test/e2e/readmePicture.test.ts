@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { partsOf, partsOfPicture } from '../../scripts/pictureFacts.mjs';
+import { partsOf, partsOfPicture } from '../../tools/measure/pictureFacts.mjs';
 import { openRunning } from './controls.ts';
 import { test } from './fixtures.ts';
 

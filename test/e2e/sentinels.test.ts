@@ -1,8 +1,8 @@
 /** A room to watch Sentinels in: the Stage, what one of them believes, and what all of them tell. */
 import { expect, type Page } from '@playwright/test';
 import { WATCHED } from '../../src/scenarios/watched.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
 import {
   clickNode,
@@ -20,7 +20,7 @@ const KILLED_S = 14;
 
 /** A link to a run in which A was killed, when so much time has passed since. */
 function linkAfter(seconds: number): string {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   const inputs = [{ atUs: KILLED_S * S, input: { type: 'node.kill', node: 0 } }] as const;
   const atUs = (KILLED_S + seconds) * S;
   bench.get('run.open', { setup: expandSetup(WATCHED), inputs, atUs });
@@ -29,7 +29,7 @@ function linkAfter(seconds: number): string {
 
 /** A link to a run in which all is well. */
 function healthyLink(): string {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: expandSetup(WATCHED), inputs: [], atUs: KILLED_S * S });
   return bench.get('run.link', null);
 }

@@ -12,8 +12,8 @@ import {
   valuesOf,
   type Phases,
   type RecordedFile,
-} from '../../src/lab/fidelity/fidelity.ts';
-import { deviation, mean, median, medianHalfWidth } from '../../src/lab/fidelity/stats.ts';
+} from '../../tools/fidelity/fidelity.ts';
+import { deviation, mean, median, medianHalfWidth } from '../../tools/fidelity/stats.ts';
 
 const TRIALS = 24;
 const CONFIDENCE = 0.999;

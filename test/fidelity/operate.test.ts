@@ -9,10 +9,10 @@ import {
   runOperateTrial,
   valuesOf,
   type RecordedFile,
-} from '../../src/lab/fidelity/fidelity.ts';
-import type { OperateScenario } from '../../src/lab/fidelity/operate/runOperateTrial.ts';
-import type { RecordedEvent } from '../../src/lab/fidelity/Recorded.ts';
-import { median } from '../../src/lab/fidelity/stats.ts';
+} from '../../tools/fidelity/fidelity.ts';
+import type { OperateScenario } from '../../tools/fidelity/operate/runOperateTrial.ts';
+import type { RecordedEvent } from '../../tools/fidelity/Recorded.ts';
+import { median } from '../../tools/fidelity/stats.ts';
 
 function recorded(name: string): ReturnType<typeof groupsOf> {
   const url = new URL(`recorded/${name}.json`, import.meta.url);

@@ -8,8 +8,8 @@ import {
   runTrial,
   valuesOf,
   type RecordedFile,
-} from '../../src/lab/fidelity/fidelity.ts';
-import { median, medianHalfWidth } from '../../src/lab/fidelity/stats.ts';
+} from '../../tools/fidelity/fidelity.ts';
+import { median, medianHalfWidth } from '../../tools/fidelity/stats.ts';
 
 type Group = ReturnType<typeof groupsOf>[number];
 

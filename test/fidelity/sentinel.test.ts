@@ -5,8 +5,8 @@ import {
   DEFAULT_SCENARIO,
   runSentinelTrial,
   type RecordedFile,
-} from '../../src/lab/fidelity/fidelity.ts';
-import type { RecordedEvent } from '../../src/lab/fidelity/Recorded.ts';
+} from '../../tools/fidelity/fidelity.ts';
+import type { RecordedEvent } from '../../tools/fidelity/Recorded.ts';
 
 const FILES = [
   ['j_sentinel_kill_3s2r_da1000', 'sentinel-kill', 1_000],

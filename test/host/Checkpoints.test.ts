@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Checkpoints } from '../../src/host/Checkpoints.ts';
-import type { EngineWorld } from '../../src/host/Engine.ts';
+import type { EngineWorld } from '../../src/engine/Engine.ts';
 
 const MB = 1024 * 1024;
 const WORLD: EngineWorld = { nowUs: 0, traceSeq: 0, replySeq: 0 };

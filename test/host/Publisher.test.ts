@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../src/host/engineDoor.ts';
-import { crowdSetup } from '../../src/lab/benchmarks/crowdBenchmark.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { crowdSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
 import { withCards } from '../../src/store/link/withCards.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
 
 test('what a program prints within a turn is told in one piece, apart from other consoles', () => {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 5_000_000 });
   const argv = 'redis-cli --cluster check 10.0.0.1:7000'.split(' ');
   for (const console of [0, 1])
@@ -28,7 +28,7 @@ test('what a program prints within a turn is told in one piece, apart from other
 });
 
 test('a large run tells its cards when they change, and the page has whole summaries', () => {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: crowdSetup(31), inputs: [], atUs: 0 });
   bench.get('transport.play', null);
   bench.wait(1_000);

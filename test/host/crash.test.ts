@@ -1,8 +1,8 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { SERVER_EXTENSIONS } from '../../src/engine/assemble.ts';
 import type { ServerExtension } from '../../src/engine/server/Extension.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
-import { liveEngineDoor } from '../../src/host/live/liveEngineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { liveEngineApi } from '../../src/host/live/liveEngineApi.ts';
 import { Run } from '../../src/host/Run.ts';
 import { seekTo } from '../../src/host/seekJob.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
@@ -24,7 +24,7 @@ function go(run: Run, atUs: number): Run {
 }
 
 function start(...inputs: TimedInput[]): Run {
-  return new Run(engineDoor, DEFAULT_RUN, inputs);
+  return new Run(engineApi, DEFAULT_RUN, inputs);
 }
 
 function events(run: Run, kind: TraceKind): readonly TraceEvent[] {
@@ -32,7 +32,7 @@ function events(run: Run, kind: TraceKind): readonly TraceEvent[] {
 }
 
 function states(run: Run): readonly string[] {
-  return liveEngineDoor.nodeStatuses(run.cursor.world).map(({ state }) => state);
+  return liveEngineApi.nodeStatuses(run.cursor.world).map(({ state }) => state);
 }
 
 const ECHO: TimedInput = { atUs: TYPED_US, input: typed('ECHO', 'x'.repeat(1_000)) };
@@ -54,7 +54,7 @@ describe('a server whose code throws', () => {
   test('says in its log what a crashed redis-server says', () => {
     breakCommand('echo');
     const run = go(start(ECHO), END_US);
-    const { rows } = engineDoor.look.inspectNode(run.cursor.world, 0, 'log');
+    const { rows } = engineApi.look.inspectNode(run.cursor.world, 0, 'log');
     const lines = rows.map(([, , line]) => String(line));
 
     expect(lines.slice(-7)).toEqual([
@@ -126,6 +126,6 @@ test('clients whose code throws stop, and all nodes go on', () => {
 
   expect(events(run, 'client.crashed')).toMatchObject([{ node: -1, facts: { error: TOO_DEEP } }]);
   expect(new Set(states(run))).toEqual(new Set(['up']));
-  expect(engineDoor.look.clientSecond(run.cursor.world)).toMatchObject({ ok: 0, errors: 0 });
+  expect(engineApi.look.clientSecond(run.cursor.world)).toMatchObject({ ok: 0, errors: 0 });
   expectSameIn(start(...run.branch.inputs), run);
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
 
 function opened(): HostBench {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 5_000_000 });
   return bench;
 }
@@ -48,7 +48,7 @@ test('it is kept as inputs of one moment, which a replay gives again', () => {
   const inputs = bench.events('branches').at(-1)?.[0]?.inputs ?? [];
   expect(inputs).toEqual([0, 4].map((node) => ({ atUs: 5_000_000, input: kill(node) })));
 
-  const other = new HostBench(engineDoor);
+  const other = new HostBench(engineApi);
   other.get('run.open', { setup: DEFAULT_RUN, inputs, atUs: 9_000_000 });
   expect(other.get('run.hash', null)).toBe(bench.get('run.hash', null));
 });

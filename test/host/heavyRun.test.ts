@@ -1,7 +1,7 @@
 /** A run of many nodes whose copies are dear; the world is a toy that says it weighs 200 MB. */
 import { expect, test } from 'vitest';
-import type { Engine } from '../../src/host/Engine.ts';
-import { crowdSetup } from '../../src/lab/benchmarks/crowdBenchmark.ts';
+import type { Engine } from '../../src/engine/Engine.ts';
+import { crowdSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { toyEngine } from '../support/toyEngine.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
 
 interface Shared {
@@ -15,7 +15,7 @@ const FILE = join(import.meta.dirname, 'runs52e80f5d.json');
 const RUNS = JSON.parse(readFileSync(FILE, 'utf8')) as readonly Shared[];
 
 test.each(RUNS)('a link opens whole: $name', ({ link }) => {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.returnsFrames = false;
   const { shared, setup } = bench.get('run.openLink', { link });
 
@@ -27,7 +27,7 @@ test.each(RUNS)('a link opens whole: $name', ({ link }) => {
 test.each(RUNS.filter(({ file }) => file !== undefined))(
   'a saved run opens as its link does: $name',
   ({ link, file }) => {
-    const bench = new HostBench(engineDoor);
+    const bench = new HostBench(engineApi);
     bench.returnsFrames = false;
     const opened = bench.get('run.openLink', { link });
     const inputs = bench.get('branch.list', null)[0]?.inputs;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Engine } from '../../src/host/Engine.ts';
+import type { Engine } from '../../src/engine/Engine.ts';
 import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';

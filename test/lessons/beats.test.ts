@@ -1,9 +1,9 @@
 /** What is played in slow motion, cut out of real failovers. */
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import { planBeats, stillOf } from '../../src/lessons/beats.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { WATCHED } from '../../src/scenarios/watched.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -12,7 +12,7 @@ const FROM_US = 8_000_000;
 
 /** The beats from the death of A to the first write at its successor, and what happens in them. */
 function failoverOf(setup: CountedSetup) {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: expandSetup(setup), inputs: [], atUs: FROM_US });
   bench.get('input.give', { type: 'node.kill', node: 0 });
   const waits = [

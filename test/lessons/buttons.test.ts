@@ -1,7 +1,7 @@
 /** What a button says is what it does: settings, commands and seconds, in both languages. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Act, Lesson } from '../../src/lessons/Lesson.ts';
+import type { Act, Lesson } from '../../src/formats/lessons/Lesson.ts';
 
 /** As redis.conf reads them, so that `1gb` is 1073741824. */
 const SIZES: Readonly<Record<string, number>> = { kb: 1_024, mb: 1_048_576, gb: 1_073_741_824 };

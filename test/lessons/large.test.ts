@@ -3,14 +3,15 @@ import { expect, test } from 'vitest';
 import { CrowdNodes } from '../../src/charts/crowd/CrowdNodes.ts';
 import { GOSSIP } from '../../src/lessons/large/gossip.ts';
 import { RACK } from '../../src/lessons/large/rack.ts';
-import type { Lesson } from '../../src/lessons/Lesson.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { sayStep } from '../../src/lessons/sayStep.ts';
-import { FIGURES, type FigureName } from '../../src/protocol/claims/figures.ts';
-import { isTrue } from '../../src/protocol/claims/judge.ts';
+import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
+import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { claimsOf, contradictions } from '../support/lessonWalk/contradictions.ts';
 import { walkLesson } from '../support/lessonWalk/walkLesson.ts';
+import type { ClaimMetricName } from '../../src/protocol/claims/metricNames.table.ts';
 
 /** On a busy machine. */
 const TIMEOUT_MS = 400_000;
@@ -36,7 +37,8 @@ async function play(lesson: Lesson) {
       return nodes.all.filter((node) => nodes.isUp(node) && !nodes.read(node, NodeField.clusterOk))
         .length;
     },
-    figure: (name: FigureName, step: number): number => FIGURES[name].read(factsAt(step)) ?? NaN,
+    figure: (name: ClaimMetricName, step: number): number =>
+      CLAIM_METRICS[name].read(factsAt(step)) ?? NaN,
     truths: (bet: number, reveal: number) =>
       lesson.steps[bet - 1]?.bet?.options
         .filter((one) => isTrue(one.isTrue, factsAt(reveal)))

@@ -1,13 +1,14 @@
 /** Every lesson, played on the real engine: it can be solved, and the run says what its sentences say. */
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Lesson, Said, Step } from '../../src/lessons/Lesson.ts';
+import type { Lesson, Said, Step } from '../../src/formats/lessons/Lesson.ts';
 import type { LessonState } from '../../src/lessons/LessonState.ts';
 import { LENGTH_MAX } from '../../src/lessons/reading.ts';
-import { figuresIn, sayStep } from '../../src/lessons/sayStep.ts';
-import { isTrue } from '../../src/protocol/claims/judge.ts';
+import { sayStep } from '../../src/lessons/sayStep.ts';
+import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { SMALL_LESSONS } from '../support/smallLessons.ts';
+import { placeholdersIn } from '../../src/formats/lessons/placeholders.ts';
 
 /** What comes true of each bet, by its lesson and step. */
 const TRUE: Readonly<Record<string, string>> = {
@@ -117,7 +118,7 @@ describe.each(LESSONS.map((lesson) => [lesson.name, lesson] as const))(
           for (const language of ['en', 'zh'] as const) {
             const text = said[language].replaceAll(/\{\w+\}/g, '2.01 s');
             expect(text.length).toBeLessThanOrEqual(LENGTH_MAX[language]);
-            expect(figuresIn(said.en)).toEqual(figuresIn(said.zh));
+            expect(placeholdersIn(said.en)).toEqual(placeholdersIn(said.zh));
           }
     });
   },

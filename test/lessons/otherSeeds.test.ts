@@ -5,8 +5,8 @@ import type { LessonHost } from '../../src/lessons/LessonHost.ts';
 import type { LeftLesson } from '../../src/lessons/LessonPlayer.ts';
 import { playOtherSeeds, type OtherRun } from '../../src/lessons/otherSeeds.ts';
 import { spreadIn } from '../../src/lessons/sayStep.ts';
-import { ManyRuns } from '../../src/questions/ManyRuns.ts';
-import { costsOf, timeoutQuestion } from '../../src/questions/timeoutQuestion.ts';
+import { ManyRuns } from '../../src/analysis/experiments/ManyRuns.ts';
+import { costsOf, timeoutQuestion } from '../../src/analysis/experiments/timeoutQuestion.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { HERE, USUAL_CLUSTER, valueOf } from '../support/manyRuns.ts';
 

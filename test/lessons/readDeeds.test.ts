@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { checkInput } from '../../src/host/checkInput.ts';
-import { readDeeds } from '../../src/lessons/readDeeds.ts';
+import { checkInput } from '../../src/formats/validation/checkInput.ts';
+import { readDeeds } from '../../src/formats/faults/readDeeds.ts';
 import { FAULT_ROWS, FAULT_TYPES } from '../../src/protocol/faults/faults.table.ts';
 
 const NAMES = ['A', 'B', 'C', 'A/1'];

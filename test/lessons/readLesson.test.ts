@@ -7,8 +7,8 @@ import { PLAIN } from '../../src/lessons/replication/plain.ts';
 import { RETURNER } from '../../src/lessons/replication/returner.ts';
 import { WITNESS } from '../../src/lessons/sentinel/witness.ts';
 import { TRACE_FACTS } from '../../src/protocol/traceFacts.table.ts';
-import { readLesson } from '../../src/lessons/readLesson.ts';
-import { isTrue } from '../../src/protocol/claims/judge.ts';
+import { readLesson } from '../../src/formats/lessons/readLesson.ts';
+import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
 const SMALL = {

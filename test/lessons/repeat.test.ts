@@ -4,7 +4,7 @@ import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { PATIENCE } from '../../src/lessons/failover/patience.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { canRepeat, failedOverSince, truthOf } from '../../src/lessons/LessonState.ts';
-import { FIGURES } from '../../src/protocol/claims/figures.ts';
+import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
 const ELECTED = 5;
@@ -32,7 +32,7 @@ test('a bet is decided once more by a run of another seed, and one comes back to
   expect(other).toMatchObject({ at: ELECTED, phase: 'told', first: own.facts });
   expect(other.facts.setup).toEqual({ ...own.facts.setup, seed: 43 });
   expect(truthOf(other, other.facts)).toBe(truthOf(own, own.facts));
-  expect(FIGURES.vote.read(other.facts)).not.toBe(FIGURES.vote.read(own.facts));
+  expect(CLAIM_METRICS.vote.read(other.facts)).not.toBe(CLAIM_METRICS.vote.read(own.facts));
   expect(bench.bench.host.session?.run.nowUs).toBe(other.facts.summary.nowUs);
   // From the bet to its end, and quicker than the first time.
   const shown = bench.played.at(-1) ?? [];

@@ -1,6 +1,6 @@
 /** Who was wrong is asked again, and about nothing else. */
 import { expect, test } from 'vitest';
-import type { Lesson, Step } from '../../src/lessons/Lesson.ts';
+import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
 import { isAtEnd, needsBet } from '../../src/lessons/LessonState.ts';
 import { canAskAgain } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Lesson, Step } from '../../src/lessons/Lesson.ts';
+import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
 import { numberOfStep, placeOfStep } from '../../src/lessons/stepNumbers.ts';
 
 const named = (name: string): Lesson => LESSONS.find((one) => one.name === name) as Lesson;

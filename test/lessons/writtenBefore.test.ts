@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Lesson } from '../../src/lessons/Lesson.ts';
-import { readLesson } from '../../src/lessons/readLesson.ts';
-import { setupsOf } from '../../src/lessons/setupOf.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { readLesson } from '../../src/formats/lessons/readLesson.ts';
+import { setupsOf } from '../../src/formats/lessons/setupOf.ts';
 
 const FILE = join(import.meta.dirname, 'lessons52e80f5d.json');
 const LESSONS = JSON.parse(readFileSync(FILE, 'utf8')) as readonly Lesson[];

@@ -2,12 +2,12 @@ import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { formatWhole } from '../../src/charts/formatQuantity.ts';
 import { formatClock } from '../../src/charts/time/formatTime.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import { ProcessState, readFrame } from '../../src/protocol/Frame.ts';
 import type { RunOpened } from '../../src/protocol/messages.ts';
 import { readFacts, roleOf } from '../../src/store/nodeFacts.ts';
 import { HostBench } from '../support/hostBench.ts';
-import { parseReplay } from '../../src/files/replay/parseReplay.ts';
+import { parseReplay } from '../../src/formats/replay/parseReplay.ts';
 import { KEPT_FILES, KEPT_RUNS } from './keptRuns.ts';
 import type { ShownFacts } from './shown.ts';
 
@@ -61,7 +61,7 @@ function inputsIn(link: string): readonly { atUs: number; input: unknown }[] {
 
 describe('a run that was shared from a released page', () => {
   test.each(KEPT_RUNS)('opens whole: $name', ({ link, facts }) => {
-    const bench = new HostBench(engineDoor);
+    const bench = new HostBench(engineApi);
     bench.returnsFrames = false;
 
     const opened = bench.get('run.openLink', { link });
@@ -75,7 +75,7 @@ describe('a run that was shared from a released page', () => {
 test.each(KEPT_FILES)('traffic of a released version replays as it did: $name', (kept) => {
   const parsed = parseReplay(kept.text);
 
-  const { setup } = new HostBench(engineDoor).get('run.openLink', { link: kept.link });
+  const { setup } = new HostBench(engineApi).get('run.openLink', { link: kept.link });
 
   expect(parsed.ok && parsed.value.commands).toEqual(setup.workload.replay);
 });

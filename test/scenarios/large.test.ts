@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RunPicture } from '../../src/protocol/Miniature.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
-import { nodesBySite } from '../../src/protocol/sites.ts';
+import { nodesBySite } from '../../src/formats/setup/sites.ts';
 import { LARGE_SCENARIOS } from '../../src/scenarios/large.ts';
 import { picturedRuns } from '../../src/scenarios/picturedRuns.ts';
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { checkInputs } from '../../src/host/checkInput.ts';
-import { checkSetup, nodeCountOf } from '../../src/host/checkSetup.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { checkInputs } from '../../src/formats/validation/checkInput.ts';
+import { checkSetup, nodeCountOf } from '../../src/formats/validation/checkSetup.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { OFFERED } from '../../src/scenarios/offered.ts';
 import { chinese } from '../../src/views/topbar/chinese.ts';
 import { english } from '../../src/views/topbar/english.ts';
 
-const refuse = (...directive: Parameters<typeof engineDoor.look.refuseConfig>): string | null =>
-  engineDoor.look.refuseConfig(...directive);
+const refuse = (...directive: Parameters<typeof engineApi.look.refuseConfig>): string | null =>
+  engineApi.look.refuseConfig(...directive);
 
 describe('scenarios', () => {
   const scenarios = OFFERED.flatMap((group) => group.scenarios);

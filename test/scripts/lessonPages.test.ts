@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { lessonPages } from '../../scripts/lessonPages.mjs';
 import { drawPreview } from '../../scripts/drawPreview.mjs';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Lesson } from '../../src/lessons/Lesson.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 
 const SOME = LESSONS.filter(({ name }) => ['takeover', 'quorum', 'strangers'].includes(name));
 const WIDTH = 1_200;

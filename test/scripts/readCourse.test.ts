@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCourse, titleOfRun } from '../../scripts/readCourse.mjs';
-import { playCourse } from '../../src/cli/playCourse.ts';
+import { playCourse } from '../../tools/build/playCourse.ts';
 import { LESSONS } from '../../src/lessons/courses.ts';
 
 const lesson = (name: string, more = {}): string =>

@@ -7,9 +7,9 @@ const FILES = [
   'test/conformance/bridge/sentinel.test.ts',
   'test/e2e/kill.test.ts',
   'test/e2e/link.test.ts',
-  'test/host/link.test.ts',
+  'test/formats/runs/link.test.ts',
   'test/host/live/skill.test.tsx',
-  'test/host/tryRun.test.ts',
+  'test/analysis/preview/tryRun.test.ts',
 ];
 
 /** Files of each stage. */
@@ -34,14 +34,14 @@ describe('npm test with arguments', () => {
     expect(chosen(...files)).toEqual({
       conformance: ['test/conformance/bridge/sentinel.test.ts'],
       e2e: ['test/e2e/kill.test.ts'],
-      unit: ['test/host/link.test.ts'],
+      unit: ['test/formats/runs/link.test.ts'],
     });
   });
 
   it('knows a file by its name without an end, or by any part that no other has', () => {
     expect(chosen('kill')).toEqual({ e2e: ['test/e2e/kill.test.ts'] });
     expect(chosen('tryR', 'host/link')).toEqual({
-      unit: ['test/host/tryRun.test.ts', 'test/host/link.test.ts'],
+      unit: ['test/analysis/preview/tryRun.test.ts', 'test/formats/runs/link.test.ts'],
     });
   });
 
@@ -50,7 +50,7 @@ describe('npm test with arguments', () => {
       'no test file is called nonsense; there are also unit',
     );
     expect(() => chosen('link')).toThrow(
-      'link may be any of 2 files:\n  test/e2e/link.test.ts\n  test/host/link.test.ts',
+      'link may be any of 2 files:\n  test/e2e/link.test.ts\n  test/formats/runs/link.test.ts',
     );
     expect(() => chosen('-t', 'a test')).toThrow('name the file, too');
     expect(() => chosen('kill', '-t')).toThrow('-t needs the name of a test');

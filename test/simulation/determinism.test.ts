@@ -1,11 +1,11 @@
 /** The same seed and the same inputs give the same state, whatever the way one comes to it. */
 import { describe, expect, test } from 'vitest';
 import { createRandomStreams, nextBelow } from '../../src/base/random.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
-import { drawSwarm } from '../../src/lab/simulation/drawSwarm.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { SCRIPTED_SCENARIOS } from '../../src/scenarios/scripted.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
@@ -44,7 +44,7 @@ function consoleInput(node: number, ...argv: string[]): TimedInput['input'] {
 }
 
 function open(setup: RunSetup = DEFAULT_RUN, inputs = STORMY): HostBench {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup, inputs, atUs: 0 });
   return bench;
 }
@@ -142,7 +142,7 @@ describe('the state at a moment', () => {
     const bench = open();
     hashAt(bench, END_US);
     const link = bench.get('run.link', null);
-    const reopened = new HostBench(engineDoor);
+    const reopened = new HostBench(engineApi);
 
     expect(link.length).toBeLessThan(2_000);
     expect(reopened.get('run.openLink', { link })).toMatchObject({ shared: { isSameState: true } });
@@ -200,7 +200,7 @@ test.each([1, 2, 3, 4, 5, 6])(
       bench.get('transport.seek', { atUs: forkUs + below(2 * S) });
     }
     const there = bench.get('run.hash', null);
-    const reopened = new HostBench(engineDoor);
+    const reopened = new HostBench(engineApi);
 
     expect(reopened.get('run.openLink', { link: bench.get('run.link', null) })).toMatchObject({
       shared: { isSameState: true },

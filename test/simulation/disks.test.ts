@@ -1,6 +1,6 @@
 /** Servers with append-only files that are killed and lose power: each policy of fsync keeps its promise. */
 import { expect, test } from 'vitest';
-import { promisedAgeMs, runDisks } from '../../src/lab/simulation/runDisks.ts';
+import { promisedAgeMs, runDisks } from '../../tools/simulation/runDisks.ts';
 
 /** On a busy machine. */
 const TIMEOUT_MS = 120_000;

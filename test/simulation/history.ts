@@ -1,7 +1,7 @@
 /**
  * What a random run shows to those who watch it: every traced event, every console reply, the counts.
  *
- * `scripts/compareHistories.mjs` lays this file into an earlier checkout, too, and compares. It therefore leans on
+ * `tools/measure/compareHistories.mjs` lays this file into an earlier checkout, too, and compares. It therefore leans on
  * the engine's door and on `drawSwarm` alone, and on nothing in them that is younger than the first release.
  *
  * `-- SEEDS` prints a line a seed; `-- --seed N` prints the whole history of one.
@@ -16,7 +16,7 @@ import {
   runEvents,
   summarizeLedger,
 } from '../../src/engine/index.ts';
-import { drawSwarm } from '../../src/lab/simulation/drawSwarm.ts';
+import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
 
 /** Commands of a person who looks around, one every `ASK_EVERY_US`, at one node after the other. */
 const QUESTIONS: readonly (readonly string[])[] = [

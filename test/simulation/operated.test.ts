@@ -1,8 +1,8 @@
 /** Random clusters whose operator moves slots, crashes and hands over while faults strike; and every seed that failed. */
 import { expect, test } from 'vitest';
 import { fnv1a } from '../../src/base/fnv.ts';
-import { drawMoved, drawOperated } from '../../src/lab/simulation/drawOperated.ts';
-import { runDrawn } from '../../src/lab/simulation/runSwarm.ts';
+import { drawMoved, drawOperated } from '../../tools/simulation/drawOperated.ts';
+import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 import { OPERATED_SEEDS_THAT_FAILED } from './seeds.ts';
 
 /** On a busy machine. */

@@ -1,6 +1,6 @@
 /** Every seed that ever failed. A file of its own, so that two cores share the simulation. */
 import { expect, test } from 'vitest';
-import { runSwarm } from '../../src/lab/simulation/runSwarm.ts';
+import { runSwarm } from '../../tools/simulation/runSwarm.ts';
 import { SEEDS_THAT_FAILED } from './seeds.ts';
 
 /** On a busy machine. */

@@ -1,7 +1,7 @@
 /** Masters without Cluster, Sentinels that watch them, and random faults that strike both. */
 import { expect, test } from 'vitest';
-import { drawSentinels } from '../../src/lab/simulation/drawSentinels.ts';
-import { runDrawn } from '../../src/lab/simulation/runSwarm.ts';
+import { drawSentinels } from '../../tools/simulation/drawSentinels.ts';
+import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 
 /** On a busy machine. */
 const TIMEOUT_MS = 120_000;

@@ -1,9 +1,9 @@
 /** Clusters that start settled, from one node to hundreds, under random faults. */
 import { expect, test } from 'vitest';
-import { checkInputs } from '../../src/host/checkInput.ts';
-import { checkSetup } from '../../src/host/checkSetup.ts';
-import { drawSettled } from '../../src/lab/simulation/drawSettled.ts';
-import { runDrawn } from '../../src/lab/simulation/runSwarm.ts';
+import { checkInputs } from '../../src/formats/validation/checkInput.ts';
+import { checkSetup } from '../../src/formats/validation/checkSetup.ts';
+import { drawSettled } from '../../tools/simulation/drawSettled.ts';
+import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 
 /** On a busy machine. */
 const TIMEOUT_MS = 120_000;

@@ -1,9 +1,9 @@
 /** A few dozen random clusters under random faults; `repaired.test.ts` has every seed that ever failed. */
 import { expect, test } from 'vitest';
 import { fnv1a } from '../../src/base/fnv.ts';
-import { drawSwarm } from '../../src/lab/simulation/drawSwarm.ts';
-import { drawStrain } from '../../src/lab/simulation/drawStrain.ts';
-import { runDrawn, runSwarm } from '../../src/lab/simulation/runSwarm.ts';
+import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
+import { drawStrain } from '../../tools/simulation/drawStrain.ts';
+import { runDrawn, runSwarm } from '../../tools/simulation/runSwarm.ts';
 
 /** On a busy machine. */
 const TIMEOUT_MS = 120_000;

@@ -1,6 +1,6 @@
 /** Somebody who goes back and forth, acts, and shares the run: whoever opens the link sees the same. */
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import { Draw } from '../conformance/Draw.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -12,7 +12,7 @@ const DEEDS = 6;
 
 function wander(seed: number): HostBench {
   const draw = new Draw(seed);
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 0 });
   for (let i = 0; i < DEEDS; i++) {
     const atUs = draw.pick([1, 3, 5, 8]) * S + draw.below(1_000);
@@ -32,7 +32,7 @@ test.each(SEEDS)(
   { timeout: TIMEOUT_MS },
   (seed) => {
     const left = wander(seed);
-    const reopened = new HostBench(engineDoor);
+    const reopened = new HostBench(engineApi);
 
     const opened = reopened.get('run.openLink', { link: left.get('run.link', null) });
 

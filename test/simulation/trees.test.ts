@@ -1,7 +1,7 @@
 /** Servers that follow, promote and hand over to each other by hand, under random faults. */
 import { expect, test } from 'vitest';
-import { drawTrees } from '../../src/lab/simulation/drawTrees.ts';
-import { runDrawn } from '../../src/lab/simulation/runSwarm.ts';
+import { drawTrees } from '../../tools/simulation/drawTrees.ts';
+import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 
 /** On a busy machine. */
 const TIMEOUT_MS = 120_000;

@@ -1,8 +1,8 @@
 /** Random clusters under random faults, watched by a Sentinel that shares their fate: no checker takes it for a member. */
 import { expect, test } from 'vitest';
-import { drawSwarm, type Swarm } from '../../src/lab/simulation/drawSwarm.ts';
-import { drawStorm } from '../../src/lab/simulation/drawStorm.ts';
-import { runDrawn } from '../../src/lab/simulation/runSwarm.ts';
+import { drawSwarm, type Swarm } from '../../tools/simulation/drawSwarm.ts';
+import { drawStorm } from '../../tools/simulation/drawStorm.ts';
+import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { WATCHED } from '../support/watchedSetup.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../src/host/engineDoor.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { WATCHED as OFFERED } from '../../src/scenarios/watched.ts';
 import { WATCHED } from '../support/watchedSetup.ts';
@@ -9,17 +9,17 @@ import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 
 /** Adds two servers, as the page would; @returns the cards of all nodes */
 function withTwoMore(setup: RunSetup, isCluster: boolean) {
-  const world = engineDoor.createWorld(setup, { events: [], isOn: true, replies: [] });
-  engineDoor.runEvents(world, 1_000_000, Infinity);
-  const cards = () => engineDoor.look.summarize(world, []).nodes;
+  const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
+  engineApi.runEvents(world, 1_000_000, Infinity);
+  const cards = () => engineApi.look.summarize(world, []).nodes;
   for (let more = 0; more < 2; more++) {
     const input = newServer(cards(), isCluster ? null : (cards()[0] ?? null));
-    expect(engineDoor.giveInput(world, input)).toMatchObject({ ok: true });
+    expect(engineApi.giveInput(world, input)).toMatchObject({ ok: true });
   }
-  engineDoor.runEvents(world, 12_000_000, Infinity);
+  engineApi.runEvents(world, 12_000_000, Infinity);
   return {
     cards: cards(),
-    look: (node: number) => engineDoor.look.inspectNode(world, node, 'info'),
+    look: (node: number) => engineApi.look.inspectNode(world, node, 'info'),
   };
 }
 
@@ -41,11 +41,11 @@ test('without Cluster they replicate the master', () => {
 
 test('a Sentinel that joins after a failover is told where the master is now', () => {
   const setup = expandSetup({ ...OFFERED, seed: 3 });
-  const world = engineDoor.createWorld(setup, { events: [], isOn: true, replies: [] });
-  const summary = () => engineDoor.look.summarize(world, []);
-  engineDoor.runEvents(world, 5_000_000, Infinity);
-  engineDoor.giveInput(world, { type: 'node.kill', node: 0 });
-  engineDoor.runEvents(world, 60_000_000, Infinity);
+  const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
+  const summary = () => engineApi.look.summarize(world, []);
+  engineApi.runEvents(world, 5_000_000, Infinity);
+  engineApi.giveInput(world, { type: 'node.kill', node: 0 });
+  engineApi.runEvents(world, 60_000_000, Infinity);
   const { nodes, sentinels } = summary();
   const address = sentinels[0]?.address ?? -1;
   const { config } = setup.processes.find(({ kind }) => kind === 'sentinel') ?? {};
@@ -58,22 +58,22 @@ test('a Sentinel that joins after a failover is told where the master is now', (
     config: { 'sentinel monitor mymaster': `${nodes[address]?.ip} ${nodes[address]?.port} 2` },
   });
   expect(Object.keys(input.process.config ?? {}).join()).not.toMatch(/myid|epoch/);
-  expect(engineDoor.giveInput(world, input)).toMatchObject({ ok: true });
-  engineDoor.runEvents(world, 70_000_000, Infinity);
+  expect(engineApi.giveInput(world, input)).toMatchObject({ ok: true });
+  engineApi.runEvents(world, 70_000_000, Infinity);
   expect(summary().sentinels.map(({ known }) => known)).toEqual([4, 4, 4, 4]);
   expect(summary().sentinels.at(-1)?.address).toBe(address);
 });
 
 test('it finds the others through a replica when the master is dead, and the master where no Sentinel runs', () => {
   const setup = expandSetup({ ...OFFERED, seed: 3 });
-  const world = engineDoor.createWorld(setup, { events: [], isOn: true, replies: [] });
-  const summary = () => engineDoor.look.summarize(world, []);
+  const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
+  const summary = () => engineApi.look.summarize(world, []);
   const { config = {} } = setup.processes.find(({ kind }) => kind === 'sentinel') ?? {};
-  engineDoor.runEvents(world, 5_000_000, Infinity);
-  engineDoor.giveInput(world, { type: 'node.kill', node: 0 });
+  engineApi.runEvents(world, 5_000_000, Infinity);
+  engineApi.giveInput(world, { type: 'node.kill', node: 0 });
   const { nodes, sentinels } = summary();
-  engineDoor.giveInput(world, newSentinel(nodes, config, sentinels, []));
-  engineDoor.runEvents(world, 9_000_000, Infinity);
+  engineApi.giveInput(world, newSentinel(nodes, config, sentinels, []));
+  engineApi.runEvents(world, 9_000_000, Infinity);
 
   expect(summary().sentinels.at(-1)?.known).toBe(4);
   const [, winner] = nodes;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { countSetup } from '../../src/protocol/countSetup.ts';
-import { readSettings } from '../../src/questions/readSettings.ts';
+import { countSetup } from '../../src/formats/setup/countSetup.ts';
+import { readSettings } from '../../src/formats/settings/readSettings.ts';
 import { formOf, isOnlyWorkloadChanged, runOf } from '../../src/views/setup/setupForm.ts';
 import { USUAL_CLUSTER } from '../support/manyRuns.ts';
 

@@ -1,14 +1,14 @@
 /** A lesson on a host without a page: nothing is shown, so every stretch is passed at once. */
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Beat } from '../../src/lessons/beats.ts';
-import type { Lesson } from '../../src/lessons/Lesson.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import type { LessonHost } from '../../src/lessons/LessonHost.ts';
 import { LessonPlayer } from '../../src/lessons/LessonPlayer.ts';
 import { isAsked, needsBet, type LessonState } from '../../src/lessons/LessonState.ts';
 import { HostBench } from './hostBench.ts';
 
 export class LessonBench {
-  readonly bench = new HostBench(engineDoor);
+  readonly bench = new HostBench(engineApi);
   readonly player: LessonPlayer;
   /** What was shown on the way, oldest first. */
   readonly played: (readonly Beat[])[] = [];

@@ -11,7 +11,7 @@ import {
   type World,
 } from '../../src/engine/index.ts';
 import { ownCell } from '../../src/engine/observers/identity.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { SentinelEvent } from '../../src/protocol/sentinel/events.table.ts';
 import type { LedgerSummary, RunSummary } from '../../src/protocol/Summary.ts';
 import type { Scenario } from '../../src/scenarios/Scenario.ts';

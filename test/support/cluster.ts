@@ -22,7 +22,7 @@ import {
 } from '../../src/engine/index.ts';
 import { assembleServer, kit } from '../../src/engine/server/kit.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD, type MachineName, type NetworkSetup } from '../../src/protocol/RunSetup.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
 import type { CutPlane, WorldInput } from '../../src/protocol/WorldInput.ts';

@@ -1,8 +1,8 @@
 /** A host with hands: a clock that tests turn, a page that keeps what it was told, Node's deflate. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import type { Engine } from '../../src/host/Engine.ts';
+import type { Engine } from '../../src/engine/Engine.ts';
 import { Host } from '../../src/host/Host.ts';
-import type { Codec } from '../../src/host/HostPort.ts';
+import type { Codec } from '../../src/formats/runs/Codec.ts';
 import type {
   Answer,
   EventName,

@@ -1,5 +1,5 @@
 /** A live world without a real socket: programs are numbers, what they get is collected. */
-import { liveEngineDoor } from '../../src/host/live/liveEngineDoor.ts';
+import { liveEngineApi } from '../../src/host/live/liveEngineApi.ts';
 import { liveSetup, WARM_UP_US, type LiveOptions } from '../../src/host/live/liveSetup.ts';
 import { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { TAKEN_BYTES_STEP } from '../../src/protocol/Outside.ts';
@@ -83,7 +83,7 @@ export class LiveBench {
   constructor(options: Partial<LiveOptions> = {}, { hasHistory = false } = {}) {
     const setup = liveSetup({ ...DEFAULTS, ...options }, () => null);
     if (!setup.ok) throw new Error(setup.error.text);
-    this.world = new LiveWorld(liveEngineDoor, setup.value, hasHistory);
+    this.world = new LiveWorld(liveEngineApi, setup.value, hasHistory);
     this.run(WARM_UP_US / 1_000);
   }
 

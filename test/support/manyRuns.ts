@@ -1,22 +1,26 @@
 /** Questions and their runs, played in this thread. */
 import type { Result } from '../../src/base/Result.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
-import { measureRuns } from '../../src/host/measure/measureRuns.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
-import type { WallError } from '../../src/protocol/messages.ts';
-import { inquire, playInquiry, type Inquiry } from '../../src/questions/Inquiry.ts';
-import type { Case, Question } from '../../src/questions/Question.ts';
-import type { Workers } from '../../src/questions/Workers.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { measureRuns } from '../../src/analysis/experiments/measureRuns.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import type { RequestError } from '../../src/protocol/messages.ts';
+import {
+  planExperiment,
+  playExperiment,
+  type Experiment,
+} from '../../src/analysis/experiments/Experiment.ts';
+import type { Case, Question } from '../../src/formats/questions/Question.ts';
+import type { Workers } from '../../src/analysis/experiments/Workers.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 
 export const USUAL_CLUSTER = expandSetup(DEFAULT_SETUP);
 
 export const HERE: Workers = {
   count: 1,
-  measure: (plan) => Promise.resolve(measureRuns(engineDoor, structuredClone(plan))),
+  measure: (plan) => Promise.resolve(measureRuns(engineApi, structuredClone(plan))),
 };
 
-export function valueOf<T>(result: Result<T, WallError>): T {
+export function valueOf<T>(result: Result<T, RequestError>): T {
   if (!result.ok) throw new Error(result.error.text);
   return result.value;
 }
@@ -41,9 +45,9 @@ export function questionOf(own: Partial<Question> = {}): Question {
   };
 }
 
-export async function answered(own: Partial<Question>): Promise<Inquiry> {
-  const inquiry = valueOf(inquire(questionOf(own)));
-  const failure = await playInquiry(inquiry, HERE, () => {});
+export async function answered(own: Partial<Question>): Promise<Experiment> {
+  const inquiry = valueOf(planExperiment(questionOf(own)));
+  const failure = await playExperiment(inquiry, HERE, () => {});
   if (failure !== null) throw new Error(failure.text);
   return inquiry;
 }

@@ -1,6 +1,6 @@
 /** The real host behind the page's wall, on a clock that waits for nobody: hours on screen pass as fast as they are computed. */
 import { Host } from '../../src/host/Host.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Answer, ToHost, ToPage } from '../../src/protocol/messages.ts';
 import { connectHost } from '../../src/store/link/link.ts';
 import type { WallPort } from '../../src/store/link/WorkerLink.ts';
@@ -24,7 +24,7 @@ export class QuickHost implements WallPort {
         post: (message) => this.tell(message),
         codec: nodeCodec,
       },
-      engineDoor,
+      engineApi,
     );
   }
 

@@ -1,6 +1,6 @@
 /** A host that can only read directives and name commands, by the engine's own tables. */
 import { ok } from '../../src/base/Result.ts';
-import { engineDoor } from '../../src/host/engineDoor.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
 import { readConfig } from '../../src/host/readConfig.ts';
 import { connectHost } from '../../src/store/link/link.ts';
 import type { WallPort } from '../../src/store/link/WorkerLink.ts';
@@ -13,8 +13,8 @@ export function connectReadingHost(): void {
       if (message.name === 'frame.return') return;
       const answer =
         message.name === 'config.read'
-          ? readConfig(engineDoor.look, message.payload)
-          : ok(engineDoor.look.commandHelp());
+          ? readConfig(engineApi.look, message.payload)
+          : ok(engineApi.look.commandHelp());
       const data = { kind: 'answer', id: message.id, answer } as const;
       queueMicrotask(() => port.onmessage?.(new MessageEvent('message', { data })));
     },

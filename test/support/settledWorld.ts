@@ -9,7 +9,7 @@ import {
   runEvents,
   type World,
 } from '../../src/engine/index.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import {
   NO_WORKLOAD,
   type MachineName,

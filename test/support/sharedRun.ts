@@ -1,4 +1,4 @@
-import type { SharedRun } from '../../src/host/packedRun.ts';
+import type { SharedRun } from '../../src/formats/runs/packedRun.ts';
 import type { RunOutcome } from '../../src/protocol/RunOutcome.ts';
 import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';

@@ -1,9 +1,9 @@
 /** What the page says of a run's present: story line, failover panel and list of events, in words. */
 import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
-import { currentFailover } from '../../src/story/currentFailover.ts';
+import { currentFailover } from '../../src/analysis/story/currentFailover.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
-import { tellStory } from '../../src/story/story.ts';
+import { tellStory } from '../../src/analysis/story/story.ts';
 import { exposedSentence } from '../../src/views/anatomy/exposedSentence.ts';
 import { failoverSentence } from '../../src/views/anatomy/failoverSentence.ts';
 import { standingSentence } from '../../src/views/anatomy/standingSentence.ts';

@@ -9,7 +9,7 @@ import { EventWheel } from '../../src/base/EventWheel.ts';
 import { createRandomStreams, nextBelow, randomStream } from '../../src/base/random.ts';
 import { fail, ok } from '../../src/base/Result.ts';
 import { copyState, hashState } from '../../src/base/stateCopy.ts';
-import type { Engine, EngineWorld, HistorySink } from '../../src/host/Engine.ts';
+import type { Engine, EngineWorld, HistorySink } from '../../src/engine/Engine.ts';
 import { frameByteLength, frameViews, FrameHeader } from '../../src/protocol/Frame.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';

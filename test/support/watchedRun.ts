@@ -9,7 +9,7 @@ import {
   type World,
 } from '../../src/engine/index.ts';
 import type { CountedSetup, TopologySetup } from '../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { WorkloadSetup } from '../../src/protocol/RunSetup.ts';
 import type { ClusterFailover, RunSummary, SentinelFailover } from '../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';

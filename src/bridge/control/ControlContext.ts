@@ -3,14 +3,14 @@ import type { Result } from '../../base/Result.ts';
 import type { Awaitable } from '../../base/whenThere.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import type { WorkloadRecorder } from '../../host/live/WorkloadRecorder.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 
 export interface ControlContext {
   /** Acts on the world as it is now. */
   readonly act: <T>(work: (world: LiveWorld) => T) => T;
   /** Gives the world what somebody ordered. A node that is to start may have to wait for its port. */
-  readonly give: (input: WorldInput) => Awaitable<Result<null, WallError>>;
+  readonly give: (input: WorldInput) => Awaitable<Result<null, RequestError>>;
   readonly recorder: () => WorkloadRecorder;
   /** Time leaps until it is done. @returns µs that it took; null = it is not done after `usMax` */
   readonly leap: (usMax: number, isDone: (world: LiveWorld) => boolean) => Promise<number | null>;

@@ -5,7 +5,7 @@
  * sends wrong ends that connection alone.
  */
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { respBytes, RespReader } from '../../host/live/RespReader.ts';
+import { respBytes, RespReader } from '../../engine/RespReader.ts';
 import { whyNot } from '../Doors.ts';
 import { isLoopback, sameToken } from '../access.ts';
 import { answerOrder, type ControlSession } from './answerOrder.ts';

@@ -1,5 +1,5 @@
 import type { Awaitable } from '../../base/whenThere.ts';
-import type { RespReply } from '../../host/live/RespReader.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
 import type { ControlContext } from './ControlContext.ts';
 
 /** A word of the control port. */

@@ -1,6 +1,6 @@
 /** From the words of a control command to its reply; whatever they are, there is one. */
 import { whenThere, type Awaitable } from '../../base/whenThere.ts';
-import type { RespReply } from '../../host/live/RespReader.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
 import { LoopStopped } from '../Loop.ts';
 import { bytesOf, textOf } from './bytes.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';

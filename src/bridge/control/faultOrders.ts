@@ -4,7 +4,7 @@
  * A word can have several forms, also of several rows: `DISK port FULL`, `DISK port FREE`.
  */
 import { whenThere, type Awaitable } from '../../base/whenThere.ts';
-import type { RespReply } from '../../host/live/RespReader.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
 import {
   FAULT_ROWS,
   FAULT_TYPES,
@@ -12,7 +12,7 @@ import {
   type FaultType,
 } from '../../protocol/faults/faults.table.ts';
 import type { FaultForm } from '../../protocol/faults/FaultRow.ts';
-import { numberField } from '../../protocol/faults/numberField.ts';
+import { numberField } from '../../formats/faults/numberField.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 import { Refusal, sidesAt, type ControlContext } from './ControlContext.ts';
 import { isSameGroup } from './latencyOrder.ts';

@@ -1,5 +1,5 @@
 /** LATENCY between two groups: one fault for a pair, replaced when it is set anew. */
-import type { RespReply } from '../../host/live/RespReader.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
 import { LATENCY_US_MAX } from '../../protocol/Outside.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { Refusal, type ControlContext, type Sides } from './ControlContext.ts';

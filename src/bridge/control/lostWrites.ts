@@ -1,6 +1,6 @@
 /** The output of LOST: acknowledged writes that no running node has, each with its reason. */
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
-import { quoteWord } from '../../host/live/RespReader.ts';
+import { quoteWord } from '../../engine/RespReader.ts';
 import type { WriteLossReason } from '../../protocol/Trace.ts';
 import type { LostWrite } from '../library/slotscope.d.ts';
 import { textOf } from './bytes.ts';

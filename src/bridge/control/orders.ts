@@ -2,7 +2,7 @@
  * The words of the control port: what each does to the world, and what it answers. Those of faults come
  * from their rows, but for HEAL and LATENCY, which also set the network's own latency.
  */
-import type { RespReply } from '../../host/live/RespReader.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
 import { CLIENT_ORDERS } from './clientOrders.ts';
 import { nodeAt, Refusal, sidesAt, type ControlContext } from './ControlContext.ts';
 import { faultOrders } from './faultOrders.ts';

@@ -5,7 +5,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { Result } from '../../base/Result.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { liveFile, liveLink } from '../../host/live/shareLive.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import { bytesOf, textOf } from './bytes.ts';
 import { Refusal } from './ControlContext.ts';
 import { logText } from './logText.ts';
@@ -17,12 +17,12 @@ import { statusText } from './statusText.ts';
 const OWN_PAGE = 'http://127.0.0.1:4173/';
 const LOST_SHOWN = 20;
 
-function linkOf(world: LiveWorld, page: string): Result<string, WallError> {
+function linkOf(world: LiveWorld, page: string): Result<string, RequestError> {
   const link = liveLink(world, (bytes) => deflateRawSync(bytes));
   return link.ok ? { ok: true, value: `${page.replace(/#.*/s, '')}#${link.value}` } : link;
 }
 
-function orRefuse(result: Result<string, WallError>): string {
+function orRefuse(result: Result<string, RequestError>): string {
   if (result.ok) return result.value;
   const hint = result.error.code === 'linkTooLong' ? ' SAVE-RUN writes it to a file.' : '';
   throw new Refusal(`${result.error.text}${hint}`);

@@ -1,6 +1,6 @@
 /** SITE: what happens to a data centre happens to all its nodes in one moment. */
-import type { RespReply } from '../../host/live/RespReader.ts';
-import { nodesBySite } from '../../protocol/sites.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
+import { nodesBySite } from '../../formats/setup/sites.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
 import { faultOrders } from './faultOrders.ts';
 import { OK, type Order } from './Order.ts';

@@ -1,7 +1,7 @@
 /** The output of STATUS: a line for each node, below a Sentinel's its beliefs, then what is broken. */
 import type { CopyStatus, NodeStatus } from '../../host/live/LiveEngine.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
-import { nodesBySite } from '../../protocol/sites.ts';
+import { nodesBySite } from '../../formats/setup/sites.ts';
 import type { LinkFault, NodeFault } from '../../protocol/WorldInput.ts';
 import { beliefText } from './beliefText.ts';
 

@@ -1,5 +1,5 @@
 /** Arguments of the library's methods as words of the control port. */
-import { refuseWord } from '../../protocol/nearestWord.ts';
+import { refuseWord } from '../../base/nearestWord.ts';
 import type { DiskFault, ErrorOptions, NodeRef, RestartOptions, Side } from './slotscope.d.ts';
 
 type Word = string | number | Uint8Array;

@@ -1,9 +1,9 @@
 /** Node's threads as the workers of many runs. Each is the program itself, started anew. */
 import { once } from 'node:events';
 import { parentPort, Worker } from 'node:worker_threads';
-import { engineDoor } from '../../host/engineDoor.ts';
-import { measureRuns } from '../../host/measure/measureRuns.ts';
-import type { Workers } from '../../questions/Workers.ts';
+import { engineApi } from '../../engine/engineApi.ts';
+import { measureRuns } from '../../analysis/experiments/measureRuns.ts';
+import type { Workers } from '../../analysis/experiments/Workers.ts';
 
 /** Worlds are made and dropped all the time: with room for the young, few of them are ever copied. */
 const YOUNG_MB = 96;
@@ -48,6 +48,6 @@ export class Threads implements Workers {
 /** What a thread does: it answers each plan with its figures. */
 export function servePlans(): void {
   parentPort?.on('message', (plan: unknown) =>
-    parentPort?.postMessage(measureRuns(engineDoor, plan)),
+    parentPort?.postMessage(measureRuns(engineApi, plan)),
   );
 }

@@ -2,10 +2,10 @@
 import { isolate } from '../../base/isolate.ts';
 import { addWords, wordsIn, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
-import { FIGURE_NAMES, spreadOf } from '../../questions/figures.ts';
-import { runsPlayed, type Inquiry } from '../../questions/Inquiry.ts';
-import { judge } from '../../questions/judge.ts';
-import type { WorstSearch } from '../../questions/WorstSearch.ts';
+import { METRIC_NAMES, spreadOf } from '../../formats/questions/metrics.ts';
+import { runsPlayed, type Experiment } from '../../analysis/experiments/Experiment.ts';
+import { checkRequirements } from '../../analysis/experiments/requirements.ts';
+import type { WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
 import { english } from '../../views/runs/english.ts';
 import { figureRows } from '../../views/runs/figureRows.ts';
 import { sayAnswer, sayRefusals } from '../../views/runs/sayAnswer.ts';
@@ -17,7 +17,7 @@ function englishWords(): T {
   return wordsIn('en');
 }
 
-export function answerText(inquiry: Inquiry): string {
+export function answerText(inquiry: Experiment): string {
   const t = englishWords();
   const { many, search } = inquiry;
   const { figures, cases } = figureRows(t, many);
@@ -69,10 +69,10 @@ function table(given: readonly (readonly string[])[]): string {
 }
 
 /** An outage that never ended is null. */
-export function answerJson(inquiry: Inquiry, holds: boolean): string {
+export function answerJson(inquiry: Experiment, holds: boolean): string {
   const t = englishWords();
   const { many, search } = inquiry;
-  const { judged, holding } = judge(many);
+  const { judged, holding } = checkRequirements(many);
   const { cases, seeds, firstSeed } = many.question;
   const choices = many.question.choices.map((settings, choice) => ({
     settings,
@@ -82,7 +82,7 @@ export function answerJson(inquiry: Inquiry, holds: boolean): string {
       name,
       faults,
       ...Object.fromEntries(
-        FIGURE_NAMES.map((figure) => [figure, spreadOf(many.values(choice, inCase, figure))]),
+        METRIC_NAMES.map((figure) => [figure, spreadOf(many.values(choice, inCase, figure))]),
       ),
     })),
   }));

@@ -5,7 +5,7 @@
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { FAULT_ROWS, type FaultInput } from '../../protocol/faults/faults.table.ts';
 import { NEEDS, type Need } from '../../protocol/faults/FaultRow.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import { noteNetChange } from '../cluster/resting/unanswered.ts';
 import { noteConfigBlocks } from '../cluster/savedConfig.ts';
@@ -25,7 +25,7 @@ import { removeLog } from '../server/logFile.ts';
 import { readStartArguments } from '../server/startArguments.ts';
 import { killServer, pauseServer, resumeServer } from '../server/process.ts';
 
-type Outcome = Result<null, WallError>;
+type Outcome = Result<null, RequestError>;
 
 /** Faults of a process or its machine: whether the process is in a state for it was asked before. */
 type NodeChange = Extract<FaultInput, { readonly node: NodeIndex }>;

@@ -2,7 +2,7 @@
  * A server that comes back elsewhere, as a container does that is started anew: same files, another IP; or another port,
  * where real programs connect, since all machines there have the one IP at which they are reached.
  */
-import { hostIp } from '../../protocol/expandSetup.ts';
+import { hostIp } from '../../formats/setup/expandSetup.ts';
 import { endpointAt } from '../connections/endpoints.ts';
 import { hostOf, listenerAt } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';

@@ -2,7 +2,7 @@
  * Names of machines. All ask the same directory, and who asks does nothing else until the answer comes, as with
  * getaddrinfo. A name can be lost while its machine goes on, or ends (`name.lose`). Rule NT22.
  */
-import { hostnameOf } from '../../protocol/hostnameOf.ts';
+import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
 import { hostOf } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';

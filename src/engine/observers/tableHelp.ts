@@ -1,6 +1,6 @@
 /** The command table for completion, and directives for checks; the engine must be assembled. */
 import type { NodeKind } from '../../protocol/deployment.ts';
-import { nearestWord } from '../../protocol/nearestWord.ts';
+import { nearestWord } from '../../base/nearestWord.ts';
 import { userRefusal } from '../acl/configuredUsers.ts';
 import { isSentinelDirective } from '../sentinel/directiveName.ts';
 import { directiveRefusal } from '../sentinel/directiveRefusal.ts';

@@ -7,7 +7,7 @@
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { isOperatorLine, MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { connectError, decodeUtf8 } from '../clients/console.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
@@ -60,7 +60,7 @@ export function stopOperator(
   world: World,
   console: number,
   isStopped: boolean,
-): Result<null, WallError> {
+): Result<null, RequestError> {
   const running = operatorOf(world, console);
   if (running === undefined)
     return fail({ code: 'input.noProgram', text: 'no program runs at this console' });

@@ -5,7 +5,7 @@
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { ProcessAddInput } from '../../protocol/WorldInput.ts';
 import { admitToLedger } from '../checkers/Ledger.ts';
 import { addRow } from '../cluster/BusTable.ts';
@@ -18,7 +18,7 @@ import { giveHostLink } from '../network/Network.ts';
 import { configRefusal } from '../observers/tableHelp.ts';
 
 /** Checks the whole, then makes the process, which starts at once. */
-export function addProcess(world: World, input: ProcessAddInput): Result<null, WallError> {
+export function addProcess(world: World, input: ProcessAddInput): Result<null, RequestError> {
   const { process, on } = input;
   const refusal = refuse(world, input);
   if (refusal !== null) return fail(refusal);
@@ -59,7 +59,7 @@ function addHost(world: World, ip: string): number {
   return index;
 }
 
-function refuse(world: World, { process, on }: ProcessAddInput): WallError | null {
+function refuse(world: World, { process, on }: ProcessAddInput): RequestError | null {
   const { name, shard, port, config = {} } = process;
   const host = 'node' in on ? world.hosts[hostOfNode(world, on.node)] : { ip: on.ip, isUp: true };
   if (host === undefined) return refusal('noMachine', 'there is no such node to share a machine');
@@ -79,6 +79,6 @@ function refuse(world: World, { process, on }: ProcessAddInput): WallError | nul
   return null;
 }
 
-function refusal(code: string, text: string, params: WallError['params'] = {}): WallError {
+function refusal(code: string, text: string, params: RequestError['params'] = {}): RequestError {
   return { code: `input.${code}`, text, params };
 }

@@ -1,6 +1,6 @@
 /** Which shard each slot belongs to at the start, or will belong to once the nodes are joined: for displays. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { evenSlots } from '../../protocol/evenSlots.ts';
+import { evenSlots } from '../../formats/setup/evenSlots.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 
 export function slotShards({ processes, shards }: RunSetup): Uint16Array {

@@ -4,7 +4,7 @@ import type { WriteNews } from '../../protocol/WriteNews.ts';
 import type { NodeStatus } from '../../engine/index.ts';
 import type { LinkFault, NodeFault } from '../../protocol/WorldInput.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
-import type { Engine, EngineWorld, HistorySink } from '../Engine.ts';
+import type { Engine, EngineWorld, HistorySink } from '../../engine/Engine.ts';
 
 export interface LiveSink extends HistorySink {
   outside: OutsideEvent[];

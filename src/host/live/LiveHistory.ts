@@ -10,7 +10,7 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Branch } from '../Branch.ts';
 import { Checkpoints } from '../Checkpoints.ts';
 import { ClientLog } from '../ClientLog.ts';
-import type { EngineWorld, HistorySink, NumberedReply } from '../Engine.ts';
+import type { EngineWorld, HistorySink, NumberedReply } from '../../engine/Engine.ts';
 import type { Moment } from '../Moment.ts';
 import type { PastStretch } from '../Run.ts';
 import { TraceLog } from '../TraceLog.ts';

@@ -10,11 +10,11 @@ import {
   PROTOCOL_VERSION,
   type Answer,
   type TransportState,
-  type WallError,
+  type RequestError,
 } from '../../protocol/messages.ts';
 import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import type { EngineWorld, NumberedReply } from '../Engine.ts';
+import type { EngineWorld, NumberedReply } from '../../engine/Engine.ts';
 import { FramePool } from '../FramePool.ts';
 import { LookFailure } from '../guardLook.ts';
 import { inTurn, type Job } from '../Job.ts';
@@ -23,7 +23,7 @@ import { Run } from '../Run.ts';
 import { seekTo } from '../seekJob.ts';
 import type { PublishedRun } from '../PublishedRun.ts';
 import { stepBack, stepForward, type StepBy } from '../stepJob.ts';
-import { TrialDesk, type DeskPort, type TrialRequest } from '../trials/TrialDesk.ts';
+import { DiagnosisRunner, type RunnerPort, type DiagnosisRequest } from '../DiagnosisRunner.ts';
 import type { LiveHistory } from './LiveHistory.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 import { answerRequest, type Given, type Viewer } from './viewerRequests.ts';
@@ -37,9 +37,9 @@ const QUIET_JOB_MS = 250;
 /** A page that asks for a moment as new as this means now: its own idea of now is a little old when it says so. */
 const HEAD_US = 500_000;
 
-export interface ViewerPort extends DeskPort {
+export interface ViewerPort extends RunnerPort {
   /** Gives the live world an input, as soon as it can be carried out. */
-  readonly give: (input: WorldInput) => Awaitable<Result<null, WallError>>;
+  readonly give: (input: WorldInput) => Awaitable<Result<null, RequestError>>;
 }
 
 export class LiveViewer implements PublishedRun, Viewer {
@@ -48,7 +48,7 @@ export class LiveViewer implements PublishedRun, Viewer {
   readonly pool = new FramePool();
   private readonly port: ViewerPort;
   private readonly history: LiveHistory;
-  private readonly desk: TrialDesk;
+  private readonly desk: DiagnosisRunner;
   /** The run in which the page looks back; null = it follows. */
   private past: Run | null = null;
   private job: Job | null = null;
@@ -63,7 +63,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.port = port;
     this.live = live;
     this.history = live.history;
-    this.desk = new TrialDesk(live.engine, port, TRIAL_SLICE_MS);
+    this.desk = new DiagnosisRunner(live.engine, port, TRIAL_SLICE_MS);
     this.repliesShown = live.world.replySeq;
     this.publisher = new Publisher(port, live.engine, this, this.pool);
   }
@@ -85,7 +85,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     );
   }
 
-  beginTrials(name: TrialRequest, reply: (answer: Answer<null>) => void): void {
+  beginTrials(name: DiagnosisRequest, reply: (answer: Answer<null>) => void): void {
     const { setup, nowUs } = this.live;
     const { world, inputs } = this.history.replayable(nowUs);
     this.desk.begin(name, { setup, inputs, since: { world, setup } }, nowUs, reply);
@@ -256,7 +256,7 @@ export class LiveViewer implements PublishedRun, Viewer {
   }
 }
 
-const NO_BRANCH: WallError = {
+const NO_BRANCH: RequestError = {
   code: 'liveNoBranch',
   text: 'A live world goes on while you look back: its past cannot be changed. Go back to now.',
 };

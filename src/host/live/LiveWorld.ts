@@ -6,7 +6,7 @@
  */
 import type { NodeStatus } from '../../engine/index.ts';
 import { ok, type Result } from '../../base/Result.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -17,7 +17,7 @@ import type {
   TimedInput,
   WorldInput,
 } from '../../protocol/WorldInput.ts';
-import type { EngineWorld } from '../Engine.ts';
+import type { EngineWorld } from '../../engine/Engine.ts';
 import { crashLive, markOf, type Mark } from './crashLive.ts';
 import { InputTape } from './InputTape.ts';
 import type { LiveEngine, LiveSink } from './LiveEngine.ts';
@@ -72,10 +72,10 @@ export class LiveWorld {
   }
 
   /** Gives an input now, when everything of this microsecond has happened. */
-  give(input: WorldInput): Result<null, WallError> {
+  give(input: WorldInput): Result<null, RequestError> {
     this.finishMicrosecond();
     const mark = markOf(this.world, this.sink);
-    let given: Result<null, WallError>;
+    let given: Result<null, RequestError>;
     try {
       given = this.engine.giveInput(this.world, input);
     } catch (thrown) {

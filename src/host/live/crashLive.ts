@@ -8,7 +8,7 @@ import { must } from '../../base/assert.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { crashInput, isCrashedAgain } from '../crashInput.ts';
 import { Cursor } from '../Cursor.ts';
-import type { EngineWorld } from '../Engine.ts';
+import type { EngineWorld } from '../../engine/Engine.ts';
 import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 import type { LiveHistory } from './LiveHistory.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
-import { mastersNamed } from '../../protocol/sentinel/mastersNamed.ts';
+import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 
 export function introduceSentinels(setup: RunSetup): RunSetup {
   const processes = setup.processes.map((process) =>

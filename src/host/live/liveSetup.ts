@@ -1,11 +1,12 @@
 /** The setup of a live world: nodes as redis-server is started by hand, no traffic but what programs send. */
 import { fail, ok, type Result } from '../../base/Result.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import { ENGINE_VERSION, NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
-import { overSites } from '../../protocol/sites.ts';
-import { checkCountedSetup } from '../checkCountedSetup.ts';
-import { badDirective, type RefuseConfig } from '../checkDirectives.ts';
+import { overSites } from '../../formats/setup/sites.ts';
+import { checkCountedSetup } from '../../formats/validation/checkCountedSetup.ts';
+import type { RefuseConfig } from '../../protocol/Directives.ts';
+import { badDirective } from '../../formats/validation/checkDirectives.ts';
 import { introduceSentinels } from './introduceSentinels.ts';
 
 export interface LiveOptions {
@@ -50,7 +51,7 @@ const NETWORK = {
 export function liveSetup(
   options: LiveOptions,
   refuseConfig: RefuseConfig,
-): Result<RunSetup, WallError> {
+): Result<RunSetup, RequestError> {
   const { mode, nodeTimeoutMs, config, ip, port, startWallUs, sentinels = null } = options;
   const own =
     mode === 'cluster'

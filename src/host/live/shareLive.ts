@@ -1,17 +1,17 @@
 /** A live world as a link or a file: what its programs sent are inputs like any other, so the page repeats the very run. */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { INPUTS_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { RunOutcome } from '../../protocol/RunOutcome.ts';
-import { encodeLink } from '../link.ts';
-import type { SharedRun } from '../packedRun.ts';
-import { writeRunFile } from '../runFile.ts';
+import { encodeLink } from '../../formats/runs/link.ts';
+import type { SharedRun } from '../../formats/runs/packedRun.ts';
+import { writeRunFile } from '../../formats/runs/runFile.ts';
 import { TAPE_BYTES_MAX } from './InputTape.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 
-type Shared = Result<string, WallError>;
+type Shared = Result<string, RequestError>;
 
-const TOO_MUCH: WallError = {
+const TOO_MUCH: RequestError = {
   code: 'liveTooMuch',
   text: `A run is kept up to ${INPUTS_MAX} packets of its programs, ${TAPE_BYTES_MAX / 2 ** 20} MB and 30 days; this one has more.`,
 };
@@ -33,7 +33,7 @@ export function liveFile(live: LiveWorld): Shared {
   return run.ok ? writeRunFile(run.value) : run;
 }
 
-function sharedRun(live: LiveWorld): Result<SharedRun & { outcome: RunOutcome }, WallError> {
+function sharedRun(live: LiveWorld): Result<SharedRun & { outcome: RunOutcome }, RequestError> {
   live.finishMicrosecond();
   const { engine, world, setup, tape, nowUs } = live;
   if (tape.inputs === null || nowUs > RUN_US_MAX) return fail(TOO_MUCH);

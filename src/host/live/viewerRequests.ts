@@ -1,18 +1,18 @@
 /** A live world's answers to each request of a page; the worker's requests, as far as they make sense. */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { whenThere, type Awaitable } from '../../base/whenThere.ts';
-import type { Answer, RequestName, Requests, WallError } from '../../protocol/messages.ts';
+import type { Answer, RequestName, Requests, RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { Checker } from '../Checker.ts';
-import { checkInput } from '../checkInput.ts';
+import { Checker } from '../../formats/validation/Checker.ts';
+import { checkInput } from '../../formats/validation/checkInput.ts';
 import { readStep, readTopic } from '../checkLaterRequest.ts';
 import { readMoment, readWants } from '../checkRequest.ts';
 import { giveTogether } from '../giveTogether.ts';
 import { readConfig } from '../readConfig.ts';
 import type { StepBy } from '../stepJob.ts';
-import type { EngineWorld } from '../Engine.ts';
+import type { EngineWorld } from '../../engine/Engine.ts';
 import type { Publisher } from '../Publisher.ts';
-import type { TrialRequest } from '../trials/TrialDesk.ts';
+import type { DiagnosisRequest } from '../DiagnosisRunner.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 
 export type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
@@ -31,22 +31,22 @@ export interface Viewer {
   follow(): void;
   step(by: StepBy, isBack: boolean, done: () => void): void;
   /** In copies of the live world as it is now. */
-  beginTrials(name: TrialRequest, reply: (answer: Answer<null>) => void): void;
+  beginTrials(name: DiagnosisRequest, reply: (answer: Answer<null>) => void): void;
 }
 
 type Reply<K extends RequestName> = (answer: Answer<Requests[K][1]>) => void;
 type Handler<K extends RequestName> = (viewer: Viewer, payload: unknown, reply: Reply<K>) => void;
 
-const NO_OPEN: WallError = {
+const NO_OPEN: RequestError = {
   code: 'liveNoOpen',
   text: 'This page is attached to a bridge: other runs open in a page of their own.',
 };
-const NO_PACE: WallError = {
+const NO_PACE: RequestError = {
   code: 'liveNoPace',
   text: 'Real programs are connected to this world: its time cannot be paused, slowed or hurried.',
 };
 
-const NO_FORESIGHT: WallError = {
+const NO_FORESIGHT: RequestError = {
   code: 'liveNoForesight',
   text: 'Real programs are connected to this world: what comes next depends on them.',
 };
@@ -126,12 +126,12 @@ function nodesOf({ live, world }: Viewer): number {
   return live.engine.look.nodeCount(world);
 }
 
-function refuse<K extends RequestName>(error: WallError): Handler<K> {
+function refuse<K extends RequestName>(error: RequestError): Handler<K> {
   return (_viewer, _payload, reply) => reply(fail(error));
 }
 
 function give(viewer: Viewer, input: unknown, reply: (answer: Given) => void): void {
-  const checked: Result<WorldInput, WallError> = checkInput(input, nodesOf(viewer));
+  const checked: Result<WorldInput, RequestError> = checkInput(input, nodesOf(viewer));
   void whenThere(checked.ok ? viewer.give(checked.value) : checked, reply);
 }
 

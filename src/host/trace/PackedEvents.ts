@@ -3,7 +3,7 @@
  * somebody looks; the others stay as they are. Full blocks never change, so branches share them.
  */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
-import { ALIKE_BY } from './alike.table.ts';
+import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
 import { WHOLE_EVENTS_MAX, type EventList } from './EventList.ts';
 
 const BLOCK = 4_096;
@@ -44,7 +44,7 @@ export class PackedEvents implements EventList {
     const at = this.length++ % BLOCK;
     if (at === 0) this.blocks.push(emptyBlock(event.seq));
     const { atUs, forms, words, whole } = this.blocks[this.blocks.length - 1] as Block;
-    const number = ALIKE_BY[event.kind] === undefined ? WHOLE : this.formOf(event);
+    const number = GROUPED_BY[event.kind] === undefined ? WHOLE : this.formOf(event);
     forms[at] = number;
     if (number === WHOLE) {
       whole.set(at, event);

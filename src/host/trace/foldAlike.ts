@@ -5,7 +5,7 @@
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { TraceLog } from '../TraceLog.ts';
-import { ALIKE_BY } from './alike.table.ts';
+import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
 
 /** An event is told at most so much earlier than it happened. */
 const TOGETHER_US = 500_000;
@@ -30,7 +30,7 @@ export function foldAlike(log: TraceLog, fromSeq: number, toSeq: number): TraceE
   for (let seq = Math.max(fromSeq, log.droppedBefore); seq < toSeq; seq++) {
     const event = log.bySeq(seq);
     if (event === undefined) break;
-    const names = ALIKE_BY[event.kind];
+    const names = GROUPED_BY[event.kind];
     // A node that ends loses its beliefs: what it says afterwards must not be told before that.
     if (names === undefined && isTurningPoint(event)) threads.clear();
     const fold =
@@ -46,7 +46,7 @@ function isTurningPoint({ kind }: TraceEvent): boolean {
 
 /** Beliefs in a node, votes for it and its slots share one; the state of the cluster has its own. */
 function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
-  const about = factOf(event, ALIKE_BY[event.kind]?.[0] ?? '');
+  const about = factOf(event, GROUPED_BY[event.kind]?.[0] ?? '');
   const key = typeof about === 'number' ? about : -1;
   let thread = threads.get(key);
   if (thread === undefined) threads.set(key, (thread = { open: [], heldBy: new Map() }));
@@ -69,7 +69,8 @@ function join({ open, heldBy }: Thread, event: TraceEvent): Fold {
 
 function isAlike(a: TraceEvent, b: TraceEvent): boolean {
   if (a.kind !== b.kind) return false;
-  for (const name of ALIKE_BY[a.kind] ?? []) if (factOf(a, name) !== factOf(b, name)) return false;
+  for (const name of GROUPED_BY[a.kind] ?? [])
+    if (factOf(a, name) !== factOf(b, name)) return false;
   return true;
 }
 
@@ -83,7 +84,7 @@ export function foldedCauses(log: TraceLog, events: readonly TraceEvent[]): Trac
   const causes: TraceEvent[] = [];
   for (const event of events) {
     let cause = known.has(event.cause) ? undefined : log.bySeq(event.cause);
-    while (cause !== undefined && ALIKE_BY[cause.kind] !== undefined && !known.has(cause.seq)) {
+    while (cause !== undefined && GROUPED_BY[cause.kind] !== undefined && !known.has(cause.seq)) {
       known.add(cause.seq);
       causes.push(cause);
       cause = log.bySeq(cause.cause);

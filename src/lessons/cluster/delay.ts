@@ -1,4 +1,4 @@
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const DELAY: Lesson = {
   name: 'delay',

@@ -1,4 +1,4 @@
-import type { Act, Lesson } from '../Lesson.ts';
+import type { Act, Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** The slot of `user:50`: one in the middle of the 4096 that D gets. */
 const HALF_WAY = 11_643;

@@ -1,4 +1,4 @@
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const BEFORE = ['7 A/2> CONFIG SET replica-priority 1', '8 cut A from A/2', '19 heal'] as const;
 

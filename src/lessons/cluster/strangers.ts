@@ -1,5 +1,5 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** Whichever of them hears of the other first. */
 const MET: Claim = {

@@ -1,4 +1,4 @@
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** Nobody but the learner asks anything of the first server. */
 const NOBODY = { clients: 0 } as const;

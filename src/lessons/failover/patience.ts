@@ -1,5 +1,5 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Act, Lesson, Said } from '../Lesson.ts';
+import type { Act, Lesson, Said } from '../../formats/lessons/Lesson.ts';
 
 function wait(
   seconds: string,

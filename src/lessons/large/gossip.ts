@@ -1,4 +1,4 @@
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** Redis's default. */
 const PATIENT = { 'cluster-node-timeout': '15000' };

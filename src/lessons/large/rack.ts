@@ -1,5 +1,5 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const REPLACED: Claim = { figure: 'replaced', atLeast: 40 };
 /** A state, not an event: in a run in which all win at once it has come before the last step waits for it. */

@@ -1,5 +1,5 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Lesson, LessonWorld, Said, Step } from '../Lesson.ts';
+import type { Lesson, LessonWorld, Said, Step } from '../../formats/lessons/Lesson.ts';
 
 /** A thing that everybody says, and the run that decides it. */
 interface Myth {

@@ -1,4 +1,4 @@
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const FAILS = ['11.5 power off A', '12 power on A'] as const;
 

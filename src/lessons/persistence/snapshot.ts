@@ -1,4 +1,4 @@
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** A tenth of what was written until the power failed. */
 const LOST_MAX = 170;

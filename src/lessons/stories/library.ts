@@ -1,4 +1,4 @@
-import type { Act, Lesson } from '../Lesson.ts';
+import type { Act, Lesson } from '../../formats/lessons/Lesson.ts';
 
 function machines(masters: number, solves: boolean): Act {
   return {

@@ -1,5 +1,5 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Lesson } from '../Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const SALE = ['7 A> SET stock 5', '8 cut A from all', '13 A/1> DECR stock'] as const;
 

@@ -3,7 +3,7 @@
  * Nodes are called by their names.
  */
 import type { TraceKind } from '../Trace.ts';
-import type { FigureName } from './figures.ts';
+import type { ClaimMetricName } from './metricNames.table.ts';
 
 export type Claim =
   /** Something of the kind has happened. */
@@ -19,7 +19,7 @@ export type Claim =
   /** A console at this node, `*` = at any, was answered something that holds these words. */
   | { readonly reply: string; readonly like: string }
   /** Bounds are part of the range; a figure that is not known yet lies in none. */
-  | { readonly figure: FigureName; readonly atLeast?: number; readonly atMost?: number }
+  | { readonly figure: ClaimMetricName; readonly atLeast?: number; readonly atMost?: number }
   | { readonly all: readonly Claim[] }
   | { readonly any: readonly Claim[] }
   | { readonly not: Claim };

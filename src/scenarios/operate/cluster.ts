@@ -6,7 +6,7 @@ import { crc16 } from '../../base/crc16.ts';
 import { createRandomStreams, nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
-import { expandSetup, hostIp } from '../../protocol/expandSetup.ts';
+import { expandSetup, hostIp } from '../../formats/setup/expandSetup.ts';
 import type { ProcessSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../defaultSetup.ts';

@@ -1,6 +1,6 @@
 /** Members of a cluster come, go, change places, and are not where they were. */
 import { at, kill, restart } from '../sentinel/watch.ts';
-import { hostIp } from '../../protocol/expandSetup.ts';
+import { hostIp } from '../../formats/setup/expandSetup.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { idOf, operation, typed, type Run } from './cluster.ts';
 

@@ -1,5 +1,5 @@
 /** A slot that is half moved: its keys, and what redis-cli --cluster reshard would have typed so far. */
-import { hostIp } from '../../protocol/expandSetup.ts';
+import { hostIp } from '../../formats/setup/expandSetup.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { idOf, slotOf, typed } from './cluster.ts';
 

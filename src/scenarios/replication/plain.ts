@@ -1,5 +1,5 @@
 /** Runs without Cluster and Sentinels: 0 A is the master, 1 A/1 and 2 A/2 are its replicas. */
-import { expandSetup } from '../../protocol/expandSetup.ts';
+import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import type { NetworkSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Choice, Said, Scenario } from '../Scenario.ts';

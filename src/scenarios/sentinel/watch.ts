@@ -2,7 +2,7 @@
  * Runs with Sentinels: one master, its replicas, and who watches them. With two replicas the nodes are 0 A, 1 A/1,
  * 2 A/2, 3 S1, 4 S2, 5 S3.
  */
-import { expandSetup } from '../../protocol/expandSetup.ts';
+import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';

@@ -13,7 +13,7 @@ import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
 import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import { runStore } from '../run.ts';
 import { splitWords } from '../../base/splitWords.ts';
-import { toBytes } from './toBytes.ts';
+import { toBytes } from '../../formats/toBytes.ts';
 
 const REPEATS_MAX = 100;
 /** They print what comes, for ever. */

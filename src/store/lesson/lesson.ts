@@ -1,7 +1,7 @@
 /** The lesson that is open, if one is. What plays it comes later: see `playLesson.ts`. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Lesson } from '../../lessons/Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import type { LeftLesson } from '../../lessons/LessonPlayer.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';

@@ -3,14 +3,14 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { LeftLesson } from '../../lessons/LessonPlayer.ts';
 import { playOtherSeeds, type OtherRun } from '../../lessons/otherSeeds.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
 import { lessonStore } from './lesson.ts';
 
 export interface OtherRuns {
   /** Null = nobody has asked. */
   readonly runs: readonly OtherRun[] | null;
-  readonly error: WallError | null;
+  readonly error: RequestError | null;
 }
 
 /** Starting a worker takes as long as a few runs. */

@@ -5,7 +5,7 @@
 import type { Beat } from '../../lessons/beats.ts';
 import { lessonAfter, LESSONS } from '../../lessons/courses.ts';
 import { doneByHand } from '../../lessons/doneByHand.ts';
-import type { Act, Lesson } from '../../lessons/Lesson.ts';
+import type { Act, Lesson } from '../../formats/lessons/Lesson.ts';
 import type { LessonHost } from '../../lessons/LessonHost.ts';
 import { LessonPlayer } from '../../lessons/LessonPlayer.ts';
 import {
@@ -18,9 +18,9 @@ import {
   type LessonState,
 } from '../../lessons/LessonState.ts';
 import { numberOfStep, placeOfStep } from '../../lessons/stepNumbers.ts';
-import type { RunOpened, WallError } from '../../protocol/messages.ts';
+import type { RunOpened, RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { nodesBySite } from '../../protocol/sites.ts';
+import { nodesBySite } from '../../formats/setup/sites.ts';
 import { becomeOpened } from '../actions.ts';
 import { appendEntry } from '../console/consoleLog.ts';
 import { layoutStore } from '../layout.ts';
@@ -52,7 +52,7 @@ let visit: Visit | null = null;
 /** The run that is being opened is the lesson's own. */
 let isOpening = false;
 
-const LEFT: WallError = { code: 'lessonLeft', text: 'The lesson was left.' };
+const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was left.' };
 
 function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHost {
   return {

@@ -1,6 +1,6 @@
 /** Has the open run tried as it is now: by the second worker, or by the bridge whose world it is. */
 import type { Answer } from '../../protocol/messages.ts';
-import { tooLargeToTry } from '../../protocol/tooLargeToTry.ts';
+import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { notify } from '../notices.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
 import { askInBackground } from './backgroundHost.ts';

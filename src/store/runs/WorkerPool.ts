@@ -3,7 +3,7 @@
  * when there is work for it; whoever makes a pool closes it.
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
-import type { Workers } from '../../questions/Workers.ts';
+import type { Workers } from '../../analysis/experiments/Workers.ts';
 import { newBackgroundLink } from '../link/backgroundHost.ts';
 import type { WorkerLink } from '../link/WorkerLink.ts';
 

@@ -1,11 +1,15 @@
 /** The question that is being asked on the page, and its answer as far as it has come. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { WallError } from '../../protocol/messages.ts';
-import { inquire, playInquiry, type Inquiry } from '../../questions/Inquiry.ts';
-import type { WholeRun } from '../../questions/ManyRuns.ts';
-import type { Question } from '../../questions/Question.ts';
-import { usualQuestion, type Topic } from '../../questions/usualQuestions.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import {
+  planExperiment,
+  playExperiment,
+  type Experiment,
+} from '../../analysis/experiments/Experiment.ts';
+import type { WholeRun } from '../../analysis/experiments/ManyRuns.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { builtInQuestion, type Topic } from '../../analysis/experiments/builtInQuestions.ts';
 import { openRun } from '../actions.ts';
 import { openDialog } from '../layout.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
@@ -22,13 +26,13 @@ export interface ManyRunsState {
   /** Seeds that somebody chose: they stay when another usual question is taken. */
   readonly ownSeeds: OwnSeeds;
   /** The question that was asked last; the form may have changed since. */
-  readonly inquiry: Inquiry | null;
+  readonly inquiry: Experiment | null;
   /** Counts up when the inquiry has more figures. */
   readonly version: number;
   readonly isPlaying: boolean;
   /** Time on the wall that its runs have taken. */
   readonly elapsedMs: number;
-  readonly error: WallError | null;
+  readonly error: RequestError | null;
   /** `generation` of the run that was opened from an answer last. */
   readonly openedGeneration: number;
   /** The inputs that it was opened with. */
@@ -73,7 +77,7 @@ export function chooseTopic(topic: Topic): void {
   const isOfAnswer = generation === openedGeneration && topic !== 'incident';
   const setup = isOfAnswer ? (former?.setup ?? open) : open;
   if (setup === null) return;
-  const question = { ...usualQuestion(topic, setup, inputsOfBranch()), ...ownSeeds };
+  const question = { ...builtInQuestion(topic, setup, inputsOfBranch()), ...ownSeeds };
   manyRunsStore.setState({ question, topic, isUntouched: true, error: null });
 }
 
@@ -100,7 +104,7 @@ export async function playQuestion(): Promise<void> {
   const { question, inquiry: former, elapsedMs } = manyRunsStore.getState();
   if (question === null) return;
   const isResumed = former?.many.question === question;
-  const read = isResumed ? ({ ok: true, value: former } as const) : inquire(question);
+  const read = isResumed ? ({ ok: true, value: former } as const) : planExperiment(question);
   if (!read.ok) return manyRunsStore.setState({ error: read.error });
   const own = (pool = new WorkerPool());
   const beganMs = performance.now() - (isResumed ? elapsedMs : 0);
@@ -114,7 +118,7 @@ export async function playQuestion(): Promise<void> {
     }));
   };
   tell({ inquiry: read.value, isPlaying: true, error: null });
-  const failure = await playInquiry(read.value, own, () => {
+  const failure = await playExperiment(read.value, own, () => {
     if (performance.now() - drawnMs >= REDRAW_MS) tell({});
   });
   if (pool !== own) return;

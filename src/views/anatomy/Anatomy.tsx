@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { currentFailover } from '../../story/currentFailover.ts';
+import { currentFailover } from '../../analysis/story/currentFailover.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { selectEvent } from '../../store/selection.ts';

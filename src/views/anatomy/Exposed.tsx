@@ -1,7 +1,7 @@
 import { useT } from '../../i18n/useT.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { runStore, useRun } from '../../store/run.ts';
-import { showSafety } from '../../story/showSafety.ts';
+import { showSafety } from '../../store/story/showSafety.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Anatomy.module.css';
 import { exposedSentence } from './exposedSentence.ts';

@@ -9,7 +9,7 @@ import {
   useComparison,
   type Comparison as Compared,
   type Tried,
-} from '../../story/alternatives.ts';
+} from '../../store/story/alternatives.ts';
 import { useRun } from '../../store/run.ts';
 import styles from './Comparison.module.css';
 import { settingsText } from './settingsText.ts';

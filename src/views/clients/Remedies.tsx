@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { inputsOfBranch, runStore, useRun } from '../../store/run.ts';
-import { compareWith, useComparison, type Change } from '../../story/alternatives.ts';
+import { compareWith, useComparison, type Change } from '../../store/story/alternatives.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Ledger.module.css';
 import { remediesFor } from './remedies.ts';

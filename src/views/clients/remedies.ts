@@ -7,8 +7,8 @@
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel, holdsData, hasSlots } from '../../protocol/deployment.ts';
-import type { Change } from '../../story/alternatives.ts';
-import { sentinelOptions, type SentinelOptions } from '../../story/sentinelOptions.ts';
+import type { Change } from '../../store/story/alternatives.ts';
+import { sentinelOptions, type SentinelOptions } from '../../analysis/story/sentinelOptions.ts';
 
 const DEFAULT_TIMEOUT_MS = 15_000;
 /** Below, false alarms cost more than the writes are worth. */

@@ -1,8 +1,8 @@
 /** Names the differences between two setups, in a few words. */
 import type { T } from '../../i18n/useT.ts';
 import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
-import { changedDirectives, isSameSetup, type Change } from '../../story/alternatives.ts';
-import { changedOptions } from '../../story/sentinelOptions.ts';
+import { changedDirectives, isSameSetup, type Change } from '../../store/story/alternatives.ts';
+import { changedOptions } from '../../analysis/story/sentinelOptions.ts';
 import { LIBRARY_NAMES } from '../libraryNames.ts';
 
 export function settingsText(t: T, from: RunSetup, to: RunSetup): string {

@@ -8,7 +8,7 @@ import { askHost } from '../../store/link/link.ts';
 import { openConsoleLine, type LineRefusal } from '../../store/console/openConsoleLine.ts';
 import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
-import { toBytes } from '../../store/console/toBytes.ts';
+import { toBytes } from '../../formats/toBytes.ts';
 import { CommandUnderWay } from './CommandUnderWay.tsx';
 import styles from './ConsoleInput.module.css';
 

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
-import type { InspectAnswer, InspectTopic, WallError } from '../../protocol/messages.ts';
+import type { InspectAnswer, InspectTopic, RequestError } from '../../protocol/messages.ts';
 import { askHost } from '../../store/link/link.ts';
 
 export interface Inspected {
   readonly answer: InspectAnswer | null;
-  readonly error: WallError | null;
+  readonly error: RequestError | null;
 }
 
 const PERIOD_MS = 500;

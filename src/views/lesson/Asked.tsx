@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import type { Act, Bet } from '../../lessons/Lesson.ts';
+import type { Act, Bet } from '../../formats/lessons/Lesson.ts';
 import {
   betBefore,
   isAsked,

@@ -2,7 +2,7 @@ import { ChevronLeft, CircleHelp, LayoutGrid, Presentation, X } from 'lucide-rea
 import { useEffect, type ReactNode } from 'react';
 import { useT, type T } from '../../i18n/useT.ts';
 import { placeOf } from '../../lessons/courses.ts';
-import type { Said } from '../../lessons/Lesson.ts';
+import type { Said } from '../../formats/lessons/Lesson.ts';
 import { truthOf, type LessonState } from '../../lessons/LessonState.ts';
 import { sayStep } from '../../lessons/sayStep.ts';
 import { canOpenStart, openDialog, setPresenting, useLayout } from '../../store/layout.ts';

@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import type { Option } from '../../lessons/Lesson.ts';
+import type { Option } from '../../formats/lessons/Lesson.ts';
 import { canRepeat, truthOf, type LessonState } from '../../lessons/LessonState.ts';
 import { OTHER_SEEDS, seedAfter, type OtherRun } from '../../lessons/otherSeeds.ts';
 import { spreadIn } from '../../lessons/sayStep.ts';

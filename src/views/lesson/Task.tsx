@@ -1,7 +1,7 @@
 import { Square, SquareCheck } from 'lucide-react';
 import { useState, type KeyboardEvent } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { Said } from '../../lessons/Lesson.ts';
+import type { Said } from '../../formats/lessons/Lesson.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
 import { typeAt } from '../../store/console/openConsoleLine.ts';

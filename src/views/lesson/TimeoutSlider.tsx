@@ -7,7 +7,7 @@ import {
   TIMEOUT_SEEDS,
   timeoutQuestion,
   TIMEOUTS_MS,
-} from '../../questions/timeoutQuestion.ts';
+} from '../../analysis/experiments/timeoutQuestion.ts';
 import { canOpenStart } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { openQuestion } from '../../store/runs/manyRuns.ts';

@@ -1,10 +1,11 @@
 import { useT } from '../../i18n/useT.ts';
-import type { Step } from '../../lessons/Lesson.ts';
+import type { Step } from '../../formats/lessons/Lesson.ts';
 import { ownAnswer, truthOf, type LessonState } from '../../lessons/LessonState.ts';
-import { figuresIn, REPLY, sayStep } from '../../lessons/sayStep.ts';
+import { sayStep } from '../../lessons/sayStep.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import styles from './LessonBar.module.css';
 import { sayFigure, useSaid } from '../useSaid.ts';
+import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
 
 /** One's own answer beside what happened: no score, no colour of shame. */
 export function Truth({ state }: { readonly state: LessonState }) {
@@ -63,7 +64,7 @@ function differingFigure(
   facts: RunFacts,
   others: readonly RunFacts[],
 ): FigureInRuns | null {
-  const inSentence = figuresIn(step?.says.en ?? '');
+  const inSentence = placeholdersIn(step?.says.en ?? '');
   const names = inSentence.includes(REPLY) ? inSentence : ['elapsed', ...inSentence];
   for (const name of names.toReversed()) {
     const figure = { en: `{${name}}`, zh: `{${name}}` };

@@ -1,7 +1,7 @@
 /** Counts the runs' verdicts on a lesson's claims, as long as the page is open. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Lesson } from '../../lessons/Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { betBefore, truthOf, type LessonState } from '../../lessons/LessonState.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 

@@ -1,9 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { ManyRuns } from '../../questions/ManyRuns.ts';
-import { costsOf, timeoutQuestion, type TimeoutCosts } from '../../questions/timeoutQuestion.ts';
-import type { Workers } from '../../questions/Workers.ts';
+import { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import {
+  costsOf,
+  timeoutQuestion,
+  type TimeoutCosts,
+} from '../../analysis/experiments/timeoutQuestion.ts';
+import type { Workers } from '../../analysis/experiments/Workers.ts';
 import { STOPPED, WorkerPool } from '../../store/runs/WorkerPool.ts';
 
 /**
@@ -16,14 +20,14 @@ export function useTimeoutCosts(setup: RunSetup, timeoutMs: number) {
   const pool = useRef<WorkerPool | null>(null);
   const known = useRef(new Map<number, ManyRuns>());
   const [costs, setCosts] = useState<Readonly<Record<number, TimeoutCosts>>>({});
-  const [error, setError] = useState<WallError | null>(null);
+  const [error, setError] = useState<RequestError | null>(null);
   useEffect(() => {
     const own = (pool.current = new WorkerPool());
     return () => own.close();
   }, []);
   useEffect(() => {
     let isWanted = true;
-    const play = async ({ count, measure }: Workers): Promise<WallError | null> => {
+    const play = async ({ count, measure }: Workers): Promise<RequestError | null> => {
       const read = ManyRuns.of(timeoutQuestion(setup, [timeoutMs]));
       if (!read.ok) return read.error;
       const many = known.current.get(timeoutMs) ?? read.value;

@@ -1,4 +1,4 @@
-import { isLasting } from '../../story/findings.ts';
+import { isLasting } from '../../analysis/story/findings.ts';
 import { later } from '../../ui/later.tsx';
 import type { Panel } from '../Panel.ts';
 

@@ -1,7 +1,7 @@
 import { formatBytes } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { FollowerView } from '../../protocol/replication/StreamView.ts';
-import { compareWith, isSameSetup, reopen, useComparison } from '../../story/alternatives.ts';
+import { compareWith, isSameSetup, reopen, useComparison } from '../../store/story/alternatives.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { enoughBacklog } from './enoughBacklog.ts';

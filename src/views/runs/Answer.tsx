@@ -1,9 +1,9 @@
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FigureName } from '../../questions/figures.ts';
-import { isAnswered, type Inquiry } from '../../questions/Inquiry.ts';
-import type { ManyRuns } from '../../questions/ManyRuns.ts';
-import { runCount } from '../../questions/Question.ts';
+import type { MetricName } from '../../formats/questions/metrics.ts';
+import { isAnswered, type Experiment } from '../../analysis/experiments/Experiment.ts';
+import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import { runCount } from '../../formats/questions/Question.ts';
 import { useManyRuns } from '../../store/runs/manyRuns.ts';
 import styles from './Answer.module.css';
 import { FigureChart } from './FigureChart.tsx';
@@ -14,7 +14,7 @@ import { captionOf } from './sayQuestion.ts';
 import { WorstList } from './WorstList.tsx';
 
 /** The sentence, a chart for each figure that matters, and the worst that was found; it grows while runs are played. */
-export function Answer({ inquiry }: { readonly inquiry: Inquiry }) {
+export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
   const t = useT();
   useManyRuns((state) => state.version);
   const isChanged = useManyRuns(({ question }) => question !== inquiry.many.question);
@@ -82,7 +82,7 @@ export function Answer({ inquiry }: { readonly inquiry: Inquiry }) {
 }
 
 /** What each case is there for and what is demanded of it; then every other loss of writes, which is never left unsaid. */
-function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: FigureName])[] {
+function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: MetricName])[] {
   const { cases, choices, must } = many.question;
   const asked = cases.flatMap(({ figures }, inCase) => {
     const demanded = must

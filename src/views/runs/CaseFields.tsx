@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { withoutCase } from '../../questions/editQuestion.ts';
-import { FIGURE_NAMES } from '../../questions/figures.ts';
-import { CASES_MAX, NAME_CHARS_MAX, type Case } from '../../questions/Question.ts';
-import { usualCase, usualCases } from '../../questions/usualCases.ts';
-import { caseOfRun, deployedBy } from '../../questions/usualQuestions.ts';
+import { withoutCase } from '../../analysis/experiments/editQuestion.ts';
+import { METRIC_NAMES } from '../../formats/questions/metrics.ts';
+import { CASES_MAX, NAME_CHARS_MAX, type Case } from '../../formats/questions/Question.ts';
+import { defaultCase, defaultCases } from '../../analysis/experiments/defaultCases.ts';
+import { caseOfRun, deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { inputsOfBranch, runStore } from '../../store/run.ts';
 import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
@@ -77,7 +77,7 @@ export function CaseFields({ question }: FieldsProps) {
           <UsualItems deployed={deployed} onAdd={add} />
           <DropRule />
           <DropItem onSelect={() => add(ofOpenRun(), true)}>{t('runs.openRunCase')}</DropItem>
-          <DropItem onSelect={() => add(usualCase('kill', deployed), true)}>
+          <DropItem onSelect={() => add(defaultCase('kill', deployed), true)}>
             {t('runs.ownCase')}
           </DropItem>
         </DropMenu>
@@ -107,7 +107,7 @@ function UsualItems({
   readonly onAdd: (one: Case) => void;
 }) {
   const t = useT();
-  return usualCases(deployed).map((one) => (
+  return defaultCases(deployed).map((one) => (
     <DropItem key={one.faults.join()} onSelect={() => onAdd(one)}>
       {sayCase(t, one, deployed)}
     </DropItem>
@@ -152,7 +152,7 @@ function CaseEditor({
             onChange={({ target }) => onChange({ ...one, name: target.value })}
           />
         </label>
-        {FIGURE_NAMES.map((figure) => (
+        {METRIC_NAMES.map((figure) => (
           <label key={figure} className={styles.tick}>
             <input
               type="checkbox"

@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import { CHOICES_MAX, LINE_CHARS_MAX } from '../../questions/Question.ts';
+import { CHOICES_MAX, LINE_CHARS_MAX } from '../../formats/questions/Question.ts';
 import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';

@@ -1,13 +1,13 @@
 import { useT } from '../../i18n/useT.ts';
-import { FIGURE_NAMES, type FigureName } from '../../questions/figures.ts';
-import { DEMANDS_MAX, type Demand } from '../../questions/Question.ts';
-import { deployedBy } from '../../questions/usualQuestions.ts';
+import { METRIC_NAMES, type MetricName } from '../../formats/questions/metrics.ts';
+import { DEMANDS_MAX, type Requirement } from '../../formats/questions/Question.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { NumberInput, Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { sayCase } from './sayQuestion.ts';
 
-const USUAL: Demand = { figure: 'outage', atMost: 10, percent: 95, case: null };
+const USUAL: Requirement = { figure: 'outage', atMost: 10, percent: 95, case: null };
 
 export function DemandFields({ question }: FieldsProps) {
   const t = useT();
@@ -15,7 +15,8 @@ export function DemandFields({ question }: FieldsProps) {
   if (cases.length === 0) return null;
   const deployed = deployedBy(question);
   const caseNames = cases.map((one) => sayCase(t, one, deployed));
-  const setMust = (others: readonly Demand[]): void => editQuestion({ ...question, must: others });
+  const setMust = (others: readonly Requirement[]): void =>
+    editQuestion({ ...question, must: others });
   return (
     <Part title={t('runs.must')}>
       {must.map((demand, index) => (
@@ -40,24 +41,24 @@ export function DemandFields({ question }: FieldsProps) {
 
 interface DemandFieldProps {
   readonly name: string;
-  readonly demand: Demand;
+  readonly demand: Requirement;
   readonly caseNames: readonly string[];
   /** Null: it is removed. */
-  readonly onChange: (demand: Demand | null) => void;
+  readonly onChange: (demand: Requirement | null) => void;
 }
 
 function DemandField({ name, demand, caseNames, onChange }: DemandFieldProps) {
   const t = useT();
-  const change = (part: Partial<Demand>): void => onChange({ ...demand, ...part });
+  const change = (part: Partial<Requirement>): void => onChange({ ...demand, ...part });
   return (
     <fieldset aria-label={name} className={styles.editor}>
       <div className={styles.line}>
         <select
           aria-label={t('runs.figure')}
           value={demand.figure}
-          onChange={({ target }) => change({ figure: target.value as FigureName })}
+          onChange={({ target }) => change({ figure: target.value as MetricName })}
         >
-          {FIGURE_NAMES.map((figure) => (
+          {METRIC_NAMES.map((figure) => (
             <option key={figure} value={figure}>
               {t(`runs.figure_${figure}`)}
             </option>

@@ -4,11 +4,11 @@ import { formatCount } from '../../charts/formatQuantity.ts';
 import { valueTicks } from '../../charts/series/layoutSeries.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import { FIGURES, spreadOf, type FigureName } from '../../questions/figures.ts';
-import type { ManyRuns, PlayedRun, WholeRun } from '../../questions/ManyRuns.ts';
-import { recordedBeside } from '../../questions/recordedBeside.ts';
-import { runRows } from '../../questions/runRows.ts';
-import { deployedBy } from '../../questions/usualQuestions.ts';
+import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
+import type { ManyRuns, PlayedRun, WholeRun } from '../../analysis/experiments/ManyRuns.ts';
+import { recordedBeside } from '../../analysis/experiments/recordedBeside.ts';
+import { runRows } from '../../analysis/experiments/runRows.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { opensAtUs, openWholeRun } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useSize } from '../../ui/useSize.ts';
@@ -23,7 +23,7 @@ import { sayRun } from './sayRun.ts';
 interface ChartProps {
   readonly many: ManyRuns;
   readonly inCase: number;
-  readonly figure: FigureName;
+  readonly figure: MetricName;
   readonly caption: string;
 }
 
@@ -96,8 +96,8 @@ export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
         ))}
         <span className={styles.setting}>{setting}</span>
         <div ref={axis} className={styles.axis}>
-          {FIGURES[figure].unit !== 'runs' && (
-            <Axis frame={frame} isWhole={FIGURES[figure].unit === 'count'} />
+          {METRICS[figure].unit !== 'runs' && (
+            <Axis frame={frame} isWhole={METRICS[figure].unit === 'count'} />
           )}
         </div>
       </div>
@@ -111,8 +111,8 @@ export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
 }
 
 /** Runs in the order of this figure; among equals those that lost more come later. */
-function rowsOf(many: ManyRuns, inCase: number, figure: FigureName) {
-  const { of } = FIGURES[figure];
+function rowsOf(many: ManyRuns, inCase: number, figure: MetricName) {
+  const { of } = METRICS[figure];
   return many.choices.map(({ setup, cases }, choice) => {
     const runs = many
       .played(choice, inCase)
@@ -129,7 +129,7 @@ function open(run: WholeRun | null): void {
 }
 
 interface FiguresProps {
-  readonly figure: FigureName;
+  readonly figure: MetricName;
   readonly values: readonly number[];
   readonly isQuiet?: boolean;
 }

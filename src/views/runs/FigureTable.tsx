@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import type { ManyRuns } from '../../questions/ManyRuns.ts';
+import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import styles from './Answer.module.css';
 import { figureRows } from './figureRows.ts';
 

@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import { inquire, isAnswered } from '../../questions/Inquiry.ts';
-import { runCount, SEED_MAX, SEEDS_MAX, type Question } from '../../questions/Question.ts';
-import { isSameDeployment } from '../../questions/questionFile.ts';
-import { TOPICS, type Topic } from '../../questions/usualQuestions.ts';
-import { SEARCH_SEEDS } from '../../questions/WorstSearch.ts';
+import { planExperiment, isAnswered } from '../../analysis/experiments/Experiment.ts';
+import { runCount, SEED_MAX, SEEDS_MAX, type Question } from '../../formats/questions/Question.ts';
+import { isSameDeployment } from '../../formats/questions/questionFile.ts';
+import { TOPICS, type Topic } from '../../analysis/experiments/builtInQuestions.ts';
+import { SEARCH_SEEDS } from '../../analysis/experiments/WorstSearch.ts';
 import { useRun } from '../../store/run.ts';
 import {
   chooseSeeds,
@@ -182,6 +182,6 @@ function RunButton({ question }: FieldsProps) {
 }
 
 function refusalOf(question: Question) {
-  const read = inquire(question);
+  const read = planExperiment(question);
   return read.ok ? null : read.error;
 }

@@ -1,6 +1,6 @@
 import { ChartScatter } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
-import { runCount } from '../../questions/Question.ts';
+import { runCount } from '../../formats/questions/Question.ts';
 import { openDialog } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { useManyRuns } from '../../store/runs/manyRuns.ts';

@@ -7,8 +7,8 @@ import {
   type DotsFrame,
 } from '../../charts/dots/layoutDots.ts';
 import { useT } from '../../i18n/useT.ts';
-import { FIGURES, spreadOf, type FigureName } from '../../questions/figures.ts';
-import type { PlayedRun } from '../../questions/ManyRuns.ts';
+import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
+import type { PlayedRun } from '../../analysis/experiments/ManyRuns.ts';
 import styles from './Answer.module.css';
 import { sayRun } from './sayRun.ts';
 
@@ -16,7 +16,7 @@ interface RunsPlotProps {
   readonly label: string;
   /** In the order of the figure. */
   readonly runs: readonly PlayedRun[];
-  readonly figure: FigureName;
+  readonly figure: MetricName;
   readonly frame: DotsFrame;
   readonly picked: PlayedRun | null;
   readonly onPick: (run: PlayedRun) => void;
@@ -29,8 +29,8 @@ const RECORDED_PX = 20;
 /** The runs of one choice as dots, or as a bar where only their number counts. Arrows go through them, Enter opens one. */
 export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }: RunsPlotProps) {
   const t = useT();
-  const values = runs.map(({ figures }) => FIGURES[figure].of(figures));
-  const isBar = FIGURES[figure].unit === 'runs';
+  const values = runs.map(({ figures }) => METRICS[figure].of(figures));
+  const isBar = METRICS[figure].unit === 'runs';
   const dots = isBar ? [] : layoutDots(values, frame);
   const { median, some } = spreadOf(values);
   const at = runs.findIndex(({ seed }) => seed === picked?.seed);

@@ -4,7 +4,7 @@ import {
   withNodeInSite,
   withSiteCount,
   withSiteLatency,
-} from '../../questions/editQuestion.ts';
+} from '../../analysis/experiments/editQuestion.ts';
 import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { NumberInput, Part, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';

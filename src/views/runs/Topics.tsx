@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import { TOPICS, type Topic } from '../../questions/usualQuestions.ts';
+import { TOPICS, type Topic } from '../../analysis/experiments/builtInQuestions.ts';
 import { chooseTopic, playQuestion } from '../../store/runs/manyRuns.ts';
 import styles from './Answer.module.css';
 

@@ -1,10 +1,14 @@
 import { useRef } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { Spread } from '../../questions/figures.ts';
-import { undoneAfterS } from '../../questions/mishaps.ts';
-import type { Question } from '../../questions/Question.ts';
-import { worstRows } from '../../questions/runRows.ts';
-import { SEARCH_SEEDS, type Finding, type WorstSearch } from '../../questions/WorstSearch.ts';
+import type { Spread } from '../../formats/questions/metrics.ts';
+import { undoneAfterS } from '../../analysis/experiments/searchFaults.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { worstRows } from '../../analysis/experiments/runRows.ts';
+import {
+  SEARCH_SEEDS,
+  type Finding,
+  type WorstSearch,
+} from '../../analysis/experiments/WorstSearch.ts';
 import { editQuestion, openWholeRun, playQuestion } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SaveChart } from '../SaveChart.tsx';

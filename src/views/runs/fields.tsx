@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { Question } from '../../questions/Question.ts';
+import type { Question } from '../../formats/questions/Question.ts';
 import { isNumberIn } from '../../ui/isNumberIn.ts';
 import styles from './Runs.module.css';
 

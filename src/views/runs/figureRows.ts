@@ -1,12 +1,12 @@
 /** Every figure of every case and choice as a table, for the page and the command line. */
 import type { T } from '../../i18n/translate.ts';
-import { FIGURE_NAMES, spreadOf, type FigureName } from '../../questions/figures.ts';
-import type { ManyRuns } from '../../questions/ManyRuns.ts';
-import { deployedBy } from '../../questions/usualQuestions.ts';
+import { METRIC_NAMES, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
+import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { sayCase, sayChoice, saySpread } from './sayQuestion.ts';
 
 export interface FigureRows {
-  readonly figures: readonly FigureName[];
+  readonly figures: readonly MetricName[];
   readonly cases: readonly {
     readonly name: string;
     /** For each figure its median and its range. */
@@ -17,7 +17,7 @@ export interface FigureRows {
   }[];
 }
 
-const ALWAYS: readonly FigureName[] = ['outage', 'replaced', 'lost', 'unwritten'];
+const ALWAYS: readonly MetricName[] = ['outage', 'replaced', 'lost', 'unwritten'];
 
 export function figureRows(t: T, many: ManyRuns): FigureRows {
   const { question } = many;
@@ -25,7 +25,7 @@ export function figureRows(t: T, many: ManyRuns): FigureRows {
     ...question.cases.flatMap((one) => one.figures),
     ...question.must.map(({ figure }) => figure),
   ];
-  const figures = FIGURE_NAMES.filter(
+  const figures = METRIC_NAMES.filter(
     (figure) => ALWAYS.includes(figure) || asked.includes(figure),
   );
   const deployed = deployedBy(question);

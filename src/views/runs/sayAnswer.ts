@@ -1,22 +1,22 @@
 /** The answer in sentences: the verdict first, then what speaks against each other choice. Each names its runs. */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
-import { FIGURES, spreadOf, type FigureName } from '../../questions/figures.ts';
-import type { Inquiry } from '../../questions/Inquiry.ts';
-import { judge, type Judged } from '../../questions/judge.ts';
-import type { ManyRuns } from '../../questions/ManyRuns.ts';
-import { deployedBy } from '../../questions/usualQuestions.ts';
-import { SEARCH_SEEDS, type WorstSearch } from '../../questions/WorstSearch.ts';
+import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
+import type { Experiment } from '../../analysis/experiments/Experiment.ts';
+import { checkRequirements, type Judged } from '../../analysis/experiments/requirements.ts';
+import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
+import { SEARCH_SEEDS, type WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
 import { sayCase, sayChoice, sayRow, sayWithUnit } from './sayQuestion.ts';
 
 interface Told {
   readonly inCase: number;
-  readonly figure: FigureName;
+  readonly figure: MetricName;
   readonly runs: number;
 }
 
 /** @returns none while some choice has no run yet */
-export function sayAnswer(t: T, { many, search }: Inquiry): readonly string[] {
+export function sayAnswer(t: T, { many, search }: Experiment): readonly string[] {
   const { choices } = many.question;
   const runs = Math.min(...choices.map((_, choice) => many.played(choice, 0).length));
   const ofRuns = runs === 0 ? [] : sayRuns(t, many, runs);
@@ -48,7 +48,7 @@ function sayRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
 
 function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
   const { question } = many;
-  const { judged, holding } = judge(many);
+  const { judged, holding } = checkRequirements(many);
   const names = question.choices.map((choice) => sayChoice(t, choice));
   const choices = holding.map((choice) => names[choice]).join(t('runs.or'));
   const isAlone = names.length === 1;
@@ -83,7 +83,7 @@ function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
 
 /** Only where the median itself is beyond the bound. */
 function sayMedian(t: T, { figure, spread: { median }, atMost }: Judged): string {
-  if (FIGURES[figure].unit === 'runs' || median <= atMost) return '';
+  if (METRICS[figure].unit === 'runs' || median <= atMost) return '';
   if (median === Infinity) return t('runs.brokenNever');
   return t('runs.brokenMedian', { median: sayWithUnit(t, figure, median) });
 }
@@ -104,7 +104,7 @@ function sayMedians(
   choices: readonly number[] = [...many.question.choices.keys()],
 ): string {
   const { question } = many;
-  const isByRuns = FIGURES[figure].unit === 'runs';
+  const isByRuns = METRICS[figure].unit === 'runs';
   const medians = choices.map((index) => {
     const spread = spreadOf(many.values(index, inCase, figure));
     const value = isByRuns ? spread.some : spread.median;
@@ -126,8 +126,8 @@ function sayMedians(
 }
 
 /** Their names in charts end with the unit; in a sentence it stands behind the number. */
-function isTime(figure: FigureName): figure is 'outage' | 'latency' | 'slowest' | 'moving' {
-  return FIGURES[figure].unit === 's' || FIGURES[figure].unit === 'ms';
+function isTime(figure: MetricName): figure is 'outage' | 'latency' | 'slowest' | 'moving' {
+  return METRICS[figure].unit === 's' || METRICS[figure].unit === 'ms';
 }
 
 function sayWorst(t: T, { findings, tried }: WorstSearch): string {

@@ -1,11 +1,11 @@
 /** What the figures of an answer are of: deployment, directives and load, before any choice changes them. */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
-import { directivesOf } from '../../questions/directivesOf.ts';
-import type { ManyRuns } from '../../questions/ManyRuns.ts';
-import type { Question } from '../../questions/Question.ts';
-import { settingCalled, splitSettings } from '../../questions/Setting.ts';
-import { deployedBy } from '../../questions/usualQuestions.ts';
+import { directivesOf } from '../../formats/settings/directivesOf.ts';
+import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { settingCalled, splitSettings } from '../../formats/settings/Setting.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { sayDeployment } from './sayQuestion.ts';
 
 export function sayBasis(t: T, question: Question): readonly string[] {

@@ -4,15 +4,15 @@ import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { directivesOf } from '../../questions/directivesOf.ts';
-import { sitesOf } from '../../questions/editQuestion.ts';
-import { FIGURES, type FigureName, type Spread } from '../../questions/figures.ts';
-import type { Row } from '../../questions/mishaps.ts';
-import type { Case, Question } from '../../questions/Question.ts';
-import { splitSettings } from '../../questions/Setting.ts';
-import { kindOf } from '../../questions/usualCases.ts';
-import { deployedBy } from '../../questions/usualQuestions.ts';
-import { modeOf } from '../../questions/withTopology.ts';
+import { directivesOf } from '../../formats/settings/directivesOf.ts';
+import { sitesOf } from '../../analysis/experiments/editQuestion.ts';
+import { METRICS, type MetricName, type Spread } from '../../formats/questions/metrics.ts';
+import type { FaultSequence } from '../../analysis/experiments/searchFaults.ts';
+import type { Case, Question } from '../../formats/questions/Question.ts';
+import { splitSettings } from '../../formats/settings/Setting.ts';
+import { kindOf } from '../../analysis/experiments/defaultCases.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
+import { modeOf } from '../../formats/settings/withTopology.ts';
 
 const LABEL_CHARS = 70;
 /** A caption is one line, and its picture as wide as that. */
@@ -70,24 +70,24 @@ export function sayCase(t: T, one: Case | undefined, deployed: RunSetup): string
 }
 
 /** Without its unit. */
-function sayValue(t: T, figure: FigureName, value: number): string {
+function sayValue(t: T, figure: MetricName, value: number): string {
   if (!Number.isFinite(value)) return t('runs.never');
-  const { unit } = FIGURES[figure];
+  const { unit } = METRICS[figure];
   if (value === 0 || value >= 100 || (unit !== 's' && unit !== 'ms')) return formatWhole(value);
   return value.toFixed(value < 1 ? 2 : 1);
 }
 
-export function sayWithUnit(t: T, figure: FigureName, value: number): string {
-  const { unit } = FIGURES[figure];
+export function sayWithUnit(t: T, figure: MetricName, value: number): string {
+  const { unit } = METRICS[figure];
   const hasUnit = Number.isFinite(value) && (unit === 's' || unit === 'ms');
   return hasUnit ? `${sayValue(t, figure, value)} ${unit}` : sayValue(t, figure, value);
 }
 
 /** The median, and the range of 5 to 95 in 100; of a figure that is counted by runs, in how many of how many. */
-export function saySpread(t: T, figure: FigureName, spread: Spread): readonly [string, string] {
+export function saySpread(t: T, figure: MetricName, spread: Spread): readonly [string, string] {
   const { runs, some, low, median, high, most } = spread;
   if (runs === 0) return ['', ''];
-  if (FIGURES[figure].unit === 'runs') return [formatWhole(some), t('runs.ofRuns', { runs })];
+  if (METRICS[figure].unit === 'runs') return [formatWhole(some), t('runs.ofRuns', { runs })];
   const say = (value: number): string => sayValue(t, figure, value);
   // What is too rare for the range must not look like never.
   if (high === 0 && most > 0)
@@ -95,7 +95,7 @@ export function saySpread(t: T, figure: FigureName, spread: Spread): readonly [s
   return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];
 }
 
-export function sayRow(t: T, row: Row): string {
+export function sayRow(t: T, row: FaultSequence): string {
   return row.reduce((said, { act, who, second }, at) => {
     const [, site] = /^site (\d)$/.exec(who) ?? [];
     const deed = t(`runs.act_${act}`, { who: site === undefined ? who : t('runs.site', { site }) });

@@ -3,10 +3,10 @@ import { formatWhole } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import { sayCode } from '../../i18n/useT.ts';
-import type { RunFigures } from '../../protocol/Measuring.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RunMetrics } from '../../protocol/Measuring.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 
-export function sayRun(t: T, figures: RunFigures): string {
+export function sayRun(t: T, figures: RunMetrics): string {
   const { isBack, outageUs, endUs, replaced, lost, atRisk, unwritten } = figures;
   const parts = [
     !isBack && t('runs.runNotBack', { at: formatClock(endUs, 1e6) }),
@@ -20,11 +20,11 @@ export function sayRun(t: T, figures: RunFigures): string {
 }
 
 /** In the words of the panel of clients. */
-export function sayReason({ reason }: RunFigures): string {
+export function sayReason({ reason }: RunMetrics): string {
   if (reason === null) return '';
   return sayCode(`clients.loss${reason.charAt(0).toUpperCase()}${reason.slice(1)}`, {}, reason);
 }
 
-export function sayError({ code, params = {}, text }: WallError): string {
+export function sayError({ code, params = {}, text }: RequestError): string {
   return sayCode(`runs.error_${code}`, params, sayCode(`notices.error.${code}`, params, text));
 }

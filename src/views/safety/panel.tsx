@@ -13,7 +13,7 @@ export const panel: Panel = {
   commands: (t) => [
     {
       name: t('safety.ask'),
-      run: () => void import('../../story/showSafety.ts').then((part) => part.showSafety()),
+      run: () => void import('../../store/story/showSafety.ts').then((part) => part.showSafety()),
     },
   ],
 };

@@ -2,7 +2,7 @@ import { memo, useEffect, useMemo, useRef } from 'react';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { eventAtMoment } from '../../charts/timeline/eventAtMoment.ts';
 import { useT } from '../../i18n/useT.ts';
-import { EVENT_WORDS } from '../../protocol/sentinel/eventWords.table.ts';
+import { EVENT_WORDS } from '../../i18n/sentinel/eventWords.table.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useNameOf } from '../../store/nodeNames.ts';

@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import type { ConfDirective, ConfFile } from '../../files/texts/readRedisConf.ts';
+import type { ConfDirective, ConfFile } from '../../formats/texts/readRedisConf.ts';
 import styles from './SetupDialog.module.css';
 
 /** Tells what became of each directive of a configuration file: none is left out without a word. */

@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { hasNames } from '../../files/texts/sentinelConf/runOfFile.ts';
+import { hasNames } from '../../formats/texts/sentinelConf/runOfFile.ts';
 import { MODES, type Mode } from '../../protocol/deployment.ts';
 import styles from './ModeChoice.module.css';
 import { ModePicture } from './ModePicture.tsx';

@@ -3,7 +3,7 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { dropFiles } from '../../files/droppedFile.ts';
 import { giveTyped } from '../../files/givenTexts.ts';
-import type { parseReplay, ParsedReplay, ReplayProblem } from '../../files/replay/parseReplay.ts';
+import type { parseReplay, ParsedReplay, ReplayProblem } from '../../formats/replay/parseReplay.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './ReplayField.module.css';
 

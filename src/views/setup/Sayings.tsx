@@ -1,5 +1,5 @@
 import { sayCode, useT } from '../../i18n/useT.ts';
-import type { Saying } from '../../files/texts/gather.ts';
+import type { Saying } from '../../formats/texts/gather.ts';
 import styles from './SetupDialog.module.css';
 
 /** The page's remarks on texts that are no settings: what each is, what it tells, and what to bring instead. */

@@ -1,8 +1,8 @@
 import { useT, type T } from '../../i18n/useT.ts';
 import { CLIENT_LIBRARIES, type MachineName } from '../../protocol/RunSetup.ts';
 import { takeBack } from '../../files/givenTexts.ts';
-import type { parseReplay } from '../../files/replay/parseReplay.ts';
-import type { Gathered } from '../../files/texts/gather.ts';
+import type { parseReplay } from '../../formats/replay/parseReplay.ts';
+import type { Gathered } from '../../formats/texts/gather.ts';
 import { Fold } from '../../ui/Fold.tsx';
 import { LIBRARY_NAMES } from '../libraryNames.ts';
 import { ConfigField, ConfigFields } from './ConfigFields.tsx';

@@ -1,7 +1,7 @@
 import { useT } from '../../i18n/useT.ts';
-import type { NodeLine } from '../../files/texts/clusterNodes/NodeLine.ts';
-import type { ConfFile } from '../../files/texts/readRedisConf.ts';
-import { hasNames, runOfFile } from '../../files/texts/sentinelConf/runOfFile.ts';
+import type { NodeLine } from '../../formats/texts/clusterNodes/NodeLine.ts';
+import type { ConfFile } from '../../formats/texts/readRedisConf.ts';
+import { hasNames, runOfFile } from '../../formats/texts/sentinelConf/runOfFile.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ConfVerdict } from './ConfVerdict.tsx';
 import styles from './SetupDialog.module.css';

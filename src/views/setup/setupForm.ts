@@ -8,12 +8,12 @@ import {
 } from '../../protocol/RunSetup.ts';
 import type { CountedSetup, SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
-import { USUAL_SITE_LATENCY_US } from '../../protocol/sites.ts';
+import { USUAL_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { inSites, siteCount } from '../../store/sites.ts';
-import type { NodeLine } from '../../files/texts/clusterNodes/NodeLine.ts';
-import { runOfNodes, type RunOfNodes } from '../../files/texts/clusterNodes/runOfNodes.ts';
-import { runOfFile } from '../../files/texts/sentinelConf/runOfFile.ts';
-import type { SentinelFile } from '../../files/texts/sentinelConf/SentinelFile.ts';
+import type { NodeLine } from '../../formats/texts/clusterNodes/NodeLine.ts';
+import { runOfNodes, type RunOfNodes } from '../../formats/texts/clusterNodes/runOfNodes.ts';
+import { runOfFile } from '../../formats/texts/sentinelConf/runOfFile.ts';
+import type { SentinelFile } from '../../formats/texts/sentinelConf/SentinelFile.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { REDIS_DEFAULTS } from './configRows.ts';
 import { topologyRows, type NumberName, type NumberRow } from './setupRows.ts';

@@ -1,8 +1,8 @@
 /** The form after texts were read: what changed in them is taken into it, what was typed meanwhile stays. */
-import type { NodeLine } from '../../files/texts/clusterNodes/NodeLine.ts';
-import { configOfAll, type Gathered } from '../../files/texts/gather.ts';
-import type { SentinelFile } from '../../files/texts/sentinelConf/SentinelFile.ts';
-import type { Counts } from '../../files/texts/TextReading.ts';
+import type { NodeLine } from '../../formats/texts/clusterNodes/NodeLine.ts';
+import { configOfAll, type Gathered } from '../../formats/texts/gather.ts';
+import type { SentinelFile } from '../../formats/texts/sentinelConf/SentinelFile.ts';
+import type { Counts } from '../../formats/texts/TextReading.ts';
 import { REDIS_DEFAULTS } from './configRows.ts';
 import { DOWN_AFTER_MS, FAILOVER_TIMEOUT_MS, type SetupForm } from './setupForm.ts';
 

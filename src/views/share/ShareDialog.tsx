@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
 import { useRun } from '../../store/run.ts';
@@ -150,7 +150,7 @@ function Link({ link, hash }: { readonly link: string; readonly hash: string }) 
 }
 
 /** A run that is too long for a link is offered as a file. */
-function NoLink({ error }: { readonly error: WallError }) {
+function NoLink({ error }: { readonly error: RequestError }) {
   const t = useT();
   if (error.code !== 'linkTooLong')
     return <p role="alert">{t('share.failed', { text: error.text })}</p>;

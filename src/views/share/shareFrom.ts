@@ -1,5 +1,5 @@
 /** Makes the link of a run that opens at a chosen moment; the page then stands where it stood. */
-import type { WallError } from '../../protocol/messages.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { order } from '../../store/actions.ts';
 import { askHost } from '../../store/link/link.ts';
@@ -14,7 +14,7 @@ export interface Shared {
   readonly start: Start;
   readonly link: string;
   readonly hash: string;
-  readonly error: WallError | null;
+  readonly error: RequestError | null;
 }
 
 /** Whoever opens it sees for a moment that all was well. */

@@ -13,7 +13,7 @@ import {
   linkFault,
   OFFERS,
 } from '../../store/faultActions.ts';
-import { handOverOf } from '../../story/handOver.ts';
+import { handOverOf } from '../../store/story/handOver.ts';
 import { typeAt } from '../../store/console/openConsoleLine.ts';
 import { lookThrough } from '../../store/layout.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';

@@ -3,7 +3,7 @@ import { ProcessState, ReplLink } from '../../protocol/Frame.ts';
 import type { NodeCard } from '../../protocol/Summary.ts';
 import { isClusterRun, runStore } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
-import { opinionOf } from '../../story/sentinelOpinion.ts';
+import { opinionOf } from '../../store/story/sentinelOpinion.ts';
 
 /** A node in one line of words, for screen readers and the tip. */
 export function describeNode(

@@ -2,7 +2,7 @@ import { Check, ChevronDown, ChevronUp, Play } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES, LESSONS } from '../../lessons/courses.ts';
-import type { Course, Lesson } from '../../lessons/Lesson.ts';
+import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
 import { LESSON_SEED } from '../../store/lesson/lesson.ts';
 import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
 import { openAddress } from '../../store/lesson/playLesson.ts';

@@ -1,6 +1,6 @@
 /** A run that the sheet offers, as the app describes it. */
 import type { RunPicture } from '../../protocol/Miniature.ts';
-import type { Said } from '../../lessons/Lesson.ts';
+import type { Said } from '../../formats/lessons/Lesson.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 
 /** `course`: whoever built this page has added it. */

@@ -1,7 +1,7 @@
 /** The words by which lessons and runs are found. They are read from their data, so a new one needs no list of its own. */
 import { sayCode } from '../../i18n/useT.ts';
 import { translate } from '../../i18n/translate.ts';
-import type { Course, Lesson } from '../../lessons/Lesson.ts';
+import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
 import type { OfferedRun } from './OfferedRun.ts';
 import type { Findable } from './search.ts';
 

@@ -3,7 +3,7 @@ import type { Miniature } from '../../protocol/Miniature.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import { topologyOf } from '../../store/countSetup.ts';
+import { topologyOf } from '../../formats/setup/countSetup.ts';
 
 /** The picture of a run up to the moment of its summary; the build draws those of offered runs in the same way. */
 export function miniatureOf(

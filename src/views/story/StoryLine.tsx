@@ -4,7 +4,7 @@ import { togglePlaying } from '../../store/actions.ts';
 import { EVERYONE, lookThrough, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { isToldByTrials, needsRemedy, warningOf } from '../../story/findings.ts';
+import { isToldByTrials, needsRemedy, warningOf } from '../../analysis/story/findings.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useMedia } from '../../ui/useMedia.ts';

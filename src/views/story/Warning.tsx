@@ -3,7 +3,7 @@ import { giveTogether } from '../../store/actions.ts';
 import { coverSide } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
-import { warningOf } from '../../story/findings.ts';
+import { warningOf } from '../../analysis/story/findings.ts';
 import { Button } from '../../ui/Button.tsx';
 import { sayLoss, sayWarning } from '../surveyWords.ts';
 import styles from './StoryLine.module.css';

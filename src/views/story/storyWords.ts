@@ -9,8 +9,8 @@ import type {
   StandingCause,
 } from '../../protocol/Summary.ts';
 import { sayWhy, type SayKey } from '../sayWhy.ts';
-import type { Offer } from '../../story/offers.ts';
-import type { Story } from '../../story/story.ts';
+import type { Offer } from '../../analysis/story/offers.ts';
+import type { Story } from '../../analysis/story/story.ts';
 import { factsOfCause } from '../factsOfCause.ts';
 import { factsOfUnrest, factsOfWait } from '../factsOfWait.ts';
 

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import { topologyOf } from '../../store/countSetup.ts';
+import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
-import { tellMove } from '../../story/moveStory.ts';
+import { tellMove } from '../../analysis/story/moveStory.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
-import { areClientsFailing } from '../../story/service.ts';
-import { NO_STORY, tellStory, type Story, type StoryFacts } from '../../story/story.ts';
-import { isBreaking, troubleIn } from '../../story/troubleIn.ts';
+import { areClientsFailing } from '../../analysis/story/service.ts';
+import { NO_STORY, tellStory, type Story, type StoryFacts } from '../../analysis/story/story.ts';
+import { isBreaking, troubleIn } from '../../analysis/story/troubleIn.ts';
 
 export interface PageStory extends Story {
   /** Nobody has broken anything yet. */

@@ -1,6 +1,6 @@
 /** Shows a failover from its fault to the last thing measured of it. */
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
-import { currentFailover } from '../../story/currentFailover.ts';
+import { currentFailover } from '../../analysis/story/currentFailover.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { showStretch } from './camera.ts';

@@ -5,7 +5,7 @@ import { appendTrace } from '../../charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { NodeCard, RunSummary } from '../../protocol/Summary.ts';
-import { topologyOf } from '../../store/countSetup.ts';
+import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { inputsOfBranch, runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { futureStore } from '../../store/time/future.ts';

@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { axisTop, dotsPath, layoutDots, xOfValue } from '../../charts/dots/layoutDots.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { ComparedFigure } from '../../protocol/Comparison.ts';
-import { spreadOf } from '../../questions/figures.ts';
+import { spreadOf } from '../../formats/questions/metrics.ts';
 import { useSize } from '../../ui/useSize.ts';
 import styles from './Truth.module.css';
 import { sayFigure, sayValue } from './truthWords.ts';

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { answerOrder, type ControlSession } from '../../../src/bridge/control/answerOrder.ts';
 import type { ControlContext } from '../../../src/bridge/control/ControlContext.ts';
 import { WorkloadRecorder } from '../../../src/host/live/WorkloadRecorder.ts';
-import { parseReplay } from '../../../src/files/replay/parseReplay.ts';
+import { parseReplay } from '../../../src/formats/replay/parseReplay.ts';
 import { contextOf } from '../../support/controlContext.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { answerOrder, type ControlSession } from '../../../src/bridge/control/answerOrder.ts';
 import type { LostWrite, Status } from '../../../src/bridge/library/slotscope.d.ts';
-import { engineDoor } from '../../../src/host/engineDoor.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { LiveOptions } from '../../../src/host/live/liveSetup.ts';
 import { INPUTS_MAX } from '../../../src/protocol/limits.ts';
 import { contextOf } from '../../support/controlContext.ts';
@@ -166,7 +166,7 @@ describe('LINK', () => {
     const [page, link] = (order('LINK https://example.org/lab/#old') as string).split('#');
 
     expect(page).toBe('https://example.org/lab/');
-    expect(new HostBench(engineDoor).get('run.openLink', { link: link ?? '' })).toMatchObject({
+    expect(new HostBench(engineApi).get('run.openLink', { link: link ?? '' })).toMatchObject({
       nowUs: bench.world.nowUs,
       shared: { isSameState: true },
     });

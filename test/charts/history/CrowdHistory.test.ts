@@ -5,7 +5,7 @@ import { standingOf } from '../../../src/charts/crowd/standingOf.ts';
 import { countAt, CrowdHistory, stuckAt } from '../../../src/charts/history/CrowdHistory.ts';
 import { stackCounts } from '../../../src/charts/history/stackCounts.ts';
 import { waveFigures } from '../../../src/charts/history/waveFigures.ts';
-import { engineDoor } from '../../../src/host/engineDoor.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
 import { readFrame } from '../../../src/protocol/Frame.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { HostBench } from '../../support/hostBench.ts';
@@ -104,7 +104,7 @@ test('what the trace of a real run gives is what its frames showed', () => {
     { atUs: 4 * S, input: { type: 'node.kill', node: made.node('B') } },
     { atUs: 16 * S, input: { type: 'link.heal', fault: 'all' } },
   ];
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   const { summary } = bench.get('run.open', { setup, inputs, atUs: 0 });
   const crowd = groupCrowd(setup, summary);
 

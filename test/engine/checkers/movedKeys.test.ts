@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { judgeAtRest, summarizeLedger } from '../../../src/engine/index.ts';
 import { checkStrayKeys } from '../../../src/engine/checkers/strayKeys.ts';
-import { idOf, runOperator } from '../../../src/host/runOperator.ts';
+import { idOf, runOperator } from '../../../tools/simulation/runOperator.ts';
 import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkSentinels } from '../../../src/engine/checkers/sentinels.ts';
 import { createTraceSink, createWorld, runEvents, type World } from '../../../src/engine/index.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { WATCHED } from '../../../src/scenarios/watched.ts';
 
 /** A master, two replicas and three Sentinels that know each other. */

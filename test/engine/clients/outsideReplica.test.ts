@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { crc64 } from '../../../src/base/crc64.ts';
 import type { World } from '../../../src/engine/index.ts';
-import { liveEngineDoor } from '../../../src/host/live/liveEngineDoor.ts';
+import { liveEngineApi } from '../../../src/host/live/liveEngineApi.ts';
 import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
 
 const CONFIG = { save: '', 'repl-diskless-sync-delay': '0' };
@@ -355,7 +355,7 @@ test('worlds that are given the same write the same bytes, marks included', () =
     synchronise(bench, replica, CAPABLE, PSYNC);
     bench.run(200);
     replica.ask(resp('REPLCONF', 'ACK', '0'));
-    return { text: replica.received, hash: liveEngineDoor.hashWorld(bench.world.world) };
+    return { text: replica.received, hash: liveEngineApi.hashWorld(bench.world.world) };
   });
 
   expect(first).toEqual(second);

@@ -4,7 +4,7 @@ import { createClusterState, type ClusterState } from '../../../src/engine/clust
 import { drawNode, freshDict, growDict } from '../../../src/engine/cluster/dict.ts';
 import { nextHex, randomStream } from '../../../src/base/random.ts';
 import { createProcess } from '../../../src/engine/kernel/Process.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { createKernel, type World } from '../../../src/engine/kernel/World.ts';
 import { createTraceSink } from '../../../src/engine/kernel/TraceSink.ts';

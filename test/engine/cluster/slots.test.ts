@@ -8,7 +8,7 @@ import {
   internSet,
   setOfOwner,
 } from '../../../src/engine/cluster/slotSets.ts';
-import { evenSlots } from '../../../src/protocol/evenSlots.ts';
+import { evenSlots } from '../../../src/formats/setup/evenSlots.ts';
 import { healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 import { catchUp, cellOf, deliver, packet, queuedBy, slots } from '../../support/clusterPackets.ts';
 

@@ -13,7 +13,7 @@ import {
 import { fillBeliefs } from '../../../src/engine/observers/beliefs.ts';
 import { columnAt } from '../../../src/engine/observers/identity.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
-import { crowdSetup } from '../../../src/lab/benchmarks/crowdBenchmark.ts';
+import { crowdSetup } from '../../../tools/benchmarks/crowdBenchmark.ts';
 import {
   Belief,
   BELIEF_LINKED,

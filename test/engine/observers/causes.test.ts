@@ -1,7 +1,7 @@
 /** Each reason of the table is made to happen; the page must name it, and nothing else, as the cause. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { CAUSE_IDS, CAUSE_ROWS, type CauseId } from '../../../src/protocol/causes/causes.table.ts';
-import { ENGLISH_CAUSES } from '../../../src/protocol/causes/english.table.ts';
+import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
 import { toldByPage } from '../../support/toldByPage.ts';
 import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';

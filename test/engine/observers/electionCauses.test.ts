@@ -9,7 +9,7 @@ import {
   type ElectionCause,
   type VoteDenial,
 } from '../../../src/protocol/causes/causes.table.ts';
-import { ENGLISH_CAUSES } from '../../../src/protocol/causes/english.table.ts';
+import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
 import { toldByPage } from '../../support/toldByPage.ts';
 import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
 import { startWords } from '../../support/startWords.ts';

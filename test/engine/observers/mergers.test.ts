@@ -3,7 +3,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { startWords } from '../../support/startWords.ts';
-import { tellStory } from '../../../src/story/story.ts';
+import { tellStory } from '../../../src/analysis/story/story.ts';
 import { sayStory } from '../../../src/views/story/storyWords.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 

@@ -4,7 +4,7 @@ import { SERVER_EXTENSIONS } from '../../../src/engine/assemble.ts';
 import { createTraceSink, createWorld, runEvents } from '../../../src/engine/index.ts';
 import { kit } from '../../../src/engine/server/kit.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { ReplayCommand } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { Draw } from '../../conformance/Draw.ts';

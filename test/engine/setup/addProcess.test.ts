@@ -10,7 +10,7 @@ import {
 import { isMasterNode, masterNodeOf } from '../../../src/engine/observers/identity.ts';
 import type { ProcessAddInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { HostBench } from '../../support/hostBench.ts';
-import { engineDoor } from '../../../src/host/engineDoor.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
@@ -113,7 +113,7 @@ function knows(server: Parameters<typeof clusterOf>[0], nodes: number): boolean 
 }
 
 test('one can go back to before a node joined and return to the same state', () => {
-  const bench = new HostBench(engineDoor);
+  const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 5 * S });
   bench.get('input.give', ADD);
   bench.get('transport.seek', { atUs: 6 * S });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { INPUT_BYTES_MAX } from '../../../src/host/live/LiveHistory.ts';
-import { liveEngineDoor } from '../../../src/host/live/liveEngineDoor.ts';
+import { liveEngineApi } from '../../../src/host/live/liveEngineApi.ts';
 import { Run } from '../../../src/host/Run.ts';
 import { seekTo } from '../../../src/host/seekJob.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
@@ -12,7 +12,7 @@ function liveCluster(): LiveBench {
 /** A run that stands in the window of this world's history. */
 function past({ world }: LiveBench): Run {
   const stretch = world.history.stretch(world.world);
-  return new Run(liveEngineDoor, world.setup, [], stretch);
+  return new Run(liveEngineApi, world.setup, [], stretch);
 }
 
 function keep({ world }: LiveBench): void {
@@ -32,7 +32,7 @@ test('what programs and people did is repeated exactly, from any copy', () => {
     bench.run(500);
     for (const program of programs) program.send('NG\r\n');
     bench.run(500);
-    hashes.push([world.nowUs, liveEngineDoor.hashWorld(world.world)]);
+    hashes.push([world.nowUs, liveEngineApi.hashWorld(world.world)]);
     keep(bench);
     // A moment holds the inputs given in it, too: the next ones come later.
     bench.run(1);
@@ -54,8 +54,8 @@ test('looking back changes nothing', () => {
   while (!job.work());
   for (const bench of [watched, alone]) bench.run(1_000);
 
-  expect(liveEngineDoor.hashWorld(watched.world.world)).toBe(
-    liveEngineDoor.hashWorld(alone.world.world),
+  expect(liveEngineApi.hashWorld(watched.world.world)).toBe(
+    liveEngineApi.hashWorld(alone.world.world),
   );
 });
 

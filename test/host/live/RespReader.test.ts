@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RespReader } from '../../../src/host/live/RespReader.ts';
+import { RespReader } from '../../../src/engine/RespReader.ts';
 
 test('commands are taken as they become whole, and what never does is refused in time', () => {
   const reader = new RespReader(100);

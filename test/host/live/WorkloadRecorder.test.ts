@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { WorkloadRecorder } from '../../../src/host/live/WorkloadRecorder.ts';
-import { parseReplay } from '../../../src/files/replay/parseReplay.ts';
+import { parseReplay } from '../../../src/formats/replay/parseReplay.ts';
 
 const sent = (atUs: number, ...argv: string[]) => ({ atUs, caller: '127.0.0.1:1', db: 0, argv });
 

@@ -6,7 +6,7 @@ import { readTrace } from '../../../src/engine/observers/readTrace.ts';
 import { foldAlike } from '../../../src/host/trace/foldAlike.ts';
 import { TraceFeed } from '../../../src/host/trace/TraceFeed.ts';
 import { TraceLog } from '../../../src/host/TraceLog.ts';
-import { isTrue } from '../../../src/protocol/claims/judge.ts';
+import { isTrue } from '../../../src/analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../../../src/protocol/claims/RunFacts.ts';
 import type { TraceEvent, TraceKind } from '../../../src/protocol/Trace.ts';
 import { TraceList } from '../../../src/store/trace.ts';

@@ -1,6 +1,6 @@
 /** Lessons on the page's one run: who has it, and what is left of them when they are left. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Lesson } from '../../../src/lessons/Lesson.ts';
+import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { TAKEOVER } from '../../../src/lessons/failover/takeover.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { WATCHED } from '../../../src/scenarios/watched.ts';

@@ -9,7 +9,7 @@ import {
 import { keySlotOf } from '../../../src/engine/clients/keys.ts';
 import { observeWrites, writeObserver } from '../../../src/engine/clients/writeObserver.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';

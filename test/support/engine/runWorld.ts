@@ -8,7 +8,7 @@ import {
 } from '../../../src/engine/index.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import type { CountedSetup, TopologySetup } from '../../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { cleanWorkload } from './workloads.ts';

@@ -3,7 +3,7 @@
  * carries (names, frames, trace) with invented timings. It simulates nothing and judges nothing.
  */
 import { Belief, BELIEF_LINKED, ElectionPhase, ProcessState } from '../../../src/protocol/Frame.ts';
-import { topologyOf } from '../../../src/store/countSetup.ts';
+import { topologyOf } from '../../../src/formats/setup/countSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { FailoverAnatomy, NodeCard, ShardCard } from '../../../src/protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../../src/protocol/Trace.ts';

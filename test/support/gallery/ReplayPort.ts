@@ -21,7 +21,7 @@ import type {
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { FailoverAnatomy, RunSummary } from '../../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
-import { topologyOf } from '../../../src/store/countSetup.ts';
+import { topologyOf } from '../../../src/formats/setup/countSetup.ts';
 import type { WallPort } from '../../../src/store/link/WorkerLink.ts';
 import { fakeRun } from '../traceFixtures.ts';
 

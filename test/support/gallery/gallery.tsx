@@ -6,7 +6,7 @@ import { PanelPane } from '../../../src/app/PanelPane.tsx';
 import { PANELS } from '../../../src/app/panels.ts';
 import { startSpeaking } from '../../../src/app/speak.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { openRun } from '../../../src/store/actions.ts';
 import { onFrame } from '../../../src/store/link/frameLoop.ts';
 import { connectHost } from '../../../src/store/link/link.ts';

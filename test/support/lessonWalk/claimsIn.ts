@@ -2,7 +2,7 @@
  * What a sentence of a lesson claims of the run that stands beside it, read from its words in either language. The
  * vocabulary is small on purpose: a lesson that tells something of a node by other words than these is asked to use them.
  */
-import type { Said } from '../../../src/lessons/Lesson.ts';
+import type { Said } from '../../../src/formats/lessons/Lesson.ts';
 import { ENDED, NodeField, NodeRole } from '../../../src/protocol/Frame.ts';
 import type { Wall } from './walkLesson.ts';
 

@@ -1,5 +1,5 @@
 /** Holds what a lesson says at a stop against what the wall shows there. */
-import type { Said } from '../../../src/lessons/Lesson.ts';
+import type { Said } from '../../../src/formats/lessons/Lesson.ts';
 import { sayStep } from '../../../src/lessons/sayStep.ts';
 import { sayFigure } from '../../../src/views/useSaid.ts';
 import { claimsIn, isUnread, refute } from './claimsIn.ts';

@@ -1,6 +1,6 @@
 /** Goes through a lesson, and notes each moment at which time stands still: what is said there, and what the wall shows. */
-import { engineDoor } from '../../../src/host/engineDoor.ts';
-import type { Act, Lesson, Said } from '../../../src/lessons/Lesson.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { Act, Lesson, Said } from '../../../src/formats/lessons/Lesson.ts';
 import {
   isAsked,
   isAtEnd,
@@ -95,9 +95,9 @@ function wallOf({ bench }: LessonBench, { facts }: LessonState): Wall {
   const { world, branch } = cursor;
   const clock = { nowUs: world.nowUs, headUs: world.nowUs, pace: 0, behind: false, playing: false };
   const take = (bytes: number): ArrayBuffer => new ArrayBuffer(bytes);
-  const frame = readFrame(engineDoor.look.fillFrame(world, WANTS, clock, take));
+  const frame = readFrame(engineApi.look.fillFrame(world, WANTS, clock, take));
   const trace = branch.trace.between(0, world.traceSeq);
-  const summary = engineDoor.look.summarize(world, trace);
+  const summary = engineApi.look.summarize(world, trace);
   const events = trace.filter(({ atUs }) => atUs >= facts.sinceUs);
   return { frame, run: { ...facts, summary, events } };
 }

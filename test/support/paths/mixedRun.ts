@@ -4,11 +4,11 @@
  * strangers, restarts without files. Drawn from one number.
  */
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { ReplayCommand, RunSetup, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { drawSwarm } from '../../../src/lab/simulation/drawSwarm.ts';
-import { countSetup } from '../../../src/store/countSetup.ts';
+import { drawSwarm } from '../../../tools/simulation/drawSwarm.ts';
+import { countSetup } from '../../../src/formats/setup/countSetup.ts';
 import { Draw } from '../../conformance/Draw.ts';
 import { FAMILIES } from '../../conformance/families.ts';
 

@@ -1,7 +1,13 @@
 import { isNode, lineOf, visit, type SourceFile, type SyntaxNode } from './SourceFile.ts';
 
 /** Folders whose code must give the same bytes everywhere and always. */
-export const DETERMINISTIC = ['src/base', 'src/engine', 'src/protocol', 'src/scenarios'];
+export const DETERMINISTIC = [
+  'src/base',
+  'src/engine',
+  'src/formats/setup',
+  'src/protocol',
+  'src/scenarios',
+];
 
 const BANNED_GLOBALS = new Set(['Date', 'Intl', 'performance', 'globalThis']);
 

@@ -13,44 +13,34 @@ const NODE = 'node:*';
 /** ARCHITECTURE.md, "Layout", as data. A folder may always import itself. */
 const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   base: { folders: [], packages: [] },
-  // The protocol is plain data: the engine takes its inputs and setups, writes its trace, fills its frames.
-  engine: { folders: ['base', 'protocol'], packages: [] },
   protocol: { folders: [], vocabulary: ['base'], packages: [] },
-  scenarios: { folders: ['base', 'protocol'], packages: [] },
+  // The defaults of a setup are a layer of their own, below the engine and the scenarios.
+  'formats/setup': { folders: ['base', 'protocol'], packages: [] },
+  engine: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
+  scenarios: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
+  formats: { folders: ['base', 'protocol', 'scenarios'], packages: ['yaml'] },
+  analysis: { folders: ['base', 'protocol', 'engine', 'scenarios', 'formats'], packages: [] },
   // Lessons are data, with what plays them: the page and the tests bring a host.
-  lessons: { folders: ['base', 'protocol', 'scenarios'], packages: [] },
-  host: { folders: ['base', 'protocol', 'engine', 'scenarios'], packages: [] },
-  // Questions of many runs, for the page and the command line alike; of the host they take its checks, never its engine.
-  questions: { folders: ['base', 'protocol', 'scenarios', 'lessons', 'host'], packages: [] },
-  lab: { folders: ['base', 'protocol', 'engine', 'scenarios', 'host'], packages: [] },
-  worker: { folders: ['host', 'protocol', 'scenarios', 'engine'], packages: [] },
-  bridge: { folders: ['base', 'host', 'protocol'], packages: [NODE, 'ws'] },
-  // The critic (cli/words) holds what the page says against the world, so it tells the story as the page does.
+  lessons: { folders: ['base', 'protocol', 'scenarios', 'formats', 'analysis'], packages: [] },
+  host: {
+    folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis'],
+    packages: [],
+  },
+  worker: { folders: ['host', 'protocol', 'scenarios', 'engine', 'formats'], packages: [] },
+  bridge: {
+    folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'host'],
+    packages: [NODE, 'ws'],
+  },
+  // `try` prints its answer with the same sentences as the page.
   cli: {
-    folders: [
-      'base',
-      'files',
-      'host',
-      'i18n',
-      'lab',
-      'protocol',
-      'questions',
-      'scenarios',
-      'store',
-      'story',
-      'views',
-    ],
+    folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'i18n', 'views'],
     packages: [NODE],
   },
   store: {
-    folders: ['base', 'protocol', 'lessons', 'questions'],
+    folders: ['base', 'protocol', 'formats', 'analysis', 'lessons'],
     packages: ['zustand'],
   },
-  story: { folders: ['base', 'protocol', 'lessons', 'store'], packages: ['zustand'] },
-  files: {
-    folders: ['base', 'protocol', 'lessons', 'questions', 'store'],
-    packages: ['zustand', 'yaml'],
-  },
+  files: { folders: ['base', 'protocol', 'formats', 'lessons', 'store'], packages: ['zustand'] },
   charts: { folders: ['base'], vocabulary: ['protocol'], packages: ['d3-array', 'd3-polygon'] },
   ui: {
     folders: ['base'],
@@ -65,22 +55,22 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     ],
   },
   views: {
-    folders: ['base', 'lessons', 'questions', 'store', 'story', 'files', 'charts', 'ui', 'i18n'],
+    folders: ['base', 'formats', 'analysis', 'lessons', 'store', 'files', 'charts', 'ui', 'i18n'],
     vocabulary: ['protocol'],
     packages: ['react', 'react-dom', 'lucide-react', 'zustand', 'uqr'],
   },
-  i18n: { folders: ['base'], packages: ['react'] },
+  i18n: { folders: ['base'], vocabulary: ['protocol'], packages: ['react'] },
   app: {
     folders: [
       'base',
       'protocol',
       'scenarios',
       'lessons',
-      'questions',
+      'formats',
+      'analysis',
       'host',
       'worker',
       'store',
-      'story',
       'files',
       'charts',
       'ui',
@@ -122,9 +112,8 @@ const ENGINE_ORDER: readonly string[] = [
 const ENGINE_STRANGERS: Readonly<Record<string, readonly string[]>> = { cluster: ['sentinel'] };
 /** Questions that everybody asks of plain data: words of the vocabulary, although they are functions. */
 const QUESTIONS = 'src/protocol/deployment.ts';
-const ENGINE_DOOR = 'src/engine/index.ts';
-/** It exports nothing: loading it gives the engine Lua. */
-const LUA_DOOR = 'src/engine/lua.ts';
+/** The engine's entry points. `lua.ts` exports nothing: loading it gives the engine Lua. */
+const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua)\.ts$/;
 
 /** Why this import is not allowed, or undefined. `path` is the importing file, below src. */
 export function judgeImport(path: string, fact: ImportFact): string | undefined {
@@ -138,12 +127,13 @@ export function judgeImport(path: string, fact: ImportFact): string | undefined 
   const to = folderOf(target);
   if (to === from) return judgeSibling(from, path, target);
   const isAllowed =
-    rule.folders.includes(to) ||
+    rule.folders.some((folder) => to === folder || to.startsWith(`${folder}/`)) ||
+    to.startsWith(`${from}/`) ||
     ((fact.isVocabulary || target === QUESTIONS) && rule.vocabulary?.includes(to) === true);
   if (!isAllowed)
     return `${from} may not import ${to}${rule.vocabulary?.includes(to) ? ' functions' : ''}`;
-  if (to === 'engine' && target !== ENGINE_DOOR && target !== LUA_DOOR)
-    return `${ENGINE_DOOR} is the engine's only door`;
+  if (to === 'engine' && !ENGINE_ENTRIES.test(target))
+    return `${target} is not an entry point of the engine`;
   return undefined;
 }
 
@@ -186,7 +176,8 @@ function judgeInsideEngine(inner: string, target: string | undefined): string | 
 
 /** `src/engine/kernel/World.ts` → `engine`. */
 function folderOf(path: string): string {
-  return path.split('/')[1] ?? '';
+  const [, top = '', inner] = path.split('/');
+  return `${top}/${inner}` in IMPORT_TABLE ? `${top}/${inner}` : top;
 }
 
 /** `src/engine/kernel/World.ts` → `kernel`; undefined for a file directly in the folder. */

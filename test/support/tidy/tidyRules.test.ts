@@ -21,7 +21,7 @@ describe('the import table', () => {
     ['src/views/stage/Stage.tsx', `import { a } from '../../charts/slots/layout.ts';`],
     ['src/views/stage/Stage.tsx', `import { NodeField } from '../../protocol/Frame.ts';`],
     ['src/views/stage/panel.tsx', `import type { Panel } from '../Panel.ts';`],
-    ['src/cli/sim.ts', `import { cpus } from 'node:os';`],
+    ['src/cli/try.ts', `import { cpus } from 'node:os';`],
     ['src/app/main.tsx', `import('../views/stage/Stage.tsx'); import './theme.css';`],
   ])('allows %s: %s', (path, code) => {
     expect(judgeImports(path, code).filter(Boolean)).toEqual([]);

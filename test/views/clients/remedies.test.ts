@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { WATCHED } from '../../../src/scenarios/watched.ts';
 import { remediesFor } from '../../../src/views/clients/remedies.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SENTINEL_EVENTS } from '../../../src/protocol/sentinel/events.table.ts';
-import { EVENT_WORDS } from '../../../src/protocol/sentinel/eventWords.table.ts';
+import { EVENT_WORDS } from '../../../src/i18n/sentinel/eventWords.table.ts';
 import { printEvent, SUBSCRIBED } from '../../../src/views/sentinels/printed.ts';
 
 /** captured from redis-cli 7.0.15 at a Sentinel: `redis-cli --no-raw PSUBSCRIBE '*'` */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { engineDoor } from '../../../src/host/engineDoor.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
 import { CONFIG_ROWS, type ConfigRow } from '../../../src/views/setup/configRows.ts';
 
 test.each<ConfigRow>(CONFIG_ROWS)('$directive of the form has an effect', (row) => {
   const { directive, kind, fallback, max } = row;
   const other = kind === 'switch' ? (fallback === 'yes' ? 'no' : 'yes') : String(max);
 
-  expect(engineDoor.look.remarkOnConfig(directive, other)).toBeNull();
+  expect(engineApi.look.remarkOnConfig(directive, other)).toBeNull();
 });

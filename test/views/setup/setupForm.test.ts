@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { countSetup } from '../../../src/protocol/countSetup.ts';
+import { countSetup } from '../../../src/formats/setup/countSetup.ts';
 import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
 import { WATCHED } from '../../support/watchedSetup.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
-import { engineDoor } from '../../../src/host/engineDoor.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
 import { WATCHED as WATCHED_COUNTS } from '../../../src/scenarios/watched.ts';
 import { CONFIG_ROWS } from '../../../src/views/setup/configRows.ts';
 import {
@@ -125,7 +125,7 @@ test.each(CONFIG_ROWS.filter(({ kind }) => kind === 'number'))(
   "$directive has Redis's own bounds",
   ({ directive, min, max, fallback }) => {
     const isWrong = (value: number | string) =>
-      engineDoor.look.readDirective(directive, String(value)).kind === 'wrong';
+      engineApi.look.readDirective(directive, String(value)).kind === 'wrong';
 
     expect([fallback, min, max].filter(isWrong)).toEqual([]);
     expect(isWrong(min - 1)).toBe(true);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { countSetup } from '../../../src/protocol/countSetup.ts';
-import { expandSetup } from '../../../src/protocol/expandSetup.ts';
+import { countSetup } from '../../../src/formats/setup/countSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import {
   isOnlyWorkloadChanged,

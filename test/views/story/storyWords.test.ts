@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { english } from '../../../src/app/words.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { NO_STORY } from '../../../src/story/story.ts';
-import type { StoryCode } from '../../../src/story/StoryCode.ts';
+import { NO_STORY } from '../../../src/analysis/story/story.ts';
+import type { StoryCode } from '../../../src/analysis/story/StoryCode.ts';
 import { sayStory } from '../../../src/views/story/storyWords.ts';
 import {
   NO_SENTINEL_WAIT,

@@ -1,8 +1,8 @@
 /** What the page shows is made by `npm run fidelity -- --write`: if a test here fails, run that again. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { comparedFile } from '../../../src/lab/fidelity/comparedFile.ts';
-import type { RecordedFile } from '../../../src/lab/fidelity/Recorded.ts';
+import { comparedFile } from '../../../tools/fidelity/comparedFile.ts';
+import type { RecordedFile } from '../../../tools/fidelity/Recorded.ts';
 import type { ComparedExperiment } from '../../../src/protocol/Comparison.ts';
 import { dotRows, withOnly } from '../../../src/views/truth/comparison.ts';
 import { english } from '../../../src/views/truth/english.ts';

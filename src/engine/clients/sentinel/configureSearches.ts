@@ -1,8 +1,8 @@
 /** Reads an application's settings about its Sentinels. */
 import { isSentinel } from '../../../protocol/deployment.ts';
-import { hostnameOf } from '../../../protocol/hostnameOf.ts';
+import { hostnameOf } from '../../../formats/setup/hostnameOf.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
-import { mastersNamed, type NamedMaster } from '../../../protocol/sentinel/mastersNamed.ts';
+import { mastersNamed, type NamedMaster } from '../../../formats/setup/mastersNamed.ts';
 import { endpointAt } from '../../connections/endpoints.ts';
 import type { ClientsState } from '../ClientsState.ts';
 import { createMasterSearch, type MasterSearch } from './MasterSearch.ts';

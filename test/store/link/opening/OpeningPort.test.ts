@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { engineDoor } from '../../../../src/host/engineDoor.ts';
+import { engineApi } from '../../../../src/engine/engineApi.ts';
 import { recordOpening } from '../../../../src/host/recordOpening.ts';
 import type { EventName, ToHost, ToPage, WallEvents } from '../../../../src/protocol/messages.ts';
 import type { Opening } from '../../../../src/protocol/Opening.ts';
@@ -11,7 +11,7 @@ import type { WallPort } from '../../../../src/store/link/WorkerLink.ts';
 import { HostBench } from '../../../support/hostBench.ts';
 
 const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
-const OPENING = recordOpening(engineDoor, FIRST_RUN, WANTS, 1_000);
+const OPENING = recordOpening(engineApi, FIRST_RUN, WANTS, 1_000);
 const STEP_MS = 5;
 
 /** A worker that takes a while to load; it then has a real host. */
@@ -32,7 +32,7 @@ class SlowWorker implements WallPort {
   }
 
   load(): void {
-    this.bench = new HostBench(engineDoor);
+    this.bench = new HostBench(engineApi);
     this.bench.returnsFrames = false;
   }
 
@@ -116,7 +116,7 @@ test('the run is seen before the worker is there, and goes on in the worker with
   // What the page knows of the past is the engine's own, whole.
   const traces = told('trace');
   const known = traces.slice(traces.findLastIndex(({ reset }) => reset));
-  const alone = new HostBench(engineDoor);
+  const alone = new HostBench(engineApi);
   alone.get('run.open', { ...FIRST_RUN, atUs: moments.at(-1) ?? 0 });
   alone.wait(100);
   expect(known.flatMap(({ events }) => events)).toEqual(

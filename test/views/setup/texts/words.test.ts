@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import { GivenText } from '../../../../src/files/texts/GivenText.ts';
-import { KINDS } from '../../../../src/files/texts/kinds.ts';
+import { InputText } from '../../../../src/formats/texts/InputText.ts';
+import { KINDS } from '../../../../src/formats/texts/kinds.ts';
 import { english } from '../../../../src/views/setup/texts/english.ts';
 import { connectReadingHost } from '../../../support/readingHost.ts';
 import { listFiles, readText } from '../../../support/tidy/SourceFile.ts';
+import { engineChecks } from '../../../../src/files/engineChecks.ts';
 
 /** Readers name sentences by their keys, which are data there. */
 test('each sentence that a reader names is written, and none is written for nobody', () => {
-  const sources = listFiles(['src/files/texts']).map(readText).join('\n');
+  const sources = listFiles(['src/formats/texts']).map(readText).join('\n');
   const named = sources.matchAll(/'((?:info|log|abort|slow)[A-Z]\w*)'/g);
   const written = Object.keys(english).map((key) => key.replace(/_(?:one|other)$/, ''));
 
@@ -18,7 +19,9 @@ test('each sentence that a reader names is written, and none is written for nobo
 
 test('each kind that is only named has a sentence', async () => {
   connectReadingHost();
-  const found = KINDS.map(async ({ name, read }) => [name, await read(new GivenText([]))] as const);
+  const found = KINDS.map(
+    async ({ name, read }) => [name, await read(new InputText([]), engineChecks)] as const,
+  );
   const bare = (await Promise.all(found)).filter(([, all]) => all && Object.keys(all).length === 0);
 
   expect(bare.length).toBeGreaterThan(2);

@@ -1,0 +1,186 @@
+/**
+ * Lists the possible causes of a harm: everything that was done, how it was done, settings that differ from Redis's
+ * own, and what is missing. Each is a change of the history without it.
+ */
+import { holdsData, isSentinel } from '../../protocol/deployment.ts';
+import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
+import { asking } from '../../protocol/RunSetup.ts';
+import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
+import { startsAsReplica, type Impact } from './measureImpact.ts';
+import type { Candidate, CausePriority } from './Candidate.ts';
+import { userActionsIn } from './userActions.ts';
+import { missingParts } from './missingParts.ts';
+import { settingCandidates } from './settingCandidates.ts';
+import type { Observers } from '../../engine/Engine.ts';
+import type { WhatIfRun } from './WhatIfRun.ts';
+
+/** Losses that happen to machines everywhere. */
+const LOSSES: ReadonlySet<string> = new Set([
+  'node.kill',
+  'node.pause',
+  'node.restart',
+  'host.powerCut',
+]);
+/** Done to several nodes within this time, it was one deed. */
+const TOGETHER_US = 5_000_000;
+
+/** A fault with what undid it. */
+interface Episode {
+  readonly atUs: number;
+  readonly first: WorldInput;
+  readonly members: TimedInput[];
+}
+
+export function candidatesOf(
+  run: WhatIfRun,
+  measure: Impact,
+  answerMs: number,
+  look: Observers,
+): readonly Candidate[] {
+  return [
+    ...deedCandidates(run),
+    ...mannerCandidates(run),
+    ...settingCandidates(run, measure, answerMs, look),
+    ...missingParts(run),
+  ];
+}
+
+function deedCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
+  const groups = groupAlike(episodesOf(inputs));
+  return groups.flatMap((group) => {
+    const all = candidateOf(group, isLoss(group) && !isMost(setup.processes, nodesOf(group)));
+    // If only one of them did it, the others are left out by themselves.
+    if (group.length === 1 || group.length > 3) return [all];
+    return group.map((episode) => candidateOf([episode], isLoss([episode])));
+  });
+}
+
+function candidateOf(group: readonly Episode[], isUsual: boolean): Candidate {
+  const members = new Set(group.flatMap((episode) => episode.members));
+  const atUs = group[0]?.atUs ?? 0;
+  return {
+    element: { kind: 'deed', atUs, inputs: group.map(({ first }) => first) },
+    surprise: isUsual ? 'loss' : 'deed',
+    fromUs: atUs,
+    change: (run) => ({ ...run, inputs: run.inputs.filter((one) => !members.has(one)) }),
+  };
+}
+
+function episodesOf(inputs: readonly TimedInput[]): readonly Episode[] {
+  const episodes: Episode[] = [];
+  for (const { timed, deed: input } of userActionsIn(inputs)) {
+    const { atUs } = timed;
+    const undone = episodes.findLast(({ first }) => isUndoneBy(first, input));
+    if (undone === undefined) episodes.push({ atUs, first: input, members: [timed] });
+    else undone.members.push(timed);
+  }
+  return episodes;
+}
+
+function isUndoneBy(first: WorldInput, input: WorldInput): boolean {
+  const undoneBy = FAULT_ROWS[first.type as FaultType]?.undoneBy;
+  return undoneBy === input.type && nodeOf(first) === nodeOf(input);
+}
+
+function nodeOf(input: WorldInput): NodeIndex {
+  return 'node' in input ? input.node : -1;
+}
+
+function nodesOf(group: readonly Episode[]): readonly NodeIndex[] {
+  return group.map(({ first }) => nodeOf(first));
+}
+
+function groupAlike(episodes: readonly Episode[]): readonly (readonly Episode[])[] {
+  const groups: Episode[][] = [];
+  for (const episode of episodes) {
+    const group = groups.findLast(
+      (one) => one[0] !== undefined && kindOf(one[0].first) === kindOf(episode.first),
+    );
+    const isNear = episode.atUs - (group?.at(-1)?.atUs ?? -Infinity) <= TOGETHER_US;
+    if (group !== undefined && isNear) group.push(episode);
+    else groups.push([episode]);
+  }
+  return groups;
+}
+
+/** The two nodes of a MEET make a difference: each is a deed of its own. */
+function kindOf(input: WorldInput): string {
+  if (input.type !== 'console.command') return input.type;
+  const words = input.argv.slice(0, /^config$/i.test(input.argv[0] ?? '') ? 3 : 2);
+  return /^cluster meet$/i.test(words.join(' ')) ? input.argv.join(' ') : words.join(' ');
+}
+
+function isLoss(group: readonly Episode[]): boolean {
+  return group.every(({ first }) => LOSSES.has(first.type));
+}
+
+/**
+ * One machine may be lost anywhere. Nothing is built for the loss of most masters of a cluster, of most Sentinels, or of a
+ * master with all its replicas.
+ */
+export function isMost(
+  processes: WhatIfRun['setup']['processes'],
+  nodes: readonly NodeIndex[],
+): boolean {
+  const places = processes.map(({ kind, shard, files }, node) => {
+    const conf = files?.nodesConf;
+    return { node, kind, shard, isMaster: typeof conf === 'object' && conf.slots !== undefined };
+  });
+  const isMostOf = (all: readonly { readonly node: NodeIndex }[], least: number): boolean =>
+    all.length >= least && all.filter(({ node }) => nodes.includes(node)).length * 2 > all.length;
+  const servers = places.filter(holdsData);
+  const isShardLost = servers.some(({ shard }) => {
+    const members = servers.filter((one) => one.shard === shard);
+    return members.length > 1 && members.every(({ node }) => nodes.includes(node));
+  });
+  return (
+    isMostOf(places.filter(isSentinel), 1) ||
+    isMostOf(
+      places.filter(({ isMaster }) => isMaster),
+      3,
+    ) ||
+    isShardLost
+  );
+}
+
+function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
+  const restarts = inputs.flatMap(({ atUs, input }) =>
+    input.type === 'node.restart' ? [{ atUs, input }] : [],
+  );
+  const emptied = restarts.filter(({ input }) => input.files === 'lost');
+  const moved = restarts.filter(({ input }) => input.address === 'new');
+  const manners: Candidate[] = [];
+  const add = (
+    kind: 'withoutFiles' | 'atNewAddress',
+    found: typeof restarts,
+    instead: Partial<(typeof restarts)[number]['input']>,
+    surprise: CausePriority,
+  ): void => {
+    const [first] = found;
+    if (first === undefined) return;
+    const done = new Set<WorldInput>(found.map(({ input }) => input));
+    manners.push({
+      element: { kind, atUs: first.atUs, nodes: found.map(({ input }) => input.node) },
+      surprise,
+      fromUs: first.atUs,
+      change: (run) => ({
+        ...run,
+        inputs: run.inputs.map((one) =>
+          done.has(one.input) ? { ...one, input: { ...one.input, ...instead } as WorldInput } : one,
+        ),
+      }),
+    });
+  };
+  // A replica may come back empty: it is there to be filled again.
+  const isHarmful = emptied.some(({ input }) => !startsAsReplica(setup, input.node));
+  add('withoutFiles', emptied, { files: 'kept' }, isHarmful ? 'manner' : 'loss');
+  add('atNewAddress', moved, { address: 'same' }, 'manner');
+  if (setup.workload.fixedAddress === true)
+    manners.push({
+      element: { kind: 'fixedAddress' },
+      surprise: 'manner',
+      fromUs: 0,
+      change: (run) => ({ ...run, setup: { ...run.setup, workload: asking(run.setup.workload) } }),
+    });
+  return manners;
+}

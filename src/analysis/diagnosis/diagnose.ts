@@ -1,0 +1,134 @@
+/**
+ * Finds what is wrong with a run at a moment, why, and what helps. Nothing of it is known beforehand: the harm is
+ * looked for as a client would meet it, causes are left out and remedies done in copies (`findCause`, `tryRemedy`).
+ */
+import type { ProgramCause } from '../../protocol/causes/causes.table.ts';
+import type { Diagnosis, Symptom, Trial } from '../../protocol/Diagnosis.ts';
+import type { StandingCause } from '../../protocol/Summary.ts';
+import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import { runBudget } from './runBudget.ts';
+import { findCause } from './findCause.ts';
+import { amountOf, symptomsIn, measureImpact, type Impact } from './measureImpact.ts';
+import { remediesOf, repairsOf, WAIT, type Proposal } from './remediesOf.ts';
+import { playRun, type Steps, type WhatIfRun } from './WhatIfRun.ts';
+import { tryClientFixes } from './tryClientFixes.ts';
+import {
+  chargeKeys,
+  rankTrials,
+  tryRemedy,
+  type CountedTrial,
+  type Incident,
+} from './tryRemedy.ts';
+
+/** An outage that passes within this is no harm to find a cause for: a failover takes its time. */
+const AHEAD_US = 15_000_000;
+
+const NOTHING_KNOWN: Omit<Diagnosis, 'atUs'> = {
+  harm: null,
+  passesAfterUs: -1,
+  cause: null,
+  trials: [],
+  repairs: [],
+  asked: [],
+  toTry: 0,
+  untried: 0,
+  isComplete: false,
+};
+
+/** @param tell hears what is known so far, each time that it is more */
+export function* diagnose(
+  engine: Engine,
+  whole: WhatIfRun,
+  atUs: number,
+  tell: (known: Diagnosis) => void,
+): Steps<void> {
+  const run = { ...whole, inputs: whole.inputs.filter((one) => one.atUs <= atUs) };
+  const known: Diagnosis = { ...NOTHING_KNOWN, atUs };
+  const now = yield* playRun(engine, run, atUs);
+  const measure = yield* measureImpact(engine, run, now);
+  const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
+  if (refused !== undefined)
+    return tell({ ...known, ...(yield* diagnoseProgram(engine, run, now.world, refused)) });
+  const later = yield* playRun(engine, run, atUs + AHEAD_US, now);
+  const measureLater = yield* measureImpact(engine, run, later);
+  const harm = lastingHarm(measure, measureLater);
+  const patient = { at: now, measure, harm };
+  if (harm === null) return tell({ ...known, ...(yield* diagnosePassing(engine, run, patient)) });
+  tell({ ...known, harm });
+  const trials = runBudget(engine.look.nodeCount(now.world));
+  const played = { ...later, stops: now.stops };
+  const cause = yield* findCause(engine, { run, played, measure: measureLater, harm, trials });
+  const proposals = remediesOf(now.world, run.setup, { harm, cause }, engine.look);
+  const toTry = Math.min(trials, proposals.length);
+  const found = { ...known, harm, cause, toTry, untried: proposals.length - toTry };
+  tell(found);
+  yield* tryEach(engine, patient, proposals.slice(0, toTry), (done) =>
+    tell({ ...found, trials: done, isComplete: done.length === toTry }),
+  );
+}
+
+/** The worst that is there now and later. What comes again and again may have begun only just now. */
+function lastingHarm(now: Impact, later: Impact): Symptom | null {
+  const lasting = symptomsIn(now).find((one) => amountOf(later, one) > 0);
+  const repeating = symptomsIn(later).find(
+    ({ kind }) => kind === 'restless' || kind === 'flapping',
+  );
+  return (lasting?.kind === 'unserved' ? lasting : (repeating ?? lasting)) ?? null;
+}
+
+/** Nothing has to be done: it tells when it is over, and what it would cost to undo the faults. */
+function* diagnosePassing(
+  engine: Engine,
+  { setup }: WhatIfRun,
+  patient: Incident,
+): Steps<Partial<Diagnosis>> {
+  const { world } = patient.at;
+  const [harm = null] = symptomsIn(patient.measure);
+  const passing = { ...patient, harm };
+  const waited = harm === null ? null : yield* tryRemedy(engine, passing, WAIT);
+  const budget = runBudget(engine.look.nodeCount(world));
+  const proposals = repairsOf(world, setup, engine.look).slice(0, budget);
+  const repairs = yield* tryEach(engine, passing, proposals, () => {});
+  return { harm, passesAfterUs: waited?.trial.servedAfterUs ?? -1, repairs, isComplete: true };
+}
+
+/** @param tell hears all so far after each, the best first */
+function* tryEach(
+  engine: Engine,
+  patient: Incident,
+  proposals: readonly Proposal[],
+  tell: (done: readonly Trial[]) => void,
+): Steps<readonly Trial[]> {
+  const tried: CountedTrial[] = [];
+  let ranked: readonly Trial[] = [];
+  for (const proposal of proposals) {
+    tried.push(yield* tryRemedy(engine, patient, proposal));
+    const hasOwnWrites = patient.measure.keys > 0;
+    ranked = rankTrials(hasOwnWrites ? tried.map(({ trial }) => trial) : chargeKeys(tried));
+    tell(ranked);
+  }
+  return ranked;
+}
+
+function refusedProgram({ look }: Engine, world: EngineWorld): StandingCause | undefined {
+  return look.summarize(world, []).causes.find(({ stops }) => stops === 'program');
+}
+
+/** Errors that another way of asking can end. */
+const MISDIRECTED: ReadonlySet<string> = new Set<ProgramCause>(['notFollowing', 'writingReplica']);
+
+function* diagnoseProgram(
+  engine: Engine,
+  { setup }: WhatIfRun,
+  world: EngineWorld,
+  { id, nodes, error }: StandingCause,
+): Steps<Partial<Diagnosis>> {
+  const [node = -1] = nodes;
+  const named = [{ kind: 'program', id: id as ProgramCause, node, error } as const];
+  return {
+    harm: { kind: 'refused', amount: nodes.length, answer: error, node },
+    cause: { named, chain: named },
+    asked: MISDIRECTED.has(id) ? yield* tryClientFixes(engine, world, setup, node) : [],
+    isComplete: true,
+  };
+}

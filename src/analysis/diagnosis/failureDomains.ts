@@ -1,0 +1,74 @@
+/** Everything of a deployment that can be lost at once, and the inputs that lose it. */
+import type { Standing } from '../../engine/index.ts';
+import type { NodeCard } from '../../protocol/Summary.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { nodesBySite } from '../../formats/setup/sites.ts';
+import type { Place } from '../../protocol/Survey.ts';
+import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
+
+export interface Loss {
+  readonly place: Place;
+  readonly inputs: readonly WorldInput[];
+}
+
+/** Those with the most masters first, then those with the most processes: where not all can be tried, they matter most. */
+export function failureDomains(
+  setup: RunSetup,
+  cards: readonly NodeCard[],
+  { states, masters }: Standing,
+): readonly Loss[] {
+  const running = [...cards.keys()].filter((node) => states[node] === 'up');
+  const placeOf = (kind: Place['kind'], name: string, nodes: readonly NodeIndex[]): Place => ({
+    kind,
+    name,
+    nodes,
+    masters: nodes.filter((node) => masters.includes(node)),
+  });
+  const hostOf = (node: NodeIndex): number | undefined => setup.processes[node]?.host;
+  const machines = groups(running, hostOf).filter(isSeveral);
+  const sites = nodesBySite(setup, cards.length).map((nodes) =>
+    nodes.filter((node) => running.includes(node)),
+  );
+  // A node that joined later has a machine of its own.
+  const cutPower = (nodes: readonly NodeIndex[]): readonly WorldInput[] =>
+    groups(nodes, (node) => hostOf(node) ?? `${node}`).map(([node = -1]) => ({
+      type: 'host.powerCut',
+      node,
+    }));
+  const losses: readonly Loss[] = [
+    ...sites.flatMap((nodes, site) =>
+      nodes.length === 0
+        ? []
+        : [{ place: placeOf('site', String(site + 1), nodes), inputs: cutPower(nodes) }],
+    ),
+    ...machines.map((nodes) => ({
+      place: placeOf('machine', cards[nodes[0] ?? -1]?.ip ?? '', nodes),
+      inputs: cutPower(nodes),
+    })),
+    ...running.map((node) => ({
+      place: placeOf('node', '', [node]),
+      inputs: [{ type: 'node.kill', node } as const],
+    })),
+  ];
+  return losses.toSorted(
+    ({ place: a }, { place: b }) =>
+      b.masters.length - a.masters.length || b.nodes.length - a.nodes.length,
+  );
+}
+
+function isSeveral(nodes: readonly NodeIndex[]): boolean {
+  return nodes.length > 1;
+}
+
+/** @param keyOf undefined = it belongs to none */
+function groups(
+  nodes: readonly NodeIndex[],
+  keyOf: (node: NodeIndex) => number | string | undefined,
+): readonly (readonly NodeIndex[])[] {
+  const found = new Map<number | string, NodeIndex[]>();
+  for (const node of nodes) {
+    const key = keyOf(node);
+    if (key !== undefined) found.set(key, [...(found.get(key) ?? []), node]);
+  }
+  return [...found.values()];
+}

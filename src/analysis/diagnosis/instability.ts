@@ -1,0 +1,90 @@
+/** Harms that no single moment shows: failovers and lost links that come again and again, a hand-over that was given up. */
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+
+/** How often it happened to one node, or in its shard. */
+export interface Repetition {
+  readonly node: NodeIndex;
+  readonly times: number;
+}
+
+/** Null = there is none of this kind. */
+export interface Instability {
+  readonly restless: Repetition | null;
+  readonly flapping: Repetition | null;
+  readonly abandoned: Repetition | null;
+}
+
+const KINDS: ReadonlySet<TraceKind> = new Set([
+  'role.master',
+  'repl.lost',
+  'failover.ordered',
+  'failover.paused',
+  'failover.aborted',
+]);
+
+const LOOKED_BACK_US = 30_000_000;
+/** Twice may be chance, or two faults. */
+const AGAIN_AND_AGAIN = 3;
+/** Without another one for so long it is over. */
+const CALM_US = 15_000_000;
+/** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
+const MANUAL_FAILOVER_US = 5_000_000;
+
+export function isRoleOrLinkChange({ kind }: TraceEvent): boolean {
+  return KINDS.has(kind);
+}
+
+/** @param follows the master of each node now */
+export function instabilityIn(
+  upheavals: readonly TraceEvent[],
+  nowUs: number,
+  { processes }: Pick<RunSetup, 'processes'>,
+  follows: readonly NodeIndex[],
+): Instability {
+  const recent = upheavals.filter(({ atUs }) => atUs > nowUs - LOOKED_BACK_US);
+  const ofKind = (wanted: TraceKind) => recent.filter(({ kind }) => kind === wanted);
+  const linkOf = ({ node, facts }: TraceEvent): string => `${node} ${facts['master']}`;
+  return {
+    restless: repeated(ofKind('role.master'), nowUs, ({ node }) => processes[node]?.shard),
+    flapping: repeated(ofKind('repl.lost'), nowUs, linkOf),
+    abandoned: abandoned(recent, nowUs, follows),
+  };
+}
+
+function repeated(
+  events: readonly TraceEvent[],
+  nowUs: number,
+  groupOf: (event: TraceEvent) => unknown,
+): Repetition | null {
+  const counts = new Map<unknown, number>();
+  let most: Repetition | null = null;
+  for (const event of events) {
+    const times = (counts.get(groupOf(event)) ?? 0) + 1;
+    counts.set(groupOf(event), times);
+    if (event.atUs > nowUs - CALM_US && times >= (most?.times ?? AGAIN_AND_AGAIN))
+      most = { node: event.node, times };
+  }
+  return most;
+}
+
+/** The latest hand-over, if its time is over and its replica never took over. */
+function abandoned(
+  events: readonly TraceEvent[],
+  nowUs: number,
+  follows: readonly NodeIndex[],
+): Repetition | null {
+  const ordered = events.findLast(({ kind }) => kind === 'failover.ordered');
+  const order = ordered ?? events.findLast(({ kind }) => kind === 'failover.paused');
+  if (order === undefined) return null;
+  const since = events.filter(({ seq }) => seq > order.seq);
+  const isOver =
+    ordered === undefined
+      ? since.some(({ kind, facts }) => kind === 'failover.aborted' && facts['reason'] !== 'byHand')
+      : nowUs - ordered.atUs > MANUAL_FAILOVER_US;
+  const named = ordered?.node ?? Number(order.facts['replica']);
+  const node = named >= 0 ? named : follows.indexOf(order.node);
+  const hasWon = since.some((event) => event.kind === 'role.master' && event.node === node);
+  return isOver && !hasWon && (follows[node] ?? -1) >= 0 ? { node, times: 1 } : null;
+}

@@ -1,0 +1,106 @@
+/** Lists missing parts that might have prevented the harm: more of what a deployment has, and settings that protect. */
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import type { Element } from '../../protocol/Diagnosis.ts';
+import type { MemberSetup, ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
+import type { Candidate } from './Candidate.ts';
+import { withSetting } from './settingCandidates.ts';
+import type { WhatIfRun } from './WhatIfRun.ts';
+
+/** Protections that Redis does not switch on by itself, the most useful first. */
+const PROTECTIONS: readonly (readonly [name: string, value: string])[] = [
+  ['appendonly', 'yes'],
+  ['appendfsync', 'always'],
+  ['min-replicas-to-write', '1'],
+  ['min-replicas-to-write', '2'],
+  ['cluster-require-full-coverage', 'no'],
+  ['cluster-replica-validity-factor', '0'],
+];
+/** With more nodes one replica for each master is a run of another size. */
+const NODES_MAX = 40;
+
+export function missingParts({ setup, inputs, since }: WhatIfRun): readonly Candidate[] {
+  const isCluster = hasSlots(setup);
+  // A process that joined later has the number after the first ones: one more of these would be taken for it.
+  const isNumberFree = inputs.every(({ input }) => input.type !== 'process.add');
+  const canGrow = isNumberFree && since === undefined;
+  return [...(canGrow ? parts(setup) : []), ...protections(setup, isCluster)];
+}
+
+function lack(element: Element, change: (setup: RunSetup) => RunSetup): Candidate {
+  return {
+    element,
+    surprise: 'lack',
+    fromUs: 0,
+    change: (run) => ({ ...run, setup: change(run.setup) }),
+  };
+}
+
+function protections(setup: RunSetup, isCluster: boolean): readonly Candidate[] {
+  return PROTECTIONS.filter(
+    ([name, value]) => setup.config[name] !== value && (isCluster || !name.startsWith('cluster-')),
+  ).map(([name, value]) =>
+    lack({ kind: 'unset', name, value }, (one) => {
+      const next = withSetting(one, name, value);
+      // A replica counts as one that has the writes for so many seconds.
+      return name.startsWith('min-') ? withSetting(next, 'min-replicas-max-lag', '1') : next;
+    }),
+  );
+}
+
+interface Head {
+  readonly node: number;
+  readonly process: ProcessSetup;
+  readonly conf: MemberSetup;
+}
+
+function parts(setup: RunSetup): readonly Candidate[] {
+  if (setup.processes.length >= NODES_MAX) return [];
+  const heads = setup.processes.flatMap((process, node): readonly Head[] => {
+    const conf = process.files?.nodesConf;
+    return typeof conf === 'object' && conf.slots !== undefined ? [{ node, process, conf }] : [];
+  });
+  const last = heads.at(-1);
+  const sentinel = setup.processes.find(isSentinel);
+  return [
+    ...(last === undefined || heads.length >= 3
+      ? []
+      : [lack({ kind: 'lacking', what: 'master' }, (one) => withMaster(one, last))]),
+    ...(heads.length === 0
+      ? []
+      : [lack({ kind: 'lacking', what: 'replica' }, (one) => withReplicas(one, heads))]),
+    ...(sentinel === undefined
+      ? []
+      : [lack({ kind: 'lacking', what: 'sentinel' }, (one) => withProcess(one, sentinel, 0))]),
+  ];
+}
+
+/** On a machine of its own. Its port is free: machines have one process each. */
+function withProcess(setup: RunSetup, like: ProcessSetup, at: number): RunSetup {
+  const host = setup.hosts.length;
+  const process: ProcessSetup = { ...like, name: `${like.name}+${at}`, host };
+  const hosts = [...setup.hosts, { ip: `10.0.99.${(host % 250) + 1}` }];
+  return { ...setup, hosts, processes: [...setup.processes, process] };
+}
+
+/** Epochs above all others: members of a cluster have one each. */
+const FIRST_EPOCH = 10_000;
+
+function withReplicas(setup: RunSetup, heads: readonly Head[]): RunSetup {
+  return heads.reduce((next, { node, process }, at) => {
+    const files = { nodesConf: { epoch: FIRST_EPOCH + at, replicaOf: node } };
+    return withProcess(next, { ...process, files }, at);
+  }, setup);
+}
+
+/** It takes half of the last master's slots. */
+function withMaster(setup: RunSetup, { node, process, conf }: Head): RunSetup {
+  const [[first, last] = [0, 0], ...others] = conf.slots ?? [];
+  const middle = (first + last) >> 1;
+  const smaller: ProcessSetup = {
+    ...process,
+    files: { nodesConf: { ...conf, slots: [[first, middle], ...others] } },
+  };
+  const processes = setup.processes.map((one, at) => (at === node ? smaller : one));
+  const files = { nodesConf: { epoch: FIRST_EPOCH, slots: [[middle + 1, last] as const] } };
+  return withProcess({ ...setup, processes }, { ...process, files }, 0);
+}

@@ -1,0 +1,288 @@
+/** Everything that somebody could do now, obvious or not: what comes of it is for trials to say. */
+import { quoteArgument } from '../../base/splitWords.ts';
+import type { Standing } from '../../engine/index.ts';
+import { hasSlots, holdsData } from '../../protocol/deployment.ts';
+import type { Cause, Element, Symptom, Remedy } from '../../protocol/Diagnosis.ts';
+import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import { asking, type RunSetup } from '../../protocol/RunSetup.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
+import type { Observers, EngineWorld } from '../../engine/Engine.ts';
+import { evenSlots } from '../../formats/setup/evenSlots.ts';
+import { startsAsReplica } from './measureImpact.ts';
+import { directivesOf, settingInstead } from './settingCandidates.ts';
+import { configSet, EVERY_RIGHT, consoleCommand, USER } from './consoleCommands.ts';
+
+/** With what it comes to, given one after the other at one moment. */
+export interface Proposal {
+  readonly remedy: Remedy;
+  readonly inputs: readonly WorldInput[];
+}
+
+interface Scene extends Standing {
+  readonly world: EngineWorld;
+  readonly setup: RunSetup;
+  readonly summary: RunSummary;
+  readonly look: Observers;
+  readonly isCluster: boolean;
+  /** Servers that run; Sentinels that run. */
+  readonly servers: readonly NodeIndex[];
+  readonly sentinels: readonly NodeIndex[];
+  readonly dead: readonly NodeIndex[];
+}
+
+/** One by one where there are few. */
+const FEW = 4;
+
+export const WAIT: Proposal = { remedy: { kind: 'wait' }, inputs: [] };
+
+function sceneOf(world: EngineWorld, setup: RunSetup, look: Observers): Scene {
+  const summary = look.summarize(world, []);
+  const standing = look.standingOf(world);
+  const nodes = [...standing.states.keys()];
+  const up = nodes.filter((node) => standing.states[node] === 'up');
+  const isServer = (node: NodeIndex): boolean => holdsData(summary.nodes[node]);
+  return {
+    ...standing,
+    world,
+    setup,
+    summary,
+    look,
+    isCluster: hasSlots(setup),
+    servers: up.filter(isServer),
+    sentinels: up.filter((node) => !isServer(node)),
+    dead: nodes.filter((node) => standing.states[node] === 'dead'),
+  };
+}
+
+/** Each fault that is in force is undone. */
+export function repairsOf(
+  world: EngineWorld,
+  setup: RunSetup,
+  look: Observers,
+): readonly Proposal[] {
+  const scene = sceneOf(world, setup, look);
+  return [...returns(scene), ...ends(scene)];
+}
+
+export function remediesOf(
+  world: EngineWorld,
+  setup: RunSetup,
+  { harm, cause }: { readonly harm: Symptom; readonly cause: Cause | null },
+  look: Observers,
+): readonly Proposal[] {
+  const scene = sceneOf(world, setup, look);
+  const proposals = [
+    WAIT,
+    ...[...(cause?.named ?? []), ...(cause?.chain ?? [])].flatMap((one) => against(one, scene)),
+    ...returns(scene),
+    ...ends(scene),
+    ...(harm.kind === 'abandoned' ? insisting(harm.node, scene) : []),
+    ...(scene.isCluster ? clusterCommands(scene) : aloneCommands(scene)),
+  ];
+  const known = new Set<string>();
+  return proposals.filter(({ inputs }) => {
+    const text = JSON.stringify(inputs);
+    return !known.has(text) && known.add(text);
+  });
+}
+
+/** The hand-over is ordered again, and then without waiting for the master. */
+function insisting(replica: NodeIndex, scene: Scene): readonly Proposal[] {
+  return scene.isCluster ? takeOvers([replica]) : [promote(replica, scene)];
+}
+
+function takeOvers(replicas: readonly NodeIndex[]): readonly Proposal[] {
+  return ['', ' FORCE', ' TAKEOVER'].flatMap((how) => command(`CLUSTER FAILOVER${how}`, replicas));
+}
+
+function command(line: string, nodes: readonly NodeIndex[]): readonly Proposal[] {
+  if (nodes.length === 0) return [];
+  return [
+    {
+      remedy: { kind: 'command', line, nodes },
+      inputs: nodes.map((node) => consoleCommand(node, line)),
+    },
+  ];
+}
+
+function set(name: string, value: string, { servers }: Scene): readonly Proposal[] {
+  const line = configSet(name, value);
+  return [
+    {
+      remedy: { kind: 'set', name, value },
+      inputs: servers.map((node) => consoleCommand(node, line)),
+    },
+  ];
+}
+
+/** The remedies that an element of the cause suggests: its opposite. */
+function against(element: Element, scene: Scene): readonly Proposal[] {
+  switch (element.kind) {
+    case 'impatience':
+      return patience(element, scene);
+    case 'unlike':
+      return [alike(element.names, scene)];
+    case 'setting':
+      if (element.name.startsWith(USER))
+        return command(configSet(element.name, EVERY_RIGHT), scene.servers);
+      return set(element.name, settingInstead(element.name, scene.look), scene);
+    case 'unset':
+      return set(element.name, element.value, scene);
+    case 'fixedAddress': {
+      const workload = asking(scene.setup.workload);
+      return [{ remedy: { kind: 'askForAddress' }, inputs: [{ type: 'workload.set', workload }] }];
+    }
+    case 'deed':
+      return takeBack(element.inputs, scene);
+    default:
+      return [];
+  }
+}
+
+/** Every server gets the directives that some have. */
+function alike(names: readonly string[], { setup, servers }: Scene): Proposal {
+  const values = directivesOf(setup);
+  const lines = names.map((name) => configSet(name, values.get(name) ?? ''));
+  const inputs = servers.flatMap((node) => lines.map((line) => consoleCommand(node, line)));
+  return { remedy: { kind: 'alike', names }, inputs };
+}
+
+/** Values of which people think, from twice the answer on: the shortest that holds leaves the quickest failover. */
+const PATIENCE_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
+
+function patience(
+  { setting, answerMs }: Extract<Element, { readonly kind: 'impatience' }>,
+  scene: Scene,
+): readonly Proposal[] {
+  const values = PATIENCE_MS.filter((ms) => ms > answerMs * 2).slice(0, 3);
+  if (setting === 'cluster-node-timeout')
+    return values.flatMap((ms) => set(setting, String(ms), scene));
+  const names = [...new Set(scene.summary.sentinels.map(({ name }) => name))];
+  return values.map((ms) => ({
+    remedy: { kind: 'set', name: setting, value: String(ms) },
+    inputs: scene.sentinels.flatMap((node) =>
+      names.map((name) => consoleCommand(node, `SENTINEL SET ${name} ${setting} ${ms}`)),
+    ),
+  }));
+}
+
+/** The same was typed at each of these nodes; it is taken back where it was typed. */
+function takeBack(inputs: readonly WorldInput[], scene: Scene): readonly Proposal[] {
+  const typedIn = inputs.flatMap((input) => (input.type === 'console.command' ? [input] : []));
+  const { argv = [] } = typedIn[0] ?? {};
+  const nodes = typedIn.map(({ node }) => node);
+  const [first = '', second = '', name = ''] = argv.map((word) => word.toLowerCase());
+  const rest = argv.slice(2).join(' ');
+  if (first === 'config' && second === 'set') {
+    const value = settingInstead(name, scene.look);
+    // A person who sets a password has to give it from then on.
+    const unlock = name === 'requirepass' ? [`AUTH ${quoteArgument(argv[3] ?? '')}`] : [];
+    const lines = [...unlock, configSet(name, value)];
+    const back = nodes.flatMap((node) => lines.map((line) => consoleCommand(node, line)));
+    return [{ remedy: { kind: 'set', name, value }, inputs: back }];
+  }
+  if (first === 'client' && second === 'pause') return command('CLIENT UNPAUSE', scene.servers);
+  if (first === 'acl' && second === 'setuser')
+    return command(`ACL SETUSER ${argv[2]} on ${EVERY_RIGHT}`, nodes);
+  return first === 'cluster' && second === 'delslots'
+    ? command(`CLUSTER ADDSLOTS ${rest}`, nodes)
+    : [];
+}
+
+function returns({ dead }: Scene): readonly Proposal[] {
+  const restart = (nodes: readonly NodeIndex[]): Proposal => ({
+    remedy: { kind: 'restart', nodes },
+    inputs: nodes.map((node) => ({ type: 'node.restart', node, files: 'kept' })),
+  });
+  const together = dead.length > 1 ? [restart(dead)] : [];
+  return [...together, ...(dead.length <= FEW ? dead.map((node) => restart([node])) : [])];
+}
+
+/** Faults that are in force end. */
+function ends({ summary }: Scene): readonly Proposal[] {
+  const { faults, nodeFaults, nodes } = summary;
+  const heal: WorldInput = { type: 'link.heal', fault: 'all' };
+  const undone = nodeFaults.flatMap(({ type, node }): readonly Proposal[] => {
+    const by = FAULT_ROWS[type].undoneBy;
+    if (by === undefined || by === 'node.restart' || nodes[node] === undefined) return [];
+    const input = { type: by, node } as WorldInput;
+    return [{ remedy: { kind: 'undo', input }, inputs: [input] }];
+  });
+  return [
+    ...undone,
+    ...(faults.length > 0 ? [{ remedy: { kind: 'healLinks' }, inputs: [heal] } as const] : []),
+  ];
+}
+
+function clusterCommands(scene: Scene): readonly Proposal[] {
+  const { servers, uncopied, summary } = scene;
+  const [first = -1, ...others] = servers;
+  const placeOf = (node: NodeIndex): string =>
+    `${summary.nodes[node]?.ip} ${summary.nodes[node]?.port}`;
+  const meet: Proposal = {
+    remedy: { kind: 'meet', node: first },
+    inputs: others.map((node) => consoleCommand(first, `CLUSTER MEET ${placeOf(node)}`)),
+  };
+  const fix = `redis-cli --cluster fix ${placeOf(first).replace(' ', ':')}`;
+  const isHomeless = scene.masters.length === 0 && others.length > 0;
+  return [
+    ...(isHomeless ? [formAnew(scene, meet)] : []),
+    ...set('cluster-require-full-coverage', 'no', scene),
+    ...takeOvers(uncopied.slice(0, FEW)),
+    ...(others.length > 0 ? [meet, ...command(fix, [first])] : []),
+    // For a key that lies on both sides of an open slot.
+    ...(scene.openSlots.length > 0 ? command(`${fix} --cluster-replace`, [first]) : []),
+  ];
+}
+
+/** No node has a slot any more: whoever was a master at first gets its share again, and the others meet it. */
+function formAnew({ setup, servers }: Scene, meet: Proposal): Proposal {
+  const heads = servers.filter((node) => !startsAsReplica(setup, node));
+  const ranges = evenSlots(heads.length);
+  const slots = heads.map((node, at) => {
+    const [first = 0, last = 0] = ranges[at] ?? [];
+    return consoleCommand(node, `CLUSTER ADDSLOTSRANGE ${first} ${last}`);
+  });
+  const epochs = heads.map((node, at) =>
+    consoleCommand(node, `CLUSTER SET-CONFIG-EPOCH ${at + 1}`),
+  );
+  return { remedy: { kind: 'form', nodes: heads }, inputs: [...slots, ...epochs, ...meet.inputs] };
+}
+
+function aloneCommands(scene: Scene): readonly Proposal[] {
+  const { sentinels, summary, masters, uncopied, servers } = scene;
+  // A Sentinel is asked about the master that it finds down itself.
+  const views = summary.sentinels.filter(({ node }) => sentinels.includes(node));
+  const view = views.find(({ isSdown }) => isSdown) ?? views[0];
+  const [master] = masters;
+  const heirs = servers.filter((node) => !masters.includes(node));
+  const orphans = heirs.filter((node) => uncopied.includes(node));
+  const barred = heirs.filter((node) => directiveAt(node, 'replica-priority', scene) === '0');
+  return [
+    ...(view === undefined ? [] : command('CONFIG SET replica-priority 100', barred)),
+    ...(view === undefined ? [] : command(`SENTINEL FAILOVER ${view.name}`, [view.node])),
+    ...(master === undefined ? [] : command(following(master, scene), uncopied)),
+    ...(orphans.length > 0 ? orphans : heirs).slice(0, 2).map((node) => promote(node, scene)),
+  ];
+}
+
+function directiveAt(node: NodeIndex, name: string, { look, world }: Scene): string {
+  const { rows } = look.inspectNode(world, node, 'config');
+  return String(rows.find(([each]) => each === name)?.[1] ?? '');
+}
+
+function following(master: NodeIndex, { summary }: Scene): string {
+  return `REPLICAOF ${summary.nodes[master]?.ip} ${summary.nodes[master]?.port}`;
+}
+
+/** The replicas of the same master follow it. */
+function promote(node: NodeIndex, scene: Scene): Proposal {
+  const { servers, follows } = scene;
+  const siblings = servers.filter((other) => other !== node && follows[other] === follows[node]);
+  const led = siblings.map((other) => consoleCommand(other, following(node, scene)));
+  return {
+    remedy: { kind: 'promote', node },
+    inputs: [consoleCommand(node, 'REPLICAOF NO ONE'), ...led],
+  };
+}

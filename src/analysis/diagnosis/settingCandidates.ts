@@ -1,0 +1,167 @@
+/** Settings that a harm may come of: those that are not as Redis has them, and time-outs shorter than an answer takes. */
+import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
+import type { PatienceSetting } from '../../protocol/Diagnosis.ts';
+import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
+import { countSentinels } from '../../formats/setup/sentinelProcesses.ts';
+import type { Observers } from '../../engine/Engine.ts';
+import type { Candidate, CausePriority } from './Candidate.ts';
+import type { Impact } from './measureImpact.ts';
+import type { WhatIfRun } from './WhatIfRun.ts';
+import { DOWN_AFTER, EVERY_RIGHT, USER } from './consoleCommands.ts';
+
+/** Directives that say what a node is, and what it copies. */
+const IDENTITY = new Set(['cluster-enabled', 'replicaof', 'port', 'bind']);
+/** They protect data or let somebody look: never what harms, unless clients are answered just that. */
+const PROTECTION =
+  /^(?:appendonly yes|min-replicas|requirepass|masterauth|masteruser|enable-|repl-diskless-sync-delay)/;
+const ANSWERED_BY: Readonly<Record<string, RegExp>> = {
+  NOREPLICAS: /^min-replicas/,
+  NOAUTH: /^requirepass/,
+  OOM: /^maxmemory/,
+};
+/** Time-outs that people choose within reason, and what is tried in place of others: Redis's default is no better guess. */
+const SANE: Readonly<Record<string, readonly [least: number, most: number, instead: string]>> = {
+  'cluster-node-timeout': [1_000, 30_000, '5000'],
+  'repl-timeout': [2, 600, '60'],
+};
+const PATIENT_MS = 5_000;
+
+export function settingCandidates(
+  { setup }: WhatIfRun,
+  measure: Impact,
+  answerMs: number,
+  look: Observers,
+): readonly Candidate[] {
+  const tooShort = impatience(setup, answerMs);
+  const isTooShort = (name: string): boolean =>
+    tooShort.some(({ element }) => element.kind === 'impatience' && element.setting === name);
+  return [
+    ...ownValues(setup, measure, look).filter(
+      ({ element }) => element.kind !== 'setting' || !isTooShort(element.name),
+    ),
+    ...userRights(setup),
+    ...unlikeNodes(setup),
+    ...tooShort,
+  ];
+}
+
+function changing(
+  element: Candidate['element'],
+  surprise: CausePriority,
+  change: (setup: RunSetup) => RunSetup,
+): Candidate {
+  return {
+    element,
+    surprise,
+    fromUs: 0,
+    change: (run) => ({ ...run, setup: change(run.setup) }),
+  };
+}
+
+function ownValues(setup: RunSetup, { answer }: Impact, look: Observers): readonly Candidate[] {
+  return [...directivesOf(setup)].flatMap(([name, value]) => {
+    const initial = look.initialOf(name);
+    const sane = SANE[name];
+    const isSane = sane !== undefined && Number(value) >= sane[0] && Number(value) <= sane[1];
+    if (IDENTITY.has(name) || initial === null || value === initial || isSane) return [];
+    const isProtection = PROTECTION.test(`${name} ${value}`);
+    if (isProtection && ANSWERED_BY[answer]?.test(name) !== true) return [];
+    const instead = settingInstead(name, look);
+    return [
+      changing({ kind: 'setting', name, value }, 'setting', (one) =>
+        withSetting(one, name, instead),
+      ),
+    ];
+  });
+}
+
+/** A user's line is tried with every right: its passwords stay. Rights are restricted on purpose: other settings are named first. */
+function userRights(setup: RunSetup): readonly Candidate[] {
+  return [...directivesOf(setup)]
+    .filter(([name]) => name.startsWith(USER))
+    .map(([name, value]) =>
+      changing({ kind: 'setting', name, value }, 'deed', (one) =>
+        withSetting(one, name, `${value} ${EVERY_RIGHT}`),
+      ),
+    );
+}
+
+/** The value that is tried in place of the one that a directive has. */
+export function settingInstead(name: string, look: Observers): string {
+  return SANE[name]?.[2] ?? look.initialOf(name) ?? '';
+}
+
+/** The directives of the run; of those that nodes have for themselves, the first value stands for all. */
+export function directivesOf({ config, processes }: RunSetup): ReadonlyMap<string, string> {
+  const own = processes.flatMap((one) => (holdsData(one) ? Object.entries(one.config ?? {}) : []));
+  return new Map([...own.toReversed(), ...Object.entries(config)]);
+}
+
+export function withSetting(setup: RunSetup, name: string, value: string): RunSetup {
+  return {
+    ...setup,
+    config: { ...setup.config, [name]: value },
+    processes: setup.processes.map((process) => {
+      if (!holdsData(process) || process.config?.[name] === undefined) return process;
+      const { [name]: _own, ...config } = process.config;
+      return { ...process, config };
+    }),
+  };
+}
+
+/**
+ * Directives that some nodes have and others lack, all at once: a user's name is worth nothing without the password.
+ */
+function unlikeNodes(setup: RunSetup): readonly Candidate[] {
+  const servers = setup.processes.filter(holdsData);
+  const values = new Map(servers.flatMap(({ config = {} }) => Object.entries(config)));
+  const names = [...values.keys()].filter(
+    (name) =>
+      !IDENTITY.has(name) &&
+      setup.config[name] === undefined &&
+      servers.some(({ config }) => config?.[name] === undefined),
+  );
+  if (names.length === 0) return [];
+  const same = (one: RunSetup): RunSetup =>
+    names.reduce((next, name) => withSetting(next, name, values.get(name) ?? ''), one);
+  return [changing({ kind: 'unlike', names }, 'setting', same)];
+}
+
+function impatience(setup: RunSetup, answerMs: number): readonly Candidate[] {
+  const ample = Math.max(PATIENT_MS, answerMs * 5);
+  const compare = (
+    setting: PatienceSetting,
+    valueMs: number,
+    change: (one: RunSetup) => RunSetup,
+  ): readonly Candidate[] =>
+    // Nodes ping each other after half of it, and a Sentinel once a second: an answer must be back well before.
+    answerMs * 2 <= valueMs
+      ? []
+      : [changing({ kind: 'impatience', setting, valueMs, answerMs }, 'relation', change)];
+  const isCluster = hasSlots(setup);
+  const { sentinels } = countSentinels(setup.processes);
+  return [
+    ...(isCluster
+      ? compare(
+          'cluster-node-timeout',
+          Number(setup.config['cluster-node-timeout'] ?? 15_000),
+          (one) => withSetting(one, 'cluster-node-timeout', String(ample)),
+        )
+      : []),
+    ...(sentinels === undefined
+      ? []
+      : compare('down-after-milliseconds', sentinels.downAfterMs, (one) => ({
+          ...one,
+          processes: one.processes.map((process) => withDownAfter(process, ample)),
+        }))),
+  ];
+}
+
+/** A missing line means half a minute: nobody finds that too short. */
+function withDownAfter(process: ProcessSetup, ms: number): ProcessSetup {
+  const lines = Object.entries(process.config ?? {}).map(([name, value]) => [
+    name,
+    name.startsWith(DOWN_AFTER) ? String(ms) : value,
+  ]);
+  return isSentinel(process) ? { ...process, config: Object.fromEntries(lines) } : process;
+}

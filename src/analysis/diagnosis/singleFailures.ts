@@ -1,0 +1,98 @@
+/** Finds out whether a deployment is safe: each machine, site and node is lost once, in a copy. */
+import { WATCHED_US } from '../../protocol/Diagnosis.ts';
+import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
+import type { Risk, Survey } from '../../protocol/Survey.ts';
+import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import { runBudget } from './runBudget.ts';
+import { measureImpact, probeService } from './measureImpact.ts';
+import { failureDomains } from './failureDomains.ts';
+import { playRun, type Steps, type WhatIfRun } from './WhatIfRun.ts';
+import { watchFuture, type Present } from './watchFuture.ts';
+
+const SECOND_US = 1_000_000;
+/** A run that has just begun is given so long to serve and to fill its replicas, in steps. */
+const SETTLING_US = 30 * SECOND_US;
+const SETTLING_STEP_US = 5 * SECOND_US;
+/** No time-out is waited out for longer. */
+const WATCHED_US_MAX = 180 * SECOND_US;
+
+/**
+ * Among many nodes a FAIL takes two node-timeouts. Replicas of a lost site then split the votes, and stand again four
+ * node-timeouts later.
+ */
+const TIMEOUTS_OF_CROWD = 7;
+
+/** @param tell hears what is known so far, each time that it is more */
+export function* analyzeSingleFailures(
+  engine: Engine,
+  whole: WhatIfRun,
+  askedUs: number,
+  tell: (known: Survey) => void,
+): Steps<void> {
+  const { look } = engine;
+  const run = { ...whole, inputs: whole.inputs.filter(({ atUs }) => atUs <= askedUs) };
+  const present = yield* settle(engine, run, askedUs);
+  const { world } = present.at;
+  const standing = look.standingOf(world);
+  const isServed = present.measure.unserved === 0;
+  const losses = isServed
+    ? failureDomains(run.setup, look.summarize(world, []).nodes, standing)
+    : [];
+  const toTry = Math.min(losses.length, runBudget(look.nodeCount(world)));
+  const watchedUs = longEnoughUs(engine, world);
+  const masters = standing.masters.length;
+  const known = {
+    atUs: world.nowUs,
+    watchedUs,
+    isServed,
+    masters,
+    toTry,
+    untried: losses.length - toTry,
+  };
+  const risks: Risk[] = [];
+  const tellSoFar = (): void =>
+    tell({ ...known, risks: risks.toSorted(worstFirst), isComplete: risks.length === toTry });
+  tellSoFar();
+  for (const { place, inputs } of losses.slice(0, toTry)) {
+    const watched = yield* watchFuture(engine, present, inputs, watchedUs);
+    const { unserved } = yield* probeService(engine, watched.world);
+    risks.push({ ...watched.future, place, unserved });
+    tellSoFar();
+  }
+}
+
+function* settle(engine: Engine, run: WhatIfRun, askedUs: number): Steps<Present> {
+  let at = yield* playRun(engine, run, askedUs);
+  for (;;) {
+    const measure = yield* measureImpact(engine, run, at);
+    const isSettled = measure.unserved === 0 && measure.uncopied.length === 0;
+    if (isSettled || at.world.nowUs >= askedUs + SETTLING_US) return { at, measure };
+    at = yield* playRun(engine, run, at.world.nowUs + SETTLING_STEP_US, at);
+  }
+}
+
+/** Twice the time that anybody waits for an answer, more in a large run, and half a minute at least. */
+function longEnoughUs({ look }: Engine, world: EngineWorld): number {
+  const { sentinels } = look.summarize(world, []);
+  const [master = 0] = look.standingOf(world).masters;
+  const config = new Map(
+    look.inspectNode(world, master, 'config').rows.map(([name, value]) => [name, value]),
+  );
+  const waitsMs = [
+    config.get('cluster-enabled') === 'yes' ? Number(config.get('cluster-node-timeout')) : 0,
+    ...sentinels.map(({ downAfterMs }) => downAfterMs),
+  ];
+  const times = look.nodeCount(world) > FEW_NODES_MAX ? TIMEOUTS_OF_CROWD : 2;
+  const seconds = Math.ceil((Math.max(...waitsMs) * times) / 1_000);
+  return Math.min(WATCHED_US_MAX, Math.max(WATCHED_US, seconds * SECOND_US));
+}
+
+/** Of equal harms the one that it takes least for. */
+function worstFirst(a: Risk, b: Risk): number {
+  return (
+    b.unserved - a.unserved ||
+    b.servedAfterUs - a.servedAfterUs ||
+    b.costs - a.costs ||
+    a.place.nodes.length - b.place.nodes.length
+  );
+}

@@ -1,0 +1,59 @@
+/** Tries what a program that is sent elsewhere would get if it asked in another way. */
+import type { ProgramTrial } from '../../protocol/Diagnosis.ts';
+import { hasSlots, holdsData } from '../../protocol/deployment.ts';
+import { NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import { FIRST_CONSOLE } from './measureImpact.ts';
+import { advance, Listener, type Steps } from './WhatIfRun.ts';
+
+const WRITES = 300;
+const LOOK_US = 100_000;
+const PATIENCE_US = 10_000_000;
+/** Other nodes that are asked instead, masters first. */
+const OTHERS_MAX = 3;
+
+/** First as it does, at `node`; then by a client in cluster mode, and at other nodes. */
+export function* tryClientFixes(
+  engine: Engine,
+  world: EngineWorld,
+  setup: RunSetup,
+  node: NodeIndex,
+): Steps<readonly ProgramTrial[]> {
+  const { masters, states } = engine.look.standingOf(world);
+  const running = [...setup.processes.keys()].filter(
+    (one) => states[one] === 'up' && holdsData(setup.processes[one]),
+  );
+  const others = [...new Set([...masters, ...running])].filter((one) => one !== node);
+  const ways = [
+    { node, follows: false },
+    ...(hasSlots(setup) ? [{ node, follows: true }] : []),
+    ...others.slice(0, OTHERS_MAX).map((other) => ({ node: other, follows: false })),
+  ];
+  const tried: ProgramTrial[] = [];
+  for (const way of ways)
+    tried.push({ ...way, sent: WRITES, answered: yield* countAnswered(engine, world, way) });
+  return tried;
+}
+
+function* countAnswered(
+  engine: Engine,
+  world: EngineWorld,
+  { node, follows }: Pick<ProgramTrial, 'node' | 'follows'>,
+): Steps<number> {
+  const listener = new Listener();
+  const copy = engine.copyWorld(world, listener.sink);
+  engine.giveInput(copy, { type: 'workload.set', workload: NO_WORKLOAD });
+  for (let at = 0; at < WRITES; at++) {
+    const argv = ['SET', `user:${at}`, 'x'];
+    const command = { console: FIRST_CONSOLE, node, argv, follow: follows };
+    engine.giveInput(copy, { type: 'console.command', ...command });
+  }
+  const kinds: string[] = [];
+  while (kinds.length < WRITES && copy.nowUs < world.nowUs + PATIENCE_US) {
+    yield* advance(engine, copy, copy.nowUs + LOOK_US);
+    for (const { console, kind } of listener.take())
+      if (console === FIRST_CONSOLE && kind !== 'redirect') kinds.push(kind);
+  }
+  return kinds.filter((kind) => kind === 'reply').length;
+}

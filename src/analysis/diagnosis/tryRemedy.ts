@@ -1,0 +1,130 @@
+/** Tries the next half minute with something done now, and judges it by the harm that it was to end. */
+import { WriteFate } from '../../engine/index.ts';
+import { WATCHED_US, type Symptom, type Remedy, type Trial } from '../../protocol/Diagnosis.ts';
+import type { Engine } from '../../engine/Engine.ts';
+import { countFate, hasReplica } from './measureImpact.ts';
+import type { Proposal } from './remediesOf.ts';
+import type { Steps } from './WhatIfRun.ts';
+import { countChanged, watchFuture, type Present, type Watched } from './watchFuture.ts';
+
+const SECOND_US = 1_000_000;
+/** The share of lost writes that makes a remedy of what brings them back. */
+const BROUGHT = 0.1;
+/** What was under way may still happen once; after this there must be calm. */
+const SETTLING_US = 10 * SECOND_US;
+
+export interface Incident extends Present {
+  /** Null = there is none: whatever leaves everything served helps. */
+  readonly harm: Symptom | null;
+}
+
+/** With the keys that masters hold in the end. */
+export interface CountedTrial {
+  readonly trial: Trial;
+  readonly keys: number;
+}
+
+export function* tryRemedy(
+  engine: Engine,
+  patient: Incident,
+  { remedy, inputs }: Proposal,
+): Steps<CountedTrial> {
+  const { at, measure, harm } = patient;
+  const watched = yield* watchFuture(engine, patient, inputs, WATCHED_US);
+  const { future, fates, world } = watched;
+  const brings = countChanged(measure.fates, fates, [WriteFate.gone], WriteFate.readable);
+  // The ledger judges no write while nobody serves: it would charge a remedy with what was lost before.
+  const isLedgerExact = harm?.kind !== 'unserved' || measure.keys === 0;
+  const judgedLost = engine.look.outcome(world).lost - engine.look.outcome(at.world).lost;
+  const costs = Math.max(future.costs, isLedgerExact ? judgedLost : 0);
+  const trial: Trial = {
+    ...future,
+    remedy,
+    helps: future.servedAfterUs >= 0 && isEnded(engine, patient, watched, brings),
+    costs,
+    lost: Math.max(costs, countFate(fates, WriteFate.gone)),
+    brings,
+    refusal: watched.refusals[0] ?? '',
+  };
+  return { trial, keys: engine.look.standingOf(world).keys };
+}
+
+function isEnded(
+  engine: Engine,
+  { at, harm }: Incident,
+  watched: Watched,
+  brings: number,
+): boolean {
+  const standing = engine.look.standingOf(watched.world);
+  const { uncopied, masters, openSlots } = standing;
+  const isCalm = (wanted: string): boolean =>
+    watched.upheavals.every(
+      ({ kind, atUs }) => kind !== wanted || atUs < at.world.nowUs + SETTLING_US,
+    );
+  switch (harm?.kind) {
+    case undefined:
+    case 'unserved':
+      return true;
+    case 'restless':
+      return isCalm('role.master');
+    case 'flapping':
+      return isCalm('repl.lost') && !uncopied.includes(harm.node);
+    case 'abandoned':
+      return masters.includes(harm.node);
+    case 'open':
+      return !openSlots.includes(harm.amount);
+    case 'orphaned':
+      return hasReplica(standing, harm.node);
+    case 'lost':
+      return brings > harm.amount * BROUGHT;
+    case 'uncopied':
+      return uncopied.length < harm.amount;
+    // A master that was replaced stays so, and a program as it is.
+    case 'replaced':
+    case 'refused':
+      return false;
+  }
+}
+
+/**
+ * Of the writes of real programs nobody keeps a list, and the ledger waits for a dead master that may have them. So a remedy
+ * is charged with the keys that another one leaves, and it does not.
+ */
+export function chargeKeys(tried: readonly CountedTrial[]): readonly Trial[] {
+  const most = Math.max(0, ...tried.map(({ keys }) => keys));
+  return tried.map(({ trial, keys }) => {
+    const more = trial.helps ? Math.max(0, most - keys - trial.costs) : 0;
+    return { ...trial, costs: trial.costs + more, lost: trial.lost + more };
+  });
+}
+
+/** What somebody would rather wait than do. A network or a disk is seldom theirs to mend. */
+const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
+  wait: -3,
+  restart: 0,
+  set: 0,
+  command: 0,
+  alike: 0,
+  promote: 0,
+  askForAddress: 0,
+  meet: 0,
+  form: 0,
+  undo: 10,
+  healLinks: 10,
+};
+
+/** Serving with slots missing, or giving a user every right, helps and leaves a trouble of its own. */
+const STOPGAP = /^(?:cluster-require-full-coverage|ACL SETUSER)/;
+const STOPGAP_S = 5;
+
+function effortOf(remedy: Remedy): number {
+  const words = remedy.kind === 'set' ? remedy.name : remedy.kind === 'command' ? remedy.line : '';
+  return STOPGAP.test(words) ? STOPGAP_S : EFFORT_S[remedy.kind];
+}
+
+/** Served and kept first; then what asks for the least, and comes the soonest. */
+export function rankTrials(trials: readonly Trial[]): readonly Trial[] {
+  const costOf = ({ helps, servedAfterUs, costs, brings, remedy }: Trial): number =>
+    (helps ? 0 : 1e12) + (costs - brings) * 1e6 + servedAfterUs / SECOND_US + effortOf(remedy);
+  return trials.toSorted((a, b) => costOf(a) - costOf(b));
+}

@@ -1,0 +1,54 @@
+/** Picks what somebody did to a run out of its inputs: faults, and commands that change more than a value. */
+import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
+import { RespReader } from '../../engine/RespReader.ts';
+
+export interface UserAction {
+  readonly timed: TimedInput;
+  /** The same input; a real program's command as if it had been typed at the console. */
+  readonly deed: WorldInput;
+}
+
+/** Commands that only ask or write one value. */
+const HARMLESS =
+  /^(?:set|mset|get|incr|exists|ping|info|role|dbsize|keys|scan|cluster (?:info|nodes|slots|shards)|config get|sentinel (?:get|masters?|replicas|slaves|sentinels|ckquorum))\b/i;
+/** Of all that real programs send, only the commands of operators are looked at. */
+const OPERATING =
+  /^(?:config set|acl (?:set|del)user|client pause|replicaof|slaveof|failover|shutdown|flush(?:all|db)|cluster (?:meet|forget|failover|replicate|reset|setslot|flushslots|(?:add|del)slots)|sentinel (?:set|failover|remove|reset))/i;
+const MAY_OPERATE = /^\*\d+\r\n\$\d+\r\n(?:c[lo]|acl|repl|slave|f[al]|sh|sen)/i;
+/** An operator's command is short. */
+const COMMAND_BYTES_MAX = 4_096;
+
+/** What real programs and the bridge's clock give a live world all the time. */
+export function isTraffic({ type }: WorldInput): boolean {
+  return type.startsWith('outside.') || type === 'clock.set';
+}
+
+export function userActionsIn(inputs: readonly TimedInput[]): readonly UserAction[] {
+  const nodeOfConnection = new Map<number, NodeIndex>();
+  return inputs.flatMap((timed) => {
+    const { input } = timed;
+    if (input.type === 'outside.open') nodeOfConnection.set(input.conn, input.node);
+    const deed =
+      input.type === 'outside.data'
+        ? commandIn(input.bytes, nodeOfConnection.get(input.conn))
+        : input;
+    return deed === null || isHarmless(deed) ? [] : [{ timed, deed }];
+  });
+}
+
+/** @param node undefined = the connection is older than these inputs */
+function commandIn(bytes: string, node: NodeIndex | undefined): WorldInput | null {
+  if (node === undefined || bytes.length > COMMAND_BYTES_MAX || !MAY_OPERATE.test(bytes))
+    return null;
+  const reader = new RespReader(COMMAND_BYTES_MAX);
+  reader.feed(bytes);
+  const argv = reader.next();
+  if (argv === null || 'error' in argv || !OPERATING.test(argv.join(' '))) return null;
+  return { type: 'console.command', console: 0, node, argv, follow: false };
+}
+
+function isHarmless(input: WorldInput): boolean {
+  if (input.type === 'console.command') return HARMLESS.test(input.argv.join(' '));
+  // A cure alone harms nobody.
+  return input.type === 'console.interrupt' || input.type === 'link.heal' || isTraffic(input);
+}

@@ -1,0 +1,38 @@
+/** All that a question has to have played: its runs, then its search for the worst. */
+import { ok, type Result } from '../../base/Result.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import { ManyRuns } from './ManyRuns.ts';
+import { runCount, type Question } from '../../formats/questions/Question.ts';
+import type { Workers } from './Workers.ts';
+import { WorstSearch } from './WorstSearch.ts';
+
+export interface Experiment {
+  readonly many: ManyRuns;
+  readonly search: WorstSearch | null;
+}
+
+/** Reads the question's words; nothing is played yet. */
+export function planExperiment(question: Question): Result<Experiment, RequestError> {
+  const many = ManyRuns.of(question);
+  if (!many.ok) return many;
+  if (question.worst === 0) return ok({ many: many.value, search: null });
+  const search = WorstSearch.of(question);
+  return search.ok ? ok({ many: many.value, search: search.value }) : search;
+}
+
+/** @returns null when all has been played; else why not */
+export async function playExperiment(
+  { many, search }: Experiment,
+  workers: Workers,
+  onPlayed: () => void,
+): Promise<RequestError | null> {
+  return (await many.play(workers, onPlayed)) ?? (await search?.play(workers, onPlayed)) ?? null;
+}
+
+export function isAnswered({ many, search }: Experiment): boolean {
+  return many.done === runCount(many.question) && search?.findings !== null;
+}
+
+export function runsPlayed({ many, search }: Experiment): number {
+  return many.done + (search?.done ?? 0);
+}

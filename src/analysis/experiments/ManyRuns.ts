@@ -1,0 +1,102 @@
+/** The runs of a question, and the figures of those that have been played. It can be stopped and taken up again. */
+import { ok, type Result } from '../../base/Result.ts';
+import type { RunMetrics } from '../../protocol/Measuring.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import { METRICS, type MetricName } from '../../formats/questions/metrics.ts';
+import { planRuns, readChoices, type ReadChoice } from './planRuns.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import type { FaultLine } from '../../formats/faults/readFaults.ts';
+import type { Deployment } from '../../formats/settings/readSettings.ts';
+import { shareOut, type Workers } from './Workers.ts';
+
+export interface PlayedRun {
+  readonly seed: number;
+  readonly figures: RunMetrics;
+}
+
+/** One run, to be opened. */
+export interface WholeRun {
+  readonly setup: RunSetup;
+  readonly inputs: readonly TimedInput[];
+  readonly faultUs: number;
+}
+
+export function wholeRun(
+  deployment: Deployment,
+  lines: readonly FaultLine[],
+  seed: number,
+): WholeRun {
+  const { setup, before, scripts, faultUs } = planRuns(deployment, [lines], seed);
+  const faults = scripts.flat();
+  return { setup, inputs: [...before, ...faults], faultUs: faults[0]?.atUs ?? faultUs };
+}
+
+export class ManyRuns {
+  readonly question: Question;
+  readonly choices: readonly ReadChoice[];
+  /** Runs that have been played. */
+  done = 0;
+  /** By choice and by the seed's place: the figures of each case. */
+  private readonly results: (readonly RunMetrics[] | undefined)[][];
+
+  static of(question: Question): Result<ManyRuns, RequestError> {
+    const choices = readChoices(question);
+    return choices.ok ? ok(new ManyRuns(question, choices.value)) : choices;
+  }
+
+  private constructor(question: Question, choices: readonly ReadChoice[]) {
+    this.question = question;
+    this.choices = choices;
+    this.results = choices.map(() => Array.from({ length: question.seeds }, () => undefined));
+  }
+
+  /**
+   * Plays what is missing, seed after seed, so that all choices have come equally far at any time.
+   *
+   * @param onPlayed is told whenever there are more figures
+   * @returns null when all are there; else why not, which may be that the workers were stopped
+   */
+  play(workers: Workers, onPlayed: () => void): Promise<RequestError | null> {
+    return shareOut(workers, this.missing(), async ({ choice, place, results }) => {
+      const answer = await workers.measure(planRuns(choice, choice.cases, this.seedAt(place)));
+      if (!answer.ok) return answer.error;
+      if (results[place] === undefined) this.done += answer.value.length;
+      results[place] = answer.value;
+      onPlayed();
+      return null;
+    });
+  }
+
+  /** In the order of their seeds. */
+  played(choice: number, inCase: number): readonly PlayedRun[] {
+    return (this.results[choice] ?? []).flatMap((cases, place) => {
+      const figures = cases?.[inCase];
+      return figures === undefined ? [] : [{ seed: this.seedAt(place), figures }];
+    });
+  }
+
+  values(choice: number, inCase: number, figure: MetricName): readonly number[] {
+    return this.played(choice, inCase).map(({ figures }) => METRICS[figure].of(figures));
+  }
+
+  runOf(choice: number, inCase: number, seed: number): WholeRun | null {
+    const read = this.choices[choice];
+    const lines = read?.cases[inCase];
+    return read === undefined || lines === undefined ? null : wholeRun(read, lines, seed);
+  }
+
+  private seedAt(place: number): number {
+    return this.question.firstSeed + place;
+  }
+
+  private *missing() {
+    const { seeds, cases } = this.question;
+    for (let place = 0; place < seeds && cases.length > 0; place++)
+      for (const [index, choice] of this.choices.entries()) {
+        const results = this.results[index] ?? [];
+        if (results[place] === undefined) yield { choice, place, results };
+      }
+  }
+}

@@ -1,0 +1,220 @@
+/**
+ * Searches for the faults that lose most acknowledged writes: all single ones, then rows of two and of three, each with
+ * one seed. The worst are tried with more seeds, and cut down to the faults without which the loss would be smaller.
+ */
+import type { Result } from '../../base/Result.ts';
+import type { RunMetrics } from '../../protocol/Measuring.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import { spreadOf, type Spread } from '../../formats/questions/metrics.ts';
+import { wholeRun, type PlayedRun, type WholeRun } from './ManyRuns.ts';
+import { InputError, reading } from '../../formats/InputError.ts';
+import { faultsOf, longerSequences, singleFaults, type FaultSequence } from './searchFaults.ts';
+import { planRuns } from './planRuns.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { readFaults } from '../../formats/faults/readFaults.ts';
+import { readSettings, type Deployment } from '../../formats/settings/readSettings.ts';
+import { shareOut, type Workers } from './Workers.ts';
+
+export interface Finding {
+  readonly row: FaultSequence;
+  /** With its undoing, as a case would have it. */
+  readonly faults: readonly string[];
+  readonly lost: Spread;
+  /** The run that lost the median. */
+  readonly middle: PlayedRun;
+}
+
+/** A setting that was tried against the worst. */
+export interface Cure {
+  readonly settings: string;
+  readonly lost: Spread;
+}
+
+export const SEARCH_SEEDS = 9;
+/** Rows that get one fault more, and rows of each length that are tried again. */
+const EXTENDED = 4;
+const FINALISTS = 4;
+/** A fault is left out where this share of the loss stays. */
+const HARM_KEPT = 0.9;
+const ROWS_PER_PLAN = 6;
+const CURES = ['appendonly yes', 'min-replicas-to-write 1; min-replicas-max-lag 1', 'WAIT 1 500'];
+
+export class WorstSearch {
+  readonly deployment: Deployment;
+  /** Rows of faults that were tried, and runs that were played. */
+  tried = 0;
+  done = 0;
+  /** The worst first; null = the search is not over. */
+  findings: readonly Finding[] | null = null;
+  cures: readonly Cure[] = [];
+  private readonly question: Question;
+  /** By settings, seed and faults: a search that is taken up again plays nothing twice. */
+  private readonly known = new Map<string, RunMetrics>();
+
+  /** Searches in the deployment as it is given, without any choice. */
+  static of(question: Question): Result<WorstSearch, RequestError> {
+    return reading(() => new WorstSearch(question));
+  }
+
+  private constructor(question: Question) {
+    this.question = question;
+    this.deployment = readSettings(question.setup, question.given);
+  }
+
+  /** @returns null when it is over; else why not */
+  async play(workers: Workers, onPlayed: () => void): Promise<RequestError | null> {
+    const play: Play = (rows, seeds, settings = '') =>
+      this.playRows(workers, onPlayed, { rows, seeds, settings });
+    try {
+      const findings = await this.confirm(play, await this.explore(play));
+      const [worst] = findings;
+      for (const settings of worst ? CURES : [])
+        await play([worst?.row ?? []], SEARCH_SEEDS, settings);
+      this.cures = worst
+        ? CURES.map((settings) => ({ settings, lost: this.lostBy(worst.row, settings) }))
+        : [];
+      this.findings = findings;
+      onPlayed();
+      return null;
+    } catch (thrown) {
+      if (thrown instanceof InputError) return thrown.refusal;
+      throw thrown;
+    }
+  }
+
+  runOf({ faults, middle }: Finding): WholeRun {
+    return wholeRun(this.deployment, readFaults(faults, this.deployment.setup), middle.seed);
+  }
+
+  /** @returns the worst rows of each length */
+  private async explore(play: Play): Promise<readonly FaultSequence[]> {
+    const { setup } = this.deployment;
+    let rows: readonly FaultSequence[] = singleFaults(setup).map((one) => [one]);
+    let shard = 0;
+    const worst: FaultSequence[] = [];
+    this.tried = 0;
+    for (let length = 1; length <= this.question.worst; length++) {
+      await play(rows, 1);
+      this.tried += rows.length;
+      const lost = (row: FaultSequence): number => this.runsOf(row, '')[0]?.figures.lost ?? 0;
+      const sorted = rows.toSorted((a, b) => lost(b) - lost(a));
+      worst.push(
+        ...oneOfEachKind(
+          sorted.filter((row) => lost(row) > 0),
+          setup,
+        ).slice(0, FINALISTS),
+      );
+      if (length === 1) shard = Math.max(0, sorted[0]?.[0]?.shard ?? 0);
+      // A harmless fault may prepare the worst: all in the weakest shard are followed up, and those that have none.
+      const heads =
+        length === 1
+          ? rows.filter(([one]) => one?.shard === shard || one?.shard === -1)
+          : oneOfEachKind(sorted, setup).slice(0, EXTENDED);
+      rows = heads.flatMap((row) => longerSequences(setup, row, shard));
+    }
+    return worst;
+  }
+
+  private async confirm(
+    play: Play,
+    finalists: readonly FaultSequence[],
+  ): Promise<readonly Finding[]> {
+    const { setup } = this.deployment;
+    await play(finalists, SEARCH_SEEDS);
+    const shrunk: FaultSequence[] = [];
+    for (const row of finalists) shrunk.push(fromZero(await this.shrink(play, row)));
+    const rows = oneOfEachKind(shrunk, setup);
+    await play(rows, SEARCH_SEEDS);
+    return rows
+      .flatMap((row) => {
+        const lost = this.lostBy(row);
+        const middle = this.runsOf(row, '').find(({ figures }) => figures.lost === lost.median);
+        return middle && lost.most > 0 ? [{ row, faults: faultsOf(row, setup), lost, middle }] : [];
+      })
+      .toSorted((a, b) => b.lost.median - a.lost.median || a.row.length - b.row.length);
+  }
+
+  /** The others keep their moments: a later fault finds more writes to lose, whatever came before it. */
+  private async shrink(play: Play, row: FaultSequence): Promise<FaultSequence> {
+    if (row.length === 1) return row;
+    const shorter = row.map((_, at) => row.toSpliced(at, 1));
+    await play(shorter, SEARCH_SEEDS);
+    const enough = this.lostBy(row).median * HARM_KEPT;
+    const kept = shorter.find((one) => this.lostBy(one).median >= enough);
+    return kept === undefined ? row : this.shrink(play, kept);
+  }
+
+  private lostBy(row: FaultSequence, settings = ''): Spread {
+    return spreadOf(this.runsOf(row, settings).map(({ figures }) => figures.lost));
+  }
+
+  private runsOf(row: FaultSequence, settings: string): readonly PlayedRun[] {
+    return this.seeds(SEARCH_SEEDS).flatMap((seed) => {
+      const figures = this.known.get(keyOf(row, seed, settings));
+      return figures === undefined ? [] : [{ seed, figures }];
+    });
+  }
+
+  private seeds(count: number): readonly number[] {
+    return Array.from({ length: count }, (_, place) => this.question.firstSeed + place);
+  }
+
+  /** @throws Misread */
+  private async playRows(workers: Workers, onPlayed: () => void, wanted: Wanted): Promise<void> {
+    const { settings } = wanted;
+    const deployment = readSettings(this.question.setup, this.question.given, settings);
+    const { setup } = deployment;
+    const jobs = this.seeds(wanted.seeds).flatMap((seed) => {
+      const missing = wanted.rows.filter((row) => !this.known.has(keyOf(row, seed, settings)));
+      return Array.from({ length: Math.ceil(missing.length / ROWS_PER_PLAN) }, (_, part) => ({
+        seed,
+        rows: missing.slice(part * ROWS_PER_PLAN, (part + 1) * ROWS_PER_PLAN),
+      }));
+    });
+    const failure = await shareOut(workers, jobs, async ({ seed, rows }) => {
+      const lists = rows.map((row) => readFaults(faultsOf(row, setup), setup));
+      const answer = await workers.measure(planRuns(deployment, lists, seed));
+      if (!answer.ok) return answer.error;
+      for (const [at, figures] of answer.value.entries())
+        this.known.set(keyOf(rows[at] ?? [], seed, settings), figures);
+      this.done = this.known.size;
+      onPlayed();
+      return null;
+    });
+    if (failure !== null) throw new InputError(failure.code, failure.text, failure.params);
+  }
+}
+
+type Play = (rows: readonly FaultSequence[], seeds: number, settings?: string) => Promise<void>;
+
+interface Wanted {
+  readonly rows: readonly FaultSequence[];
+  readonly seeds: number;
+  readonly settings: string;
+}
+
+function keyOf(row: FaultSequence, seed: number, settings: string): string {
+  return JSON.stringify([settings, seed, row.map(({ act, who, second }) => [second, act, who])]);
+}
+
+function fromZero(row: FaultSequence): FaultSequence {
+  return row.map((one) => ({ ...one, second: one.second - (row[0]?.second ?? 0) }));
+}
+
+/** The first of those that do the same to nodes of the same place in their shards: `kill B` tells no more than `kill A`. */
+function oneOfEachKind(
+  rows: readonly FaultSequence[],
+  { processes }: Deployment['setup'],
+): readonly FaultSequence[] {
+  const kindOf = (row: FaultSequence): string =>
+    row
+      .map(({ act, who, shard }) => {
+        const place = processes
+          .filter((one) => one.shard === shard)
+          .findIndex(({ name }) => name === who);
+        return [act, shard < 0 ? who : place, shard === row[0]?.shard].join();
+      })
+      .join(' ');
+  const kinds = rows.map(kindOf);
+  return rows.filter((_, at) => kinds.indexOf(kinds[at] ?? '') === at);
+}

@@ -1,0 +1,153 @@
+/** The questions that people who run Redis ask, each put to the deployment at hand. */
+import type { Mode } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import type { MetricName } from '../../formats/questions/metrics.ts';
+import { reading } from '../../formats/InputError.ts';
+import { noticeMsOf } from './planRuns.ts';
+import type { Case, Requirement, Question } from '../../formats/questions/Question.ts';
+import { readSettings } from '../../formats/settings/readSettings.ts';
+import { defaultCase, type CaseKind } from './defaultCases.ts';
+import { modeOf } from '../../formats/settings/withTopology.ts';
+import { writeFaults } from '../../formats/faults/writeFaults.ts';
+
+export const TOPICS = [
+  'timeout',
+  'replicas',
+  'safety',
+  'sentinels',
+  'grow',
+  'fsync',
+  'incident',
+  'worst',
+] as const;
+export type Topic = (typeof TOPICS)[number];
+
+interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
+  /** Deployments that it makes sense for; any other gives way to the usual one of the first. */
+  readonly modes?: readonly Mode[];
+  readonly hasSites?: true;
+  readonly given?: string;
+  /** What the choices cost: shown beside each case's own figure. */
+  readonly costs?: readonly MetricName[];
+  readonly cases: readonly (CaseKind | readonly ['site', number])[];
+}
+
+const WATCHED: readonly Mode[] = ['cluster', 'sentinel'];
+const NO_LOSS: Requirement = { figure: 'lost', atMost: 0, percent: 100, case: null };
+
+const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
+  timeout: (setup) => ({
+    modes: WATCHED,
+    hasSites: true,
+    choices: [2_000, 5_000, 15_000].map((ms) => `${timeoutOf(setup)} ${ms}`),
+    cases: ['kill', 'stall', 'freeze', 'cutOff'],
+    must: [
+      { figure: 'outage', atMost: 10, percent: 95, case: 0 },
+      { figure: 'replaced', atMost: 0, percent: 100, case: 1 },
+    ],
+  }),
+  replicas: (setup) => ({
+    modes: WATCHED,
+    choices: ['replicas 1', 'replicas 2'],
+    cases: ['kill', 'together', 'inTurn', 'cutOff'],
+    seeds: 50,
+    must: [0, 1, 2].map((index) => ({ ...backInTime(setup), case: index })),
+  }),
+  safety: () => ({
+    modes: WATCHED,
+    choices: [
+      '',
+      'min-replicas-to-write 1; min-replicas-max-lag 10',
+      'min-replicas-to-write 1; min-replicas-max-lag 1',
+      'WAIT 1 500',
+    ],
+    cases: ['cutOff'],
+    costs: ['unwritten', 'latency'],
+    must: [NO_LOSS],
+  }),
+  sentinels: (setup) => ({
+    modes: ['sentinel'],
+    given: 'sentinels 3; quorum 2; sites 2',
+    choices: [1, 2, 3].map((site) => `S3 in site ${site}`),
+    cases: [['site', 1], ['site', 2], 'siteThenMaster'],
+    seeds: 50,
+    must: [{ ...backInTime(setup), percent: 90 }],
+  }),
+  grow: () => ({
+    modes: ['cluster'],
+    given: 'keys 10000; bandwidth 1000',
+    choices: ['value-bytes 100', 'value-bytes 20000'],
+    cases: ['grow'],
+    costs: ['slowest', 'redirects'],
+    seeds: 5,
+    must: [NO_LOSS, { figure: 'errors', atMost: 0, percent: 100, case: null }],
+  }),
+  fsync: () => ({
+    given: 'appendonly yes',
+    choices: ['appendfsync everysec', 'appendfsync always'],
+    cases: ['blackout'],
+    costs: ['latency'],
+    must: [NO_LOSS],
+  }),
+  incident: (setup) => ({
+    choices:
+      modeOf(setup) === 'replication'
+        ? ['', 'appendonly yes']
+        : ['', `${timeoutOf(setup)} ${2 * noticeMsOf(setup)}`],
+    cases: [],
+  }),
+  worst: () => ({ cases: [], worst: 3 }),
+};
+
+/** @param inputs what was done in the open run */
+export function builtInQuestion(
+  topic: Topic,
+  setup: RunSetup,
+  inputs: readonly TimedInput[],
+): Question {
+  const { modes, hasSites, given = '', cases, costs = [], ...rest } = ASKED[topic](setup);
+  const mode = modes === undefined || modes.includes(modeOf(setup)) ? '' : `mode ${modes[0]}`;
+  const sites = hasSites && setup.network.sites === undefined ? 'sites 2; site-latency 10' : '';
+  // Without clients nothing could be lost or missed.
+  const clients = setup.workload.clients > 0 ? '' : 'clients 8; rate 300; reads 50; value-bytes 64';
+  const settings = [mode, given, sites, clients].filter((text) => text !== '').join('; ');
+  const deployed = deployedBy({ setup, given: settings });
+  const usual = cases
+    .map((one) =>
+      typeof one === 'string' ? defaultCase(one, deployed) : defaultCase(one[0], deployed, one[1]),
+    )
+    .map((one) => ({ ...one, figures: [...one.figures, ...costs] }));
+  const asked = {
+    setup,
+    given: settings,
+    choices: [''],
+    seeds: 100,
+    firstSeed: 1,
+    must: [],
+    worst: 0,
+  };
+  return { ...asked, ...rest, cases: topic === 'incident' ? [caseOfRun(setup, inputs)] : usual };
+}
+
+/** What was done in a run; where nothing was, the usual first deed. */
+export function caseOfRun(setup: RunSetup, inputs: readonly TimedInput[]): Case {
+  if (inputs.length === 0) return defaultCase('kill', setup);
+  return { name: '', faults: writeFaults(inputs, setup), figures: ['outage'] };
+}
+
+/** The deployment with the settings that all runs have; without them while they cannot be read. */
+export function deployedBy({ setup, given }: Pick<Question, 'setup' | 'given'>): RunSetup {
+  const read = reading(() => readSettings(setup, given).setup);
+  return read.ok ? read.value : setup;
+}
+
+function timeoutOf(setup: RunSetup): string {
+  return modeOf(setup) === 'sentinel' ? 'down-after-milliseconds' : 'cluster-node-timeout';
+}
+
+/** Within the time that one failover takes, with room to spare. */
+function backInTime(setup: RunSetup): Requirement {
+  const atMost = Math.max(10, Math.ceil(noticeMsOf(setup) / 500));
+  return { figure: 'outage', atMost, percent: 95, case: null };
+}

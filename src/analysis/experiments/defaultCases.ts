@@ -1,0 +1,98 @@
+/** What usually happens to a deployment, as lists of faults; a list that is one of these is called by its name. */
+import { hasSlots, holdsData } from '../../protocol/deployment.ts';
+import { shardLetter } from '../../formats/setup/expandSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { nodesBySite } from '../../formats/setup/sites.ts';
+import type { MetricName } from '../../formats/questions/metrics.ts';
+import type { Case } from '../../formats/questions/Question.ts';
+
+interface UsualCase {
+  /** With `{master}`, `{replica}`, `{newcomer}`, `{site}` and `{seconds}`. */
+  readonly faults: readonly string[];
+  readonly figure: MetricName;
+  readonly seconds?: number;
+}
+
+const DEFAULT_CASES = {
+  kill: { faults: ['0 kill {master}'], figure: 'outage' },
+  stall: { faults: ['0 cut site 1 from site 2', '{seconds} heal'], figure: 'replaced', seconds: 3 },
+  freeze: {
+    faults: ['0 pause {master}', '{seconds} resume {master}'],
+    figure: 'replaced',
+    seconds: 3,
+  },
+  cutOff: { faults: ['0 cut {master} from all', '{seconds} heal'], figure: 'lost', seconds: 30 },
+  machine: { faults: ['0 power off {master}'], figure: 'outage' },
+  restart: { faults: ['0 restart {master}'], figure: 'lost' },
+  together: { faults: ['0 kill {master}', '0 kill {replica}'], figure: 'outage' },
+  inTurn: { faults: ['0 kill {replica}', '{seconds} kill {master}'], figure: 'outage', seconds: 5 },
+  site: { faults: ['0 lose site {site}'], figure: 'outage' },
+  siteThenMaster: {
+    faults: ['0 lose site 2', '{seconds} kill {master}'],
+    figure: 'outage',
+    seconds: 10,
+  },
+  blackout: { faults: ['0 power off all', '{seconds} power on all'], figure: 'lost', seconds: 5 },
+  grow: { faults: ['0 add master {newcomer}', '4 rebalance'], figure: 'moving' },
+} as const satisfies Readonly<Record<string, UsualCase>>;
+
+export type CaseKind = keyof typeof DEFAULT_CASES;
+const KINDS = Object.keys(DEFAULT_CASES) as readonly CaseKind[];
+const PART = /\{(\w+)\}/g;
+
+export function defaultCase(kind: CaseKind, setup: RunSetup, site = 1): Case {
+  const { faults, figure, seconds = 0 }: UsualCase = DEFAULT_CASES[kind];
+  const { master, replica = `${master}/1` } = firstShardOf(setup);
+  const newcomer = shardLetter(Math.max(...setup.processes.map(({ shard }) => shard)) + 1);
+  const parts: Readonly<Record<string, unknown>> = { master, replica, newcomer, site, seconds };
+  const filled = faults.map((line) =>
+    line.replaceAll(PART, (_, part: string) => String(parts[part])),
+  );
+  return { name: '', faults: filled, figures: [figure] };
+}
+
+/** Those that can happen to this deployment. */
+export function defaultCases(setup: RunSetup): readonly Case[] {
+  const sites = nodesBySite(setup).flatMap((nodes, site) => (nodes.length > 0 ? [site + 1] : []));
+  const canHappen = (kind: CaseKind): boolean => {
+    const text = DEFAULT_CASES[kind].faults.join();
+    if (text.includes('site')) return sites.length > 1;
+    if (text.includes('{replica}')) return firstShardOf(setup).replica !== undefined;
+    return kind !== 'grow' || hasSlots(setup);
+  };
+  return KINDS.filter(canHappen).flatMap((kind) =>
+    (kind === 'site' ? sites : [1]).map((site) => defaultCase(kind, setup, site)),
+  );
+}
+
+/** The usual case that a list is, maybe with other seconds; null = it is somebody's own. */
+export function kindOf(
+  faults: readonly string[],
+  setup: RunSetup,
+): { readonly kind: CaseKind; readonly seconds: number; readonly site: number } | null {
+  const text = faults.join('\n');
+  const seconds = Number(/^[\d.]+/.exec(faults.at(-1) ?? '')?.[0]);
+  const site = Number(/site (\d)$/.exec(text)?.[1] ?? 1);
+  const kind = KINDS.find((one) => {
+    const usual: UsualCase = DEFAULT_CASES[one];
+    const lines = defaultCase(one, setup, site).faults;
+    const last =
+      usual.seconds === undefined ? lines.at(-1) : lines.at(-1)?.replace(/^\d+/, String(seconds));
+    return [...lines.slice(0, -1), last].join('\n') === text;
+  });
+  return kind === undefined ? null : { kind, seconds, site };
+}
+
+/** The names of the first master, and of its first replica. */
+function firstShardOf({ processes }: RunSetup): { master: string; replica: string | undefined } {
+  const servers = processes.filter(holdsData);
+  const master = servers.find(({ config, files }) => {
+    const conf = files?.nodesConf;
+    return (
+      config?.['replicaof'] === undefined &&
+      (typeof conf !== 'object' || conf.replicaOf === undefined)
+    );
+  });
+  const replica = servers.find((one) => one !== master && one.shard === master?.shard);
+  return { master: master?.name ?? 'A', replica: replica?.name };
+}

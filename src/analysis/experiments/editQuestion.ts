@@ -1,0 +1,60 @@
+/** Changes that the form makes to a question, where one field alone would leave it inconsistent. */
+import { nodesBySite } from '../../formats/setup/sites.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { splitSettings, type Setting } from '../../formats/settings/Setting.ts';
+import { deployedBy } from './builtInQuestions.ts';
+import { isPlacing } from '../../formats/settings/withSites.ts';
+
+/** Its demands go with it; those of later cases follow theirs. */
+export function withoutCase(question: Question, index: number): Question {
+  const cases = question.cases.toSpliced(index, 1);
+  const must = question.must
+    .filter((demand) => demand.case !== index && cases.length > 0)
+    .map((demand) =>
+      (demand.case ?? -1) > index ? { ...demand, case: (demand.case ?? 0) - 1 } : demand,
+    );
+  return { ...question, cases, must };
+}
+
+/** Spreads the nodes anew. */
+export function withSiteCount(question: Question, count: number): Question {
+  return withGiven(
+    question,
+    (one) => isPlacing(one) && one.name !== 'site-latency',
+    `sites ${count}`,
+  );
+}
+
+export function withSiteLatency(question: Question, roundTripMs: number): Question {
+  return withGiven(question, ({ name }) => name === 'site-latency', `site-latency ${roundTripMs}`);
+}
+
+/** @param site from 1 */
+export function withNodeInSite(question: Question, name: string, site: number): Question {
+  return withGiven(
+    question,
+    ({ text }) => text.startsWith(`${name} in site `),
+    `${name} in site ${site}`,
+  );
+}
+
+/** The names of the nodes in each site, and the way there and back between two, ms. */
+export function sitesOf(question: Question): {
+  readonly names: readonly (readonly string[])[];
+  readonly roundTripMs: number;
+} {
+  const setup = deployedBy(question);
+  const names = nodesBySite(setup).map((nodes) =>
+    nodes.map((node) => setup.processes[node]?.name ?? ''),
+  );
+  return { names, roundTripMs: (setup.network.sites?.latencyUs ?? 0) / 500 };
+}
+
+function withGiven(
+  question: Question,
+  isReplaced: (setting: Setting) => boolean,
+  added: string,
+): Question {
+  const kept = splitSettings(question.given).filter((one) => !isReplaced(one));
+  return { ...question, given: [...kept.map(({ text }) => text), added].join('; ') };
+}

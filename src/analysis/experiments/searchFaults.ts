@@ -1,0 +1,95 @@
+/** The faults that the search for the worst puts in a row, and those rows as lists of timed faults. */
+import { holdsData, isSentinel } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { nodesBySite } from '../../formats/setup/sites.ts';
+import { noticeMsOf } from './planRuns.ts';
+
+/** How each is written, and what undoes it. */
+const ACTS = {
+  kill: ['kill #', 'restart #'],
+  powerOff: ['power off #', 'power on #'],
+  pause: ['pause #', 'resume #'],
+  isolate: ['cut # from all', 'heal'],
+  /** A supervisor starts it again at once. */
+  restart: ['restart #', null],
+} as const;
+
+export type FaultKind = keyof typeof ACTS;
+
+export interface SearchFault {
+  readonly act: FaultKind;
+  /** A node's name, or `site 2`. */
+  readonly who: string;
+  /** The shard of that node; -1 = it has none. */
+  readonly shard: number;
+  readonly second: number;
+}
+
+export type FaultSequence = readonly SearchFault[];
+
+/** Of larger deployments the first shards stand for all. */
+const SHARDS_TRIED = 6;
+const UNDONE_AFTER_S = 30;
+
+/** Every single fault. */
+export function singleFaults(setup: RunSetup): readonly SearchFault[] {
+  const nodes = setup.processes.filter(({ shard }) => shard < SHARDS_TRIED);
+  const ofNodes = nodes.flatMap(({ name: who, shard, kind }) => {
+    const acts: readonly FaultKind[] = holdsData({ kind })
+      ? ['kill', 'powerOff', 'pause', 'isolate', 'restart']
+      : ['kill', 'isolate'];
+    return acts.map((act) => ({ act, who, shard, second: 0 }));
+  });
+  const ofSites = nodesBySite(setup).flatMap((inSite, site) =>
+    (inSite.length === 0 ? [] : (['powerOff', 'isolate'] as const)).map((act) => ({
+      act,
+      who: `site ${site + 1}`,
+      shard: -1,
+      second: 0,
+    })),
+  );
+  return [...ofNodes, ...ofSites];
+}
+
+/** A row and one fault more: to a node of this shard, the master of another, or a Sentinel; at once, or after a failover. */
+export function longerSequences(
+  setup: RunSetup,
+  row: FaultSequence,
+  shard: number,
+): readonly FaultSequence[] {
+  const servers = setup.processes.filter(holdsData);
+  const whom = [
+    ...servers.filter((one) => one.shard === shard).slice(0, 3),
+    ...servers.filter((one) => one.shard !== shard).slice(0, 1),
+    ...setup.processes.filter(isSentinel).slice(0, 1),
+  ];
+  const lastS = row.at(-1)?.second ?? 0;
+  const gapsS = [1, Math.ceil(noticeMsOf(setup) * 0.0014) + 3];
+  return whom
+    .filter(({ name }) => row.every(({ who, act }) => who !== name || act === 'isolate'))
+    .flatMap(({ name: who, shard: own }) =>
+      (['kill', 'isolate', 'restart'] as const)
+        .filter((act) => !row.some((one) => one.who === who && one.act === act))
+        .flatMap((act) =>
+          gapsS.map((gapS) => [...row, { act, who, shard: own, second: lastS + gapS }]),
+        ),
+    );
+}
+
+/** How long after its last fault a row is undone: only then does the ledger know what is lost. */
+export function undoneAfterS(setup: RunSetup): number {
+  return Math.max(UNDONE_AFTER_S, Math.ceil(noticeMsOf(setup) / 500));
+}
+
+export function faultsOf(row: FaultSequence, setup: RunSetup): readonly string[] {
+  const endS = (row.at(-1)?.second ?? 0) + undoneAfterS(setup);
+  const said = (form: string, who: string): string => form.replace('#', () => who);
+  const undoing = row.flatMap(({ act, who }) => {
+    const form = ACTS[act][1];
+    return form === null ? [] : [`${endS} ${said(form, who)}`];
+  });
+  return [
+    ...row.map(({ act, who, second }) => `${second} ${said(ACTS[act][0], who)}`),
+    ...new Set(undoing),
+  ];
+}

@@ -1,0 +1,42 @@
+/** What one node timeout costs both ways: how long a death is felt, and how often a freeze is taken for one. */
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { spreadOf, type Spread } from '../../formats/questions/metrics.ts';
+import type { ManyRuns } from './ManyRuns.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+
+/** Close together where the answer turns. */
+export const TIMEOUTS_MS = [
+  100, 200, 300, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000, 5_000, 10_000, 15_000,
+] as const;
+export const FREEZE_S = 1.5;
+export const TIMEOUT_SEEDS = 20;
+
+export function timeoutQuestion(setup: RunSetup, timeoutsMs: readonly number[]): Question {
+  return {
+    setup,
+    given: '',
+    choices: timeoutsMs.map((timeoutMs) => `cluster-node-timeout ${timeoutMs}`),
+    cases: [
+      { name: '', faults: ['0 kill A'], figures: ['outage'] },
+      { name: '', faults: ['0 pause A', `${FREEZE_S} resume A`], figures: ['replaced'] },
+    ],
+    seeds: TIMEOUT_SEEDS,
+    firstSeed: 1,
+    must: [],
+    worst: 0,
+  };
+}
+
+export interface TimeoutCosts {
+  /** In seconds. */
+  readonly outage: Spread;
+  readonly replaced: Spread;
+}
+
+/** Of its first choice, as far as it has been played. */
+export function costsOf(many: ManyRuns): TimeoutCosts {
+  return {
+    outage: spreadOf(many.values(0, 0, 'outage')),
+    replaced: spreadOf(many.values(0, 1, 'replaced')),
+  };
+}

@@ -1,0 +1,68 @@
+/** Tells a failover by Sentinels as a bystander would. */
+import { ENDED } from '../../protocol/Frame.ts';
+import type { SentinelFailover } from '../../protocol/Summary.ts';
+import { DEADLY, isOut, isUp, type StoryNode } from './storyNodes.ts';
+
+export type SentinelCode =
+  | 'sdownDead'
+  | 'sdownCut'
+  | 'sdownSilent'
+  | 'sdown'
+  | 'electing'
+  | 'promoting'
+  | 'retrying'
+  | 'costly'
+  | 'barred'
+  | 'barredReplica'
+  | 'misjudged'
+  | 'stale'
+  | 'replacedRefusing'
+  | 'hasty'
+  | 'promoted';
+
+/**
+ * Null = it is over, and ended as any failover does.
+ *
+ * @param isRefusing the master runs, and takes no writes
+ */
+export function sentinelCode(
+  failover: SentinelFailover,
+  master: StoryNode | undefined,
+  isRefusing = false,
+): SentinelCode | null {
+  const { waitingFor, faultKind } = failover;
+  if (waitingFor?.block === 'emptyReplica') return 'costly';
+  switch (waitingFor?.kind) {
+    case undefined:
+      return codeOfEnd(failover, master, isRefusing);
+    case 'sdown':
+      if (DEADLY.has(faultKind) || ENDED.includes(master?.state)) return 'sdownDead';
+      return faultKind === 'fault.cut' ? 'sdownCut' : 'sdownSilent';
+    case 'odown':
+      return 'sdown';
+    case 'votes':
+      return 'electing';
+    case 'choice':
+    case 'promotion':
+      return 'promoting';
+    case 'retry':
+      return 'retrying';
+    case 'blocked':
+      if (waitingFor?.block === 'noAuthPass' && isUp(master?.state ?? -1)) return 'misjudged';
+      return waitingFor?.block === 'noGoodReplica' ? 'barredReplica' : 'barred';
+  }
+}
+
+/** Until a Sentinel tells it that it was replaced, a master that runs takes writes as before. */
+function codeOfEnd(
+  { outcome, writeOkAtUs, unrest }: SentinelFailover,
+  master: StoryNode | undefined,
+  isRefusing: boolean,
+): SentinelCode | null {
+  if (outcome !== 'won') return null;
+  if (unrest !== null) return 'hasty';
+  if (master !== undefined && master.isMaster && !isOut(master.state))
+    return isRefusing ? 'replacedRefusing' : 'stale';
+  const isAway = master === undefined || master.isMaster;
+  return isAway && writeOkAtUs < 0 ? 'promoted' : null;
+}

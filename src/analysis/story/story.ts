@@ -1,0 +1,341 @@
+/**
+ * Tells what is going on, as a bystander would, and what one could do next. Codes and numbers: the page
+ * words them. It reads what happened and never what time it is: a story waits for its events.
+ */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { ProcessState } from '../../protocol/Frame.ts';
+import type {
+  ClusterFailover,
+  FailoverAnatomy,
+  Merger,
+  RunSummary,
+  StandingCause,
+} from '../../protocol/Summary.ts';
+import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
+import { failoverToTell } from './currentFailover.ts';
+import type { FormStep } from './formCommands.ts';
+import { tellMove, type SlotMove } from './moveStory.ts';
+import { bringBack, type Offer } from './offers.ts';
+import { sentinelCode } from './sentinelStory.ts';
+import { isAnybodyRefused, isServing, silenceOf } from './service.ts';
+import type { StoryCode } from './StoryCode.ts';
+import {
+  hasMajorityOfSentinels,
+  heirOf,
+  isMasterUp,
+  isOut,
+  isUp,
+  replicaOf,
+  type StoryNode,
+} from './storyNodes.ts';
+
+export interface StoryFacts {
+  readonly summary: Pick<
+    RunSummary,
+    'failovers' | 'faults' | 'ledger' | 'causes' | 'clients' | 'operators' | 'openSlots' | 'mergers'
+  >;
+  readonly nodes: readonly StoryNode[];
+  readonly selected: NodeIndex | null;
+  readonly isCluster: boolean;
+  /** A script or a link has more in store: nothing is suggested that could spoil it. */
+  readonly isScripted: boolean;
+  /** Somebody has broken something in this run, or cut a link. */
+  readonly wasBroken: boolean;
+  readonly wasCut: boolean;
+  /** Null = the cluster was formed when the run began. */
+  readonly strangers: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
+}
+
+export interface Story {
+  readonly code: StoryCode | null;
+  /** The failover that it tells of. */
+  readonly failover: FailoverAnatomy | null;
+  /** The node that it is about when there is no failover, or whom a master follows that was replaced. */
+  readonly node: NodeIndex;
+  /** The fault that it is about when nobody is out. */
+  readonly fault: LinkFault | null;
+  /** Why replicas are not in sync, or masters take no writes, though nobody is out. */
+  readonly cause: StandingCause | null;
+  /** Slots on their way. */
+  readonly move: SlotMove | null;
+  readonly merger: Merger | null;
+  /** While the failover goes on every master refuses its clients, also those whose keys are at hand. */
+  readonly isNobodyServing: boolean;
+  readonly offers: readonly Offer[];
+}
+
+export const NO_STORY: Story = {
+  code: null,
+  failover: null,
+  node: -1,
+  fault: null,
+  cause: null,
+  move: null,
+  merger: null,
+  isNobodyServing: false,
+  offers: [],
+};
+
+const LINK_CODES = { cut: 'linkCut', slow: 'linkSlow', lossy: 'linkLossy' } as const;
+
+export function tellStory(facts: StoryFacts): Story {
+  const { failovers } = facts.summary;
+  const step = failovers.length === 0 ? nextFormStep(facts) : null;
+  if (step !== null)
+    return { ...NO_STORY, code: FORMING[step], offers: [{ deed: step, node: -1 }] };
+  const last = failoverToTell(failovers, facts.nodes);
+  const isWaiting = last !== null && last.waitingFor !== null;
+  const topic =
+    aboutAll(facts) ??
+    (isWaiting
+      ? null
+      : (merging(facts, last) ?? aside(facts, last) ?? standing(facts, last) ?? moving(facts))) ??
+    aboutFailover(facts, last);
+  // A long reason leaves no room for more.
+  const isLong = topic.code === 'neverCopied';
+  const isTold = isWaiting && topic.failover === last;
+  const isNobodyServing = isTold && !isLong && isClusterDown(facts.nodes);
+  return { ...NO_STORY, ...topic, isNobodyServing, offers: offersOf(facts, last) };
+}
+
+/** By default one slot without an owner is enough (cluster-require-full-coverage). */
+function isClusterDown(nodes: readonly StoryNode[]): boolean {
+  const owners = nodes.filter((node) => isMasterUp(node) && node.slots > 0);
+  return owners.length > 0 && owners.every(({ isClusterOk }) => !isClusterOk);
+}
+
+/** A topic that concerns everybody explains the failovers that come of it. */
+function aboutAll({ summary, nodes }: StoryFacts): Topic | null {
+  const cause = summary.causes.find(({ stops }) => stops === 'trust');
+  // Below its time-out a Sentinel misses an answer only if it gives the link up at the wrong moment.
+  const isSure = cause?.id !== 'downAfterTooShort' || cause.have > cause.need;
+  if (cause !== undefined) return { cause, code: isSure ? 'mistrusted' : 'impatient' };
+  const isGone = summary.causes.some(({ id }) => id === 'filesGone');
+  return isGone && nodes.every(({ slots }) => slots === 0) ? { code: 'dissolved' } : null;
+}
+
+type Topic = Partial<
+  Pick<Story, 'code' | 'failover' | 'node' | 'fault' | 'cause' | 'move' | 'merger'>
+>;
+
+function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Topic {
+  if (failover !== null) {
+    const cause = refusalOf(facts, failover.master);
+    const code = codeOf(failover, facts, cause !== null);
+    // Its successor may have been replaced as well.
+    const node = code === 'rejoined' ? (facts.nodes[failover.master]?.master ?? -1) : -1;
+    return { failover, code, node, cause: code === 'replacedRefusing' ? cause : null };
+  }
+  const node = slotlessMaster(facts);
+  if (node >= 0) return { node, code: isServed(facts.nodes) ? 'slotless' : 'forgetful' };
+  const isWhole = facts.nodes.every(({ state }) => isUp(state));
+  if (!facts.wasBroken || !isWhole) return {};
+  return { code: isAnybodyRefused(facts) ? 'unsettled' : 'whole' };
+}
+
+/** Why a node that runs takes no writes; null = it takes them. */
+function refusalOf({ summary }: StoryFacts, node: NodeIndex): StandingCause | null {
+  const { causes } = summary;
+  return causes.find(({ stops, nodes }) => stops === 'write' && nodes.includes(node)) ?? null;
+}
+
+/** A server that joined a cluster at work; -1 = there is none. */
+function slotlessMaster({ nodes, isCluster, strangers }: StoryFacts): NodeIndex {
+  if (!isCluster || strangers !== null || nodes.every(({ slots }) => slots === 0)) return -1;
+  return nodes.findIndex((node) => isMasterUp(node) && node.slots === 0);
+}
+
+/** Restarted without its files, a master is a new node: the others wait for the old one, and suspect nobody. */
+function isServed(nodes: readonly StoryNode[]): boolean {
+  const served = nodes.reduce((sum, node) => sum + (isMasterUp(node) ? node.slots : 0), 0);
+  return served >= SLOT_COUNT;
+}
+
+/** The latest events since the last failover that call for none; null = nothing worth telling. */
+function aside(facts: StoryFacts, last: FailoverAnatomy | null): Topic | null {
+  const { nodes, summary, isCluster } = facts;
+  const fault = summary.faults.findLast(({ sinceUs }) => sinceUs > (last?.faultAtUs ?? -1));
+  if (fault !== undefined) return { fault, code: LINK_CODES[fault.kind] };
+  if (last !== null && isOut(nodes[last.master]?.state ?? ProcessState.up)) return null;
+  // A master with slots has a failover of its own, even if nothing comes of it.
+  const node = nodes.findIndex(
+    ({ state, isMaster, slots }) => isOut(state) && !(isMaster && isCluster && slots > 0),
+  );
+  if (node < 0) return null;
+  if (nodes[node]?.isSentinel === true) return withoutSentinel(facts, last, node);
+  if (nodes[node]?.isMaster !== true) {
+    const master = nodes[node]?.master ?? -1;
+    if (refusalOf(facts, master) !== null) return null;
+    if (isServing(facts, master)) return { node, code: 'replicaDown' };
+    return standing(facts, last) ?? { node, code: 'copyGone' };
+  }
+  if (isCluster) return { node, code: 'slotlessDown' };
+  if (replicaOf(nodes, node) < 0) return { node, code: 'serverDown' };
+  return { node, code: heirOf(nodes, node) < 0 ? 'emptyHeir' : 'copiedDown' };
+}
+
+function withoutSentinel(facts: StoryFacts, last: FailoverAnatomy | null, node: NodeIndex): Topic {
+  if (!hasMajorityOfSentinels(facts.nodes)) return { node, code: 'sentinelsFew' };
+  return (
+    standing(facts, last) ?? {
+      node,
+      code: isAnybodyRefused(facts) ? 'sentinelGone' : 'sentinelDown',
+    }
+  );
+}
+
+/** Until somebody breaks something else. */
+function merging({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic | null {
+  const merger = summary.mergers.at(-1);
+  const sinceUs = Math.max(last?.faultAtUs ?? -1, ...summary.faults.map((fault) => fault.sinceUs));
+  return merger === undefined || sinceUs > merger.atUs ? null : { merger, code: 'merged' };
+}
+
+function moving({ summary }: StoryFacts): Topic | null {
+  return tellMove(summary.operators, summary.openSlots);
+}
+
+/** For a master that was replaced, its failover tells better why it takes no writes. */
+function standing({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic | null {
+  // Until everybody has heard of the winner, some still hold the slots for uncovered.
+  const isNewsUnderWay = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
+  const replaced = last?.outcome === 'won' ? last.master : -1;
+  const cause = summary.causes.find(
+    ({ id, stops, nodes }) =>
+      (stops === 'program' || nodes.some((node) => node !== replaced)) &&
+      !(isNewsUnderWay && (id === 'slotsUncovered' || id === 'inMinority')),
+  );
+  if (cause === undefined) return null;
+  if (cause.id === 'filesGone') return { node: cause.nodes[0] ?? -1, code: 'forgetful' };
+  return { cause, code: CAUSE_CODES[cause.stops] };
+}
+
+const CAUSE_CODES = {
+  trust: 'mistrusted',
+  write: 'refusesWrites',
+  program: 'notServed',
+  sync: 'outOfSync',
+} as const;
+
+const FORMING = { meet: 'unacquainted', slots: 'homeless', replicas: 'uncopied' } as const;
+
+function nextFormStep({ strangers, nodes }: StoryFacts): FormStep | null {
+  if (strangers === null) return null;
+  if (!strangers.haveMet) return 'meet';
+  if (nodes.every(({ slots }) => slots === 0)) return 'slots';
+  return strangers.wantReplicas && nodes.every(({ isMaster }) => isMaster) ? 'replicas' : null;
+}
+
+function codeOf(
+  failover: FailoverAnatomy,
+  { nodes, summary }: StoryFacts,
+  isRefusing: boolean,
+): StoryCode {
+  if (failover.by === 'sentinels') {
+    const known = sentinelCode(failover, nodes[failover.master], isRefusing);
+    if (known !== null) return known;
+  } else if (failover.waitingFor !== null) {
+    const { kind } = failover.waitingFor;
+    return kind === 'pfail'
+      ? UNNOTICED[silenceOf(failover, nodes, summary.faults)]
+      : codeOfWait(failover, kind);
+  }
+  if (failover.outcome !== 'won') return 'returned';
+  const master = nodes[failover.master];
+  if (master !== undefined && !isOut(master.state)) return codeOfReturned(master);
+  return failover.writeOkAtUs < 0 ? 'won' : 'replaced';
+}
+
+/** Cut off, a master stops to serve about when the others suspect it: before anybody can replace it. */
+function codeOfReturned({ isMaster, isClusterOk, slots }: StoryNode): StoryCode {
+  if (!isMaster) return 'rejoined';
+  // Started without its files: who was replaced and kept them claims its slots until it hears of it.
+  if (slots === 0) return 'emptied';
+  return isClusterOk ? 'split' : 'minority';
+}
+
+type WaitKind = NonNullable<ClusterFailover['waitingFor']>['kind'];
+
+const UNNOTICED = {
+  dead: 'deadUnnoticed',
+  cut: 'cutUnnoticed',
+  silent: 'silentUnnoticed',
+} as const;
+
+function codeOfWait(
+  { faultKind, waitingFor }: ClusterFailover,
+  kind: Exclude<WaitKind, 'pfail'>,
+): StoryCode {
+  const isRefused = waitingFor !== null && waitingFor.denial !== null;
+  if (kind === 'agreement') return faultKind === 'node.busy' ? 'suspectedBusy' : 'suspected';
+  if (kind === 'schedule') return 'failed';
+  if (kind === 'votes' && isRefused) return 'votesRefused';
+  if (kind === 'blocked' && waitingFor?.trouble) return 'neverCopied';
+  return kind;
+}
+
+/**
+ * The next thing to break, or a fault to undo; commands and settings are offered only once they were tried (`host/trials`).
+ * Nothing is suggested while a failover goes on: it is worth watching.
+ */
+function offersOf(facts: StoryFacts, failover: FailoverAnatomy | null): readonly Offer[] {
+  const why: readonly Offer[] = facts.summary.ledger.lost > 0 ? [{ deed: 'why', node: -1 }] : [];
+  const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
+  if (facts.isScripted || isGoingOn) return why;
+  const move = moving(facts);
+  // Slots on their way are worth watching, too; one that was left there has its repair in its panel.
+  if (move?.code === 'moving') return why;
+  if (move !== null) return [...why, { deed: 'openSlot', node: -1 }];
+  if (isMisled(facts)) return why;
+  const missing = missingOf(facts, failover);
+  const next = repair(facts, failover) ?? (isInTrouble(facts) ? null : nextFault(facts));
+  return [...why, ...[missing, next].filter((offer) => offer !== null)];
+}
+
+/** Nodes give up too soon, or look for each other at old addresses: only trials can say what helps. */
+function isMisled({ summary }: StoryFacts): boolean {
+  return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
+}
+
+/** Nodes run, and somebody is not served: breaking something else would teach nothing, and help nobody. */
+function isInTrouble({ summary }: StoryFacts): boolean {
+  return summary.causes.some(({ id, stops }) => stops === 'program' || id === 'filesGone');
+}
+
+function isStuck({ waitingFor }: FailoverAnatomy): boolean {
+  return waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
+}
+
+/** A Sentinel or a replica that is out, and without whom the Sentinels cannot act. */
+function missingOf({ nodes }: StoryFacts, last: FailoverAnatomy | null): Offer | null {
+  return last?.by === 'sentinels' ? bringBack(nodes, last.waitingFor?.missing ?? -1) : null;
+}
+
+/** Whoever is out comes back first, the master that was lost before the others; then the network heals. */
+function repair({ nodes, summary }: StoryFacts, failover: FailoverAnatomy | null): Offer | null {
+  const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
+  const node = isMasterOut
+    ? (failover?.master ?? -1)
+    : nodes.findIndex(({ state }) => isOut(state));
+  const back = bringBack(nodes, node);
+  if (back !== null) return back;
+  return summary.faults.length > 0 ? { deed: 'heal', node: -1 } : null;
+}
+
+/** First a death; then a master cut off from the others, which teaches how writes are lost. */
+function nextFault({ nodes, selected, wasBroken, wasCut, isCluster }: StoryFacts): Offer | null {
+  if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
+  if (!wasBroken) {
+    // Nobody would miss a master without slots, nor replace it.
+    const isMissed = (one: StoryNode | undefined): boolean =>
+      isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
+    const node = isMissed(nodes[selected ?? -1]) ? (selected ?? -1) : nodes.findIndex(isMissed);
+    return node < 0 ? null : { deed: 'kill', node };
+  }
+  if (wasCut || !isCluster) return null;
+  const followed = nodes.findIndex(
+    (one, at) => isMasterUp(one) && nodes.some(({ master, state }) => master === at && isUp(state)),
+  );
+  const masters = nodes.filter(isMasterUp).length;
+  return followed < 0 || masters < 3 ? null : { deed: 'isolate', node: followed };
+}

@@ -1,0 +1,113 @@
+/** Reads a claim out of data from outside: a message, or a lesson that somebody wrote. */
+import { nearestWord, refuseWord } from '../../base/nearestWord.ts';
+import { FACT_WORDS, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
+import type { Claim } from '../../protocol/claims/Claim.ts';
+import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
+
+/**
+ * @param names of the nodes that it may speak of; absent = whoever asks knows them
+ * @returns the claim, or a text: what is wrong with it
+ */
+export function readClaim(value: unknown, names: readonly string[] | null = null): Claim | string {
+  if (!isRecord(value))
+    return `a claim must be an object, not ${JSON.stringify(value) ?? 'nothing'}`;
+  const form = FORMS.find(({ key }) => Object.hasOwn(value, key));
+  if (form === undefined) return refuseForm(Object.keys(value));
+  const fields = [form.key, ...form.fields];
+  const unknown = Object.keys(value).find((name) => !fields.includes(name));
+  if (unknown !== undefined) return refuseWord('field', unknown, fields);
+  return form.refuse(value, names) ?? (value as unknown as Claim);
+}
+
+function refuseForm(given: readonly string[]): string {
+  const keys = FORMS.map(({ key }) => key);
+  const near = given.find((name) => nearestWord(name, keys) !== null);
+  if (near !== undefined) return refuseWord('claim', near, keys);
+  return `a claim needs one of ${keys.join(', ')}; this has ${given.join(', ') || 'nothing'}`;
+}
+
+type Given = Readonly<Record<string, unknown>>;
+type Names = readonly string[] | null;
+
+interface Form {
+  /** The word that tells it apart. */
+  readonly key: string;
+  readonly fields: readonly string[];
+  /** The fault in it; null = none. */
+  readonly refuse: (given: Given, names: Names) => string | null;
+}
+
+const FORMS: readonly Form[] = [
+  { key: 'event', fields: ['node', 'facts', 'times'], refuse: refuseEvent },
+  {
+    key: 'reply',
+    fields: ['like'],
+    refuse: ({ reply, like }, names) =>
+      (reply === '*' ? null : refuseNode(reply, 'reply', names)) ?? wantText(like, 'like'),
+  },
+  {
+    key: 'figure',
+    fields: ['atLeast', 'atMost'],
+    refuse: ({ figure, atLeast, atMost }) =>
+      wantText(figure, 'figure') ??
+      refuseUnless('figure', figure, CLAIM_METRIC_NAMES) ??
+      wantNumber(atLeast, 'atLeast') ??
+      wantNumber(atMost, 'atMost'),
+  },
+  { key: 'all', fields: [], refuse: ({ all }, names) => wantClaims(all, 'all', names) },
+  { key: 'any', fields: [], refuse: ({ any }, names) => wantClaims(any, 'any', names) },
+  { key: 'not', fields: [], refuse: ({ not }, names) => wantClaims([not], 'not', names) },
+];
+
+function refuseEvent({ event, node, facts = {}, times }: Given, names: Names): string | null {
+  const wrong =
+    wantText(event, 'event') ??
+    refuseUnless('event', event, Object.keys(TRACE_FACTS)) ??
+    (node === undefined ? null : refuseNode(node, 'node', names)) ??
+    (isRecord(facts) ? null : 'facts must be an object') ??
+    wantNumber(times, 'times');
+  if (wrong !== null) return wrong;
+  for (const [name, value] of Object.entries(facts as Given)) {
+    const refusal = refuseFact(String(event), name, value, names);
+    if (refusal !== null) return refusal;
+  }
+  return null;
+}
+
+function refuseFact(event: string, name: string, value: unknown, names: Names): string | null {
+  const known = TRACE_FACTS[event] ?? [];
+  if (!known.includes(name)) return `${event}: ${refuseWord('fact', name, known)}`;
+  if (isNodeFact(event, name))
+    return typeof value === 'number' ? null : refuseNode(value, name, names);
+  const words = FACT_WORDS[`${event} ${name}`];
+  return words === undefined ? null : refuseUnless(name, value, words);
+}
+
+function refuseNode(value: unknown, name: string, names: Names): string | null {
+  return wantText(value, name) ?? (names === null ? null : refuseUnless('node', value, names));
+}
+
+function refuseUnless(kind: string, value: unknown, known: readonly string[]): string | null {
+  return known.includes(String(value)) ? null : refuseWord(kind, String(value), known);
+}
+
+function isRecord(value: unknown): value is Given {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function wantText(value: unknown, name: string): string | null {
+  return typeof value === 'string' && value !== '' ? null : `${name} must be a text`;
+}
+
+function wantNumber(value: unknown, name: string): string | null {
+  return value === undefined || Number.isFinite(value) ? null : `${name} must be a number`;
+}
+
+function wantClaims(value: unknown, name: string, names: Names): string | null {
+  if (!Array.isArray(value) || value.length === 0) return `${name} must be a list of claims`;
+  for (const one of value) {
+    const read = readClaim(one, names);
+    if (typeof read === 'string') return read;
+  }
+  return null;
+}

@@ -1,0 +1,265 @@
+/** Reads a lesson that somebody wrote. What is wrong with it is said with its place, so that it can be mended. */
+import { readClaim } from './readClaim.ts';
+import { MASTERS_MAX, NODES_MAX } from '../../protocol/limits.ts';
+import { nodesBySite, SITES_MAX } from '../setup/sites.ts';
+import type { Lesson, LessonWorld } from './Lesson.ts';
+import { readDeeds, readTimed, type Names, type Sites } from '../faults/readDeeds.ts';
+import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { SENTINELS } from '../../scenarios/watched.ts';
+import { refuseWord } from '../../base/nearestWord.ts';
+import { setupOf } from './setupOf.ts';
+import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
+import { placeholdersIn, REPLY } from './placeholders.ts';
+
+type Given = Readonly<Record<string, unknown>>;
+
+/** The fields of each part of a lesson. A name that begins with `_`, `$` or `//` is a note of its author. */
+const FIELDS = {
+  lesson: 'name title world script opensAtS steps knows goal idle',
+  world:
+    'kind masters replicas emptyNodes strangers settled sites sentinels config workload network',
+  step: 'says orElse waits waitsS quickly joins bet reveals acts task again world look',
+  bet: 'asks options',
+  option: 'says isTrue',
+  act: 'says does script world solves',
+  text: 'en zh',
+} as const;
+const PANELS = ['console', 'slots', 'clients', 'replication', 'sentinels', 'disk', 'timeout'];
+const KINDS = ['cluster', 'plain', 'watched'];
+/** Fields of each part of a world; those that only some runs have are added. */
+const SETTINGS = {
+  workload: Object.keys(DEFAULT_SETUP.workload).concat([
+    'library',
+    'timeoutMs',
+    'waitMs',
+    'fixedAddress',
+  ]),
+  network: Object.keys(DEFAULT_SETUP.network),
+  sentinels: [...Object.keys(SENTINELS), 'failoverTimeoutMs', 'parallelSyncs', 'knowReplicas'],
+};
+
+/** Thrown and caught in this file only. */
+class Objection extends Error {}
+
+/** @returns the lesson, or a text: the first thing that is wrong with it */
+export function readLesson(text: string): Lesson | string {
+  try {
+    const given = part(parse(text), 'the lesson', 'lesson');
+    return readWhole(given);
+  } catch (thrown) {
+    if (thrown instanceof Objection) return thrown.message;
+    throw thrown;
+  }
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (thrown) {
+    throw new Objection(`it is not JSON: ${thrown instanceof Error ? thrown.message : ''}`);
+  }
+}
+
+function readWhole(given: Given): Lesson {
+  if (typeof given['name'] !== 'string' || !/^[a-z][a-z-]*$/.test(given['name']))
+    throw new Objection('name must be small letters and hyphens, such as "my-lesson"');
+  const title = said(given['title'], 'title');
+  const world = readWorld(given['world'] ?? {}, 'world');
+  const { opensAtS } = given;
+  if (typeof opensAtS !== 'number' || !(opensAtS >= 0 && opensAtS <= 3_600))
+    throw new Objection('opensAtS must be a number of seconds from 0 to 3600');
+  const steps = list(given['steps'], 'steps');
+  if (steps.length === 0) throw new Objection('steps must hold at least one step');
+  const script = lines(given['script'] ?? [], 'script', world, readTimed);
+  const everybody = [...new Set(worldsIn(steps, world).flatMap(namesOf))];
+  const whole = { ...given, name: given['name'], title, world, opensAtS, script };
+  const knows = given['knows'] === undefined ? {} : { knows: said(given['knows'], 'knows') };
+  // Nodes have the names of the world that was opened last.
+  let here = world;
+  return {
+    ...whole,
+    ...knows,
+    steps: steps.map((step, at) => {
+      const place = `step ${at + 1}`;
+      const own = record(step, place)['world'];
+      if (own !== undefined) here = { ...world, ...readWorld(own, `${place}, world`) };
+      return readStep(step, place, here, everybody);
+    }),
+    goal: claim(given['goal'], 'goal', everybody),
+    idle: claim(given['idle'] ?? { all: [given['goal']] }, 'idle', everybody),
+  };
+}
+
+/** The worlds of the lesson, its steps and its acts: a claim may speak of any node that there can be. */
+function worldsIn(steps: readonly unknown[], world: LessonWorld): readonly LessonWorld[] {
+  const others = steps.flatMap((step, at) => {
+    const { acts = [], world: own } = record(step, `step ${at + 1}`);
+    const all = [{ world: own }, ...(Array.isArray(acts) ? acts : [])] as readonly Given[];
+    return all.map((one) => readWorld(one['world'] ?? {}, `step ${at + 1}, world`));
+  });
+  return [world, ...others.map((own) => ({ ...world, ...own }))];
+}
+
+function readWorld(value: unknown, place: string): LessonWorld {
+  const world = part(value, place, 'world');
+  for (const [name, settings] of Object.entries(SETTINGS))
+    if (world[name] !== undefined) {
+      const unknown = strangerIn(record(world[name], `${place}, ${name}`), settings);
+      if (unknown !== undefined)
+        throw new Objection(`${place}, ${name}: ${refuseWord('setting', unknown, settings)}`);
+    }
+  oneOf(world['kind'], place, 'kind', KINDS);
+  if (world['settled'] !== undefined && typeof world['settled'] !== 'boolean')
+    throw new Objection(`${place}: settled must be true or false`);
+  if (!isCount(world['sites'], SITES_MAX) || world['sites'] === 0)
+    throw new Objection(`${place}: sites must be a whole number from 1 to ${SITES_MAX}`);
+  return world;
+}
+
+function readStep(
+  value: unknown,
+  place: string,
+  here: LessonWorld,
+  everybody: Names,
+): Lesson['steps'][number] {
+  const step = part(value, place, 'step');
+  if (step['waits'] !== undefined) claim(step['waits'], `${place}, waits`, everybody);
+  const { look, waitsS } = step;
+  oneOf(look, `${place}, look`, 'panel', PANELS);
+  if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
+    throw new Objection(`${place}, waitsS must be a number of seconds`);
+  if (step['again'] !== undefined) lines(step['again'], `${place}, again`, here, readTimed);
+  const bet = step['bet'] === undefined ? undefined : readBet(step['bet'], place, everybody);
+  const acts = list(step['acts'] ?? [], `${place}, acts`).map((one, at) =>
+    readAct(one, `${place}, act ${at + 1}`, here),
+  );
+  if (step['task'] !== undefined && !isTyped(acts))
+    throw new Objection(
+      `${place}: a task needs one act, which begins with a line such as "A> GET user:1"`,
+    );
+  return {
+    ...step,
+    ...(step['task'] === undefined ? {} : { task: said(step['task'], `${place}, task`) }),
+    says: told(step['says'], `${place}, says`),
+    ...(step['orElse'] === undefined ? {} : { orElse: told(step['orElse'], `${place}, orElse`) }),
+    ...(bet === undefined ? {} : { bet }),
+    ...(acts.length === 0 ? {} : { acts }),
+  };
+}
+
+function isTyped(acts: readonly Given[]): boolean {
+  const [line] = list(acts[0]?.['does'] ?? [], 'does');
+  return acts.length === 1 && /^\S+> /.test(String(line));
+}
+
+function readBet(value: unknown, place: string, everybody: Names) {
+  const bet = part(value, `${place}, bet`, 'bet');
+  const options = list(bet['options'], `${place}, options`).map((one, at) => {
+    const name = `${place}, option ${at + 1}`;
+    const option = part(one, name, 'option');
+    const isTrue = claim(option['isTrue'], `${name}, isTrue`, everybody);
+    return { says: said(option['says'], name), isTrue };
+  });
+  return { asks: said(bet['asks'], `${place}, asks`), options };
+}
+
+function readAct(value: unknown, place: string, world: LessonWorld) {
+  const act = part(value, place, 'act');
+  const own = readWorld(act['world'] ?? {}, `${place}, world`);
+  const here = { ...world, ...own };
+  lines(act['does'] ?? [], `${place}, does`, here, readDeeds);
+  lines(act['script'] ?? [], `${place}, script`, here, readTimed);
+  return { ...act, says: said(act['says'], `${place}, says`) };
+}
+
+function isCount(value: unknown, max = 100): boolean {
+  return (
+    value === undefined || (Number.isInteger(value) && Number(value) >= 0 && Number(value) <= max)
+  );
+}
+
+function namesOf(world: LessonWorld): Names {
+  const { masters = 1, replicas = 1, emptyNodes, sentinels } = world;
+  if (
+    !isCount(masters, MASTERS_MAX) ||
+    ![replicas, emptyNodes, sentinels?.count].every((count) => isCount(count))
+  )
+    throw new Objection(
+      `world: masters, replicas, emptyNodes and sentinels are whole numbers, masters at most ${MASTERS_MAX}, the others at most 100`,
+    );
+  if (masters * (1 + replicas) > NODES_MAX)
+    throw new Objection(
+      `world: there can be at most ${NODES_MAX} nodes, not ${masters * (1 + replicas)}`,
+    );
+  return setupOf({ name: '', world }).processes.map(({ name }) => name);
+}
+
+function record(value: unknown, place: string): Given {
+  if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Given;
+  throw new Objection(`${place} must be an object in braces`);
+}
+
+/** Absent, or a word of a known set. */
+function oneOf(value: unknown, place: string, kind: string, known: readonly string[]): void {
+  if (value === undefined) return;
+  if (typeof value !== 'string') throw new Objection(`${place}: ${kind} must be a text`);
+  if (!known.includes(value)) throw new Objection(`${place}: ${refuseWord(kind, value, known)}`);
+}
+
+/** An object that holds nothing but what there is. */
+function part(value: unknown, place: string, kind: keyof typeof FIELDS): Given {
+  const given = record(value, place);
+  const fields = FIELDS[kind].split(' ');
+  const unknown = strangerIn(given, fields);
+  if (unknown === undefined) return given;
+  throw new Objection(`${place}: ${refuseWord('field', unknown, fields)}`);
+}
+
+function strangerIn(given: Given, known: readonly string[]): string | undefined {
+  return Object.keys(given).find((name) => !known.includes(name) && !/^(?:[_$]|\/\/)/.test(name));
+}
+
+function list(value: unknown, place: string): readonly unknown[] {
+  if (Array.isArray(value)) return value;
+  throw new Objection(`${place} must be a list in brackets`);
+}
+
+/** One text does for both languages. */
+function said(value: unknown, place: string) {
+  const { en, zh = en } = typeof value === 'string' ? { en: value } : part(value, place, 'text');
+  if (typeof en !== 'string' || typeof zh !== 'string')
+    throw new Objection(`${place} must be a text, or {"en": …, "zh": …}`);
+  return { en, zh };
+}
+
+/** Figures are read while a step is told, and nowhere else. */
+function told(value: unknown, place: string) {
+  const { en, zh } = said(value, place);
+  const unknown = placeholdersIn(en + zh).find(
+    (name) => name !== REPLY && !CLAIM_METRIC_NAMES.some((known) => known === name),
+  );
+  if (unknown === undefined) return { en, zh };
+  const known = [REPLY, ...CLAIM_METRIC_NAMES].map((name) => `{${name}}`);
+  throw new Objection(`${place}: ${refuseWord('figure', `{${unknown}}`, known)}`);
+}
+
+function claim(value: unknown, place: string, everybody: Names) {
+  const read = readClaim(value, everybody);
+  if (typeof read === 'string') throw new Objection(`${place}: ${read}`);
+  return read;
+}
+
+function lines(
+  value: unknown,
+  place: string,
+  world: LessonWorld,
+  read: (line: string, names: Names, sites: Sites) => unknown,
+): readonly string[] {
+  const names = namesOf(world);
+  const sites = nodesBySite(setupOf({ name: '', world }));
+  return list(value, place).map((line) => {
+    const found = read(String(line), names, sites);
+    if (typeof found === 'string') throw new Objection(`${place}: ${found}`);
+    return String(line);
+  });
+}

@@ -1,0 +1,52 @@
+/** The world of a lesson, in full. */
+import type { CountedSetup } from '../../protocol/CountedSetup.ts';
+import { expandSetup } from '../setup/expandSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { overSites } from '../setup/sites.ts';
+import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { PLAIN, SENTINELS, WATCHED } from '../../scenarios/watched.ts';
+import type { Lesson, LessonWorld } from './Lesson.ts';
+
+const KINDS = { cluster: DEFAULT_SETUP, plain: PLAIN, watched: WATCHED } as const;
+
+/** One way. */
+const SITE_LATENCY_US = 500;
+
+/** Every setup that a lesson can come to, with its place in the lesson. */
+export function setupsOf(lesson: Lesson): readonly (readonly [place: string, setup: RunSetup])[] {
+  const others = lesson.steps.flatMap(({ world, acts = [] }, at) =>
+    [world, ...acts.map((act) => act.world)].flatMap((changes) =>
+      changes === undefined ? [] : [[`step ${at + 1}, world`, setupOf(lesson, changes)] as const],
+    ),
+  );
+  return [['world', setupOf(lesson)], ...others];
+}
+
+/** @param changes of an act, the last one first */
+export function setupOf(
+  { name, world }: Pick<Lesson, 'name' | 'world'>,
+  changes: LessonWorld = {},
+  seed = DEFAULT_SETUP.seed,
+): RunSetup {
+  const base = KINDS[changes.kind ?? world.kind ?? 'cluster'];
+  const all = { ...world, ...changes };
+  const topology: CountedSetup['topology'] = {
+    ...base.topology,
+    masters: all.masters ?? base.topology.masters,
+    replicasPerMaster: all.replicas ?? base.topology.replicasPerMaster,
+    emptyNodes: all.emptyNodes ?? 0,
+    start: all.strangers ? 'strangers' : 'formed',
+    ...(base === WATCHED ? { sentinels: { ...SENTINELS, ...all.sentinels } } : {}),
+  };
+  const setup = expandSetup({
+    ...base,
+    seed,
+    scenario: `lesson-${name}`,
+    topology,
+    config: { ...base.config, ...world.config, ...changes.config },
+    workload: { ...base.workload, ...world.workload, ...changes.workload },
+    network: { ...base.network, ...world.network, ...changes.network },
+    ...(all.settled === true && { settled: true }),
+  });
+  return overSites(setup, all.sites ?? 1, SITE_LATENCY_US);
+}

@@ -1,0 +1,154 @@
+/**
+ * A question as a file and as a link: the same JSON, which people may write by hand. Its setup stands as in the link of a
+ * run, by what it has otherwise than the usual one.
+ */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import { fromBase64Url, toBase64Url } from '../runs/base64Url.ts';
+import { Checker } from '../validation/Checker.ts';
+import { laterVersion, readSetup } from '../runs/packedRun.ts';
+import { packSetup, unpackSetup } from '../runs/packedSetup.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import { ENGINE_VERSION, type RunSetup } from '../../protocol/RunSetup.ts';
+import { METRIC_NAMES } from './metrics.ts';
+import { shortened } from '../InputError.ts';
+import {
+  CASES_MAX,
+  CHOICES_MAX,
+  DEMANDS_MAX,
+  FAULTS_MAX,
+  LINE_CHARS_MAX,
+  NAME_CHARS_MAX,
+  SEED_MAX,
+  SEEDS_MAX,
+  type Case,
+  type Requirement,
+  type Question,
+} from './Question.ts';
+
+const FORMAT = 1;
+const LINK_START = 'ask.';
+/** As for the link of a run: longer ones do not survive chat programs. */
+const LINK_CHARS_MAX = 64_000;
+const FIELDS = [
+  'question',
+  'setup',
+  'given',
+  'choices',
+  'cases',
+  'seeds',
+  'firstSeed',
+  'must',
+  'worst',
+];
+
+function packQuestion({ setup, ...rest }: Question): object {
+  return { question: FORMAT, ...rest, setup: packSetup(setup) };
+}
+
+/** Whether a file would hold the same of both, whatever their seeds and names. */
+export function isSameDeployment(one: RunSetup, other: RunSetup): boolean {
+  const written = (setup: RunSetup): string =>
+    JSON.stringify(packSetup({ ...setup, seed: 0, scenario: '' }));
+  return one === other || written(one) === written(other);
+}
+
+export function writeQuestionFile(question: Question): string {
+  return `${JSON.stringify(packQuestion(question), null, 2)}\n`;
+}
+
+/** What stands behind `#`; null = it is too long for a link. */
+export function writeQuestionLink(question: Question): string | null {
+  const bytes = new TextEncoder().encode(JSON.stringify(packQuestion(question)));
+  return bytes.length * 4 > LINK_CHARS_MAX * 3 ? null : LINK_START + toBase64Url(bytes);
+}
+
+/** @param address what stands behind `#`, maybe with the end of somebody's sentence */
+export function readQuestionLink(address: string): Result<Question, RequestError> {
+  const [, data = ''] = /^ask\.([\w-]+)/.exec(address.slice(0, 2 * LINK_CHARS_MAX)) ?? [];
+  const read = readQuestionFile(new TextDecoder().decode(fromBase64Url(data) ?? undefined));
+  if (read.ok || read.error.code !== 'noJson') return read;
+  const reason = 'a part of it is missing';
+  return fail({ code: 'linkDamaged', text: `The link is damaged: ${reason}.`, params: { reason } });
+}
+
+export function readQuestionFile(text: string): Result<Question, RequestError> {
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (thrown) {
+    const why = (thrown as Error).message;
+    return fail({ code: 'noJson', text: `The question is no JSON: ${why}`, params: { why } });
+  }
+  const check = new Checker();
+  const given = check.record(json, 'The question');
+  if (given['question'] === undefined)
+    return fail({ code: 'noQuestion', text: 'This is no question: it lacks "question": 1.' });
+  const format = check.whole(given['question'], 'question', 1, Number.MAX_SAFE_INTEGER);
+  if (format > FORMAT) return fail(laterVersion('format', format));
+  const whole = unpackSetup(check.record(given['setup'] ?? {}, 'setup'));
+  // Whether Redis has its directives, the engine says when the runs begin.
+  const setup = readSetup({ ...whole, engineVersion: ENGINE_VERSION }, () => null);
+  const rest = readFields(check, given);
+  if (check.error !== null) return fail(check.error);
+  return setup.ok ? ok({ setup: setup.value.setup, ...rest }) : setup;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function readFields(check: Checker, given: Fields): Omit<Question, 'setup'> {
+  refuseOthers(check, given, FIELDS);
+  const { choices = [''], cases = [], seeds = 100, firstSeed = 1, must = [], worst = 0 } = given;
+  const depth = check.whole(worst, 'worst', 0, 3);
+  const read = check
+    .list(cases, 'cases', depth > 0 ? 0 : 1, CASES_MAX)
+    .map((one) => readCase(check, one));
+  return {
+    given: check.text(given['given'] ?? '', 'given', LINE_CHARS_MAX),
+    choices: check
+      .list(choices, 'choices', 1, CHOICES_MAX)
+      .map((one) => check.text(one, 'choices', LINE_CHARS_MAX)),
+    cases: read,
+    seeds: check.whole(seeds, 'seeds', 1, SEEDS_MAX),
+    firstSeed: check.whole(firstSeed, 'firstSeed', 0, SEED_MAX),
+    must: check
+      .list(must, 'must', 0, read.length === 0 ? 0 : DEMANDS_MAX)
+      .map((one) => readDemand(check, one, read.length)),
+    worst: depth,
+  };
+}
+
+function readCase(check: Checker, value: unknown): Case {
+  const given = check.record(value, 'cases');
+  refuseOthers(check, given, ['name', 'faults', 'figures']);
+  return {
+    name: check.text(given['name'] ?? '', 'cases.name', NAME_CHARS_MAX),
+    faults: check
+      .list(given['faults'], 'cases.faults', 0, FAULTS_MAX)
+      .map((line) => check.text(line, 'cases.faults', LINE_CHARS_MAX)),
+    figures: check
+      .list(given['figures'] ?? ['outage'], 'cases.figures', 0, METRIC_NAMES.length)
+      .map((figure) => check.choice(figure, 'cases.figures', METRIC_NAMES)),
+  };
+}
+
+function readDemand(check: Checker, value: unknown, cases: number): Requirement {
+  const given = check.record(value, 'must');
+  refuseOthers(check, given, ['figure', 'atMost', 'percent', 'case']);
+  const { atMost, percent = 100, case: inCase = null } = given;
+  const isBound = typeof atMost === 'number' && Number.isFinite(atMost) && atMost >= 0;
+  if (!isBound) check.refuse('badBound', 'must.atMost must be a number, 0 or more.');
+  return {
+    figure: check.choice(given['figure'], 'must.figure', METRIC_NAMES),
+    atMost: isBound ? atMost : 0,
+    percent: check.whole(percent, 'must.percent', 1, 100),
+    case: inCase === null ? null : check.whole(inCase, 'must.case', 0, cases - 1),
+  };
+}
+
+/** A misspelt `must` would let every build pass. */
+function refuseOthers(check: Checker, given: Fields, known: readonly string[]): void {
+  const other = Object.keys(given).find((name) => !known.includes(name));
+  if (other === undefined) return;
+  const [name, allowed] = [shortened(other), known.join(', ')];
+  check.refuse('noField', `There is no field "${name}"; there are ${allowed}.`, { name, allowed });
+}

@@ -1,0 +1,76 @@
+/**
+ * Reads commands as people keep them: one a line, a copied redis-cli session, or calls of redis-cli in a shell. They
+ * carry no times and are spaced evenly.
+ */
+import type { ReplayCommand } from '../../protocol/RunSetup.ts';
+import { splitWords } from '../../base/splitWords.ts';
+import { toBytes } from '../toBytes.ts';
+import { DatabaseNotes } from './DatabaseNotes.ts';
+import { PROMPT, SHELL } from './prompts.ts';
+import { readCall } from './readCall.ts';
+import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
+
+/** Space between two commands: 1,000 a second. */
+const GAP_US = 1_000;
+
+/** `session`: only what stands behind a prompt is a command, the rest are answers. */
+export type CommandFormat = 'commands' | 'session' | 'shell';
+
+export function formatOfCommands(lines: readonly string[]): CommandFormat {
+  const isCopied = (line: string) =>
+    PROMPT.test(line.trim()) || (SHELL.exec(line.trim())?.[1] ?? '') !== '';
+  if (lines.some(isCopied)) return 'session';
+  return lines.some((line) => SHELL.test(line.trim())) ? 'shell' : 'commands';
+}
+
+export class CommandReader implements ReplayReader {
+  readonly commands: ReplayCommand[] = [];
+  readonly clients = 1;
+  readonly remarks = new Set<ReplayRemark>();
+  readonly #format: CommandFormat;
+  readonly #databases = new DatabaseNotes();
+
+  constructor(format: CommandFormat) {
+    this.#format = format;
+  }
+
+  read(line: string): ReplayFault | null {
+    const text = line.trim().replaceAll(WEB_SPACES, (_, quoted?: string) => quoted ?? ' ');
+    if (this.#format === 'commands') return this.#takeTyped(text, null);
+    const call = SHELL.exec(text);
+    if (call) {
+      const read = readCall(call[2] ?? '');
+      return read === null ? 'shell' : this.#take(read.argv, read.db);
+    }
+    const { typed, db, address } = PROMPT.exec(text)?.groups ?? {};
+    // Without an address the prompt is an example's, which never shows the number.
+    if (typed !== undefined)
+      return this.#takeTyped(typed, address === undefined ? null : Number(db ?? 0));
+    return this.#format === 'session' ? null : 'notCommand';
+  }
+
+  #takeTyped(text: string, db: number | null): ReplayFault | null {
+    const argv = splitWords(toBytes(text));
+    return argv === null ? 'quotes' : this.#take(argv, db);
+  }
+
+  /** @param db null = the one that the commands before it led to */
+  #take(argv: readonly string[], db: number | null): ReplayFault | null {
+    const [name = ''] = argv;
+    if (name === '' || OWN_WORDS.has(name.toLowerCase())) return null;
+    if (!NAME.test(name)) return 'noCommand';
+    const atUs = this.commands.length * GAP_US;
+    this.commands.push(this.#databases.mark({ atUs, client: 0, argv }, db));
+    if (this.#databases.hasOthers) this.remarks.add('databases');
+    return null;
+  }
+}
+
+/** Spaces that do not break, as web pages have them between words; between quotes they are meant. */
+const WEB_SPACES = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')|\u00A0/g;
+
+/** Names of commands, those of modules (`JSON.SET`) too. Figures, answers and other files begin otherwise. */
+const NAME = /^[a-z][a-z\d]*(?:[._-][a-z\d]+)*$/i;
+
+/** Commands of redis-cli itself. */
+const OWN_WORDS: ReadonlySet<string> = new Set(['exit', 'quit', 'help', '?', 'clear', 'connect']);

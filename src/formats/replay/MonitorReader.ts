@@ -1,0 +1,82 @@
+/** Reads what MONITOR printed, with its timing and its connections. */
+import type { ReplayCommand } from '../../protocol/RunSetup.ts';
+import { splitWords } from '../../base/splitWords.ts';
+import { toBytes } from '../toBytes.ts';
+import { DatabaseNotes } from './DatabaseNotes.ts';
+import { PROMPT } from './prompts.ts';
+import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
+
+/**
+ * `1339518083.107412 [0 127.0.0.1:60866] "keys" "*"`. An IPv6 address has brackets of its own, a script's call is
+ * `[0 lua]`, and a `+` begins the line where telnet or nc printed the reply as it came.
+ */
+const LINE = /^\s*\+?(\d+)\.(\d{6}) \[(\d+) (\[[^\]]*\]:\d+|[^\]]+)\] (.+)$/;
+
+/** The beginning of such a line. */
+const TORN = /^\s*\+?\d+(\.\d*( (\[.*)?)?)?$/;
+
+/** Other lines of a terminal: the command that started it, its OK, what telnet says, and what ended it. */
+const AROUND =
+  /^(\+?OK|\^C|monitor|Trying .*|Connected to .*|Escape character is .*|Connection closed.*|.*redis-cli\b.*|[^"]*[$#%>] *(\^C)?)$/i;
+
+/** Calls that run a script: what the script did stands in lines of its own. */
+const SCRIPTS: ReadonlySet<string> = new Set(
+  ['eval', 'evalsha', 'fcall'].flatMap((name) => [name, `${name}_ro`]),
+);
+
+export function isMonitorLine(line: string): boolean {
+  return LINE.test(line);
+}
+
+export class MonitorReader implements ReplayReader {
+  readonly commands: ReplayCommand[] = [];
+  readonly remarks = new Set<ReplayRemark>();
+  readonly #clients = new Map<string, number>();
+  readonly #databases = new DatabaseNotes();
+  #startUs = -1;
+  /** Connection that ran the last script. */
+  #scriptOf: string | null = null;
+
+  get clients(): number {
+    return this.#clients.size;
+  }
+
+  read(line: string, isLast: boolean): ReplayFault | null {
+    const found = LINE.exec(line.trimEnd());
+    const argv = found && splitWords(toBytes(found[5] ?? ''));
+    if (!found || !argv || argv.length === 0) return this.#leave(line, isLast, found !== null);
+    const [, seconds = '0', fraction = '0', db = '0', from = ''] = found;
+    const stampUs = Number(seconds) * 1_000_000 + Number(fraction);
+    if (this.#startUs < 0) this.#startUs = stampUs;
+    const atUs = stampUs - this.#startUs;
+    if (atUs < (this.commands[this.commands.length - 1]?.atUs ?? 0)) return 'timeBack';
+    this.#take({ atUs, client: 0, argv }, Number(db), from);
+    return null;
+  }
+
+  /** A script's own calls stand for the script, so that what it did is done once, whether scripts run or not. */
+  #take(command: ReplayCommand, db: number, from: string): void {
+    if (SCRIPTS.has((command.argv[0] ?? '').toLowerCase())) {
+      this.#scriptOf = from;
+      this.remarks.add('scripts');
+      return;
+    }
+    const connection = from === 'lua' ? this.#scriptOf : from;
+    // The recording began in the middle of a script: its first half is missing, and who ran it.
+    if (connection === null) return;
+    const client = this.#clients.get(connection) ?? this.#clients.size;
+    this.#clients.set(connection, client);
+    this.commands.push(this.#databases.mark({ ...command, client }, db));
+    if (this.#databases.hasOthers) this.remarks.add('databases');
+  }
+
+  #leave(line: string, isLast: boolean, hasStamp: boolean): ReplayFault | null {
+    if (isLast && (hasStamp || TORN.test(line))) {
+      this.remarks.add('torn');
+      return null;
+    }
+    if (hasStamp) return 'quotes';
+    const text = line.trim();
+    return AROUND.test(text) || PROMPT.test(text) ? null : 'notMonitor';
+  }
+}

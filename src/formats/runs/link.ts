@@ -1,0 +1,100 @@
+/**
+ * A run as text for an address bar.
+ *
+ * `s2.<check>.<data>`: the version of this format, a checksum (deflate has none), and base64url of deflated JSON.
+ * `s1` is read for ever. What stands behind a link in somebody's sentence or was added by a mailing program is
+ * not part of it.
+ */
+import { fnv1a } from '../../base/fnv.ts';
+import { fail, ok, type Result } from '../../base/Result.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { RunOutcome } from '../../protocol/RunOutcome.ts';
+import type { Codec } from './Codec.ts';
+import { fromBase64Url, toBase64Url } from './base64Url.ts';
+import {
+  laterVersion,
+  packRun,
+  readPackedRun,
+  type OpenedRun,
+  type RunReader,
+  type SharedRun,
+} from './packedRun.ts';
+
+const FORMAT = 2;
+/** Longer ones do not survive chat programs and address bars. */
+const LINK_CHARS_MAX = 64_000;
+/** A link that inflates to more is a bomb, not a run. */
+const INFLATED_BYTES_MAX = 4 * 1024 * 1024;
+
+export function encodeLink(
+  run: SharedRun & { readonly outcome: RunOutcome },
+  codec: Pick<Codec, 'deflate'>,
+  done: (link: Result<string, RequestError>) => void,
+): void {
+  const json = asciiJson(packRun(run));
+  codec.deflate(toAsciiBytes(json), (bytes) => {
+    const link = `s${FORMAT}.${checksum(json)}.${toBase64Url(bytes)}`;
+    done(link.length <= LINK_CHARS_MAX ? ok(link) : fail(tooLong(link.length)));
+  });
+}
+
+export function decodeLink(
+  link: unknown,
+  codec: Codec,
+  reader: RunReader,
+  done: (run: Result<OpenedRun, RequestError>) => void,
+): void {
+  if (typeof link !== 'string') return done(fail(damaged('it is not a text')));
+  if (link.length > LINK_CHARS_MAX) return done(fail(tooLong(link.length)));
+  const format = Number(/^s(\d{1,9})\./.exec(link)?.[1] ?? 0);
+  if (format > FORMAT) return done(fail(laterVersion('format', format)));
+  const [, check = '', data = ''] = /^s[12]\.(\w+)\.([\w-]+)/.exec(link) ?? [];
+  const bytes = data === '' ? null : fromBase64Url(data);
+  if (bytes === null) return done(fail(damaged('it is not a Slotscope link')));
+  codec.inflate(bytes, INFLATED_BYTES_MAX, (inflated) => {
+    if (inflated === null) return done(fail(damaged('its data cannot be unpacked')));
+    const json = fromAsciiBytes(inflated);
+    if (checksum(json) !== check) return done(fail(damaged('its checksum does not fit')));
+    done(readPackedRun(parseJson(json), format === 1 ? 1 : 2, reader));
+  });
+}
+
+function parseJson(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return null;
+  }
+}
+
+/** JSON in which every character is one ASCII byte. */
+function asciiJson(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[^\x20-\x7e]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}
+
+function toAsciiBytes(text: string): Uint8Array {
+  return Uint8Array.from(text, (char) => char.charCodeAt(0));
+}
+
+function fromAsciiBytes(bytes: Uint8Array): string {
+  let text = '';
+  for (let i = 0; i < bytes.length; i += 8_192)
+    text += String.fromCharCode(...bytes.subarray(i, i + 8_192));
+  return text;
+}
+
+function checksum(json: string): string {
+  return fnv1a(json).toString(36);
+}
+
+function damaged(reason: string): RequestError {
+  return { code: 'linkDamaged', text: `The link is damaged: ${reason}.`, params: { reason } };
+}
+
+function tooLong(length: number): RequestError {
+  const text = `The link would have ${length} characters; at most ${LINK_CHARS_MAX} are possible.`;
+  return { code: 'linkTooLong', text, params: { length, max: LINK_CHARS_MAX } };
+}

@@ -1,0 +1,158 @@
+/**
+ * Everything that makes a run's history, and the moment to stand at, with short keys and times as differences:
+ * what links and run files have in common.
+ *
+ * They are strangers: each is checked as strictly as any other request. Only a directive that nodes cannot have
+ * (any more) does not keep a run from opening: it is left out and named.
+ */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { RunOutcome, SharedNote } from '../../protocol/RunOutcome.ts';
+import { ENGINE_VERSION, type RunSetup } from '../../protocol/RunSetup.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import { checkCountedSetup, type ExpandedSetup } from '../validation/checkCountedSetup.ts';
+import type { RefuseConfig } from '../../protocol/Directives.ts';
+import { sortDirectives, type BadDirective } from '../validation/checkDirectives.ts';
+import { Checker } from '../validation/Checker.ts';
+import { checkInputs } from '../validation/checkInput.ts';
+import { checkSetup, nodeCountOf } from '../validation/checkSetup.ts';
+import type { Fields } from './difference.ts';
+import { INPUTS_MAX, NODES_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
+import { packSetup, unpackSetup } from './packedSetup.ts';
+
+export interface SharedRun {
+  /** The engine that it was shared from. */
+  readonly engineVersion: number;
+  readonly setup: RunSetup;
+  readonly inputs: readonly TimedInput[];
+  /** Everything up to and including this moment has happened. */
+  readonly atUs: number;
+  /** State hash at that moment. */
+  readonly hash: string;
+  /** The run's outcome by then; null in the first format. */
+  readonly outcome: RunOutcome | null;
+}
+
+export interface OpenedRun {
+  readonly run: SharedRun;
+  readonly dropped: SharedNote['dropped'];
+}
+
+/** The reader's side: the engine version at work, and the directives that its nodes know. */
+export interface RunReader {
+  readonly engineVersion: number;
+  readonly refuseConfig: RefuseConfig;
+}
+
+export interface PackedRun {
+  readonly v: number;
+  readonly s: Fields;
+  readonly i: readonly (readonly [waitUs: number, input: unknown])[];
+  readonly t: number;
+  readonly h: string;
+  /** Acknowledged, lost, and then number and slots of each master. */
+  readonly f: readonly number[];
+  /** Present: each master's number in `f` is counted from the one before it, which deflates to next to nothing. */
+  readonly d?: 1;
+}
+
+export function packRun(run: SharedRun & { readonly outcome: RunOutcome }): PackedRun {
+  const { engineVersion, setup, atUs, hash, outcome } = run;
+  let formerUs = 0;
+  const inputs = run.inputs.map((timed) => {
+    const waitUs = timed.atUs - formerUs;
+    formerUs = timed.atUs;
+    return [waitUs, timed.input] as const;
+  });
+  const packed = { v: engineVersion, s: packSetup(setup), i: inputs, t: atUs, h: hash };
+  return { ...packed, ...packOutcome(outcome, setup) };
+}
+
+function packOutcome(
+  { acked, lost, masters }: RunOutcome,
+  { settled }: RunSetup,
+): Pick<PackedRun, 'f' | 'd'> {
+  // The files of earlier versions are checked by writing them again: a cold start is packed as they did it.
+  if (settled === undefined) return { f: [acked, lost, ...masters.flat()] };
+  const steps = masters.flatMap(([node, slots], at) => [node - (masters[at - 1]?.[0] ?? 0), slots]);
+  return { f: [acked, lost, ...steps], d: 1 };
+}
+
+/** @param format 1 holds the whole setup, by counts, and no facts */
+export function readPackedRun(
+  packed: unknown,
+  format: 1 | 2,
+  reader: RunReader,
+): Result<OpenedRun, RequestError> {
+  const check = new Checker();
+  const { v, s, i, t, h, f, d } = check.record(packed, 'run');
+  const engineVersion = check.whole(v, 'version', 0, Number.MAX_SAFE_INTEGER);
+  if (engineVersion > reader.engineVersion) return fail(laterVersion('engine', engineVersion));
+  const given = check.record(s, 'setup');
+  if (check.error !== null) return fail(check.error);
+  const whole = format === 1 ? given : unpackSetup(given);
+  const setup = readSetup({ ...whole, engineVersion: ENGINE_VERSION }, reader.refuseConfig);
+  if (!setup.ok) return setup;
+  const inputs = checkInputs(unpackTimes(check, i), nodeCountOf(setup.value.setup));
+  if (!inputs.ok) return inputs;
+  const run: SharedRun = {
+    engineVersion,
+    setup: setup.value.setup,
+    inputs: inputs.value,
+    atUs: check.whole(t, 'atUs', 0, RUN_US_MAX),
+    hash: check.text(h, 'hash', 64),
+    outcome: format === 1 ? null : readOutcome(check, f, d === 1),
+  };
+  return check.error === null ? ok({ run, dropped: setup.value.dropped }) : fail(check.error);
+}
+
+/** A setup by counts or by lists; directives that nodes cannot have are left out. */
+export function readSetup(
+  given: Fields,
+  refuseConfig: RefuseConfig,
+): Result<ExpandedSetup, RequestError> {
+  if ('topology' in given) return checkCountedSetup(given, refuseConfig);
+  const check = new Checker();
+  const dropped: BadDirective[] = [];
+  const withGood = (one: Fields): Fields => {
+    if (one['config'] === undefined) return one;
+    const kind = one['kind'] === 'sentinel' ? 'sentinel' : 'server';
+    const { good, bad } = sortDirectives(check, one['config'], refuseConfig, kind);
+    dropped.push(...bad);
+    return { ...one, config: good };
+  };
+  const processes = check
+    .list(given['processes'], 'processes', 1, NODES_MAX)
+    .map((process) => withGood(check.record(process, 'processes')));
+  const sorted = { ...withGood(given), processes };
+  if (check.error !== null) return fail(check.error);
+  const setup = checkSetup(sorted, refuseConfig);
+  return setup.ok ? ok({ setup: setup.value, dropped }) : setup;
+}
+
+function unpackTimes(check: Checker, packed: unknown): unknown[] {
+  let atUs = 0;
+  return check.list(packed, 'inputs', 0, INPUTS_MAX).map((pair) => {
+    const [waitUs, input] = check.list(pair, 'inputs', 2, 2);
+    atUs += check.whole(waitUs, 'inputs.atUs', 0, RUN_US_MAX);
+    return { atUs, input };
+  });
+}
+
+function readOutcome(check: Checker, facts: unknown, hasSteps: boolean): RunOutcome {
+  const [acked = 0, lost = 0, ...rest] = check
+    .list(facts, 'facts', 2, 2 + 2 * NODES_MAX)
+    .map((one) => check.whole(one, 'facts', hasSteps ? -NODES_MAX : 0, Number.MAX_SAFE_INTEGER));
+  const masters: (readonly [number, number])[] = [];
+  for (let at = 0; at < rest.length; at += 2) {
+    const from = hasSteps ? (masters.at(-1)?.[0] ?? 0) : 0;
+    masters.push([from + (rest[at] ?? 0), rest[at + 1] ?? 0]);
+  }
+  return { masters, acked, lost };
+}
+
+/** Nothing here can know what it holds. */
+export function laterVersion(what: 'engine' | 'format', given: number): RequestError {
+  const text = `It was made by a later version of this page (${what} ${given}).`;
+  return { code: 'laterVersion', text, params: { what, given } };
+}

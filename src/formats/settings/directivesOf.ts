@@ -1,0 +1,52 @@
+/** The directives by which a deployment differs from Redis as it comes, as lines of a redis.conf. */
+import { shorten } from '../../base/shorten.ts';
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { countSentinels } from '../setup/sentinelProcesses.ts';
+import { INITIAL_VALUES } from './initialValues.table.ts';
+
+const TIMEOUT = 'cluster-node-timeout';
+/** The kind of deployment says these. */
+const OF_TOPOLOGY: ReadonlySet<string> = new Set(['cluster-enabled', 'replicaof']);
+/** An answer is made to be passed on. */
+const SECRET = /pass$|^master(?:auth|user)$|^(?:user|rename-command)\b/;
+const VALUE_CHARS = 60;
+
+/** The time-out comes first, and is named even where it is Redis's own: most figures follow from it. */
+export function directivesOf(setup: RunSetup): readonly string[] {
+  const { [TIMEOUT]: timeout = INITIAL_VALUES[TIMEOUT] ?? '', ...config } = setup.config;
+  const shared = Object.entries(config).filter(([name, value]) => value !== initialOf(name));
+  const own = setup.processes
+    .filter((process) => !isSentinel(process))
+    .flatMap((process) => {
+      const others = Object.entries(process.config ?? {}).filter(
+        ([name, value]) => value !== (setup.config[name] ?? initialOf(name)),
+      );
+      return linesOf(others).map((line) => `${process.name}: ${line}`);
+    });
+  const first = hasSlots(setup) ? linesOf([[TIMEOUT, timeout]]) : sentinelLines(setup);
+  return [...first, ...linesOf(shared), ...own];
+}
+
+function initialOf(name: string): string {
+  return INITIAL_VALUES[name] ?? '';
+}
+
+function linesOf(entries: readonly (readonly [string, string])[]): readonly string[] {
+  return entries
+    .filter(([name]) => !OF_TOPOLOGY.has(name))
+    .map(
+      ([name, value]) =>
+        `${name} ${SECRET.test(name) ? '***' : shorten(value, VALUE_CHARS) || '""'}`,
+    );
+}
+
+function sentinelLines({ processes }: RunSetup): readonly string[] {
+  const { sentinels } = countSentinels(processes);
+  return Object.entries({
+    'down-after-milliseconds': sentinels?.downAfterMs,
+    quorum: sentinels?.quorum,
+    'failover-timeout': sentinels?.failoverTimeoutMs,
+    'parallel-syncs': sentinels?.parallelSyncs,
+  }).flatMap(([name, value]) => (value === undefined ? [] : [`${name} ${value}`]));
+}

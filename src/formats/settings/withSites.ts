@@ -1,0 +1,34 @@
+/** Settings that say where nodes stand: `sites 2`, `site-latency 10` (ms there and back), `S3, C/1 in site 3`. */
+import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
+import { nodesBySite, SITES_MAX, spreadOverSites, USUAL_SITE_LATENCY_US } from '../setup/sites.ts';
+import { Places } from '../faults/Places.ts';
+import { settingCalled, wholeOf, type Setting } from './Setting.ts';
+
+const PLACING = /^(.+) in site (\S+)$/i;
+const ROUND_TRIP_MS_MAX = 10_000;
+
+export function isPlacing({ name, text }: Setting): boolean {
+  return name === 'sites' || name === 'site-latency' || PLACING.test(text);
+}
+
+/** @param base the deployment before any setting: its nodes stay where they stand, unless there are others now */
+export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Setting[]): RunSetup {
+  const { sites: former, ...network } = setup.network;
+  const [counted, distance] = ['sites', 'site-latency'].map((name) =>
+    settingCalled(settings, name),
+  );
+  const count = counted ? wholeOf(counted, 1, SITES_MAX) : Math.max(1, nodesBySite(base).length);
+  const latencyUs = distance
+    ? wholeOf(distance, 0, ROUND_TRIP_MS_MAX) * 500
+    : (former?.latencyUs ?? USUAL_SITE_LATENCY_US);
+  const isKept = former !== undefined && counted === undefined && setup.hosts === base.hosts;
+  const ofHost = [...(isKept ? former : spreadOverSites(setup, count, latencyUs)).ofHost];
+  const places = new Places(setup);
+  for (const { text } of settings) {
+    const [, who, value = ''] = PLACING.exec(text) ?? [];
+    for (const node of who === undefined ? [] : places.group(who))
+      ofHost[setup.processes[node]?.host ?? 0] = wholeOf({ name: 'site', value }, 1, SITES_MAX) - 1;
+  }
+  const sites: SitesSetup = { ofHost, latencyUs };
+  return { ...setup, network: ofHost.some((site) => site > 0) ? { ...network, sites } : network };
+}

@@ -1,0 +1,25 @@
+/** The counts that a setup of the usual kind was made of: what the form shows, and what the page tells by. */
+import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { holdsData, hasSlots } from '../../protocol/deployment.ts';
+import { countSentinels } from './sentinelProcesses.ts';
+
+export function countSetup(setup: RunSetup): CountedSetup {
+  const { hosts: _hosts, processes: _processes, shards: _shards, live: _live, ...common } = setup;
+  return { ...common, topology: topologyOf(setup) };
+}
+
+/** The nearest counts for an unusual setup: its first shard stands for all. */
+export function topologyOf({ processes, shards, config }: RunSetup): TopologySetup {
+  const nodes = processes.filter(holdsData);
+  const isCluster = hasSlots({ config });
+  const isFormed = nodes.some(({ files }) => files?.nodesConf !== undefined);
+  return {
+    masters: shards,
+    replicasPerMaster: Math.max(0, nodes.filter(({ shard }) => shard === 0).length - 1),
+    emptyNodes: nodes.filter(({ shard }) => shard >= shards).length,
+    start: isFormed || !isCluster ? 'formed' : 'strangers',
+    ...(isCluster ? {} : { mode: 'standalone' }),
+    ...countSentinels(processes),
+  };
+}

@@ -1,0 +1,38 @@
+/**
+ * Reads what SLOWLOG GET answered.
+ *
+ * Source: redis 7.0.15, slowlog.c, slowlogCommand: id, time, µs, arguments, client, its name.
+ */
+import type { InputText } from '../InputText.ts';
+import type { Reply } from '../replies.ts';
+import type { Fact, Findings } from '../TextReading.ts';
+
+/** More would not be read. */
+const SHOWN_MAX = 10;
+const TEXT_CHARS = 120;
+
+interface SlowCommand {
+  readonly us: number;
+  readonly text: string;
+}
+
+export function readSlowlog({ replies }: InputText): Findings | null {
+  const slow = replies
+    .flat()
+    .flatMap((entry) => commandOf(entry) ?? [])
+    .toSorted((a, b) => b.us - a.us);
+  if (slow.length === 0) return null;
+  const shown = slow.slice(0, SHOWN_MAX).map(({ us, text }): Fact => {
+    const params = { ms: (us / 1_000).toFixed(us < 10_000 ? 1 : 0), command: text };
+    return { code: 'slowCommand', params };
+  });
+  return { facts: [{ code: 'slowCount', params: { count: slow.length } }, ...shown] };
+}
+
+function commandOf(entry: Reply): SlowCommand | null {
+  if (typeof entry === 'string') return null;
+  const [id, at, us, argv] = entry;
+  const isEntry = [id, at, us].every((one) => typeof one === 'string' && /^\d+$/.test(one));
+  if (!isEntry || typeof argv !== 'object' || argv.length === 0) return null;
+  return { us: Number(us), text: argv.map(String).join(' ').slice(0, TEXT_CHARS) };
+}

@@ -1,0 +1,97 @@
+/**
+ * Reads what CLUSTER NODES prints, as people copy it. What stands around it belongs to a prompt, to a nodes.conf or to
+ * other commands, and is passed over; a line that begins like a node's and cannot be read is refused.
+ *
+ * Source: redis 7.0.15, cluster.c, clusterGenNodeDescription, clusterLoadConfig.
+ */
+import { SLOT_COUNT } from '../../../base/slotCount.ts';
+import { PORT_MAX } from '../../../protocol/limits.ts';
+import type { SlotRange } from '../../../protocol/RunSetup.ts';
+import type { InputText } from '../InputText.ts';
+import type { Findings } from '../TextReading.ts';
+import { bareNodeLine, type NodeLine, type OpenSlot } from './NodeLine.ts';
+
+const FLAGS = /^(?:myself|master|slave|fail\??|handshake|noaddr|nofailover|noflags)$/;
+const ID = /^[0-9a-f]{40}$/;
+const ADDRESS = /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*))?(?:,.*)?$/;
+const BEGINNING = /^[0-9a-f]{40}\s+\S*:\d/;
+/** Mail programs break long lines: what follows below. */
+const REST =
+  /^(?:(?:-|\d+(?:-\d+)?|(?:dis)?connected|[0-9a-f]{40}|\[\d+-[<>]-[0-9a-f]{40}\]|(?:myself,)?(?:master|slave)\S*)(?:\s+|$))+$/;
+
+export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'badLine'> {
+  const nodes = new Map<string, NodeLine>();
+  for (const { line, words } of recordsIn(text)) {
+    const node = readNode(words);
+    if (node === null) {
+      return { badLine: { line, text: words.join(' ').slice(0, TEXT_CHARS) } };
+    }
+    // When several nodes were asked, the first answer counts, and the others add the nodes that it does not know.
+    if (!nodes.has(node.id)) nodes.set(node.id, node);
+  }
+  return { nodes: [...nodes.values()] };
+}
+
+/** Enough to find the line by. */
+const TEXT_CHARS = 60;
+
+interface NodeRecord {
+  readonly line: number;
+  readonly words: string[];
+}
+
+function recordsIn({ lines, from }: InputText): readonly NodeRecord[] {
+  const records: NodeRecord[] = [];
+  let isOpen = false;
+  for (const [index, raw] of lines.entries()) {
+    const line = bareNodeLine(raw);
+    if (BEGINNING.test(line)) records.push({ line: from + index, words: line.split(/\s+/) });
+    else if (isOpen && REST.test(line)) records.at(-1)?.words.push(...line.split(/\s+/));
+    else {
+      isOpen = false;
+      continue;
+    }
+    isOpen = true;
+  }
+  return records;
+}
+
+function readNode(words: readonly string[]): NodeLine | null {
+  const [id = '', address = '', flagWord = '', master = '', , , epoch = '', , ...slotWords] = words;
+  const [, ip = '', port = '', busPort = '0', hostname = ''] = ADDRESS.exec(address) ?? [];
+  const flags = flagWord.split(',');
+  const slots = readSlots(slotWords);
+  const isWhole =
+    words.length >= 8 &&
+    port !== '' &&
+    Number(port) <= PORT_MAX &&
+    flags.every((flag) => FLAGS.test(flag)) &&
+    (master === '-' || ID.test(master)) &&
+    /^\d{1,15}$/.test(epoch);
+  if (!isWhole || slots === null) return null;
+  return {
+    id,
+    ip: ip.replace(/^\[(.*)\]$/, '$1'),
+    port: Number(port),
+    busPort: Number(busPort),
+    hostname,
+    flags: new Set(flags),
+    master: master === '-' ? null : master,
+    epoch: Number(epoch),
+    ...slots,
+  };
+}
+
+function readSlots(words: readonly string[]): Pick<NodeLine, 'slots' | 'open'> | null {
+  const slots: SlotRange[] = [];
+  const open: OpenSlot[] = [];
+  for (const word of words) {
+    const [, from, to = from] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(word) ?? [];
+    const [, slot, way, peer = ''] = /^\[(\d{1,5})-([<>])-([0-9a-f]{40})\]$/.exec(word) ?? [];
+    const range = [Number(from ?? slot), Number(to ?? slot)] as const;
+    if (!(range[0] <= range[1] && range[1] < SLOT_COUNT)) return null;
+    if (slot === undefined) slots.push(range);
+    else open.push({ slot: range[0], way: way === '>' ? 'migrating' : 'importing', peer });
+  }
+  return { slots: slots.toSorted((a, b) => a[0] - b[0]), open };
+}

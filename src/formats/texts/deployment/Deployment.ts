@@ -1,0 +1,90 @@
+/** Looks through the value of a YAML file for servers of Redis and for what they are told. */
+import { quoteArgument } from '../../../base/splitWords.ts';
+import type { SourceLine } from '../InputText.ts';
+import { isRedisConf } from '../isRedisConf.ts';
+import type { Counts } from '../TextReading.ts';
+import { chartOf } from './chartOf.ts';
+import { wholeOf } from './wholeOf.ts';
+import { serverCommandsIn, type ServerCommand } from './ServerCommand.ts';
+
+type Entries = Readonly<Record<string, unknown>>;
+
+export class Deployment {
+  readonly commands: ServerCommand[] = [];
+  /** Configuration files that stand in it. */
+  readonly files: (readonly SourceLine[])[] = [];
+  counts: Counts | null = null;
+  readonly #places: ReadonlyMap<string, number>;
+
+  /** @param places the line in which a text begins */
+  constructor(places: ReadonlyMap<string, number>) {
+    this.#places = places;
+  }
+
+  /** @param copies how many there are of whatever stands here */
+  look(value: unknown, copies: number): void {
+    if (typeof value === 'string') this.#lookAtFile(value);
+    else if (Array.isArray(value)) for (const one of value) this.look(one, copies);
+    else if (isEntries(value)) this.#lookAtEntries(value, copies);
+  }
+
+  #lookAtFile(text: string): void {
+    const lines = text.split('\n');
+    const first = this.#lineOf(text);
+    if (isRedisConf(lines))
+      this.files.push(lines.map((one, at) => ({ line: first + at, text: one })));
+  }
+
+  #lookAtEntries(entries: Entries, copies: number): void {
+    const chart = chartOf(entries);
+    this.counts ??= chart?.counts ?? null;
+    if (chart !== null && chart.lines.length > 0) {
+      this.files.push(chart.lines.map((text) => ({ line: 1, text })));
+    }
+    const own = copies * copiesOf(entries);
+    const command = this.#commandOf(entries, own);
+    this.commands.push(...command);
+    for (const [name, value] of Object.entries(entries))
+      if (command.length === 0 || !COMMAND_KEYS.includes(name)) this.look(value, own);
+  }
+
+  /** A container's command; an image of Redis without one starts a server. */
+  #commandOf(entries: Entries, copies: number): readonly ServerCommand[] {
+    const words = COMMAND_KEYS.flatMap((name) => wordsOf(entries[name]));
+    const isImage = typeof entries['image'] === 'string' && IMAGE.test(entries['image']);
+    if (words.length === 0 && !isImage) return [];
+    const [first = ''] = words;
+    const isBare = isImage && /^(?:$|-|\S+\.conf\b)/.test(first);
+    const text = [...(isBare ? ['redis-server'] : []), ...words].join(' ');
+    const place = COMMAND_KEYS.flatMap((name) => [entries[name]].flat()).find(
+      (word) => typeof word === 'string' && this.#places.has(word),
+    );
+    return serverCommandsIn(text, this.#lineOf(place), copies);
+  }
+
+  #lineOf(text: unknown): number {
+    return (typeof text === 'string' ? this.#places.get(text) : undefined) ?? 1;
+  }
+}
+
+/** In the order in which a container puts them together. */
+const COMMAND_KEYS: readonly string[] = ['entrypoint', 'command', 'args'];
+const IMAGE = /(?:^|\/)(?:redis|valkey)(?:-stack-server)?(?:[:@]|$)/;
+
+function isEntries(value: unknown): value is Entries {
+  return typeof value === 'object' && value !== null;
+}
+
+/** A word of a list may hold spaces; a script for `sh -c` is one word, and stays as it is. */
+function wordsOf(command: unknown): readonly string[] {
+  if (typeof command === 'string') return [command];
+  if (!Array.isArray(command)) return [];
+  const words = command.map(String);
+  return words.map((word) => (/\bredis-|^--\S+ /.test(word) ? word : quoteArgument(word)));
+}
+
+/** Number of copies in a Deployment or a StatefulSet, or of a service of Compose. */
+function copiesOf({ replicas, scale, deploy }: Entries): number {
+  const told = replicas ?? scale ?? (isEntries(deploy) && deploy['replicas']);
+  return Math.max(1, wholeOf(told) ?? 1);
+}

@@ -1,0 +1,66 @@
+/**
+ * Reads files that deploy Redis: Docker Compose, objects of Kubernetes, values of a Helm chart. Configuration files in
+ * them are read as such, and what redis-server is started with is taken for its lines.
+ */
+import { LineCounter, parseAllDocuments, visit, type Document } from 'yaml';
+import type { InputText } from '../InputText.ts';
+import type { Findings } from '../TextReading.ts';
+import { confsOf } from './confsOf.ts';
+import { Deployment } from './Deployment.ts';
+import { countServers } from './ServerCommand.ts';
+import type { ServerKnowledge } from '../ServerKnowledge.ts';
+
+/** More than any such file has. */
+const BYTES_MAX = 1_000_000;
+
+export async function readYaml(
+  { lines, from }: InputText,
+  knowledge: ServerKnowledge,
+): Promise<Findings | null> {
+  const text = lines.join('\n');
+  if (text.length > BYTES_MAX) return null;
+  const counter = new LineCounter();
+  const documents = parseAllDocuments(text, {
+    lineCounter: counter,
+    logLevel: 'silent',
+    merge: true,
+    // People's files go on where a program would stop.
+    strict: false,
+    uniqueKeys: false,
+  });
+  const places = new Map<string, number>();
+  const found = new Deployment(places);
+  for (const document of 'empty' in documents ? [] : documents) {
+    placeTexts(document, (value, offset, isBlock) => {
+      const { line } = counter.linePos(offset);
+      if (!places.has(value)) places.set(value, from - 1 + line + (isBlock ? 1 : 0));
+    });
+    found.look(valueOf(document), 1);
+  }
+  const confs = await confsOf(knowledge, found.commands, found.files);
+  const counts = found.counts ?? countServers(found.commands, text);
+  if (confs.length === 0 && counts === null) return null;
+  return { confs, ...(counts !== null && { counts }) };
+}
+
+/** A block begins below the line that announces it. */
+function placeTexts(
+  document: Document,
+  place: (value: string, offset: number, isBlock: boolean) => void,
+): void {
+  visit(document, {
+    Scalar: (_, { value, range, type }) => {
+      if (typeof value === 'string' && range)
+        place(value, range[0], type?.startsWith('BLOCK') === true);
+    },
+  });
+}
+
+/** A template may lead nowhere. */
+function valueOf(document: Document): unknown {
+  try {
+    return document.toJS();
+  } catch {
+    return null;
+  }
+}

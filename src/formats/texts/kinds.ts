@@ -1,0 +1,109 @@
+/**
+ * Every kind of text that people bring, and the one place that tells them apart: the first row whose mark a text has, and
+ * whose reader finds in it what it looks for. Readers are fetched when they are needed.
+ */
+import { isNodeLine } from './clusterNodes/NodeLine.ts';
+import { holdsConf } from './configAnswer.ts';
+import type { InputText } from './InputText.ts';
+import { isPromptLine } from './isPromptLine.ts';
+import { isWorked } from './isWorked.ts';
+import { readConf } from './readConf.ts';
+import type { Findings, KindName } from './TextReading.ts';
+import type { ServerKnowledge } from './ServerKnowledge.ts';
+
+export interface TextKind {
+  readonly name: KindName;
+  /** A mark that takes one look at each line. */
+  readonly isLike: (text: InputText) => boolean;
+  /** Null: it only looked like one. */
+  readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<Findings | null>;
+}
+
+const CHECKED_NODE = /^\s*[MS]: [0-9a-f]{40} /;
+const SENTINEL_EVENT = / [#*] [+-][a-z-]+ (?:master|slave|sentinel|\S+ \S+ \d+) \S+ \S+/;
+/** `1:M 14 Mar 2024 09:12:44.089 # `; before 5.0 without the year. */
+const LOG_LINE = /\b\d+:[XCSM] \d\d [A-Z][a-z]{2} (?:\d{4} )?[\d:.]+ [.*#-] /;
+const INFO_LINE = /^\s*(?:redis_version|role|master_replid|used_memory|connected_clients):\S/;
+/** CLIENT LIST, `redis-cli --cluster info`, lists, errors. */
+const ANSWER_LINE =
+  /^\s*(?:id=\d+ addr=|\d+\) |\((?:error|integer|nil)\b|\S+:\d+ \([0-9a-f]{8}\.{3}\) ->)/;
+const YAML_LINE = /^\s*(?:- )?["']?[\w./-]+["']?:(?:\s|$)/;
+
+export const KINDS: readonly TextKind[] = [
+  {
+    name: 'clusterNodes',
+    isLike: ({ lines }) => lines.some(isNodeLine),
+    read: async (text) => (await import('./clusterNodes/readNodes.ts')).readNodes(text),
+  },
+  {
+    name: 'clusterCheck',
+    isLike: (text) => text.has(CHECKED_NODE),
+    read: async (text) => (await import('./clusterNodes/readCheck.ts')).readCheck(text),
+  },
+  // Commands that were typed among other things were asked by the way.
+  { name: 'traffic', isLike: isWorked, read: async ({ lines }) => ({ traffic: lines.join('\n') }) },
+  {
+    name: 'sentinelLog',
+    isLike: (text) => text.has(SENTINEL_EVENT),
+    read: async (text, knowledge) =>
+      (await import('./logs/readSentinelLog.ts')).readSentinelLog(text, knowledge),
+  },
+  { name: 'serverLog', isLike: (text) => text.has(LOG_LINE), read: async () => ({}) },
+  {
+    name: 'clusterSlots',
+    isLike: hasList,
+    read: async (text) => (await import('./clusterNodes/readSlots.ts')).readSlots(text),
+  },
+  {
+    name: 'slowlog',
+    isLike: hasList,
+    read: async (text) => (await import('./answers/readSlowlog.ts')).readSlowlog(text),
+  },
+  {
+    name: 'sentinelAnswer',
+    isLike: hasList,
+    read: async (text, knowledge) =>
+      (await import('./answers/readWatched.ts')).readWatched(text, knowledge),
+  },
+  {
+    name: 'conf',
+    isLike: ({ lines }) => holdsConf(lines),
+    read: async (text, knowledge) => ({ confs: [await readConf(text, knowledge)] }),
+  },
+  {
+    name: 'info',
+    isLike: (text) => text.has(INFO_LINE),
+    read: async (text, knowledge) =>
+      (await import('./answers/readInfo.ts')).readInfo(text, knowledge),
+  },
+  { name: 'clusterInfo', isLike: (text) => text.has(/^cluster_state:/), read: async () => ({}) },
+  {
+    name: 'answer',
+    isLike: ({ lines }) => ANSWER_LINE.test(lines.find(isAnswering) ?? ''),
+    read: async () => ({}),
+  },
+  {
+    name: 'deployment',
+    isLike: ({ lines }) => YAML_LINE.test(lines.find(isSaying) ?? ''),
+    read: async (text, knowledge) =>
+      (await import('./deployment/readYaml.ts')).readYaml(text, knowledge),
+  },
+  {
+    name: 'commandLine',
+    isLike: (text) => text.has(/\bredis-(?:server|sentinel)\b/),
+    read: async (text, knowledge) =>
+      (await import('./deployment/readCommands.ts')).readCommands(text, knowledge),
+  },
+];
+
+function hasList(text: InputText): boolean {
+  return text.has(/^ *1\) /);
+}
+
+function isAnswering(line: string): boolean {
+  return isSaying(line) && !isPromptLine(line);
+}
+
+function isSaying(line: string): boolean {
+  return !/^\s*(?:#|---|$)/.test(line);
+}

@@ -1,0 +1,69 @@
+/**
+ * Reads the log of a Sentinel: whom it watches, and why its last failover came to nothing.
+ *
+ * Source: redis 7.0.15, sentinel.c, sentinelEvent, sentinelFailoverWaitStart, sentinelFailoverSelectSlave,
+ * sentinelFailoverSendSlaveOfNoOne.
+ */
+import type { InputText } from '../InputText.ts';
+import { readConfLines } from '../readConf.ts';
+import type { Fact, Findings } from '../TextReading.ts';
+import { WatchedMaster } from './WatchedMaster.ts';
+import type { ServerKnowledge } from '../ServerKnowledge.ts';
+
+const EVENT = / [#*] ([+-][a-z-]+) (.*)$/;
+/** The instance that an event is about, and its master where it is none itself. */
+const ABOUT =
+  /^(master|slave|sentinel) (\S+) (\S+) (\d+)(?: @ (\S+) (\S+) (\d+))?(?: #?(?:quorum )?(.*))?$/;
+const SWITCHED = /^(\S+) (\S+) (\d+) (\S+) (\d+)$/;
+const TIME = /\b\d\d? [A-Z][a-z]{2} (?:\d{4} )?[\d:]+/;
+
+const ABORTS: Readonly<Record<string, string>> = {
+  '-failover-abort-no-good-slave': 'abortNoGoodReplica',
+  '-failover-abort-not-elected': 'abortNotElected',
+  '-failover-abort-slave-timeout': 'abortReplicaTimeout',
+};
+
+export async function readSentinelLog(
+  { lines }: InputText,
+  knowledge: ServerKnowledge,
+): Promise<Findings | null> {
+  const masters = new Map<string, WatchedMaster>();
+  const masterOf = (name: string): WatchedMaster => {
+    const master = masters.get(name) ?? new WatchedMaster(name);
+    masters.set(name, master);
+    return master;
+  };
+  let outcome: readonly Fact[] = [];
+  for (const line of lines) {
+    const [, event = '', rest = ''] = EVENT.exec(line) ?? [];
+    const at = TIME.exec(line)?.[0] ?? '';
+    const switched = event === '+switch-master' ? SWITCHED.exec(rest.trim()) : null;
+    if (switched) {
+      const [, name = '', , , ip = '', port = ''] = switched;
+      masterOf(name).moveTo(`${ip} ${port}`);
+      outcome = [{ code: 'logSwitched', params: { name, at, address: `${ip}:${port}` } }];
+    }
+    const [, role, own = '', ip = '', port = '', masterName, masterIp, masterPort, more = ''] =
+      ABOUT.exec(rest.trim()) ?? [];
+    if (role === undefined) continue;
+    const master = masterOf(role === 'master' ? own : (masterName ?? ''));
+    if (role === 'master') master.note(event, `${ip} ${port}`, more);
+    else master.noteOther(event, role, { id: own, address: `${ip} ${port}` });
+    if (role !== 'master' && masterIp !== undefined)
+      master.note('', `${masterIp} ${masterPort}`, '');
+    const code = ABORTS[event];
+    if (code !== undefined) outcome = master.whyAborted(code, event, at);
+  }
+  masters.delete('');
+  if (masters.size === 0) return null;
+  const watched = [...masters.values()];
+  return {
+    confs: [
+      await readConfLines(
+        watched.flatMap((one) => one.lines).map((text) => ({ line: 1, text })),
+        knowledge,
+      ),
+    ],
+    facts: [...watched.map((one) => one.fact), ...outcome],
+  };
+}

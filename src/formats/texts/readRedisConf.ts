@@ -1,0 +1,75 @@
+/** Reads somebody's redis.conf: which settings a new run takes of it, and what becomes of the other lines. */
+import type { DirectiveVerdict } from '../../protocol/messages.ts';
+import type { SourceLine } from './InputText.ts';
+import { isPromptLine } from './isPromptLine.ts';
+import type { SentinelFile } from './sentinelConf/SentinelFile.ts';
+import { quoteArgument, splitWords } from '../../base/splitWords.ts';
+import { toBytes } from '../toBytes.ts';
+import type { ServerKnowledge } from './ServerKnowledge.ts';
+
+export interface ConfFile {
+  /** Settings that nodes here obey or at least keep, as CONFIG GET prints them. */
+  readonly config: Readonly<Record<string, string>>;
+  /** Every directive of the file once, in its order, with the last line that has it. */
+  readonly directives: readonly ConfDirective[];
+  /** Its lines about masters to be watched; null = it is a redis.conf. */
+  readonly sentinels: SentinelFile | null;
+}
+
+export interface ConfDirective extends DirectiveVerdict {
+  readonly line: number;
+}
+
+interface ConfLine {
+  readonly line: number;
+  readonly name: string;
+  /** Null: quotes that do not close. */
+  readonly value: string | null;
+}
+
+export async function readRedisConf(
+  source: readonly SourceLine[],
+  knowledge: ServerKnowledge,
+): Promise<ConfFile> {
+  const lines = joinLines(source);
+  const verdicts = await knowledge.checkDirectives(
+    lines.map(({ name, value }) => ({ name, value: value ?? '' })),
+  );
+  const directives = lines.flatMap(({ line, name, value }, at): ConfDirective[] => {
+    const verdict = verdicts[at];
+    if (verdict === undefined) return [];
+    return [{ ...(value === null ? { name, kind: 'wrong', reason: QUOTES } : verdict), line }];
+  });
+  const kept = directives.filter(({ kind }) => kind === 'taken' || kind === 'idle');
+  const config = Object.fromEntries(kept.map(({ name, value = '' }) => [name, value]));
+  return { config, directives, sentinels: null };
+}
+
+/** Source: redis 7.0.15, config.c, loadServerConfigFromString. */
+export const QUOTES = 'Unbalanced quotes in configuration line';
+
+/** Directives of which each line adds to those before; of all others the last line counts. */
+const ADDING: ReadonlySet<string> = new Set(['save', 'client-output-buffer-limit']);
+
+/** Directives that may stand there for several things, which their second word tells. */
+const NAMED: ReadonlySet<string> = new Set(['user', 'rename-command']);
+
+function joinLines(source: readonly SourceLine[]): readonly ConfLine[] {
+  const found = new Map<string, ConfLine>();
+  for (const { line, text } of source) {
+    const trimmed = text.trim();
+    if (/^(?:#|$)/.test(trimmed) || isPromptLine(trimmed)) continue;
+    const words = splitWords(toBytes(trimmed));
+    const first = (words?.[0] ?? trimmed.split(/\s/)[0] ?? '').toLowerCase();
+    const isNamed = NAMED.has(first) && words !== null && words.length > 1;
+    const name = isNamed ? `${first} ${words[1]}` : first;
+    const own = isNamed
+      ? words.slice(2).map(quoteArgument).join(' ')
+      : (words?.slice(1).join(' ') ?? null);
+    const former = found.get(name)?.value ?? '';
+    // `save ""` forgets the lines before it.
+    const isMore = ADDING.has(name) && former !== '' && own !== '' && own !== null;
+    found.set(name, { line, name, value: isMore ? `${former} ${own}` : own });
+  }
+  return [...found.values()];
+}

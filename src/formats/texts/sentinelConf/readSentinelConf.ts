@@ -1,0 +1,126 @@
+/**
+ * Reads somebody's sentinel.conf: the masters that it names, and what a run takes of the rest. What Redis would not
+ * start with is refused line by line, in Redis's words.
+ */
+import type { DirectiveVerdict } from '../../../protocol/messages.ts';
+import type { SourceLine } from '../InputText.ts';
+import { QUOTES, readRedisConf, type ConfDirective, type ConfFile } from '../readRedisConf.ts';
+import { splitFile, type FileLine } from './fileLines.ts';
+import type { FileMaster, SentinelFile } from './SentinelFile.ts';
+import type { ServerKnowledge } from '../ServerKnowledge.ts';
+
+/** Options for the place of this one Sentinel: the run says it of each. */
+const OF_ONE: ReadonlySet<string> = new Set(['announce-ip', 'announce-port']);
+
+interface Judged {
+  readonly line: FileLine;
+  readonly verdict: ConfDirective;
+}
+
+export async function readSentinelConf(
+  source: readonly SourceLine[],
+  knowledge: ServerKnowledge,
+): Promise<ConfFile> {
+  const { lines, rest } = splitFile(source);
+  const server = await readRedisConf(rest, knowledge);
+  const hasNames = lines.some(
+    ({ name, value }) => name === 'sentinel resolve-hostnames' && value.toLowerCase() === 'yes',
+  );
+  const verdicts = await knowledge.checkDirectives(lines.map((line) => asked(line, hasNames)));
+  const seen = new Set<string>();
+  const judged = lines.flatMap((line, at): Judged[] => {
+    const verdict = verdicts[at];
+    return verdict === undefined ? [] : [{ line, verdict: judge(line, verdict, seen) }];
+  });
+  const taken = judged.filter(({ verdict: { kind } }) => kind === 'taken' || kind === 'idle');
+  const directives = [...server.directives, ...judged.map(({ verdict }) => verdict)];
+  return {
+    config: {},
+    directives: directives.toSorted((a, b) => a.line - b.line),
+    sentinels: fileOf(taken, server.config),
+  };
+}
+
+const IP = /^[\d.]+$|:/;
+
+/** With resolve-hostnames all names can be resolved: each is a machine of the run. */
+function asked({ name, value, words }: FileLine, hasNames: boolean) {
+  const [option = '', master = '', host = '', ...rest] = words ?? [];
+  const isPlace = ['monitor', 'known-replica', 'known-sentinel'].includes(option);
+  if (!hasNames || !isPlace || IP.test(host)) return { name, value };
+  const at = ['127.0.0.1', ...rest].join(' ');
+  return option === 'monitor'
+    ? { name, value: at }
+    : { name: `sentinel ${option} ${master} ${at}`, value };
+}
+
+function judge(line: FileLine, verdict: DirectiveVerdict, seen: Set<string>): ConfDirective {
+  const { name, value, words } = line;
+  if (words === null) return { name, kind: 'wrong', reason: QUOTES, line: line.line };
+  const [option = ''] = words;
+  const twice = verdict.kind === 'taken' ? sayTwice(words, seen) : null;
+  if (twice !== null) return { name, kind: 'wrong', reason: twice, line: line.line };
+  if (verdict.kind !== 'taken') return { ...verdict, name, line: line.line };
+  const kind = OF_ONE.has(option) ? 'own' : 'taken';
+  return { name, kind, value, line: line.line };
+}
+
+/** Redis's refusal of a second one; the last of other lines counts. Source: sentinelCheckCreateInstanceErrors. */
+function sayTwice([option, master, ...rest]: readonly string[], seen: Set<string>): string | null {
+  const [key, reason] =
+    option === 'monitor'
+      ? [master, 'Duplicate master name.']
+      : option === 'known-replica'
+        ? [rest.join(' '), 'Duplicate hostname and port for replica.']
+        : option === 'known-sentinel'
+          ? [rest[2], 'Duplicate runid for sentinel.']
+          : [undefined, ''];
+  if (key === undefined) return null;
+  const id = [option, master, key].join(' ');
+  if (seen.has(id)) return reason;
+  seen.add(id);
+  return null;
+}
+
+function fileOf(taken: readonly Judged[], server: ConfFile['config']): SentinelFile {
+  const lines = taken.flatMap(({ line: { name, value, words } }): TakenLine[] =>
+    words === null ? [] : [{ name, value, words }],
+  );
+  const own = lines.filter(({ words }) => isOfNobody(words) && words[0] !== 'myid');
+  return {
+    id: lines.find(({ words }) => words[0] === 'myid')?.value ?? null,
+    own: { ...server, ...Object.fromEntries(own.map(({ name, value }) => [name, value])) },
+    masters: lines.flatMap(({ words }) => (words[0] === 'monitor' ? [masterOf(words, lines)] : [])),
+  };
+}
+
+interface TakenLine {
+  readonly name: string;
+  readonly value: string;
+  readonly words: readonly string[];
+}
+
+/** Lines about the Sentinel itself have one word after their option. */
+function isOfNobody({ length }: readonly string[]): boolean {
+  return length === 2;
+}
+
+function masterOf(
+  [, name = '', ip = '', port = '', quorum = '']: readonly string[],
+  lines: readonly TakenLine[],
+): FileMaster {
+  const about = lines.filter(({ words }) => words[1] === name && !isOfNobody(words));
+  const of = (option: string) => about.flatMap(({ words }) => (words[0] === option ? [words] : []));
+  const options = about.filter(
+    ({ words }) => !['monitor', 'known-replica', 'known-sentinel'].includes(words[0] ?? ''),
+  );
+  return {
+    name,
+    address: `${ip} ${port}`,
+    quorum: Number.parseInt(quorum, 10),
+    options: Object.fromEntries(options.map((line) => [line.name, line.value])),
+    replicas: of('known-replica').map(([, , at, atPort]) => `${at} ${atPort}`),
+    // The old form without an ID is passed over, as in Redis.
+    peers: of('known-sentinel').flatMap(([, , , , id]) => (id === undefined ? [] : [id])),
+  };
+}

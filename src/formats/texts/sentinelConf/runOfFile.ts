@@ -1,0 +1,128 @@
+/** The run that a sentinel.conf describes: a machine for each address in it, and for what it did not know yet. */
+import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
+import { expandSetup, hostIp, shardLetter } from '../../setup/expandSetup.ts';
+import { hostnameOf } from '../../setup/hostnameOf.ts';
+import type { ProcessSetup, RunSetup } from '../../../protocol/RunSetup.ts';
+import type { FileMaster, SentinelFile } from './SentinelFile.ts';
+
+const FIRST_PORT = 7_000;
+
+export interface FileRun {
+  readonly setup: RunSetup;
+  /** Which node stands for an address of the file, `ip:port`. */
+  readonly places: readonly (readonly [address: string, node: string])[];
+}
+
+/** @param counted has the number of replicas and of Sentinels where the file knows none, and everything else */
+export function runOfFile(counted: CountedSetup, file: SentinelFile): FileRun {
+  const { topology } = counted;
+  const nodes: ProcessSetup[] = [];
+  const places = new Map<string, number>();
+  const add = (process: Pick<ProcessSetup, 'name' | 'shard' | 'config'>): number =>
+    nodes.push({
+      kind: 'server',
+      host: nodes.length,
+      port: FIRST_PORT + nodes.length,
+      ...process,
+    }) - 1;
+  for (const { address } of file.masters)
+    if (!places.has(address))
+      places.set(address, add({ name: shardLetter(places.size), shard: places.size }));
+  const shards = places.size;
+  const addressOf = (node: number, told: string): string =>
+    `${isNamed(told) ? hostnameOf(nodes[node]?.name ?? '') : hostIp(node)} ${FIRST_PORT + node}`;
+  const watched = file.masters.map((master): Watched => {
+    const at = places.get(master.address) ?? 0;
+    const known = master.replicas.length > 0 ? master.replicas : unmet(topology.replicasPerMaster);
+    const replicas = known.map((address, place) => {
+      const former = places.get(address);
+      if (former !== undefined) return former;
+      const config = { replicaof: addressOf(at, master.address) };
+      const node = add({ name: `${shardLetter(at)}/${place + 1}`, shard: at, config });
+      if (master.replicas.length > 0) places.set(address, node);
+      return node;
+    });
+    return {
+      master,
+      address: addressOf(at, master.address),
+      replicas: replicas.map((node, place) => addressOf(node, known[place] ?? '')),
+    };
+  });
+  const processes = [
+    ...nodes,
+    ...sentinelsOf(file, watched, nodes.length, topology.sentinels?.count ?? 1),
+  ];
+  return {
+    setup: {
+      ...expandSetup(counted),
+      hosts: processes.map((_, index) => ({ ip: hostIp(index) })),
+      processes,
+      shards,
+    },
+    places: [...places].map(([address, node]) => [
+      address.replace(' ', ':'),
+      nodes[node]?.name ?? '',
+    ]),
+  };
+}
+
+interface Watched {
+  readonly master: FileMaster;
+  /** Here, as those of its replicas. */
+  readonly address: string;
+  readonly replicas: readonly string[];
+}
+
+/** Its Sentinels look masters up by their names. */
+export function hasNames({ masters }: SentinelFile): boolean {
+  return masters.some(({ address }) => isNamed(address));
+}
+
+/** Whether an address of the file, `host port`, names its host. */
+function isNamed(address: string): boolean {
+  return address !== '' && !/^[\d.]+ |:/.test(address);
+}
+
+/** Replicas that the Sentinel had not met have no address in the file. */
+function unmet(count: number): readonly string[] {
+  return Array.from({ length: count }, () => '');
+}
+
+/** The file's own Sentinel first, then those that it knew; who knew nobody is given company. */
+function sentinelsOf(
+  { id, own, masters }: SentinelFile,
+  watched: readonly Watched[],
+  first: number,
+  count: number,
+): readonly ProcessSetup[] {
+  const peers = [...new Set(masters.flatMap((master) => master.peers))];
+  const ids =
+    peers.length > 0 ? [id, ...peers] : [id, ...Array.from({ length: count - 1 }, () => null)];
+  return ids.map((myId, place): ProcessSetup => {
+    const seen = watched.filter(
+      ({ master }) => place === 0 || myId === null || master.peers.includes(myId),
+    );
+    return {
+      kind: 'sentinel',
+      name: `S${place + 1}`,
+      shard: -1,
+      host: first + place,
+      port: FIRST_PORT + first + place,
+      config: {
+        ...own,
+        ...(myId === null ? {} : { 'sentinel myid': myId }),
+        ...Object.fromEntries(seen.flatMap(linesOf)),
+      },
+    };
+  });
+}
+
+/** The lines of its file about a master here. The Sentinels find each other by themselves. */
+function linesOf({ master, address, replicas }: Watched): readonly (readonly [string, string])[] {
+  const { name, quorum, options } = master;
+  return [
+    [`sentinel monitor ${name}`, `${address} ${quorum}`],
+    ...Object.entries(options),
+    ...replicas.map((replica) => [`sentinel known-replica ${name} ${replica}`, ''] as const),
+  ];
+}

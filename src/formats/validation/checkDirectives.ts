@@ -1,0 +1,68 @@
+/** CONFIG directives of a setup, checked: which of them Redis would not start with, and why. */
+import { isSentinel, type NodeKind } from '../../protocol/deployment.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { Checker } from './Checker.ts';
+import { keepWithin } from './keepWithin.ts';
+import type { Directives, RefuseConfig } from '../../protocol/Directives.ts';
+
+/**
+ * A line that may be there several times is called by all but its value, `sentinel monitor mymaster`, `user app`; one
+ * that may say several things of the same master by the whole of it: `sentinel known-replica mymaster 10.0.0.2 7001`.
+ */
+const NAME =
+  /^([a-z0-9_-]{1,64}|sentinel [a-z-]{1,32}( [!-~]{1,64}){0,4}|(user|rename-command) [!-~]{1,64})$/;
+
+/** A directive that no node can have. */
+export interface BadDirective {
+  readonly name: string;
+  /** In English. */
+  readonly reason: string;
+}
+
+export interface SortedDirectives {
+  readonly good: Directives;
+  readonly bad: readonly BadDirective[];
+}
+
+/** Tells the directives that nodes can have from the others; only the form of the whole is objected to. */
+export function sortDirectives(
+  check: Checker,
+  config: unknown,
+  refuseConfig: RefuseConfig,
+  kind: NodeKind = 'server',
+): SortedDirectives {
+  const entries = Object.entries(check.record(config, 'config'));
+  keepWithin(check, 'tooManyDirectives', 'config', entries);
+  const file = isSentinel({ kind }) ? (Object.fromEntries(entries) as Directives) : undefined;
+  const good: Record<string, string> = {};
+  const bad: BadDirective[] = [];
+  for (const [name, value] of entries) {
+    const isName = NAME.test(name);
+    const text = isName ? check.bytes(value, name, 1_024) : '';
+    if (check.error !== null) break;
+    const reason = isName ? refuseConfig(name, text, file) : 'there is no directive of that name';
+    if (reason === null) good[name] = text;
+    else bad.push({ name: name.slice(0, 64), reason });
+  }
+  return { good, bad };
+}
+
+/** Refuses the whole because of one bad directive. */
+export function checkDirectives(
+  check: Checker,
+  config: unknown,
+  refuseConfig: RefuseConfig,
+  kind: NodeKind = 'server',
+): Directives {
+  const { good, bad } = sortDirectives(check, config, refuseConfig, kind);
+  const [first] = bad;
+  if (first !== undefined) {
+    const { code, text, params } = badDirective(first);
+    check.refuse(code, text, params);
+  }
+  return good;
+}
+
+export function badDirective({ name, reason }: BadDirective): Required<RequestError> {
+  return { code: 'badConfig', text: `${name}: ${reason}`, params: { name, reason } };
+}

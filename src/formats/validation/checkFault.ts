@@ -1,0 +1,75 @@
+/** A fault from outside, field by field as its row in `protocol/faults/faults.table.ts` describes them. */
+import { unreachable } from '../../base/assert.ts';
+import { FAULT_ROWS, type FaultInput, type FaultType } from '../../protocol/faults/faults.table.ts';
+import type { Field } from '../../protocol/faults/FaultRow.ts';
+import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { Checker } from './Checker.ts';
+
+type Given = Readonly<Record<string, unknown>>;
+
+export function readFault(
+  check: Checker,
+  type: FaultType,
+  given: Given,
+  nodeCount: number,
+): FaultInput {
+  const read: Record<string, unknown> = { type };
+  for (const [name, field] of Object.entries(FAULT_ROWS[type].fields)) {
+    if (given[name] === undefined && 'isOptional' in field && field.isOptional) continue;
+    read[name] = readField(check, name, field, given, nodeCount);
+  }
+  const { from, to } = read;
+  if (Array.isArray(from) && Array.isArray(to)) refuseBothSides(check, from, to);
+  // The row gave each field its type.
+  return read as FaultInput;
+}
+
+function readField(
+  check: Checker,
+  name: string,
+  field: Field,
+  given: Given,
+  nodeCount: number,
+): unknown {
+  const value = given[name];
+  switch (field.is) {
+    case 'node':
+      return check.whole(value, name, 0, nodeCount - 1);
+    case 'group':
+      // The other side may be the clients alone.
+      return readGroup(check, value, name, nodeCount, name === 'to' && given['clients'] === true);
+    case 'whole':
+      return check.whole(value, name, field.min, field.max);
+    case 'choice':
+      return check.choice(value, name, field.of);
+    case 'flag':
+      return check.flag(value, name);
+    case 'directives':
+      return check.bytes(value, name, COMMAND_BYTES_MAX);
+    case 'linkFault':
+      return value === 'all' ? value : check.whole(value, name, 0, Number.MAX_SAFE_INTEGER);
+    default:
+      return unreachable(field);
+  }
+}
+
+/** Different nodes, in order. */
+function readGroup(
+  check: Checker,
+  group: unknown,
+  name: string,
+  nodeCount: number,
+  canBeEmpty: boolean,
+): readonly NodeIndex[] {
+  const nodes = check
+    .list(group, name, canBeEmpty ? 0 : 1, nodeCount)
+    .map((node) => check.whole(node, name, 0, nodeCount - 1));
+  return [...new Set(nodes)].sort((a, b) => a - b);
+}
+
+function refuseBothSides(check: Checker, from: NodeIndex[], to: NodeIndex[]): void {
+  const both = from.find((node) => to.includes(node));
+  if (both === undefined) return;
+  check.refuse('bothSides', `Node ${both} is on both sides of the fault.`, { node: both });
+}

@@ -1,0 +1,33 @@
+/** A run as requests give it: its setup, what was done to it, and a moment of it. */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import { RUN_US_MAX } from '../../protocol/limits.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import { Checker } from './Checker.ts';
+import { checkInputs } from './checkInput.ts';
+import { checkSetup, nodeCountOf } from './checkSetup.ts';
+import type { RefuseConfig } from '../../protocol/Directives.ts';
+
+export interface History {
+  readonly setup: RunSetup;
+  readonly inputs: readonly TimedInput[];
+  readonly momentUs: number;
+}
+
+/** @param moment what the request calls the moment */
+export function checkHistory(
+  { look }: { readonly look: { readonly refuseConfig: RefuseConfig } },
+  payload: unknown,
+  moment: 'atUs' | 'untilUs',
+): Result<History, RequestError> {
+  const check = new Checker();
+  const given = check.record(payload, 'payload');
+  const setup = checkSetup(given['setup'], (...directive) => look.refuseConfig(...directive));
+  if (!setup.ok) return setup;
+  const inputs = checkInputs(given['inputs'], nodeCountOf(setup.value));
+  if (!inputs.ok) return inputs;
+  const momentUs = check.whole(given[moment], moment, 0, RUN_US_MAX);
+  if (check.error !== null) return fail(check.error);
+  return ok({ setup: setup.value, inputs: inputs.value, momentUs });
+}

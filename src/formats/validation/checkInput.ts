@@ -1,0 +1,40 @@
+/** Inputs from outside: every node, fault and number is checked before the engine sees it. */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
+import { Checker } from './Checker.ts';
+import { readInput } from './readInput.ts';
+import { readOutsideInput } from './readOutsideInput.ts';
+import { keepWithin } from './keepWithin.ts';
+import { INPUTS_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
+
+/** One that a person gives now. */
+export function checkInput(input: unknown, nodeCount: number): Result<WorldInput, RequestError> {
+  const check = new Checker();
+  const checked = readInput(check, input, nodeCount);
+  if (checked.type === 'process.crash')
+    check.refuse('crashHappens', 'A crash happens; nobody gives it. Use node.kill.');
+  return check.error === null ? ok(checked) : fail(check.error);
+}
+
+/** Inputs of a shared run, in order of time; `nodeCount` is that of its start. */
+export function checkInputs(
+  inputs: unknown,
+  nodeCount: number,
+): Result<readonly TimedInput[], RequestError> {
+  const check = new Checker();
+  const checked: TimedInput[] = [];
+  let formerUs = 0;
+  let nodes = nodeCount;
+  keepWithin(check, 'tooManyActions', 'inputs', inputs);
+  for (const one of check.list(inputs, 'inputs', 0, INPUTS_MAX)) {
+    const given = check.record(one, 'inputs');
+    formerUs = check.whole(given['atUs'], 'inputs.atUs', formerUs, RUN_US_MAX);
+    const input =
+      readOutsideInput(check, given['input'], nodes) ?? readInput(check, given['input'], nodes);
+    if (check.error !== null) return fail(check.error);
+    checked.push({ atUs: formerUs, input });
+    if (input.type === 'process.add') nodes++;
+  }
+  return check.error === null ? ok(checked) : fail(check.error);
+}

@@ -1,0 +1,184 @@
+/** Checks the setup that a run may start from: a form, a link and a program are all strangers. */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import {
+  CLIENT_LIBRARIES,
+  ENGINE_VERSION,
+  type LiveSetup,
+  type NetworkSetup,
+  type ReplayCommand,
+  type RunSetup,
+  type SitesSetup,
+  type WorkloadSetup,
+} from '../../protocol/RunSetup.ts';
+import { SITES_MAX } from '../setup/sites.ts';
+import type { RefuseConfig } from '../../protocol/Directives.ts';
+import { checkDirectives } from './checkDirectives.ts';
+import { Checker } from './Checker.ts';
+import { checkHosts, checkProcesses } from './checkProcesses.ts';
+import { keepWithin } from './keepWithin.ts';
+import {
+  ARGUMENTS_MAX,
+  IP_CHARS_MAX,
+  NODES_MAX,
+  REPLAY_COMMANDS_MAX,
+  RUN_US_MAX,
+} from '../../protocol/limits.ts';
+
+export function checkSetup(
+  setup: unknown,
+  refuseConfig: RefuseConfig,
+): Result<RunSetup, RequestError> {
+  const check = new Checker();
+  const given = check.record(setup, 'setup');
+  const { live } = given;
+  const common = checkCommon(check, given);
+  const hosts = checkHosts(check, given['hosts']);
+  const checked: RunSetup = {
+    ...common,
+    config: checkDirectives(check, given['config'], refuseConfig),
+    hosts,
+    processes: checkProcesses(check, given['processes'], hosts, refuseConfig),
+    shards: check.whole(given['shards'], 'shards', 0, NODES_MAX),
+    ...(live === undefined ? {} : { live: checkLive(check, live) }),
+  };
+  return check.error === null ? ok(checked) : fail(check.error);
+}
+
+type CommonSetup = Pick<
+  RunSetup,
+  'engineVersion' | 'seed' | 'scenario' | 'network' | 'machine' | 'workload' | 'settled'
+>;
+
+/** Checks the fields that setups by list and setups by counts have alike. */
+export function checkCommon(check: Checker, given: Readonly<Record<string, unknown>>): CommonSetup {
+  const version = given['engineVersion'];
+  if (version !== ENGINE_VERSION) {
+    const { code, text, params } = otherVersion(version);
+    check.refuse(code, text, params);
+  }
+  return {
+    engineVersion: ENGINE_VERSION,
+    seed: check.whole(given['seed'], 'seed', 0, 4_294_967_295),
+    scenario: check.text(given['scenario'], 'scenario', 64),
+    network: checkNetwork(check, given['network']),
+    machine: check.choice(given['machine'], 'machine', [
+      'typical',
+      'recorded',
+      'contended',
+      'free',
+    ]),
+    workload: checkWorkload(check, given['workload']),
+    // Runs of earlier versions do not have it, and keep their cold start.
+    ...(given['settled'] !== undefined &&
+      check.flag(given['settled'], 'settled') && { settled: true }),
+  };
+}
+
+/** Nodes at the start of a run; their numbers are 0 to this, exclusive. */
+export function nodeCountOf({ processes }: RunSetup): number {
+  return processes.length;
+}
+
+/** The history of another engine version cannot be repeated here. */
+function otherVersion(version: unknown): Required<RequestError> {
+  const given = typeof version === 'number' ? version : -1;
+  return {
+    code: 'linkVersion',
+    text: `This run was made by engine version ${given}; this page has version ${ENGINE_VERSION}.`,
+    params: { given, supported: ENGINE_VERSION },
+  };
+}
+
+/** Only the bridge's own setups have it, and links made of them. */
+export function checkLive(check: Checker, live: unknown): LiveSetup {
+  const given = check.record(live, 'live');
+  return {
+    ip: check.bytes(given['ip'], 'live.ip', IP_CHARS_MAX),
+    startWallUs: check.whole(given['startWallUs'], 'live.startWallUs', 0, 2 ** 53 - 1),
+  };
+}
+
+function checkNetwork(check: Checker, network: unknown): NetworkSetup {
+  const given = check.record(network, 'network');
+  return {
+    latencyUs: check.whole(given['latencyUs'], 'latencyUs', 1, 10_000_000),
+    jitterUs: check.whole(given['jitterUs'], 'jitterUs', 0, 10_000_000),
+    lossPermille: check.whole(given['lossPermille'], 'lossPermille', 0, 900),
+    bandwidthBps: check.whole(given['bandwidthBps'], 'bandwidthBps', 0, 1e12),
+    clientLatencyUs: check.whole(given['clientLatencyUs'], 'clientLatencyUs', 1, 10_000_000),
+    ...(given['sites'] !== undefined && { sites: checkSites(check, given['sites']) }),
+  };
+}
+
+function checkSites(check: Checker, sites: unknown): SitesSetup {
+  const given = check.record(sites, 'sites');
+  return {
+    ofHost: check
+      .list(given['ofHost'], 'sites.ofHost', 1, NODES_MAX)
+      .map((site) => check.whole(site, 'sites.ofHost', 0, SITES_MAX - 1)),
+    latencyUs: check.whole(given['latencyUs'], 'sites.latencyUs', 0, 10_000_000),
+  };
+}
+
+export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup {
+  const given = check.record(workload, 'workload');
+  const { replay = null } = given;
+  return {
+    clients: check.whole(given['clients'], 'clients', 0, 1_000),
+    ratePerSecond: check.whole(given['ratePerSecond'], 'ratePerSecond', 0, 10_000_000),
+    keySpace: check.whole(given['keySpace'], 'keySpace', 1, 10_000_000),
+    readPercent: check.whole(given['readPercent'], 'readPercent', 0, 100),
+    valueBytes: check.whole(given['valueBytes'], 'valueBytes', 0, 1_048_576),
+    pipeline: check.whole(given['pipeline'], 'pipeline', 1, 1_000),
+    readFromReplicas: check.flag(given['readFromReplicas'], 'readFromReplicas'),
+    replay: replay === null ? null : checkReplay(check, replay),
+    ...checkConduct(check, given),
+  };
+}
+
+/** Checks fields that runs of earlier versions do not have: a field that is absent stays absent. */
+function checkConduct(
+  check: Checker,
+  { library, timeoutMs, waitMs, fixedAddress }: Readonly<Record<string, unknown>>,
+): Partial<WorkloadSetup> {
+  return {
+    ...(library !== undefined && { library: check.choice(library, 'library', CLIENT_LIBRARIES) }),
+    ...(timeoutMs !== undefined && { timeoutMs: check.whole(timeoutMs, 'timeoutMs', 1, 600_000) }),
+    ...(waitMs !== undefined && { waitMs: check.whole(waitMs, 'waitMs', 1, 600_000) }),
+    ...(fixedAddress !== undefined &&
+      check.flag(fixedAddress, 'fixedAddress') && { fixedAddress: true }),
+  };
+}
+
+/** Redis counts its databases by an int (config.c, `databases`). */
+const DATABASE_MAX = 2 ** 31 - 2;
+
+function checkReplay(check: Checker, replay: unknown): readonly ReplayCommand[] {
+  const checked: ReplayCommand[] = [];
+  let formerUs = 0;
+  for (const one of check.list(replay, 'replay', 1, REPLAY_COMMANDS_MAX)) {
+    const given = check.record(one, 'replay');
+    formerUs = check.whole(given['atUs'], 'replay.atUs', formerUs, RUN_US_MAX);
+    const { db } = given;
+    checked.push({
+      atUs: formerUs,
+      client: check.whole(given['client'], 'replay.client', 0, 100_000),
+      ...(db !== undefined && { db: check.whole(db, 'replay.db', 0, DATABASE_MAX) }),
+      argv: checkArgv(check, given['argv']),
+    });
+    if (check.error !== null) break;
+  }
+  return checked;
+}
+
+/** Words of one command: binary strings, together no longer than the console takes. */
+export function checkArgv(check: Checker, argv: unknown): readonly string[] {
+  keepWithin(check, 'commandWords', 'argv', argv);
+  const words = check
+    .list(argv, 'argv', 1, ARGUMENTS_MAX)
+    .map((word) => check.bytes(word, 'argv', Infinity));
+  const bytes = words.reduce((sum, word) => sum + word.length, 0);
+  keepWithin(check, 'commandBytes', 'argv', bytes);
+  return words;
+}

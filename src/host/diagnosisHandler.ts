@@ -1,0 +1,20 @@
+/** The worker's handler of the requests that are answered by trials: the run comes with the request. */
+import type { Answer } from '../protocol/messages.ts';
+import { checkHistory } from '../formats/validation/checkHistory.ts';
+import type { HostContext } from './HostContext.ts';
+import { DiagnosisRunner, type DiagnosisRequest } from './DiagnosisRunner.ts';
+
+const SLICE_MS = 20;
+
+const desks = new WeakMap<HostContext, DiagnosisRunner>();
+
+export function diagnosisHandler(name: DiagnosisRequest) {
+  return (context: HostContext, payload: unknown, reply: (answer: Answer<null>) => void): void => {
+    const checked = checkHistory(context.engine, payload, 'atUs');
+    if (!checked.ok) return reply(checked);
+    const { momentUs, ...run } = checked.value;
+    const desk = desks.get(context) ?? new DiagnosisRunner(context.engine, context.port, SLICE_MS);
+    desks.set(context, desk);
+    desk.begin(name, run, momentUs, reply);
+  };
+}

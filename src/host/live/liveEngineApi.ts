@@ -1,0 +1,31 @@
+/** The engine behind its only door, for a live host. */
+import {
+  attachSink,
+  isAccepting,
+  judgeNow,
+  latencyUs,
+  linkFaults,
+  nodeFaults,
+  nodeMemory,
+  nodePorts,
+  nodeStatuses,
+  sentinelViews,
+  whyUnsettled,
+} from '../../engine/index.ts';
+import { engineApi } from '../../engine/engineApi.ts';
+import type { LiveEngine } from './LiveEngine.ts';
+
+export const liveEngineApi: LiveEngine = {
+  ...engineApi,
+  isAccepting,
+  nodeMemory,
+  nodePorts,
+  nodeStatuses,
+  sentinelViews,
+  latencyUs,
+  linkFaults,
+  nodeFaults,
+  whyUnsettled,
+  judgeNow,
+  attachSink,
+};

@@ -1,9 +1,0 @@
-/** The words about faults, by the key of their row: every language but English, which the rows speak, has a table. */
-import type { EventWords, OfferWords } from './FaultRow.ts';
-import type { ActionOf, FaultType } from './faults.table.ts';
-
-export type FaultWords = {
-  readonly [Type in FaultType]: EventWords & {
-    readonly offers: { readonly [Action in ActionOf<Type>]: OfferWords };
-  };
-};

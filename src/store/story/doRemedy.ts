@@ -1,0 +1,13 @@
+/** Does what was tried: the very same inputs, commands where people see them. */
+import type { Trial } from '../../protocol/Diagnosis.ts';
+import { giveTogether } from '../actions.ts';
+import { typeAt } from '../console/openConsoleLine.ts';
+import { quoteArgument } from '../../base/splitWords.ts';
+
+export async function doRemedy({ inputs }: Pick<Trial, 'inputs'>): Promise<void> {
+  const others = inputs.filter(({ type }) => type !== 'console.command');
+  if (others.length > 0) await giveTogether(others);
+  for (const input of inputs)
+    if (input.type === 'console.command')
+      await typeAt(input.node, input.argv.map(quoteArgument).join(' '));
+}

@@ -1,0 +1,12 @@
+import { formCommands, type FormStep } from '../../analysis/story/formCommands.ts';
+import { topologyOf } from '../../formats/setup/countSetup.ts';
+import { typeAt } from '../console/openConsoleLine.ts';
+import { runStore } from '../run.ts';
+
+/** Types the commands of one step of creating a cluster into the console. */
+export async function formCluster(step: FormStep): Promise<void> {
+  const { summary, setup } = runStore.getState();
+  if (summary === null || setup === null) return;
+  for (const { node, line } of formCommands(step, summary.nodes, topologyOf(setup)))
+    await typeAt(node, line);
+}

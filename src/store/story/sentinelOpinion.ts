@@ -1,0 +1,26 @@
+import { nameAt } from '../../protocol/deployment.ts';
+import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
+import type { RunState } from '../run.ts';
+
+/** How bad a Sentinel finds things, and which master it is about: the one that is worst off to it. */
+export interface SentinelOpinion {
+  readonly verdict: 'up' | 'sdown' | 'odown';
+  readonly master: string;
+}
+
+/** @returns null for whoever is no Sentinel, does not run, or watches nobody yet */
+export function opinionOf(
+  { summary }: Pick<RunState, 'summary'>,
+  node: number,
+): SentinelOpinion | null {
+  const views = summary?.sentinels.filter((view) => view.node === node) ?? [];
+  const worst =
+    views.find(({ isOdown }) => isOdown) ?? views.find(({ isSdown }) => isSdown) ?? views[0];
+  if (worst === undefined) return null;
+  return { verdict: verdictOf(worst), master: nameAt(summary?.nodes, worst.master) };
+}
+
+function verdictOf({ isOdown, isSdown }: SentinelView): SentinelOpinion['verdict'] {
+  if (isOdown) return 'odown';
+  return isSdown ? 'sdown' : 'up';
+}

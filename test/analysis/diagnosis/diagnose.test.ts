@@ -1,0 +1,201 @@
+import { expect, test } from 'vitest';
+import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
+import { ENDLESS_SYNC } from '../../../src/scenarios/replication/copies.ts';
+import { diagnosed, helpful, last } from './diagnosed.ts';
+import { at, cluster, EVERY_NODE, incident, plain, typed, watched } from './incidents.ts';
+
+const kill = (node: number) => ({ type: 'node.kill', node }) as const;
+const back = (node: number, files: 'kept' | 'lost') =>
+  ({ type: 'node.restart', node, files }) as const;
+
+test('a healthy cluster has no harm', () => {
+  expect(last(incident(cluster(), 10))).toMatchObject({ harm: null, cause: null, trials: [] });
+});
+
+test('what a failover mends by itself is said to pass, and when', () => {
+  const known = last(incident(cluster(), 11, at(10, kill(0))));
+  expect(known.harm).toMatchObject({ kind: 'unserved', amount: 5461, answer: '' });
+  expect(known.passesAfterUs).toBe(3_000_000);
+  expect(known.trials).toEqual([]);
+});
+
+test('nodes that give up before an answer comes: both figures, and a time-out that holds', () => {
+  const slow = at(10, { type: 'network.latency', latencyUs: 300_000 });
+  const told = diagnosed(incident(cluster({ 'cluster-node-timeout': '500' }), 20, slow));
+  const known = told.at(-1) as Diagnosis;
+  expect(known.harm).toMatchObject({ kind: 'unserved', amount: 16_384, answer: 'CLUSTERDOWN' });
+  expect(known.cause?.named).toEqual([
+    { kind: 'impatience', setting: 'cluster-node-timeout', valueMs: 500, answerMs: 600 },
+  ]);
+  expect(helpful(known)).toContainEqual({
+    kind: 'set',
+    name: 'cluster-node-timeout',
+    value: '5000',
+  });
+  const useless = known.trials.filter(({ helps }) => !helps).map(({ remedy }) => remedy.kind);
+  expect(useless).toContain('wait');
+  // It is told while it is found out.
+  const steps = told.map(({ trials, toTry }) => `${trials.length} of ${toTry}`);
+  expect(steps.slice(0, 3)).toEqual(['0 of 0', `0 of ${known.toTry}`, `1 of ${known.toTry}`]);
+});
+
+test('nodes that all came back without files are strangers: only a new cluster serves, and the keys stay lost', () => {
+  const recreated = EVERY_NODE.map((node) => [
+    ...at(10 + node * 5, kill(node)),
+    ...at(10.5 + node * 5, back(node, 'lost')),
+  ]);
+  const known = last(incident(cluster(), 41, ...recreated));
+  expect(known.cause?.named).toEqual([
+    { kind: 'withoutFiles', atUs: 10_500_000, nodes: EVERY_NODE },
+  ]);
+  expect(helpful(known)).toEqual([{ kind: 'form', nodes: [0, 1, 2] }]);
+  expect(known.trials[0]?.lost).toBeGreaterThan(500);
+  expect(known.trials[0]).toMatchObject({ brings: 0, costs: 0 });
+});
+
+test('a password of one node: who typed it, and how to take it back', () => {
+  const known = last(incident(cluster(), 20, at(10, typed(1, 'CONFIG SET requirepass secret'))));
+  expect(known.harm).toMatchObject({ kind: 'unserved', amount: 5462, answer: 'NOAUTH' });
+  expect(known.cause?.named).toMatchObject([
+    { kind: 'deed', inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'requirepass', 'secret'] }] },
+  ]);
+  expect(helpful(known)).toEqual([{ kind: 'set', name: 'requirepass', value: '' }]);
+  const refused = known.trials.find(({ remedy }) => 'value' in remedy && remedy.value === 'no');
+  expect(refused?.refusal).toContain('NOAUTH');
+});
+
+test('a password of several words is given as it was typed', () => {
+  const argv = ['CONFIG', 'SET', 'requirepass', 'two "quoted" words'];
+  const lock = { type: 'console.command', console: 1, node: 1, argv, follow: false } as const;
+  const [best] = last(incident(cluster(), 20, at(10, lock))).trials;
+  expect(best).toMatchObject({ helps: true, remedy: { name: 'requirepass', value: '' } });
+});
+
+test('a master and its only replica are dead: both are named, and the master has to come back', () => {
+  const known = last(incident(cluster(), 24, at(10, kill(1), kill(4))));
+  const named = known.cause?.named.flatMap((one) => (one.kind === 'deed' ? one.inputs : []));
+  expect(named).toEqual([kill(4), kill(1)]);
+  expect(helpful(known)[0]).toEqual({ kind: 'restart', nodes: [1, 4] });
+});
+
+test('without a replica it is the replica that is missing', () => {
+  const known = last(incident(cluster({}, 0), 20, at(10, kill(0))));
+  expect(known.cause?.named).toEqual([{ kind: 'lacking', what: 'replica' }]);
+  expect(helpful(known)).toEqual([{ kind: 'restart', nodes: [0] }]);
+});
+
+test('only an empty replica is back: promoting it would serve, and starting the master again brings the keys', () => {
+  const known = last(
+    incident(
+      watched(1, {}, { appendonly: 'yes' }),
+      44,
+      at(10, kill(1), kill(0)),
+      at(30, back(1, 'lost')),
+    ),
+  );
+  const [first, second] = known.trials;
+  expect(first).toMatchObject({ helps: true, remedy: { kind: 'restart', nodes: [0] } });
+  expect(first?.brings).toBeGreaterThan(1_000);
+  expect(second?.remedy).toMatchObject({ kind: 'command', line: 'SENTINEL FAILOVER mymaster' });
+  expect(second).toMatchObject({ helps: true, brings: 0 });
+  expect(second?.lost).toBeGreaterThan(1_000);
+});
+
+test('a plain master without files is dead: promoting a replica keeps all, and the other one follows it', () => {
+  const known = last(incident(plain(2), 20, at(10, kill(0))));
+  expect(known.trials[0]).toMatchObject({
+    remedy: { kind: 'promote', node: 1 },
+    helps: true,
+    costs: 0,
+  });
+  expect(known.trials[0]?.inputs).toMatchObject([
+    { node: 1, argv: ['REPLICAOF', 'NO', 'ONE'] },
+    { node: 2, argv: ['REPLICAOF', '10.0.0.2', '7001'] },
+  ]);
+});
+
+test('nodes that all moved are told where the others are', () => {
+  const moved = EVERY_NODE.map((node) => ({ ...back(node, 'kept'), address: 'new' }) as const);
+  const known = last(incident(cluster(), 20, at(10, ...EVERY_NODE.map(kill)), at(11, ...moved)));
+  expect(known.cause?.named).toMatchObject([{ kind: 'atNewAddress' }]);
+  expect(helpful(known)[0]).toMatchObject({ kind: 'meet' });
+});
+
+test('hasty Sentinels replace one master after the other, until they wait longer', () => {
+  const slow = at(10, { type: 'network.latency', latencyUs: 200_000 });
+  const known = last(
+    incident(watched(2, { downAfterMs: 300, failoverTimeoutMs: 3_000 }), 40, slow),
+  );
+  expect(known.harm?.kind).toBe('restless');
+  expect(known.cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 300, answerMs: 400 }]);
+  expect(helpful(known)[0]).toMatchObject({ kind: 'set', name: 'down-after-milliseconds' });
+  expect(helpful(known)).not.toContainEqual({ kind: 'wait' });
+});
+
+test('a hand-over that times out: why the replica never caught up, and the order that does not wait', () => {
+  const cut = {
+    type: 'link.cut',
+    from: [0],
+    to: [3],
+    ways: 'both',
+    clients: false,
+    plane: 'data',
+  } as const;
+  const known = last(incident(cluster(), 17, at(10, cut), at(11, typed(3, 'CLUSTER FAILOVER'))));
+  expect(known.harm).toMatchObject({ kind: 'abandoned', node: 3 });
+  expect(known.cause?.chain).toMatchObject([{ inputs: [cut] }, { inputs: [{ node: 3 }] }]);
+  const forced = known.trials.find(
+    ({ remedy }) => 'line' in remedy && remedy.line.endsWith('FORCE'),
+  );
+  expect(forced?.helps).toBe(true);
+  expect(forced?.costs).toBe(98);
+});
+
+test('while nothing lasts, undoing a fault is tried, too: healing costs what the cut-off master took', () => {
+  const cut = {
+    type: 'link.cut',
+    from: [0],
+    to: [1, 2, 3, 4, 5],
+    ways: 'both',
+    clients: false,
+  } as const;
+  const { repairs, trials } = last(incident(watched(2), 30, at(10, cut)));
+  const healed = [...repairs, ...trials].find(({ remedy }) => remedy.kind === 'healLinks');
+  expect(healed?.costs).toBeGreaterThan(100);
+
+  const replica = last(incident(cluster(), 15, at(10, kill(3))));
+  expect(replica.harm).toBeNull();
+  expect(replica.repairs).toMatchObject([{ remedy: { kind: 'restart', nodes: [3] }, costs: 0 }]);
+});
+
+test('a program that does not follow: the same writes as it sends them, in cluster mode, and at other nodes', () => {
+  const asking = Array.from({ length: 40 }, (_, n) => at(10 + n / 10, typed(0, `SET user:${n} x`)));
+  const known = last(incident(cluster(), 14, ...asking));
+  expect(known.cause?.named).toEqual([
+    { kind: 'program', id: 'notFollowing', node: 0, error: 'MOVED' },
+  ]);
+  expect(known.asked.map(({ node, follows, answered }) => [node, follows, answered])).toEqual([
+    [0, false, 94],
+    [0, true, 300],
+    [1, false, 101],
+    [2, false, 105],
+    [3, false, 0],
+  ]);
+});
+
+test('in a large cluster fewer remedies are tried, and it is told how many were not', () => {
+  const known = last(incident(cluster({}, 1, 21), 9, at(5, ...[0, 21, 24, 25].map(kill))));
+  expect(known.trials).toHaveLength(8);
+  expect(known.untried).toBeGreaterThan(0);
+});
+
+test('writes of many pipelines that overtake each other are no loss', () => {
+  const [choice] = ENDLESS_SYNC.choices;
+  const setup =
+    choice !== undefined && 'topology' in choice.setup ? expandSetup(choice.setup) : choice?.setup;
+  expect(
+    last({ setup: setup as RunSetup, inputs: choice?.inputs ?? [], atUs: 5_999_999 }).harm,
+  ).toBeNull();
+});

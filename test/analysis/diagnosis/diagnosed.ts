@@ -1,0 +1,24 @@
+/** Diagnoses of incidents, as the page would get them. */
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { diagnose } from '../../../src/analysis/diagnosis/diagnose.ts';
+import { finish } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import type { Diagnosis, Remedy } from '../../../src/protocol/Diagnosis.ts';
+import type { Incident } from './incidents.ts';
+
+/** All that was told, the last of it whole. */
+export function diagnosed({ setup, inputs, atUs }: Incident): readonly Diagnosis[] {
+  const told: Diagnosis[] = [];
+  finish(diagnose(engineApi, { setup, inputs }, atUs, (known) => told.push(known)));
+  return told;
+}
+
+export function last(one: Incident): Diagnosis {
+  const known = diagnosed(one).at(-1);
+  if (known?.isComplete !== true) throw new Error('a diagnosis ends');
+  return known;
+}
+
+/** The best first. */
+export function helpful({ trials }: Diagnosis): readonly Remedy[] {
+  return trials.filter(({ helps }) => helps).map(({ remedy }) => remedy);
+}

@@ -1,0 +1,73 @@
+/** Each scenario of "what went wrong elsewhere", before its script mends it: cause and cure are found without being told. */
+import { expect, test } from 'vitest';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { OFFERED } from '../../../src/scenarios/offered.ts';
+import { helpful, last } from './diagnosed.ts';
+
+const SCENARIOS = OFFERED.filter(({ name }) => name === 'mishaps' || name === 'incidents').flatMap(
+  ({ scenarios }) => scenarios,
+);
+
+const typed = (...words: readonly unknown[]) => ({
+  kind: 'deed',
+  inputs: [{ argv: expect.arrayContaining([...words]) }],
+});
+const fault = (type: string, node: number) => ({ kind: 'deed', inputs: [{ type, node }] });
+const line = (text: RegExp) => ({ kind: 'command', line: expect.stringMatching(text) });
+
+/** The second at which it is looked at, the harm, the cause, and the best remedy; null = nothing brings back what is gone. */
+const FOUND = {
+  sourceDies: [29, 'unserved', [typed('SETSLOT', 'IMPORTING')], line(/--cluster fix/)],
+  targetDies: [25, 'open', [typed('SETSLOT', 'MIGRATING')], line(/--cluster fix [\d.:]+$/)],
+  slowMigrate: [19, 'open', [typed('SETSLOT', 'MIGRATING')], line(/--cluster-replace/)],
+  majorityLost: [13, 'unserved', [fault('node.kill', 1), fault('node.kill', 0)], line(/TAKEOVER/)],
+  barrier: [23, 'orphaned', [{ name: 'cluster-migration-barrier' }], { kind: 'set', value: '1' }],
+  twoSentinels: [
+    29,
+    'unserved',
+    [{ kind: 'lacking', what: 'sentinel' }],
+    line(/SENTINEL FAILOVER/),
+  ],
+  priorityZero: [
+    13,
+    'unserved',
+    [{ name: 'replica-priority', value: '0' }],
+    { kind: 'set', value: '100' },
+  ],
+  restartsEmpty: [20, 'lost', [{ kind: 'unset', name: 'appendonly' }], null],
+  oldMaster: [19, 'unserved', [{ kind: 'fixedAddress' }], { kind: 'askForAddress' }],
+  shortFreeze: [27, 'replaced', [fault('node.pause', 0)], null],
+  masterauthMissing: [
+    34,
+    'uncopied',
+    [{ kind: 'unlike', names: ['masteruser', 'masterauth'] }],
+    { kind: 'alike' },
+  ],
+  frozenSentinels: [
+    16,
+    'unserved',
+    [fault('node.pause', 5), fault('node.pause', 4), fault('node.kill', 0)],
+    { kind: 'wait' },
+  ],
+  configForbidden: [
+    19,
+    'unserved',
+    [{ name: 'user default' }],
+    line(/^ACL SETUSER default \+@all/),
+  ],
+} as const;
+
+test('every such scenario is listed here', () => {
+  expect(SCENARIOS.map(({ name }) => name)).toEqual(Object.keys(FOUND));
+});
+
+test.each(Object.entries(FOUND))('%s', (name, [second, harm, named, cure]) => {
+  const [choice] = SCENARIOS.find((one) => one.name === name)?.choices ?? [];
+  if (choice === undefined) throw new Error(`no scenario ${name}`);
+  const setup = 'topology' in choice.setup ? expandSetup(choice.setup) : choice.setup;
+  const known = last({ setup, inputs: choice.inputs, atUs: second * 1_000_000 });
+
+  expect(known.harm?.kind).toBe(harm);
+  expect(known.cause?.named).toMatchObject(named);
+  expect(helpful(known).slice(0, 1)).toMatchObject(cure === null ? [] : [cure]);
+});

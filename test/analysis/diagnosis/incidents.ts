@@ -1,0 +1,60 @@
+/** Incidents as operators tell them, each made of a setup and of what was done. */
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
+import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
+import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { PLAIN, SENTINELS, WATCHED } from '../../../src/scenarios/watched.ts';
+
+export interface Incident {
+  readonly setup: RunSetup;
+  readonly inputs: readonly TimedInput[];
+  readonly atUs: number;
+}
+
+export const EVERY_NODE = [0, 1, 2, 3, 4, 5];
+
+export function at(second: number, ...inputs: readonly WorldInput[]): readonly TimedInput[] {
+  return inputs.map((input) => ({ atUs: second * 1_000_000, input }));
+}
+
+export function typed(node: number, line: string): WorldInput {
+  return { type: 'console.command', console: node, node, argv: line.split(' '), follow: false };
+}
+
+export function cluster(
+  config: Readonly<Record<string, string>> = {},
+  replicasPerMaster = 1,
+  masters = 3,
+): RunSetup {
+  const { topology } = DEFAULT_SETUP;
+  return expandSetup({
+    ...DEFAULT_SETUP,
+    topology: { ...topology, masters, replicasPerMaster },
+    config: { ...DEFAULT_SETUP.config, ...config },
+  });
+}
+
+export function watched(
+  replicasPerMaster: number,
+  sentinels: Partial<typeof SENTINELS> = {},
+  config: Readonly<Record<string, string>> = {},
+): RunSetup {
+  const { topology } = WATCHED;
+  return expandSetup({
+    ...WATCHED,
+    topology: { ...topology, replicasPerMaster, sentinels: { ...SENTINELS, ...sentinels } },
+    config: { ...WATCHED.config, ...config },
+  });
+}
+
+export function plain(replicasPerMaster: number): RunSetup {
+  return expandSetup({ ...PLAIN, topology: { ...PLAIN.topology, replicasPerMaster } });
+}
+
+export function incident(
+  setup: RunSetup,
+  second: number,
+  ...inputs: readonly (readonly TimedInput[])[]
+): Incident {
+  return { setup, inputs: inputs.flat(), atUs: second * 1_000_000 };
+}

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { analyzeSingleFailures } from '../../../src/analysis/diagnosis/singleFailures.ts';
+import { finish } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
+import { overSites } from '../../../src/formats/setup/sites.ts';
+import type { Survey } from '../../../src/protocol/Survey.ts';
+import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
+import { MadeCrowd } from '../../support/MadeCrowd.ts';
+import { at, cluster, watched } from './incidents.ts';
+
+function surveyed(setup: RunSetup, second = 0, inputs: readonly TimedInput[] = []): Survey {
+  const told: Survey[] = [];
+  finish(
+    analyzeSingleFailures(engineApi, { setup, inputs }, second * 1_000_000, (known) =>
+      told.push(known),
+    ),
+  );
+  expect(told.map(({ isComplete }) => isComplete).indexOf(true)).toBe(told.length - 1);
+  return told.at(-1) as Survey;
+}
+
+/** @param hosts the machine of each process */
+function placed(setup: RunSetup, hosts: readonly number[]): RunSetup {
+  return {
+    ...setup,
+    processes: setup.processes.map((one, node) => ({ ...one, host: hosts[node] ?? 0 })),
+  };
+}
+
+test('a cluster that has just begun is first given time to fill its replicas; then it survives each single loss', () => {
+  const { risks, atUs, watchedUs, untried } = surveyed(cluster());
+  expect(atUs).toBeGreaterThan(0);
+  expect([watchedUs, untried]).toEqual([30_000_000, 0]);
+  expect(risks.map(({ unserved }) => unserved)).toEqual([0, 0, 0, 0, 0, 0]);
+  const felt = risks.filter(({ servedAfterUs }) => servedAfterUs > 0);
+  expect(felt.flatMap(({ place }) => place.nodes).toSorted((a, b) => a - b)).toEqual([0, 1, 2]);
+  expect(felt[0]?.events?.some(({ kind }) => kind === 'failover.won')).toBe(true);
+});
+
+test('two of three masters on one machine: lose it, and nobody writes', () => {
+  const [worst, second] = surveyed(placed(cluster(), [0, 0, 2, 3, 4, 5])).risks;
+  expect(worst).toMatchObject({
+    place: { kind: 'machine', name: '10.0.0.1', nodes: [0, 1], masters: [0, 1] },
+    unserved: 16_384,
+    servedAfterUs: -1,
+    inputs: [{ type: 'host.powerCut', node: 0 }],
+  });
+  expect(second?.unserved).toBe(0);
+});
+
+test('a master beside its only replica takes its slots along, and no others where they need not all be covered', () => {
+  const setup = cluster({ 'cluster-require-full-coverage': 'no' });
+  const [worst] = surveyed(placed(setup, [0, 1, 2, 0, 4, 5])).risks;
+  expect(worst).toMatchObject({ place: { nodes: [0, 3], masters: [0] }, unserved: 5_461 });
+});
+
+test('long time-outs are waited out: a slow failover is not taken for none', () => {
+  const { risks, watchedUs } = surveyed(watched(1, { downAfterMs: 40_000 }));
+  expect(watchedUs).toBe(80_000_000);
+  expect(risks[0]).toMatchObject({ place: { nodes: [0] }, unserved: 0 });
+  expect(risks[0]?.servedAfterUs).toBeGreaterThan(40_000_000);
+});
+
+test('where writes fail as it is, nothing is tried', () => {
+  const gone = at(10, { type: 'node.kill', node: 0 }, { type: 'node.kill', node: 3 });
+  expect(surveyed(cluster(), 15, gone)).toMatchObject({ isServed: false, risks: [] });
+});
+
+test('of two sites the one with most masters must not be lost', () => {
+  const { risks } = surveyed(overSites(cluster(), 2, 5_000));
+  expect(risks.filter(({ place }) => place.kind === 'site')).toMatchObject([
+    { place: { name: '1', masters: [0, 2] }, unserved: 16_384, inputs: { length: 3 } },
+    { place: { name: '2', masters: [1] }, unserved: 0 },
+  ]);
+});
+
+test('a large cluster is watched until replicas that split the votes have stood again', () => {
+  const made = new MadeCrowd({ masters: 31 }, 3).setup;
+  const config = { ...made.config, 'cluster-node-timeout': '15000' };
+  const run = { setup: { ...made, config, settled: true } as const, inputs: [] };
+  const told: Survey[] = [];
+
+  const steps = analyzeSingleFailures(engineApi, run, 0, (known) => told.push(known));
+  while (told.length === 0) steps.next();
+
+  expect(told[0]?.watchedUs).toBe(105_000_000);
+});

@@ -1,0 +1,164 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { cleanRuns, valuesOf, type RecordedFile } from '../../../tools/fidelity/Recorded.ts';
+import { spreadOf } from '../../../src/formats/questions/metrics.ts';
+import {
+  planExperiment,
+  isAnswered,
+  playExperiment,
+} from '../../../src/analysis/experiments/Experiment.ts';
+import { checkRequirements } from '../../../src/analysis/experiments/requirements.ts';
+import { recordedBeside } from '../../../src/analysis/experiments/recordedBeside.ts';
+import { RECORDED_OUTAGES } from '../../../src/analysis/experiments/recordedOutages.table.ts';
+import { inquiryRows, runRows } from '../../../src/analysis/experiments/runRows.ts';
+import { builtInQuestion } from '../../../src/analysis/experiments/builtInQuestions.ts';
+import type { Workers } from '../../../src/analysis/experiments/Workers.ts';
+import { english } from '../../../src/views/runs/english.ts';
+import { sayAnswer } from '../../../src/views/runs/sayAnswer.ts';
+import { saySpread } from '../../../src/views/runs/sayQuestion.ts';
+import {
+  answered,
+  caseOf,
+  HERE,
+  questionOf,
+  USUAL_CLUSTER,
+  valueOf,
+} from '../../support/manyRuns.ts';
+
+function words() {
+  addWords('en', { runs: english });
+  return wordsIn('en');
+}
+
+const STOPPED = { ok: false, error: { code: 'stopped', text: '' } } as const;
+
+/** Several workers, which are stopped after so many plans. */
+function stoppedAfter(plans: number): Workers & { played: number } {
+  const workers = {
+    count: 3,
+    played: 0,
+    measure: (plan: Parameters<Workers['measure']>[0]) => {
+      if (workers.played >= plans) return Promise.resolve(STOPPED);
+      workers.played++;
+      return HERE.measure(plan);
+    },
+  };
+  return workers;
+}
+
+test('the time-out between two sites is decided, and each other value has its reason', async () => {
+  const question = builtInQuestion('timeout', USUAL_CLUSTER, []);
+
+  const inquiry = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
+
+  expect(sayAnswer(words(), inquiry)).toEqual([
+    'cluster-node-timeout 5000 meets every demand, in 4 runs of each case.',
+    expect.stringMatching(
+      /^cluster-node-timeout 2000: a healthy master is replaced in [1-4] of 4 runs when sites cannot talk for 3 s\.$/,
+    ),
+    expect.stringMatching(
+      /^cluster-node-timeout 15000: .* more than 10 s in 4 of 4 runs when a master is killed \(median \d\d\.\d s\)\.$/,
+    ),
+  ]);
+});
+
+test.each([
+  ['replicas', [1]],
+  ['safety', [3]],
+  ['sentinels', [2]],
+  ['fsync', [1]],
+] as const)('the usual question of %s has its answer', async (topic, holding) => {
+  const { many } = await answered({ ...builtInQuestion(topic, USUAL_CLUSTER, []), seeds: 1 });
+
+  expect(checkRequirements(many).holding).toEqual(holding);
+});
+
+test('runs that were stopped go on where they were, and give the same figures', async () => {
+  const own = { seeds: 3, choices: ['', 'hz 20'] };
+  const inquiry = valueOf(planExperiment(questionOf(own)));
+  const rest = stoppedAfter(Infinity);
+
+  expect(await playExperiment(inquiry, stoppedAfter(4), () => {})).toBe(STOPPED.error);
+  expect([inquiry.many.done, isAnswered(inquiry)]).toEqual([4, false]);
+  expect(await playExperiment(inquiry, rest, () => {})).toBeNull();
+  expect([rest.played, isAnswered(inquiry)]).toEqual([2, true]);
+  expect(runRows(inquiry.many)).toEqual(runRows((await answered(own)).many));
+});
+
+test('a demand holds in exactly its share of the runs', async () => {
+  const { many } = await answered({ seeds: 4 });
+  const third = many.values(0, 0, 'outage').toSorted((a, b) => a - b)[2] ?? 0;
+  const must = [75, 76].map((percent) => ({
+    figure: 'outage' as const,
+    atMost: third,
+    percent,
+    case: null,
+  }));
+
+  const { judged } = checkRequirements((await answered({ seeds: 4, must })).many);
+
+  expect(judged[0]).toMatchObject([
+    { within: 3, holds: true },
+    { within: 3, holds: false },
+  ]);
+});
+
+test('a loss in one run of 200 is outside the range, and said all the same', () => {
+  const spread = spreadOf(Array.from({ length: 200 }, (_, run) => (run === 7 ? 450 : 0)));
+
+  expect(saySpread(words(), 'lost', spread)).toEqual(['0', 'up to 450 in 1 of 200']);
+  expect(spreadOf([3, Infinity, 1, 2, Infinity])).toMatchObject({
+    low: 1,
+    median: 3,
+    high: Infinity,
+  });
+});
+
+test('the worst is found, cut down to what it needs, and tried with cures', async () => {
+  const given = 'mode replication; replicas 1; rate 40';
+  const inquiry = await answered({ given, cases: [], worst: 2 });
+  const { findings, cures = [], tried = 0 } = inquiry.search ?? {};
+
+  // Ten single faults, and rows of two; with none but A is anything lost.
+  expect(tried).toBeGreaterThan(40);
+  expect(findings?.[0]).toMatchObject({ middle: { figures: { reason: 'emptyRestart' } } });
+  expect(new Set(findings?.flatMap(({ row }) => row.map(({ who }) => who)))).toEqual(
+    new Set(['A']),
+  );
+  expect(inquiryRows(inquiry)[1]?.slice(0, 3)).toEqual([findings?.[0]?.faults.join('; '), '', 9]);
+  expect(cures[0]).toMatchObject({ settings: 'appendonly yes' });
+  expect(cures[0]?.lost.median).toBeLessThan((findings?.[0]?.lost.median ?? 0) / 4);
+  expect(sayAnswer(words(), inquiry)).toEqual([
+    expect.stringMatching(/^The worst found: .* A.* Writes lost: \d+, in the median of 9 runs\.$/),
+  ]);
+});
+
+test.each(Object.values(RECORDED_OUTAGES))(
+  'the real runs of $file are those that were recorded',
+  ({ file, ms }) => {
+    const path = new URL(`../fidelity/recorded/${file}.json`, import.meta.url);
+    const recorded = JSON.parse(readFileSync(path, 'utf8')) as RecordedFile;
+
+    expect(ms).toEqual(valuesOf(cleanRuns(recorded), 'write_ok'));
+  },
+);
+
+test.each([
+  ['', '0 kill B', 'a_kill_3m1r_nt2000'],
+  ['replicas 2; cluster-node-timeout 5000; sites 2', '0 kill A', 'b_kill_3m2r_nt5000'],
+  ['mode sentinel; down-after-milliseconds 1000', '0 pause A', 'j_sentinel_stop_3s2r_da1000'],
+  ['', '0 kill A/1', null],
+  ['', '0 kill A, B', null],
+  ['cluster-node-timeout 3000', '0 kill A', null],
+  ['sites 2; site-latency 100', '0 kill A', null],
+  ['min-replicas-to-write 1', '0 kill A', null],
+])('real runs stand beside "%s", %s only if they are of the same', (given, fault, file) => {
+  const [choice] = valueOf(planExperiment(questionOf({ given, cases: [caseOf(fault)] }))).many
+    .choices;
+  const recorded = Object.values(RECORDED_OUTAGES).find((one) => one.file === file)?.ms ?? [];
+
+  expect(choice && recordedBeside(choice.setup, choice.cases[0] ?? [])).toEqual(
+    recorded.map((ms) => ms / 1_000),
+  );
+});

@@ -1,0 +1,113 @@
+/** What an answer says of itself, and that its words can be typed again. */
+import { expect, test } from 'vitest';
+import { assembleEngine } from '../../../src/engine/assemble.ts';
+import { readDirective } from '../../../src/engine/observers/readDirective.ts';
+import { kit } from '../../../src/engine/server/kit.ts';
+import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { directivesOf } from '../../../src/formats/settings/directivesOf.ts';
+import { INITIAL_VALUES } from '../../../src/formats/settings/initialValues.table.ts';
+import { planExperiment } from '../../../src/analysis/experiments/Experiment.ts';
+import { faultsOf, singleFaults } from '../../../src/analysis/experiments/searchFaults.ts';
+import { readFaults } from '../../../src/formats/faults/readFaults.ts';
+import { readSettings } from '../../../src/formats/settings/readSettings.ts';
+import { builtInQuestion } from '../../../src/analysis/experiments/builtInQuestions.ts';
+import { runStore } from '../../../src/store/run.ts';
+import { chooseSeeds, chooseTopic, manyRunsStore } from '../../../src/store/runs/manyRuns.ts';
+import { chinese } from '../../../src/views/runs/chinese.ts';
+import { english } from '../../../src/views/runs/english.ts';
+import { sayAnswer } from '../../../src/views/runs/sayAnswer.ts';
+import { sayBasis, sayUnwritten } from '../../../src/views/runs/sayBasis.ts';
+import { captionOf, sayRow } from '../../../src/views/runs/sayQuestion.ts';
+import { answered, questionOf, USUAL_CLUSTER, valueOf } from '../../support/manyRuns.ts';
+
+function words(language: 'en' | 'zh' = 'en') {
+  addWords(language, { runs: language === 'en' ? english : chinese });
+  return wordsIn(language);
+}
+
+const setupOf = (settings: string) => readSettings(USUAL_CLUSTER, settings).setup;
+
+test('the defaults that the page knows are those of the engine', () => {
+  assembleEngine();
+  const initial = [...kit.configs.specs.values()]
+    .filter(({ name, initial: value }) => value !== '' && readDirective(name, value).kind !== 'own')
+    .map(({ name, initial: value }) => [name, value]);
+
+  expect(INITIAL_VALUES).toEqual(Object.fromEntries(initial));
+});
+
+test.each([
+  ['cluster-node-timeout 15000; hz 10; save ""', ['cluster-node-timeout 15000', 'save ""']],
+  ['requirepass hunter2', ['cluster-node-timeout 2000', 'requirepass ***']],
+  ['mode sentinel', ['down-after-milliseconds 2000', 'quorum 2']],
+  ['mode replication', []],
+])('of "%s" the time-out is named, and what differs from Redis', (settings, lines) => {
+  expect(directivesOf(setupOf(`${settings}; repl-diskless-sync-delay 5`))).toEqual(lines);
+});
+
+test.each(['en', 'zh'] as const)(
+  'an answer and its pictures say what they are of: %s',
+  (language) => {
+    const t = words(language);
+    const question = questionOf({ setup: setupOf('cluster-node-timeout 8000') });
+    const filled = { ...question, given: 'keys 700; bandwidth 50' };
+
+    expect(sayBasis(t, question).join(' ')).toMatch(/300.*cluster-node-timeout 8000.*keys 100000/);
+    expect(sayBasis(t, filled).join(' ')).toMatch(/50 Mbit\/s.*700.*95/);
+    expect(captionOf(t, question)).toContain('cluster-node-timeout 8000');
+    expect(captionOf(t, question)).toContain(t('runs.captionEmpty'));
+    expect(captionOf(t, filled)).not.toContain(t('runs.captionEmpty'));
+  },
+);
+
+test('writes not written are set beside those that are due, if all choices have the same', () => {
+  const noteOf = (...choices: string[]) =>
+    sayUnwritten(words(), valueOf(planExperiment(questionOf({ choices }))).many);
+
+  expect(noteOf('', 'hz 20')).toContain('150 a second');
+  expect(noteOf('', 'rate 20')).not.toContain('a second');
+});
+
+test('a headline names its figure, unit and choices, also of one run that never recovers', async () => {
+  const inquiry = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
+
+  expect(sayAnswer(words(), inquiry)[0]).toMatch(
+    /^Time without a master when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s as it is\.$/,
+  );
+});
+
+test.each([
+  ['safety', 'WAIT 1 500', /^Every demand is met.* Writes not written when .*: [1-9]/],
+  ['grow', 'keys 100', /^Time to move slots when .*: [\d.]+ s\.$/],
+] as const)('the headline of %s has its figure', async (topic, choice, headline) => {
+  const question = { ...builtInQuestion(topic, USUAL_CLUSTER, []), choices: [choice], seeds: 1 };
+
+  expect(sayAnswer(words(), await answered(question))[0]).toMatch(headline);
+});
+
+test.each(['en', 'zh'] as const)(
+  'every row that the search prints can be typed: %s',
+  (language) => {
+    const setup = setupOf('sites 2');
+
+    for (const mishap of singleFaults(setup)) {
+      const row = [mishap, { ...mishap, second: 6 }, { ...mishap, second: 7 }];
+      expect(readFaults([`0 ${sayRow(words(language), row)}`], setup)).toEqual(
+        readFaults(faultsOf(row, setup).slice(0, 3), setup),
+      );
+    }
+  },
+);
+
+test('seeds that were typed stay when a usual question is taken; else it has its own', () => {
+  runStore.setState({ setup: USUAL_CLUSTER });
+  chooseTopic('grow');
+  expect(manyRunsStore.getState().question?.seeds).toBe(5);
+
+  chooseSeeds({ seeds: 10 });
+  chooseSeeds({ firstSeed: 7 });
+  chooseTopic('timeout');
+
+  expect(manyRunsStore.getState().question).toMatchObject({ seeds: 10, firstSeed: 7 });
+  manyRunsStore.setState(manyRunsStore.getInitialState(), true);
+});

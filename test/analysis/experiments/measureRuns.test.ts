@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { measureRuns } from '../../../src/analysis/experiments/measureRuns.ts';
+import { Run } from '../../../src/host/Run.ts';
+import type { RunMetrics } from '../../../src/protocol/Measuring.ts';
+import { wholeRun } from '../../../src/analysis/experiments/ManyRuns.ts';
+import { planRuns } from '../../../src/analysis/experiments/planRuns.ts';
+import { readFaults } from '../../../src/formats/faults/readFaults.ts';
+import { readSettings } from '../../../src/formats/settings/readSettings.ts';
+import { USUAL_CLUSTER, valueOf } from '../../support/manyRuns.ts';
+
+function planOf(settings: string, lists: readonly string[], seed = 1) {
+  const deployment = readSettings(USUAL_CLUSTER, settings);
+  const read = lists.map((list) => readFaults(list.split(', '), deployment.setup));
+  return {
+    plan: planRuns(deployment, read, seed),
+    whole: wholeRun(deployment, read[0] ?? [], seed),
+  };
+}
+
+function measured(settings: string, faults: string): RunMetrics {
+  return valueOf(measureRuns(engineApi, planOf(settings, [faults]).plan))[0] as RunMetrics;
+}
+
+test.each([
+  ['sites 2', '0 kill A'],
+  ['sites 2', '0 cut site 1 from site 2, 3 heal'],
+  ['cluster-node-timeout 5000', '0 cut A from all, 12 heal'],
+  ['appendonly yes', '0 pause A, 6 resume A'],
+  ['mode sentinel', '0 cut A from all, 9 heal'],
+])(
+  'the opened run shows the same figures, also half a minute later: %s, %s',
+  (settings, faults) => {
+    // The first of two scripts is played in a copy.
+    const { plan, whole } = planOf(settings, [faults, '0 kill A/1']);
+    const [figures] = valueOf(measureRuns(engineApi, plan));
+    const run = new Run(engineApi, whole.setup, whole.inputs);
+    while (!run.cursor.advance((figures?.endUs ?? 0) + 30_000_000, 100_000));
+    const { world } = run.cursor;
+    const { ledger, failovers } = engineApi.look.summarize(
+      world,
+      run.branch.trace.between(0, world.traceSeq),
+    );
+    const won = failovers.filter(({ outcome }) => outcome === 'won');
+
+    expect(won).toHaveLength(1);
+    expect(figures).toMatchObject({
+      isBack: true,
+      lost: ledger.lost,
+      outageUs: (won[0]?.writeOkAtUs ?? 0) - (won[0]?.faultAtUs ?? 0),
+      replaced: faults.includes('kill') ? 0 : 1,
+    });
+  },
+);
+
+test('where nothing happens, no harm is counted', () => {
+  expect(measured('', '')).toMatchObject({
+    outageUs: 0,
+    isBack: true,
+    lost: 0,
+    unwritten: 0,
+    errors: 0,
+  });
+});
+
+test('a freeze that nobody takes for a failure is an outage from its first moment', () => {
+  const { outageUs, replaced } = measured('cluster-node-timeout 15000', '0 pause A, 3 resume A');
+
+  expect([Math.round(outageUs / 100_000), replaced]).toEqual([30, 0]);
+});
+
+test('writes that never come back are told so, also where clients wait without an error', () => {
+  expect(measured('replicas 0', '0 kill A').isBack).toBe(false);
+  expect(measured('mode replication; library ioredis', '0 pause A').isBack).toBe(false);
+});
+
+test('refused writes are not written, while reads go on', () => {
+  const { unwritten, lost } = measured(
+    'mode replication; replicas 1; min-replicas-to-write 1',
+    '0 kill A/1, 10 restart A/1',
+  );
+
+  // 150 a second, for 10 s and the second or so of the new copy.
+  expect(unwritten).toBeGreaterThan(1_400);
+  expect(unwritten).toBeLessThan(1_900);
+  expect(lost).toBe(0);
+});
+
+test('a cut that is never healed leaves writes that one master alone has', () => {
+  const { atRisk, lost } = measured('', '0 cut A from all');
+
+  expect(atRisk + lost).toBeGreaterThan(50);
+});
+
+test('a new master gets its slots, and the run lasts until it has them', () => {
+  const { movingUs, redirects, errors, lost } = measured(
+    'keys 1000; replicas 0',
+    '0 add master D, 4 rebalance',
+  );
+
+  expect(movingUs).toBeGreaterThan(5_000_000);
+  expect(redirects).toBeGreaterThan(0);
+  expect([errors, lost]).toEqual([0, 0]);
+});
+
+test('sites are as far apart as was said, for replicas and not for clients', () => {
+  const latencyMs = (settings: string): number => measured(settings, '').latencyUs / 1_000;
+
+  expect(latencyMs('sites 2; site-latency 20')).toBeLessThan(1);
+  expect(latencyMs('WAIT 1 500')).toBeLessThan(2);
+  expect(latencyMs('sites 2; site-latency 20; WAIT 1 500')).toBeGreaterThan(19);
+  expect(latencyMs('sites 2; site-latency 20; WAIT 1 500')).toBeLessThan(24);
+});
+
+test('an action without effect is named', () => {
+  expect(measured('', '0 resume A').refusal).toBe('node A is not paused');
+});
+
+test('a plan is checked like any run', () => {
+  const { plan } = planOf('', ['0 kill A']);
+  const codeOf = (other: object) => measureRuns(engineApi, { ...plan, ...other });
+
+  expect(codeOf({ setup: planOf('no-such 1', ['']).plan.setup })).toMatchObject({
+    error: { code: 'badConfig' },
+  });
+  expect(codeOf({ scripts: [] })).toMatchObject({ error: { code: 'badList' } });
+  expect(codeOf({ faultUs: plan.faultUs + 1 })).toMatchObject({ error: { code: 'badMoment' } });
+});

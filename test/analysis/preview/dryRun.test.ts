@@ -1,0 +1,78 @@
+/** A program of operators, tried before it is run. */
+import { expect, test } from 'vitest';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { DEFAULT_RUN } from '../../support/defaultRun.ts';
+import { HostBench } from '../../support/hostBench.ts';
+
+const S = 1_000_000;
+
+function opened(): HostBench {
+  const bench = new HostBench(engineApi);
+  bench.returnsFrames = false;
+  bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 5 * S });
+  return bench;
+}
+
+function reshard(bench: HostBench, slots: number): string[] {
+  const { nodes } = bench.get('run.attach', null).summary;
+  const line = `redis-cli --cluster reshard 10.0.0.1:7000 --cluster-from ${nodes[0]?.id} --cluster-to ${nodes[1]?.id}`;
+  return `${line} --cluster-slots ${slots} --cluster-yes`.split(' ');
+}
+
+test('what is foreseen is what happens, and the run does not hear of it', () => {
+  const bench = opened();
+  const argv = reshard(bench, 500);
+  const before = bench.get('run.hash', null);
+  const foreseen = bench.get('operator.foresee', { node: 0, argv });
+  expect(bench.get('run.hash', null)).toBe(before);
+
+  expect(foreseen.isOver).toBe(true);
+  expect(foreseen.transfers).toEqual([{ first: 0, last: 499, source: 0, target: 1 }]);
+  expect(foreseen.keys).toBeGreaterThan(0);
+  expect(foreseen.bytes).toBeGreaterThan(foreseen.keys * 10);
+  expect(foreseen.text).toContain('Moving slot 499 from');
+  bench.get('input.give', { type: 'console.command', console: 1, node: 0, argv, follow: false });
+  bench.get('transport.seek', { atUs: 5 * S + foreseen.lastsUs });
+  const { operators } = bench.get('run.attach', null).summary;
+  expect(operators).toMatchObject([{ state: 'ended', answers: foreseen.answers }]);
+});
+
+test('fix is foreseen with who will have the open slots', () => {
+  const bench = opened();
+  const argv = reshard(bench, 500);
+  bench.get('input.give', { type: 'console.command', console: 1, node: 0, argv, follow: false });
+  const isOpen = () => bench.get('run.attach', null).summary.openSlots.length > 0;
+  for (let ms = 1; !isOpen(); ms++) bench.get('transport.seek', { atUs: 5 * S + ms * 1_000 });
+  bench.get('input.give', { type: 'console.interrupt', console: 1 });
+  const [open] = bench.get('run.attach', null).summary.openSlots;
+
+  const fix = 'redis-cli --cluster fix 10.0.0.1:7000'.split(' ');
+  const { text, slots } = bench.get('operator.foresee', { node: 0, argv: fix });
+  expect(text).toContain(`>>> Fixing open slot ${open?.slot}\n`);
+  expect(slots.map(({ slot }) => slot)).toEqual([open?.slot]);
+  expect(slots[0]?.sides.filter(({ isOwner }) => isOwner)).toHaveLength(1);
+});
+
+test('whoever asks again is answered at once, and only the last time in full', () => {
+  const bench = opened();
+  bench.lookMs = 10;
+  const ask = (slots: number) =>
+    bench.send('operator.foresee', { node: 0, argv: reshard(bench, slots) });
+  const first = ask(2_000);
+  const second = ask(5);
+  bench.wait(20);
+
+  expect(first()).toMatchObject({ ok: false, error: { code: 'replaced' } });
+  while (second() === undefined) bench.wait(20);
+  expect(second()).toMatchObject({ ok: true, value: { transfers: [{ last: 4 }] } });
+});
+
+test.each([
+  [{ node: 0, argv: ['GET', 'x'] }, 'noProgram'],
+  [{ node: 99, argv: ['redis-cli', '--cluster', 'check'] }, 'badNumber'],
+  [{ node: 0, argv: 'redis-cli' }, 'badList'],
+])('what cannot be foreseen is refused: %j', (payload, code) => {
+  const bench = opened();
+  const answer = bench.ask('operator.foresee', payload as never);
+  expect(answer).toMatchObject({ ok: false, error: { code } });
+});

@@ -1,0 +1,144 @@
+/** Looking ahead, playing part by part, and beginning again: what lessons and slow motion are made of. */
+import { beforeEach, expect, test } from 'vitest';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { Claim } from '../../../src/protocol/claims/Claim.ts';
+import { DEFAULT_RUN } from '../../support/defaultRun.ts';
+import { HostBench } from '../../support/hostBench.ts';
+
+const S = 1_000_000;
+const FAULT_US = 8 * S;
+let bench: HostBench;
+const transport = () => bench.host.session?.transport;
+const look = (...waits: readonly Claim[]) => bench.get('run.ahead', { waits, withinUs: 60 * S });
+
+beforeEach(() => {
+  bench = new HostBench(engineApi);
+  bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: FAULT_US });
+});
+
+test('each claim is found after the one before, where the run itself then meets it', () => {
+  bench.get('input.give', { type: 'node.kill', node: 0 });
+  const hash = bench.get('run.hash', null);
+  const { foundUs, summary, nowUs } = look(
+    { event: 'node.pfail' },
+    { event: 'node.fail', facts: { subject: 'A' } },
+    { event: 'failover.started', node: 'A/1' },
+    { event: 'failover.won' },
+    { figure: 'outage', atLeast: 0 },
+  );
+
+  expect(foundUs).toHaveLength(5);
+  expect(foundUs).toEqual(foundUs.toSorted((a, b) => a - b));
+  expect(nowUs).toBe(foundUs[4]);
+  expect(summary.failovers[0]).toMatchObject({ outcome: 'won', winner: 3 });
+  // The run has not moved, and the page was told nothing of its future.
+  expect(bench.get('run.hash', null)).toBe(hash);
+  expect(transport()).toMatchObject({ nowUs: FAULT_US, headUs: FAULT_US });
+  expect(
+    bench
+      .events('trace')
+      .flatMap(({ events }) => events)
+      .every(({ atUs }) => atUs <= FAULT_US),
+  ).toBe(true);
+  bench.get('transport.seek', { atUs: foundUs[3] ?? 0 });
+  bench.wait(200);
+  expect(
+    bench
+      .events('trace')
+      .at(-1)
+      ?.events.some(({ kind }) => kind === 'failover.won'),
+  ).toBe(true);
+});
+
+test('what never comes is looked for as long as it was said, and no longer', () => {
+  const { foundUs, nowUs } = bench.get('run.ahead', {
+    waits: [{ event: 'node.pfail' }],
+    withinUs: 3 * S,
+  });
+
+  expect(foundUs).toEqual([]);
+  expect(nowUs).toBe(FAULT_US + 3 * S);
+});
+
+test('a claim that is none is refused with its cause', () => {
+  expect(
+    bench.ask('run.ahead', { waits: [{ figure: 'mood' } as never], withinUs: 1 }),
+  ).toMatchObject({
+    ok: false,
+    error: { code: 'badClaim', text: expect.stringContaining('there is no figure mood') },
+  });
+});
+
+test('parts of a span take the time on screen that they were given, then the run goes on as before', () => {
+  const legs = [
+    { untilUs: FAULT_US + 1_600, seconds: 8 },
+    { untilUs: FAULT_US + 16 * S, seconds: 4 },
+  ];
+  bench.get('transport.glide', { legs, stops: false });
+  bench.wait(4_000);
+  expect(transport()).toMatchObject({ speed: 0.0002, legsLeft: 2, playing: true });
+  expect(transport()?.nowUs).toBeGreaterThanOrEqual(FAULT_US + 790);
+  expect(transport()?.nowUs).toBeLessThanOrEqual(FAULT_US + 800);
+  bench.wait(6_000);
+  expect(transport()?.speed).toBeCloseTo(4, 1);
+  bench.wait(2_500);
+
+  expect(transport()).toMatchObject({ speed: 1, legsLeft: 0, playing: true });
+});
+
+test('a pause keeps the rest of the parts, a chosen speed ends them', () => {
+  const legs = [{ untilUs: FAULT_US + 1_000, seconds: 10 }];
+  bench.get('transport.glide', { legs, stops: true });
+  bench.wait(5_000);
+  bench.get('transport.pause', null);
+  bench.wait(5_000);
+  bench.get('transport.play', null);
+  bench.wait(1_000);
+  expect(transport()?.nowUs).toBeLessThan(FAULT_US + 620);
+  bench.wait(5_000);
+  expect(transport()).toMatchObject({ nowUs: FAULT_US + 1_000, playing: false });
+
+  bench.get('transport.glide', { legs: [{ untilUs: FAULT_US + S, seconds: 100 }], stops: true });
+  bench.get('transport.speed', { speed: 10 });
+  bench.wait(1_000);
+  expect(transport()).toMatchObject({ legsLeft: 0, speed: 10, playing: true });
+  expect(transport()?.nowUs).toBeGreaterThan(FAULT_US + 9 * S);
+});
+
+test('begun again, the same moment has another future, and the first one is kept', () => {
+  const hash = bench.get('run.hash', null);
+  bench.get('input.give', { type: 'node.kill', node: 0 });
+  bench.get('transport.seek', { atUs: 12 * S });
+  bench.get('run.again', {
+    atUs: FAULT_US,
+    inputs: [{ atUs: 9 * S, input: { type: 'node.kill', node: 1 } }],
+  });
+  expect(bench.get('run.hash', null)).toBe(hash);
+
+  const { events } = look({ event: 'failover.won' });
+  expect(events.find(({ kind }) => kind === 'failover.won')?.node).toBe(4);
+  const branches = bench.get('branch.list', null);
+  expect(branches.map(({ inputs }) => inputs.length)).toEqual([1, 1]);
+});
+
+test('what a run has in store does not happen once it is free, on whichever branch one goes on', () => {
+  const plan = { atUs: 12 * S, input: { type: 'node.kill', node: 2 } } as const;
+  bench.get('run.again', { atUs: FAULT_US, inputs: [plan] });
+  bench.get('input.give', { type: 'node.kill', node: 0 });
+  bench.get('transport.seek', { atUs: 9 * S });
+  bench.get('run.again', { atUs: FAULT_US, inputs: [plan] });
+  bench.get('transport.seek', { atUs: 13 * S });
+  bench.get('transport.seek', { atUs: 10 * S });
+  bench.get('run.free', null);
+
+  const kills = (): readonly (readonly number[])[] =>
+    bench
+      .get('branch.list', null)
+      .map(({ inputs }) =>
+        inputs.flatMap(({ input }) => (input.type === 'node.kill' ? [input.node] : [])),
+      );
+  // What was planned has happened on the third branch: there it stays, and the way on leaves it.
+  expect(kills()).toEqual([[], [0], [2], []]);
+  expect(transport()).toMatchObject({ nowUs: 10 * S, branch: 3 });
+  expect(bench.get('run.ahead', { waits: [], withinUs: 10 * S }).inputs).toEqual([]);
+});

@@ -1,0 +1,50 @@
+/** A run beside the open one. */
+import { expect, test } from 'vitest';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
+import { DEFAULT_RUN } from '../../support/defaultRun.ts';
+import { HostBench } from '../../support/hostBench.ts';
+
+const S = 1_000_000;
+
+/** B is cut off from the others, but not from its clients. */
+const inputs: readonly TimedInput[] = [
+  {
+    atUs: 6 * S,
+    input: { type: 'link.cut', from: [1], to: [0, 2, 3, 4, 5], ways: 'both', clients: false },
+  },
+  { atUs: 14 * S, input: { type: 'link.heal', fault: 'all' } },
+];
+
+test('comes to what it would come to if it were opened, and leaves the open one alone', () => {
+  const bench = new HostBench(engineApi);
+  bench.returnsFrames = false;
+  bench.get('run.open', { setup: DEFAULT_RUN, inputs, atUs: 5 * S });
+  const before = bench.get('run.hash', null);
+  const config = {
+    ...DEFAULT_RUN.config,
+    'min-replicas-to-write': '1',
+    'min-replicas-max-lag': '1',
+  };
+  const careful = { ...DEFAULT_RUN, config };
+
+  const asItWas = bench.get('run.try', { setup: DEFAULT_RUN, inputs, untilUs: 30 * S });
+  const otherwise = bench.get('run.try', { setup: careful, inputs, untilUs: 30 * S });
+  expect(bench.get('run.hash', null)).toBe(before);
+
+  // What keeps writes safe refuses others.
+  expect(asItWas.ledger.lost).toBeGreaterThan(50);
+  expect(otherwise.ledger.lost).toBeLessThan(asItWas.ledger.lost * 0.8);
+  expect(otherwise.clients.failedWrites).toBeGreaterThan(0);
+  const opened = bench.get('run.open', { setup: careful, inputs, atUs: 30 * S });
+  expect(opened.summary).toEqual(otherwise);
+});
+
+test('what cannot be tried is refused with its name', () => {
+  const bench = new HostBench(engineApi);
+
+  expect(bench.ask('run.try', { setup: DEFAULT_RUN, inputs: [], untilUs: -1 })).toMatchObject({
+    ok: false,
+    error: { params: { name: 'untilUs' } },
+  });
+});

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import type { OpenSlot, OperatorView } from '../../../src/protocol/Summary.ts';
+import { tellMove } from '../../../src/analysis/story/moveStory.ts';
+
+const PROGRAM: OperatorView = {
+  console: 0,
+  argv: ['--cluster', 'reshard', '10.0.0.1:7000'],
+  state: 'running',
+  startedAtUs: 1,
+  endedAtUs: -1,
+  transfers: [
+    { first: 0, last: 9, source: 0, target: 4 },
+    { first: 6_000, last: 6_009, source: 2, target: 4 },
+  ],
+  done: 10,
+  answers: { ok: 0, moved: 0, ask: 0, errors: 0 },
+};
+const SIDE = { keyCount: 1, keys: [], owns: true } as const;
+const OPEN = {
+  slot: 6_003,
+  sides: [
+    { ...SIDE, node: 4, state: 'importing', other: 2 },
+    { ...SIDE, node: 1, state: 'closed', other: -1 },
+  ],
+} as unknown as OpenSlot;
+
+test('tells between whom the next slot moves', () => {
+  expect(tellMove([PROGRAM], [OPEN])).toEqual({
+    code: 'moving',
+    move: { source: 2, target: 4, slot: 6_000 },
+  });
+  expect(tellMove([{ ...PROGRAM, done: 20 }], [])).toBeNull();
+});
+
+test('tells of a slot that a program left half-way, from where it came to where it went', () => {
+  const ended = { ...PROGRAM, state: 'ended' } as const;
+
+  expect(tellMove([ended], [OPEN])).toEqual({
+    code: 'leftOpen',
+    move: { source: 2, target: 4, slot: 6_003 },
+  });
+  expect(tellMove([ended], [])).toBeNull();
+});

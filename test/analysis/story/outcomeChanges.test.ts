@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { RunOutcome, SharedNote } from '../../../src/protocol/RunOutcome.ts';
+import { newsOf, outcomeChanges } from '../../../src/analysis/story/outcomeChanges.ts';
+
+const SEEN: RunOutcome = {
+  masters: [
+    [0, 5461],
+    [1, 5462],
+    [2, 5461],
+  ],
+  acked: 100,
+  lost: 0,
+};
+const NOTE: SharedNote = {
+  engineVersion: 1,
+  dropped: [],
+  isSameState: false,
+  told: SEEN,
+  found: SEEN,
+};
+const nameOf = (node: number): string => ['A', 'B', 'C', 'A/1'][node] ?? '?';
+
+test('only what came out otherwise is told', () => {
+  const found: RunOutcome = {
+    masters: [
+      [1, 5462],
+      [2, 5000],
+      [3, 5461],
+    ],
+    acked: 100,
+    lost: 3,
+  };
+
+  expect(outcomeChanges(SEEN, found, nameOf)).toEqual([
+    { what: 'masters', told: 'A, C (5461)', found: 'C (5000), A/1' },
+    { what: 'lost', told: '0', found: '3' },
+  ]);
+  expect(outcomeChanges(SEEN, SEEN, nameOf)).toEqual([]);
+});
+
+test('who has no master at all is told as such', () => {
+  const none: RunOutcome = { ...SEEN, masters: [] };
+
+  expect(outcomeChanges(SEEN, none, nameOf)).toMatchObject([{ told: 'A, B, C', found: '–' }]);
+});
+
+test('another hash alone is no news, other facts are', () => {
+  expect(newsOf(NOTE, 2)).toBe('none');
+  expect(newsOf({ ...NOTE, found: { ...SEEN, lost: 1 } }, 1)).toBe('differs');
+});
+
+test('a run without facts may differ where the engine is another version, unless its state is the same', () => {
+  const old: SharedNote = { ...NOTE, told: null };
+
+  expect(newsOf(old, 2)).toBe('mayDiffer');
+  expect(newsOf(old, 1)).toBe('none');
+  expect(newsOf({ ...old, isSameState: true }, 2)).toBe('none');
+});

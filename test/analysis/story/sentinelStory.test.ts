@@ -1,0 +1,103 @@
+import { describe, expect, test } from 'vitest';
+import { ProcessState } from '../../../src/protocol/Frame.ts';
+import type { SentinelFailover, SentinelWait } from '../../../src/protocol/Summary.ts';
+import { tellStory } from '../../../src/analysis/story/story.ts';
+import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { NO_SENTINEL_WAIT, recordedBySentinels } from '../../support/traceFixtures.ts';
+
+/** A, two replicas, three Sentinels. */
+function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): readonly StoryNode[] {
+  return Array.from({ length: 6 }, (_, node) => ({
+    state: ProcessState.up,
+    isMaster: node === 0,
+    isSentinel: node > 2,
+    master: node === 1 || node === 2 ? 0 : -1,
+    slots: 0,
+    isClusterOk: false,
+    ...changes[node],
+  }));
+}
+
+function tell(all: readonly StoryNode[], failovers: readonly SentinelFailover[] = []) {
+  const summary = { ...emptySummary, failovers };
+  const past = { isScripted: false, wasBroken: true, wasCut: false, strangers: null };
+  return tellStory({ summary, nodes: all, selected: null, isCluster: false, ...past });
+}
+
+function waiting(wait: Partial<SentinelWait>): SentinelFailover {
+  const waitingFor = { ...NO_SENTINEL_WAIT, kind: 'sdown', sentinel: 3, ...wait } as const;
+  const outcome = wait.kind === 'blocked' ? 'noFailover' : 'running';
+  return recordedBySentinels({ outcome, winner: -1, wonAtUs: -1, writeOkAtUs: -1, waitingFor });
+}
+
+const DEAD = { state: ProcessState.killed };
+
+describe('the story of a master that Sentinels watch', () => {
+  test('tells each phase and suggests nothing meanwhile', () => {
+    const kinds = ['sdown', 'odown', 'votes', 'choice', 'promotion'] as const;
+    const told = kinds.map((kind) => tell(nodes({ 0: DEAD }), [waiting({ kind })]));
+
+    expect(told.map(({ code }) => code)).toEqual([
+      'sdownDead',
+      'sdown',
+      'electing',
+      'promoting',
+      'promoting',
+    ]);
+    expect(told.flatMap(({ offers }) => offers)).toEqual([]);
+  });
+
+  test('says why nobody may act, and offers the cure before the old master', () => {
+    const few = waiting({ kind: 'blocked', block: 'tooFewAgree', missing: 4 });
+    const unfit = [{ node: 1, reason: 'priorityZero' }] as const;
+    const never = waiting({ kind: 'blocked', block: 'noGoodReplica', unfit });
+    const later = waiting({ kind: 'retry', block: 'waitingRetry' });
+
+    expect(tell(nodes({ 0: DEAD, 4: DEAD, 5: DEAD }), [few])).toMatchObject({
+      code: 'barred',
+      offers: [
+        { deed: 'restart', node: 4 },
+        { deed: 'restart', node: 0 },
+      ],
+    });
+    expect(tell(nodes({ 0: DEAD }), [never])).toMatchObject({
+      code: 'barredReplica',
+      offers: [{ deed: 'restart', node: 0 }],
+    });
+    expect(tell(nodes({ 0: DEAD }), [later])).toMatchObject({
+      code: 'retrying',
+      offers: [{ deed: 'restart', node: 0 }],
+    });
+  });
+
+  test('an order that would cost the keys is not offered', () => {
+    const empty = waiting({ kind: 'retry', block: 'emptyReplica', candidate: 1 });
+
+    expect(tell(nodes({ 0: DEAD }), [empty])).toMatchObject({
+      code: 'costly',
+      offers: [{ deed: 'restart', node: 0 }],
+    });
+  });
+
+  test('a Sentinel is not told to act alone while the master may live', () => {
+    const later = waiting({ kind: 'retry', block: 'waitingRetry' });
+
+    expect(tell(nodes(), [later]).offers).toEqual([]);
+  });
+
+  test('an old master that is back takes writes until it is told', () => {
+    const won = recordedBySentinels();
+    const promoted = { isMaster: true, master: -1 };
+    const copy = { isMaster: false, master: 1 };
+
+    expect(tell(nodes({ 0: DEAD, 1: promoted }), [won]).code).toBe('replaced');
+    expect(tell(nodes({ 1: promoted }), [won]).code).toBe('stale');
+    expect(tell(nodes({ 0: copy, 1: promoted }), [won]).code).toBe('rejoined');
+  });
+
+  test('too few Sentinels are worth a warning before the master dies', () => {
+    expect(tell(nodes({ 4: DEAD })).code).toBe('sentinelDown');
+    expect(tell(nodes({ 4: DEAD, 5: DEAD })).code).toBe('sentinelsFew');
+  });
+});

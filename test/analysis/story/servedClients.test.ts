@@ -1,0 +1,75 @@
+/** All processes and links are up, and clients get nothing: the story tells what they get, and offers no further harm. */
+import { expect, test } from 'vitest';
+import { ProcessState } from '../../../src/protocol/Frame.ts';
+import type { RunSummary, StandingCause } from '../../../src/protocol/Summary.ts';
+import { tellStory } from '../../../src/analysis/story/story.ts';
+import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { recordedAnatomy } from '../../support/traceFixtures.ts';
+
+const ALL = [0, 1, 2, 3, 4, 5];
+
+function cause(change: Partial<StandingCause>): StandingCause {
+  const facts = { master: -1, command: '', have: 0, need: 0, error: '', name: '' };
+  return { id: 'notFollowing', stops: 'program', nodes: [0], ...facts, ...change };
+}
+
+/** Three masters with a replica each. */
+function nodes(change: Partial<StoryNode> = {}): readonly StoryNode[] {
+  return ALL.map((node) => ({
+    state: ProcessState.up,
+    isMaster: node < 3,
+    master: node < 3 ? -1 : node - 3,
+    slots: node < 3 ? 5_462 : 0,
+    isClusterOk: true,
+    ...change,
+  }));
+}
+
+function tell(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
+  return tellStory({
+    summary: { ...emptySummary, ...summary },
+    nodes: there,
+    selected: null,
+    isCluster,
+    isScripted: false,
+    wasBroken: true,
+    wasCut: false,
+    strangers: null,
+  });
+}
+
+const hasty = cause({ id: 'timeoutTooShort', stops: 'trust', nodes: ALL, have: 600, need: 500 });
+
+test('a time-out below the latency explains the failovers that come of it, and nothing untried is offered', () => {
+  const failovers = [recordedAnatomy({ outcome: 'running', winner: -1 })];
+  const { code, offers } = tell({ causes: [hasty], failovers });
+
+  expect(code).toBe('mistrusted');
+  expect(offers).toEqual([]);
+});
+
+test('a program that does not follow is told, and nobody is to be killed or cut off meanwhile', () => {
+  expect(tell({ causes: [cause({})] })).toMatchObject({ code: 'notServed', offers: [] });
+});
+
+test('where all came back without their files, nobody serves, whatever runs', () => {
+  const gone = cause({ id: 'filesGone', stops: 'write', nodes: ALL });
+  const strangers = nodes({ isMaster: true, master: -1, slots: 0, isClusterOk: false });
+  const ledger = { ...emptySummary.ledger, lost: 9 };
+  const { code, offers } = tell({ causes: [gone], ledger }, strangers);
+
+  expect(code).toBe('dissolved');
+  expect(offers.map(({ deed }) => deed)).toEqual(['why']);
+});
+
+test('no replica without a copy is said to be an heir', () => {
+  const [master, replica] = nodes({ state: ProcessState.killed, isMaster: true, master: -1 });
+  const heir = { state: ProcessState.up, isMaster: false, master: 0 };
+  const tellOf = (hasCopy: boolean) =>
+    tell({}, [master as StoryNode, { ...(replica as StoryNode), ...heir, hasCopy }], false);
+
+  expect(tellOf(true).code).toBe('copiedDown');
+  expect(tellOf(false).code).toBe('emptyHeir');
+  expect(tellOf(false).offers[0]).toEqual({ deed: 'restart', node: 0 });
+});

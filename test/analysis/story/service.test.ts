@@ -1,0 +1,76 @@
+/** What a story claims of clients holds for those who cannot reach a node, too. */
+import { expect, test } from 'vitest';
+import { ProcessState } from '../../../src/protocol/Frame.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { tellStory, type StoryFacts } from '../../../src/analysis/story/story.ts';
+import type { StoryCode } from '../../../src/analysis/story/StoryCode.ts';
+import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { NO_WAIT, recordedAnatomy } from '../../support/traceFixtures.ts';
+
+const MASTER = {
+  state: ProcessState.up,
+  isMaster: true,
+  master: -1,
+  slots: 8_192,
+  isClusterOk: true,
+};
+const [A, A1, B] = [0, 1, 2];
+const NODES: readonly StoryNode[] = [
+  MASTER,
+  { ...MASTER, isMaster: false, master: A, slots: 0 },
+  MASTER,
+];
+
+function codeOf(
+  changes: Readonly<Record<number, Partial<StoryNode>>>,
+  summary: Partial<StoryFacts['summary']> = {},
+  isCluster = true,
+): StoryCode | null {
+  return tellStory({
+    summary: { ...emptySummary, ...summary },
+    nodes: NODES.map((node, at) => ({ ...node, ...changes[at] })),
+    selected: null,
+    isCluster,
+    isScripted: false,
+    wasBroken: true,
+    wasCut: true,
+    strangers: null,
+  }).code;
+}
+
+const dead = { state: ProcessState.killed };
+
+test('a master serves on without its replica only if it runs, is a master and has a cluster', () => {
+  expect(codeOf({ [A1]: dead })).toBe('replicaDown');
+  expect(codeOf({ [A1]: dead, [A]: { isClusterOk: false } })).toBe('copyGone');
+  expect(codeOf({ [A1]: dead, [A]: { isMaster: false, master: B } }, {}, false)).toBe('copyGone');
+});
+
+test('all is well only when nobody is refused', () => {
+  const { clients } = emptySummary;
+
+  expect(codeOf({})).toBe('whole');
+  expect(codeOf({ [B]: { isClusterOk: false } })).toBe('unsettled');
+  expect(codeOf({}, { clients: { ...clients, shardOk: [1, 0] } })).toBe('unsettled');
+  expect(codeOf({}, { clients: { ...clients, shardOk: [1, -1] } })).toBe('whole');
+});
+
+test('clients write to a master that is cut off, unless they are cut off from it or it has died since', () => {
+  const waitingFor = { ...NO_WAIT, kind: 'pfail' } as const;
+  const failover = recordedAnatomy({
+    master: A,
+    faultKind: 'fault.cut',
+    outcome: 'running',
+    waitingFor,
+  });
+  const told = (clients: boolean, changes = {}): StoryCode | null => {
+    const cut = { kind: 'cut', from: [A], to: [B], clients, sinceUs: 0 } as unknown as LinkFault;
+    return codeOf(changes, { failovers: [failover], faults: [cut] });
+  };
+
+  expect(told(false)).toBe('cutUnnoticed');
+  expect(told(true)).toBe('silentUnnoticed');
+  expect(told(false, { [A]: { state: ProcessState.paused } })).toBe('silentUnnoticed');
+  expect(told(false, { [A]: dead })).toBe('deadUnnoticed');
+});

@@ -1,0 +1,272 @@
+import { describe, expect, test } from 'vitest';
+import { ProcessState } from '../../../src/protocol/Frame.ts';
+import type { ClusterFailover, FailoverWait } from '../../../src/protocol/Summary.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { tellStory, type StoryFacts } from '../../../src/analysis/story/story.ts';
+import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { NO_WAIT, KILLED_AT_US, NODES, recordedAnatomy } from '../../support/traceFixtures.ts';
+
+const { A, B, B1 } = NODES;
+const CUT = { kind: 'cut', from: [B], to: [A], sinceUs: KILLED_AT_US } as unknown as LinkFault;
+const LEDGER = {
+  acked: 9,
+  kept: 9,
+  lost: 0,
+  atRisk: 0,
+  unknown: 0,
+  staleReads: 0,
+  lostByReason: {},
+};
+
+/** Three masters with a replica each. */
+function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): readonly StoryNode[] {
+  return Array.from({ length: 6 }, (_, node) => ({
+    state: ProcessState.up,
+    isMaster: node % 2 === 0,
+    master: node % 2 === 0 ? -1 : node - 1,
+    slots: node % 2 === 0 ? 5_462 : 0,
+    isClusterOk: true,
+    ...changes[node],
+  }));
+}
+
+function tell(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
+  const { failovers = [], faults = [], causes = [], ledger = LEDGER, ...others } = change;
+  const { operators = [], openSlots = [], mergers = [], ...rest } = others;
+  const facts = {
+    selected: A,
+    isCluster: true,
+    isScripted: false,
+    strangers: null,
+    nodes: nodes(),
+  };
+  const { clients } = emptySummary;
+  const past = { wasBroken: failovers.length > 0, wasCut: faults.length > 0 };
+  return tellStory({
+    ...facts,
+    ...past,
+    ...rest,
+    summary: { failovers, faults, causes, clients, ledger, operators, openSlots, mergers },
+  });
+}
+
+function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = {}) {
+  const waitingFor = { ...NO_WAIT, kind, candidate: B1 } as const;
+  return recordedAnatomy({ outcome: 'running', winner: -1, wonAtUs: -1, ...change, waitingFor });
+}
+
+describe('the story of a run', () => {
+  test('begins with an offer to kill the chosen master, else the first one', () => {
+    expect(tell({ selected: B })).toMatchObject({
+      code: null,
+      offers: [{ deed: 'kill', node: B }],
+    });
+    expect(tell({ selected: B1 }).offers).toEqual([{ deed: 'kill', node: A }]);
+  });
+
+  test('a server that joined owns no slots, and is not the one to kill', () => {
+    const joined = [...nodes(), { ...(nodes()[A] as StoryNode), slots: 0 }];
+
+    expect(tell({ nodes: joined, selected: 6 })).toMatchObject({
+      code: 'slotless',
+      node: 6,
+      offers: [{ deed: 'kill', node: A }],
+    });
+  });
+
+  test('a master that takes no writes without its replica does not serve on', () => {
+    const cause = { id: 'tooFewReplicas', stops: 'write', nodes: [A], master: -1 };
+    const causes = [cause] as unknown as StoryFacts['summary']['causes'];
+    const without = nodes({ [A + 1]: { state: ProcessState.killed } });
+
+    expect(tell({ nodes: without }).code).toBe('replicaDown');
+    expect(tell({ nodes: without, causes })).toMatchObject({ code: 'refusesWrites', cause });
+  });
+
+  test('a master that was started without its files, before anybody missed it, leaves its slots', () => {
+    expect(tell({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
+      code: 'forgetful',
+      node: A,
+    });
+  });
+
+  test('nobody is to be killed before everybody has started', () => {
+    expect(tell({ nodes: nodes({ [B1]: { state: ProcessState.starting } }) }).offers).toEqual([]);
+  });
+
+  test('says that all is well again when what was broken has left no failover behind', () => {
+    expect(tell({ wasBroken: true }).code).toBe('whole');
+  });
+
+  test('tells each phase of a failover and suggests nothing meanwhile', () => {
+    const kinds = ['pfail', 'agreement', 'schedule', 'delay', 'votes'] as const;
+    const told = kinds.map((kind) => tell({ failovers: [waiting(kind)] }));
+
+    expect(told.map(({ code }) => code)).toEqual([
+      'deadUnnoticed',
+      'suspected',
+      'failed',
+      'delay',
+      'votes',
+    ]);
+    expect(told.flatMap(({ offers }) => offers)).toEqual([]);
+  });
+
+  test('says what keeps a master from being replaced, and offers the way out', () => {
+    const out = nodes({ [B]: { state: ProcessState.killed } });
+    const stuck = waiting('noMajority', { outcome: 'noFailover' });
+    const apart = waiting('apart', { outcome: 'noFailover', faultKind: 'fault.cut' });
+
+    expect(tell({ failovers: [stuck], nodes: out })).toMatchObject({
+      code: 'noMajority',
+      offers: [{ deed: 'restart', node: B }],
+    });
+    expect(tell({ failovers: [waiting('blocked')], nodes: out }).offers).toEqual([
+      { deed: 'restart', node: B },
+    ]);
+    expect(tell({ failovers: [apart], faults: [CUT] })).toMatchObject({
+      code: 'apart',
+      offers: [{ deed: 'heal' }],
+    });
+  });
+
+  test('after a failover the old master comes back, then another one is cut off', () => {
+    const won = recordedAnatomy();
+    const out = nodes({
+      [B]: { state: ProcessState.killed },
+      [B1]: { isMaster: true, master: -1 },
+    });
+    const back = nodes({
+      [B]: { isMaster: false, master: B1 },
+      [B1]: { isMaster: true, master: -1 },
+    });
+
+    expect(tell({ failovers: [won], nodes: out })).toMatchObject({
+      code: 'replaced',
+      offers: [{ deed: 'restart', node: B }],
+    });
+    expect(tell({ failovers: [won], nodes: back })).toMatchObject({
+      code: 'rejoined',
+      offers: [{ deed: 'isolate', node: A }],
+    });
+    expect(tell({ failovers: [won], nodes: back, wasCut: true }).offers).toEqual([]);
+  });
+
+  test('a master that was replaced behind a cut makes two, until it is healed', () => {
+    const won = recordedAnatomy({ faultKind: 'fault.cut' });
+    const split = nodes({ [B1]: { isMaster: true, master: -1 } });
+
+    expect(tell({ failovers: [won], nodes: split, faults: [CUT] })).toMatchObject({
+      code: 'split',
+      offers: [{ deed: 'heal' }],
+    });
+  });
+
+  test('a replaced master without a majority refuses its clients: there are no two that serve', () => {
+    const won = recordedAnatomy({ faultKind: 'fault.cut' });
+    const alone = nodes({
+      [B]: { isClusterOk: false },
+      [B1]: { isMaster: true, master: -1 },
+    });
+
+    expect(tell({ failovers: [won], nodes: alone, faults: [CUT] }).code).toBe('minority');
+  });
+
+  test('a replaced master without its files claims nothing: it is a new node', () => {
+    const back = nodes({ [B]: { slots: 0 }, [B1]: { isMaster: true, master: -1 } });
+
+    expect(tell({ failovers: [recordedAnatomy()], nodes: back }).code).toBe('emptied');
+  });
+
+  test('who waits for a failover hears when nobody serves at all, and when some do', () => {
+    const down = { isClusterOk: false };
+    const dead = { [B]: { state: ProcessState.killed } };
+    const failovers = [waiting('noReplica')];
+    const all = nodes({ ...dead, 0: down, 4: down });
+
+    expect(tell({ failovers, nodes: all }).isNobodyServing).toBe(true);
+    expect(tell({ failovers, nodes: nodes({ ...dead, 0: down }) }).isNobodyServing).toBe(false);
+    expect(tell({ failovers: [recordedAnatomy()], nodes: all }).isNobodyServing).toBe(false);
+  });
+
+  test('lost writes can be asked about, also while a failover runs or a script goes on', () => {
+    const ledger = { ...LEDGER, lost: 3 };
+    const why = [{ deed: 'why', node: -1 }];
+
+    expect(tell({ ledger, failovers: [waiting('votes')] }).offers).toEqual(why);
+    expect(tell({ ledger, isScripted: true }).offers).toEqual(why);
+  });
+
+  test('what happened since a failover is told instead of it', () => {
+    const won = recordedAnatomy();
+    const back = { [B]: { isMaster: false, master: B1 }, [B1]: { isMaster: true, master: -1 } };
+    const copyOut = nodes({ ...back, [B]: { ...back[B], state: ProcessState.killed } });
+    const slow = { ...CUT, kind: 'slow', sinceUs: won.faultAtUs + 9 } as const;
+
+    expect(tell({ failovers: [won], nodes: nodes(back), faults: [slow] }).code).toBe('linkSlow');
+    expect(
+      tell({ failovers: [won, recordedAnatomy({ master: A })], nodes: copyOut }),
+    ).toMatchObject({ code: 'replicaDown', node: B });
+  });
+
+  test('strangers are led to a cluster step by step', () => {
+    const alone = Array.from({ length: 6 }, () => ({
+      state: ProcessState.up,
+      isMaster: true,
+      master: -1,
+      slots: 0,
+      isClusterOk: true,
+    }));
+    const owners = alone.map((one, node) => ({ ...one, slots: node < 3 ? 5_461 : 0 }));
+    const met = { haveMet: true, wantReplicas: true };
+    const deedOf = (change: Partial<StoryFacts>) => tell(change).offers.map(({ deed }) => deed);
+
+    expect(deedOf({ strangers: { ...met, haveMet: false }, nodes: alone })).toEqual(['meet']);
+    expect(deedOf({ strangers: met, nodes: alone })).toEqual(['slots']);
+    expect(deedOf({ strangers: met, nodes: owners })).toEqual(['replicas']);
+    expect(deedOf({ strangers: met })).toEqual(['kill']);
+    expect(deedOf({ strangers: { ...met, wantReplicas: false }, nodes: owners })).toEqual(['kill']);
+  });
+
+  test('a dead replica and a server without Cluster have no failover, and are told of too', () => {
+    const copy = nodes({ [B1]: { state: ProcessState.paused } });
+    const server = nodes({ [A]: { state: ProcessState.powerCut } });
+    const change = { wasBroken: true };
+
+    expect(tell({ nodes: copy, ...change })).toMatchObject({
+      code: 'replicaDown',
+      node: B1,
+      offers: [{ deed: 'resume', node: B1 }],
+    });
+    expect(tell({ nodes: server.slice(0, 1), isCluster: false, ...change })).toMatchObject({
+      code: 'serverDown',
+      offers: [{ deed: 'powerOn', node: A }],
+    });
+    expect(tell({ nodes: server, isCluster: false, ...change })).toMatchObject({
+      code: 'copiedDown',
+      offers: [{ deed: 'powerOn', node: A }],
+    });
+  });
+
+  test('a slot left half-way is looked at before anybody is killed', () => {
+    const side = { node: A, state: 'migrating', other: B, keyCount: 1, keys: [] };
+    const openSlots = [{ slot: 7, sides: [side] }] as unknown as StoryFacts['summary']['openSlots'];
+
+    expect(tell({ openSlots })).toMatchObject({
+      code: 'leftOpen',
+      move: { source: A, target: B, slot: 7 },
+      offers: [{ deed: 'openSlot' }],
+    });
+  });
+
+  test('who looks for the others at their old addresses is not to be harmed any further', () => {
+    const cause = { id: 'peersMoved', stops: 'write', nodes: [B, A], master: -1 };
+    const causes = [cause] as unknown as StoryFacts['summary']['causes'];
+
+    expect(tell({ causes, wasBroken: true })).toMatchObject({
+      code: 'refusesWrites',
+      offers: [],
+    });
+  });
+});

@@ -1,0 +1,263 @@
+/** Two things at once, with numbers that differ: what is told must be of the right one. */
+import { describe, expect, test } from 'vitest';
+import { ProcessState } from '../../../src/protocol/Frame.ts';
+import type {
+  ClusterFailover,
+  FailoverAnatomy,
+  FailoverWait,
+  OpenSlot,
+  OperatorView,
+  RunSummary,
+  SentinelWait,
+  StandingCause,
+} from '../../../src/protocol/Summary.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { currentFailover } from '../../../src/analysis/story/currentFailover.ts';
+import { tellMove } from '../../../src/analysis/story/moveStory.ts';
+import { tellStory, type StoryFacts } from '../../../src/analysis/story/story.ts';
+import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import {
+  NO_SENTINEL_WAIT,
+  NO_WAIT,
+  recordedAnatomy,
+  recordedBySentinels,
+} from '../../support/traceFixtures.ts';
+
+const [A, A1, B, B1, C, C1, D] = [0, 1, 2, 3, 4, 5, 6];
+const SLOTS: Readonly<Record<number, number>> = { [A]: 5_000, [B]: 5_384, [C]: 6_000 };
+const DEAD = { state: ProcessState.killed };
+const NEW_MASTER = { isMaster: true, master: -1, slots: 5_384 };
+
+type Changes = Readonly<Record<number, Partial<StoryNode>>>;
+
+/** Three masters with a replica each; D is another one without slots. */
+function nodes(changes: Changes = {}, count = 6): readonly StoryNode[] {
+  return Array.from({ length: count }, (_, node) => ({
+    state: ProcessState.up,
+    isMaster: node % 2 === 0,
+    master: node % 2 === 0 ? -1 : node - 1,
+    slots: SLOTS[node] ?? 0,
+    isClusterOk: true,
+    ...changes[node],
+  }));
+}
+
+function tell(
+  all: readonly StoryNode[],
+  summary: Partial<RunSummary> = {},
+  facts: Partial<StoryFacts> = {},
+) {
+  return tellStory({
+    summary: { ...emptySummary, ...summary },
+    nodes: all,
+    selected: null,
+    isCluster: true,
+    isScripted: false,
+    wasBroken: true,
+    wasCut: true,
+    strangers: null,
+    ...facts,
+  });
+}
+
+/** B was replaced by B/1 unless told otherwise. */
+function won(change: Partial<ClusterFailover> = {}): ClusterFailover {
+  return recordedAnatomy({ master: B, winner: B1, ...change });
+}
+
+function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = {}) {
+  const waitingFor = { ...NO_WAIT, kind, candidate: B1 } as const;
+  return won({ outcome: 'running', winner: -1, wonAtUs: -1, ...change, waitingFor });
+}
+
+function cause(id: string, stops: 'write' | 'sync', ...whom: readonly number[]): StandingCause {
+  return { id, stops, nodes: whom, master: -1, command: '', have: 1, need: 2 } as StandingCause;
+}
+
+function link(kind: LinkFault['kind'], sinceUs: number): LinkFault {
+  return { kind, sinceUs, from: [A], to: [B] } as unknown as LinkFault;
+}
+
+describe('of two faults', () => {
+  test('the latest on a link is told', () => {
+    const faults = [link('cut', 700), link('slow', 900)];
+    expect(tell(nodes(), { faults })).toMatchObject({ code: 'linkSlow', fault: faults[1] });
+  });
+
+  test('a dead server without slots is told of though a master was replaced before', () => {
+    const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER, [D]: DEAD }, 7);
+    expect(tell(all, { failovers: [won()] })).toMatchObject({ code: 'slotlessDown', node: D });
+  });
+
+  test('a dead replica is told of unless it is its own master that refuses writes', () => {
+    const all = nodes({ [A1]: DEAD });
+    const codeWith = (one: StandingCause) => tell(all, { causes: [one] }).code;
+
+    expect(codeWith(cause('tooFewReplicas', 'write', C))).toBe('replicaDown');
+    expect(codeWith(cause('masterFull', 'sync', A))).toBe('replicaDown');
+    expect(codeWith(cause('tooFewReplicas', 'write', C, A))).toBe('refusesWrites');
+  });
+
+  test('a server without a copy is not helped by the replica of another', () => {
+    const all = nodes({ [A]: DEAD, [A1]: { master: B } });
+    expect(tell(all, {}, { isCluster: false }).code).toBe('serverDown');
+  });
+
+  test('of two replicas the one that runs can be promoted', () => {
+    const all = nodes({ [A]: DEAD, [A1]: DEAD, [B1]: { master: A } });
+    const story = tell(all, {}, { isCluster: false });
+
+    expect(story.code).toBe('copiedDown');
+  });
+
+  test('the lost master comes back first; one that is back already gives way to the others', () => {
+    const gone = nodes({ [A1]: DEAD, [B]: DEAD, [B1]: NEW_MASTER });
+    const back = nodes({ [A1]: DEAD, [B]: { isMaster: false }, [B1]: NEW_MASTER, [C]: DEAD });
+    const offersOf = (all: readonly StoryNode[]) => tell(all, { failovers: [won()] }).offers;
+
+    expect(offersOf(gone)).toEqual([{ deed: 'restart', node: B }]);
+    expect(offersOf(back)).toEqual([{ deed: 'restart', node: A1 }]);
+  });
+});
+
+describe('of two reasons', () => {
+  test('one that stops others than the replaced master is told', () => {
+    const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
+    const causes = [cause('misconfigured', 'write', B), cause('outOfMemory', 'write', B, C)];
+    const story = tell(all, { failovers: [won()], causes });
+
+    expect(story).toMatchObject({ code: 'refusesWrites', cause: causes[1] });
+  });
+
+  test('news of a winner explain missing slots and majorities until all have heard, and nothing else', () => {
+    const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
+    const codeOf = (id: string, change: Partial<ClusterFailover>) =>
+      tell(all, { failovers: [won(change)], causes: [cause(id, 'write', A)] }).code;
+    const underWay = { spreadAtUs: -1, writeOkAtUs: 9_000_000 };
+    const heard = { spreadAtUs: 9_000_000, writeOkAtUs: -1 };
+
+    expect(codeOf('slotsUncovered', underWay)).toBe('rejoined');
+    expect(codeOf('inMinority', underWay)).toBe('rejoined');
+    expect(codeOf('outOfMemory', underWay)).toBe('refusesWrites');
+    expect(codeOf('slotsUncovered', heard)).toBe('refusesWrites');
+  });
+});
+
+describe('of several masters', () => {
+  test('slots of the dead serve nobody: a master without its own was forgotten', () => {
+    const all = nodes({ [A]: { slots: 0 }, [D]: { ...DEAD, slots: 5_000 } }, 7);
+    expect(tell(all)).toMatchObject({ code: 'forgetful', node: A });
+  });
+
+  test('only those with slots can say that nobody serves', () => {
+    const down = { isClusterOk: false };
+    const failovers = [waiting('noReplica')];
+    const told = (changes: Changes) => tell(nodes(changes, 7), { failovers }).isNobodyServing;
+
+    expect(told({ [A]: down, [B]: DEAD, [C]: down })).toBe(true);
+    expect(told({ [A]: down, [B]: DEAD })).toBe(false);
+  });
+
+  test('two are too few to cut one off; a replica that still loads is no safety net', () => {
+    const calm = { wasCut: false };
+    const loading = { state: ProcessState.loading };
+
+    expect(tell(nodes({}, 4), {}, calm).offers).toEqual([]);
+    expect(tell(nodes({ [A1]: loading }), {}, calm).offers).toEqual([{ deed: 'isolate', node: B }]);
+  });
+
+  test('of two failovers that wait the later is spoken of', () => {
+    const [first, second] = [waiting('delay', { id: 1, master: A }), waiting('votes', { id: 2 })];
+    expect(currentFailover([first, second])).toBe(second);
+  });
+
+  test.each([
+    ['fault.kill', 'deadUnnoticed'],
+    ['fault.powerCut', 'deadUnnoticed'],
+    ['node.exited', 'deadUnnoticed'],
+    ['node.crashed', 'deadUnnoticed'],
+    ['fault.pause', 'silentUnnoticed'],
+    ['fault.cut', 'cutUnnoticed'],
+  ])('after %s it is told as %s, whatever else is broken', (faultKind, code) => {
+    const failovers = [waiting('pfail', { faultKind })];
+    expect(tell(nodes({ [C1]: DEAD }), { failovers, faults: [link('cut', 1)] }).code).toBe(code);
+  });
+});
+
+describe('of several Sentinels', () => {
+  const [S1, S2, S3, S4] = [2, 3, 4, 5];
+  const watched = (changes: Changes): readonly StoryNode[] =>
+    nodes({}, 6).map((_, node) => ({
+      state: ProcessState.up,
+      isMaster: node === A,
+      isSentinel: node >= S1,
+      master: node === A1 ? A : -1,
+      slots: 0,
+      isClusterOk: false,
+      ...changes[node],
+    }));
+  const told = (all: readonly StoryNode[], failovers: readonly FailoverAnatomy[] = []) =>
+    tell(all, { failovers }, { isCluster: false });
+  const stuck = (wait: Partial<SentinelWait>, change = {}) =>
+    recordedBySentinels({
+      master: A,
+      outcome: 'noFailover',
+      winner: -1,
+      wonAtUs: -1,
+      writeOkAtUs: -1,
+      waitingFor: { ...NO_SENTINEL_WAIT, kind: 'blocked', sentinel: S2, ...wait },
+      ...change,
+    });
+
+  test('half are no majority, however many servers run', () => {
+    expect(told(watched({ [S1]: DEAD })).code).toBe('sentinelDown');
+    expect(told(watched({ [S1]: DEAD, [S4]: DEAD })).code).toBe('sentinelsFew');
+  });
+
+  test('a master that lives is not replaced by force: who is missing comes back', () => {
+    const failover = stuck({ block: 'waitingRetry', missing: S3 });
+    const [first] = told(watched({ [S3]: DEAD }), [failover]).offers;
+    expect(first).toEqual({ deed: 'restart', node: S3 });
+  });
+
+  test('an old master is stale only while it runs, and promoted means that nobody wrote yet', () => {
+    const fresh = recordedBySentinels({ master: A, winner: A1, writeOkAtUs: -1 });
+    const winner = { isMaster: true, master: -1 };
+
+    expect(told(watched({ [A]: DEAD, [A1]: winner }), [fresh]).code).toBe('promoted');
+    expect(told(watched({ [A1]: winner }), [fresh]).code).toBe('stale');
+    const copy = { isMaster: false, master: A1 };
+    expect(told(watched({ [A]: copy, [A1]: winner }), [fresh]).code).toBe('rejoined');
+  });
+});
+
+describe('of two moves', () => {
+  const program = (source: number, done: number): OperatorView =>
+    ({
+      state: 'running',
+      done,
+      transfers: [
+        { first: 20, last: 29, source, target: D },
+        { first: 700, last: 709, source: C, target: D },
+      ],
+    }) as unknown as OperatorView;
+
+  test('the later program is told, at the slot that it has come to', () => {
+    expect(tellMove([program(A, 2), program(B, 4)], [])?.move).toEqual({
+      source: B,
+      target: D,
+      slot: 24,
+    });
+    expect(tellMove([program(A, 13)], [])?.move).toEqual({ source: C, target: D, slot: 703 });
+  });
+
+  test('the side that knows the other one tells where a slot goes', () => {
+    const sides = [
+      { node: A, state: 'migrating', other: -1 },
+      { node: B, state: 'importing', other: A },
+    ];
+    const open = [{ slot: 77, sides }] as unknown as readonly OpenSlot[];
+    expect(tellMove([], open)?.move).toEqual({ source: A, target: B, slot: 77 });
+  });
+});

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { packSetup, unpackSetup } from '../../../src/formats/runs/packedSetup.ts';
+import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
+import { DEFAULT_RUN } from '../../support/defaultRun.ts';
+
+test('the usual setup needs no words, and others name what they have otherwise', () => {
+  const other: CountedSetup = {
+    ...DEFAULT_SETUP,
+    seed: 7,
+    topology: { ...DEFAULT_SETUP.topology, masters: 50 },
+    workload: { ...DEFAULT_SETUP.workload, clients: 0 },
+  };
+
+  expect(packSetup(DEFAULT_RUN)).toEqual({});
+  expect(packSetup(expandSetup(other))).toEqual({
+    seed: 7,
+    topology: { masters: 50 },
+    workload: { clients: 0 },
+  });
+});
+
+test.each(SCENARIOS)('counts come back as they were: $scenario', (setup) => {
+  const { engineVersion: _told, ...told } = setup;
+
+  expect(unpackSetup(packSetup(expandSetup(setup)))).toEqual(told);
+});
+
+test('what was absent is absent again, and directives keep their order', () => {
+  const config = { 'repl-timeout': '9', 'cluster-enabled': 'yes' };
+  const unpacked = unpackSetup(packSetup({ ...DEFAULT_RUN, config }));
+
+  expect(Object.keys(unpacked['config'] as object)).toEqual(['repl-timeout', 'cluster-enabled']);
+  expect(unpacked).not.toHaveProperty('live');
+});
+
+test('a list that no counts give is written as it is', () => {
+  const processes = DEFAULT_RUN.processes.map((process, node) =>
+    node === 2 ? { ...process, port: 6_379 } : process,
+  );
+  const unpacked = unpackSetup(packSetup({ ...DEFAULT_RUN, processes }));
+
+  expect(unpacked).toMatchObject({ processes, hosts: DEFAULT_RUN.hosts, shards: 3 });
+  expect(unpacked).not.toHaveProperty('topology');
+});
+
+test("clients' conduct is written where it is another than ours", () => {
+  const conduct = {
+    library: 'ioredis',
+    timeoutMs: 700,
+    waitMs: 500,
+    fixedAddress: true,
+  } as const;
+  const packed = packSetup({ ...DEFAULT_RUN, workload: { ...DEFAULT_RUN.workload, ...conduct } });
+
+  expect(packed).toEqual({ workload: conduct });
+  expect(unpackSetup(packed)['workload']).toEqual({ ...DEFAULT_RUN.workload, ...conduct });
+});

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
+import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { countSetup } from '../../../src/formats/setup/countSetup.ts';
+
+const standalone = {
+  ...DEFAULT_SETUP,
+  scenario: 'standalone',
+  topology: { ...DEFAULT_SETUP.topology, emptyNodes: 2, mode: 'standalone' as const },
+  config: { 'cluster-enabled': 'no' },
+};
+
+const timed: CountedSetup = {
+  ...WATCHED,
+  scenario: 'timed',
+  topology: {
+    ...WATCHED.topology,
+    masters: 2,
+    sentinels: {
+      count: 5,
+      quorum: 4,
+      downAfterMs: 700,
+      failoverTimeoutMs: 6_000,
+      parallelSyncs: 3,
+      knowReplicas: true,
+    },
+  },
+};
+
+test.each([...SCENARIOS, standalone, WATCHED, timed])(
+  '$scenario is counted as it was ordered',
+  (setup) => {
+    expect(countSetup(expandSetup(setup))).toEqual(setup);
+  },
+);

@@ -1,0 +1,316 @@
+import { beforeEach, describe, expect, test } from 'vitest';
+import { readTexts, readUnmarked } from '../../../src/formats/texts/readTexts.ts';
+import type { TextReading } from '../../../src/formats/texts/TextReading.ts';
+import { connectReadingHost } from '../../support/readingHost.ts';
+import { engineChecks } from '../../../src/files/engineChecks.ts';
+
+beforeEach(connectReadingHost);
+
+async function read(text: string): Promise<TextReading> {
+  const told = await readTexts(text, engineChecks);
+  return told[0] ?? readUnmarked(text, engineChecks);
+}
+
+/** Its settings, its Sentinels' masters, how many there are, and what is said. */
+async function summaryOf(text: string) {
+  const { kind, confs = [], counts = null, facts = [] } = await read(text);
+  return {
+    kind,
+    config: Object.assign({}, ...confs.map(({ config }) => config)) as Record<string, string>,
+    masters: confs.flatMap(({ sentinels }) => sentinels?.masters ?? []),
+    counts,
+    facts: facts.map(({ code }) => code),
+  };
+}
+
+const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
+
+describe('what deploys Redis gives the settings of a run', () => {
+  test('a ConfigMap, line by line', async () => {
+    const text = `apiVersion: v1
+kind: ConfigMap
+data:
+  redis.conf: |
+    cluster-enabled yes
+    maxmemory 1gb
+    no-such-thing 1
+`;
+    const { confs } = await read(text);
+
+    expect(confs?.[0]?.config).toEqual({ 'cluster-enabled': 'yes', maxmemory: '1073741824' });
+    expect(confs?.[0]?.directives.at(-1)).toMatchObject({ line: 7, kind: 'unknown' });
+  });
+
+  test.each([
+    ['in a line', 'command: redis-server --appendonly yes --hz 20'],
+    ['as a list', 'command: ["redis-server", "--appendonly", "yes", "--hz", "20"]'],
+    [
+      'below each other',
+      'command:\n      - redis-server\n      - --appendonly yes\n      - --hz 20',
+    ],
+    ['for a shell', 'command: sh -c "redis-server --appendonly yes --hz 20"'],
+    ['with options alone', 'command: --appendonly yes --hz 20'],
+  ])('Docker Compose with a command %s', async (_, command) => {
+    const text = `services:\n  cache:\n    image: redis:7.0\n    ${command}\n`;
+
+    expect((await summaryOf(text)).config).toEqual({ appendonly: 'yes', hz: '20' });
+  });
+
+  test('Docker Compose with Sentinels tells how many there are of each', async () => {
+    const text = `services:
+  one: { image: "redis:7", command: redis-server }
+  two: { image: "redis:7", command: redis-server --replicaof one 6379 }
+  watch: { image: "redis:7", command: redis-sentinel /etc/s.conf, deploy: { replicas: "3" } }
+`;
+
+    expect((await summaryOf(text)).counts).toEqual({ mode: 'sentinel', replicas: 1, sentinels: 3 });
+  });
+
+  test('a StatefulSet of six with its replicas', async () => {
+    const text = `kind: StatefulSet
+spec:
+  replicas: 6
+  template:
+    spec:
+      containers:
+        - name: redis
+          image: redis:7.0
+          command: [redis-server]
+          args: ["--cluster-enabled", "yes", "--cluster-node-timeout", "4000"]
+`;
+    const { config, counts } = await summaryOf(text);
+
+    expect(config).toEqual({ 'cluster-enabled': 'yes', 'cluster-node-timeout': '4000' });
+    expect(counts).toEqual({ mode: 'cluster', masters: 3, replicas: 1 });
+  });
+
+  test('values of a chart', async () => {
+    const text = `sentinel:
+  enabled: true
+  quorum: 3
+  downAfterMilliseconds: 9000
+replica:
+  replicaCount: 4
+commonConfiguration: |-
+  appendonly yes
+`;
+    const { config, counts, masters } = await summaryOf(text);
+
+    expect([config, counts]).toEqual([{ appendonly: 'yes' }, { mode: 'sentinel', replicas: 4 }]);
+    expect(masters).toMatchObject([
+      { quorum: 3, options: { 'sentinel down-after-milliseconds mymaster': '9000' } },
+    ]);
+  });
+
+  test.each([
+    ['a unit of systemd', '[Service]\nExecStart=/usr/bin/redis-server /etc/r.conf --hz 20\n'],
+    ['a script', '#!/bin/sh\nexec redis-server \\\n  --hz 20 &\n'],
+    ['docker run', 'docker run -d redis:7 redis-server --hz 20'],
+    ['a word processor', 'redis-server \u2014hz 20'],
+    ['a Dockerfile', 'FROM redis:7\nCMD ["redis-server", "--hz", "20"]'],
+  ])('command lines in %s', async (_, text) => {
+    expect(await summaryOf(text)).toMatchObject({ kind: 'commandLine', config: { hz: '20' } });
+  });
+
+  test('the processes that ps lists are counted', async () => {
+    const text = [1, 2, 3].map(
+      (id) => `redis ${id} 0.2 /usr/bin/redis-server 0.0.0.0:700${id} [cluster]`,
+    );
+    const { config, counts } = await summaryOf(text.join('\n'));
+
+    expect(config).toEqual({ 'cluster-enabled': 'yes' });
+    expect(counts).toEqual({ mode: 'cluster', masters: 3, replicas: 0 });
+  });
+
+  test('what installs a redis-server starts none', async () => {
+    expect((await read('apt-get install redis-server')).kind).toBe('unknown');
+  });
+});
+
+describe('a cluster is known by each list of its nodes', () => {
+  const told = [
+    [A, '10.1.0.1', 7000, null, [[0, 16_383]]],
+    [B, '10.1.0.2', 7001, A, []],
+  ];
+
+  test.each([
+    [
+      'clusterCheck',
+      `>>> Performing Cluster Check (using node 10.1.0.1:7000)
+M: ${A} 10.1.0.1:7000
+   slots:[0-16383] (16384 slots) master
+   1 additional replica(s)
+S: ${B} 10.1.0.2:7001
+   slots: (0 slots) slave
+   replicates ${A}
+[OK] All nodes agree about slots configuration.`,
+    ],
+    [
+      'clusterSlots',
+      `1) 1) (integer) 0
+   2) (integer) 16383
+   3) 1) "10.1.0.1"
+      2) (integer) 7000
+      3) "${A}"
+      4) (empty array)
+   4) 1) "10.1.0.2"
+      2) (integer) 7001
+      3) "${B}"
+      4) (empty array)`,
+    ],
+    [
+      'clusterSlots',
+      `1) 1) "slots"
+   2) 1) (integer) 0
+      2) (integer) 16383
+   3) "nodes"
+   4) 1)  1) "id"
+          2) "${A}"
+          3) "port"
+          4) (integer) 7000
+          5) "ip"
+          6) "10.1.0.1"
+          7) "role"
+          8) "master"
+          9) "health"
+         10) "online"
+      2)  1) "id"
+          2) "${B}"
+          3) "port"
+          4) (integer) 7001
+          5) "ip"
+          6) "10.1.0.2"
+          7) "role"
+          8) "replica"
+          9) "health"
+         10) "online"`,
+    ],
+  ])('%s', async (kind, text) => {
+    const { nodes, ...rest } = await read(text);
+
+    expect(rest.kind).toBe(kind);
+    expect(nodes?.map(({ id, ip, port, master, slots }) => [id, ip, port, master, slots])).toEqual(
+      told,
+    );
+  });
+});
+
+describe('a Sentinel tells of its masters', () => {
+  const LOG = (event: string) => `7:X 02 Jan 2024 10:00:00.100 # ${event}`;
+  const OF = 'orders 10.2.0.1 6379';
+
+  test('in its log, with the reason why a failover was given up', async () => {
+    const text = [
+      LOG(`+monitor master ${OF} quorum 3`),
+      LOG(`+slave slave 10.2.0.2:6379 10.2.0.2 6379 @ ${OF}`),
+      LOG(`+sdown slave 10.2.0.2:6379 10.2.0.2 6379 @ ${OF}`),
+      LOG(`-failover-abort-no-good-slave master ${OF}`),
+    ].join('\n');
+    const { facts = [] } = await read(text);
+
+    expect((await summaryOf(text)).masters).toMatchObject([
+      { name: 'orders', address: '10.2.0.1 6379', quorum: 3, replicas: ['10.2.0.2 6379'] },
+    ]);
+    expect(facts.map(({ code }) => code)).toEqual([
+      'logWatchesQuorum',
+      'abortNoGoodReplica',
+      'logReplicasDown',
+    ]);
+    expect(facts[2]?.params).toEqual({ replicas: '10.2.0.2:6379' });
+  });
+
+  test('the last outcome counts, whatever stands before the lines', async () => {
+    const text = [
+      LOG(`-failover-abort-not-elected master ${OF}`),
+      LOG('+switch-master orders 10.2.0.1 6379 10.2.0.2 6380'),
+    ]
+      .map((line) => `2024-01-02T10:00:00.1Z ${line}`)
+      .join('\n');
+    const { masters, facts } = await summaryOf(text);
+
+    expect(masters).toMatchObject([{ address: '10.2.0.2 6380', replicas: ['10.2.0.1 6379'] }]);
+    expect(facts).toEqual(['logWatches', 'logSwitched']);
+  });
+
+  test('in SENTINEL MASTERS', async () => {
+    const pairs =
+      'name orders ip 10.2.0.1 port 6379 flags master num-slaves 2 num-other-sentinels 4 quorum 3 failover-timeout 9000';
+    const lines = pairs.split(' ').map((word, at) => `${String(at + 1).padStart(2)}) "${word}"`);
+    const text = `1) ${lines.join('\n   ')}`;
+    const { kind, masters, counts } = await summaryOf(text);
+
+    expect([kind, counts]).toEqual([
+      'sentinelAnswer',
+      { mode: 'sentinel', replicas: 2, sentinels: 5 },
+    ]);
+    expect(masters).toMatchObject([
+      { quorum: 3, options: { 'sentinel failover-timeout orders': '9000' } },
+    ]);
+  });
+});
+
+describe('answers are no traffic', () => {
+  test('SLOWLOG shows the slowest first', async () => {
+    const entry = (id: number, us: number, name: string) =>
+      `${id}) 1) (integer) ${id}\n   2) (integer) 1700000000\n   3) (integer) ${us}\n   4) 1) "${name}"\n      2) "k"\n   5) "10.0.0.1:4"\n   6) ""`;
+    const { kind, facts } = await read(
+      `> SLOWLOG GET\n${entry(1, 12_345, 'sort')}\n${entry(2, 2_000_000, 'keys')}`,
+    );
+
+    expect(kind).toBe('slowlog');
+    expect(facts?.slice(1).map(({ params }) => params)).toEqual([
+      { ms: '2000', command: 'keys k' },
+      { ms: '12', command: 'sort k' },
+    ]);
+  });
+
+  test('INFO of a replica whose link is down', async () => {
+    const text =
+      'role:slave\r\nmaster_host:10.2.0.1\r\nmaster_port:6379\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:77\r\nslave_priority:0\r\nrepl_backlog_size:2097152\r\n';
+    const { config, counts, facts } = await summaryOf(text);
+
+    expect(config).toEqual({ 'replica-priority': '0', 'repl-backlog-size': '2097152' });
+    expect(counts).toEqual({ mode: 'replication', replicas: 1 });
+    expect(facts).toEqual(['infoLinkDown', 'infoStaleSentinel', 'infoNever']);
+  });
+
+  test.each([
+    ['clusterInfo', 'cluster_state:ok\ncluster_slots_assigned:16384'],
+    ['serverLog', '1:M 02 Jan 2024 10:00:00.100 * Ready to accept connections'],
+    ['answer', '> ROLE\n1) "slave"\n2) "10.0.0.1"\n3) (integer) 6379'],
+    ['answer', 'id=3 addr=10.0.0.9:5255 laddr=10.0.0.1:6379 fd=8 name= age=8 idle=0'],
+    ['unknown', 'Hello all,\nour master went away last night.\nWhat can we do?'],
+  ])('%s is named for what it is', async (kind, text) => {
+    expect(await read(text)).toEqual({ kind });
+  });
+
+  test('but a session in which data was written is', async () => {
+    const text = '10.0.0.1:6379> SET a 1\nOK\n10.0.0.1:6379> INFO\nrole:master\n';
+
+    expect((await read(text)).traffic).toBe(text);
+  });
+});
+
+test('each text of a ticket is read by itself, with its own lines', async () => {
+  const text = `We run this:\n\`\`\`\nhz 20\nno-such 1\n\`\`\`\nand this:\n{code:bash}\nsentinel monitor m 10.2.0.1 6379 2\n{code}\nThanks!`;
+  const told = await readTexts(text, engineChecks);
+
+  expect(told.map(({ kind }) => kind)).toEqual(['conf', 'conf']);
+  expect(told[0]?.confs?.[0]?.directives.at(-1)?.line).toBe(4);
+  expect(told[1]?.confs?.[0]?.sentinels?.masters[0]?.name).toBe('m');
+});
+
+test('the time to read a text grows with its size, not with its square', async () => {
+  const rows = 600_000;
+  const texts = [
+    `SET a 1\n${'\n'.repeat(rows)}GET a`,
+    `${' '.repeat(rows)}\nSET a 1`,
+    `${'  \\\n'.repeat(rows / 4)}SET a 1`,
+  ];
+  for (const text of texts) {
+    const from = performance.now();
+    await readTexts(text, engineChecks);
+    // A reader that looks back from each row takes minutes.
+    expect(performance.now() - from).toBeLessThan(5_000);
+  }
+});

@@ -1,0 +1,52 @@
+/** A Sentinel among the processes of a setup: its lines are checked as its own file's, and nothing of a cluster is its. */
+import { expect, test } from 'vitest';
+import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { RefuseConfig } from '../../../src/protocol/Directives.ts';
+import type { ProcessSetup } from '../../../src/protocol/RunSetup.ts';
+import { WATCHED } from '../../support/watchedSetup.ts';
+
+const refuse: RefuseConfig = (...directive) => engineApi.look.refuseConfig(...directive);
+
+function changed(change: object): unknown {
+  const sentinel = { ...(WATCHED.processes.at(-1) as ProcessSetup), ...change };
+  return { ...WATCHED, processes: [...WATCHED.processes.slice(0, -1), sentinel] };
+}
+
+test('a setup with a Sentinel passes unchanged', () => {
+  expect(checkSetup(WATCHED, refuse)).toEqual({ ok: true, value: WATCHED });
+});
+
+test.each([
+  [{ 'sentinel monitor a': '10.0.0.1 7000 0' }, 'Quorum must be 1 or greater.'],
+  [{ 'sentinel failover-timeout b': '1' }, 'No such master with specified name.'],
+  [{ 'sentinel\nmonitor a': '10.0.0.1 7000 1' }, 'there is no directive of that name'],
+  [{ hz: 'soon' }, 'argument couldn’t be parsed into an integer'],
+])('%j is refused as Redis does', (config, reason) => {
+  expect(checkSetup(changed({ config }), refuse)).toMatchObject({
+    error: { code: 'badConfig', params: { reason: reason.replace('’', "'") } },
+  });
+});
+
+test('a redis-server cannot have lines of a Sentinel', () => {
+  const config = { 'sentinel monitor a': '10.0.0.1 7000 1' };
+
+  expect(checkSetup({ ...WATCHED, config }, refuse)).toMatchObject({
+    error: { params: { reason: 'sentinel directive while not in sentinel mode' } },
+  });
+});
+
+test.each([
+  [{ shard: 0 }, 'badNumber', 'shard'],
+  [{ files: { nodesConf: 'alone' } }, 'badFiles', 'files'],
+])('it has nothing of a cluster: %j', (change, code, name) => {
+  expect(checkSetup(changed(change), refuse)).toMatchObject({ error: { code, params: { name } } });
+});
+
+test('Sentinels alone are no run', () => {
+  const processes = WATCHED.processes.slice(-1);
+
+  expect(checkSetup({ ...WATCHED, processes }, refuse)).toMatchObject({
+    error: { params: { name: 'shards' } },
+  });
+});

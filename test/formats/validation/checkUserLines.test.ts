@@ -1,0 +1,26 @@
+/** Lines of a redis.conf that are called by two words: users, and commands with other names. */
+import { expect, test } from 'vitest';
+import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { RefuseConfig } from '../../../src/protocol/Directives.ts';
+import { WATCHED } from '../../support/watchedSetup.ts';
+
+const refuse: RefuseConfig = (...directive) => engineApi.look.refuseConfig(...directive);
+
+test('a setup may have users, and commands under other names', () => {
+  const config = { 'user app': 'on >pw +@read ~*', 'rename-command FLUSHALL': '' };
+
+  expect(checkSetup({ ...WATCHED, config }, refuse)).toMatchObject({ ok: true, value: { config } });
+});
+
+test.each([
+  [{ 'user app': '+nosuch' }, /^Error in user declaration '\+nosuch': Unknown command or category/],
+  [{ 'user app': '+get (+set' }, /Unmatched parenthesis$/],
+  [{ 'user app': 'on "' }, /^Unbalanced quotes/],
+  [{ 'rename-command nosuch': '' }, /^No such command in rename-command$/],
+  [{ 'user a\nb': 'on' }, /^there is no directive of that name$/],
+])('%j is refused as Redis does', (config, reason) => {
+  expect(checkSetup({ ...WATCHED, config }, refuse)).toMatchObject({
+    error: { code: 'badConfig', params: { reason: expect.stringMatching(reason) } },
+  });
+});

@@ -1,0 +1,259 @@
+/**
+ * Beside the real thing, in one run on one machine: commands through the bridge and through a redis-server,
+ * driven by redis-benchmark, and the CPU time of idle clusters. Ratios outlive the machine; the figures do
+ * not. Without Redis installed that is said, not left out.
+ */
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, type AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { measureIdle, measureLoad } from './engineBenchmarks.ts';
+import type { Clock } from './measureSlices.ts';
+import { measureWatched } from './sentinelBenchmarks.ts';
+
+type Figures = Record<string, unknown>;
+
+export const run = promisify(execFile);
+
+const TESTS = 'set,get,incr,lpush,hset,sadd,mset,lrange_100';
+const CLIENTS = 50;
+const START_MS = 30_000;
+
+/** redis-benchmark's rates, commands a second, with and without pipelining. */
+export async function measureBridge(requests: number): Promise<Figures[]> {
+  return withPrograms(async (programs) => {
+    const [real, ours] = [await freePort(), await freePort()];
+    programs.push(startRedis(real, []));
+    const options = ['--mode', 'standalone', '--cpu', 'free', '--port', String(ours)];
+    programs.push(
+      spawn(process.execPath, ['scripts/runNode.mjs', 'src/bridge/bridge.ts', ...options], {
+        stdio: 'ignore',
+      }),
+    );
+    await Promise.all([answers(real), answers(ours)]);
+    const rows: Figures[] = [];
+    for (const pipeline of [1, 16]) {
+      const theirs = await rates(real, requests * pipeline, pipeline);
+      const bridged = await rates(ours, requests * pipeline, pipeline);
+      for (const [command, redisServer] of theirs) {
+        const bridge = bridged.get(command) ?? 0;
+        rows.push({ command, pipeline, redisServer, bridge, ratio: bridge / redisServer });
+      }
+    }
+    return rows;
+  });
+}
+
+/** CPU time of an idle cluster of redis-servers, ms a second, and of the same one simulated. */
+export async function measureReal(
+  nodes: number,
+  nodeTimeoutMs: number,
+  cpuNow: Clock,
+): Promise<Figures> {
+  const [row] = await withPrograms(async (programs) => {
+    const ports = await Promise.all(Array.from({ length: nodes }, () => freePort()));
+    const cluster = ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(nodeTimeoutMs)];
+    for (const port of ports) programs.push(startRedis(port, cluster));
+    await Promise.all(ports.map(answers));
+    const addresses = ports.map((port) => `127.0.0.1:${port}`);
+    await run('redis-cli', ['--cluster', 'create', ...addresses, '--cluster-yes']);
+    await pause(SETTLE_MS);
+    const { realMs, perSecond: realPings } = await measureRest(programs, () =>
+      sumOf(ports, ['CLUSTER', 'INFO'], 'messages_ping_sent'),
+    );
+    const size = { masters: nodes, replicas: 0 };
+    const ours = measureIdle(size, nodeTimeoutMs, MEASURED, cpuNow);
+    const simulatedMs = ours.msPerVirtualSecond;
+    const { pingsPerSecond } = ours;
+    return [{ nodes, realMs, simulatedMs, ratio: realMs / simulatedMs, realPings, pingsPerSecond }];
+  });
+  return { nodeTimeoutMs, ...row };
+}
+
+/** CPU time of an idle master with two replicas and three Sentinels, ms a second, and of the same ones simulated. */
+export async function measureRealWatched(cpuNow: Clock, firstPort: number): Promise<Figures> {
+  const size = { masters: 1, replicas: 2, sentinels: 3 };
+  const [row] = await withPrograms(async (programs) => {
+    const ports = await freePorts(firstPort, 1 + size.replicas + size.sentinels);
+    const [master = 0] = ports;
+    const [nodes, sentinels] = [ports.slice(0, 3), ports.slice(3)];
+    programs.push(startRedis(master, []));
+    for (const port of nodes.slice(1))
+      programs.push(startRedis(port, ['--replicaof', '127.0.0.1', String(master)]));
+    await Promise.all(nodes.map(answers));
+    for (const port of sentinels) programs.push(startSentinel(port, master));
+    await Promise.all(sentinels.map(answers));
+    await pause(SETTLE_MS);
+    const { realMs, perSecond: realCommands } = await measureRest(programs, () =>
+      sumOf(ports, ['INFO', 'stats'], 'total_commands_processed'),
+    );
+    const { msPerVirtualSecond: simulatedMs, commandsPerSecond } = measureWatched(
+      size,
+      MEASURED,
+      cpuNow,
+    );
+    return [{ realMs, simulatedMs, ratio: realMs / simulatedMs, realCommands, commandsPerSecond }];
+  });
+  return { ...size, ...row };
+}
+
+/**
+ * The whole path of clients' commands, half of them writes: redis-benchmark on a redis-server with a replica,
+ * and simulated clients on three masters with a replica each.
+ */
+export async function measureRealLoad(requests: number, nowMs: Clock): Promise<Figures[]> {
+  return withPrograms(async (programs) => {
+    const [master, replica] = [await freePort(), await freePort()];
+    programs.push(startRedis(master, []));
+    programs.push(startRedis(replica, ['--replicaof', '127.0.0.1', String(master)]));
+    await Promise.all([answers(master), answers(replica)]);
+    const rows: Figures[] = [];
+    for (const pipeline of [1, 16]) {
+      const real = await rates(master, requests * pipeline, pipeline, 'set,get');
+      // Half writes, half reads: their mean time, not their mean rate.
+      const realUs = mean([...real.values()].map((perSecond) => 1e6 / perSecond));
+      const workload = { clients: CLIENTS, ratePerSecond: 0, pipeline };
+      const { usPerOperation } = measureLoad(workload, { warm: 6, measured: 2 }, nowMs);
+      const name = `clients' commands, pipeline ${pipeline}`;
+      rows.push({ name, realUs, simulatedUs: usPerOperation, ratio: realUs / usPerOperation });
+    }
+    return rows;
+  });
+}
+
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+/** After it was formed a cluster pings more than it does at rest. */
+const SETTLE_MS = 20_000;
+const WINDOW_MS = 30_000;
+/** Virtual seconds. Within 35 minutes: later moments in µs are beyond V8's small integers and cost a quarter more. */
+const MEASURED = { warm: 300, measured: 1_500 };
+
+export async function withPrograms(
+  measure: (programs: ChildProcess[]) => Promise<Figures[]>,
+): Promise<Figures[]> {
+  const programs: ChildProcess[] = [];
+  try {
+    return await measure(programs);
+  } catch (problem) {
+    return [{ peer: 'not measured', problem: (problem as Error).message.split('\n')[0] }];
+  } finally {
+    for (const program of programs) program.kill();
+  }
+}
+
+export function startRedis(port: number, more: readonly string[]): ChildProcess {
+  const folder = newFolder();
+  return runIn(folder, ['--port', String(port), '--dir', folder, '--save', '', ...more]);
+}
+
+/** It keeps what it knows in its configuration file. */
+function startSentinel(port: number, master: number): ChildProcess {
+  const folder = newFolder();
+  const file = join(folder, 'sentinel.conf');
+  const monitor = `sentinel monitor mymaster 127.0.0.1 ${master} 2`;
+  writeFileSync(file, `port ${port}\nbind 127.0.0.1\ndir ${folder}\n${monitor}\n`);
+  return runIn(folder, [file, '--sentinel']);
+}
+
+function newFolder(): string {
+  return mkdtempSync(join(tmpdir(), 'slotscope-bench-'));
+}
+
+function runIn(folder: string, words: readonly string[]): ChildProcess {
+  const program = spawn('redis-server', words, { stdio: 'ignore' });
+  // A program that is missing makes itself felt by not answering.
+  program.once('error', () => undefined);
+  program.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  return program;
+}
+
+/** So many ports from `first` on that nobody listens on; 0 = any. */
+async function freePorts(first: number, count: number): Promise<number[]> {
+  const ports: number[] = [];
+  for (let port = first; ports.length < count; port += first === 0 ? 0 : 1)
+    ports.push(
+      ...(await freePort(port).then(
+        (free) => [free],
+        () => [],
+      )),
+    );
+  return ports;
+}
+
+/** A port, its bus port included, that nobody listened on a moment ago. */
+export function freePort(wanted = 0): Promise<number> {
+  return new Promise((resolve, reject) => {
+    const probe = createServer();
+    probe.once('error', reject);
+    probe.listen(wanted, '127.0.0.1', () => {
+      const { port } = probe.address() as AddressInfo;
+      probe.close(() => resolve(port > PORT_MAX ? port - BUS_OFFSET : port));
+    });
+  });
+}
+
+const BUS_OFFSET = 10_000;
+const PORT_MAX = 65_535 - BUS_OFFSET;
+
+export async function answers(port: number): Promise<void> {
+  const endMs = performance.now() + START_MS;
+  for (;;) {
+    const asked = await run('redis-cli', ['-p', String(port), 'PING']).catch(
+      (error: Error) => error,
+    );
+    if ('stdout' in asked && asked.stdout === 'PONG\n') return;
+    if (performance.now() > endMs) throw new Error(`nobody answers on port ${port}`);
+    await pause(100);
+  }
+}
+
+async function rates(
+  port: number,
+  requests: number,
+  pipeline: number,
+  tests = TESTS,
+): Promise<Map<string, number>> {
+  const words = ['-p', port, '-n', requests, '-c', CLIENTS, '-P', pipeline, '-r', 100_000];
+  const options = [...words.map(String), '-t', tests, '--csv'];
+  const { stdout } = await run('redis-benchmark', options);
+  const rows = [...stdout.matchAll(/^"([^"]+)","([\d.]+)"/gm)];
+  return new Map(rows.map(([, name = '', rate]) => [name, Number(rate)]));
+}
+
+/** On Linux: time these processes have spent running, ms. */
+function cpuOf(programs: readonly ChildProcess[]): number {
+  const spent = (pid: number): number =>
+    Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
+  return programs.reduce((sum, { pid }) => sum + spent(pid ?? 0), 0);
+}
+
+/** CPU time, ms a second, and what else is counted, a second, of programs that are left alone. */
+async function measureRest(
+  programs: readonly ChildProcess[],
+  count: () => Promise<number>,
+): Promise<{ readonly realMs: number; readonly perSecond: number }> {
+  const [cpuMs, counted, startMs] = [cpuOf(programs), await count(), performance.now()];
+  await pause(WINDOW_MS);
+  const seconds = (performance.now() - startMs) / 1_000;
+  const realMs = (cpuOf(programs) - cpuMs) / seconds;
+  return { realMs, perSecond: ((await count()) - counted) / seconds };
+}
+
+/** The sum of a field that each server tells in its answer. */
+async function sumOf(
+  ports: readonly number[],
+  question: readonly string[],
+  field: string,
+): Promise<number> {
+  const counts = ports.map(async (port) => {
+    const { stdout } = await run('redis-cli', ['-p', String(port), ...question]);
+    return Number(new RegExp(`${field}:(\\d+)`).exec(stdout)?.[1] ?? 0);
+  });
+  return (await Promise.all(counts)).reduce((sum, count) => sum + count, 0);
+}

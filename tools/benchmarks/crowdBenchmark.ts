@@ -1,0 +1,194 @@
+/**
+ * A large cluster as a page's worker plays it, in real time and with everything shown: idle, after a killed master, with a
+ * site cut off, and healed. Waiting is skipped, so the caller's clock may be CPU time.
+ */
+import type { Engine } from '../../src/engine/Engine.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { Host } from '../../src/host/Host.ts';
+import type { Codec } from '../../src/formats/runs/Codec.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { FrameHeader } from '../../src/protocol/Frame.ts';
+import type { ToPage } from '../../src/protocol/messages.ts';
+import type { RunSetup } from '../../src/protocol/RunSetup.ts';
+import { nodesBySite, overSites } from '../../src/formats/setup/sites.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import type { Clock } from './measureSlices.ts';
+
+/** Masters with a replica each in three sites, with Redis's own timeout. */
+export function crowdSetup(masters: number): RunSetup {
+  const config = { 'cluster-node-timeout': '15000', 'cluster-require-full-coverage': 'no' };
+  const plain = expandSetup({
+    ...DEFAULT_SETUP,
+    settled: true,
+    topology: { ...DEFAULT_SETUP.topology, masters },
+    config: { ...DEFAULT_SETUP.config, ...config },
+  });
+  return overSites(plain, 3, 500);
+}
+
+export interface PhaseFigures {
+  readonly phase: string;
+  /** Virtual seconds per second of the page; 1 = real time. */
+  readonly pace: number;
+  /** What the engine takes for a sixtieth of a virtual second. */
+  readonly sliceP99Ms: number;
+  readonly sliceMaxMs: number;
+  /** A turn of the host: the engine's slice, frame, summary, trace and copy. */
+  readonly turnP99Ms: number;
+  readonly turnMaxMs: number;
+  readonly framesPerSecond: number;
+  /** Means, and the largest frame. */
+  readonly frameMs: number;
+  readonly frameKb: number;
+  readonly summaryMs: number;
+  readonly copies: number;
+  readonly copyMs: number;
+  /** Of the trace, and what the page got of it. */
+  readonly events: number;
+  readonly rows: number;
+}
+
+export function measureCrowd(masters: number, nowMs: Clock, codec: Codec): PhaseFigures[] {
+  const setup = crowdSetup(masters);
+  const page = new TimedPage(nowMs, codec);
+  page.send('view.subscribe', { beliefs: true, slots: true, packets: true, seenBy: -1 });
+  page.send('run.open', { setup, inputs: [], atUs: 0 });
+  page.send('transport.play', null);
+  page.play('start', 3);
+  const [first = [], second = [], from = []] = nodesBySite(setup);
+  const to = [...first, ...second];
+  return [
+    page.play('idle', 12),
+    page.play('killed', 30, { type: 'node.kill', node: 0 }),
+    page.play('site lost', 45, { type: 'link.cut', from, to, ways: 'both', clients: true }),
+    page.play('healed', 45, { type: 'link.heal', fault: 'all' }),
+  ];
+}
+
+const SLICE_US = 1_000_000 / 60;
+
+function emptyTally() {
+  const [turns, frames, summaries, copies]: [number[], number[], number[], number[]] = [
+    [],
+    [],
+    [],
+    [],
+  ];
+  return { turns, frames, summaries, copies, slices: new Map<number, number>(), bytes: 0, rows: 0 };
+}
+
+class TimedPage {
+  private readonly host: Host;
+  private readonly workMs: Clock;
+  private skippedMs = 0;
+  private turns: { readonly dueMs: number; readonly turn: () => void }[] = [];
+  private tally = emptyTally();
+  private lastId = 0;
+
+  constructor(workMs: Clock, codec: Codec) {
+    this.workMs = workMs;
+    const schedule = (delayMs: number, turn: () => void): void =>
+      void this.turns.push({ dueMs: this.nowMs() + delayMs, turn });
+    const port = {
+      nowMs: () => this.nowMs(),
+      schedule,
+      post: (told: ToPage) => this.hear(told),
+      codec,
+    };
+    this.host = new Host(port, this.timedEngine());
+  }
+
+  send(name: string, payload: unknown): void {
+    this.host.receive({ id: ++this.lastId, name, payload });
+  }
+
+  play(phase: string, seconds: number, input?: WorldInput): PhaseFigures {
+    const [tally, startMs, start] = [(this.tally = emptyTally()), this.nowMs(), this.place()];
+    if (input !== undefined) this.send('input.give', input);
+    while (this.place().nowUs < start.nowUs + seconds * 1e6) {
+      const [next, ...later] = this.turns.toSorted((a, b) => a.dueMs - b.dueMs);
+      if (next === undefined) throw new Error(`the run has stopped in '${phase}'`);
+      this.turns = later;
+      this.skippedMs += Math.max(0, next.dueMs - this.nowMs());
+      this.timed(tally.turns, next.turn);
+    }
+    const tookSeconds = (this.nowMs() - startMs) / 1_000;
+    const slices = [...tally.slices.values()];
+    return {
+      phase,
+      pace: seconds / tookSeconds,
+      sliceP99Ms: quantile(slices, 0.99),
+      sliceMaxMs: quantile(slices, 1),
+      turnP99Ms: quantile(tally.turns, 0.99),
+      turnMaxMs: quantile(tally.turns, 1),
+      framesPerSecond: tally.frames.length / tookSeconds,
+      frameMs: mean(tally.frames),
+      frameKb: tally.bytes / 1_000,
+      summaryMs: mean(tally.summaries),
+      copies: tally.copies.length,
+      copyMs: mean(tally.copies),
+      events: this.place().traceSeq - start.traceSeq,
+      rows: tally.rows,
+    };
+  }
+
+  private place(): { readonly nowUs: number; readonly traceSeq: number } {
+    const { nowUs = 0, traceSeq = 0 } = this.host.session?.run.cursor.world ?? {};
+    return { nowUs, traceSeq };
+  }
+
+  private nowMs(): number {
+    return this.workMs() + this.skippedMs;
+  }
+
+  private timed<T>(times: number[], work: () => T): T {
+    const startMs = this.workMs();
+    const made = work();
+    times.push(this.workMs() - startMs);
+    return made;
+  }
+
+  private timedEngine(): Engine {
+    const { look } = engineApi;
+    return {
+      ...engineApi,
+      runEvents: (world, untilUs, eventsMax) => {
+        const [slice, startMs] = [Math.floor(world.nowUs / SLICE_US), this.workMs()];
+        const handled = engineApi.runEvents(world, untilUs, eventsMax);
+        const { slices } = this.tally;
+        slices.set(slice, (slices.get(slice) ?? 0) + this.workMs() - startMs);
+        return handled;
+      },
+      copyWorld: (...given) => this.timed(this.tally.copies, () => engineApi.copyWorld(...given)),
+      look: {
+        ...look,
+        fillFrame: (...given) => this.timed(this.tally.frames, () => look.fillFrame(...given)),
+        summarize: (...given) => this.timed(this.tally.summaries, () => look.summarize(...given)),
+      },
+    };
+  }
+
+  private hear(told: ToPage): void {
+    if (told.kind === 'answer') {
+      if (!told.answer.ok) throw new Error(told.answer.error.text);
+    } else if (told.name === 'trace') this.tally.rows += told.payload.events.length;
+    else if (told.name === 'frame') {
+      const { buffer } = told.payload;
+      const bytes = new Float64Array(buffer, 0, FrameHeader.size)[FrameHeader.byteLength] ?? 0;
+      this.tally.bytes = Math.max(this.tally.bytes, bytes);
+      this.turns.push({
+        dueMs: 0,
+        turn: () => this.host.receive({ name: 'frame.return', buffer }),
+      });
+    }
+  }
+}
+
+function quantile(values: readonly number[], share: number): number {
+  return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)] ?? 0;
+}
+
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
+}

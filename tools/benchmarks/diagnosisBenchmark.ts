@@ -1,0 +1,66 @@
+/** From a harm to its cause, and to the last remedy that is tried: over all offered runs, and in larger clusters. */
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
+import { finish, type WhatIfRun } from '../../src/analysis/diagnosis/WhatIfRun.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { OFFERED } from '../../src/scenarios/offered.ts';
+import type { Clock } from './measureSlices.ts';
+
+export interface DiagnosisFigures {
+  readonly runs: string;
+  /** Those that do harm which does not pass. */
+  readonly harmed: number;
+  readonly causeMs: { readonly median: number; readonly worst: number };
+  readonly remediesMs: { readonly median: number; readonly worst: number };
+}
+
+/** What was done last has shown its effect. */
+const AFTER_US = 5_000_000;
+
+/** Without those of hundreds of nodes, each of which would outweigh all others. */
+export function measureOffered(nowMs: Clock): DiagnosisFigures {
+  const offered = OFFERED.filter(({ name }) => name !== 'large')
+    .flatMap(({ scenarios }) => scenarios.flatMap(({ choices }) => choices.slice(0, 1)))
+    .flatMap(({ setup, inputs }): WhatIfRun[] =>
+      inputs.length === 0
+        ? []
+        : [{ setup: 'topology' in setup ? expandSetup(setup) : setup, inputs }],
+    );
+  return measure('offered runs', offered, nowMs);
+}
+
+/** A master dies with its only replica. */
+export function measureLostShard(masters: number, nowMs: Clock): DiagnosisFigures {
+  const topology = { ...DEFAULT_SETUP.topology, masters, replicasPerMaster: 1 };
+  const kill = (node: number) =>
+    ({ atUs: 10_000_000, input: { type: 'node.kill', node } }) as const;
+  const setup = expandSetup({ ...DEFAULT_SETUP, topology });
+  const run = { setup, inputs: [kill(0), kill(masters)] };
+  return measure(`${masters * 2} nodes`, [run], nowMs);
+}
+
+function measure(runs: string, all: readonly WhatIfRun[], nowMs: Clock): DiagnosisFigures {
+  const causes: number[] = [];
+  const remedies: number[] = [];
+  for (const run of all) {
+    const startMs = nowMs();
+    let causeMs = -1;
+    const steps = diagnose(engineApi, run, (run.inputs.at(-1)?.atUs ?? 0) + AFTER_US, (known) => {
+      if (causeMs < 0 && known.toTry > 0) causeMs = nowMs() - startMs;
+    });
+    finish(steps);
+    if (causeMs < 0) continue;
+    causes.push(causeMs);
+    remedies.push(nowMs() - startMs - causeMs);
+  }
+  return { runs, harmed: causes.length, causeMs: spread(causes), remediesMs: spread(remedies) };
+}
+
+function spread(values: readonly number[]): DiagnosisFigures['causeMs'] {
+  const sorted = values.toSorted((a, b) => a - b);
+  return {
+    median: Math.round(sorted[sorted.length >> 1] ?? 0),
+    worst: Math.round(sorted.at(-1) ?? 0),
+  };
+}

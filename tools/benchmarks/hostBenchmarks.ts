@@ -1,0 +1,124 @@
+/** The host's costs: seeks in a ten-minute run, and building a frame. The caller brings clock and codec. */
+import type { Answer } from '../../src/protocol/messages.ts';
+import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { copyWorld, createTraceSink, createWorld, runEvents } from '../../src/engine/index.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { Host } from '../../src/host/Host.ts';
+import type { Codec } from '../../src/formats/runs/Codec.ts';
+import { crowdSetup } from './crowdBenchmark.ts';
+import { benchWorld, best } from './engineBenchmarks.ts';
+import type { Clock } from './measureSlices.ts';
+
+export interface SeekFigures {
+  readonly nodes: number;
+  readonly seconds: number;
+  readonly medianMs: number;
+  readonly worstMs: number;
+  /** Wall seconds the run itself took. */
+  readonly runSeconds: number;
+}
+
+const SEEKS = 15;
+
+/** A run of `minutes`, then seeks to moments all over it; each ends when the host answers. */
+export function measureSeek(
+  topology: CountedSetup['topology'],
+  nodeTimeoutMs: number,
+  workload: Partial<CountedSetup['workload']>,
+  minutes: number,
+  nowMs: Clock,
+  codec: Codec,
+): SeekFigures {
+  const page = new BlockingPage(nowMs, codec);
+  const setup: CountedSetup = {
+    ...DEFAULT_SETUP,
+    topology,
+    config: { ...DEFAULT_SETUP.config, 'cluster-node-timeout': String(nodeTimeoutMs) },
+    workload: { ...DEFAULT_SETUP.workload, ...workload },
+  };
+  const endUs = minutes * 60e6;
+  const startMs = nowMs();
+  page.ask('run.open', { setup: expandSetup(setup), inputs: [], atUs: 0 });
+  page.ask('transport.seek', { atUs: endUs });
+  const runSeconds = (nowMs() - startMs) / 1000;
+  const times: number[] = [];
+  for (let i = 0; i < SEEKS; i++) {
+    const atUs = Math.floor(((i * 0.618_034 + 0.05) % 1) * endUs);
+    const before = nowMs();
+    page.ask('transport.seek', { atUs });
+    times.push(nowMs() - before);
+  }
+  times.sort((a, b) => a - b);
+  const nodes = topology.masters * (1 + topology.replicasPerMaster);
+  const [medianMs = 0, worstMs = 0] = [times[Math.floor(SEEKS / 2)], times.at(-1)];
+  return { nodes, seconds: minutes * 60, medianMs, worstMs, runSeconds };
+}
+
+/** A page that asks and waits, in one thread. */
+class BlockingPage {
+  private readonly host: Host;
+  private readonly turns: (() => void)[] = [];
+  private readonly answers = new Map<number, Answer<unknown>>();
+  private lastId = 0;
+
+  constructor(nowMs: Clock, codec: Codec) {
+    const port = {
+      nowMs,
+      schedule: (_delayMs: number, turn: () => void): void => void this.turns.push(turn),
+      post: (message: { kind: string }): void => {
+        const answer = message as unknown as { id: number; answer: Answer<unknown> };
+        if (message.kind === 'answer') this.answers.set(answer.id, answer.answer);
+      },
+      codec,
+    };
+    this.host = new Host(port, engineApi);
+    this.host.start();
+  }
+
+  ask(name: string, payload: unknown): void {
+    const id = ++this.lastId;
+    this.host.receive({ id, name, payload });
+    while (!this.answers.has(id)) {
+      const turn = this.turns.shift();
+      if (turn === undefined) return;
+      turn();
+    }
+  }
+}
+
+export interface FrameFigures {
+  readonly nodes: number;
+  readonly bytes: number;
+  readonly buildMs: number;
+  readonly summaryMs: number;
+  readonly copyMs: number;
+  /** As the host estimates it. */
+  readonly copyMb: number;
+}
+
+/** Building a frame with every section, a summary and a checkpoint, of an idle cluster. */
+export function measureFrame(masters: number, replicas: number, nowMs: Clock): FrameFigures {
+  const world =
+    masters > 100
+      ? createWorld(crowdSetup(masters), createTraceSink(false))
+      : benchWorld(masters, replicas, 5_000);
+  runEvents(world, masters > 100 ? 3e6 : 20e6, Infinity);
+  const wants = { beliefs: true, slots: true, seenBy: -1, packets: true };
+  const clock = { headUs: world.nowUs, pace: 1, behind: false, playing: true };
+  const pool: ArrayBuffer[] = [];
+  const take = (bytes: number): ArrayBuffer => {
+    if ((pool[0]?.byteLength ?? 0) < bytes) pool[0] = new ArrayBuffer(bytes);
+    return pool[0] as ArrayBuffer;
+  };
+  const { look } = engineApi;
+  return {
+    nodes: world.servers.length,
+    bytes: look.fillFrame(world, wants, clock, take).byteLength,
+    buildMs: best(nowMs, 200, () => look.fillFrame(world, wants, clock, take)),
+    summaryMs: best(nowMs, 50, () => look.summarize(world, [])),
+    copyMs: best(nowMs, 3, () => copyWorld(world)),
+    copyMb: look.weigh(world).bytes / 1e6,
+  };
+}

@@ -1,0 +1,117 @@
+/** A settled cluster over three sites: its start, its idle life, and what faults cost. Counts are checksums. */
+import {
+  createTraceSink,
+  createWorld,
+  giveInput,
+  messagesSent,
+  runEvents,
+  type World,
+} from '../../src/engine/index.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
+import { nodesBySite, overSites } from '../../src/formats/setup/sites.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import type { Clock } from './measureSlices.ts';
+
+const SITE_LATENCY_US = 500;
+const PING = 0;
+const FAIL = 3;
+/** Virtual seconds before a fault, after it, and after its end. */
+const WARM_SECONDS = 10;
+const FAULT_SECONDS = 60;
+const AFTER_SECONDS = 40;
+
+function largeSetup(masters: number): RunSetup {
+  const plain = expandSetup({
+    ...DEFAULT_SETUP,
+    settled: true,
+    seed: 1,
+    topology: { masters, replicasPerMaster: 1, emptyNodes: 0, start: 'formed' },
+    config: { ...DEFAULT_SETUP.config, 'cluster-node-timeout': '15000', save: '' },
+    workload: NO_WORKLOAD,
+  });
+  return overSites(plain, 3, SITE_LATENCY_US);
+}
+
+/** The first so many nodes are cut off from the others. */
+function cut(nodes: readonly number[], count: number): readonly WorldInput[] {
+  const [from, to] = [nodes.slice(0, count), nodes.slice(count)];
+  return [{ type: 'link.cut', from, to, ways: 'both', clients: false }];
+}
+
+function kill(nodes: readonly number[]): readonly WorldInput[] {
+  return nodes.map((node) => ({ type: 'node.kill', node }));
+}
+
+/** Of the nodes in the order of their sites. */
+const FAULTS = {
+  idle: () => [],
+  'one killed': (nodes) => kill(nodes.slice(0, 1)),
+  'a twentieth killed': (nodes) => kill(nodes.slice(0, nodes.length / 20)),
+  'a third cut off, and back': (nodes) => cut(nodes, Math.floor(nodes.length / 3)),
+  'two fifths cut off': (nodes) => cut(nodes, nodes.length * 0.4),
+  'half cut off': (nodes) => cut(nodes, nodes.length / 2),
+} satisfies Record<string, (nodes: readonly number[]) => readonly WorldInput[]>;
+
+export type LargeCase = keyof typeof FAULTS;
+export const LARGE_CASES = Object.keys(FAULTS) as readonly LargeCase[];
+
+export interface LargeFigures {
+  readonly what: string;
+  readonly startSeconds: number;
+  /** Virtual seconds in one of the clock. */
+  readonly pace: number;
+  readonly worstSecondMs: number;
+  readonly pingsPerSecond: number;
+  readonly failMessages: number;
+  /** What the caller's gauge says at the end. */
+  readonly heldMb: number;
+}
+
+/** One row for the minute after the fault, and one for the time after a heal. */
+export function measureLarge(
+  masters: number,
+  what: LargeCase,
+  nowMs: Clock,
+  heldMb: () => number,
+): readonly LargeFigures[] {
+  const setup = largeSetup(masters);
+  const startMs = nowMs();
+  const world = createWorld(setup, createTraceSink(false));
+  const startSeconds = (nowMs() - startMs) / 1000;
+  runEvents(world, WARM_SECONDS * 1e6, Infinity);
+  const row = (name: string, inputs: readonly WorldInput[], seconds: number): LargeFigures => ({
+    what: name,
+    startSeconds,
+    ...live(world, inputs, seconds, nowMs),
+    heldMb: heldMb(),
+  });
+  const rows = [row(what, FAULTS[what](nodesBySite(setup).flat()), FAULT_SECONDS)];
+  if (what.endsWith('and back'))
+    rows.push(row('… after the heal', [{ type: 'link.heal', fault: 'all' }], AFTER_SECONDS));
+  return rows;
+}
+
+function live(world: World, inputs: readonly WorldInput[], seconds: number, nowMs: Clock) {
+  const costs: number[] = [];
+  let markMs = nowMs();
+  for (const input of inputs) giveInput(world, input);
+  const [pings, fails] = [sent(world, PING), sent(world, FAIL)];
+  while (costs.length < seconds) {
+    runEvents(world, world.nowUs + 1e6, Infinity);
+    const atMs = nowMs();
+    costs.push(atMs - markMs);
+    markMs = atMs;
+  }
+  return {
+    pace: (seconds * 1000) / costs.reduce((sum, ms) => sum + ms),
+    worstSecondMs: Math.max(...costs),
+    pingsPerSecond: (sent(world, PING) - pings) / seconds,
+    failMessages: sent(world, FAIL) - fails,
+  };
+}
+
+function sent(world: World, type: number): number {
+  return world.servers.reduce((sum, _, node) => sum + messagesSent(world, node, type), 0);
+}

@@ -1,0 +1,47 @@
+/** A reshard by redis-cli, from its first question to its last: what it takes in the simulation, and to simulate it. */
+import {
+  createTraceSink,
+  createWorld,
+  directClient,
+  isHealthy,
+  keyOfSlot,
+  nodeStatuses,
+  runEvents,
+} from '../../src/engine/index.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
+import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { idOf, placeOf, runOperator } from '../simulation/runOperator.ts';
+import type { Clock } from './measureSlices.ts';
+
+export interface ReshardFigures {
+  readonly slots: number;
+  readonly keys: number;
+  readonly virtualSeconds: number;
+  /** By the clock that is given. */
+  readonly cpuSeconds: number;
+}
+
+const VALUE = 'x'.repeat(100);
+const LOOK_US = 100_000;
+const LIMIT_US = 3_600_000_000;
+
+/** The first master's lowest slots go to the second, with all the keys, which are spread over them. */
+export function measureReshard(slots: number, keys: number, nowMs: Clock): ReshardFigures {
+  const topology = { masters: 3, replicasPerMaster: 0, emptyNodes: 0, start: 'formed' } as const;
+  const setup = { ...DEFAULT_SETUP, seed: 1, topology, workload: NO_WORKLOAD };
+  const world = createWorld(expandSetup(setup), createTraceSink());
+  const advance = (): void => void runEvents(world, world.nowUs + LOOK_US, Infinity);
+  while (!isHealthy(world)) advance();
+  const { prepare, run } = directClient(world, 0);
+  for (let key = 0; key < keys; key++)
+    run(prepare('SET', keyOfSlot(key % slots, Math.floor(key / slots)), VALUE));
+  const line = `reshard ${placeOf(world, 0)} --cluster-from ${idOf(world, 0)} \
+--cluster-to ${idOf(world, 1)} --cluster-slots ${slots} --cluster-yes`;
+  const [startUs, startMs] = [world.nowUs, nowMs()];
+  runOperator(world, line, { console: 0, limitUs: LIMIT_US, advance });
+  const cpuSeconds = (nowMs() - startMs) / 1000;
+  const moved = nodeStatuses(world)[1]?.keys ?? 0;
+  if (moved !== keys) throw new Error(`${moved} of ${keys} keys have moved`);
+  return { slots, keys, virtualSeconds: (world.nowUs - startUs) / 1e6, cpuSeconds };
+}

@@ -1,0 +1,66 @@
+/** An append-only file of many keys: writing it, rewriting it, and starting with it. */
+import {
+  createTraceSink,
+  createWorld,
+  directClient,
+  giveInput,
+  nodeStatuses,
+  runEvents,
+} from '../../src/engine/index.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
+import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import type { Clock } from './measureSlices.ts';
+
+export interface RewriteFigures {
+  readonly keys: number;
+  /** Time of the simulation for each command that is kept. */
+  readonly usPerWrite: number;
+  /** By the clock that is given. */
+  readonly rewriteMs: number;
+  readonly startMs: number;
+}
+
+const VALUE = 'x'.repeat(32);
+/** One turn of a real server's loop brings so many writes at most. */
+const WRITES_PER_TURN = 1_000;
+const TURN_US = 1_000;
+const LOOK_US = 10_000_000;
+
+export function measureRewrite(keys: number, nowMs: Clock): RewriteFigures {
+  const topology = {
+    masters: 1,
+    replicasPerMaster: 0,
+    emptyNodes: 0,
+    start: 'formed',
+    mode: 'standalone',
+  } as const;
+  const config = { appendonly: 'yes', save: '', 'auto-aof-rewrite-percentage': '0' };
+  const setup = { ...DEFAULT_SETUP, seed: 1, topology, config, workload: NO_WORKLOAD };
+  const world = createWorld(expandSetup(setup), createTraceSink(false));
+  const timed = (act: () => void): number => {
+    const startMs = nowMs();
+    act();
+    return nowMs() - startMs;
+  };
+  runEvents(world, LOOK_US, Infinity);
+  const { prepare, run } = directClient(world, 0);
+  const writeMs = timed(() => {
+    for (let key = 0; key < keys; key++) {
+      run(prepare('SET', `key:${String(key).padStart(12, '0')}`, VALUE));
+      if (key % WRITES_PER_TURN === 0) runEvents(world, world.nowUs + TURN_US, Infinity);
+    }
+    runEvents(world, world.nowUs + LOOK_US, Infinity);
+  });
+  const rewriteMs = timed(() => {
+    run(prepare('BGREWRITEAOF'));
+    runEvents(world, world.nowUs + LOOK_US, Infinity);
+  });
+  const startMs = timed(() => {
+    giveInput(world, { type: 'node.restart', node: 0, files: 'kept' });
+    runEvents(world, world.nowUs + LOOK_US, Infinity);
+  });
+  const found = nodeStatuses(world)[0]?.keys ?? 0;
+  if (found !== keys) throw new Error(`${found} of ${keys} keys are there after the restart`);
+  return { keys, usPerWrite: (writeMs * 1_000) / keys, rewriteMs, startMs };
+}

@@ -1,0 +1,111 @@
+/**
+ * Work by which two commits are compared. `tools/measure/compareBenchmarks.mjs` copies this file into the earlier one: it uses
+ * only what both have.
+ */
+import { copyWorld, directClient, runEvents, type World } from '../../src/engine/index.ts';
+import { benchWorld } from './engineBenchmarks.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+
+type Stretch = () => void;
+
+const WARM_US = 20e6;
+
+/** A world lives on for so many virtual seconds. */
+function living(world: World, seconds: number, warmUs = WARM_US): Stretch {
+  let untilUs = warmUs;
+  runEvents(world, untilUs, Infinity);
+  return () => void runEvents(world, (untilUs += seconds * 1e6), Infinity);
+}
+
+/** A commit that knows no settled start makes a cold one, after which the bus takes four minutes to find its pace. */
+function settled(
+  masters: number,
+  replicas: number,
+  nodeTimeoutMs: number,
+  seconds: number,
+): Stretch {
+  return living(
+    benchWorld(masters, replicas, nodeTimeoutMs, undefined, { settled: true }),
+    seconds,
+    240e6,
+  );
+}
+
+const loaded = (workload: Parameters<typeof benchWorld>[3]): World =>
+  benchWorld(3, 1, 2_000, workload);
+const CLOSED_LOOP = { clients: 50, ratePerSecond: 0 };
+
+function restored(): World {
+  const world = loaded(CLOSED_LOOP);
+  runEvents(world, 3e6, Infinity);
+  return copyWorld(world);
+}
+
+const KEYS = 100_000;
+const COMMANDS = 20_000;
+
+/** The same commands again and again, without network. */
+function executing(words: (pick: number) => readonly string[]): Stretch {
+  const world = benchWorld(1, 0, 2_000);
+  runEvents(world, 3e6, Infinity);
+  const client = directClient(world, 0);
+  const commands = Array.from({ length: COMMANDS }, (_, i) =>
+    client.prepare(...words((i * 7_919) % KEYS)),
+  );
+  return () => {
+    for (const command of commands) client.run(command);
+  };
+}
+
+const MANY = 50;
+
+function idleWorld(): World {
+  const world = benchWorld(MANY, 1, 5_000);
+  runEvents(world, WARM_US, Infinity);
+  return world;
+}
+
+/** A frame with every section, again and again. */
+function filling(): Stretch {
+  const world = idleWorld();
+  const wants = { beliefs: true, slots: true, seenBy: -1, packets: true };
+  const clock = { headUs: world.nowUs, pace: 1, behind: false, playing: true };
+  const room = new ArrayBuffer(2 ** 21);
+  return () => {
+    for (let i = 0; i < 20; i++) engineApi.look.fillFrame(world, wants, clock, () => room);
+  };
+}
+
+function copying(): Stretch {
+  const world = idleWorld();
+  return () => {
+    for (let i = 0; i < 10; i++) copyWorld(world);
+  };
+}
+
+/** Each prepares work of which one stretch takes some hundredths of a second. */
+export const STRETCHES: Readonly<Record<string, () => Stretch>> = {
+  'idle: 6 nodes': () => living(benchWorld(3, 1, 2_000), 300),
+  'idle: 30 nodes': () => living(benchWorld(15, 1, 5_000), 50),
+  'idle: 100 nodes': () => living(benchWorld(50, 1, 15_000), 15),
+  'idle: 6 nodes, bus only': () => living(benchWorld(6, 0, 5_000), 500),
+  'idle: 30 nodes, bus only': () => living(benchWorld(30, 0, 5_000), 80),
+  'settled: 6 masters': () => settled(6, 0, 5_000, 500),
+  'settled: 30 masters': () => settled(30, 0, 5_000, 80),
+  'settled: 300 masters': () => settled(300, 0, 15_000, 8),
+  'settled: 1000 masters': () => settled(1_000, 0, 15_000, 2),
+  'settled: 1000 nodes, half replicas': () => settled(500, 1, 15_000, 2),
+  'load: 2,000 commands/s': () => living(loaded({ clients: 20, ratePerSecond: 2_000 }), 2),
+  'load: 50 clients, closed loop': () => living(loaded(CLOSED_LOOP), 0.1),
+  'load: 50 clients, pipeline 16': () => living(loaded({ ...CLOSED_LOOP, pipeline: 16 }), 0.02),
+  'load: 50 clients, writes only': () => living(loaded({ ...CLOSED_LOOP, readPercent: 0 }), 0.1),
+  'load: 50 clients, a restored world': () => living(restored(), 0.1),
+  'execution: SET': () => executing((pick) => ['SET', `key:${pick}`, 'xyz']),
+  'execution: GET': () => executing((pick) => ['GET', `key:${pick}`]),
+  'execution: INCR': () => executing((pick) => ['INCR', `int:${pick}`]),
+  'execution: LRANGE': () => executing(() => ['LRANGE', 'list', '0', '99']),
+  'execution: HSET': () => executing((pick) => ['HSET', 'hash', `field:${pick}`, 'xyz']),
+  'execution: ZADD': () => executing((pick) => ['ZADD', 'zset', String(pick), `key:${pick}`]),
+  'frame: 100 nodes': filling,
+  'copy: 100 nodes': copying,
+};

@@ -1,0 +1,52 @@
+/** Plays a run in the engine, and draws its picture. */
+import type { RunPicture } from '../../src/protocol/Miniature.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { EVENTS_PER_LOOK } from '../../src/host/Job.ts';
+import { Run } from '../../src/host/Run.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import type { RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
+import type { Choice } from '../../src/scenarios/Scenario.ts';
+import { miniatureOf } from '../../src/views/start/miniatureOf.ts';
+
+/** Time for what the last input leads to. */
+const AFTERMATH_US = 20_000_000;
+/** Clients that still fail then are waited for so much longer: a TILT takes 30 s. */
+const PATIENCE_US = 40_000_000;
+
+/** Elections that spoiled each other are tried again each minute at Redis's timeout, three times in all. */
+const RETRIES_US = 180_000_000;
+
+/** Whether all clients of a settled cluster fail, for want of elections that are still to come. */
+function waitsForRetry({ settled, config }: RunSetup, { failovers }: RunSummary): boolean {
+  const needsAll = config['cluster-require-full-coverage'] !== 'no';
+  return settled === true && needsAll && failovers.some(({ outcome }) => outcome === 'running');
+}
+
+export function drawRun({ setup: given, inputs }: Choice): Omit<RunPicture, 'name' | 'key'> {
+  const setup = 'topology' in given ? expandSetup(given) : given;
+  const run = new Run(engineApi, setup, inputs);
+  const playUntil = (untilUs: number) => {
+    while (!run.advance(untilUs, EVENTS_PER_LOOK));
+    const { world } = run.cursor;
+    const events = run.branch.trace.between(0, world.traceSeq);
+    return { events, summary: engineApi.look.summarize(world, events) };
+  };
+  const soon = playUntil((inputs.at(-1)?.atUs ?? 0) + AFTERMATH_US);
+  const isFailing = soon.summary.clients.shardOk.includes(0);
+  let played = isFailing ? playUntil(run.nowUs + PATIENCE_US) : soon;
+  while (run.nowUs < RETRIES_US && waitsForRetry(setup, played.summary))
+    played = playUntil(run.nowUs + AFTERMATH_US);
+  const { events, summary } = played;
+  const firstUs = inputs[0]?.atUs ?? 0;
+  const answers = [
+    ...events.map(({ atUs, facts }) => (atUs < firstUs ? '' : String(facts['error'] ?? ''))),
+    ...run.takeReplies().map(({ reply }) => /\(error\) ([A-Z]+)/.exec(reply.text)?.[1] ?? ''),
+    summary.clients.moved > 0 ? 'MOVED' : '',
+    summary.clients.ask > 0 ? 'ASK' : '',
+  ];
+  return {
+    miniature: miniatureOf(setup, summary, events),
+    errors: [...new Set(answers)].filter((word) => word !== '' && word !== 'ERR'),
+  };
+}

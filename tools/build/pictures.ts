@@ -1,0 +1,14 @@
+/**
+ * `node scripts/runNode.mjs tools/build/pictures.ts FILE [NAME…]` plays offered runs, all or those that are named, and writes
+ * their pictures, one in a line.
+ */
+import { writeFileSync } from 'node:fs';
+import { picturedRuns } from '../../src/scenarios/picturedRuns.ts';
+import { drawRun } from './drawRun.ts';
+
+const [file, ...names] = process.argv.slice(2);
+if (file === undefined) throw new Error('name the file to write');
+const lines = picturedRuns()
+  .filter(({ name }) => names.length === 0 || names.includes(name))
+  .map((run) => `${JSON.stringify({ name: run.name, key: run.key, ...drawRun(run) })}\n`);
+writeFileSync(file, lines.join(''));

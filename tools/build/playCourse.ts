@@ -1,0 +1,40 @@
+/** What only the engine can tell of somebody's course: whether its worlds can be, and what happens in its runs. */
+import { checkHistory } from '../../src/formats/validation/checkHistory.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { readRunFile } from '../../src/formats/runs/runFile.ts';
+import { readerOf } from '../../src/host/sharing.ts';
+import type { RunPicture } from '../../src/protocol/Miniature.ts';
+import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
+import { drawRun } from './drawRun.ts';
+
+export interface CourseJob {
+  /** Each with the file and the place that it comes from. */
+  readonly worlds: readonly (readonly [place: string, setup: RunSetup])[];
+  readonly runs: readonly { readonly file: string; readonly text: string }[];
+}
+
+export interface PlayedRun {
+  /** Null = nothing was done in it. */
+  readonly picture: Pick<RunPicture, 'miniature' | 'errors'> | null;
+  readonly nodes: readonly ProcessSetup[];
+}
+
+/** @returns one for each run, or a text: the first thing that is wrong */
+export function playCourse({ worlds, runs }: CourseJob): readonly PlayedRun[] | string {
+  for (const [place, setup] of worlds) {
+    const checked = checkHistory(engineApi, { setup, inputs: [], atUs: 0 }, 'atUs');
+    if (!checked.ok) return `${place}: ${checked.error.text}`;
+  }
+  const reader = readerOf({ engine: engineApi });
+  const played: PlayedRun[] = [];
+  for (const { file, text } of runs) {
+    const opened = readRunFile(text, reader);
+    if (!opened.ok) return `${file}: ${opened.error.text}`;
+    const { run } = opened.value;
+    played.push({
+      picture: run.inputs.length > 0 ? drawRun(run) : null,
+      nodes: run.setup.processes,
+    });
+  }
+  return played;
+}

@@ -1,0 +1,320 @@
+/**
+ * `npm run fidelity`: re-runs the recorded experiments and prints recorded beside simulated.
+ *
+ * `-- --scenario kill --masters 4 …` runs one experiment with any values and prints its phases in the
+ * recorded files' own shape (`--json`). `-- --write` keeps the comparison for the page "How true is this?".
+ * `-- --crowds` puts settled clusters beside real ones of up to 1000 nodes; `--only "120 nodes"` chooses among them.
+ */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { comparedFile } from './fidelity/comparedFile.ts';
+import { crowdLines, simulateCrowd } from './fidelity/crowds/compareCrowd.ts';
+import type { CrowdRecord } from './fidelity/crowds/CrowdRecord.ts';
+import {
+  CRASHES,
+  CUTS,
+  DEFAULT_SCENARIO,
+  FAILOVER_MODES,
+  KEPT,
+  KILLED,
+  REFRESHES,
+  SCENARIOS,
+  SYNCS,
+  compareGroup,
+  countedRuns,
+  groupsOf,
+  inRecordedShape,
+  isLarge,
+  isOperateScenario,
+  isSentinelScenario,
+  judgePooled,
+  nameOfSort,
+  operateFile,
+  phaseStats,
+  readingOf,
+  refuseOptions,
+  runOperateTrial,
+  runSentinelTrial,
+  runTrial,
+  sortsOf,
+  valuesOf,
+  type GroupComparison,
+  type Phases,
+  type RecordedFile,
+  type ScenarioName,
+  type ScenarioOptions,
+} from './fidelity/fidelity.ts';
+import type { ComparedExperiment } from '../src/protocol/Comparison.ts';
+import { readOptions, type Options, type OptionSpec } from '../src/cli/arguments.ts';
+
+const RECORDED = 'test/fidelity/recorded';
+const CROWDS = 'test/fidelity/large.jsonl';
+const RUNS = 200;
+const COMPARISON = 'src/views/truth/comparison.json';
+/** Each is a dot in the page. */
+const SHOWN_RUNS = 40;
+/** The deployment that the recorded Sentinels watched. */
+const WATCHED = { masters: 1, replicas: 2 };
+
+const SPECS: Readonly<Record<string, OptionSpec>> = {
+  scenario: { kind: 'text', values: SCENARIOS },
+  masters: { kind: 'number', min: 1, max: 100 },
+  replicas: { kind: 'number', min: 0, max: 5 },
+  'node-timeout': { kind: 'number', min: 100, max: 60_000 },
+  'latency-ms': { kind: 'number', min: 0, max: 1000 },
+  factor: { kind: 'number', min: 0.1, max: 20 },
+  'min-replicas': { kind: 'number', min: 0, max: 5 },
+  topology: { kind: 'text', values: ['star', 'chain'] },
+  seconds: { kind: 'number', min: 1, max: 3600 },
+  'warm-seconds': { kind: 'number', min: 0, max: 3600 },
+  sentinels: { kind: 'number', min: 1, max: 15 },
+  quorum: { kind: 'number', min: 1, max: 15 },
+  'down-after': { kind: 'number', min: 1, max: 600_000 },
+  'failover-timeout': { kind: 'number', min: 1, max: 3_600_000 },
+  'max-lag': { kind: 'number', min: 0, max: 3600 },
+  'with-sentinel': { kind: 'flag' },
+  spread: { kind: 'flag' },
+  mode: { kind: 'text', values: FAILOVER_MODES },
+  killed: { kind: 'text', values: KILLED },
+  slots: { kind: 'number', min: 1, max: 5_000 },
+  pipeline: { kind: 'number', min: 1, max: 1_000 },
+  'slot-ms': { kind: 'number', min: 0, max: 1_000 },
+  refresh: { kind: 'text', values: REFRESHES },
+  'keys-per-slot': { kind: 'number', min: 1, max: 1_000 },
+  'value-bytes': { kind: 'number', min: 1, max: 100_000 },
+  uniform: { kind: 'flag' },
+  'cut-ms': { kind: 'number', min: 1, max: 600_000 },
+  cut: { kind: 'text', values: CUTS },
+  keys: { kind: 'number', min: 1, max: 10_000_000 },
+  sync: { kind: 'text', values: SYNCS },
+  'restart-delay': { kind: 'number', min: 0, max: 600_000 },
+  crash: { kind: 'text', values: CRASHES },
+  'write-rate': { kind: 'number', min: 0, max: 100_000 },
+  'asks-replica': { kind: 'flag' },
+  kept: { kind: 'text', values: KEPT },
+  runs: { kind: 'number', min: 1, max: 100_000 },
+  large: { kind: 'flag' },
+  crowds: { kind: 'flag' },
+  only: { kind: 'text' },
+  json: { kind: 'flag' },
+  write: { kind: 'flag' },
+};
+
+function main(words: readonly string[]): number {
+  const options = readOptions(words, SPECS);
+  if (options['write'] === true) return writeComparison(options);
+  if (options['crowds'] === true) return compareCrowds(options);
+  return options['scenario'] === undefined ? compareAll(options) : runScenario(options);
+}
+
+function compareCrowds(options: Options): number {
+  const only = (options['only'] as string | undefined) ?? '';
+  const records = readFileSync(CROWDS, 'utf8')
+    .trim()
+    .split('\n')
+    .map((text) => JSON.parse(text) as CrowdRecord);
+  const chosen = records.filter((record) => crowdLines(record, []).join().includes(only));
+  if (chosen.length === 0) console.error(`no line of ${CROWDS} is about "${only}"`);
+  for (const record of chosen) {
+    const simulated = simulateCrowd(record, options['runs'] as number | undefined);
+    console.log(crowdLines(record, simulated).join('\n'));
+  }
+  return chosen.length === 0 ? 2 : 0;
+}
+
+function runScenario(options: Options): number {
+  const scenario = scenarioOf(options);
+  const { scenario: name } = scenario;
+  const seeds = Array.from({ length: numberOf(options, 'runs', RUNS) }, (_, at) => at + 1);
+  if (isSentinelScenario(name)) {
+    const runs = seeds.map((seed) => runSentinelTrial(scenario, name, seed));
+    const stats = statsOf(runs);
+    return tell(options, stats, inRecordedShape(name, scenario, stats, runs));
+  }
+  if (isOperateScenario(name)) return runOperated(options, scenario, name, seeds);
+  const stats = statsOf(seeds.map((seed) => ({ phases: runTrial(scenario, seed) })));
+  return tell(options, stats, { ...scenario, stats });
+}
+
+/** Experiments with an operated cluster have several sorts of runs. */
+function runOperated(
+  options: Options,
+  scenario: ScenarioOptions,
+  name: Parameters<typeof operateFile>[0],
+  seeds: readonly number[],
+): number {
+  const problem = refuseOptions(scenario, name);
+  if (problem !== null) {
+    console.error(problem);
+    return 2;
+  }
+  const sorts = sortsOf(scenario, name, new Set(Object.keys(options))).map((sort) => {
+    const runs = seeds.map((seed) => runOperateTrial(sort, name, seed));
+    return { options: sort, stats: statsOf(runs), runs };
+  });
+  if (options['json'] === true) return tell(options, {}, operateFile(name, sorts));
+  for (const { options: sort, stats } of sorts) {
+    console.log(nameOfSort(sort, name) ?? name);
+    tell(options, stats, {});
+  }
+  return 0;
+}
+
+function statsOf(runs: readonly { phases: Phases }[]): Parameters<typeof inRecordedShape>[2] {
+  const phases = Object.keys(runs[0]?.phases ?? {});
+  return Object.fromEntries(
+    phases.map((phase) => [phase, phaseStats(valuesOf(runs, phase)) ?? { n: 0 }]),
+  );
+}
+
+function tell(options: Options, stats: object, file: object): number {
+  if (options['json'] === true) console.log(JSON.stringify(file));
+  else console.table(stats);
+  return 0;
+}
+
+function numberOf(options: Options, name: string, fallback: number): number {
+  return (options[name] as number | undefined) ?? fallback;
+}
+
+function scenarioOf(options: Options): ScenarioOptions {
+  const scenario = options['scenario'] as ScenarioName;
+  const { masters, replicas } = isSentinelScenario(scenario) ? WATCHED : DEFAULT_SCENARIO;
+  return {
+    scenario,
+    masters: numberOf(options, 'masters', masters),
+    replicas: numberOf(options, 'replicas', replicas),
+    nodeTimeoutMs: numberOf(options, 'node-timeout', DEFAULT_SCENARIO.nodeTimeoutMs),
+    latencyMs: numberOf(options, 'latency-ms', DEFAULT_SCENARIO.latencyMs),
+    spread: options['spread'] === true,
+    factor: numberOf(options, 'factor', DEFAULT_SCENARIO.factor),
+    minReplicas: numberOf(options, 'min-replicas', DEFAULT_SCENARIO.minReplicas),
+    topology: options['topology'] === 'chain' ? 'chain' : 'star',
+    seconds: numberOf(options, 'seconds', DEFAULT_SCENARIO.seconds),
+    warmSeconds: numberOf(options, 'warm-seconds', DEFAULT_SCENARIO.warmSeconds),
+    sentinels: numberOf(options, 'sentinels', DEFAULT_SCENARIO.sentinels),
+    quorum: numberOf(options, 'quorum', DEFAULT_SCENARIO.quorum),
+    downAfterMs: numberOf(options, 'down-after', DEFAULT_SCENARIO.downAfterMs),
+    failoverTimeoutMs: numberOf(options, 'failover-timeout', DEFAULT_SCENARIO.failoverTimeoutMs),
+    maxLag: numberOf(options, 'max-lag', DEFAULT_SCENARIO.maxLag),
+    withSentinel: options['with-sentinel'] === true,
+    mode: (options['mode'] as ScenarioOptions['mode'] | undefined) ?? DEFAULT_SCENARIO.mode,
+    killed: (options['killed'] as ScenarioOptions['killed'] | undefined) ?? DEFAULT_SCENARIO.killed,
+    slots: numberOf(options, 'slots', DEFAULT_SCENARIO.slots),
+    pipeline: numberOf(options, 'pipeline', DEFAULT_SCENARIO.pipeline),
+    slotMs: numberOf(options, 'slot-ms', DEFAULT_SCENARIO.slotMs),
+    refresh:
+      (options['refresh'] as ScenarioOptions['refresh'] | undefined) ?? DEFAULT_SCENARIO.refresh,
+    keysPerSlot: numberOf(options, 'keys-per-slot', DEFAULT_SCENARIO.keysPerSlot),
+    valueBytes: numberOf(options, 'value-bytes', DEFAULT_SCENARIO.valueBytes),
+    isUniform: options['uniform'] === true,
+    cutMs: numberOf(options, 'cut-ms', DEFAULT_SCENARIO.cutMs),
+    cut: (options['cut'] as ScenarioOptions['cut'] | undefined) ?? DEFAULT_SCENARIO.cut,
+    keys: numberOf(options, 'keys', DEFAULT_SCENARIO.keys),
+    sync: (options['sync'] as ScenarioOptions['sync'] | undefined) ?? DEFAULT_SCENARIO.sync,
+    restartDelayMs: numberOf(options, 'restart-delay', DEFAULT_SCENARIO.restartDelayMs),
+    crash: (options['crash'] as ScenarioOptions['crash'] | undefined) ?? DEFAULT_SCENARIO.crash,
+    writeRate: numberOf(options, 'write-rate', DEFAULT_SCENARIO.writeRate),
+    asksReplica: options['asks-replica'] === true,
+    kept: (options['kept'] as ScenarioOptions['kept'] | undefined) ?? DEFAULT_SCENARIO.kept,
+  };
+}
+
+/** Those that `--only` names, each with its name. */
+function recordedFiles(options: Options): (readonly [string, RecordedFile])[] {
+  const only = (options['only'] as string | undefined) ?? '';
+  const names = readdirSync(RECORDED).filter(
+    (name) => name.endsWith('.json') && name.includes(only),
+  );
+  return names
+    .sort()
+    .map((name) => [
+      name.replace('.json', ''),
+      JSON.parse(readFileSync(join(RECORDED, name), 'utf8')) as RecordedFile,
+    ]);
+}
+
+/** An experiment a line. Each file's are written when they are ready, in the place of those that it had. */
+function writeComparison(options: Options): number {
+  let all = JSON.parse(readFileSync(COMPARISON, 'utf8')) as ComparedExperiment[];
+  for (const [name, file] of recordedFiles(options)) {
+    const own = comparedFile(name, file, numberOf(options, 'runs', SHOWN_RUNS));
+    const [before, after] = [
+      all.filter((one) => one.file < name),
+      all.filter((one) => one.file > name),
+    ];
+    all = [...before, ...own, ...after];
+    writeFileSync(COMPARISON, `[\n${all.map((one) => JSON.stringify(one)).join(',\n')}\n]\n`);
+    console.log(`${name}: ${own.length} written to ${COMPARISON}`);
+  }
+  return 0;
+}
+
+function compareAll(options: Options): number {
+  const runs = numberOf(options, 'runs', RUNS);
+  const comparisons: GroupComparison[] = [];
+  for (const [name, file] of recordedFiles(options)) {
+    if (name.startsWith('h_failover')) continue;
+    for (const group of groupsOf(name, file, countedRuns(name, file))) {
+      if (isLarge(group.options) && options['large'] !== true) {
+        console.log(`\n${group.name}   left out: a million keys take long, --large compares them`);
+        continue;
+      }
+      const comparison = compareGroup(group, runs);
+      comparisons.push(comparison);
+      print(comparison);
+    }
+  }
+  return summarize(comparisons);
+}
+
+function print({ name, verdicts }: GroupComparison): void {
+  console.log(`\n${name}   recorded min/med/p90/max   simulated   difference of medians`);
+  for (const verdict of verdicts) {
+    const { phase, recorded, simulated } = verdict;
+    const mark = markOf(verdict);
+    const note = verdict.isJudged
+      ? `Δ ${fixed(verdict.difference)} of ${fixed(verdict.allowed)}`
+      : 'not judged';
+    const columns = [phase.padEnd(26), line(recorded).padEnd(28), line(simulated).padEnd(28)];
+    console.log(` ${mark} ${columns.join(' ')} ${note}`);
+  }
+}
+
+/** `+` passed, `~` uncertain (see judge.ts), `X` failed. */
+function markOf(verdict: GroupComparison['verdicts'][number]): string {
+  if (!verdict.isJudged) return ' ';
+  if (verdict.passed) return '+';
+  return verdict.isUncertain ? '~' : 'X';
+}
+
+function line(values: readonly number[]): string {
+  const stats = phaseStats(values);
+  return stats === null ? '–' : [stats.min, stats.med, stats.p90, stats.max].map(fixed).join('/');
+}
+
+function fixed(value: number): string {
+  return String(Math.abs(value) >= 100 ? Math.round(value) : Math.round(value * 1000) / 1000);
+}
+
+function summarize(comparisons: readonly GroupComparison[]): number {
+  const verdicts = comparisons.flatMap((comparison) => comparison.verdicts);
+  const pooled = judgePooled(comparisons.flatMap((comparison) => comparison.samples));
+  console.log('\npooled Kolmogorov-Smirnov on value / node-timeout (Holm, alpha 0.01)');
+  for (const { phase, distance, p, passed } of pooled) {
+    const mark = passed ? '+' : 'X';
+    console.log(` ${mark} ${phase.padEnd(26)} D ${distance.toFixed(3)}  p ${p.toPrecision(3)}`);
+  }
+  const phases = [...new Set(verdicts.map((verdict) => verdict.phase))];
+  const unjudged = phases.filter((phase) => readingOf(phase) === 'machine');
+  console.log(`\nnot judged (they measure the recording machine): ${unjudged.join(' ')}`);
+  const judged = verdicts.filter((verdict) => verdict.isJudged);
+  const uncertain = judged.filter((verdict) => verdict.isUncertain).length;
+  const passed = [...judged, ...pooled].filter((verdict) => verdict.passed).length;
+  const failed = judged.length + pooled.length - passed - uncertain;
+  console.log(`${uncertain} differences within the recording's own uncertainty (marked ~)`);
+  console.log(`${passed} passed, ${failed} failed`);
+  return failed === 0 ? 0 : 1;
+}
+
+process.exitCode = main(process.argv.slice(2));

@@ -1,0 +1,132 @@
+/** One recorded file beside simulated runs, in the form that the page shows. */
+import type {
+  Agreement,
+  ComparedExperiment,
+  ComparedFigure,
+} from '../../src/protocol/Comparison.ts';
+import { compareGroup } from './fidelity.ts';
+import { judgePhase, type Verdict } from './judge.ts';
+import { countedRuns, valuesOf, type RecordedFile, type RecordedRun } from './Recorded.ts';
+import type { RecordedGroup } from './RecordedGroup.ts';
+import { groupsOf } from './recordedGroups.ts';
+import type { ScenarioName, ScenarioOptions } from './ScenarioOptions.ts';
+import { medianHalfWidth } from './stats.ts';
+
+type Option = keyof ScenarioOptions;
+const CLUSTER: readonly Option[] = ['masters', 'replicas', 'nodeTimeoutMs'];
+const WATCHED: readonly Option[] = ['sentinels', 'replicas', 'downAfterMs'];
+
+/** The options by which the recordings of each scenario differ, or that a reader wants to know. */
+const SETTINGS: Readonly<Record<ScenarioName, readonly Option[]>> = {
+  kill: [...CLUSTER, 'latencyMs'],
+  drop: CLUSTER,
+  stop: CLUSTER,
+  ranks: [...CLUSTER, 'spread'],
+  stale: ['nodeTimeoutMs', 'factor'],
+  minority: ['nodeTimeoutMs', 'minReplicas'],
+  idle: CLUSTER,
+  meet: ['masters', 'nodeTimeoutMs', 'topology'],
+  manual: ['mode', 'nodeTimeoutMs'],
+  takeover: ['nodeTimeoutMs'],
+  reshard: ['slots', 'keysPerSlot', 'pipeline', 'refresh', 'isUniform'],
+  migration: ['killed', 'nodeTimeoutMs'],
+  'repl-cut': ['cutMs', 'cut'],
+  'repl-sync': ['keys', 'valueBytes', 'sync'],
+  'repl-wipe': ['keys', 'restartDelayMs'],
+  'repl-lag': ['latencyMs'],
+  'repl-crash': ['crash', 'replicas', 'latencyMs', 'asksReplica', 'minReplicas', 'writeRate'],
+  'disk-crash': ['crash', 'kept'],
+  'cluster-wipe': ['nodeTimeoutMs'],
+  'sentinel-kill': WATCHED,
+  'sentinel-stop': WATCHED,
+  'sentinel-split': ['downAfterMs', 'minReplicas', 'maxLag', 'withSentinel'],
+};
+
+/** Of the counts of messages around a failover, which no trial repeats. */
+const MESSAGES = [
+  'promoted',
+  'fail_sent',
+  'auth-req_sent',
+  'auth-ack_sent',
+  'update_sent',
+  'ping_sent',
+];
+
+/** @param runs simulated ones for each experiment; those that take long get fewer */
+export function comparedFile(name: string, file: RecordedFile, runs: number): ComparedExperiment[] {
+  if (name.startsWith('h_failover')) return [onlyRecorded(name, file)];
+  const counted = countedRuns(name, file);
+  const groups = groupsOf(name, file, counted);
+  const others = file.runs.filter((run) => !counted.includes(run));
+  const stalledGroups = others.length === 0 ? [] : groupsOf(name, file, others);
+  const emptied = stalledGroups
+    .filter((stalled) => groups.every((group) => group.name !== stalled.name))
+    .map((stalled) => ({ ...stalled, runs: [] }));
+  return [...groups, ...emptied].map((group) => {
+    const stalled = stalledGroups.find((one) => one.name === group.name)?.runs ?? [];
+    const { verdicts } = compareGroup(group, runs);
+    return {
+      file: name,
+      scenario: group.options.scenario,
+      settings: settingsOf(group),
+      recordedRuns: group.runs.length + stalled.length,
+      figures: verdicts.map((verdict) => figureOf(verdict, stalled)).filter(isRecorded),
+    };
+  });
+}
+
+function onlyRecorded(
+  file: string,
+  { masters = 0, nodeTimeout = 0, runs }: RecordedFile,
+): ComparedExperiment {
+  const verdicts = MESSAGES.map((phase) => judgePhase(phase, 'machine', valuesOf(runs, phase), []));
+  return {
+    file,
+    scenario: 'messages',
+    settings: { masters, nodeTimeoutMs: nodeTimeout },
+    recordedRuns: runs.length,
+    figures: verdicts.map((verdict) => figureOf(verdict, [])),
+  };
+}
+
+function settingsOf({ options }: RecordedGroup): ComparedExperiment['settings'] {
+  const given = SETTINGS[options.scenario].map((name) => [name, options[name]] as const);
+  return Object.fromEntries(given.filter(([, value]) => value !== false && value !== 0));
+}
+
+function isRecorded({ recorded, stalled }: ComparedFigure): boolean {
+  return recorded.length + stalled.length > 0;
+}
+
+function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): ComparedFigure {
+  const kept = (values: readonly number[]): number[] => values.map(rounded).sort((a, b) => a - b);
+  return {
+    name: verdict.phase,
+    agreement: agreementOf(verdict),
+    difference: rounded(verdict.difference),
+    allowed: rounded(verdict.allowed),
+    recorded: kept(verdict.recorded),
+    stalled: kept(valuesOf(stalled, verdict.phase)),
+    simulated: kept(verdict.simulated),
+  };
+}
+
+/** To about three digits, and never less than whole numbers. */
+function rounded(value: number): number {
+  return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
+}
+
+/** The judge takes the simulated median for exact; of some dozen runs it is not. */
+function agreementOf({
+  isJudged,
+  passed,
+  isUncertain,
+  difference,
+  allowed,
+  simulated,
+}: Verdict): Agreement {
+  if (!isJudged) return 'notJudged';
+  if (passed) return 'agrees';
+  const doubt = Math.hypot(allowed, medianHalfWidth(simulated, 0.99));
+  return isUncertain || Math.abs(difference) <= doubt ? 'uncertain' : 'differs';
+}

@@ -1,0 +1,140 @@
+/**
+ * Experiment e: CLUSTER FAILOVER, plain, FORCE or TAKEOVER, at a healthy master's replica while a client writes one key
+ * after the other to that master.
+ */
+import {
+  addPacedWriter,
+  keySlotOf,
+  ownerSeenBy,
+  writeHeld,
+  writerOutcomes,
+  type World,
+} from '../../../src/engine/index.ts';
+import type { Phases, RecordedEvent } from '../Recorded.ts';
+import {
+  advance,
+  createTrial,
+  FAULT_PHASE_US,
+  greatestGapMs,
+  runUntilHealthy,
+  warmUp,
+  type TrialOptions,
+} from '../trialWorld.ts';
+import { isMasterTo, order, watchViews } from './askNodes.ts';
+import { logEvents, recordedNames } from './logEvents.ts';
+import type { OperateRun } from './OperateRun.ts';
+import type { FAILOVER_MODES } from './variants.ts';
+
+export interface ManualOptions extends TrialOptions {
+  readonly mode: (typeof FAILOVER_MODES)[number];
+}
+
+/**
+ * The harness had an answer after 0.2 to 0.6 ms. The machine's two processors were enough for the old master to find out
+ * in time for half of the partial resynchronisations after TAKEOVER, and not for every message at once.
+ */
+const MACHINE = { machine: 'recorded', harnessUs: 200, loopbackJitterUs: 300 } as const;
+
+const WRITING_US = 500_000;
+/** The recording's client wrote about 1,600 times a second. */
+const WRITE_US = 600;
+/** Each write has a key of its own: more than the client comes to. */
+const KEYS = 16_384;
+const VIEWS_LIMIT_US = 10_000_000;
+/** The client goes on for so long. */
+const AFTERWARDS_US = 1_000_000;
+
+export function runManualTrial(options: ManualOptions): OperateRun {
+  const { mode, masters, nodeTimeoutMs } = options;
+  const trial = createTrial({ ...options, ...MACHINE });
+  const { world, below } = trial;
+  runUntilHealthy(trial);
+  const master = below(masters);
+  const replica = master + masters;
+  order(trial, 0, replica, 'PING');
+  warmUp(trial, nodeTimeoutMs);
+  const keys = keysOf(world, master);
+  const owners = keys.map(() => master);
+  const writer = addPacedWriter(world, keys, owners, WRITE_US);
+  advance(world, WRITING_US + below(FAULT_PHASE_US));
+  const fromUs = world.nowUs;
+  const words = mode === 'plain' ? [] : [mode];
+  const replyMs = order(trial, 0, replica, 'CLUSTER', 'FAILOVER', ...words);
+  const views = watchViews(trial, fromUs + VIEWS_LIMIT_US, (node) =>
+    isMasterTo(world, node, replica),
+  );
+  advance(world, AFTERWARDS_US);
+  const events = logEvents(world, fromUs);
+  const names = recordedNames(world);
+  const isAgreed = views.length === world.servers.length;
+  return {
+    facts: {
+      nt: nodeTimeoutMs,
+      mode,
+      master: names[master],
+      replica: names[replica],
+      reply: replyMs === null ? null : 'OK',
+      resync: resyncOf(events, names[master] ?? ''),
+    },
+    phases: {
+      reply: replyMs,
+      ...loggedPhases(events, names[master] ?? '', names[replica] ?? ''),
+      all_views: isAgreed ? Math.round(((views.at(-1) ?? 0) - fromUs) / 1000) : null,
+      ...clientPhases(world, writer, keys, replica, fromUs),
+    },
+    events,
+  };
+}
+
+function keysOf(world: World, owner: number): number[] {
+  const keys: number[] = [];
+  for (let key = 0; keys.length < KEYS; key++)
+    if (ownerSeenBy(world, owner, keySlotOf(key)) === owner) keys.push(key);
+  return keys;
+}
+
+function loggedPhases(events: readonly RecordedEvent[], master: string, replica: string): Phases {
+  const first = (who: string, ...what: readonly string[]): number | null =>
+    events.find(([, node, event]) => node === who && what.includes(event))?.[0] ?? null;
+  return {
+    master_paused: first(master, 'l:mf-requested'),
+    offset_received: first(replica, 'l:mf-offset'),
+    can_start: first(replica, 'l:mf-can-start'),
+    election_start: first(replica, 'l:election-start'),
+    promoted: first(replica, 'l:won', 'l:mf-takeover'),
+    old_demoted: first(master, 'l:demoted'),
+    old_resync_done: first(master, 'l:CONTINUE', 'l:sync-done'),
+  };
+}
+
+function resyncOf(events: readonly RecordedEvent[], master: string): 'partial' | 'full' | null {
+  const done = events.find(
+    ([, node, event]) => node === master && (event === 'l:CONTINUE' || event === 'l:FULLRESYNC'),
+  );
+  if (done === undefined) return null;
+  return done[2] === 'l:CONTINUE' ? 'partial' : 'full';
+}
+
+/** The client's results: writes go where they were acknowledged last until MOVED sends them to the new master. */
+function clientPhases(
+  world: World,
+  writer: number,
+  keys: readonly number[],
+  replica: number,
+  fromUs: number,
+): Phases {
+  const { outcomes, outcomeUs } = writerOutcomes(world, writer);
+  const moved = outcomes.indexOf('MOVED');
+  const lastOld = outcomes.lastIndexOf('OK', moved);
+  const firstNew = outcomes.indexOf('OK', moved);
+  const isMoved = moved >= 0 && firstNew >= 0;
+  const atUs = (place: number): number => outcomeUs[place] as number;
+  const acked = outcomes.filter((outcome) => outcome === 'OK').length;
+  return {
+    client_gap: isMoved ? Math.round((atUs(firstNew) - atUs(lastOld)) / 100) / 10 : null,
+    client_gap_worst: greatestGapMs(world, writer, fromUs),
+    // Each write is tried until it succeeds: as many of the keys hold one as were acknowledged.
+    lost_acked: keys.slice(0, acked).filter((key) => writeHeld(world, replica, key) < 0).length,
+    client_first_ok_new: isMoved ? Math.round((atUs(firstNew) - fromUs) / 1000) : null,
+  };
+}

@@ -1,0 +1,177 @@
+/** Experiment f: redis-cli moves slots from one master to another while clients read and write. */
+import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
+import {
+  directClient,
+  giveInput,
+  keyOfSlot,
+  nodeStatuses,
+  ownerSeenBy,
+  startMixedClients,
+  stopMixedClients,
+  type MixedOptions,
+  type MixedTally,
+  type World,
+} from '../../../src/engine/index.ts';
+import {
+  advance,
+  createTrial,
+  runUntilHealthy,
+  type Trial,
+  type TrialOptions,
+} from '../trialWorld.ts';
+import { idOf, placeOf, runOperator } from '../../simulation/runOperator.ts';
+import { AFTERWARDS_MS, withAskShare } from './askShare.ts';
+import type { OperateRun } from './OperateRun.ts';
+
+export interface ReshardOptions extends TrialOptions {
+  /** How many move. */
+  readonly slots: number;
+  /** Keys of one MIGRATE. */
+  readonly pipeline: number;
+  /** Least time that a slot takes, ms; 0 = redis-cli goes as fast as it can. */
+  readonly slotMs: number;
+  readonly refresh: MixedOptions['refresh'];
+  readonly keysPerSlot: number;
+  readonly valueBytes: number;
+  /** The clients use all slots; false = those that move. */
+  readonly isUniform: boolean;
+}
+
+const CLIENTS = 6;
+/** The harness's timers of 1 ms were late: 1.4 ms passed from one operation to the next. */
+const THINK_US = 1_350;
+const CONSOLE = 0;
+const LIMIT_US = 600_000_000;
+/** How often the harness asked how many slots have moved. */
+const LOOK_US = 200_000;
+const FINE_US = 1_000;
+/** No multiple of what a slot takes. */
+const HOLD_US = 7_000;
+const SERIES_MS = 250;
+
+const [SOURCE, TARGET] = [0, 1];
+
+/**
+ * A redis-cli asks one thing after the other: over loopback an answer takes 37 µs on a machine like it (redis-benchmark
+ * with one client), which is what the server needs.
+ */
+const MACHINE = { machine: 'recorded', loopbackUs: 1 } as const;
+
+export function runReshardTrial(options: ReshardOptions): OperateRun {
+  const { slots, pipeline, keysPerSlot, refresh, isUniform } = options;
+  const trial = createTrial({ ...options, ...MACHINE });
+  const { world } = trial;
+  runUntilHealthy(trial);
+  const owners = Array.from({ length: SLOT_COUNT }, (_, slot) => ownerSeenBy(world, SOURCE, slot));
+  const used = isUniform ? SLOT_COUNT : slots;
+  fill(world, options, owners.slice(0, used));
+  const clients = { clients: CLIENTS, thinkUs: THINK_US, slots: used, refresh };
+  const srcSlots = slotsAt(world, SOURCE);
+  const before = slotsAt(world, TARGET);
+  startMixedClients(world, { ...options, ...clients }, owners);
+  const fromUs = world.nowUs;
+  const { rc, moved } = reshard(trial, options, before);
+  const durationMs = (world.nowUs - fromUs) / 1000;
+  advance(world, AFTERWARDS_MS * 1000);
+  const tally = stopMixedClients(world);
+  const run: OperateRun = {
+    facts: {
+      slots,
+      mode: refresh,
+      pipeline,
+      kps: keysPerSlot,
+      srcSlots,
+      rc,
+      keysSrcDst: [SOURCE, TARGET].map((node) => nodeStatuses(world)[node]?.keys),
+      moved,
+      series250ms: seriesOf(tally, fromUs),
+    },
+    phases: {
+      duration: Math.round(durationMs),
+      ms_per_slot: hundredths(durationMs / slots),
+      ...phasesOf(tally),
+    },
+    events: [],
+  };
+  return withAskShare(run, options);
+}
+
+function fill(world: World, options: ReshardOptions, owners: readonly number[]): void {
+  const value = 'x'.repeat(options.valueBytes);
+  const writers = world.servers.map((_, node) => directClient(world, node));
+  for (const [slot, owner] of owners.entries()) {
+    const { prepare, run } = writers[owner] as (typeof writers)[number];
+    for (let number = 0; number < options.keysPerSlot; number++)
+      run(prepare('SET', keyOfSlot(slot, number), value));
+  }
+}
+
+/** The whole run of redis-cli, as somebody types it. */
+function reshard(
+  { world }: Trial,
+  { slots, pipeline, slotMs }: ReshardOptions,
+  before: number,
+): { readonly rc: number; readonly moved: readonly (readonly [ms: number, slots: number])[] } {
+  const [from, to] = [idOf(world, SOURCE), idOf(world, TARGET)];
+  const line = `reshard ${placeOf(world, SOURCE)} --cluster-from ${from} --cluster-to ${to} \
+--cluster-slots ${slots} --cluster-pipeline ${pipeline} --cluster-yes`;
+  const fromUs = world.nowUs;
+  const moved: [number, number][] = [];
+  let isHeld = false;
+  const look = (): void => {
+    const sinceUs = world.nowUs - fromUs;
+    const count = slotsAt(world, TARGET) - before;
+    if (sinceUs % LOOK_US === 0) moved.push([sinceUs / 1000, count]);
+    // Looked at so rarely that slots are held in every state, open or not, as on a slower machine.
+    const isAhead = sinceUs % HOLD_US === 0 ? count * slotMs * 1000 > sinceUs : isHeld;
+    if (isAhead !== isHeld)
+      giveInput(world, {
+        type: 'console.interrupt',
+        console: CONSOLE,
+        how: isAhead ? 'stop' : 'continue',
+      });
+    isHeld = isAhead;
+    advance(world, FINE_US);
+  };
+  runOperator(world, line, { console: CONSOLE, limitUs: LIMIT_US, advance: look });
+  return { rc: slotsAt(world, TARGET) - before === slots ? 0 : 1, moved };
+}
+
+function slotsAt(world: World, node: number): number {
+  return nodeStatuses(world)[node]?.slots ?? 0;
+}
+
+const COUNTED = ['MOVED', 'ASK', 'TRYAGAIN'];
+
+function phasesOf({ done, multiKey, errors, latenciesUs }: MixedTally): OperateRun['phases'] {
+  const counts = Object.fromEntries(COUNTED.map((code) => [code, errors.get(code)?.length ?? 0]));
+  const others = [...errors].filter(([code]) => !COUNTED.includes(code));
+  const sorted = latenciesUs.toSorted((a, b) => a - b);
+  const latency = (share: number): number =>
+    hundredths((sorted[Math.floor((sorted.length - 1) * share)] ?? 0) / 1000);
+  return {
+    ops: done,
+    multiKeyOps: multiKey,
+    ...counts,
+    other: others.reduce((sum, [, moments]) => sum + moments.length, 0),
+    lat_p50: latency(0.5),
+    lat_p99: latency(0.99),
+    lat_max: Math.ceil(latency(1)),
+  };
+}
+
+function hundredths(value: number): number {
+  return Math.round(value * 100) / 100;
+}
+
+/** Redirections and errors in each quarter of a second. */
+function seriesOf({ errors }: MixedTally, fromUs: number): Record<number, Record<string, number>> {
+  const series: Record<number, Record<string, number>> = {};
+  for (const [code, moments] of errors) {
+    for (const atUs of moments) {
+      const row = (series[Math.floor((atUs - fromUs) / 1000 / SERIES_MS)] ??= {});
+      row[code] = (row[code] ?? 0) + 1;
+    }
+  }
+  return series;
+}

@@ -1,0 +1,91 @@
+/** Experiments with a cluster that somebody operates: what a run of each is, and which sorts of runs it has. */
+import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
+import type { ScenarioName, ScenarioOptions } from '../ScenarioOptions.ts';
+import { runManualTrial } from './manualTrial.ts';
+import { runMigrationTrial } from './migrationTrial.ts';
+import type { OperateRun } from './OperateRun.ts';
+import { runReshardTrial } from './reshardTrial.ts';
+import { runTakeoverTrial } from './takeoverTrial.ts';
+import { FAILOVER_MODES, KILLED } from './variants.ts';
+
+export type OperateScenario = Extract<
+  ScenarioName,
+  'manual' | 'takeover' | 'reshard' | 'migration'
+>;
+
+interface Experiment {
+  readonly run: (options: ScenarioOptions & { readonly seed: number }) => OperateRun;
+  /** All sorts of runs of the recording. */
+  readonly sorts: readonly Partial<ScenarioOptions>[];
+  /** How the recorded files call a sort among the statistics; null = there is one. */
+  readonly nameOf: ((options: ScenarioOptions) => string) | null;
+  /** Fewer have nobody to hand over to. */
+  readonly least: Pick<ScenarioOptions, 'masters' | 'replicas'>;
+}
+
+const EXPERIMENTS: Readonly<Record<OperateScenario, Experiment>> = {
+  manual: {
+    run: runManualTrial,
+    sorts: FAILOVER_MODES.map((mode) => ({ mode })),
+    nameOf: ({ mode }) => mode,
+    least: { masters: 1, replicas: 1 },
+  },
+  takeover: {
+    run: runTakeoverTrial,
+    sorts: [{}],
+    nameOf: null,
+    least: { masters: 2, replicas: 1 },
+  },
+  reshard: {
+    run: runReshardTrial,
+    sorts: [{}],
+    nameOf: ({ slots, refresh, pipeline }) =>
+      `${slots} slots, refresh=${refresh}, pipeline=${pipeline}`,
+    least: { masters: 2, replicas: 0 },
+  },
+  migration: {
+    run: runMigrationTrial,
+    sorts: KILLED.map((killed) => ({ killed })),
+    nameOf: ({ killed }) => killed,
+    least: { masters: 2, replicas: 1 },
+  },
+};
+
+export function isOperateScenario(name: ScenarioName): name is OperateScenario {
+  return Object.hasOwn(EXPERIMENTS, name);
+}
+
+/** Why an experiment cannot be made with these values; null = it can. */
+export function refuseOptions(options: ScenarioOptions, scenario: OperateScenario): string | null {
+  const { least } = EXPERIMENTS[scenario];
+  const { masters, replicas, slots } = options;
+  if (masters < least.masters) return `--scenario ${scenario} needs --masters ${least.masters}`;
+  if (replicas < least.replicas) return `--scenario ${scenario} needs --replicas ${least.replicas}`;
+  const own = Math.floor(SLOT_COUNT / masters);
+  const isTooMuch = scenario === 'reshard' && slots > own;
+  return isTooMuch ? `--slots is ${slots}; the first of ${masters} masters has ${own}` : null;
+}
+
+/** One trial; the same options and seed give the same run. */
+export function runOperateTrial(
+  options: ScenarioOptions,
+  scenario: OperateScenario,
+  seed: number,
+): OperateRun {
+  return EXPERIMENTS[scenario].run({ ...options, seed });
+}
+
+/** The sorts of runs that an experiment has when it is told no more than `told`. */
+export function sortsOf(
+  options: ScenarioOptions,
+  scenario: OperateScenario,
+  told: ReadonlySet<string>,
+): ScenarioOptions[] {
+  const { sorts } = EXPERIMENTS[scenario];
+  const isOpen = sorts.every((sort) => Object.keys(sort).every((name) => !told.has(name)));
+  return isOpen ? sorts.map((sort) => ({ ...options, ...sort })) : [options];
+}
+
+export function nameOfSort(options: ScenarioOptions, scenario: OperateScenario): string | null {
+  return EXPERIMENTS[scenario].nameOf?.(options) ?? null;
+}

@@ -1,0 +1,69 @@
+/** Experiment i: a master ends under writes, and the replica that has most takes over. What got an OK and is gone? */
+import { giveInput, type World } from '../../../src/engine/index.ts';
+import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
+import type { Phases } from '../Recorded.ts';
+import type { ScenarioOptions } from '../ScenarioOptions.ts';
+import { advance } from '../trialWorld.ts';
+import { createPlainTrial, type } from './plainServers.ts';
+import { beginCount, lostMs, startWriting, stopWriting } from './writing.ts';
+
+const MASTER = 0;
+/** The recorded clients wrote for some seconds; what is lost is of the last moments. */
+const WRITING_US = 300_000;
+/** By then all clients write. */
+const CONNECTED_US = 600_000;
+/** By then the dead node's last packets have arrived, and everything put off is done. */
+const SETTLED_US = 500_000;
+const WAIT_MS = 1_000;
+
+export function runCrashTrial(
+  options: Pick<
+    ScenarioOptions,
+    'replicas' | 'latencyMs' | 'crash' | 'writeRate' | 'asksReplica' | 'minReplicas'
+  > & { readonly seed: number },
+): Phases {
+  const { seed, replicas, latencyMs, crash, writeRate, asksReplica, minReplicas } = options;
+  const config = { 'min-replicas-to-write': String(minReplicas) };
+  const trial = createPlainTrial({ seed, masters: 1, replicas, latencyMs, config });
+  const { world, below } = trial;
+  const waits = asksReplica ? { waitMs: WAIT_MS } : {};
+  startWriting(world, { ratePerSecond: writeRate, ...waits });
+  advance(world, CONNECTED_US);
+  const begun = beginCount(world);
+  advance(world, WRITING_US + below(WRITING_US));
+  const copies = Array.from({ length: replicas }, (_, at) => at + 1);
+  if (crash === 'machine') giveInput(world, loseWhatIsSent(copies));
+  const endUs = world.nowUs;
+  giveInput(world, { type: 'node.kill', node: MASTER });
+  const written = stopWriting(world, begun, endUs);
+  advance(world, SETTLED_US);
+  const best = copies.toSorted((a, b) => offsetOf(world, b) - offsetOf(world, a))[0] ?? 1;
+  type(world, best, 'REPLICAOF NO ONE');
+  advance(world, SETTLED_US);
+  return {
+    rate: Math.round(written.perMs * 1000),
+    [lossPhase(options)]: lostMs(world, best, written),
+  };
+}
+
+/** From so far on, one way, a stream at full speed was held up by the recording machine's TCP window. */
+const WINDOW_MS = 50;
+
+/** Name of the phase that measures losses: another one where the recording measured its machine's TCP window. */
+export function lossPhase({
+  latencyMs,
+  writeRate,
+  asksReplica,
+}: Pick<ScenarioOptions, 'latencyMs' | 'writeRate' | 'asksReplica'>): string {
+  const isHeldUp = latencyMs >= WINDOW_MS && writeRate === 0 && !asksReplica;
+  return isHeldUp ? 'lost_ms_by_window' : 'lost_ms';
+}
+
+/** With the recorded machines ended what was on its way. */
+function loseWhatIsSent(copies: readonly number[]): WorldInput {
+  return { type: 'link.cut', from: [MASTER], to: copies, ways: 'both', clients: false };
+}
+
+function offsetOf(world: World, node: number): number {
+  return world.servers[node]?.replication.appliedOffset ?? 0;
+}

@@ -1,0 +1,72 @@
+/**
+ * Experiment i: a replica's link is cut for a while under steady writes. `reset`: it is told at once and refused until
+ * the end, so that it comes back by its cron. `drop`: its bytes vanish, and TCP sends them again.
+ */
+import { giveInput, type World } from '../../../src/engine/index.ts';
+import type { Phases } from '../Recorded.ts';
+import type { ScenarioOptions } from '../ScenarioOptions.ts';
+import { advance, FAULT_PHASE_US, HEALING_US } from '../trialWorld.ts';
+import { createPlainTrial, loggedMs, pollMs, type } from './plainServers.ts';
+
+const [MASTER, REPLICA] = [0, 1];
+/** SETs of 98 bytes each, as many as were recorded. */
+const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 65 } as const;
+/** The stream had gone on for two seconds. */
+const WARM_US = 2_000_000;
+/** Bytes that are on their way under such a load. */
+const EQUAL_BYTES = 1_000;
+const RESYNCED = /^(Successful partial resynchronization|Full resync from master)/;
+
+export function runCutTrial(
+  options: Pick<ScenarioOptions, 'cutMs' | 'cut'> & { readonly seed: number },
+): Phases {
+  const { seed, cutMs, cut } = options;
+  const trial = createPlainTrial({ seed, masters: 1, replicas: 1, workload: WRITES });
+  const { world, below } = trial;
+  advance(world, WARM_US + below(FAULT_PHASE_US));
+  const isReset = cut === 'reset';
+  const faultUs = world.nowUs;
+  if (isReset) refuse(world);
+  else giveInput(world, CUT);
+  advance(world, cutMs * 1000);
+  const healUs = world.nowUs;
+  if (isReset) type(world, MASTER, 'CONFIG SET maxclients 10000');
+  else {
+    advance(world, HEALING_US);
+    giveInput(world, { type: 'link.heal', fault: 'all' });
+  }
+  const caughtUp = pollMs(world, healUs, () => lagBytes(world) < EQUAL_BYTES);
+  return {
+    connect_attempts: isReset ? attempts(world, faultUs, healUs) : 0,
+    resync_after_heal: isReset ? loggedMs(world, REPLICA, RESYNCED, healUs) : null,
+    caught_up_after_heal: caughtUp,
+    partial: loggedMs(world, REPLICA, /^Full resync from master/, healUs) === null ? 1 : 0,
+  };
+}
+
+const CUT = {
+  type: 'link.cut',
+  from: [MASTER],
+  to: [REPLICA],
+  ways: 'both',
+  clients: false,
+} as const;
+
+/** Nobody new is let in, and the replica is put out. */
+function refuse(world: World): void {
+  type(world, MASTER, 'CONFIG SET maxclients 1');
+  type(world, MASTER, 'CLIENT KILL TYPE replica');
+}
+
+function attempts(world: World, fromUs: number, toUs: number): number {
+  const log = world.servers[REPLICA]?.log ?? [];
+  return log.filter(
+    ([atUs, , text]) => atUs >= fromUs && atUs < toUs && text.endsWith('sync started'),
+  ).length;
+}
+
+function lagBytes(world: World): number {
+  const [master, replica] = [MASTER, REPLICA].map((node) => world.servers[node]?.replication);
+  if (replica?.link !== 'connected' || master === undefined) return Infinity;
+  return master.masterReplOffset - replica.appliedOffset;
+}

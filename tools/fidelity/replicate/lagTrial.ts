@@ -1,0 +1,51 @@
+/** Experiment i: 2000 SETs a second, and how far a replica lags behind them over a given distance. */
+import type { World } from '../../../src/engine/index.ts';
+import type { Phases } from '../Recorded.ts';
+import type { ScenarioOptions } from '../ScenarioOptions.ts';
+import { median } from '../stats.ts';
+import { advance } from '../trialWorld.ts';
+import { createPlainTrial } from './plainServers.ts';
+
+const [MASTER, REPLICA] = [0, 1];
+/** SETs of 80 bytes each. */
+const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 47 } as const;
+/** The master was asked ten times a second, for 15 s. */
+const [EVERY_US, SAMPLES] = [100_000, 151];
+
+export function runLagTrial({
+  seed,
+  latencyMs,
+}: Pick<ScenarioOptions, 'latencyMs'> & { readonly seed: number }): Phases {
+  const trial = createPlainTrial({ seed, masters: 1, replicas: 1, latencyMs, workload: WRITES });
+  const { world, below } = trial;
+  advance(world, 1_000_000 + below(1_000_000));
+  const [fromUs, fromOffset] = [world.nowUs, offsets(world).master];
+  const samples = Array.from({ length: SAMPLES }, () => {
+    advance(world, EVERY_US);
+    return offsets(world);
+  });
+  const bytesPerMs = ((samples.at(-1)?.master ?? 0) - fromOffset) / ((world.nowUs - fromUs) / 1000);
+  const inMs = (bytes: number): number => Math.round(bytes / bytesPerMs);
+  const acked = samples.map((sample) => sample.master - sample.acked);
+  return {
+    replica_behind_ms_med: inMs(median(samples.map(({ master, replica }) => master - replica))),
+    acked_behind_ms_med: inMs(median(acked)),
+    acked_behind_ms_max: inMs(Math.max(...acked)),
+  };
+}
+
+interface Offsets {
+  readonly master: number;
+  readonly acked: number;
+  readonly replica: number;
+}
+
+function offsets(world: World): Offsets {
+  const [master, replica] = [MASTER, REPLICA].map((node) => world.servers[node]);
+  const clients = [...(master?.clients.values() ?? [])];
+  return {
+    master: master?.replication.masterReplOffset ?? 0,
+    acked: clients.find(({ replica: copy }) => copy !== undefined)?.replica?.ackOffset ?? 0,
+    replica: replica?.replication.appliedOffset ?? 0,
+  };
+}

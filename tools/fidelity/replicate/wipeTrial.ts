@@ -1,0 +1,35 @@
+/** Experiment k: a master that keeps no files dies, a watchdog starts it again, and it empties its replicas. */
+import { giveInput } from '../../../src/engine/index.ts';
+import type { Phases } from '../Recorded.ts';
+import type { ScenarioOptions } from '../ScenarioOptions.ts';
+import { advance, FAULT_PHASE_US } from '../trialWorld.ts';
+import { createPlainTrial, loggedMs, pollMs, type } from './plainServers.ts';
+
+const MASTER = 0;
+const REPLICAS = [1, 2];
+const KEYS = 10_000;
+/** From the watchdog's start of a process to one that listens. */
+const START_US = 14_000;
+const SYNCED = /Finished with success$/;
+
+export function runWipeTrial(
+  options: Pick<ScenarioOptions, 'restartDelayMs'> & { readonly seed: number },
+): Phases {
+  const { seed, restartDelayMs } = options;
+  const { world, below } = createPlainTrial({ seed, masters: 1, replicas: REPLICAS.length });
+  type(world, MASTER, `DEBUG POPULATE ${KEYS} key 20`);
+  advance(world, 1_500_000 + below(1_000_000) + below(FAULT_PHASE_US));
+  const fromUs = world.nowUs;
+  giveInput(world, { type: 'node.kill', node: MASTER });
+  advance(world, restartDelayMs * 1000 + START_US);
+  giveInput(world, { type: 'node.restart', node: MASTER, files: 'kept' });
+  const emptied = (): (number | null)[] =>
+    REPLICAS.map((node) => loggedMs(world, node, SYNCED, fromUs));
+  pollMs(world, fromUs, () => emptied().every((ms) => ms !== null));
+  const [first = null, second = null] = emptied();
+  return {
+    replica1_empty_after_kill: first,
+    replica2_empty_after_kill: second,
+    empty_after_restart: Math.max(first ?? 0, second ?? 0) - restartDelayMs,
+  };
+}

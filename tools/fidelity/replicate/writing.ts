@@ -1,0 +1,65 @@
+/** Sixteen clients that write for a while, and what of it a server still has. */
+import {
+  ackedWrites,
+  giveInput,
+  summarizeLedger,
+  writeHeld,
+  type World,
+} from '../../../src/engine/index.ts';
+import { NO_WORKLOAD, type WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
+import { advance } from '../trialWorld.ts';
+
+/** The ledger keeps so many keys in one table. */
+const KEY_SPACE = 65_536;
+const WRITERS: WorkloadSetup = {
+  ...NO_WORKLOAD,
+  clients: 16,
+  keySpace: KEY_SPACE,
+  valueBytes: 16,
+};
+/** Answers that were on their way arrive. */
+const ANSWERS_US = 5_000;
+
+export interface Written {
+  /** The newest acknowledged write of each key; 0 = none. */
+  readonly acked: readonly number[];
+  readonly perMs: number;
+}
+
+export function startWriting(world: World, own: Partial<WorkloadSetup>): void {
+  giveInput(world, { type: 'workload.set', workload: { ...WRITERS, ...own } });
+}
+
+/** From when on writes are counted. */
+export interface Begun {
+  readonly atUs: number;
+  readonly acked: number;
+}
+
+export function beginCount(world: World): Begun {
+  return { atUs: world.nowUs, acked: summarizeLedger(world).acked };
+}
+
+/** Ends the clients, once they have heard what was said to them until `endUs`. */
+export function stopWriting(world: World, begun: Begun, endUs: number): Written {
+  advance(world, ANSWERS_US);
+  const nothing = Array.from({ length: KEY_SPACE }, () => 0);
+  const count = summarizeLedger(world).acked - begun.acked;
+  const written = {
+    acked: ackedWrites(world, nothing, 0),
+    perMs: (count * 1000) / (endUs - begun.atUs),
+  };
+  giveInput(world, { type: 'workload.set', workload: NO_WORKLOAD });
+  return written;
+}
+
+/** Acknowledged writes that a server lacks, as ms of writing. */
+export function lostMs(world: World, node: number, { acked, perMs }: Written): number {
+  const lost = acked.filter((write, key) => write > 0 && writeHeld(world, node, key) < write);
+  return perMs === 0 ? 0 : Math.round((writesTo(lost.length) * 10) / perMs) / 10;
+}
+
+/** How many writes to random keys leave so many different ones. */
+function writesTo(keys: number): number {
+  return -KEY_SPACE * Math.log1p(-Math.min(keys, KEY_SPACE - 1) / KEY_SPACE);
+}

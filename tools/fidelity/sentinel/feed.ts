@@ -1,0 +1,68 @@
+/**
+ * The Sentinels' events about the master that is struck, in the shorthand of the recording: `master M`,
+ * `slave R1`, `sentinel S2`, a vote `S2 1`, a switch `mm M R1`.
+ */
+import type { World } from '../../../src/engine/index.ts';
+import type { SentinelEvent } from '../../../src/protocol/sentinel/events.table.ts';
+import type { TraceEvent } from '../../../src/protocol/Trace.ts';
+import { stampMs, type Trial } from '../trialWorld.ts';
+import { MASTER, VICTIM } from './deployment.ts';
+
+/** Moment (ms since the fault), who told it, `s:` and the channel, payload. */
+export type FeedEvent = readonly [ms: number, node: string, channel: string, payload: string];
+
+/** Names of the recording: M, its replicas R1, R2, …, and S1, S2, …; others keep theirs. */
+function recordedNames(world: World): readonly string[] {
+  const { processes } = world.shared;
+  const { shard } = processes[VICTIM] ?? {};
+  let replicas = 0;
+  return processes.map((process, index) => {
+    if (index === VICTIM) return 'M';
+    return process.shard === shard ? `R${++replicas}` : process.name;
+  });
+}
+
+export function feedOf({ world, sink }: Trial, faultUs: number): FeedEvent[] {
+  const names = recordedNames(world);
+  return sink.events
+    .filter(({ kind, facts }) => kind === 'sentinel.event' && isAbout(facts, MASTER))
+    .map(({ atUs, node, facts }) => {
+      const channel = `s:${facts['event']}`;
+      return [stampMs(atUs, faultUs), names[node] ?? '', channel, payloadOf(world, facts, names)];
+    });
+}
+
+type Facts = TraceEvent['facts'];
+
+/** Some events are about no master. */
+function isAbout(facts: Facts, master: string): boolean {
+  return facts['master'] === master || facts['master'] === '';
+}
+
+/** The master's name in the recording. */
+const RECORDED_MASTER = 'mm';
+
+function payloadOf(world: World, facts: Facts, names: readonly string[]): string {
+  // The recorder left out whose replica or Sentinel it is, and what followed.
+  let [text = ''] = String(facts['text']).split(' @ ');
+  world.processes.forEach(({ host, port }, index) => {
+    text = text.replaceAll(`${world.hosts[host]?.ip} ${port}`, names[index] ?? '');
+  });
+  return text
+    .replace(/^(master|slave|sentinel) \S+ /, '$1 ')
+    .replace(/^[0-9a-f]{40}/, names[Number(facts['candidate'])] ?? '')
+    .replace(`${MASTER} `, `${RECORDED_MASTER} `);
+}
+
+/** The events on a channel whose payload begins so. */
+export function eventsOf(
+  feed: readonly FeedEvent[],
+  event: SentinelEvent,
+  payload = '',
+): FeedEvent[] {
+  return feed.filter(([, , channel, text]) => channel === `s:${event}` && text.startsWith(payload));
+}
+
+export function firstOf(feed: readonly FeedEvent[], event: SentinelEvent): FeedEvent | undefined {
+  return eventsOf(feed, event)[0];
+}

@@ -1,0 +1,149 @@
+/**
+ * `node tools/measure/compareBenchmarks.mjs REVISION [TURNS] [PART …]`: is the engine as fast and as small as at an earlier commit?
+ *
+ * For each row three processes take turns of some hundredths of a second: the earlier commit, today's, and the earlier one
+ * again. Their ratios turn by turn hardly feel what else the machine does. What each process makes of the code differs by
+ * some percent, so all three are started anew a dozen times. Shown are the medians: the speed of now beside then (1.1 = a
+ * tenth faster), and how far then is from itself. A row is marked where now lost more than 3 % and more than that.
+ */
+import { spawn } from 'node:child_process';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
+import { ROOT } from '../../scripts/run.mjs';
+
+const WORKER = 'tools/benchmarks/benchTurns.ts';
+const WORK = 'tools/benchmarks';
+const ROUNDS = 12;
+/** Turns in which machine code is still being made. */
+const WARM_UP = 40;
+/** Rows whose start takes an earlier commit a minute: one round, and only if they are asked for. */
+const LARGE = / 1000 /;
+const LOSS = 0.03;
+const GROWTH = 0.05;
+
+/**
+ * A process that does a stretch of work and tells its cost whenever it is asked.
+ *
+ * @param {string} checkout
+ * @param {string} row
+ */
+function startWorker(checkout, row) {
+  const program = ['scripts/runNode.mjs', WORKER, row];
+  /** @type {['pipe', 'pipe', 'inherit']} */
+  const stdio = ['pipe', 'pipe', 'inherit'];
+  const worker = spawn(process.execPath, program, { cwd: checkout, stdio });
+  const costs = createInterface(worker.stdout)[Symbol.asyncIterator]();
+  return {
+    async work() {
+      worker.stdin.write('\n');
+      const { value, done } = await costs.next();
+      if (done) throw new Error(`${row}: ended before its time in ${checkout}`);
+      return Number(value);
+    },
+    end: () => void worker.stdin.end(),
+  };
+}
+
+/** @param {readonly number[]} values */
+function median(values) {
+  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
+}
+
+/**
+ * One round.
+ *
+ * @param {string} then
+ * @param {string} row
+ * @param {number} turns
+ * @returns {Promise<readonly [speed: number, again: number, us: number]>}
+ */
+async function compareOnce(then, row, turns) {
+  const workers = [then, ROOT, then].map((checkout) => startWorker(checkout, row));
+  /** @type {number[][]} */
+  const costs = [];
+  for (let turn = 0; turn < WARM_UP + turns; turn++) {
+    const each = [];
+    for (const worker of workers) each.push(await worker.work());
+    if (turn >= WARM_UP) costs.push(each);
+  }
+  for (const worker of workers) worker.end();
+  const beside = (/** @type {number} */ at) =>
+    median(costs.map((each) => Number(each[0]) / Number(each[at])));
+  return [beside(1), beside(2), median(costs.map((each) => Number(each[1])))];
+}
+
+/**
+ * @param {string} then
+ * @param {string} row
+ * @param {number} turns of all rounds
+ * @returns {Promise<readonly [speed: number, noise: number, us: number]>}
+ */
+async function compare(then, row, turns) {
+  const rounds = [];
+  const count = LARGE.test(row) ? 1 : ROUNDS;
+  while (rounds.length < count) rounds.push(await compareOnce(then, row, Math.ceil(turns / count)));
+  return [
+    median(rounds.map(([speed]) => speed)),
+    median(rounds.map(([, again]) => Math.abs(again - 1))),
+    median(rounds.map(([, , us]) => us)),
+  ];
+}
+
+/**
+ * Bytes that a key takes, by who holds it.
+ *
+ * @param {string} checkout
+ * @returns {readonly { holder: string, bytesPerKey: number }[]}
+ */
+function measureMemory(checkout) {
+  const program = ['scripts/runNode.mjs', 'tools/bench.ts', '--json', '--only', 'memory'];
+  const output = outputOf(process.execPath, program, checkout);
+  return JSON.parse(output.trimEnd().split('\n').at(-1) ?? '{}').memory;
+}
+
+const [revision, turns = '200', ...parts] = process.argv.slice(2);
+if (revision === undefined || !/^[1-9]\d*$/.test(turns)) {
+  console.error('usage: node tools/measure/compareBenchmarks.mjs REVISION [TURNS] [PART ...]');
+  process.exit(2);
+}
+const isAsked = (/** @type {string} */ row) =>
+  parts.length === 0 ? !LARGE.test(row) : parts.some((part) => row.startsWith(part));
+const { folder, remove } = earlierCheckout(revision);
+cpSync(join(ROOT, WORK), join(folder, WORK), { recursive: true });
+const names = outputOf(process.execPath, ['scripts/runNode.mjs', WORKER], ROOT);
+outputOf(process.execPath, ['scripts/runNode.mjs', WORKER], folder);
+let rows = 0;
+let worse = 0;
+
+/**
+ * @param {string} row
+ * @param {readonly string[]} cells
+ * @param {boolean} isWorse
+ */
+function show(row, cells, isWorse) {
+  rows++;
+  if (isWorse) worse++;
+  const shown = cells.map((cell) => cell.padStart(10)).join(' ');
+  console.log(`${row.padEnd(44)}${shown}${isWorse ? '  WORSE' : ''}`);
+}
+
+for (const row of /** @type {string[]} */ (JSON.parse(names)).filter(isAsked)) {
+  const [speed, noise, us] = await compare(folder, row, Number(turns));
+  const isWorse = speed < 1 - Math.max(LOSS, noise);
+  show(row, [speed.toFixed(3), `± ${noise.toFixed(3)}`, `${(us / 1000).toFixed(1)} ms`], isWorse);
+}
+if (isAsked('memory')) {
+  const then = measureMemory(folder);
+  for (const { holder, bytesPerKey } of measureMemory(ROOT)) {
+    const before = then.find((each) => each.holder === holder)?.bytesPerKey;
+    if (before === undefined || !holder.startsWith('simulated')) continue;
+    const growth = bytesPerKey / before;
+    const cells = [`× ${growth.toFixed(3)}`, `${bytesPerKey.toFixed(0)} bytes`];
+    show(`memory of a key: ${holder}`, cells, growth > 1 + GROWTH);
+  }
+}
+remove();
+console.log(`${rows - worse} passed, ${worse} failed`);
+process.exitCode = worse === 0 ? 0 : 1;

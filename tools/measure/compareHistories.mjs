@@ -1,0 +1,41 @@
+/**
+ * `node tools/measure/compareHistories.mjs REVISION [SEEDS]`: do random runs look as they did at an earlier commit?
+ *
+ * Every traced event, console reply and count of each run is compared. The first seed that differs is shown
+ * with its first differing lines.
+ */
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
+import { ROOT } from '../../scripts/run.mjs';
+
+const TELLER = 'test/simulation/history.ts';
+
+/**
+ * @param {string} checkout
+ * @param {readonly string[]} args
+ */
+function tell(checkout, args) {
+  const program = ['scripts/runNode.mjs', TELLER, ...args];
+  return outputOf(process.execPath, program, checkout).trimEnd().split('\n');
+}
+
+const [revision, seeds = '200'] = process.argv.slice(2);
+if (revision === undefined || !/^[1-9]\d*$/.test(seeds)) {
+  console.error('usage: node tools/measure/compareHistories.mjs REVISION [SEEDS]');
+  process.exit(2);
+}
+const { commit, folder, remove } = earlierCheckout(revision);
+copyFileSync(join(ROOT, TELLER), join(folder, TELLER));
+const then = tell(folder, [seeds]);
+const now = tell(ROOT, [seeds]);
+const different = now.filter((line, at) => line !== then[at]);
+const first = different[0]?.split(' ')[0];
+if (first !== undefined) {
+  const [old, young] = [folder, ROOT].map((checkout) => tell(checkout, ['--seed', first]));
+  const at = (young ?? []).findIndex((line, index) => line !== old?.[index]);
+  console.log(`seed ${first}, line ${at + 1}\n${commit}: ${old?.[at]}\nnow: ${young?.[at]}`);
+}
+remove();
+console.log(`${now.length - different.length} passed, ${different.length} failed`);
+process.exitCode = different.length === 0 ? 0 : 1;

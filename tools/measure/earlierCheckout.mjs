@@ -1,0 +1,67 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import { ROOT } from '../../scripts/run.mjs';
+
+const OUTPUT_BYTES_MAX = 1 << 30;
+
+/**
+ * Modules that today's measuring code imports, each with its path in the releases up to engine version 3 and the exports
+ * to take from there.
+ */
+const MOVED_MODULES = [
+  ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],
+  ['src/formats/setup/expandSetup.ts', 'src/protocol/expandSetup.ts', '*'],
+  ['src/formats/setup/sites.ts', 'src/protocol/sites.ts', '*'],
+  ['tools/bench.ts', 'src/cli/bench.ts', '*'],
+  ['tools/simulation/drawSwarm.ts', 'src/lab/simulation/drawSwarm.ts', '*'],
+];
+
+/**
+ * What a program printed; it must succeed, or ours ends with its complaint.
+ *
+ * @param {string} program
+ * @param {readonly string[]} args
+ * @param {string} cwd
+ */
+export function outputOf(program, args, cwd) {
+  const { status, stdout, stderr, error } = spawnSync(program, args, {
+    cwd,
+    encoding: 'utf8',
+    maxBuffer: OUTPUT_BYTES_MAX,
+  });
+  if (status === 0) return stdout;
+  console.error(error?.message ?? stderr);
+  process.exit(2);
+}
+
+/**
+ * Lays the sources of an earlier commit out under .build, with today's packages; needs git and tar.
+ *
+ * @param {string} revision
+ * @returns {{ commit: string, folder: string, remove: () => void }}
+ */
+export function earlierCheckout(revision) {
+  const commit = outputOf('git', ['rev-parse', '--short', `${revision}^{commit}`], ROOT).trim();
+  const folder = join(ROOT, '.build/earlier', commit);
+  const remove = () => rmSync(folder, { recursive: true, force: true });
+  remove();
+  mkdirSync(folder, { recursive: true });
+  const archive = join(folder, 'sources.tar');
+  outputOf('git', ['archive', '--output', archive, commit], ROOT);
+  outputOf('tar', ['-xf', archive], folder);
+  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  forwardMovedModules(folder);
+  return { commit, folder, remove };
+}
+
+/** @param {string} folder an earlier checkout */
+function forwardMovedModules(folder) {
+  for (const [path = '', earlierPath = '', names = ''] of MOVED_MODULES) {
+    const file = join(folder, path);
+    if (existsSync(file)) continue;
+    mkdirSync(dirname(file), { recursive: true });
+    const from = posix.relative(posix.dirname(path), earlierPath);
+    writeFileSync(file, `export ${names} from '${from}';\n`);
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * A thousand nodes in three sites on the built page in headless Chromium, as lines of JSON: from the click to the living
+ * cluster; then pace, time between frames and memory while it is idle, after a killed master, with a site cut off and
+ * healed; and how long seeking back takes.
+ *
+ * `node tools/measure/measureCrowd.mjs [folder of the page] [masters]`
+ */
+import { launchChromium } from '../../scripts/chromium.mjs';
+import { fillSetup, SECONDS, spreadOf, waitForClock, waitUntil } from './drivePage.mjs';
+import { askWorker, usedMb } from './heap.mjs';
+import { startStaticServer } from '../../scripts/staticServer.mjs';
+
+const masters = Number(process.argv[3] ?? 500);
+const site = await startStaticServer({ folder: process.argv[2] ?? 'dist' });
+const browser = await launchChromium();
+const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+page.setDefaultTimeout(600_000);
+await page.goto(site.url);
+await waitForClock(page, 1);
+const session = await page.context().newCDPSession(page);
+const worker = await askWorker(session);
+const list = page.getByRole('navigation', { name: 'Shards' });
+
+/** @param {object} figures */
+const say = (figures) => console.log(JSON.stringify(figures));
+
+async function open() {
+  const form = await fillSetup(page, masters, 1);
+  await form.getByLabel('Silence after which a node is suspected').fill('15000');
+  await form.locator('summary', { hasText: 'Network' }).click();
+  await form.getByLabel('Sites (data centres)').fill('3');
+  const start = form.getByRole('button', { name: 'Start', exact: true });
+  await start.focus();
+  const startMs = performance.now();
+  await page.keyboard.press('Enter');
+  await list.getByRole('button', { name: /^Site 3 / }).waitFor();
+  await waitForClock(page, 0.1);
+  say({
+    what: `click to ${masters * 2} living nodes`,
+    ms: Math.round(performance.now() - startMs),
+  });
+}
+
+/**
+ * Watches so many virtual seconds. The slowest pace is that of the worst two seconds on the wall.
+ *
+ * @param {string} what
+ * @param {number} seconds
+ */
+async function watch(what, seconds) {
+  /** @type {[ms: number, seconds: number][]} */
+  const frames = await page.evaluate(`new Promise((done) => {
+    const frames = [];
+    const tick = (now) => {
+      frames.push([now, ${SECONDS}]);
+      if (frames.at(-1)[1] < frames[0][1] + ${seconds}) requestAnimationFrame(tick);
+      else done(frames);
+    };
+    requestAnimationFrame(tick);
+  })`);
+  const gaps = frames.slice(1).map(([ms], at) => ms - (frames[at]?.[0] ?? 0));
+  const paces = frames.flatMap((from) => {
+    const to = frames.find(([ms]) => ms >= from[0] + 2_000);
+    return to === undefined ? [] : paceOf(from, to);
+  });
+  say({
+    what,
+    pace: paceOf(frames[0] ?? [], frames.at(-1) ?? []),
+    slowestPace: Math.min(...paces),
+    ...spreadOf(gaps),
+    ...(await memory()),
+  });
+}
+
+/**
+ * @param {readonly number[]} from
+ * @param {readonly number[]} to
+ */
+function paceOf([fromMs = 0, fromSeconds = 0], [toMs = 0, toSeconds = 0]) {
+  return Math.round(((toSeconds - fromSeconds) / (toMs - fromMs)) * 1e5) / 100;
+}
+
+async function memory() {
+  const pageMb = await usedMb((method) => session.send(/** @type {any} */ (method)));
+  return { pageMb, workerMb: await usedMb(worker) };
+}
+
+/** Each key goes back by a tenth of the run. */
+async function seekBack() {
+  await page.keyboard.press('Space');
+  await page.getByRole('button', { name: 'Show the whole run' }).click();
+  await page.getByRole('slider', { name: 'Time cursor of the whole page' }).focus();
+  for (const what of ['a tenth of the run back', 'another tenth back']) {
+    const [startMs, from] = [performance.now(), Number(await page.evaluate(SECONDS))];
+    await page.keyboard.press('Shift+ArrowLeft');
+    await waitUntil(page, `${SECONDS} < ${from - 1}`);
+    await waitUntil(
+      page,
+      `new Promise((done) => {
+      const before = ${SECONDS};
+      setTimeout(() => done(before > ${from * 0.8} && ${SECONDS} === before), 1000);
+    })`,
+    );
+    say({ what, ms: Math.round(performance.now() - startMs - 1_000), ...(await memory()) });
+  }
+}
+
+await open();
+await watch('idle', 10);
+await list.getByRole('searchbox', { name: 'Find a node' }).fill('A');
+await page.keyboard.press('Enter');
+await page.keyboard.press('k');
+await watch('a master killed', 30);
+await list.getByRole('button', { name: /^Site 3 / }).click();
+await page.keyboard.press('x');
+await watch('a site cut off', 45);
+await page.keyboard.press('h');
+await watch('healed', 45);
+await seekBack();
+await browser.close();
+await site.close();

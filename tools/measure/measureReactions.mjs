@@ -1,0 +1,145 @@
+/**
+ * How soon the built page answers in headless Chromium, as lines of JSON: from a key that kills a node, and from one
+ * that scrubs through time, until the change is painted; and the time between two frames while a failover is under way.
+ */
+import { launchChromium } from '../../scripts/chromium.mjs';
+import { command, fillSetup, SECONDS, spreadOf, waitForClock, waitUntil } from './drivePage.mjs';
+import { startStaticServer } from '../../scripts/staticServer.mjs';
+
+const KILLED = [3, 4, 5, 0, 1];
+/** Each goes back by a tenth of the run. */
+const SCRUBS = 7;
+/** How far a run has come when it is scrubbed through: virtual seconds. */
+const SCRUBBED_SECONDS = 60;
+const FAILOVER_MS = 8_000;
+/** Masters, and replicas of each. */
+const SIZES = /** @type {const} */ ([
+  [3, 1],
+  [30, 1],
+  [50, 3],
+]);
+
+/**
+ * `watch(selector)` begins `reaction`: ms from the next key until the first frame with another text in the element
+ * has been handed over.
+ */
+const WATCH = `globalThis.watch = (selector) => void (globalThis.reaction = new Promise((done) => {
+  const text = () => document.querySelector(selector)?.textContent;
+  const before = text();
+  addEventListener('keydown', ({ timeStamp }) => {
+    const look = () => {
+      if (text() === before) requestAnimationFrame(look);
+      else requestAnimationFrame((now) => done(now - timeStamp));
+    };
+    requestAnimationFrame(look);
+  }, { once: true, capture: true });
+}))`;
+
+/** Times between frames for so long. */
+const FRAMES = `new Promise((done) => {
+  const gaps = [];
+  const end = performance.now() + ${FAILOVER_MS};
+  let last;
+  const tick = (now) => {
+    if (last !== undefined) gaps.push(now - last);
+    last = now;
+    if (now < end) requestAnimationFrame(tick);
+    else done(gaps);
+  };
+  requestAnimationFrame(tick);
+})`;
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+/**
+ * @param {Page} page
+ * @param {string} selector
+ * @param {string} key
+ * @returns {Promise<number>}
+ */
+async function reaction(page, selector, key) {
+  await page.evaluate(`watch(${JSON.stringify(selector)})`);
+  await page.keyboard.press(key);
+  return Number(await page.evaluate('reaction'));
+}
+
+/**
+ * @param {Page} page
+ * @param {number} node
+ */
+async function select(page, node) {
+  await page.locator(`[data-node="${node}"]`).focus();
+  await page.keyboard.press('Enter');
+}
+
+/** @param {Page} page */
+async function killToPaint(page) {
+  const times = [];
+  for (const node of KILLED) {
+    await select(page, node);
+    times.push(await reaction(page, `[data-node="${node}"]`, 'k'));
+  }
+  return times;
+}
+
+/** @param {Page} page */
+async function scrubToPaint(page) {
+  await command(page, 'Speed: 10×');
+  await waitForClock(page, SCRUBBED_SECONDS);
+  await page.getByRole('button', { name: 'Show the whole run' }).click();
+  await page.getByRole('slider', { name: 'Time cursor of the whole page' }).focus();
+  const times = [];
+  for (let at = 0; at < SCRUBS; at++)
+    times.push(await reaction(page, '[data-testid="clock"]', 'Shift+ArrowLeft'));
+  return times;
+}
+
+/**
+ * @param {Page} page
+ * @param {readonly [masters: number, replicas: number]} size
+ */
+async function framesInFailover(page, [masters, replicas]) {
+  const form = await fillSetup(page, masters, replicas);
+  await form.getByRole('button', { name: 'Start', exact: true }).click();
+  await form.waitFor({ state: 'hidden' });
+  // The clock of the run before, which was past two seconds, has begun again.
+  await waitUntil(page, `${SECONDS} < 2`);
+  await waitForClock(page, 5);
+  await select(page, 0);
+  await page.keyboard.press('k');
+  return /** @type {number[]} */ (await page.evaluate(FRAMES));
+}
+
+/**
+ * @param {string} what
+ * @param {readonly number[]} times
+ */
+function say(what, times) {
+  console.log(JSON.stringify({ what, ...spreadOf(times) }));
+}
+
+const site = await startStaticServer({ folder: process.argv[2] ?? 'dist' });
+const browser = await launchChromium();
+
+/** @param {(page: Page) => Promise<number[]>} measure */
+async function visit(measure) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.addInitScript(WATCH);
+  await page.goto(site.url);
+  await waitForClock(page, 2);
+  const times = await measure(page);
+  await page.close();
+  return times;
+}
+
+say('kill to paint', await visit(killToPaint));
+say('scrub to paint', await visit(scrubToPaint));
+for (const size of SIZES) {
+  const nodes = size[0] * (size[1] + 1);
+  say(
+    `frames of ${nodes} nodes in a failover`,
+    await visit((page) => framesInFailover(page, size)),
+  );
+}
+await browser.close();
+await site.close();

@@ -1,0 +1,224 @@
+/** A moment of a run: what the page says of it, and the truth, which is found out in copies of the world. */
+import { beliefAt } from '../../src/base/Beliefs.ts';
+import { must } from '../../src/base/assert.ts';
+import { SLOT_COUNT } from '../../src/base/slotCount.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import type { EngineWorld } from '../../src/engine/Engine.ts';
+import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
+import {
+  firstWord,
+  probeService,
+  type Service,
+} from '../../src/analysis/diagnosis/measureImpact.ts';
+import { finish, Listener } from '../../src/analysis/diagnosis/WhatIfRun.ts';
+import type { Halt } from '../simulation/haltSwarm.ts';
+import { hasSlots } from '../../src/protocol/deployment.ts';
+import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';
+import {
+  Belief,
+  BELIEF_MASK,
+  NodeField,
+  readFrame,
+  ReplLink,
+  type FrameView,
+} from '../../src/protocol/Frame.ts';
+import type { ConsoleReply } from '../../src/protocol/messages.ts';
+import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
+import type { NodeIndex, WorldInput } from '../../src/protocol/WorldInput.ts';
+import { readFacts, type NodeFacts } from '../../src/store/readFacts.ts';
+import { tellStory, type Story } from '../../src/analysis/story/story.ts';
+import { isMasterUp, isUp } from '../../src/analysis/story/storyNodes.ts';
+import { isBreaking, troubleIn } from '../../src/analysis/story/troubleIn.ts';
+
+const SECOND_US = 1_000_000;
+/** "Nobody can replace it" is false if somebody does within this. */
+const AHEAD_US = 30 * SECOND_US;
+/** Longer than a node waits with its answer that runs, and is reached. */
+const PATIENCE_US = 2 * SECOND_US;
+const LOOK_US = 20_000;
+const CONSOLE = 2_000;
+const CLOCK = { headUs: 0, pace: 1, behind: false, playing: true };
+
+export class Scene {
+  readonly summary: RunSummary;
+  readonly nodes: readonly NodeFacts[];
+  readonly story: Story;
+  readonly isCluster: boolean;
+  private readonly halt: Halt;
+  private readonly setup: RunSetup;
+  private readonly tell: typeof tellStory;
+  private readonly frame: FrameView;
+  private ahead: Scene | null = null;
+  private probed: Service | null = null;
+
+  /** @param tell who is judged: the page, unless somebody else is */
+  constructor(setup: RunSetup, halt: Halt, tell = tellStory) {
+    const { world, events, given } = halt;
+    this.setup = setup;
+    this.halt = halt;
+    this.tell = tell;
+    this.summary = engineApi.look.summarize(world, events);
+    this.frame = frameOf(world, -1);
+    this.nodes = this.summary.nodes.map((_, node) => readFacts(this.frame.nodes, node));
+    this.isCluster = hasSlots(setup);
+    const breaking = given.flatMap(({ input }) => (isBreaking(input) ? [input.type] : []));
+    this.story = tell({
+      summary: this.summary,
+      nodes: this.nodes,
+      selected: null,
+      isCluster: this.isCluster,
+      isScripted: false,
+      strangers: null,
+      ...troubleIn(breaking, this.summary),
+    });
+  }
+
+  /** Slots that nobody takes a write for, or the shards' without Cluster. */
+  unserved(): number {
+    this.probed ??= finish(probeService(engineApi, this.halt.world));
+    return this.probed.unserved;
+  }
+
+  /** First word of what a client is answered that writes to this very node, a key of its own; empty = nothing. */
+  answerOf(node: NodeIndex, patienceUs = PATIENCE_US): string {
+    const { world } = this.halt;
+    const own = this.isCluster ? frameOf(world, node).slots : null;
+    const fates = engineApi.look.slotFates(world);
+    const fate = fates.find(({ slots }) => own === null || own[slots[0] ?? 0] === node);
+    if (fate === undefined) return 'MOVED';
+    const listener = new Listener();
+    const copy = engineApi.copyWorld(world, listener.sink);
+    engineApi.giveInput(copy, { type: 'workload.set', workload: NO_WORKLOAD });
+    engineApi.giveInput(copy, {
+      type: 'console.command',
+      console: CONSOLE,
+      node,
+      argv: ['SET', fate.key, 'x'],
+      follow: false,
+    });
+    const endUs = copy.nowUs + patienceUs;
+    let answer: ConsoleReply | undefined;
+    while (copy.nowUs < endUs && answer === undefined) {
+      engineApi.runEvents(copy, copy.nowUs + LOOK_US, Infinity);
+      answer = listener.take().find((reply) => reply.console === CONSOLE);
+    }
+    return answer === undefined ? '' : firstWord(answer.text);
+  }
+
+  /** The same run some time later, if nobody does anything, or only this. */
+  later(afterUs: number, ...inputs: readonly WorldInput[]): Scene {
+    const { world, events, given } = this.halt;
+    const sink = { events: [], isOn: true, replies: [] };
+    const copy = engineApi.copyWorld(world, sink);
+    for (const input of inputs) engineApi.giveInput(copy, input);
+    engineApi.runEvents(copy, world.nowUs + afterUs, Infinity);
+    const halt = { world: copy, events: [...events, ...sink.events], given };
+    return new Scene(this.setup, halt, this.tell);
+  }
+
+  /** What the page would find wrong, and advise, if somebody asked it now. */
+  diagnosis(): Diagnosis {
+    const { world, given } = this.halt;
+    const told: Diagnosis[] = [];
+    const run = { setup: this.setup, inputs: given };
+    finish(diagnose(engineApi, run, world.nowUs, (known) => told.push(known)));
+    return must(told.at(-1), 'a diagnosis tells something');
+  }
+
+  /** Who takes a master's place within half a minute in which nobody does anything; -1 = nobody. */
+  heirOf(master: NodeIndex): NodeIndex {
+    this.ahead ??= this.later(AHEAD_US);
+    return this.heirIn(this.ahead, master);
+  }
+
+  /** The same before a moment of the run. */
+  heirBefore(master: NodeIndex, untilUs: number): NodeIndex {
+    const afterUs = Math.min(AHEAD_US, untilUs - this.halt.world.nowUs);
+    return afterUs <= 0 ? -1 : this.heirIn(this.later(afterUs), master);
+  }
+
+  /** Whether the trace tells of clients that fail now, or did within this time. */
+  haveClientsFailed(withinUs: number): boolean {
+    const { events, world } = this.halt;
+    const last = new Map<unknown, boolean>();
+    for (const { kind, facts, atUs } of events)
+      if (kind === 'client.failing' || kind === 'client.recovered')
+        last.set(facts['shard'], kind === 'client.failing' || atUs > world.nowUs - withinUs);
+    return [...last.values()].includes(true) || this.summary.clients.ok === 0;
+  }
+
+  /** The same if that master, which runs, dies now. */
+  heirAfterDeath(master: NodeIndex): NodeIndex {
+    return this.heirIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
+  }
+
+  private heirIn(ahead: Scene, master: NodeIndex): NodeIndex {
+    if (!this.isCluster)
+      return ahead.nodes.findIndex(
+        (node, at) =>
+          at !== master &&
+          isMasterUp(node) &&
+          !isMasterUp(this.nodes[at]) &&
+          // Without Sentinels a replica of another master can take over from that one only.
+          (this.summary.sentinels.length > 0 || this.nodes[at]?.master === master) &&
+          this.summary.nodes[at]?.shard === this.summary.nodes[master]?.shard,
+      );
+    const slot = this.frame.slots.indexOf(master);
+    const owner = slot < 0 ? -1 : (ahead.frame.slots[slot] ?? -1);
+    // Another master may be handed the slot, and replaces nobody by that.
+    return isMasterUp(ahead.nodes[owner]) && this.nodes[owner]?.isMaster === false ? owner : -1;
+  }
+
+  /** Slots whose strongest claim is this node's. */
+  slotsOf(node: NodeIndex): number {
+    return this.frame.slots.reduce((sum, owner) => sum + (owner === node ? 1 : 0), 0);
+  }
+
+  isLinked(node: NodeIndex): boolean {
+    return this.nodes[node]?.replLink === ReplLink.connected;
+  }
+
+  /** The last second at which a replica still has its link, if nobody does anything for half a minute. */
+  linkEndsUs(node: NodeIndex, withinUs = AHEAD_US): number {
+    const next = withinUs > 0 ? this.later(SECOND_US) : null;
+    return next?.isLinked(node) === true
+      ? next.linkEndsUs(node, withinUs - SECOND_US)
+      : this.halt.world.nowUs;
+  }
+
+  longestAnswerMs(): number {
+    return engineApi.look.longestAnswerMs(this.halt.world);
+  }
+
+  lagOf(node: NodeIndex): number {
+    return this.frame.nodes[node * NodeField.size + NodeField.lagBytes] ?? 0;
+  }
+
+  keysOf(node: NodeIndex): number {
+    return this.frame.nodes[node * NodeField.size + NodeField.keys] ?? 0;
+  }
+
+  /** Nodes that run and hold this one for suspect or failed. */
+  doubters(node: NodeIndex, ...beliefs: readonly ('pfail' | 'fail')[]): readonly NodeIndex[] {
+    const wanted = beliefs.map((each) => Belief[each] as number);
+    const count = this.nodes.length;
+    return [...this.nodes.keys()].filter((other) => {
+      const belief = beliefAt(this.frame.beliefs, count, other, node) & BELIEF_MASK;
+      return other !== node && isUp(this.nodes[other]?.state ?? -1) && wanted.includes(belief);
+    });
+  }
+
+  nameOf(node: NodeIndex): string {
+    return this.summary.nodes[node]?.name ?? 'nobody';
+  }
+}
+
+export const ALL_SLOTS = SLOT_COUNT;
+
+function frameOf(world: EngineWorld, seenBy: NodeIndex): FrameView {
+  const wants = { beliefs: true, slots: true, packets: false, seenBy };
+  return readFrame(
+    engineApi.look.fillFrame(world, wants, CLOCK, (bytes) => new ArrayBuffer(bytes)),
+  );
+}

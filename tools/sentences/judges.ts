@@ -1,0 +1,228 @@
+/** What must hold in the world if the page says a sentence: one judge for each code of a story. */
+import type { FailoverAnatomy } from '../../src/protocol/Summary.ts';
+import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
+import type { StoryCode } from '../../src/analysis/story/StoryCode.ts';
+import { isMasterUp, isOut, isUp } from '../../src/analysis/story/storyNodes.ts';
+import { ALL_SLOTS, type Scene } from './Scene.ts';
+import { STATE_JUDGES } from './stateJudges.ts';
+
+/** Says why the sentence is false; null = it is true. */
+type Judge = (scene: Scene) => string | null;
+/** The same of a sentence about a failover. */
+type FailoverJudge = (scene: Scene, failover: FailoverAnatomy) => string | null;
+
+const about =
+  (judge: FailoverJudge): Judge =>
+  (scene) =>
+    scene.story.failover === null ? 'it tells of no failover' : judge(scene, scene.story.failover);
+
+/** A write that is held back, and taken later, was refused meanwhile. */
+const SOON_US = 200_000;
+
+/** "A moment ago": in the last full second, or since. */
+const MOMENT_US = 2_000_000;
+
+/** What was left behind is still there. */
+const AGE_US = 10_000_000;
+
+/** The first reason that anyone finds. */
+const all =
+  (...judges: readonly FailoverJudge[]): Judge =>
+  (scene) =>
+    judges.reduce<string | null>((found, judge) => found ?? about(judge)(scene), null);
+
+const isDead: FailoverJudge = (scene, { master }) =>
+  isOut(scene.nodes[master]?.state ?? 0) ? null : `${scene.nameOf(master)} runs`;
+
+const runs: FailoverJudge = (scene, { master }) =>
+  isUp(scene.nodes[master]?.state ?? -1) ? null : `${scene.nameOf(master)} does not run`;
+
+const isUnnoticed: FailoverJudge = (scene, { master }) => {
+  const watchers = scene.summary.sentinels.filter((view) => view.master === master && view.isSdown);
+  const [witness] = [
+    ...scene.doubters(master, 'pfail', 'fail'),
+    ...watchers.map((one) => one.node),
+  ];
+  return witness === undefined ? null : `${scene.nameOf(witness)} has noticed`;
+};
+
+const isSuspected: FailoverJudge = (scene, { master }) =>
+  scene.doubters(master, 'pfail', 'fail').length > 0 ? null : 'nobody suspects it';
+
+const hasFailed: FailoverJudge = (scene, { master }) =>
+  scene.doubters(master, 'fail').length > 0 ? null : 'nobody holds it for failed';
+
+/** By its own belief, which is what clients meet. */
+const winnerServes: FailoverJudge = (scene, { winner, by }) => {
+  const node = scene.nodes[winner];
+  if (!isMasterUp(node)) return `${scene.nameOf(winner)} is no master that runs`;
+  return by === 'sentinels' || scene.slotsOf(winner) > 0
+    ? null
+    : `${scene.nameOf(winner)} has no slots`;
+};
+
+const hasLostItsSlots: FailoverJudge = (scene, { master, by }) =>
+  by === 'cluster' && scene.slotsOf(master) > 0
+    ? `${scene.nameOf(master)} has ${scene.slotsOf(master)} slots`
+    : null;
+
+const takesWrites: FailoverJudge = (scene, { master }) => takes(scene, master);
+
+const refusesWrites: FailoverJudge = (scene, { master }) =>
+  scene.answerOf(master, SOON_US) === 'OK' ? `${scene.nameOf(master)} takes a write` : null;
+
+/** Some reasons name the moment when they end. */
+const isNeverReplaced: FailoverJudge = (scene, { master, waitingFor }) =>
+  (waitingFor?.untilUs ?? -1) >= 0 ? null : nobodyReplaces(scene, master);
+
+function takes(scene: Scene, node: NodeIndex): string | null {
+  const answer = scene.answerOf(node);
+  return answer === 'OK' ? null : `${scene.nameOf(node)} answers a write by '${answer}'`;
+}
+
+function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
+  const heir = scene.heirOf(master);
+  return heir < 0 ? null : `${scene.nameOf(heir)} replaces it within 30 s`;
+}
+
+/** The candidate of the sentence gets no further by waiting, or not before the moment that is named. */
+const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
+  const candidate = waitingFor?.candidate ?? -1;
+  // This reason ends with one message, whenever that comes.
+  if (waitingFor?.block === 'masterNotFail')
+    return scene.doubters(master, 'fail').includes(candidate)
+      ? 'it holds its master for failed'
+      : null;
+  // Its data count as fresh again when it gives up a silent link (cluster.c, clusterHandleSlaveFailover: repl_down_since).
+  const isLinked = waitingFor?.block === 'dataTooOld' && scene.isLinked(candidate);
+  const untilUs = isLinked ? scene.linkEndsUs(candidate) : (waitingFor?.untilUs ?? -1);
+  const heir = untilUs < 0 ? scene.heirOf(master) : scene.heirBefore(master, untilUs);
+  return heir >= 0 && heir === candidate
+    ? `${scene.nameOf(heir)} does replace it within 30 s`
+    : null;
+};
+
+const candidateFollows: FailoverJudge = (scene, { master, waitingFor }) => {
+  const candidate = scene.nodes[waitingFor?.candidate ?? -1];
+  if (candidate === undefined || !isUp(candidate.state)) return 'the candidate does not run';
+  return candidate.master === master ? null : `the candidate does not follow it`;
+};
+
+const isOutOfService: Judge = (scene) => {
+  const { node } = scene.story;
+  return isOut(scene.nodes[node]?.state ?? 0) ? null : `${scene.nameOf(node)} runs`;
+};
+
+const serves: Judge = (scene) =>
+  scene.unserved() > 0 ? `${scene.unserved()} slots are not served` : null;
+
+const servesNobody: Judge = (scene) =>
+  scene.unserved() < ALL_SLOTS ? `${ALL_SLOTS - scene.unserved()} slots are served` : null;
+
+const isWhole: Judge = (scene) => {
+  const out = scene.nodes.findIndex(({ state }) => !isUp(state));
+  if (out >= 0) return `${scene.nameOf(out)} is not up`;
+  return scene.summary.faults.length > 0 ? 'a link has a fault' : serves(scene);
+};
+
+const standsAlone: Judge = (scene) =>
+  isOutOfService(scene) ?? nobodyReplaces(scene, scene.story.node);
+
+const hasNothing: FailoverJudge = (scene, { master }) => {
+  const [slots, keys] = [scene.nodes[master]?.slots ?? 0, scene.keysOf(master)];
+  return slots + keys === 0 ? null : `${scene.nameOf(master)} has ${slots} slots, ${keys} keys`;
+};
+
+const hasRejoined: FailoverJudge = (scene, { master }) => {
+  const follows = scene.nodes[master]?.master ?? -1;
+  return follows >= 0 && follows === scene.story.node
+    ? null
+    : `it follows ${scene.nameOf(follows)}`;
+};
+
+const JUDGES: Readonly<Record<StoryCode, Judge>> = {
+  ...STATE_JUDGES,
+  // failovers on their way, in a cluster
+  deadUnnoticed: all(isDead, isUnnoticed),
+  cutUnnoticed: all(isUnnoticed, takesWrites),
+  silentUnnoticed: all(isUnnoticed),
+  suspected: all(isSuspected),
+  suspectedBusy: all(isSuspected),
+  failed: all(hasFailed),
+  delay: all(hasFailed, candidateFollows),
+  votes: all(hasFailed, candidateFollows),
+  votesRefused: all(candidateFollows),
+  blocked: all(staysBarred),
+  neverCopied: all(staysBarred),
+  noMajority: all(isNeverReplaced),
+  apart: all(isNeverReplaced),
+  noReplica: all(isNeverReplaced),
+  alone: all(isNeverReplaced),
+  // by Sentinels
+  sdownDead: all(isDead, isUnnoticed),
+  sdownCut: all(isUnnoticed),
+  sdownSilent: all(isUnnoticed),
+  costly: all(isNeverReplaced),
+  barred: all(isNeverReplaced),
+  barredReplica: all(isNeverReplaced),
+  misjudged: all(runs),
+  // and over
+  returned: all(runs),
+  won: all(winnerServes, hasLostItsSlots),
+  replaced: all(winnerServes, hasLostItsSlots),
+  promoted: all(winnerServes),
+  split: all(winnerServes, takesWrites),
+  minority: all(winnerServes, refusesWrites),
+  stale: all(winnerServes, takesWrites),
+  replacedRefusing: all(winnerServes, refusesWrites),
+  hasty: all(winnerServes, runs),
+  emptied: all(runs, hasNothing),
+  rejoined: all(hasRejoined),
+  // nobody fails over
+  whole: isWhole,
+  unsettled: (scene) =>
+    scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
+      ? null
+      : 'every slot and client is served',
+  dissolved: servesNobody,
+  forgetful: (scene) => (scene.unserved() === 0 ? 'every slot is served' : null),
+  slotless: (scene) => (scene.slotsOf(scene.story.node) > 0 ? 'it has slots' : null),
+  replicaDown: (scene) =>
+    isOutOfService(scene) ?? takes(scene, scene.nodes[scene.story.node]?.master ?? -1),
+  copyGone: isOutOfService,
+  serverDown: standsAlone,
+  copiedDown: standsAlone,
+  emptyHeir: standsAlone,
+  slotlessDown: (scene) =>
+    isOutOfService(scene) ?? (scene.slotsOf(scene.story.node) > 0 ? 'its slots are missed' : null),
+  sentinelDown: (scene) => isOutOfService(scene) ?? serves(scene),
+  sentinelGone: isOutOfService,
+  sentinelsFew: (scene) => {
+    const master = scene.nodes.findIndex(isMasterUp);
+    const heir = master < 0 ? -1 : scene.heirAfterDeath(master);
+    return heir < 0 ? null : `once it is dead, ${scene.nameOf(heir)} replaces it within 30 s`;
+  },
+  // what lasts
+  notServed: (scene) => {
+    const { nodes = [] } = scene.story.cause ?? {};
+    return nodes.some((node) => scene.answerOf(node, SOON_US) !== 'OK')
+      ? null
+      : 'each of its nodes takes a write';
+  },
+  leftOpen: (scene) => {
+    const slot = scene.story.move?.slot;
+    const isOpen = scene.later(AGE_US).summary.openSlots.some((open) => open.slot === slot);
+    return isOpen ? null : `slot ${slot} is closed some seconds later`;
+  },
+  refusesWrites: (scene) => {
+    const taker = scene.story.cause?.nodes.find((node) => scene.answerOf(node, SOON_US) === 'OK');
+    return taker === undefined ? null : `${scene.nameOf(taker)} takes a write`;
+  },
+};
+
+/** Says why the sentence is false; null = it is true, or there is none. */
+export function judge(scene: Scene): string | null {
+  const { code, isNobodyServing } = scene.story;
+  const judged = code === null ? null : JUDGES[code](scene);
+  return judged === null && isNobodyServing ? servesNobody(scene) : judged;
+}

@@ -1,0 +1,19 @@
+/** The page's sentence with its names; reasons, which the page words elsewhere, by their codes. */
+import { english } from '../../src/views/story/english.ts';
+import type { Scene } from './Scene.ts';
+
+export function sayPlainly(scene: Scene): string {
+  const { code, failover, node, cause, isNobodyServing } = scene.story;
+  const texts: Readonly<Record<string, string>> = english;
+  const text = texts[code ?? ''] ?? texts[`${code}_one`] ?? '';
+  const wait = failover?.waitingFor;
+  const values: Readonly<Record<string, string>> = {
+    master: scene.nameOf(failover?.master ?? cause?.master ?? node),
+    winner: scene.nameOf(node >= 0 ? node : (failover?.winner ?? -1)),
+    candidate: scene.nameOf(wait?.candidate ?? -1),
+    node: scene.nameOf(cause?.nodes[0] ?? node),
+    reason: cause?.id ?? wait?.block ?? '',
+  };
+  const said = text.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => values[name] ?? '…');
+  return isNobodyServing ? said + english.meanwhile : said;
+}

@@ -1,0 +1,87 @@
+/** Judges of the sentences about links, copies, slots on their way and what Sentinels are at. */
+import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
+import type { LinkFault } from '../../src/protocol/WorldInput.ts';
+import { isUp } from '../../src/analysis/story/storyNodes.ts';
+import { ALL_SLOTS, type Scene } from './Scene.ts';
+
+/** Longer than a message takes in any random run. */
+const SOON_US = 200_000;
+
+const isInForce =
+  (kind: LinkFault['kind']) =>
+  ({ story, summary }: Scene): string | null =>
+    summary.faults.some(({ id }) => id === story.fault?.id) && story.fault?.kind === kind
+      ? null
+      : 'no such fault is in force';
+
+/** What running Sentinels hold of the master of the failover. */
+function viewsOf({ story, summary, nodes }: Scene): readonly SentinelView[] {
+  const { failover } = story;
+  const name = failover?.by === 'sentinels' ? failover.name : '';
+  return summary.sentinels.filter(
+    (view) => view.name === name && isUp(nodes[view.node]?.state ?? -1),
+  );
+}
+
+/** Judges the Sentinel that the sentence names. */
+const named =
+  (holds: (view: SentinelView) => boolean, otherwise: string) =>
+  (scene: Scene): string | null => {
+    const { failover } = scene.story;
+    const node =
+      failover?.by === 'sentinels' ? (failover.waitingFor?.sentinel ?? failover.leader) : -1;
+    const view = viewsOf(scene).find((one) => one.node === node);
+    return view !== undefined && holds(view) ? null : `${scene.nameOf(node)} ${otherwise}`;
+  };
+
+function isOutOfSync(scene: Scene): string | null {
+  const [node = -1] = scene.story.cause?.nodes ?? [];
+  if (!scene.isLinked(node)) return null;
+  // A link can be up while nothing comes through it.
+  return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has all that its master has`;
+}
+
+/**
+ * Somebody who runs is held for failed, now or again soon: a Sentinel gives a slow link up only once it is 15 s old
+ * (redis 7.0.15, sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and then waits its time-out.
+ */
+function isMistrusted(scene: Scene): string | null {
+  const isAnybodyDoubted = (at: Scene): boolean =>
+    at.nodes.some(
+      ({ state }, node) => isUp(state) && at.doubters(node, 'pfail', 'fail').length > 0,
+    ) || at.summary.sentinels.some(({ isSdown }) => isSdown);
+  let at = scene;
+  for (let look = 0; look < 125 && !isAnybodyDoubted(at); look++) at = at.later(SOON_US);
+  return isAnybodyDoubted(at) ? null : 'nobody is doubted within 25 s';
+}
+
+const slotsOwned = ({ nodes }: Scene): number => nodes.reduce((sum, { slots }) => sum + slots, 0);
+
+export const STATE_JUDGES = {
+  linkCut: isInForce('cut'),
+  linkSlow: isInForce('slow'),
+  linkLossy: isInForce('lossy'),
+  outOfSync: isOutOfSync,
+  mistrusted: isMistrusted,
+  impatient: (scene: Scene) =>
+    scene.summary.sentinels.some(({ downAfterMs }) => scene.longestAnswerMs() * 2 > downAfterMs)
+      ? null
+      : 'every answer comes in half the time-out',
+  moving: ({ summary }: Scene) =>
+    summary.operators.some(({ state }) => state !== 'ended') ? null : 'no program is at work',
+  sdown: named(({ isSdown }) => isSdown, 'does not find it down'),
+  electing: named(({ step }) => step === 'wait_start', 'asks for no votes'),
+  promoting: named(({ step }) => step !== 'none' && step !== 'wait_start', 'leads no failover'),
+  retrying: (scene: Scene) =>
+    viewsOf(scene).some(({ nextTryUs }) => nextTryUs >= 0)
+      ? null
+      : 'no Sentinel waits to try again',
+  merged: (scene: Scene) => {
+    const keeper = scene.story.merger?.losers.find((node) => scene.slotsOf(node) > 0);
+    return keeper === undefined ? null : `${scene.nameOf(keeper)} has slots`;
+  },
+  unacquainted: (scene: Scene) => (scene.unserved() < ALL_SLOTS ? 'slots are served' : null),
+  homeless: (scene: Scene) => (slotsOwned(scene) > 0 ? 'somebody has slots' : null),
+  uncopied: ({ nodes }: Scene) =>
+    nodes.every(({ isMaster }) => isMaster) ? null : 'there is a replica',
+} as const;

@@ -1,0 +1,147 @@
+/**
+ * `npm run sim -- --seeds 1000`: random clusters under random faults and in the hands of an operator, judged by every
+ * invariant.
+ *
+ * `--from 5000` starts elsewhere, `--seed 42` runs one and tells what happened in it, `--faults` leaves the operator out,
+ * `--machines` has disks that are full or slow and clocks that jump in his place, `--strain` slow replicas and small
+ * backlogs, `--sentinels` masters without Cluster and Sentinels that watch them, `--trees` servers that follow and replace
+ * each other by hand, `--addresses` nodes that come back elsewhere, `--disks` servers with append-only files that lose
+ * power, `--settled` clusters of every size that start settled, `--hundreds` only those of 100 to 300 nodes.
+ * `--words` checks what the page says of such runs. A failure prints one line that repeats it; the end counts the states that Redis too cannot leave, and what was lost why.
+ */
+import { availableParallelism } from 'node:os';
+import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import { drawMoved, drawOperated } from './simulation/drawOperated.ts';
+import { drawSwarm, type Swarm } from './simulation/drawSwarm.ts';
+import { drawSentinels } from './simulation/drawSentinels.ts';
+import { drawSettled } from './simulation/drawSettled.ts';
+import { drawStrain } from './simulation/drawStrain.ts';
+import { drawTrees } from './simulation/drawTrees.ts';
+import { runDisks } from './simulation/runDisks.ts';
+import { runDrawn, type SwarmResult } from './simulation/runSwarm.ts';
+import { SwarmTally } from './simulation/SwarmTally.ts';
+import { readOptions, type OptionSpec } from '../src/cli/arguments.ts';
+import { checkWords, drawSpoken, type WordsResult } from './sentences/checkWords.ts';
+import { WordsTally } from './sentences/WordsTally.ts';
+
+const SPECS: Readonly<Record<string, OptionSpec>> = {
+  seeds: { kind: 'number', min: 1, max: 1e6 },
+  from: { kind: 'number', min: 0, max: 4e9 },
+  seed: { kind: 'number', min: 0, max: 4e9 },
+  threads: { kind: 'number', min: 1, max: 64 },
+  faults: { kind: 'flag' },
+  machines: { kind: 'flag' },
+  strain: { kind: 'flag' },
+  sentinels: { kind: 'flag' },
+  trees: { kind: 'flag' },
+  addresses: { kind: 'flag' },
+  settled: { kind: 'flag' },
+  hundreds: { kind: 'flag' },
+  disks: { kind: 'flag' },
+  words: { kind: 'flag' },
+};
+const SEEDS = 100;
+
+/** The kinds of random runs, by the option that asks for each. */
+const SORTS = {
+  operated: drawOperated,
+  faults: (seed: number): Swarm => drawSwarm(seed),
+  machines: (seed: number): Swarm => drawSwarm(seed, true),
+  strain: drawStrain,
+  sentinels: drawSentinels,
+  trees: drawTrees,
+  addresses: drawMoved,
+  settled: (seed: number): Swarm => drawSettled(seed),
+  hundreds: (seed: number): Swarm => drawSettled(seed, 'hundreds'),
+};
+type Sort = keyof typeof SORTS | 'disks' | 'words';
+const NAMES: readonly Sort[] = [
+  ...(Object.keys(SORTS) as (keyof typeof SORTS)[]),
+  'disks',
+  'words',
+];
+
+interface Share {
+  readonly from: number;
+  readonly to: number;
+  readonly step: number;
+  readonly sort: Sort;
+}
+
+function main(words: readonly string[]): void {
+  const options = readOptions(words, SPECS);
+  const seed = options['seed'];
+  const sort = NAMES.find((name) => options[name] === true) ?? 'operated';
+  if (typeof seed === 'number') return tellOne(seed, sort);
+  const from = Number(options['from'] ?? 1);
+  const seeds = Number(options['seeds'] ?? SEEDS);
+  const threads = Math.min(Number(options['threads'] ?? availableParallelism()), seeds);
+  const tally = tallyOf(sort);
+  let running = threads;
+  for (let thread = 0; thread < threads; thread++) {
+    const share: Share = {
+      from: from + thread,
+      to: from + seeds,
+      step: threads,
+      sort,
+    };
+    const worker = new Worker(import.meta.filename, { workerData: share });
+    worker.on('message', (result: Result) => {
+      for (const line of tally.add(result)) console.log(line);
+    });
+    worker.on('error', (error) => {
+      console.error(error);
+      process.exitCode = 2;
+    });
+    worker.on('exit', () => {
+      if (--running === 0) finish(tally);
+    });
+  }
+}
+
+type Result = SwarmResult | WordsResult;
+
+interface Tally {
+  readonly failed: number;
+  /** Given the results of its own sort. */
+  add(result: Result): string[];
+  summary(): string[];
+}
+
+function tallyOf(sort: Sort): Tally {
+  if (sort === 'words') return new WordsTally();
+  return new SwarmTally(sort === 'operated' ? '' : ` --${sort}`);
+}
+
+function finish(tally: Tally): void {
+  for (const line of tally.summary()) console.log(line);
+  if (tally.failed > 0) process.exitCode ??= 1;
+}
+
+/** One run with its story: what was drawn, what was given, what was found. */
+function tellOne(seed: number, sort: Sort): void {
+  const swarm = sort === 'words' ? drawSpoken(seed) : sort === 'disks' ? null : SORTS[sort](seed);
+  if (swarm !== null) {
+    const { setup, inputs } = swarm;
+    console.log(JSON.stringify(setup, null, 1));
+    for (const { atUs, input } of inputs)
+      console.log(`${(atUs / 1e6).toFixed(3)} s  ${JSON.stringify(input)}`);
+  }
+  const tally = tallyOf(sort);
+  const result = runOne(seed, sort, (line) => console.log(line));
+  if ('ledger' in result) console.log(JSON.stringify(result.ledger));
+  for (const line of tally.add(result)) console.log(line);
+  finish(tally);
+}
+
+function runShare({ from, to, step, sort }: Share): void {
+  for (let seed = from; seed < to; seed += step) parentPort?.postMessage(runOne(seed, sort));
+}
+
+function runOne(seed: number, sort: Sort, tell?: (line: string) => void): Result {
+  if (sort === 'words') return checkWords(seed);
+  return sort === 'disks' ? runDisks(seed, tell) : runDrawn(SORTS[sort](seed), tell);
+}
+
+if (isMainThread) main(process.argv.slice(2));
+else runShare(workerData as Share);

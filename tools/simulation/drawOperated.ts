@@ -1,0 +1,142 @@
+/**
+ * The swarm of a seed, and somebody who operates it meanwhile: slots are moved and the operator crashes, replicas are
+ * told to take over, nodes tell a wrong address for a while.
+ */
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
+import { below, chance, pick, type Dice } from './Dice.ts';
+import { drawSwarm, type Swarm } from './drawSwarm.ts';
+
+/** Nodes serve by then. */
+const START_US = 3_000_000;
+/** Console of the operator; the others are those of single commands. */
+export const OPERATOR = 1;
+const ORDERS = 2;
+
+export function drawOperated(seed: number): Swarm {
+  const swarm = drawSwarm(seed);
+  const streams = createRandomStreams(seed);
+  const dice: Dice = { streams, stream: randomStream(streams, 'operations') };
+  const operations: TimedInput[] = [];
+  const count = 3 + below(dice, 8);
+  for (let i = 0; i < count; i++) {
+    const atUs = drawMoment(dice, swarm);
+    if (chance(dice, 10)) {
+      operations.push(...drawMove(dice, swarm, atUs));
+      continue;
+    }
+    for (const input of drawOperation(dice, swarm)) operations.push({ atUs, input });
+    // The operator crashes, or is content.
+    if (!chance(dice, 40)) continue;
+    const crashUs = atUs + below(dice, pick(dice, [20_000, 200_000, 2_000_000]));
+    operations.push({ atUs: crashUs, input: { type: 'console.interrupt', console: OPERATOR } });
+  }
+  const inputs = [...swarm.inputs, ...operations].toSorted((a, b) => a.atUs - b.atUs);
+  // A repair compares values of keys that two masters have.
+  const config = { ...swarm.setup.config, 'enable-debug-command': 'yes' };
+  return { ...swarm, setup: { ...swarm.setup, config }, inputs, isOperated: true };
+}
+
+/**
+ * The same, and in the calm some nodes come back at other addresses, one at a time: the others are there to hear of it. It
+ * came later: seeds keep their runs, so it is drawn from a stream of its own, and only when a run is asked for it.
+ */
+export function drawMoved(seed: number): Swarm {
+  const swarm = drawOperated(seed);
+  const { setup, nodeTimeoutMs, calmAtUs } = swarm;
+  const streams = createRandomStreams(seed);
+  const dice: Dice = { streams, stream: randomStream(streams, 'homes') };
+  const moves = Array.from({ length: 1 + below(dice, 3) }, (_, at): TimedInput => ({
+    atUs: calmAtUs + (1 + at) * 4_000 * nodeTimeoutMs,
+    input: {
+      type: 'node.restart',
+      node: below(dice, setup.processes.length),
+      files: 'kept',
+      address: 'new',
+    },
+  }));
+  const found = moves.filter(({ atUs }) => !isAddressStale(swarm, atUs));
+  return { ...swarm, inputs: [...swarm.inputs, ...found].toSorted((a, b) => a.atUs - b.atUs) };
+}
+
+/** Whether a node tells a wrong address then, or did so a moment before: two that move never find each other again. */
+function isAddressStale({ inputs, nodeTimeoutMs }: Swarm, atUs: number): boolean {
+  const told = new Map<number, { readonly ip: string; readonly sinceUs: number }>();
+  for (const { atUs: sinceUs, input } of inputs) {
+    if (sinceUs > atUs || input.type !== 'console.command') continue;
+    const [, , name, ip = ''] = input.argv;
+    if (name === 'cluster-announce-ip') told.set(input.node, { ip, sinceUs });
+  }
+  return [...told.values()].some(
+    ({ ip, sinceUs }) => ip !== '' || atUs - sinceUs < 4_000 * nodeTimeoutMs,
+  );
+}
+
+/**
+ * Half of the time shortly before a fault, which strikes while slots move, and sooner one of the first: a cluster that is
+ * broken already lets nobody move slots. Else in the calm that follows.
+ */
+function drawMoment(dice: Dice, { inputs, calmAtUs, nodeTimeoutMs }: Swarm): number {
+  const calmUs = calmAtUs + (1 + below(dice, 7_000)) * nodeTimeoutMs;
+  const fault = chance(dice, 50) ? inputs[below(dice, 1 + below(dice, inputs.length))] : undefined;
+  if (fault === undefined) return calmUs;
+  return Math.max(START_US, fault.atUs - below(dice, LEAD_US));
+}
+
+const LEAD_US = 1_000_000;
+
+function drawOperation(dice: Dice, { setup }: Swarm): WorldInput[] {
+  const masters = setup.shards;
+  const nodes = setup.processes.length;
+  const draw = below(dice, 100);
+  if (draw < 60 && masters > 1) return reshard(dice, setup, masters);
+  if (nodes === masters) return [];
+  const replica = masters + below(dice, nodes - masters);
+  const words = pick(dice, [[], [], ['FORCE'], ['TAKEOVER']]);
+  return [command(replica, ['CLUSTER', 'FAILOVER', ...words])];
+}
+
+/** A node says that it is elsewhere, and some time later, or once it is back for sure, where it really is. */
+function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
+  const { setup, calmAtUs, nodeTimeoutMs } = swarm;
+  const node = below(dice, setup.processes.length);
+  const backUs = atUs + below(dice, nodeTimeoutMs * 2_000);
+  return [
+    { atUs, input: announce(node, NOBODYS_IP) },
+    { atUs: backUs, input: announce(node, '') },
+    { atUs: Math.max(calmAtUs, backUs), input: announce(node, '') },
+  ];
+}
+
+/** Nobody is there: an address for documentation. */
+const NOBODYS_IP = '192.0.2.1';
+
+/** One operator at a time: who begins anew has given up what was under way. */
+function reshard(dice: Dice, { hosts, processes }: Swarm['setup'], masters: number): WorldInput[] {
+  const from = below(dice, masters);
+  const to = (from + 1 + below(dice, masters - 1)) % masters;
+  const place = `${hosts[to]?.ip}:${processes[to]?.port}`;
+  const slots = pick(dice, [1, 10, 100, 1_000]);
+  const words = `redis-cli --cluster reshard ${place} --cluster-from ${idOf(from)} \
+--cluster-to ${idOf(to)} --cluster-slots ${slots} --cluster-yes`;
+  return [
+    { type: 'console.interrupt', console: OPERATOR },
+    { ...command(to, words.split(' ')), console: OPERATOR },
+  ];
+}
+
+function announce(node: number, ip: string): WorldInput {
+  return command(node, ['CONFIG', 'SET', 'cluster-announce-ip', ip]);
+}
+
+function command(
+  node: number,
+  argv: readonly string[],
+): Extract<WorldInput, { type: 'console.command' }> {
+  return { type: 'console.command', console: ORDERS + node, node, argv, follow: false };
+}
+
+/** Stands for a node's ID until the run has drawn it. */
+function idOf(node: number): string {
+  return `@${node}`;
+}

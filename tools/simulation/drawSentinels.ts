@@ -1,0 +1,94 @@
+/**
+ * Swarms of masters without Cluster, watched by Sentinels that share their fate: kills, cuts, pauses and power cuts
+ * strike both, and now and then somebody orders a failover by hand.
+ */
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
+import { isSentinel } from '../../src/protocol/deployment.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { below, chance, pick, type Dice } from './Dice.ts';
+import { drawStorm, type Storm } from './drawStorm.ts';
+import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
+
+/** Whatever a Sentinel puts right it does after one of these, and a few rounds of INFO. */
+const FAILOVER_TIMEOUTS_OF_REST = 5;
+
+export function drawSentinels(seed: number): Swarm {
+  const streams = createRandomStreams(seed);
+  const dice = (name: string): Dice => ({ streams, stream: randomStream(streams, name) });
+  const shape = dice('sentinels');
+  const count = pick(shape, [1, 2, 3, 3, 3, 3, 4, 5, 5]);
+  const masters = pick(shape, [1, 1, 1, 2]);
+  const replicasPerMaster = pick(shape, [1, 2, 2, 2, 3]);
+  const downAfterMs = pick(shape, [500, 1_000, 2_000, 5_000]);
+  const failoverTimeoutMs = pick(shape, [3_000, 6_000, 10_000]);
+  const quorum = chance(shape, 70) ? Math.floor(count / 2) + 1 : 1 + below(shape, count);
+  const machine = pick(shape, ['typical', 'recorded', 'free'] as const);
+  const parallelSyncs = pick(shape, [1, 1, 5]);
+  const setup: CountedSetup = {
+    engineVersion: ENGINE_VERSION,
+    seed,
+    scenario: 'sentinels',
+    topology: {
+      masters,
+      replicasPerMaster,
+      emptyNodes: 0,
+      start: 'formed',
+      mode: 'standalone',
+      sentinels: { count, quorum, downAfterMs, failoverTimeoutMs, parallelSyncs },
+    },
+    config: drawConfig(dice('config')),
+    network: drawNetwork(dice('network')),
+    machine,
+    workload: drawWorkload(dice('workload')),
+  };
+  const run = expandSetup(setup);
+  const storm = drawStorm(dice('storm'), run.processes.length, downAfterMs);
+  return {
+    seed,
+    setup: run,
+    nodeTimeoutMs: downAfterMs,
+    ...addOrders(dice('orders'), storm, run),
+    restMs: failoverTimeoutMs * FAILOVER_TIMEOUTS_OF_REST,
+  };
+}
+
+function drawConfig(dice: Dice): Record<string, string> {
+  const config: Record<string, string> = {
+    ...pick(dice, [
+      { 'repl-timeout': '30', 'repl-ping-replica-period': '10' },
+      { 'repl-timeout': '12', 'repl-ping-replica-period': '10' },
+      { 'repl-timeout': '5', 'repl-ping-replica-period': '1' },
+    ]),
+    'repl-backlog-size': pick(dice, ['1mb', '16kb', '64kb']),
+    'repl-diskless-sync': pick(dice, ['yes', 'yes', 'no']),
+    'repl-diskless-sync-delay': pick(dice, ['5', '0', '1']),
+  };
+  if (chance(dice, 60)) config['save'] = '';
+  if (chance(dice, 15)) {
+    config['min-replicas-to-write'] = '1';
+    config['min-replicas-max-lag'] = pick(dice, ['1', '2', '10']);
+  }
+  return config;
+}
+
+/** SENTINEL FAILOVER in every fourth run, never twice within what one takes: two at a time may use one epoch. */
+function addOrders(dice: Dice, storm: Storm, { processes }: RunSetup): Storm {
+  if (!chance(dice, 25)) return storm;
+  const sentinels = processes.flatMap((process, node) => (isSentinel(process) ? [node] : []));
+  const argv = ['SENTINEL', 'FAILOVER', 'mymaster'];
+  const order: TimedInput = {
+    atUs: below(dice, storm.calmAtUs),
+    input: {
+      type: 'console.command',
+      console: 0,
+      node: pick(dice, sentinels),
+      argv,
+      follow: false,
+    },
+  };
+  const inputs = [...storm.inputs, order].toSorted((a, b) => a.atUs - b.atUs);
+  return { ...storm, inputs };
+}

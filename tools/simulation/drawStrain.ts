@@ -1,0 +1,77 @@
+/**
+ * Swarms that strain replication: each master has two replicas and a backlog far smaller than what is written, and
+ * one replica after the other stops reading for a while and has to catch up.
+ */
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { below, pick, type Dice } from './Dice.ts';
+import type { Swarm } from './drawSwarm.ts';
+
+const MASTERS = 3;
+const REPLICAS = 6;
+const NODE_TIMEOUT_MS = 2_000;
+/** Everybody is linked and served by then, µs. */
+const START_US = 3_000_000;
+const PAUSES = 6;
+
+export function drawStrain(seed: number): Swarm {
+  const streams = createRandomStreams(seed);
+  const dice: Dice = { streams, stream: randomStream(streams, 'strain') };
+  const setup = expandSetup({
+    engineVersion: ENGINE_VERSION,
+    seed,
+    scenario: 'strain',
+    topology: {
+      masters: MASTERS,
+      replicasPerMaster: REPLICAS / MASTERS,
+      emptyNodes: 0,
+      start: 'formed',
+    },
+    config: {
+      'cluster-enabled': 'yes',
+      'cluster-node-timeout': String(NODE_TIMEOUT_MS),
+      'cluster-allow-replica-migration': 'no',
+      'repl-timeout': '30',
+      'repl-backlog-size': pick(dice, ['16kb', '64kb']),
+      'repl-backlog-ttl': pick(dice, ['1', '3600']),
+      'repl-diskless-sync': pick(dice, ['yes', 'no']),
+      'repl-diskless-sync-delay': '0',
+      save: '',
+    },
+    network: {
+      latencyUs: 250,
+      jitterUs: 50,
+      lossPermille: 0,
+      bandwidthBps: 0,
+      clientLatencyUs: 250,
+    },
+    machine: 'typical',
+    // A master writes 10 MB a second, more than the kernels take for a replica that does not read.
+    workload: {
+      clients: 5,
+      ratePerSecond: 300,
+      keySpace: 60,
+      readPercent: 0,
+      valueBytes: 100_000,
+      pipeline: 1,
+      readFromReplicas: false,
+      replay: null,
+    },
+  });
+  return { seed, setup, nodeTimeoutMs: NODE_TIMEOUT_MS, ...drawPauses(dice) };
+}
+
+function drawPauses(dice: Dice): Pick<Swarm, 'inputs' | 'calmAtUs'> {
+  const inputs: TimedInput[] = [];
+  let atUs = START_US;
+  for (let i = 0; i < PAUSES; i++) {
+    const node = MASTERS + below(dice, REPLICAS);
+    inputs.push({ atUs, input: { type: 'node.pause', node } });
+    atUs += pick(dice, [300_000, 1_000_000, 2_500_000]);
+    inputs.push({ atUs, input: { type: 'node.resume', node } });
+    atUs += pick(dice, [1_000, 100_000, 1_000_000]);
+  }
+  return { inputs, calmAtUs: atUs };
+}

@@ -1,0 +1,101 @@
+/**
+ * A random run from one number: topology, configuration, network, workload, and a storm of faults.
+ *
+ * Pure: the same seed draws the same run for ever, unless this file changes.
+ */
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { ENGINE_VERSION, type RunSetup, type WorkloadSetup } from '../../src/protocol/RunSetup.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { chance, pick, type Dice } from './Dice.ts';
+import { addMachineFaults, drawStorm } from './drawStorm.ts';
+
+export interface Swarm {
+  readonly seed: number;
+  readonly setup: RunSetup;
+  readonly nodeTimeoutMs: number;
+  readonly inputs: readonly TimedInput[];
+  /** When the storm is over and everything is to come back, virtual µs. */
+  readonly calmAtUs: number;
+  /** Time that it needs to come to rest beside what a cluster needs, ms; absent = none. */
+  readonly restMs?: number;
+  /** Slots are moved: what is left open is to be repaired once the storm is over. */
+  readonly isOperated?: true;
+}
+
+/** @param hasMachineFaults also disks that are full or slow and clocks that jump */
+export function drawSwarm(seed: number, hasMachineFaults = false): Swarm {
+  const streams = createRandomStreams(seed);
+  const dice = (name: string): Dice => ({ streams, stream: randomStream(streams, name) });
+  const shape = dice('topology');
+  const masters = pick(shape, [1, 2, 3, 3, 3, 3, 4, 5, 6]);
+  const replicasPerMaster = pick(shape, [0, 1, 1, 1, 2, 2, 3]);
+  const nodeTimeoutMs = pick(shape, [500, 1000, 2000, 2000, 5000]);
+  const setup: CountedSetup = {
+    engineVersion: ENGINE_VERSION,
+    seed,
+    scenario: 'swarm',
+    topology: { masters, replicasPerMaster, emptyNodes: 0, start: 'formed' },
+    config: drawConfig(dice('config'), nodeTimeoutMs),
+    network: drawNetwork(dice('network')),
+    machine: pick(shape, ['typical', 'recorded', 'free']),
+    workload: drawWorkload(dice('workload')),
+  };
+  const nodes = masters * (1 + replicasPerMaster);
+  const storm = drawStorm(dice('storm'), nodes, nodeTimeoutMs);
+  const whole = hasMachineFaults ? addMachineFaults(dice('machines'), storm, nodes) : storm;
+  return { seed, setup: expandSetup(setup), nodeTimeoutMs, ...whole };
+}
+
+function drawConfig(dice: Dice, nodeTimeoutMs: number): Record<string, string> {
+  const config: Record<string, string> = {
+    'cluster-enabled': 'yes',
+    'cluster-node-timeout': String(nodeTimeoutMs),
+    'cluster-require-full-coverage': pick(dice, ['yes', 'yes', 'no']),
+    'cluster-replica-validity-factor': pick(dice, ['10', '10', '10', '0', '1']),
+    // A timeout below the ping period never lets a link live; nobody should want that. And the default
+    // of 60 s would outlast the quiet: a replica waits so long for a master that lost power.
+    ...pick(dice, [
+      { 'repl-timeout': '30', 'repl-ping-replica-period': '10' },
+      { 'repl-timeout': '30', 'repl-ping-replica-period': '1' },
+      { 'repl-timeout': '12', 'repl-ping-replica-period': '10' },
+      { 'repl-timeout': '5', 'repl-ping-replica-period': '1' },
+    ]),
+    'repl-backlog-size': pick(dice, ['1mb', '1mb', '16kb', '64kb']),
+    'repl-diskless-sync': pick(dice, ['yes', 'yes', 'no']),
+    'repl-diskless-sync-delay': pick(dice, ['5', '0', '1']),
+  };
+  if (chance(dice, 60)) config['save'] = '';
+  if (chance(dice, 10)) config['cluster-allow-reads-when-down'] = 'yes';
+  if (chance(dice, 15)) {
+    config['min-replicas-to-write'] = '1';
+    config['min-replicas-max-lag'] = pick(dice, ['1', '2', '10']);
+  }
+  if (chance(dice, 3)) config['cluster-replica-no-failover'] = 'yes';
+  return config;
+}
+
+export function drawNetwork(dice: Dice): RunSetup['network'] {
+  const latencyUs = pick(dice, [30, 100, 250, 250, 1000, 5000, 25_000]);
+  return {
+    latencyUs,
+    jitterUs: Math.floor(latencyUs / pick(dice, [2, 4, 10])),
+    lossPermille: pick(dice, [0, 0, 0, 0, 1, 5, 20]),
+    bandwidthBps: pick(dice, [0, 0, 0, 0, 100_000_000]),
+    clientLatencyUs: pick(dice, [50, 250, 1000, 10_000]),
+  };
+}
+
+export function drawWorkload(dice: Dice): WorkloadSetup {
+  return {
+    clients: pick(dice, [1, 2, 5, 10, 20]),
+    ratePerSecond: pick(dice, [20, 100, 200, 500]),
+    keySpace: pick(dice, [10, 100, 1000, 10_000]),
+    readPercent: pick(dice, [0, 0, 30, 50, 90]),
+    valueBytes: pick(dice, [4, 8, 64, 64, 1000]),
+    pipeline: pick(dice, [1, 1, 1, 5, 20]),
+    readFromReplicas: chance(dice, 20),
+    replay: null,
+  };
+}

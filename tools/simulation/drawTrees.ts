@@ -1,0 +1,102 @@
+/**
+ * Servers that replicate each other without Cluster or Sentinels: somebody makes them follow, promotes them and hands
+ * over, while they are killed, frozen and cut off. In the end all are told to follow one of them.
+ */
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { below, chance, pick, type Dice } from './Dice.ts';
+import { drawStorm, type Storm } from './drawStorm.ts';
+import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
+
+/** The scale of faults, and a tenth of the time in which all come together again, ms. */
+const SCALE_MS = 2_000;
+/** Whoever was started when the storm ended has loaded its file by then; said twice, as one may have been at it. */
+const LAST_ORDERS_US = [6_000_000, 12_000_000];
+
+export function drawTrees(seed: number): Swarm {
+  const streams = createRandomStreams(seed);
+  const dice = (name: string): Dice => ({ streams, stream: randomStream(streams, name) });
+  const shape = dice('trees');
+  const setup: CountedSetup = {
+    engineVersion: ENGINE_VERSION,
+    seed,
+    scenario: 'trees',
+    topology: {
+      masters: 1,
+      replicasPerMaster: 1 + below(shape, 5),
+      emptyNodes: 0,
+      start: 'formed',
+      mode: 'standalone',
+    },
+    config: drawConfig(dice('config')),
+    network: drawNetwork(dice('network')),
+    machine: pick(shape, ['typical', 'recorded', 'free']),
+    workload: drawWorkload(dice('workload')),
+  };
+  const run = expandSetup(setup);
+  const storm = drawStorm(dice('storm'), run.processes.length, SCALE_MS);
+  return { seed, setup: run, nodeTimeoutMs: SCALE_MS, ...addOrders(dice('orders'), storm, run) };
+}
+
+function drawConfig(dice: Dice): Record<string, string> {
+  return {
+    ...pick(dice, [
+      { 'repl-timeout': '12', 'repl-ping-replica-period': '10' },
+      { 'repl-timeout': '5', 'repl-ping-replica-period': '1' },
+    ]),
+    'repl-backlog-size': pick(dice, ['1mb', '16kb', '64kb']),
+    'repl-diskless-sync': pick(dice, ['yes', 'yes', 'no']),
+    'repl-diskless-sync-delay': pick(dice, ['0', '0', '1', '5']),
+    'repl-diskless-load': pick(dice, ['disabled', 'on-empty-db', 'swapdb']),
+    ...(chance(dice, 60) ? { save: '' } : {}),
+  };
+}
+
+function addOrders(dice: Dice, storm: Storm, { processes, hosts }: RunSetup): Storm {
+  const addressOf = (node: number): string =>
+    `${hosts[processes[node]?.host ?? 0]?.ip} ${processes[node]?.port}`;
+  const count = processes.length;
+  const drawn = Array.from({ length: 2 + below(dice, 14) }, () => {
+    const node = below(dice, count);
+    const other = addressOf((node + 1 + below(dice, count - 1)) % count);
+    const line = pick(dice, [
+      'REPLICAOF NO ONE',
+      `REPLICAOF ${other}`,
+      `REPLICAOF ${other}`,
+      'FAILOVER TIMEOUT 2000',
+      `FAILOVER TO ${other}`,
+      `FAILOVER TO ${other} FORCE TIMEOUT 300`,
+      'FAILOVER ABORT',
+    ]);
+    return order(below(dice, storm.calmAtUs), node, line);
+  });
+  const master = below(dice, count);
+  const last = LAST_ORDERS_US.flatMap((afterUs, turn) => {
+    const atUs = storm.calmAtUs + afterUs;
+    const all = processes.map((_, node) => node);
+    // A former redis-cli may wait for a server that has lost power since.
+    const say = (lateUs: number, node: number, line: string): TimedInput =>
+      order(atUs + lateUs, node, line, count * (turn + 1) + node);
+    return [
+      ...all.map((node) => say(0, node, 'FAILOVER ABORT')),
+      say(1, master, 'REPLICAOF NO ONE'),
+      ...all
+        .filter((node) => node !== master)
+        .map((node) => say(2, node, `REPLICAOF ${addressOf(master)}`)),
+    ];
+  });
+  const inputs = [...storm.inputs, ...drawn, ...last].toSorted((a, b) => a.atUs - b.atUs);
+  return { ...storm, inputs };
+}
+
+/** Typed at a console of the node's own, unless another is told. */
+function order(atUs: number, node: number, line: string, console = node): TimedInput {
+  const argv = line.split(' ');
+  return {
+    atUs,
+    input: { type: 'console.command', console, node, argv, follow: false },
+  };
+}

@@ -1,0 +1,58 @@
+/** Runs a swarm and halts at given moments: whoever asks for them looks at the world then, and at copies of it. */
+import {
+  createTraceSink,
+  createWorld,
+  giveInput,
+  runEvents,
+  type World,
+} from '../../src/engine/index.ts';
+import type { EngineWorld } from '../../src/engine/Engine.ts';
+import type { TraceEvent } from '../../src/protocol/Trace.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import { below, chance, type Dice } from './Dice.ts';
+import type { Swarm } from './drawSwarm.ts';
+import { withIds } from './repairSlots.ts';
+
+export interface Halt {
+  readonly world: EngineWorld;
+  /** All of the run so far. */
+  readonly events: readonly TraceEvent[];
+  readonly given: readonly TimedInput[];
+}
+
+const EVENTS_MAX = 50_000_000;
+
+/** Half of the moments follow an input closely: what is told then changes quickly. */
+export function drawMoments({ seed, inputs, calmAtUs, nodeTimeoutMs }: Swarm, count: number) {
+  const streams = createRandomStreams(seed);
+  const dice: Dice = { streams, stream: randomStream(streams, 'halts') };
+  const endUs = calmAtUs + nodeTimeoutMs * 10_000;
+  return Array.from({ length: count }, () => {
+    const input = chance(dice, 50) ? inputs[below(dice, inputs.length)] : undefined;
+    return input === undefined
+      ? 1 + below(dice, endUs)
+      : input.atUs + below(dice, nodeTimeoutMs * 4_000);
+  }).toSorted((a, b) => a - b);
+}
+
+export function* haltSwarm({ setup, inputs }: Swarm, moments: readonly number[]): Generator<Halt> {
+  const sink = createTraceSink();
+  const world = createWorld(setup, sink);
+  const given: TimedInput[] = [];
+  for (const momentUs of moments) {
+    for (const { atUs, input } of inputs.slice(given.length)) {
+      if (atUs > momentUs) break;
+      advance(world, atUs);
+      given.push({ atUs, input: withIds(world, input) });
+      giveInput(world, withIds(world, input));
+    }
+    advance(world, momentUs);
+    yield { world, events: sink.events, given };
+  }
+}
+
+function advance(world: World, untilUs: number): void {
+  if (runEvents(world, untilUs, EVENTS_MAX) === EVENTS_MAX)
+    throw new Error(`${EVENTS_MAX} events and the clock stands at ${world.nowUs}`);
+}

@@ -1,0 +1,162 @@
+/**
+ * A server with an append-only file that is killed and loses power again and again, while its disk is slow now and then
+ * and its file is rewritten: what its policy of fsync promises must be there after each start.
+ */
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import {
+  ackedWrites,
+  checkPromise,
+  heldWrites,
+  createTraceSink,
+  createWorld,
+  giveInput,
+  runEvents,
+  summarizeLedger,
+  type World,
+} from '../../src/engine/index.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import { chance, pick, type Dice } from './Dice.ts';
+import type { SwarmResult } from './runSwarm.ts';
+
+const ROUNDS = 6;
+const STEP_US = 50_000;
+/** Even the largest file is loaded by then. */
+const START_US = 3_000_000;
+const REWRITES_PERCENT = 4;
+
+const POLICIES = ['always', 'everysec', 'everysec', 'no'] as const;
+type Policy = (typeof POLICIES)[number];
+type End = 'node.kill' | 'host.powerCut';
+
+/** A write may wait for an fsync, and the cron that tries again comes ten times a second, ms. */
+const TICK_MS = 250;
+/** Two seconds, as the server counts them. */
+const POSTPONED_MS = 2_000;
+/** The kernel writes back what is 30 s old, and looks every 5 s. */
+const WRITE_BACK_MS = 36_000;
+
+/** How old an acknowledged write must be for this end to spare it, ms. */
+export function promisedAgeMs(policy: Policy, end: End, slowMs: number): number {
+  if (policy === 'always') return 0;
+  const waiting = policy === 'everysec' ? TICK_MS + (slowMs > 0 ? POSTPONED_MS : 0) : 0;
+  if (end === 'node.kill') return waiting;
+  if (policy === 'no') return WRITE_BACK_MS;
+  // An fsync a second; the one under way, that of a file which a rewrite has closed (openNewIncrAofForAppend) and the one
+  // after it take their time.
+  return 1_000 + waiting + 3 * slowMs;
+}
+
+interface Trial {
+  readonly world: World;
+  readonly dice: Dice;
+  readonly setup: RunSetup;
+  readonly policy: Policy;
+  readonly tell: (line: string) => void;
+}
+
+/** @param tell hears what is done and found, in English */
+export function runDisks(
+  seed: number,
+  tell: (line: string) => void = () => undefined,
+): SwarmResult {
+  const streams = createRandomStreams(seed);
+  const dice: Dice = { streams, stream: randomStream(streams, 'disks') };
+  const policy = pick(dice, POLICIES);
+  const setup = drawServer(seed, dice, policy);
+  const world = createWorld(setup, createTraceSink(false));
+  runEvents(world, START_US, Infinity);
+  const trial: Trial = { world, dice, setup, policy, tell };
+  const broken: SwarmResult['broken'][number][] = [];
+  for (let round = 0; round < ROUNDS; round++) broken.push(...runRound(trial));
+  return {
+    seed,
+    broken,
+    exceptions: [],
+    ledger: summarizeLedger(world),
+    movedSlots: 0,
+    closedSlots: 0,
+    virtualSeconds: world.nowUs / 1_000_000,
+  };
+}
+
+function drawServer(seed: number, dice: Dice, policy: Policy): RunSetup {
+  return expandSetup({
+    engineVersion: ENGINE_VERSION,
+    seed,
+    scenario: 'disks',
+    topology: {
+      masters: 1,
+      replicasPerMaster: 0,
+      emptyNodes: 0,
+      start: 'formed',
+      mode: 'standalone',
+    },
+    config: {
+      appendonly: 'yes',
+      appendfsync: policy,
+      'aof-use-rdb-preamble': pick(dice, ['yes', 'yes', 'no']),
+      'auto-aof-rewrite-min-size': pick(dice, ['64mb', '10kb']),
+      save: '',
+    },
+    network: {
+      latencyUs: 100,
+      jitterUs: 20,
+      lossPermille: 0,
+      bandwidthBps: 0,
+      clientLatencyUs: 100,
+    },
+    machine: pick(dice, ['typical', 'recorded']),
+    workload: {
+      clients: 1,
+      ratePerSecond: pick(dice, [50, 300]),
+      keySpace: pick(dice, [10, 200]),
+      readPercent: 0,
+      valueBytes: 16,
+      pipeline: pick(dice, [1, 5]),
+      readFromReplicas: false,
+      replay: null,
+    },
+  });
+}
+
+/** Writes for a while, an end, a start, and the question what is left. */
+function runRound(trial: Trial): SwarmResult['broken'][number][] {
+  const { world, dice, setup, policy, tell } = trial;
+  const { workload } = setup;
+  const slowMs = chance(dice, 30) ? pick(dice, [20, 300, 1_500]) : 0;
+  const end = pick(dice, ['node.kill', 'host.powerCut'] as const);
+  const lastsUs = pick(dice, policy === 'no' ? [1e6, 45e6] : [3e5, 1.3e6, 4e6, 8e6]);
+  if (slowMs > 0) give(trial, { type: 'disk.slow', node: 0, addedUs: slowMs * 1_000 });
+  const held = heldWrites(world, 0, workload.keySpace);
+  const newest = Math.max(...ackedWrites(world, held, 0));
+  const seen = [{ atUs: world.nowUs, acked: held }];
+  for (const untilUs = world.nowUs + lastsUs; world.nowUs < untilUs;) {
+    if (chance(dice, REWRITES_PERCENT)) rewrite(trial);
+    runEvents(world, world.nowUs + STEP_US, Infinity);
+    seen.push({ atUs: world.nowUs, acked: ackedWrites(world, held, newest) });
+  }
+  const ageMs = promisedAgeMs(policy, end, slowMs);
+  const promised = seen.findLast(({ atUs }) => atUs <= world.nowUs - ageMs * 1_000)?.acked ?? [];
+  give(trial, { type: end, node: 0 });
+  give(trial, { type: 'workload.set', workload: { ...workload, clients: 0 } });
+  if (end === 'host.powerCut') give(trial, { type: 'host.powerOn', node: 0 });
+  else give(trial, { type: 'node.restart', node: 0, files: 'kept' });
+  if (slowMs > 0) give(trial, { type: 'disk.free', node: 0 });
+  runEvents(world, world.nowUs + START_US, Infinity);
+  const found = checkPromise(world, 0, promised);
+  for (const { detail } of found) tell(`${policy}, ${end}, ${slowMs} ms: ${detail}`);
+  give(trial, { type: 'workload.set', workload });
+  return found.map((finding) => ({ ...finding, atUs: world.nowUs }));
+}
+
+function rewrite(trial: Trial): void {
+  const argv = ['BGREWRITEAOF'];
+  give(trial, { type: 'console.command', console: 0, node: 0, argv, follow: false });
+}
+
+function give({ world, tell }: Trial, input: WorldInput): void {
+  tell(`${(world.nowUs / 1_000_000).toFixed(3)} s  ${JSON.stringify(input)}`);
+  giveInput(world, input);
+}

@@ -1,0 +1,151 @@
+/**
+ * Runs one swarm and judges it: invariants that hold always, twice a node-timeout; then calm, ten
+ * node-timeouts under load, a minute of quiet, and all of them.
+ */
+import {
+  checkElections,
+  createTraceSink,
+  createWorld,
+  giveInput,
+  judgeAlways,
+  judgeAtRest,
+  nodeStatuses,
+  ownerSeenBy,
+  runEvents,
+  summarizeLedger,
+  type Finding,
+  type World,
+} from '../../src/engine/index.ts';
+import type { LedgerSummary } from '../../src/protocol/Summary.ts';
+import { isSentinel } from '../../src/protocol/deployment.ts';
+import { drawSwarm, type Swarm } from './drawSwarm.ts';
+import { repairSlots, withIds } from './repairSlots.ts';
+
+const QUIET_US = 60_000_000;
+/** A run that needs more events than this for one step of its clock has lost its way. */
+const EVENTS_MAX = 50_000_000;
+
+export interface SwarmResult {
+  readonly seed: number;
+  /** Broken invariants, with the virtual moment of their discovery, µs. */
+  readonly broken: readonly (Finding & { readonly atUs: number })[];
+  /** States that Redis too cannot leave, by name. */
+  readonly exceptions: readonly string[];
+  readonly ledger: LedgerSummary;
+  /** Slots that belong to another shard than at first. */
+  readonly movedSlots: number;
+  /** Slots that operators left open, and a repair closed. */
+  readonly closedSlots: number;
+  readonly virtualSeconds: number;
+}
+
+interface Found {
+  readonly broken: (Finding & { atUs: number })[];
+  readonly exceptions: string[];
+  closedSlots: number;
+}
+
+/**
+ * @param hasMachineFaults see `drawSwarm`
+ * @param tell hears of every traced event, worded in English; without it nothing is traced
+ */
+export function runSwarm(
+  seed: number,
+  hasMachineFaults = false,
+  tell?: (line: string) => void,
+): SwarmResult {
+  return runDrawn(drawSwarm(seed, hasMachineFaults), tell);
+}
+
+/** The same for a swarm that was drawn, or changed, elsewhere. */
+export function runDrawn(swarm: Swarm, tell?: (line: string) => void): SwarmResult {
+  const sentinels = swarm.setup.processes.filter(isSentinel).length;
+  // The output of redis-cli goes to the trace, too.
+  const isTraced = tell !== undefined || sentinels > 0 || swarm.isOperated === true;
+  const sink = createTraceSink(isTraced);
+  const world = createWorld(swarm.setup, sink);
+  const found: Found = { broken: [], exceptions: [], closedSlots: 0 };
+  try {
+    weather(world, swarm, found.broken);
+    if (swarm.isOperated === true) {
+      const { closed, findings } = repairSlots(world, advance);
+      found.closedSlots = closed;
+      for (const finding of findings) sort(found, finding, world.nowUs);
+    }
+    rest(world, swarm, found);
+  } catch (error) {
+    const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    found.broken.push({ checker: 'bounds', exception: null, detail, atUs: world.nowUs });
+  }
+  for (const finding of checkElections(sink.events, sentinels, losesFiles(swarm)))
+    sort(found, finding, world.nowUs);
+  for (const { atUs, node, kind, facts } of sink.events)
+    tell?.(`${(atUs / 1_000_000).toFixed(3)} s  ${node} ${kind} ${JSON.stringify(facts)}`);
+  return {
+    seed: swarm.seed,
+    ...found,
+    ledger: summarizeLedger(world),
+    movedSlots: movedSlots(world),
+    virtualSeconds: world.nowUs / 1_000_000,
+  };
+}
+
+function movedSlots(world: World): number {
+  const { processes } = world.shared;
+  const witness = nodeStatuses(world).find(({ clusterState }) => clusterState === 'ok');
+  if (witness === undefined) return 0;
+  return world.clients.slotShard.reduce((moved, shard, slot) => {
+    const owner = ownerSeenBy(world, witness.index, slot);
+    return moved + (owner >= 0 && processes[owner]?.shard !== shard ? 1 : 0);
+  }, 0);
+}
+
+/** The storm, and the ten node-timeouts after it. */
+function weather(world: World, swarm: Swarm, broken: (Finding & { atUs: number })[]): void {
+  const stepUs = swarm.nodeTimeoutMs * 500;
+  const endUs = swarm.calmAtUs + swarm.nodeTimeoutMs * 10_000;
+  let next = 0;
+  for (let atUs = stepUs; atUs <= endUs; atUs += stepUs) {
+    for (; (swarm.inputs[next]?.atUs ?? Infinity) <= atUs; next++) {
+      const { atUs: givenUs, input } = swarm.inputs[next] as Swarm['inputs'][number];
+      advance(world, givenUs);
+      giveInput(world, withIds(world, input));
+    }
+    if (atUs >= swarm.calmAtUs && atUs - stepUs < swarm.calmAtUs) restartWhoEnded(world);
+    advance(world, atUs);
+    for (const finding of judgeAlways(world))
+      if (finding.exception === null) note(broken, finding, world.nowUs);
+  }
+}
+
+/** A node may have ended itself for want of room on its disk; no drawer of faults can know. */
+function restartWhoEnded(world: World): void {
+  for (const { index, state } of nodeStatuses(world))
+    if (state === 'dead') giveInput(world, { type: 'node.restart', node: index, files: 'kept' });
+}
+
+function rest(world: World, swarm: Swarm, found: Found): void {
+  giveInput(world, { type: 'workload.set', workload: { ...swarm.setup.workload, clients: 0 } });
+  advance(world, world.nowUs + QUIET_US + (swarm.restMs ?? 0) * 1000);
+  for (const finding of judgeAtRest(world)) sort(found, finding, world.nowUs);
+}
+
+function sort(found: Found, finding: Finding, atUs: number): void {
+  if (finding.exception === null) note(found.broken, finding, atUs);
+  else found.exceptions.push(finding.exception);
+}
+
+function losesFiles({ inputs }: Swarm): boolean {
+  return inputs.some(({ input }) => input.type === 'node.restart' && input.files === 'lost');
+}
+
+function advance(world: World, untilUs: number): void {
+  if (runEvents(world, untilUs, EVENTS_MAX) === EVENTS_MAX)
+    throw new Error(`${EVENTS_MAX} events and the clock stands at ${world.nowUs}`);
+}
+
+/** A lasting fault is told once, when it is first seen. */
+function note(broken: (Finding & { atUs: number })[], finding: Finding, atUs: number): void {
+  if (broken.length >= 50 || broken.some(({ detail }) => detail === finding.detail)) return;
+  broken.push({ ...finding, atUs });
+}
