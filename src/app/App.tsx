@@ -8,6 +8,7 @@ import { fetchLaterParts, later } from '../ui/later.tsx';
 import { useMedia } from '../ui/useMedia.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
+import { Boundary } from './Boundary.tsx';
 import { CrashScreen } from './CrashScreen.tsx';
 import { DesktopLayout } from './DesktopLayout.tsx';
 import { LaterParts } from './LaterParts.tsx';
@@ -46,15 +47,47 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
       </a>
       <div className={styles.page}>
         {!isInLesson && !EMBEDDING && (
-          <TopBar line={<ScenarioLine />} manyRuns={<RunsButton />} isNarrow={isNarrow} />
+          <Boundary>
+            <TopBar
+              line={
+                <Boundary>
+                  <ScenarioLine />
+                </Boundary>
+              }
+              manyRuns={
+                <Boundary>
+                  <RunsButton />
+                </Boundary>
+              }
+              isNarrow={isNarrow}
+            />
+          </Boundary>
         )}
-        <LinkNotice />
-        <CrashNotice />
-        <MissingParts />
+        <Boundary>
+          <LinkNotice />
+        </Boundary>
+        <Boundary>
+          <CrashNotice />
+        </Boundary>
+        <Boundary>
+          <MissingParts />
+        </Boundary>
         <main id="main" className={styles.main} tabIndex={-1}>
-          {phase === 'running' && <Running isNarrow={isNarrow} />}
-          {phase === 'loading' && <LoadingScreen />}
-          {(phase === 'crashed' || phase === 'lost') && <CrashScreen onRestart={onRestart} />}
+          {phase === 'running' && (
+            <Boundary>
+              <Running isNarrow={isNarrow} />
+            </Boundary>
+          )}
+          {phase === 'loading' && (
+            <Boundary>
+              <LoadingScreen />
+            </Boundary>
+          )}
+          {(phase === 'crashed' || phase === 'lost') && (
+            <Boundary>
+              <CrashScreen onRestart={onRestart} />
+            </Boundary>
+          )}
         </main>
       </div>
       {phase !== 'loading' && <LaterParts isNarrow={isNarrow} />}

@@ -3,6 +3,7 @@ import { showCentreTab, useLayout } from '../store/layout.ts';
 import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
+import { Boundary } from './Boundary.tsx';
 import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { SeenBy } from './SeenBy.tsx';
@@ -20,9 +21,21 @@ export function Centre() {
       value={panes.find((pane) => pane.name === tab)?.name ?? 'stage'}
       onChange={showCentreTab}
       panes={panes}
-      extra={<SeenBy />}
-      top={<StoryLine />}
-      foot={<FaultPalette />}
+      extra={
+        <Boundary>
+          <SeenBy />
+        </Boundary>
+      }
+      top={
+        <Boundary>
+          <StoryLine />
+        </Boundary>
+      }
+      foot={
+        <Boundary>
+          <FaultPalette />
+        </Boundary>
+      }
     />
   );
 }

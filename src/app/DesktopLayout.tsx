@@ -4,6 +4,7 @@ import { useT } from '../i18n/useT.ts';
 import { useLayout } from '../store/layout.ts';
 import { later } from '../ui/later.tsx';
 import { panel as shards } from '../views/shards/panel.tsx';
+import { Boundary } from './Boundary.tsx';
 import { Centre } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
 import { PanelPane } from './PanelPane.tsx';
@@ -29,7 +30,9 @@ export function DesktopLayout() {
         <div className={styles.roomCentre}>
           <Centre />
         </div>
-        <PhaseStrip />
+        <Boundary>
+          <PhaseStrip />
+        </Boundary>
       </div>
     );
   return (

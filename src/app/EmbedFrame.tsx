@@ -7,6 +7,7 @@ import { EMBEDDING } from '../store/embedding.ts';
 import { Button } from '../ui/Button.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
 import { panel as stage } from '../views/stage/panel.tsx';
+import { Boundary } from './Boundary.tsx';
 import styles from './EmbedFrame.module.css';
 import { parentOrigin, talkToParent } from './embedMessages.ts';
 import { PanelPane } from './PanelPane.tsx';
@@ -55,7 +56,9 @@ export function EmbeddedRun() {
   const panels = PANELS.filter((panel) => panel !== stage && wanted.includes(panel.name));
   return (
     <div className={styles.run}>
-      <StoryLine />
+      <Boundary>
+        <StoryLine />
+      </Boundary>
       <div className={styles.stage}>
         <PanelPane panel={stage} />
       </div>

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { fetchLaterParts, later } from '../ui/later.tsx';
+import { OverlayBoundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
 const PartitionDialog = later(() =>
@@ -28,16 +29,36 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
   useEffect(fetchLaterParts, []);
   return (
     <>
-      <PartitionDialog />
-      <SetupDialog />
-      <ShareDialog />
-      <HelpDialog panels={PANELS} />
-      <Start isNarrow={isNarrow} />
-      <RunsPage />
-      <TruthDialog />
-      <Palette />
-      <HarmWatch />
-      <Notices isNarrow={isNarrow} />
+      <OverlayBoundary dialog="partition">
+        <PartitionDialog />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="setup">
+        <SetupDialog />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="share">
+        <ShareDialog />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="help">
+        <HelpDialog panels={PANELS} />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="start">
+        <Start isNarrow={isNarrow} />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="runs">
+        <RunsPage />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="truth">
+        <TruthDialog />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="palette">
+        <Palette />
+      </OverlayBoundary>
+      <OverlayBoundary>
+        <HarmWatch />
+      </OverlayBoundary>
+      <OverlayBoundary>
+        <Notices isNarrow={isNarrow} />
+      </OverlayBoundary>
     </>
   );
 }

@@ -10,6 +10,7 @@ import { Tally } from '../views/lesson/Tally.tsx';
 import { TimeoutSlider } from '../views/lesson/TimeoutSlider.tsx';
 import { panel as stage } from '../views/stage/panel.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
+import { Boundary } from './Boundary.tsx';
 import styles from './LessonLayout.module.css';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
@@ -22,24 +23,46 @@ export function LessonLayout() {
   const panel = PANELS.find(({ name }) => name === look);
   return (
     <div className={styles.lesson} data-room={isRoom || undefined}>
-      <LessonBar story={<StoryLine />} />
-      <Ruler />
-      <OtherRuns />
+      <Boundary>
+        <LessonBar
+          story={
+            <Boundary>
+              <StoryLine />
+            </Boundary>
+          }
+        />
+      </Boundary>
+      <Boundary>
+        <Ruler />
+      </Boundary>
+      <Boundary>
+        <OtherRuns />
+      </Boundary>
       <div className={styles.middle}>
         <div className={styles.stage}>
           <PanelPane panel={stage} />
-          <Invitation />
+          <Boundary>
+            <Invitation />
+          </Boundary>
         </div>
-        <TimeoutSlider />
-        <EndCard />
+        <Boundary>
+          <TimeoutSlider />
+        </Boundary>
+        <Boundary>
+          <EndCard />
+        </Boundary>
         {panel !== undefined && (
           <aside className={styles.side}>
             <PanelPane panel={panel} />
           </aside>
         )}
       </div>
-      <Tally />
-      <PhaseStrip />
+      <Boundary>
+        <Tally />
+      </Boundary>
+      <Boundary>
+        <PhaseStrip />
+      </Boundary>
       {isDark && <div className={styles.dark} />}
     </div>
   );

@@ -2,11 +2,21 @@ import { useEffect } from 'react';
 import type { T } from '../i18n/useT.ts';
 import { want } from '../store/link/wants.ts';
 import type { Panel } from '../views/Panel.ts';
+import { Boundary } from './Boundary.tsx';
 
 /** A panel while it shows: frames hold what it reads. */
 export function PanelPane({ panel }: { readonly panel: Panel }) {
   const { wants } = panel;
   useEffect(() => (wants ? want(wants) : undefined), [wants]);
+  return (
+    <Boundary key={panel.name}>
+      <PanelContent panel={panel} />
+    </Boundary>
+  );
+}
+
+/** A component of its own, so that `render` runs inside the boundary. */
+function PanelContent({ panel }: { readonly panel: Panel }) {
   return panel.render();
 }
 

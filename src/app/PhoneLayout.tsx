@@ -5,6 +5,7 @@ import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
 import { panel as stage } from '../views/stage/panel.tsx';
+import { Boundary } from './Boundary.tsx';
 import styles from './PhoneLayout.module.css';
 import { asTab, PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
@@ -28,7 +29,9 @@ export function PhoneLayout() {
   const isTall = shown?.isTall === true;
   return (
     <div className={styles.phone}>
-      <StoryLine />
+      <Boundary>
+        <StoryLine />
+      </Boundary>
       {!isTall && (
         <div className={styles.stage}>
           <PanelPane panel={stage} />
@@ -36,10 +39,16 @@ export function PhoneLayout() {
       )}
       {tab !== 'timeline' && (
         <div className={styles.strip}>
-          <TimelineMinimap />
+          <Boundary>
+            <TimelineMinimap />
+          </Boundary>
         </div>
       )}
-      {!isTall && <FaultPalette />}
+      {!isTall && (
+        <Boundary>
+          <FaultPalette />
+        </Boundary>
+      )}
       <div className={styles.sheet}>
         <TabPanes
           label={t('app.sheet')}

@@ -14,6 +14,7 @@ import type { WallPort } from '../store/link/WorkerLink.ts';
 import { App } from './App.tsx';
 import { keepAddressBar, openEntry } from './addressBar.ts';
 import { applyLooks } from './applyLooks.ts';
+import { Boundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
 /**
@@ -27,7 +28,11 @@ export async function startPage(makePort: () => WallPort, isLive = false): Promi
   const root = document.getElementById('root');
   if (!root) return;
   const restart = () => start(makePort, false);
-  createRoot(root).render(<App onRestart={() => void restart()} />);
+  createRoot(root).render(
+    <Boundary>
+      <App onRestart={() => void restart()} />
+    </Boundary>,
+  );
   onFrame(sampleNodeFacts);
   for (const panel of PANELS) panel.startSampling?.();
   await start(makePort, !isLive);

@@ -36,6 +36,7 @@ export const chinese: Translated<typeof english> = {
   shared_lost: '丢失 {{found}}，而非 {{told}}',
   linkDetails: '详情：{{text}}',
   partsMissing: '有些面板或对话框未能加载，其余部分照常工作；如果重试无效，请重新加载页面。',
+  partFailed: '页面的这一部分因内部错误而无法显示。',
   tryAgain: '重试',
   dismiss: '知道了',
   skip: '跳到舞台',

@@ -36,6 +36,7 @@ export const english = {
   linkDetails: 'Details: {{text}}',
   partsMissing:
     'Some panels or dialogs could not be loaded. The rest works; if trying again does not help, reload the page.',
+  partFailed: 'This part of the page failed because of an internal error.',
   tryAgain: 'Try again',
   dismiss: 'Dismiss',
   skip: 'Skip to the Stage',

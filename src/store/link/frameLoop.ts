@@ -3,6 +3,7 @@
  * it hides; nothing else may start an animation frame of its own.
  */
 import type { FrameView } from '../../protocol/Frame.ts';
+import { notify } from '../notices.ts';
 import { frames } from './link.ts';
 
 export interface Draw {
@@ -11,6 +12,8 @@ export interface Draw {
 }
 
 const draws = new Set<Draw>();
+/** Callbacks that have thrown. Each is reported once, not on every frame. */
+const reported = new WeakSet<Draw>();
 let handle = 0;
 
 /** @returns unregisters */
@@ -22,7 +25,22 @@ export function onFrame(draw: Draw): () => void {
 
 function turn(timeMs: number): void {
   handle = draws.size > 0 ? requestAnimationFrame(turn) : 0;
-  for (const draw of draws) draw(frames.latest, timeMs, frames.serial);
+  for (const draw of draws) {
+    try {
+      draw(frames.latest, timeMs, frames.serial);
+    } catch (thrown) {
+      // Error boundaries do not see animation frames, and the remaining panels must still be drawn.
+      report(draw, thrown);
+    }
+  }
+}
+
+function report(draw: Draw, thrown: unknown): void {
+  if (reported.has(draw)) return;
+  reported.add(draw);
+  reportError(thrown);
+  const text = thrown instanceof Error ? thrown.message : String(thrown);
+  notify('problem', 'bad', { text }, text);
 }
 
 /** For drawers that need only the clock. @returns unregisters */

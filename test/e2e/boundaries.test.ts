@@ -1,0 +1,65 @@
+/** A part of the page that throws shows a message and a retry button, and the rest keeps working. */
+import { expect, test, type Page } from '@playwright/test';
+import { kill, openPage, rowOf } from './controls.ts';
+
+/** Replaces a lazily loaded component by one that throws until `window.isRepaired` is set. */
+async function breakComponent(page: Page, name: string): Promise<void> {
+  await page.route(new RegExp(`/${name}-[\\w-]+\\.js$`), (route) =>
+    route.fulfill({
+      contentType: 'text/javascript',
+      body: `import * as real from '${route.request().url()}?real';
+        export * from '${route.request().url()}?real';
+        export function ${name}(props) {
+          if (!window.isRepaired) throw new Error('broken on purpose');
+          return real.${name}(props);
+        }`,
+    }),
+  );
+}
+
+test('a failing panel shows a message in its place, and can be retried', async ({ page }) => {
+  await breakComponent(page, 'Slots');
+  await openPage(page);
+  await page.getByRole('tab', { name: 'Slots' }).click();
+  const alert = page.getByRole('tabpanel', { name: 'Slots' }).getByRole('alert');
+  await expect(alert).toContainText(/internal error.*broken on purpose/);
+  await expect(rowOf(page, 'A')).toContainText('master');
+
+  await page.evaluate('window.isRepaired = true');
+  await alert.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.getByRole('region', { name: 'Slots' })).toBeVisible();
+});
+
+test('a failing dialog leaves the page usable, and can be retried', async ({ page }) => {
+  await breakComponent(page, 'HelpDialog');
+  await openPage(page);
+  const alert = page.getByRole('alert').filter({ hasText: 'broken on purpose' });
+  await expect(alert).toBeVisible();
+  await page.keyboard.press('?');
+  await page.keyboard.press('k');
+  await expect(rowOf(page, 'A')).toContainText('killed');
+
+  await page.getByRole('button', { name: /中文|Simplified Chinese/ }).click();
+  await expect(alert).toContainText('内部错误');
+  await page.evaluate('window.isRepaired = true');
+  await alert.getByRole('button', { name: '重试' }).click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expect(alert).toBeHidden();
+});
+
+test('a drawing that throws is reported once, and the other panels go on', async ({ page }) => {
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  await openPage(page);
+  await page.evaluate(() => {
+    const stage = document.querySelector('[role="tabpanel"] canvas') as HTMLCanvasElement;
+    stage.getContext = () => {
+      throw new Error('broken on purpose');
+    };
+  });
+
+  await expect(page.getByText(/cannot be shown \(broken on purpose\)/)).toBeVisible();
+  await kill(page, 'B');
+  await expect(rowOf(page, 'B/1')).toContainText('master');
+  expect(errors).toEqual(['broken on purpose']);
+});
