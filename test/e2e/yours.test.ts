@@ -1,8 +1,10 @@
 /** Runs that the browser keeps by itself. */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { KEPT_BROWSER } from '../released/keptRuns.ts';
 import { chooseRun, kill, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { createDatabase, readDatabase } from './savedRuns.ts';
 
 async function openYours(page: Page): Promise<Locator> {
   return (await openSheet(page)).getByRole('region', { name: 'Yours' });
@@ -13,17 +15,15 @@ async function choose(row: Locator, item: string): Promise<void> {
   await row.page().getByRole('menuitem', { name: item }).click();
 }
 
-function countKept(page: Page): Promise<number> {
-  return page.evaluate(
-    () =>
-      new Promise<number>((resolve) => {
-        const opening = indexedDB.open('slotscope');
-        opening.addEventListener('success', () => {
-          const counting = opening.result.transaction('runs').objectStore('runs').count();
-          counting.addEventListener('success', () => resolve(counting.result));
-        });
-      }),
-  );
+async function countKept(page: Page): Promise<number> {
+  return Object.keys((await readDatabase(page)).runs).length;
+}
+
+async function nameOpenRun(yours: Locator, name: string): Promise<void> {
+  await choose(yours.getByRole('listitem').first(), 'Give it a name…');
+  await yours.getByRole('textbox').fill(name);
+  await yours.getByRole('textbox').press('Enter');
+  await expect(yours).toContainText(name);
 }
 
 test('the run of a closed tab is there the next day: named, saved, deleted, brought back and opened', async ({
@@ -119,4 +119,78 @@ test('a run of an answer that is only looked at is not kept; one to which someth
 
   await kill(page, 'B');
   await expect.poll(() => countKept(page)).toBe(1);
+});
+
+test('a damaged card loses its preview, and its run still opens', async ({ page }) => {
+  const { runs, runFiles } = structuredClone(KEPT_BROWSER.database);
+  const cards = Object.values(runs) as { name: string; miniature: { outcome?: unknown } }[];
+  delete cards.find(({ name }) => name !== '')?.miniature.outcome;
+  await createDatabase(page, { runs: { ...runs, junk: 7 }, runFiles });
+  await openPage(page);
+  const yours = await openYours(page);
+
+  await expect(yours.getByRole('listitem')).toHaveText([
+    /open now/,
+    /Sentinels(?!.*no preview)/,
+    /Failover of A.*no preview/,
+    /no preview/,
+  ]);
+  await yours.getByRole('button', { name: /^Failover of A/ }).click();
+  await expect(rowOf(page, 'A')).toContainText('killed');
+});
+
+for (const stores of [{}, { runs: {} }])
+  test(`missing object stores are created: found ${JSON.stringify(stores)}`, async ({ page }) => {
+    await createDatabase(page, stores);
+    await openPage(page);
+    await kill(page, 'A');
+    const yours = await openYours(page);
+    await nameOpenRun(yours, 'repaired');
+
+    expect(await countKept(page)).toBe(1);
+    await expect(yours).toContainText('kept in this browser');
+  });
+
+test('a database that failed to open is opened again', async ({ page }) => {
+  await page.addInitScript(`{
+    const { open } = IDBFactory.prototype;
+    window.isStorageBroken = true;
+    IDBFactory.prototype.open = function (...args) {
+      if (window.isStorageBroken) throw new DOMException('', 'UnknownError');
+      return open.apply(this, args);
+    };
+  }`);
+  await openPage(page);
+  await expect(await openYours(page)).toContainText('does not let the page keep runs');
+  await page.keyboard.press('Escape');
+
+  await page.evaluate('window.isStorageBroken = false');
+
+  await expect(await openYours(page)).toContainText('kept in this browser');
+});
+
+test('an open list follows a run that another tab names and continues', async ({
+  page,
+  context,
+}) => {
+  await openPage(page);
+  const yours = await openYours(page);
+  const other = await context.newPage();
+  await other.addInitScript(
+    'navigator.storage.persist = async () => (window.isPersistent = true);',
+  );
+  await openPage(other);
+  await kill(other, 'A');
+  await nameOpenRun(await openYours(other), 'two tabs');
+  await expect(yours).toContainText('two tabs');
+  expect(await other.evaluate('window.isPersistent')).toBe(true);
+
+  const keysOf = async (): Promise<readonly string[]> =>
+    Object.keys((await readDatabase(other)).runs);
+  const before = await keysOf();
+  await other.keyboard.press('Escape');
+  await kill(other, 'B');
+  await expect.poll(keysOf).not.toEqual(before);
+  await yours.getByRole('button', { name: /^two tabs/ }).click();
+  await expect(rowOf(page, 'B')).toContainText('killed');
 });

@@ -6,10 +6,11 @@ import { RunKeeper, UNNAMED_MAX } from '../../src/store/kept/RunKeeper.ts';
 /** A browser's storage, and tabs that share it. A run is told by its deeds, a letter for each. */
 function browser() {
   const kept = new Map<string, { run: KeptRun; text: string }>();
-  const state = { isFull: false, clock: 0 };
+  const state = { isFull: false, clock: 0, persistenceRequests: 0 };
   const storage: RunStorage = {
     list: async () => [...kept.values()].map(({ run }) => run),
     textOf: async (key) => kept.get(key)?.text ?? null,
+    requestPersistence: () => void state.persistenceRequests++,
     async change({ put, text, remove = [] }) {
       if (state.isFull) throw new Error('full');
       for (const key of remove) kept.delete(key);
@@ -111,4 +112,16 @@ test('a full storage leaves the former state, which the next one replaces when t
   state.isFull = false;
   await keep('1/0', 'krx');
   expect(told()).toEqual(['krx@3']);
+});
+
+test('persistent storage is requested when a run gets a name, and not before', async () => {
+  const { state, tab, runs } = browser();
+  const { keeper, keep } = tab();
+  await keep('1/0', 'k');
+  await keeper.rename(runs()[0]?.key ?? '', '');
+  expect(state.persistenceRequests).toBe(0);
+
+  await keeper.rename(runs()[0]?.key ?? '', 'listed run');
+  await keep('2/0', 'x', 1, 'open run');
+  expect(state.persistenceRequests).toBe(2);
 });

@@ -10,9 +10,10 @@ export interface KeptRun {
   readonly scenario: string;
   /** The moment at which it opens. */
   readonly atUs: number;
-  /** By the wall clock, since 1970. */
+  /** By the wall clock, since 1970; 0 = unknown. */
   readonly keptAtMs: number;
-  readonly miniature: Miniature;
+  /** Null = the stored miniature is damaged. */
+  readonly miniature: Miniature | null;
 }
 
 export interface StorageChange {
@@ -28,4 +29,6 @@ export interface RunStorage {
   readonly textOf: (key: string) => Promise<string | null>;
   /** All of it, or nothing. */
   readonly change: (change: StorageChange) => Promise<void>;
+  /** Asks the browser not to evict the storage when the disk is low on space. The browser may decline. */
+  readonly requestPersistence: () => void;
 }

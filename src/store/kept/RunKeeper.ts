@@ -7,7 +7,7 @@
 import { fnv1a } from '../../base/fnv.ts';
 import type { KeptRun, RunStorage } from './KeptRun.ts';
 
-/** So many runs without a name are kept; named ones stay until somebody deletes them. */
+/** So many runs without a name are kept; named runs stay until the user deletes them. */
 export const UNNAMED_MAX = 20;
 
 export interface RunSnapshot extends Omit<KeptRun, 'key' | 'name'> {
@@ -40,6 +40,7 @@ export class RunKeeper {
     const formerKey = this.keys.get(line);
     if (newName === undefined && formerKey === key && this.deleted.has(key)) return;
     if (newName !== undefined) this.named.add(line);
+    if (newName) this.storage.requestPersistence();
     const all = await this.storage.list();
     const isFree = (run: KeptRun): boolean => run.name === '' || this.named.has(line);
     const same = all.find((run) => run.key === key);
@@ -58,6 +59,7 @@ export class RunKeeper {
   }
 
   async rename(key: string, name: string): Promise<void> {
+    if (name !== '') this.storage.requestPersistence();
     const run = (await this.storage.list()).find((one) => one.key === key);
     if (run !== undefined) await this.storage.change({ put: { ...run, name } });
   }

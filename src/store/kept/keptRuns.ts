@@ -24,20 +24,58 @@ export function useKept<T>(select: (kept: KeptRuns) => T): T {
   return useStore(keptStore, select);
 }
 
+/** Tabs announce their changes to each other on this channel. */
+const CHANNEL = 'slotscope.savedRuns';
+
+/** Why the last change failed. Reading the list successfully does not clear it. */
+let changeTrouble: KeptRuns['trouble'] = null;
+
 /** @param change absent: the list is only read again, since another tab may have changed it */
 export function changeKept(change?: () => Promise<void>): Promise<void> {
   return inTurn(async () => {
+    if (change !== undefined) changeTrouble = await applyChange(change);
     try {
-      await change?.();
-      const runs = newestFirst(await browserStorage.list());
-      keptStore.setState(change === undefined ? { runs } : { runs, trouble: null });
-    } catch (thrown) {
-      const isFull = thrown instanceof Error && thrown.name === 'QuotaExceededError';
-      // Who has forbidden storage knows it; who has run out of it believes that all is kept.
-      if (isFull && keptStore.getState().trouble === null) notify('storageFull', 'bad');
-      keptStore.setState({ trouble: isFull ? 'full' : 'forbidden' });
+      keptStore.setState({
+        runs: newestFirst(await browserStorage.list()),
+        trouble: changeTrouble,
+      });
+    } catch {
+      keptStore.setState({ trouble: changeTrouble ?? 'forbidden' });
     }
   });
+}
+
+async function applyChange(change: () => Promise<void>): Promise<KeptRuns['trouble']> {
+  try {
+    await change();
+    const channel = new BroadcastChannel(CHANNEL);
+    channel.postMessage(null);
+    channel.close();
+    return null;
+  } catch (thrown) {
+    const isFull = thrown instanceof Error && thrown.name === 'QuotaExceededError';
+    // Warn only about a full quota: a user who disabled storage does not expect saving.
+    if (isFull && changeTrouble === null) notify('storageFull', 'bad');
+    return isFull ? 'full' : 'forbidden';
+  }
+}
+
+/**
+ * Reads the list again when another tab has changed it, and when this tab becomes visible: a frozen tab misses messages.
+ *
+ * @returns unsubscribes
+ */
+export function followOtherTabs(): () => void {
+  const refresh = (): void => {
+    if (!document.hidden) void changeKept();
+  };
+  const channel = new BroadcastChannel(CHANNEL);
+  channel.addEventListener('message', refresh);
+  document.addEventListener('visibilitychange', refresh);
+  return () => {
+    channel.close();
+    document.removeEventListener('visibilitychange', refresh);
+  };
 }
 
 export function renameKept({ key }: KeptRun, name: string): Promise<void> {
@@ -56,9 +94,23 @@ export function deleteKept(run: KeptRun): Promise<void> {
   });
 }
 
-/** @returns null when it is gone, which is said */
-export async function fileOfKept({ key }: KeptRun): Promise<string | null> {
-  const text = await browserStorage.textOf(key).catch(() => null);
+/** @returns null, with a notice, when the run no longer exists */
+export async function fileOfKept(run: KeptRun): Promise<string | null> {
+  const text = (await fileAt(run.key)) ?? (await fileOfSuccessor(run));
   if (text === null) notify('keptGone', 'bad');
   return text;
+}
+
+function fileAt(key: string): Promise<string | null> {
+  return browserStorage.textOf(key).catch(() => null);
+}
+
+/** A named run that continues in another tab is stored under a new key with the same name. */
+async function fileOfSuccessor({ name }: KeptRun): Promise<string | null> {
+  const listed = new Set(keptStore.getState().runs.map(({ key }) => key));
+  await changeKept();
+  const successor = keptStore
+    .getState()
+    .runs.find((run) => name !== '' && run.name === name && !listed.has(run.key));
+  return successor === undefined ? null : fileAt(successor.key);
 }

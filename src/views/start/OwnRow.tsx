@@ -12,7 +12,7 @@ interface OwnRowProps {
   readonly title: string;
   /** Empty = it has none yet. */
   readonly name: string;
-  readonly miniature: Miniature;
+  readonly miniature: Miniature | null;
   readonly onOpen: () => void;
   readonly onName: (name: string) => void;
   readonly onSave: () => void;
@@ -45,7 +45,7 @@ export function OwnRow({
   return (
     <li className={styles.row}>
       <button id={`${id}open`} type="button" className={styles.ownRun} data-walk onClick={onOpen}>
-        <TimePicture miniature={miniature} isSmall />
+        {miniature && <TimePicture miniature={miniature} isSmall />}
         <span>
           <b>{isolate(title)}</b>
           <span className={styles.caption}>{children}</span>

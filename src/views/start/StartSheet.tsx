@@ -2,7 +2,7 @@ import { Search } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES } from '../../lessons/courses.ts';
-import { changeKept } from '../../store/kept/keptRuns.ts';
+import { changeKept, followOtherTabs } from '../../store/kept/keptRuns.ts';
 import { layoutStore, openDialog } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { runStore } from '../../store/run.ts';
@@ -102,6 +102,7 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
 
 /** The list of kept runs is brought up to date; a run that comes by a file or a link takes the sheet away. */
 function useVisit(): void {
+  useEffect(followOtherTabs, []);
   useEffect(() => {
     void keepOpenRun().then(() => changeKept());
     return runStore.subscribe(({ generation }, former) => {

@@ -35,7 +35,7 @@ export function useYours(query: string): readonly KeptRun[] {
   return search(query, runs, (run) => ({
     title: titleOf(run),
     topic: `${sayWhen(run.keptAtMs, nowMs, language)} ${t('start.yoursWords')}`,
-    text: run.miniature.outcome.lost > 0 ? 'lost writes' : '',
+    text: (run.miniature?.outcome.lost ?? 0) > 0 ? 'lost writes' : '',
   }));
 }
 
@@ -115,6 +115,7 @@ function OpenRow({ kept }: { readonly kept: KeptRun | undefined }) {
 }
 
 function KeptRow({ run }: { readonly run: KeptRun }) {
+  const t = useT();
   const language = useSettings((settings) => settings.language);
   const [nowMs] = useState(Date.now);
   const fileName = `slotscope-${run.name || run.scenario}.json`;
@@ -137,7 +138,8 @@ function KeptRow({ run }: { readonly run: KeptRun }) {
       onSave={() => void save()}
       onDelete={() => void deleteKept(run)}
     >
-      {sayWhen(run.keptAtMs, nowMs, language)} · <Outcome outcome={run.miniature.outcome} />
+      {run.keptAtMs > 0 && `${sayWhen(run.keptAtMs, nowMs, language)} · `}
+      {run.miniature ? <Outcome outcome={run.miniature.outcome} /> : t('start.noPreview')}
     </OwnRow>
   );
 }

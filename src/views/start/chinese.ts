@@ -47,6 +47,7 @@ export const chinese: Translated<typeof english> = {
   noneFound: '你的运行中没有这些词。',
   trouble_full: '此浏览器的存储已满，当前运行没有保存。请删除一个运行，或把它存为文件。',
   trouble_forbidden: '此浏览器不允许页面保存运行。请把需要的运行存为文件。',
+  noPreview: '无法预览',
   openNow: '当前打开',
   allYours: '全部 {{count}} 个',
   moreOf: '命名、保存或删除：{{title}}',

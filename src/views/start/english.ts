@@ -49,6 +49,7 @@ export const english = {
     'The storage of this browser is full, so the open run is not kept. Delete a run, or save it as a file.',
   trouble_forbidden:
     'This browser does not let the page keep runs. Save those that you need as files.',
+  noPreview: 'no preview available',
   openNow: 'open now',
   allYours: 'All {{count}}',
   moreOf: 'Name, save or delete: {{title}}',

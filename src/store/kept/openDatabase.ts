@@ -1,0 +1,64 @@
+/** The connection to the IndexedDB database of saved runs. */
+
+const DATABASE = 'slotscope';
+export const CARDS = 'runs';
+export const FILES = 'runFiles';
+
+let connection: Promise<IDBDatabase> | null = null;
+/** Another connection is blocking our upgrade. A new request would queue behind it without any event. */
+let isUpgradeBlocked = false;
+
+/** Reuses an open connection. After a failure, the next call tries again. */
+export function openDatabase(): Promise<IDBDatabase> {
+  connection ??= connect().catch((thrown: unknown) => {
+    connection = null;
+    throw thrown;
+  });
+  return connection;
+}
+
+async function connect(): Promise<IDBDatabase> {
+  let database = await request();
+  if (missingStores(database).length > 0) {
+    // Object stores can only be created during an upgrade.
+    database.close();
+    database = await request(database.version + 1);
+  }
+  // The user clears the site's data, or another tab upgrades the database.
+  for (const event of ['close', 'versionchange'])
+    database.addEventListener(event, () => {
+      database.close();
+      connection = null;
+    });
+  return database;
+}
+
+/** @param version absent = the current version, or 1 for a new database */
+function request(version?: number): Promise<IDBDatabase> {
+  return new Promise((resolve, reject) => {
+    const blocked = new Error('another tab is blocking the database upgrade');
+    if (isUpgradeBlocked) return reject(blocked);
+    const opening = indexedDB.open(DATABASE, version);
+    opening.addEventListener('upgradeneeded', () => {
+      for (const name of missingStores(opening.result)) opening.result.createObjectStore(name);
+    });
+    opening.addEventListener('blocked', () => {
+      isUpgradeBlocked = true;
+      reject(blocked);
+    });
+    opening.addEventListener('error', () => {
+      isUpgradeBlocked = false;
+      reject(opening.error ?? new Error('the database cannot be opened'));
+    });
+    opening.addEventListener('success', () => {
+      // The promise of a blocked request has been rejected, so its connection has no user.
+      if (isUpgradeBlocked) opening.result.close();
+      isUpgradeBlocked = false;
+      resolve(opening.result);
+    });
+  });
+}
+
+function missingStores(database: IDBDatabase): readonly string[] {
+  return [CARDS, FILES].filter((name) => !database.objectStoreNames.contains(name));
+}

@@ -1,0 +1,51 @@
+/** Reads and writes the page's IndexedDB database of saved runs directly. */
+import type { Page } from '@playwright/test';
+
+/** The contents of both object stores, by key. */
+export interface SavedRunDatabase {
+  readonly runs: Readonly<Record<string, unknown>>;
+  readonly runFiles: Readonly<Record<string, string>>;
+}
+
+/** The page must have created the database already. */
+export function readDatabase(page: Page): Promise<SavedRunDatabase> {
+  return page.evaluate(async () => {
+    const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
+      new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    const database = await resultOf(indexedDB.open('slotscope'));
+    const read = async (name: string) => {
+      const store = database.transaction(name).objectStore(name);
+      const [keys, values] = await Promise.all([
+        resultOf(store.getAllKeys()),
+        resultOf(store.getAll()),
+      ]);
+      return Object.fromEntries(keys.map((key, at) => [key, values[at]]));
+    };
+    const contents = { runs: await read('runs'), runFiles: await read('runFiles') };
+    database.close();
+    return contents;
+  });
+}
+
+/** Creates version 1 of the database with the given stores only, before the page has ever been opened. */
+export async function createDatabase(page: Page, stores: Partial<SavedRunDatabase>): Promise<void> {
+  // Any file of the same origin will do, as long as it runs none of the page's code.
+  await page.goto('./icon.svg');
+  await page.evaluate(
+    (contents) =>
+      new Promise<void>((resolve) => {
+        const request = indexedDB.open('slotscope', 1);
+        request.addEventListener('upgradeneeded', () => {
+          for (const [name, entries] of Object.entries(contents)) {
+            const store = request.result.createObjectStore(name);
+            for (const [key, value] of Object.entries(entries)) store.put(value, key);
+          }
+        });
+        request.addEventListener('success', () => {
+          request.result.close();
+          resolve();
+        });
+      }),
+    stores,
+  );
+}
