@@ -1,8 +1,9 @@
 import { expect } from '@playwright/test';
-import { KEPT_FILES, KEPT_RUNS, KEPT_SETTINGS } from '../released/keptRuns.ts';
+import { KEPT_BROWSER, KEPT_FILES, KEPT_RUNS, KEPT_SETTINGS } from '../released/keptRuns.ts';
 import { shownRun, shownSettings } from '../released/shown.ts';
-import { clockOf, dropFile, openPage } from './controls.ts';
+import { clockOf, dropFile, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { createDatabase } from './savedRuns.ts';
 
 for (const { name, link, facts } of KEPT_RUNS) {
   test(`a link of a released page opens whole: ${name}`, async ({ page }) => {
@@ -39,6 +40,18 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     await expect.poll(() => shownSettings(page)).toEqual(shown);
   });
 }
+
+test('runs that a released page saved in the browser are listed and open', async ({ page }) => {
+  await createDatabase(page, KEPT_BROWSER.database);
+  await openPage(page);
+  const yours = (await openSheet(page)).getByRole('region', { name: 'Yours' });
+
+  await expect(yours.getByRole('listitem')).toHaveText([/open now/, /Sentinels/, /Failover of A/]);
+  await expect(yours).not.toContainText('no preview');
+  await yours.getByRole('button', { name: /^Failover of A 故障转移/ }).click();
+  await expect(rowOf(page, 'A')).toContainText('killed');
+  await expect(rowOf(page, 'A/1')).toContainText('master');
+});
 
 test('a stranger’s values under the keys of our settings are ignored', async ({ page }) => {
   await page.addInitScript(() => {

@@ -54,6 +54,9 @@ collectOffered('minority', 'A master is cut off and loses writes', 18);
 collectOffered('noMajority', 'Of two masters one dies', 14);
 collectOffered('ranks', 'Of two replicas the fresher one wins', 20);
 collectOffered('emptyRestart', 'A master comes back without its data', 18);
+collectOffered('sentinelFailover', 'The master is killed, frozen, or without power', 25);
+collectOffered('sentinelPartition', 'Two masters take writes', 45);
+collectOffered('resharding', 'Something crashes while slots move', 32);
 
 async function openForm(page: Page): Promise<Locator> {
   // The first releases had a menu where later ones have a sheet.
@@ -98,6 +101,18 @@ collect('ownCluster', async (page) => {
   await passes(page, 4);
   await press(page, 'D', 'k');
   await expect(page.getByText('has replaced D')).toBeVisible();
+});
+
+collect('settledStart', async (page) => {
+  const form = await openForm(page);
+  await form.getByLabel('Masters', { exact: true }).fill('11');
+  await expect(form).toContainText('has run for an hour');
+  await form.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(rowOf(page, 'K/1')).toContainText('replica');
+  await passes(page, 2);
+  await press(page, 'D', 'k');
+  await expect(rowOf(page, 'D/1')).toContainText('master');
+  await passes(page, 2);
 });
 
 /** Directives that this release keeps without effect: later ones may simulate them, or be stricter. */

@@ -1,6 +1,7 @@
 /** What people kept of released versions: links and files with the facts that their page showed, beside each other. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { SavedRunDatabase } from '../e2e/savedRuns.ts';
 import type { ShownFacts, ShownSettings } from './shown.ts';
 
 export interface KeptRun {
@@ -23,6 +24,19 @@ export interface KeptSettings {
   readonly release: string;
   readonly storage: Readonly<Record<string, string>>;
   readonly shown: ShownSettings;
+}
+
+/** A question as the page saved it, and as the part of its link behind `#`. */
+export interface KeptQuestion {
+  readonly name: string;
+  readonly file: string;
+  readonly link: string;
+}
+
+/** IndexedDB and localStorage after two saved runs, one finished lesson and one unfinished lesson. */
+export interface KeptBrowser {
+  readonly database: SavedRunDatabase;
+  readonly storage: Readonly<Record<string, string>>;
 }
 
 /**
@@ -60,16 +74,33 @@ export const KEPT_RUNS: readonly KeptRun[] = [
   ...KEPT_FILES,
 ];
 
-export const KEPT_SETTINGS: readonly KeptSettings[] = RELEASES.map((release) => ({
-  release,
-  ...JSON.parse(readKept(`${release}/settings.json`)),
-}));
+export const KEPT_SETTINGS: readonly KeptSettings[] = RELEASES.filter((release) =>
+  existsSync(join(FOLDER, release, 'settings.json')),
+).map((release) => ({ release, ...JSON.parse(readKept(`${release}/settings.json`)) }));
+
+export const KEPT_QUESTIONS: readonly KeptQuestion[] = RELEASES.flatMap((release) =>
+  namesIn(`${release}/questions`).map((name) => ({
+    name,
+    file: readKept(`${name}.json`),
+    link: readKept(`${name}.link.txt`).trim(),
+  })),
+);
+
+export const KEPT_BROWSER: KeptBrowser = JSON.parse(readKept('91b1794d/browser.json'));
 
 function readRuns(release: string, folder: string): readonly KeptRun[] {
-  return readdirSync(join(FOLDER, release, folder))
+  return namesIn(`${release}/${folder}`).map((name) => ({
+    name,
+    ...corrected(name, JSON.parse(readKept(`${name}.json`))),
+  }));
+}
+
+/** Paths of the JSON files in a folder, without the extension. A release need not have every folder. */
+function namesIn(folder: string): readonly string[] {
+  const files = existsSync(join(FOLDER, folder)) ? readdirSync(join(FOLDER, folder)) : [];
+  return files
     .filter((file) => file.endsWith('.json'))
-    .map((file) => `${release}/${folder}/${file.replace('.json', '')}`)
-    .map((name) => ({ name, ...corrected(name, JSON.parse(readKept(`${name}.json`))) }));
+    .map((file) => `${folder}/${file.replace('.json', '')}`);
 }
 
 function corrected(name: string, run: Omit<KeptRun, 'name'>): Omit<KeptRun, 'name'> {
@@ -77,6 +108,6 @@ function corrected(name: string, run: Omit<KeptRun, 'name'>): Omit<KeptRun, 'nam
   return { ...run, facts: { ...run.facts, ledger } };
 }
 
-function readKept(path: string): string {
+export function readKept(path: string): string {
   return readFileSync(join(FOLDER, path), 'utf8');
 }

@@ -13,7 +13,7 @@ import base from '../../playwright.config.ts';
 export default defineConfig({
   ...base,
   testDir: '.',
-  testMatch: ['collect.ts', 'collectFiles.ts'],
+  testMatch: ['collect.ts', 'collectFiles.ts', 'collectStored.ts'],
   outputDir: '../../.build/released',
   globalSetup: './siteSetup.ts',
   timeout: 600_000,

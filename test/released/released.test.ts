@@ -35,11 +35,12 @@ function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownF
     const facts = readFacts(nodes, index);
     return [name, `${ROLES[roleOf(facts)]}${STATES[facts.state] ?? ''}`] as const;
   });
-  const { acked, kept, lost, staleReads } = summary.ledger;
+  const { acked, kept, lost, atRisk, staleReads } = summary.ledger;
   const ledger = {
     acknowledged: formatWhole(acked),
     kept: formatWhole(kept),
     'not judged yet': formatWhole(acked - kept - lost),
+    'of them at risk': formatWhole(atRisk),
     lost: formatWhole(lost),
     'stale reads': formatWhole(staleReads),
   };
@@ -51,7 +52,7 @@ function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownF
   };
 }
 
-/** The inputs of a link of the first format, read without any code of ours. */
+/** The inputs of a link, read without any code of ours. */
 function inputsIn(link: string): readonly { atUs: number; input: unknown }[] {
   const data = Buffer.from(link.split('.')[2] ?? '', 'base64url');
   const { i } = JSON.parse(inflateRawSync(data).toString('latin1')) as { i: [number, unknown][] };
@@ -67,7 +68,10 @@ describe('a run that was shared from a released page', () => {
     const opened = bench.get('run.openLink', { link });
 
     expect(bench.get('branch.list', null)[0]?.inputs).toEqual(inputsIn(link));
-    expect(factsOf(bench, opened)).toEqual(facts);
+    const found = factsOf(bench, opened);
+    // Earlier releases showed fewer rows of the ledger.
+    expect(found).toMatchObject(facts);
+    expect(found.nodes).toEqual(facts.nodes);
     expect(opened.shared?.dropped).toEqual([]);
   });
 });

@@ -1,9 +1,8 @@
-/** Links and saved runs of the version before: they open whole, and come to what they told. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** Links and saved runs of release 52e80f5d open whole and reach the outcome that they recorded. */
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
+import { readKept } from './keptRuns.ts';
 
 interface Shared {
   readonly name: string;
@@ -11,8 +10,7 @@ interface Shared {
   readonly file?: string;
 }
 
-const FILE = join(import.meta.dirname, 'runs52e80f5d.json');
-const RUNS = JSON.parse(readFileSync(FILE, 'utf8')) as readonly Shared[];
+const RUNS = JSON.parse(readKept('52e80f5d/runs.json')) as readonly Shared[];
 
 test.each(RUNS)('a link opens whole: $name', ({ link }) => {
   const bench = new HostBench(engineApi);

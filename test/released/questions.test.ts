@@ -1,0 +1,33 @@
+/** Question files and `#ask` links that a released page saved still open with every field. */
+import { expect, test } from 'vitest';
+import { planRuns, readChoices } from '../../src/analysis/experiments/planRuns.ts';
+import {
+  readQuestionFile,
+  readQuestionLink,
+  writeQuestionFile,
+} from '../../src/formats/questions/questionFile.ts';
+import { KEPT_QUESTIONS } from './keptRuns.ts';
+
+test.each(KEPT_QUESTIONS)('a question file and its link open whole: $name', ({ file, link }) => {
+  const question = readQuestionFile(file);
+  if (!question.ok) throw new Error(question.error.text);
+
+  expect(JSON.parse(writeQuestionFile(question.value))).toMatchObject({
+    ...JSON.parse(file),
+    question: expect.any(Number),
+  });
+  expect(readQuestionLink(link)).toEqual(question);
+});
+
+test.each(KEPT_QUESTIONS)('every choice and fault list can be planned: $name', ({ file }) => {
+  const question = readQuestionFile(file);
+  const choices = question.ok ? readChoices(question.value) : question;
+  if (!choices.ok) throw new Error(choices.error.text);
+  const saved = JSON.parse(file) as { choices: string[]; cases: unknown[] };
+
+  const hasInputs = choices.value.map((choice) =>
+    planRuns(choice, choice.cases, 1).scripts.map((inputs) => inputs.length > 0),
+  );
+
+  expect(hasInputs).toEqual(saved.choices.map(() => saved.cases.map(() => true)));
+});
