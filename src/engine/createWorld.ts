@@ -6,6 +6,7 @@ import { isSentinel, holdsData } from '../protocol/deployment.ts';
 import { createLedger } from './checkers/Ledger.ts';
 import { createClients } from './clients/createClients.ts';
 import { configureSearches } from './clients/sentinel/configureSearches.ts';
+import { loginsOf } from './clients/logins.ts';
 import { createOutside } from './clients/outside.ts';
 import { setWorkload } from './clients/Workload.ts';
 import { createBusTable } from './cluster/BusTable.ts';
@@ -73,7 +74,7 @@ function startClients(world: World, host: number): void {
   startClientProcess(world, CLIENTS, 'clients', host);
   const { setup } = world.shared;
   const nodes = [...setup.processes.keys()].filter((index) => holdsData(setup.processes[index]));
-  const clients = createClients(world, CLIENTS, nodes, slotShards(setup));
+  const clients = createClients(world, CLIENTS, nodes, slotShards(setup), loginsOf(setup));
   if (setup.processes.some(isSentinel)) configureSearches(clients, setup);
   createLedger(world);
   setWorkload(world, setup.workload);

@@ -6,7 +6,7 @@
 import type { NodeKind } from './deployment.ts';
 
 /** Bumped whenever the same seed and inputs would give another history. */
-export const ENGINE_VERSION = 3;
+export const ENGINE_VERSION = 4;
 
 /** A machine: what runs on it shares its address, its disk and its power. */
 export interface HostSetup {

@@ -11,6 +11,7 @@ import { InputError, reading } from '../../formats/InputError.ts';
 import { RUNS_MAX, runCount, type Question } from '../../formats/questions/Question.ts';
 import { readFaults, type FaultLine } from '../../formats/faults/readFaults.ts';
 import { readSettings, type Deployment } from '../../formats/settings/readSettings.ts';
+import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
 
 /** A choice whose words have been read. */
 export interface ReadChoice extends Deployment {
@@ -37,11 +38,14 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
       const text = `These are ${runs} runs; a question has at most ${RUNS_MAX}.`;
       throw new InputError('tooManyRuns', text, { runs, max: RUNS_MAX });
     }
-    return question.choices.map((choice) => {
+    const choices = question.choices.map((choice) => {
       const deployment = readSettings(question.setup, question.given, choice);
       const cases = question.cases.map(({ faults }) => readFaults(faults, deployment.setup));
       return { ...deployment, cases };
     });
+    const setups = choices.map(({ setup }) => setup);
+    if (!leavesSentinelLoginOpen(question.setup, setups)) return choices;
+    return choices.map((choice) => ({ ...choice, setup: withSentinelLogin(choice.setup) }));
   });
 }
 

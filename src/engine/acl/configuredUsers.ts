@@ -12,10 +12,10 @@ import { log, type ServerState } from '../server/ServerState.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { loadAclFile, provideAclFile } from './aclFile.ts';
 import { defaultUser, setUser, usersInOrder } from './AclState.ts';
-import { DEFAULT_NAME, type AclUser } from './AclUser.ts';
+import { DEFAULT_NAME, DEFAULT_USER, type AclUser } from './AclUser.ts';
 import { aclTable } from './commandTable.ts';
 import { describeUser } from './describe.ts';
-import { takeRequirePass } from './login.ts';
+import { takeRequirePass, withOnlyPassword } from './login.ts';
 import { ruleBookOf } from './ruleBookOf.ts';
 import { hasSpaces, type RuleBook } from './selectorRules.ts';
 import { changeUser, changeUserByAll, mergeSelectorArguments, newUser } from './userRules.ts';
@@ -27,13 +27,38 @@ const BOTH =
   'This setup is very likely to lead to configuration errors and security holes, please define either an ACL ' +
   'file or declare users directly in your redis.conf, but not both.';
 
+export type Directives = Readonly<Record<string, string>>;
+
+/** The name and the rules of each `user` line. */
+export function userLines(directives: Directives): readonly (readonly [string, string])[] {
+  return Object.entries(directives)
+    .filter(([name]) => name.startsWith(PREFIX))
+    .map(([name, text]) => [name.slice(PREFIX.length), text]);
+}
+
+/** The users that a server with this configuration starts with, the default user first. Invalid lines are left out. */
+export function usersAtStart(
+  kind: ServerState['kind'],
+  directives: Directives,
+): readonly AclUser[] {
+  const areChannelsOpen = directives['acl-pubsub-default'] === 'allchannels';
+  const book = { table: aclTable(kind), areChannelsOpen };
+  const first = withOnlyPassword(DEFAULT_USER, directives['requirepass'] ?? '');
+  const users = new Map([[DEFAULT_NAME, first]]);
+  for (const [name, text] of userLines(directives)) {
+    const read = readRules(book, newUser(book, name), text);
+    if (read.ok) users.set(name, read.value);
+  }
+  return [...users.values()];
+}
+
 export function loadUsers(world: World, server: ServerState): void {
   takeRequirePass(server);
-  const lines = Object.entries(server.fileLines).filter(([name]) => name.startsWith(PREFIX));
+  const lines = userLines(server.fileLines);
   const hasFile = configText(server, 'aclfile') !== '';
   if (hasFile && lines.length > 0) return exitFatally(world, server, BOTH);
   for (const [name, text] of lines)
-    if (!loadLine(world, server, name.slice(PREFIX.length), text))
+    if (!loadLine(world, server, name, text))
       return exitFatally(world, server, 'Critical error while loading ACLs. Exiting.');
   if (!hasFile) return;
   provideAclFile(world, server);

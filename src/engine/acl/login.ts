@@ -10,6 +10,7 @@ import { error, type ErrorReply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { addAclLogEntry } from './aclLog.ts';
 import { defaultUser, setUser } from './AclState.ts';
+import type { AclUser } from './AclUser.ts';
 
 /** Source: acl.c, ACLCheckUserCredentials. */
 export function checkUserCredentials(
@@ -41,9 +42,14 @@ export function takeRequirePass(server: ServerState): void {
   const password = configText(server, 'requirepass');
   if (password === acl.requirePass) return;
   acl.requirePass = password;
-  setUser(server, {
-    ...defaultUser(server),
+  setUser(server, withOnlyPassword(defaultUser(server), password));
+}
+
+/** @param password empty = the user needs none */
+export function withOnlyPassword(user: AclUser, password: string): AclUser {
+  return {
+    ...user,
     needsNoPassword: password === '',
     passwords: password === '' ? [] : [sha256(password)],
-  });
+  };
 }

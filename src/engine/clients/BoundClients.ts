@@ -8,15 +8,11 @@ import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import type { Reply } from '../server/Reply.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
-import {
-  flushConnections,
-  openConnection,
-  queueOn,
-  serveConnections,
-} from '../connections/connections.ts';
+import { flushConnections, queueOn, serveConnections } from '../connections/connections.ts';
 import { keySlotOf, setCommand } from './keys.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { writeObserver } from './writeObserver.ts';
+import { connectClient } from './logins.ts';
 
 /** Period of the pipelining client, and a closed-loop client's pause after an error. */
 const PAUSE_US = 5_000;
@@ -104,7 +100,7 @@ function write(world: World, index: number): void {
   const group = clients.boundGroups[client.group] as BoundGroup;
   if (group.isStopped) return;
   if (client.conn < 0)
-    client.conn = openConnection(world, world.clients, ConnUse.bound, index, group.endpoint).index;
+    client.conn = connectClient(world, ConnUse.bound, index, group.endpoint).index;
   const key = takeKey(group);
   const number = clients.nextWrite++;
   client.sent.push(number, key);

@@ -5,13 +5,7 @@
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
-import {
-  flushConnections,
-  NO_TAG,
-  openConnection,
-  queueOn,
-  serveConnections,
-} from '../connections/connections.ts';
+import { flushConnections, NO_TAG, queueOn, serveConnections } from '../connections/connections.ts';
 import { endpointAt, redirectedTo } from '../connections/endpoints.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -20,6 +14,7 @@ import { keySlot } from '../keyspace/keySlot.ts';
 import { asCommand } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';
 import { ASKING } from './keys.ts';
+import { connectClient } from './logins.ts';
 
 /** Before an operation that was refused is tried again. */
 const RETRY_US = 1_000;
@@ -159,7 +154,7 @@ function connectionTo(world: World, index: number, endpoint: number): Connection
   const { conns } = stateOf(world).clients[index] as MixedClient;
   const known = world.clients.conns[conns.get(endpoint) ?? -1];
   if (known !== undefined) return known;
-  const conn = openConnection(world, world.clients, ConnUse.mixed, index, endpoint);
+  const conn = connectClient(world, ConnUse.mixed, index, endpoint);
   conns.set(endpoint, conn.index);
   return conn;
 }

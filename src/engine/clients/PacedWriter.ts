@@ -11,7 +11,6 @@ import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
 import {
   flushConnections,
-  openConnection,
   queueOn,
   releaseConnection,
   serveConnections,
@@ -20,6 +19,7 @@ import {
 import { setCommand } from './keys.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { writeObserver } from './writeObserver.ts';
+import { connectClient } from './logins.ts';
 
 const PAUSE_US = 5_000;
 const TIMEOUT_US = 500_000;
@@ -131,7 +131,7 @@ function connectionTo(world: World, index: number, endpoint: number): Connection
   const known = clients.conns[writer.conn];
   if (known !== undefined && known.endpoint === endpoint) return known;
   if (known !== undefined) releaseConnection(world, world.clients, known);
-  const conn = openConnection(world, world.clients, ConnUse.paced, index, endpoint);
+  const conn = connectClient(world, ConnUse.paced, index, endpoint);
   writer.conn = conn.index;
   return conn;
 }

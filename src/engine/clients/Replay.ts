@@ -21,7 +21,6 @@ import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
 import {
   NO_TAG,
-  openConnection,
   queueOn,
   releaseConnection,
   serveConnections,
@@ -42,6 +41,7 @@ import {
 import { applyMoved, requestRefresh, slotGroup } from './slotCache.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { writeObserver } from './writeObserver.ts';
+import { connectClient } from './logins.ts';
 
 const TRIES_MAX = 16;
 const BACKOFF_US = 100_000;
@@ -177,7 +177,7 @@ function sendTo(world: World, index: number, endpoint: number, isAsking: boolean
   const conn =
     known >= 0
       ? (conns[known] as Connection)
-      : openConnection(world, world.clients, ConnUse.replay, index, endpoint);
+      : connectClient(world, ConnUse.replay, index, endpoint);
   while (client.conns.length < endpoint) client.conns.push(-1);
   client.conns[endpoint] = conn.index;
   const tag = client.queue[0] as number;

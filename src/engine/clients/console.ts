@@ -20,7 +20,6 @@ import { formatReply } from './cliFormat.ts';
 import {
   flushConnections,
   NO_TAG,
-  openConnection,
   queueOn,
   releaseConnection,
   serveConnections,
@@ -28,6 +27,7 @@ import {
 } from '../connections/connections.ts';
 import { ASKING } from './keys.ts';
 import { writeObserver } from './writeObserver.ts';
+import { connectClient } from './logins.ts';
 
 const SERVER_CLOSED = 'Error: Server closed the connection';
 
@@ -122,13 +122,7 @@ function beginCommand(world: World, session: ConsoleSession): void {
 function issue(world: World, session: ConsoleSession): void {
   const input = session.queue[0] as ConsoleCommand;
   if (session.conn < 0) {
-    session.conn = openConnection(
-      world,
-      world.clients,
-      ConnUse.console,
-      session.console,
-      session.endpoint,
-    ).index;
+    session.conn = connectClient(world, ConnUse.console, session.console, session.endpoint).index;
     session.resp = 2;
   }
   const conn = world.clients.conns[session.conn] as Connection;

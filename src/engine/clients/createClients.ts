@@ -10,6 +10,7 @@ import { createReplay } from './Replay.ts';
 import { createMasterSearch } from './sentinel/MasterSearch.ts';
 import { createSlotCache } from './slotCache.ts';
 import { createWorkload } from './Workload.ts';
+import type { Logins } from './logins.ts';
 // These register what they do with connections and timers.
 import './BoundClients.ts';
 import './console.ts';
@@ -28,12 +29,14 @@ export function createClients(
   process: number,
   nodes: readonly number[],
   slotShard: Uint16Array,
+  logins: Logins,
 ): ClientsState {
   const state: ClientsState = {
     ...createConnectionTable(process),
     stream: randomStream(world.random, 'clients'),
     nextWrite: 1,
     slotShard,
+    logins,
     metrics: createMetrics(slotShard.reduce((most, shard) => Math.max(most, shard), 0) + 1),
     cache: createSlotCache(),
     searches: [createMasterSearch(0)],

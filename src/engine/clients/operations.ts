@@ -16,13 +16,7 @@ import { clientTimeoutUs, conductOf } from './conductOf.ts';
 import { pauseUs, type PassingError, type Pause } from './Conduct.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
-import {
-  NO_TAG,
-  openConnection,
-  queueOn,
-  serveConnections,
-  type DownReason,
-} from '../connections/connections.ts';
+import { NO_TAG, queueOn, serveConnections, type DownReason } from '../connections/connections.ts';
 import { ASKING, getCommand, keySlotOf, READONLY, setCommand } from './keys.ts';
 import { routeOperationsWith, scheduleBatch } from './batches.ts';
 import { noteError, noteOk, noteRedirect } from './metrics.ts';
@@ -39,6 +33,7 @@ import { leaveOut, leaveReplica, routeWatched } from './sentinel/watched.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitCommand, waitingOp, waitTag } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
+import { connectClient } from './logins.ts';
 
 /** Wait before an address that cannot be followed, or nodes that point at each other, are tried again. */
 const REDIRECTED: Pause = { fixed: 100 };
@@ -90,7 +85,7 @@ function clientConnection(world: World, op: number, endpoint: number): Connectio
   const mine = load.conns[client] as number[];
   const known = mine[endpoint];
   if (known !== undefined && known >= 0) return conns[known] as Connection;
-  const conn = openConnection(world, world.clients, ConnUse.workload, client, endpoint);
+  const conn = connectClient(world, ConnUse.workload, client, endpoint);
   while (mine.length < endpoint) mine.push(-1);
   mine[endpoint] = conn.index;
   return conn;

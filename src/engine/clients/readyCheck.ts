@@ -9,14 +9,10 @@ import type { World } from '../kernel/World.ts';
 import type { Command } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';
 import { ConnUse } from '../connections/Connection.ts';
-import {
-  openConnection,
-  queueOn,
-  releaseConnection,
-  serveConnections,
-} from '../connections/connections.ts';
+import { queueOn, releaseConnection, serveConnections } from '../connections/connections.ts';
 import { onSlotsLearnt, requestRefresh } from './slotCache.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
+import { connectClient } from './logins.ts';
 
 const AGAIN_US = 100_000;
 const TIMEOUT_US = 1_000_000;
@@ -62,7 +58,7 @@ function askMaster(world: World, generation: number, place: number, isAnySure: b
   if (group !== undefined && group.master < 0)
     return askMaster(world, generation, place + 1, isAnySure);
   if (group !== undefined) {
-    const conn = openConnection(world, world.clients, ConnUse.readyCheck, generation, group.master);
+    const conn = connectClient(world, ConnUse.readyCheck, generation, group.master);
     return queueOn(conn, CLUSTER_INFO, place * 2 + (isAnySure ? 1 : 0));
   }
   if (!isAnySure) return askLater(world, generation);

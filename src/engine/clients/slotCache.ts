@@ -13,14 +13,10 @@ import { anyEndpoint } from './ClientsState.ts';
 import { conductOf } from './conductOf.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { endpointAt } from '../connections/endpoints.ts';
-import {
-  openConnection,
-  queueOn,
-  releaseConnection,
-  serveConnections,
-} from '../connections/connections.ts';
+import { queueOn, releaseConnection, serveConnections } from '../connections/connections.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import type { MasterSearch } from './sentinel/MasterSearch.ts';
+import { connectClient } from './logins.ts';
 
 /** Before the first refresh; between two, clients have a gap of their own. */
 const REFRESH_GAP_US = 100_000;
@@ -112,7 +108,7 @@ function startRefresh(world: World, avoid: number): void {
   cache.startedUs = world.nowUs;
   const isFixed = load.setup.fixedAddress === true;
   const asked = isFixed ? writtenAfter(world, avoid) : anyEndpoint(world, avoid);
-  const conn = openConnection(world, world.clients, ConnUse.refresh, 0, asked);
+  const conn = connectClient(world, ConnUse.refresh, 0, asked);
   queueOn(conn, CLUSTER_SLOTS, 0);
 }
 

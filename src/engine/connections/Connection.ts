@@ -36,6 +36,8 @@ export interface Connection {
   isUp: boolean;
   /** READONLY was sent. */
   isReadOnly: boolean;
+  /** The next reply answers AUTH, which has no tag. */
+  isLoggingIn: boolean;
   /** Tags of commands sent and not answered: `expect[head]` is the next. */
   expect: number[];
   head: number;

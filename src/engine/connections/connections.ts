@@ -115,6 +115,7 @@ function takeRow({ process, conns, freeConns }: ConnectionTable): Connection {
     isTaken: false,
     isUp: false,
     isReadOnly: false,
+    isLoggingIn: false,
     expect: [],
     head: 0,
     batch: [],
@@ -137,6 +138,13 @@ export function queueOn(conn: Connection, command: Command, tag: number): void {
   }
   conn.batchBytes += command.bytes;
   conn.expect.push(tag);
+}
+
+/** Queues AUTH on a new connection. Its user does not get the reply: after a failed login the next commands fail. */
+export function queueLogin(conn: Connection, auth: Command): void {
+  queueOn(conn, auth, NO_TAG);
+  conn.expect.pop();
+  conn.isLoggingIn = true;
 }
 
 /** The empty list of all connections without commands to write: `queueOn` pushes onto no empty list. */
@@ -215,7 +223,9 @@ function readReplies(world: World, conn: Connection): void {
 export function takeReplies(world: World, conn: Connection, { replies }: ReplyPayload): void {
   const { socket } = conn;
   const user = must(users[conn.use], 'every connection has a user');
-  for (let i = 0; i < replies.length; i++) {
+  const first = conn.isLoggingIn ? 1 : 0;
+  conn.isLoggingIn = false;
+  for (let i = first; i < replies.length; i++) {
     if (conn.socket !== socket) return;
     const tag = takeTag(world, conn);
     if (tag !== undefined) user.onReply(world, conn, tag, replies[i] as Reply);
@@ -279,6 +289,7 @@ export function releaseConnection(
   conn.socket = -1;
   conn.isUp = false;
   conn.isReadOnly = false;
+  conn.isLoggingIn = false;
   conn.expect = [];
   conn.head = 0;
   conn.batch = [];

@@ -13,6 +13,7 @@ import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { StandingCause } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { holdsData } from '../../protocol/deployment.ts';
+import { rejectsClients } from '../clients/logins.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import { whyDown } from '../cluster/clusterStatus.ts';
 import type { World } from '../kernel/World.ts';
@@ -148,7 +149,7 @@ function masterNow(world: World, server: ServerState, command: string | undefine
     isReplica: server.isReplica && configBool(server, 'replica-read-only'),
     isBusy: command !== undefined,
     isLoading: isStillLoading(world, server.process),
-    wantsPassword: server.needsLogin && world.clients.load.setup.clients > 0,
+    wantsPassword: rejectsClients(world, server) && world.clients.load.setup.clients > 0,
     cluster,
     hasForgottenOwners: cluster === 'uncovered' && hasForgottenOwners(world, server),
     havePeersMoved: cluster === 'minority' && havePeersMoved(world, server),

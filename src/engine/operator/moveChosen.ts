@@ -8,16 +8,20 @@ import { loadCluster } from './connectMember.ts';
 import { createMember, type Member } from './Member.ts';
 import { memberCalled } from './membership.ts';
 import { print, type PlannedMove, type Program } from './Program.ts';
-import { DEFAULTS } from './readOptions.ts';
+import { DEFAULTS, withCredentials } from './readOptions.ts';
 import { moveAll } from './reshard.ts';
 import { Exit, mastersOf, type Session } from './Session.ts';
 import { placeIn } from './subcommands.ts';
+import type { Credentials } from '../acl/Credentials.ts';
 
 const USAGE =
   'Usage: move-slots <ip:port of any node> <ID of the master that gets them> <slot or first-last> ...\n';
 
 /** Gives back the status with which it ends. */
-export function* runMoveSlots(argv: readonly string[]): Program<number> {
+export function* runMoveSlots(
+  argv: readonly string[],
+  credentials: Credentials | null,
+): Program<number> {
   const [known = '', targetId = '', ...ranges] = argv;
   const place = placeIn([known]);
   const slots = readSlots(ranges);
@@ -25,7 +29,7 @@ export function* runMoveSlots(argv: readonly string[]): Program<number> {
     yield* print(USAGE);
     return 1;
   }
-  const options = { ...DEFAULTS, isYes: true };
+  const options = withCredentials({ ...DEFAULTS, isYes: true }, credentials);
   const session = { options, isFixing: false, members: [], errors: 0, unreachableMasters: 0 };
   const first = createMember(place.ip, place.port);
   try {

@@ -76,13 +76,14 @@ export function stopOperator(
 function start(world: World, console: number, argv: readonly string[]): void {
   const operator = createOperator(world, console, argv);
   (world.clients.operators ??= []).push(operator);
-  const program = runProgram(argv);
+  const program = runProgram(world, argv);
   programs.set(operator, program);
   follow(world, operator, program, program.next());
 }
 
-function runProgram([name, ...argv]: readonly string[]): Program<number> {
-  return name === MOVE_SLOTS ? runMoveSlots(argv) : runRedisCli(argv);
+function runProgram(world: World, [name, ...argv]: readonly string[]): Program<number> {
+  const credentials = world.clients.logins.servers;
+  return name === MOVE_SLOTS ? runMoveSlots(argv, credentials) : runRedisCli(argv, credentials);
 }
 
 /** The program gets its answer and goes on, unless it is stopped. */
@@ -92,7 +93,7 @@ function hear(world: World, operator: Operator, answer: Answer): void {
 }
 
 function goOn(world: World, operator: Operator, answer: Answer): void {
-  const program = programOf(operator);
+  const program = programOf(world, operator);
   remember(operator, answer);
   follow(world, operator, program, program.next(answer));
 }
@@ -160,10 +161,10 @@ function remember({ answers }: Operator, answer: Answer): void {
 }
 
 /** The program, at the step whose answer it waits for. */
-function programOf(operator: Operator): Program<number> {
+function programOf(world: World, operator: Operator): Program<number> {
   const known = programs.get(operator);
   if (known !== undefined) return known;
-  const program = runProgram(operator.argv);
+  const program = runProgram(world, operator.argv);
   programs.set(operator, program);
   const { shared, count } = operator.answers;
   let heard = 0;

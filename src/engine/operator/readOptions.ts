@@ -6,6 +6,8 @@
 import { atoi } from '../../base/atoi.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { Options } from './Session.ts';
+import { DEFAULT_NAME } from '../acl/AclUser.ts';
+import type { Credentials } from '../acl/Credentials.ts';
 
 export interface Order {
   readonly command: string;
@@ -73,6 +75,13 @@ export function readOptions(argv: readonly string[]): Result<Order, string> {
     }
   }
   return ok({ command: command ?? '', words, options });
+}
+
+/** The deployment's credentials apply unless the command line has its own, as REDISCLI_AUTH does. */
+export function withCredentials(options: Options, credentials: Credentials | null): Options {
+  if (credentials === null || options.password !== null || options.user !== null) return options;
+  const { user, password } = credentials;
+  return { ...options, password, user: user === DEFAULT_NAME ? null : user };
 }
 
 function isPlain(word: string): boolean {

@@ -7,11 +7,12 @@ import { create } from './create.ts';
 import { createMember, placeOf, readAddress } from './Member.ts';
 import { addNode, removeNode, type Place } from './membership.ts';
 import { errorIn, isFine, print, type Program } from './Program.ts';
-import { readOptions } from './readOptions.ts';
+import { readOptions, withCredentials } from './readOptions.ts';
 import { rebalance } from './rebalance.ts';
 import { reshard } from './reshard.ts';
 import { ask, Exit, type Session } from './Session.ts';
 import { showCluster } from './show.ts';
+import type { Credentials } from '../acl/Credentials.ts';
 
 interface Subcommand {
   /** Words behind it: exactly so many, or at least (negative). */
@@ -38,13 +39,17 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 const ELSEWHERE: readonly string[] = ['backup', 'import', 'help'];
 
 /** Gives back the status with which redis-cli ends. */
-export function* runRedisCli(argv: readonly string[]): Program<number> {
+export function* runRedisCli(
+  argv: readonly string[],
+  credentials: Credentials | null,
+): Program<number> {
   const read = readOptions(argv);
   if (!read.ok) {
     yield* print(`${read.error}\n`);
     return 1;
   }
-  const { command, words, options } = read.value;
+  const { command, words } = read.value;
+  const options = withCredentials(read.value.options, credentials);
   const subcommand = SUBCOMMANDS[command];
   if (subcommand === undefined) {
     yield* print(

@@ -96,7 +96,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   busy: { why: '它忙于执行 {{command}}，无法应答' },
-  passwordWanted: { why: '它要求密码（requirepass），而本页面的客户端没有密码' },
+  passwordWanted: { why: '它要求密码认证，而模拟客户端没有正确的密码' },
   filesGone: {
     why: '它启动时没有文件（nodes.conf）：不认识任何节点，也没有槽',
     advice: {

@@ -93,7 +93,7 @@ export const ENGLISH_CAUSES = {
   },
   busy: { why: 'it is busy with {{command}} and answers nobody' },
   passwordWanted: {
-    why: 'it wants a password (requirepass), and the clients of this page have none',
+    why: 'it requires a password that the simulated clients do not have',
   },
   filesGone: {
     why: 'it came back without its files (nodes.conf): it knows nobody, and owns no slots',

@@ -34,7 +34,7 @@ export interface MasterNow {
   /** One command keeps it from everything else. */
   readonly isBusy: boolean;
   readonly isLoading: boolean;
-  /** The page's clients have no password, and it wants one. */
+  /** It requires a login, and does not accept the credentials of the simulated clients. */
   readonly wantsPassword: boolean;
   /** Its cluster_state is fail, and why. */
   readonly cluster: 'ok' | 'minority' | 'uncovered';

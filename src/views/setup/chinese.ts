@@ -143,7 +143,6 @@ export const chinese: Translated<typeof english> = {
   warnQuorumAbove: '需要同意的数目超过 Sentinel 总数：主节点永远不会被判定下线，也就不会被更换。',
   warnQuorumOne: '只要有一个 Sentinel 看不到健康的主节点，它就会被更换。',
   warnShortDownAfter: '主节点只是忙了这么久也会被更换，它此后接受的写入会丢失。',
-  warnPassword: '页面自带的客户端没有密码：设置 requirepass 后，它们的命令都会被拒绝。',
   warnGossip: '节点这么多而超时这么短，心跳会压垮节点，运行也会很慢。',
   takeDefault: '改用 Redis 的 15000 ms',
   warnCold:

@@ -153,8 +153,6 @@ export const english = {
   warnQuorumOne: 'One Sentinel that loses sight of a healthy master is enough to have it replaced.',
   warnShortDownAfter:
     'A master that is merely busy for so long is replaced, and what it still accepts is lost.',
-  warnPassword:
-    "The page's own clients have no password: with requirepass all their commands are refused.",
   warnGossip: 'At this timeout so many nodes drown in heartbeats, and the run is slow.',
   takeDefault: 'Use Redis’s 15000 ms',
   warnCold:

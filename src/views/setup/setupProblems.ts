@@ -48,7 +48,6 @@ export type SetupWarning =
   | 'warnNoReplicas'
   | 'warnSmallTimeout'
   | 'warnGossip'
-  | 'warnPassword'
   | 'warnOneSentinel'
   | 'warnTwoSentinels'
   | 'warnEvenSentinels'
@@ -58,12 +57,11 @@ export type SetupWarning =
 
 /** The things that such a deployment cannot do. */
 export function warningsOf(form: SetupForm): readonly SetupWarning[] {
-  const { mode, numbers, config } = form;
+  const { mode, numbers } = form;
   const warnings: readonly (readonly [SetupWarning, boolean])[] = [
     ...(mode === 'cluster' ? clusterWarnings(form) : []),
     ...(mode === 'sentinel' ? sentinelWarnings(form) : []),
     ['warnNoReplicas', (mode === 'cluster' ? numbers.replicas : numbers.copies).trim() === '0'],
-    ['warnPassword', (config['requirepass'] ?? '') !== ''],
   ];
   return warnings.filter(([, isSo]) => isSo).map(([warning]) => warning);
 }

@@ -1,5 +1,6 @@
 /** Each reason of the table is made to happen; the page must name it, and nothing else, as the cause. */
 import { beforeAll, describe, expect, test } from 'vitest';
+import { sha256 } from '../../../src/base/sha256.ts';
 import { CAUSE_IDS, CAUSE_ROWS, type CauseId } from '../../../src/protocol/causes/causes.table.ts';
 import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
 import { toldByPage } from '../../support/toldByPage.ts';
@@ -29,6 +30,8 @@ function dropReplicas(run: WatchedRun): WatchedRun {
 }
 
 const ALL = [1, 2, 3, 4, 5];
+/** Clients cannot log in with a hash. */
+const HASHED = { 'user default': `on #${sha256('pw')} ~* &* +@all`, masterauth: 'pw' };
 const IDLE = { workload: { clients: 0 } };
 const BIG = { workload: { valueBytes: 4_096, ratePerSecond: 2_000, readPercent: 0 } };
 
@@ -124,8 +127,7 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
     const run = new WatchedRun({ config: { 'enable-debug-command': 'yes' } }).to(8_000);
     return run.type(0, 'DEBUG SLEEP 1.5').to(9_000);
   },
-  passwordWanted: () =>
-    new WatchedRun({ config: { requirepass: 'secret', masterauth: 'secret' } }).to(12_000),
+  passwordWanted: () => plain(HASHED).to(12_000),
   filesGone: () => {
     const run = new WatchedRun({ config: { 'cluster-node-timeout': '2000' } }).to(8_000);
     [0, ...ALL].forEach((node, at) => {
@@ -237,7 +239,7 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
   // Slot 5061 is A's, 7365 is B's.
   notFollowing: () => insist(new WatchedRun(), 1, 'SET bar 1'),
   writingReplica: () => insist(plain(), 1, 'SET bar 1'),
-  notLoggedIn: () => insist(plain({ requirepass: 'pw', masterauth: 'pw' }, IDLE), 0, 'SET bar 1'),
+  notLoggedIn: () => insist(plain(HASHED, IDLE), 0, 'SET bar 1'),
   withoutRights: () => insist(plain({ 'user default': 'on nopass ~* +@read' }, IDLE), 0, 'SET a 1'),
   acrossSlots: () => insist(new WatchedRun(), 0, 'MSET bar 1 c 1'),
   unheeded: () =>

@@ -70,7 +70,10 @@ export function tinyWorld(nodes: number, seed = 1): TinyWorld {
     hungUp: () => undefined,
     read: () => undefined,
   });
-  createClients(tiny.world, nodes, indices, new Uint16Array(16_384));
+  createClients(tiny.world, nodes, indices, new Uint16Array(16_384), {
+    servers: null,
+    sentinels: null,
+  });
   return tiny;
 }
 

@@ -6,7 +6,6 @@
 import { ConnUse } from '../../connections/Connection.ts';
 import {
   NO_TAG,
-  openConnection,
   queueOn,
   releaseConnection,
   serveConnections,
@@ -19,6 +18,7 @@ import type { Asking } from '../Conduct.ts';
 import { textOf } from './answers.ts';
 import type { MasterSearch } from './MasterSearch.ts';
 import { searchAgain } from './search.ts';
+import { connectClient } from '../logins.ts';
 
 const SWITCH = '+switch-master';
 
@@ -44,7 +44,7 @@ export function listen(world: World, search: MasterSearch): void {
   if (subscription === null || known?.endpoint === search.toldBy) return;
   stopListening(world, search);
   const { place, toldBy } = search;
-  const conn = openConnection(world, clients, ConnUse.masterEvents, place, toldBy);
+  const conn = connectClient(world, ConnUse.masterEvents, place, toldBy);
   search.events = conn.index;
   queueOn(conn, subscription, NO_TAG);
 }

@@ -9,7 +9,6 @@ import { nextBelow } from '../../../base/random.ts';
 import { ConnUse, type Connection } from '../../connections/Connection.ts';
 import {
   NO_TAG,
-  openConnection,
   queueOn,
   releaseConnection,
   serveConnections,
@@ -25,6 +24,7 @@ import { pauseUs, type Pause } from '../Conduct.ts';
 import { learnMaster, learnReplicas, searchMastersWith } from '../slotCache.ts';
 import { isMaster, masterIn, questionOf, replicasIn, replicasQuestion } from './answers.ts';
 import { searchOf, type MasterSearch } from './MasterSearch.ts';
+import { connectClient } from '../logins.ts';
 
 /** Tags of questions: where the master is, and its replicas. */
 const MASTER = 0;
@@ -106,7 +106,7 @@ function ask(world: World, search: MasterSearch, sentinels: readonly number[]): 
   search.phase = 'asking';
   search.asked = sentinels.length;
   for (const sentinel of sentinels) {
-    const conn = openConnection(world, clients, ConnUse.masterQuestion, search.step, sentinel);
+    const conn = connectClient(world, ConnUse.masterQuestion, search.step, sentinel);
     if (clients.load.setup.readFromReplicas) queueOn(conn, replicasQuestion(search.name), REPLICAS);
     queueOn(conn, questionOf(askingOf(world).question, search.name), MASTER);
   }
@@ -147,9 +147,8 @@ function rest(
 /** Which replicas are healthy, without a search for the master. */
 export function askReplicas(world: World, search: MasterSearch): void {
   if (search.phase !== 'none' || search.toldBy < 0) return;
-  const { clients } = world;
   const owner = besideOf(search);
-  const conn = openConnection(world, clients, ConnUse.masterQuestion, owner, search.toldBy);
+  const conn = connectClient(world, ConnUse.masterQuestion, owner, search.toldBy);
   queueOn(conn, replicasQuestion(search.name), REPLICAS);
 }
 
@@ -194,14 +193,13 @@ function onNoAnswer(world: World, conn: Connection): void {
 
 /** A master was named: is it one? */
 function prove(world: World, search: MasterSearch, sentinel: number, master: number): void {
-  const { clients } = world;
   const { proof, order } = askingOf(world);
   dropSearch(world, search);
   search.toldBy = sentinel;
   if (order === 'good' || order === 'all') putFirst(search.sentinels, sentinel);
   if (proof === 'none') return end(world, search, master);
   search.phase = 'proving';
-  const conn = openConnection(world, clients, ConnUse.masterProof, search.step, master);
+  const conn = connectClient(world, ConnUse.masterProof, search.step, master);
   queueOn(conn, asCommand([proof]), NO_TAG);
 }
 

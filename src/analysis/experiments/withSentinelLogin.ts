@@ -1,0 +1,46 @@
+/** Gives Sentinels the password that a question's settings put on the data nodes, as an operator would. */
+import { splitWords } from '../../base/splitWords.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
+import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
+
+/** Values of `sentinel auth-pass` and `sentinel auth-user`. */
+type Login = Readonly<Partial<Record<'auth-pass' | 'auth-user', string>>>;
+
+/**
+ * Whether the question leaves the Sentinels' login open. It does not if a choice has `sentinel auth-pass`, or if the
+ * deployment that it starts from has Sentinels and a password already: a missing `auth-pass` is then part of the test.
+ */
+export function leavesSentinelLoginOpen(base: RunSetup, choices: readonly RunSetup[]): boolean {
+  if (base.processes.some(isSentinel) && loginOf(base)['auth-pass'] !== undefined) return false;
+  const names = choices.flatMap(({ processes }) =>
+    processes.flatMap(({ config = {} }) => Object.keys(config)),
+  );
+  return !names.some((name) => name.startsWith('sentinel auth-pass '));
+}
+
+export function withSentinelLogin(setup: RunSetup): RunSetup {
+  const login = Object.entries(loginOf(setup));
+  if (login.length === 0) return setup;
+  const configured = (process: ProcessSetup): ProcessSetup => {
+    const lines = mastersNamed(process.config).flatMap(({ name }) =>
+      login.map(([option, value]) => [`sentinel ${option} ${name}`, value] as const),
+    );
+    return { ...process, config: { ...Object.fromEntries(lines), ...process.config } };
+  };
+  const processes = setup.processes.map((one) => (isSentinel(one) ? configured(one) : one));
+  return { ...setup, processes };
+}
+
+/** The first enabled user that has a plain password and all commands; otherwise `requirepass`. */
+function loginOf({ config }: RunSetup): Login {
+  for (const [name, text] of Object.entries(config)) {
+    const rules = name.startsWith('user ') ? (splitWords(text) ?? []) : [];
+    const password = rules.findLast((rule) => rule.startsWith('>'))?.slice(1);
+    const hasAllCommands = rules.includes('+@all') || rules.includes('allcommands');
+    if (password !== undefined && hasAllCommands && rules.includes('on'))
+      return { 'auth-pass': password, 'auth-user': name.slice('user '.length) };
+  }
+  const { requirepass = '' } = config;
+  return requirepass === '' ? {} : { 'auth-pass': requirepass };
+}

@@ -1,0 +1,88 @@
+/** A user and its password in plain text, and the choice of the pair that clients of a server log in with. */
+import { sha256 } from '../../base/sha256.ts';
+import { splitWords } from '../../base/splitWords.ts';
+import type { NodeKind } from '../../protocol/deployment.ts';
+import { findCommand } from '../server/dispatch.ts';
+import { kitOf } from '../server/kit.ts';
+import { DEFAULT_NAME, mayDoAll, type AclUser } from './AclUser.ts';
+import { userLines, usersAtStart, type Directives } from './configuredUsers.ts';
+import { checkAllUserCommandPerm } from './judge.ts';
+
+export interface Credentials {
+  readonly user: string;
+  readonly password: string;
+}
+
+/** Commands that clients and operators send, the most important first. */
+const NEEDED: Readonly<Record<NodeKind, readonly string[]>> = {
+  server: [
+    'SET key:0 x',
+    'GET key:0',
+    'CLUSTER SLOTS',
+    'ROLE',
+    'INFO',
+    'CLUSTER FAILOVER',
+    'CONFIG SET hz 10',
+  ],
+  sentinel: [
+    'SENTINEL GET-MASTER-ADDR-BY-NAME x',
+    'SENTINEL MASTERS',
+    'SUBSCRIBE +switch-master',
+    'SENTINEL FAILOVER x',
+  ],
+};
+
+/** A `nopass` user accepts any password, but AUTH needs one. */
+const ANY_PASSWORD = 'nopass';
+
+/**
+ * The credentials for a server with this configuration: those of the enabled user that may run most of what clients
+ * need, the default user among equals. A password that the configuration has only as a hash cannot be used.
+ *
+ * @returns null = clients do not log in: the default user serves them without a password, or no user can be used
+ */
+export function chooseCredentials(kind: NodeKind, directives: Directives): Credentials | null {
+  const passwords = plainPasswords(directives);
+  const ranked = usersAtStart(kind, directives).flatMap((user) => {
+    const password = passwordOf(user, passwords);
+    return password === undefined ? [] : [{ user: user.name, password, rank: rankOf(kind, user) }];
+  });
+  const [best] = ranked.toSorted((a, b) => b.rank - a.rank);
+  if (best === undefined) return null;
+  const { user, password } = best;
+  return user === DEFAULT_NAME && password === null
+    ? null
+    : { user, password: password ?? ANY_PASSWORD };
+}
+
+/** After CONFIG REWRITE the default user's line has the hash of `requirepass`, so all passwords are tried on all users. */
+function plainPasswords(directives: Directives): readonly string[] {
+  const rules = userLines(directives).flatMap(([, text]) => splitWords(text) ?? []);
+  const added = rules.filter((rule) => rule.startsWith('>')).map((rule) => rule.slice(1));
+  return [directives['requirepass'] ?? '', ...added];
+}
+
+/** @returns null = the user needs none; undefined = clients cannot log in as this user */
+function passwordOf(user: AclUser, passwords: readonly string[]): string | null | undefined {
+  if (!user.isOn) return undefined;
+  if (user.needsNoPassword) return null;
+  return passwords.find((password) => user.passwords.includes(sha256(password)));
+}
+
+/** Higher is better: a bit for each needed command. Clients keep a default user that is open and may run the first. */
+function rankOf(kind: NodeKind, user: AclUser): number {
+  const allowed = NEEDED[kind].map((line) => mayRun(kind, user, line.split(' ')));
+  if (user.name === DEFAULT_NAME && user.needsNoPassword && allowed[0] === true)
+    return Number.MAX_SAFE_INTEGER;
+  return [...allowed, mayDoAll(user)].reduce((rank, isSo) => rank * 2 + Number(isSo), 0);
+}
+
+function mayRun(kind: NodeKind, user: AclUser, argv: readonly string[]): boolean {
+  const spec = findCommand(argv, kitOf({ kind }));
+  return !('error' in spec) && checkAllUserCommandPerm(kind, user, spec, argv) === null;
+}
+
+/** The arguments of AUTH. */
+export function authArguments({ user, password }: Credentials): readonly string[] {
+  return user === DEFAULT_NAME ? [password] : [user, password];
+}
