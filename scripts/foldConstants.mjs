@@ -4,11 +4,13 @@
  * V8 inlines functions by the length of their bytecode, and the engine's inner loops work on tables of
  * numbers with named columns: a name costs three times the bytes of its number. Folded, a heartbeat takes
  * a tenth fewer instructions. Only tables that say they never change are folded: `const Name = { a: 1 }
- * as const` at the start of a line, with nothing but whole numbers in it.
+ * as const` at the top level of a module, with nothing but whole numbers in it. A top-level statement that
+ * declares the same name anywhere inside itself may shadow the table, so that name is not folded in it.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import MagicString from 'magic-string';
+import { parseAst } from 'vite';
 
 const TABLE = /^(?:export )?const (\w+) = \{([^}]*)\} as const;/gm;
 const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*$/gm;
@@ -16,6 +18,7 @@ const ENTRY = /^(\w+): (-?(?:0x[\da-f_]+|[\d_]+))$/i;
 const IMPORT = /^import \{([^}]*)\} from ["'](\.[^"']*\.ts)["'];/gm;
 
 /** @typedef {Map<string, number>} Table */
+/** @typedef {import('vite').ESTree.Node} Node */
 
 /** @returns {import('vite').Plugin} */
 export function foldConstants() {
@@ -36,7 +39,8 @@ export function foldConstants() {
         const tables = tablesInSight(code, id, tablesIn);
         if (tables.size === 0) return null;
         const folded = new MagicString(code);
-        for (const { start, end, number } of readings(this.parse(code), tables))
+        const found = this.parse(code).body.flatMap((statement) => readingsIn(statement, tables));
+        for (const { start, end, number } of found)
           folded.overwrite(start, end, number < 0 ? `(${number})` : String(number));
         return { code: folded.toString(), map: folded.generateMap({ hires: 'boundary' }) };
       },
@@ -52,7 +56,7 @@ export function foldConstants() {
 export function readTables(source) {
   /** @type {Map<string, Table>} */
   const tables = new Map();
-  for (const [, name = '', body = ''] of source.matchAll(TABLE)) {
+  for (const [, name = '', body = ''] of topLevelTables(source)) {
     const entries = body
       .replace(COMMENT, '')
       .split(',')
@@ -61,6 +65,13 @@ export function readTables(source) {
     if (table !== null) tables.set(name, table);
   }
   return tables;
+}
+
+/** Leaves out text in comments, strings and functions that looks like a table. @param {string} source */
+function topLevelTables(source) {
+  const matches = [...source.matchAll(TABLE)];
+  const statements = matches.length > 0 ? parseAst(source, { lang: 'ts' }).body : [];
+  return matches.filter(({ index }) => statements.some(({ start }) => start === index));
 }
 
 /** @param {string[]} entries */
@@ -96,21 +107,61 @@ function tablesInSight(code, id, tablesIn) {
 }
 
 /**
- * Every `Name.column` under a node of a syntax tree.
+ * Every `Name.column` in a top-level statement that refers to a table.
  *
- * @param {unknown} node
+ * @param {Node} statement
  * @param {Map<string, Table>} tables
- * @returns {{ start: number, end: number, number: number }[]}
  */
-function readings(node, tables) {
-  if (node === null || typeof node !== 'object') return [];
-  if ('type' in node && node.type === 'MemberExpression') {
-    const { object, property, computed, start, end } =
-      /** @type {{ object: { name?: string }, property: { name?: string } } & Record<string, number>} */ (
-        /** @type {unknown} */ (node)
-      );
-    const number = tables.get(object.name ?? '')?.get(property.name ?? '');
-    if (number !== undefined && !computed) return [{ start: start ?? 0, end: end ?? 0, number }];
-  }
-  return Object.values(node).flatMap((child) => readings(child, tables));
+function readingsIn(statement, tables) {
+  const nodes = nodesIn(statement, []);
+  const declared = new Set(nodes.flatMap(bindingsOf).flatMap(namesIn));
+  return nodes.flatMap((node) => {
+    if (node.type !== 'MemberExpression' || node.computed) return [];
+    const { object, property, start, end } = node;
+    if (object.type !== 'Identifier' || declared.has(object.name)) return [];
+    const number = tables.get(object.name)?.get(property.name);
+    return number === undefined ? [] : [{ start, end, number }];
+  });
+}
+
+/**
+ * The patterns by which a node declares names.
+ *
+ * @param {Node} node
+ * @returns {readonly unknown[]}
+ */
+function bindingsOf(node) {
+  if (node.type === 'CatchClause') return [node.param];
+  // Variables, functions and classes have an `id`; functions have `params`.
+  return ['id' in node ? node.id : null, 'params' in node ? node.params : null];
+}
+
+/**
+ * The names that a pattern, or a list of patterns, declares. Default values and keys declare none.
+ *
+ * @param {unknown} pattern
+ * @returns {string[]}
+ */
+function namesIn(pattern) {
+  if (Array.isArray(pattern)) return pattern.flatMap(namesIn);
+  const node = /** @type {Node | null} */ (pattern);
+  if (node?.type === 'Identifier') return [node.name];
+  if (node?.type === 'ObjectPattern') return namesIn(node.properties);
+  if (node?.type === 'Property') return namesIn(node.value);
+  if (node?.type === 'ArrayPattern') return namesIn(node.elements);
+  if (node?.type === 'AssignmentPattern') return namesIn(node.left);
+  return node?.type === 'RestElement' ? namesIn(node.argument) : [];
+}
+
+/**
+ * Appends every node of a syntax tree to `nodes`.
+ *
+ * @param {unknown} value
+ * @param {Node[]} nodes
+ */
+function nodesIn(value, nodes) {
+  if (value === null || typeof value !== 'object') return nodes;
+  if ('type' in value) nodes.push(/** @type {Node} */ (value));
+  for (const child of Object.values(value)) nodesIn(child, nodes);
+  return nodes;
 }

@@ -45,6 +45,11 @@ async function bundle(files: Readonly<Record<string, string>>): Promise<string> 
   }
 }
 
+async function load<Exports>(code: string): Promise<Exports> {
+  const url = `data:text/javascript,${encodeURIComponent(code)}`;
+  return (await import(/* @vite-ignore */ url)) as Exports;
+}
+
 test('only constant tables of whole numbers are read', () => {
   expect([...readTables(TABLES)].map(([name, table]) => [name, [...table.values()]])).toEqual([
     ['Word', [0, 1_000, -1, 16]],
@@ -73,14 +78,51 @@ test('what is built so does what it did', async () => {
     export async function later() { return Word.none; }
   `;
   const code = await bundle({ 'main.ts': main, 'tables.ts': TABLES });
-  const url = `data:text/javascript,${encodeURIComponent(code)}`;
-  const built = (await import(/* @vite-ignore */ url)) as {
+  const built = await load<{
     early: number;
     steps: () => Iterable<number>;
     later: () => Promise<number>;
-  };
+  }>(code);
   expect(built.early).toBe(2 * 16 + 1_001);
   expect([...built.steps()]).toEqual([1_000]);
   expect(await built.later()).toBe(-1);
   expect(code.match(/^const late = function/m)?.index).toBeLessThan(code.indexOf('early ='));
+});
+
+const SHADOWING: Readonly<Record<string, string>> = {
+  parameter: '(function (Word) { return Word.bits; })(other)',
+  'arrow parameter': '((Word) => Word.bits)(other)',
+  'default value': '((Word = other) => Word.bits)()',
+  'rest element': '(({ ...Word }) => Word.bits)(other)',
+  'object pattern': '(({ a: [Word] }) => Word.bits)({ a: [other] })',
+  'shorthand pattern': '(() => { const { Word } = { Word: other }; return Word.bits; })()',
+  'block constant': '(() => { { const Word = other; return Word.bits; } })()',
+  'hoisted var': '(() => { const read = () => Word.bits; { var Word = other; } return read(); })()',
+  'loop variable': '(() => { for (const Word of [other]) return Word.bits; })()',
+  'catch parameter': '(() => { try { throw other; } catch (Word) { return Word.bits; } })()',
+  'inner function':
+    '(() => { function Word() {} Object.assign(Word, other); return Word.bits; })()',
+  'function expression': '(function Word() { Object.assign(Word, other); return Word.bits; })()',
+  'class expression':
+    '(class Word { static bits = 99; static read() { return Word.bits; } }).read()',
+};
+
+test.each(Object.entries(SHADOWING))('a shadowed name is not folded: %s', async (_, reading) => {
+  const main = `
+    import { Word } from './tables.ts';
+    const other = { bits: 99 };
+    export const shadowed = ${reading};
+    export const folded = (words: number[]) => words[Word.hex];
+  `;
+  const code = await bundle({ 'main.ts': main, 'tables.ts': TABLES });
+
+  expect((await load<{ shadowed: number }>(code)).shadowed).toBe(99);
+  expect(code).toContain('words[16]');
+});
+
+test('a table in a comment, a string or a function is not a table of the module', () => {
+  const table = '\nconst Word = { bits: 1 } as const;\n';
+
+  for (const source of [`/*${table}*/`, `const text = \`${table}\`;`, `function f() {${table}}`])
+    expect(readTables(source).size).toBe(0);
 });
