@@ -25,7 +25,7 @@ export const chinese: Translated<typeof english> = {
   lostTitle: '工作线程已退出',
   lostText: '浏览器结束了运行模拟的工作线程，或未能加载它。',
   linkBad: '此链接已损坏，或不是本页面的链接，无法打开。它仍保留在地址栏中。',
-  linkLater: '此链接由更新版本的页面生成。它仍保留在地址栏中。',
+  linkLater: '此链接由更新版本的页面生成，当前版本无法打开。它仍保留在地址栏中。',
   othersGoOn: '其他一切照常继续。无论在哪里打开这次运行，都会重现它。',
   othersGoOnLive: '其他一切照常继续。同一条命令会重现它。',
   sharedEarlier: '此次运行由较早的版本分享，结果可能与当时所见不同。',

@@ -23,7 +23,8 @@ export const english = {
   lostText: 'The browser ended the worker in which the simulation runs, or could not load it.',
   linkBad:
     'This link is damaged, or not one of ours, and could not be opened. It stays in the address bar.',
-  linkLater: 'This link was made by a later version of this page. It stays in the address bar.',
+  linkLater:
+    'This link was made by a later version of this page, and this version cannot open it. It stays in the address bar.',
   othersGoOn: 'Everybody else goes on. This run repeats it wherever it is opened.',
   othersGoOnLive: 'Everybody else goes on. The same command repeats it.',
   sharedEarlier:

@@ -23,7 +23,7 @@ export const chinese: Translated<typeof english> = {
   untilNone: '{{seconds}} 秒内没有出现：运行停在这里。',
   fileOther: '这不是 Slotscope 保存的运行文件。',
   fileDamaged: '文件已损坏：内容不完整，或被修改过。',
-  laterVersion: '此文件由更新版本的页面生成。',
+  laterVersion: '此文件由更新版本的页面生成，当前版本无法打开。',
   runTooLarge: '此次运行超过文件上限 {{max}} MiB。',
   runFileTooLarge: '{{name}} 有 {{size}} MB。保存的运行最多 {{max}} 百万个字符。',
   starting: '节点正在启动。',

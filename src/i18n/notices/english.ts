@@ -23,7 +23,8 @@ export const english = {
   untilNone: 'None came within {{seconds}} s: the run stands still here.',
   fileOther: 'This is not a run that Slotscope saved.',
   fileDamaged: 'This file is damaged: it ends too early, or was changed.',
-  laterVersion: 'This file was made by a later version of this page.',
+  laterVersion:
+    'This file was made by a later version of this page, and this version cannot open it.',
   runTooLarge: 'This run is larger than the {{max}} MiB that a file may have.',
   runFileTooLarge: '{{name}} has {{size}} MB. A saved run has at most {{max}} million characters.',
   starting: 'The nodes are starting.',
