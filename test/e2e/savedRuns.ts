@@ -29,8 +29,10 @@ export function readDatabase(page: Page): Promise<SavedRunDatabase> {
 
 /** Creates version 1 of the database with the given stores only, before the page has ever been opened. */
 export async function createDatabase(page: Page, stores: Partial<SavedRunDatabase>): Promise<void> {
-  // Any file of the same origin will do, as long as it runs none of the page's code.
-  await page.goto('./icon.svg');
+  // An empty document of the same origin, which runs none of the page's code and requests no icon.
+  const body = '<link rel="icon" href="data:,">';
+  await page.route('**/empty.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('./empty.html');
   await page.evaluate(
     (contents) =>
       new Promise<void>((resolve) => {
