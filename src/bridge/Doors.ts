@@ -106,7 +106,7 @@ export class Doors {
   /** A server at this port, whose connections go to that node. Rejects with a plain reason. */
   listen(node: number, port: number): Promise<Server> {
     const server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
-      this.onConnection(node, socket),
+      this.onConnection(node, socket.unref()),
     );
     return new Promise((resolve, reject) => {
       server.once('error', (problem: NodeJS.ErrnoException) =>
@@ -118,7 +118,7 @@ export class Doors {
         server.removeAllListeners('error');
         server.on('error', (problem) => this.say(problem.message));
         server.on('drop', () => this.say(`port ${port}: a connection was dropped`));
-        resolve(server);
+        resolve(server.unref());
       });
     });
   }

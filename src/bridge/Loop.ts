@@ -41,6 +41,8 @@ const EXCHANGE_ROUNDS_MAX = 12;
 export class LoopStopped extends Error {}
 
 export class Loop {
+  /** The bridge's sockets are unreferenced, so only the loop's timer can keep the process alive. */
+  keepsProcessAlive = true;
   private world: LiveWorld;
   private clock: Clock;
   private readonly listener: LoopListener;
@@ -187,6 +189,7 @@ export class Loop {
     if (this.timer !== null) clearTimeout(this.timer);
     const isBusy = nowMs - this.heardMs < BUSY_MS;
     this.timer = setTimeout(() => this.turn(), isBusy ? BUSY_WAIT_MS : IDLE_WAIT_MS);
+    if (!this.keepsProcessAlive) this.timer.unref();
   }
 
   /** The nodes' wall clocks show the true time, also after this machine slept or was set right. */

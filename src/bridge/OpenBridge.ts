@@ -66,6 +66,7 @@ export class OpenBridge {
     this.server = new BridgeServer(world, clock, options.host, manner.say, () => this.onTurn());
     this.opened.push(this.server);
     const { loop, starts } = this.server;
+    loop.keepsProcessAlive = !manner.isGuest;
     this.context = {
       act: (work) => loop.act(work),
       give: (input) => starts.give(input),

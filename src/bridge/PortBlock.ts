@@ -66,6 +66,6 @@ function listen(port: number): Promise<Server> {
   const guard = createServer((socket) => socket.destroy());
   return new Promise((resolve, reject) => {
     guard.on('error', reject);
-    guard.listen({ host: '127.0.0.1', port, exclusive: true }, () => resolve(guard));
+    guard.listen({ host: '127.0.0.1', port, exclusive: true }, () => resolve(guard.unref()));
   });
 }

@@ -6,7 +6,7 @@ import { performance } from 'node:perf_hooks';
 import * as timers from 'node:timers';
 import { runInNewContext } from 'node:vm';
 
-export const { setTimeout, clearTimeout, setImmediate } = timers;
+export const { setTimeout, clearTimeout, setInterval, setImmediate } = timers;
 
 /** Monotonic ms. */
 export const monotonicMs: () => number = performance.now.bind(performance);

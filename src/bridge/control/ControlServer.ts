@@ -31,7 +31,7 @@ export class ControlServer {
     this.server = server;
     return new Promise((resolve, reject) => {
       server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
-      server.listen({ host, port }, () => resolve((server.address() as AddressInfo).port));
+      server.listen({ host, port }, () => resolve((server.unref().address() as AddressInfo).port));
     });
   }
 

@@ -1,6 +1,8 @@
 /** The library's worlds: each method is a word of the control port, and is described in `slotscope.d.ts`. */
 import { bytesOf } from '../control/bytes.ts';
+import { checkOptions } from './checkOptions.ts';
 import type { Door } from './Door.ts';
+import { trackOpenWorld } from './openWorlds.ts';
 import type * as Api from './slotscope.d.ts';
 import { until } from './until.ts';
 import { diskWords, errorWords, portOf, restartWords, sideOf } from './words.ts';
@@ -11,6 +13,7 @@ export class TestWorld implements Api.World {
   readonly #door: Door;
   /** Numbers of the Sentinels among all nodes. */
   readonly #watchers: ReadonlySet<number>;
+  readonly #untrack: () => void;
   #all: readonly Api.NodeInfo[];
   #closed: Promise<() => string> | null = null;
 
@@ -19,6 +22,7 @@ export class TestWorld implements Api.World {
     this.pageUrl = door.pageUrl;
     this.#door = door;
     this.#all = nodes;
+    this.#untrack = trackOpenWorld(nodes[0]?.port ?? 0);
     this.#watchers = new Set(nodes.flatMap(({ role }, at) => (role === 'sentinel' ? [at] : [])));
   }
 
@@ -48,8 +52,9 @@ export class TestWorld implements Api.World {
     await this.order('ADVANCE', inMs(ms));
   }
 
-  async settled({ withinMs }: { readonly withinMs?: number | undefined } = {}): Promise<number> {
-    return (await this.order('SETTLED', ...given(withinMs).map(inMs))) as number;
+  async settled(options: { readonly withinMs?: number | undefined } = {}): Promise<number> {
+    checkOptions(options, ['withinMs']);
+    return (await this.order('SETTLED', ...given(options.withinMs).map(inMs))) as number;
   }
 
   until<T>(condition: () => T, options?: Api.UntilOptions): Promise<Api.Truthy<Awaited<T>>>;
@@ -112,9 +117,10 @@ export class TestWorld implements Api.World {
   async cut(
     a: Api.Nodes,
     b: Api.Side = 'others',
-    { oneWay }: { readonly oneWay?: boolean | undefined } = {},
+    options: { readonly oneWay?: boolean | undefined } = {},
   ): Promise<void> {
-    await this.order(oneWay === true ? 'CUT-ONE-WAY' : 'CUT', sideOf(a), sideOf(b));
+    checkOptions(options, ['oneWay']);
+    await this.order(options.oneWay === true ? 'CUT-ONE-WAY' : 'CUT', sideOf(a), sideOf(b));
   }
 
   async latency(ms: number, a?: Api.Nodes, b: Api.Side = 'others'): Promise<void> {
@@ -157,6 +163,7 @@ export class TestWorld implements Api.World {
   }
 
   async close(): Promise<void> {
+    this.#untrack();
     await (this.#closed ??= this.#door.close());
   }
 

@@ -22,18 +22,25 @@ export async function childDoor(flags: readonly string[]): Promise<Door> {
   });
   void ended.then((error) => waiting.forEach((hear, id) => hear({ id, error })));
 
+  // An idle child must not keep this process alive (see `openWorlds.ts`), but an awaited reply must.
+  const holdProcess = (isHeld: boolean): void => {
+    for (const handle of [child, child.channel]) handle?.[isHeld ? 'ref' : 'unref']();
+  };
   const ask = async (wish: Wish): Promise<unknown> => {
     if (!child.connected) throw new Error(await ended);
     const id = ++lastId;
     const outcome = await new Promise<Outcome>((resolve) => {
       waiting.set(id, resolve);
+      holdProcess(true);
       child.send({ id, wish });
     });
     waiting.delete(id);
+    holdProcess(waiting.size > 0 || !child.connected);
     if ('error' in outcome) throw new Error(outcome.error);
     return outcome.value;
   };
   const end = (): Promise<string> => {
+    holdProcess(true);
     if (child.connected) child.disconnect();
     return ended;
   };

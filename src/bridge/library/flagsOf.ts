@@ -1,6 +1,6 @@
 /** The library's options as the bridge's flags, so that both are checked by the same rules. */
+import { checkOptions, directivesIn, isSet } from './checkOptions.ts';
 import type { ServerOptions, WorldOptions } from './slotscope.d.ts';
-import { refuseOthers } from './words.ts';
 
 export type Mode = 'cluster' | 'sentinel' | 'standalone';
 
@@ -38,17 +38,16 @@ const OPTIONS: Readonly<Record<Mode, readonly string[]>> = {
 
 /** Throws when there is no such option. */
 export function flagsOf(mode: Mode, options: WorldOptions): readonly string[] {
-  if (!isRecord(options)) throw new TypeError('slotscope: options are an object');
-  refuseOthers(options, OPTIONS[mode]);
-  const { config = {}, password, ownProcess: _own, port = 0, ...rest } = options;
-  if (!isRecord(config)) throw new TypeError("slotscope: config is an object, as { hz: '20' }");
+  checkOptions(options, OPTIONS[mode]);
+  const { config: given, password, ownProcess: _own, port = 0, ...rest } = options;
+  const config = directivesIn(given);
   const { replicas = mode === 'standalone' ? 0 : 1 } = options as ServerOptions;
   // Replicas that are refused try again without a pause, which keeps the world busy for as long as it is waited for.
-  if (replicas > 0 && password === undefined && config['requirepass'] && !config['masterauth'])
+  if (replicas > 0 && !isSet(password) && config['requirepass'] && !config['masterauth'])
     throw new TypeError(
       'slotscope: replicas need masterauth beside requirepass; the option password sets both',
     );
-  const secrets = password === undefined ? {} : { requirepass: password, masterauth: password };
+  const secrets = directivesIn({ requirepass: password, masterauth: password });
   return [
     `--mode=${mode}`,
     ...Object.entries({ ...rest, port }).flatMap(([name, value]) => flagOf(name, value)),
@@ -56,10 +55,6 @@ export function flagsOf(mode: Mode, options: WorldOptions): readonly string[] {
       ([name, value]) => `--config=${name}=${value}`,
     ),
   ];
-}
-
-function isRecord(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function flagOf(name: string, value: string | number | boolean | undefined): readonly string[] {

@@ -26,12 +26,13 @@ async function start<W extends TestWorld>(
   const door = await (options.ownProcess === true ? childDoor : guestDoor)(flags).catch(
     (thrown: Error) => Promise.reject(new Error(`slotscope: ${inOwnWords(thrown.message)}`)),
   );
+  let world: W | undefined;
   try {
-    const world = new Kind(door, (await door.order(['STATUS'])) as Api.Status);
+    world = new Kind(door, (await door.order(['STATUS'])) as Api.Status);
     await world.settled({ withinMs: LATE_MS });
     return world;
   } catch (thrown) {
-    await door.close();
+    await (world ?? door).close();
     throw thrown;
   }
 }

@@ -9,8 +9,8 @@ export declare function startSentinel(options?: SentinelOptions): Promise<Sentin
 export declare function startServer(options?: ServerOptions): Promise<ServerWorld>;
 
 export interface WorldOptions {
-  /** Directives of every node's redis.conf: `{ maxmemory: '10mb', appendonly: 'yes' }`. */
-  readonly config?: Readonly<Record<string, string | number>> | undefined;
+  /** Directives of every node's redis.conf: `{ maxmemory: '10mb', appendonly: 'yes' }`. `undefined` = not set. */
+  readonly config?: Readonly<Record<string, string | number | undefined>> | undefined;
   /** `requirepass` and `masterauth` of every node. Sentinels are told it, and need none themselves. */
   readonly password?: string | undefined;
   /** Data centres over which the nodes are spread, for the order `SITE`; 1 unless given. */
@@ -85,7 +85,7 @@ export interface RestartOptions {
   /** Another port, which it keeps. */
   readonly port?: number | undefined;
   /** Directives for this start alone. */
-  readonly config?: Readonly<Record<string, string | number>> | undefined;
+  readonly config?: Readonly<Record<string, string | number | undefined>> | undefined;
 }
 
 export type DiskFault =
@@ -248,7 +248,7 @@ export interface World extends AsyncDisposable {
   /** Any word of the control port, with its answer as JSON has it. */
   order(...words: readonly (string | number | Uint8Array)[]): Promise<unknown>;
 
-  /** Ends all connections and frees the ports. */
+  /** Ends all connections and frees the ports. An open world keeps the process running. */
   close(): Promise<void>;
 }
 

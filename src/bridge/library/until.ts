@@ -5,8 +5,8 @@
  * while an answer is outstanding, if slowly; and when the simulated time is used up, some real time is waited, too.
  */
 import { clearTimeout, monotonicMs, setTimeout } from '../realTime.ts';
+import { checkOptions } from './checkOptions.ts';
 import type { UntilOptions } from './slotscope.d.ts';
-import { refuseOthers } from './words.ts';
 
 const STEP_MS_MIN = 100;
 /** A step is this part of the way so far. */
@@ -21,7 +21,7 @@ export async function until(
   advance: (ms: number) => Promise<unknown>,
   options: UntilOptions,
 ): Promise<unknown> {
-  refuseOthers(options, ['withinMs', 'graceMs']);
+  checkOptions(options, ['withinMs', 'graceMs']);
   const { withinMs = 60_000, graceMs = 3_000 } = options;
   const isCondition = typeof wanted === 'function';
   if (!isCondition && typeof wanted?.then !== 'function')

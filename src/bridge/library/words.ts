@@ -1,5 +1,5 @@
 /** Arguments of the library's methods as words of the control port. */
-import { refuseWord } from '../../base/nearestWord.ts';
+import { checkOptions, directivesIn, isSet } from './checkOptions.ts';
 import type { DiskFault, ErrorOptions, NodeRef, RestartOptions, Side } from './slotscope.d.ts';
 
 type Word = string | number | Uint8Array;
@@ -18,35 +18,33 @@ export function sideOf(side: Side): string {
 }
 
 export function restartWords(options: RestartOptions): readonly Word[] {
-  refuseOthers(options, ['withoutFiles', 'port', 'config']);
-  const { withoutFiles, port, config = {} } = options;
+  checkOptions(options, ['withoutFiles', 'port', 'config']);
+  const { withoutFiles, port, config } = options;
   return [
     ...(withoutFiles === true ? ['WITHOUT-FILES'] : []),
     ...(port === undefined ? [] : ['AT', port]),
-    ...Object.entries(config).flatMap(([name, value]) => [`--${name}`, value]),
+    ...Object.entries(directivesIn(config)).flatMap(([name, value]) => [`--${name}`, value]),
   ];
 }
 
+const DISK_WORDS = { slowMs: 'SLOW', tearBytes: 'TEAR', spoil: 'SPOIL' };
+
 export function diskWords(fault: DiskFault): readonly Word[] {
   if (typeof fault !== 'object') return [fault];
-  refuseOthers(fault, ['slowMs', 'tearBytes', 'spoil']);
-  if ('slowMs' in fault) return ['SLOW', fault.slowMs];
-  return 'tearBytes' in fault ? ['TEAR', fault.tearBytes] : ['SPOIL', fault.spoil];
+  const kinds = Object.keys(DISK_WORDS);
+  checkOptions(fault, kinds);
+  const given = Object.entries<Word>(fault).filter(([, value]) => isSet(value));
+  if (given.length !== 1)
+    throw new TypeError(`slotscope: a disk fault has exactly one of ${kinds.join(', ')}`);
+  return given.flatMap(([kind, value]) => [DISK_WORDS[kind as keyof typeof DISK_WORDS], value]);
 }
 
 export function errorWords(options: ErrorOptions): readonly Word[] {
-  refuseOthers(options, ['times', 'key', 'node']);
+  checkOptions(options, ['times', 'key', 'node']);
   const { times = 1, key, node } = options;
   return [
     ...(times === Infinity ? ['ALWAYS'] : ['TIMES', times]),
     ...(key === undefined ? [] : ['KEY', key]),
     ...(node === undefined ? [] : ['AT', portOf(node)]),
   ];
-}
-
-/** An option that is misspelt would be passed over in silence. */
-export function refuseOthers(options: object, known: readonly string[]): void {
-  const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown !== undefined)
-    throw new TypeError(`slotscope: ${refuseWord('option', unknown, known)}`);
 }

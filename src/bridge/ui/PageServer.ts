@@ -64,7 +64,7 @@ export class PageServer {
     return new Promise((resolve, reject) => {
       this.server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
       this.server.listen({ host, port }, () =>
-        resolve((this.server.address() as AddressInfo).port),
+        resolve((this.server.unref().address() as AddressInfo).port),
       );
     });
   }

@@ -1,0 +1,34 @@
+/** Checks the option objects of the library. JavaScript callers have no compiler to catch a mistake in them. */
+import { refuseWord } from '../../base/nearestWord.ts';
+import type { WorldOptions } from './slotscope.d.ts';
+
+/** Any value but `true` would silently count as `false`. */
+const BOOLEAN_OPTIONS = ['oneWay', 'withoutFiles', 'ownProcess'];
+
+/** Throws a TypeError unless `options` is an object with known keys only. */
+export function checkOptions(options: unknown, known: readonly string[]): void {
+  if (!isRecord(options))
+    throw new TypeError(`slotscope: options are an object, with the keys ${known.join(', ')}`);
+  for (const [name, value] of Object.entries(options)) {
+    if (!known.includes(name))
+      throw new TypeError(`slotscope: ${refuseWord('option', name, known)}`);
+    if (BOOLEAN_OPTIONS.includes(name) && isSet(value) && typeof value !== 'boolean')
+      throw new TypeError(`slotscope: ${name} must be true or false, not a ${typeof value}`);
+  }
+}
+
+/** The directives that have a value. An unset environment variable gives `undefined`, which must not become text. */
+export function directivesIn(config: WorldOptions['config'] = {}): Record<string, string | number> {
+  if (!isRecord(config)) throw new TypeError("slotscope: config is an object, as { hz: '20' }");
+  return Object.fromEntries(
+    Object.entries(config).flatMap(([name, value]) => (isSet(value) ? [[name, value]] : [])),
+  );
+}
+
+export function isSet<T>(value: T | null | undefined): value is T {
+  return value !== undefined && value !== null;
+}
+
+function isRecord(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

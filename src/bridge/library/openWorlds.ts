@@ -1,0 +1,36 @@
+/**
+ * Tells the user when a forgotten `close()` is what keeps a script running.
+ *
+ * The sockets and timers of a world are unreferenced, so Node emits `beforeExit` once the script has no other work. The
+ * process is then kept alive on purpose, because a script may start a world only to serve it to other programs.
+ */
+import { clearTimeout, setInterval } from '../realTime.ts';
+
+const KEEP_ALIVE_MS = 3_600_000;
+
+const openWorlds = new Set<{ readonly port: number }>();
+let keepAlive: NodeJS.Timeout | undefined;
+
+/**
+ * @param port of the world's first node
+ * @returns the function to call when the world is closed
+ */
+export function trackOpenWorld(port: number): () => void {
+  const world = { port };
+  if (openWorlds.size === 0) process.once('beforeExit', warnAndKeepAlive);
+  openWorlds.add(world);
+  return () => {
+    openWorlds.delete(world);
+    if (openWorlds.size > 0) return;
+    process.off('beforeExit', warnAndKeepAlive);
+    clearTimeout(keepAlive);
+  };
+}
+
+function warnAndKeepAlive(): void {
+  for (const { port } of openWorlds)
+    console.error(
+      `slotscope: the world on port ${port} is still open and keeps this process running. Call "await world.close()" to end it.`,
+    );
+  keepAlive = setInterval(() => {}, KEEP_ALIVE_MS);
+}
