@@ -44,7 +44,7 @@ import {
   type ScenarioName,
   type ScenarioOptions,
 } from './fidelity/fidelity.ts';
-import type { ComparedExperiment } from '../src/protocol/Comparison.ts';
+import type { Agreement, ComparedExperiment } from '../src/protocol/Comparison.ts';
 import { readOptions, type Options, type OptionSpec } from '../src/cli/arguments.ts';
 
 const RECORDED = 'test/fidelity/recorded';
@@ -55,6 +55,14 @@ const COMPARISON = 'src/views/truth/comparison.json';
 const SHOWN_RUNS = 40;
 /** The deployment that the recorded Sentinels watched. */
 const WATCHED = { masters: 1, replicas: 2 };
+
+const MARKS: Readonly<Record<Agreement, string>> = {
+  agrees: '+',
+  uncertain: '~',
+  tooFewRecordings: '?',
+  differs: 'X',
+  notJudged: ' ',
+};
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   scenario: { kind: 'text', values: SCENARIOS },
@@ -271,21 +279,16 @@ function compareAll(options: Options): number {
 function print({ name, verdicts }: GroupComparison): void {
   console.log(`\n${name}   recorded min/med/p90/max   simulated   difference of medians`);
   for (const verdict of verdicts) {
-    const { phase, recorded, simulated } = verdict;
-    const mark = markOf(verdict);
-    const note = verdict.isJudged
-      ? `Δ ${fixed(verdict.difference)} of ${fixed(verdict.allowed)}`
-      : 'not judged';
+    const { phase, recorded, simulated, agreement } = verdict;
     const columns = [phase.padEnd(26), line(recorded).padEnd(28), line(simulated).padEnd(28)];
-    console.log(` ${mark} ${columns.join(' ')} ${note}`);
+    console.log(` ${MARKS[agreement]} ${columns.join(' ')} ${noteOn(verdict)}`);
   }
 }
 
-/** `+` passed, `~` uncertain (see judge.ts), `X` failed. */
-function markOf(verdict: GroupComparison['verdicts'][number]): string {
-  if (!verdict.isJudged) return ' ';
-  if (verdict.passed) return '+';
-  return verdict.isUncertain ? '~' : 'X';
+function noteOn({ agreement, difference, allowed }: GroupComparison['verdicts'][number]): string {
+  if (agreement === 'notJudged') return 'not judged';
+  if (agreement === 'tooFewRecordings') return `Δ ${fixed(difference)}, too few recordings`;
+  return `Δ ${fixed(difference)} of ${fixed(allowed)}`;
 }
 
 function line(values: readonly number[]): string {
@@ -308,11 +311,14 @@ function summarize(comparisons: readonly GroupComparison[]): number {
   const phases = [...new Set(verdicts.map((verdict) => verdict.phase))];
   const unjudged = phases.filter((phase) => readingOf(phase) === 'machine');
   console.log(`\nnot judged (they measure the recording machine): ${unjudged.join(' ')}`);
-  const judged = verdicts.filter((verdict) => verdict.isJudged);
-  const uncertain = judged.filter((verdict) => verdict.isUncertain).length;
-  const passed = [...judged, ...pooled].filter((verdict) => verdict.passed).length;
-  const failed = judged.length + pooled.length - passed - uncertain;
-  console.log(`${uncertain} differences within the recording's own uncertainty (marked ~)`);
+  const count = (wanted: Agreement): number =>
+    verdicts.filter(({ agreement }) => agreement === wanted).length;
+  const passed = count('agrees') + pooled.filter((test) => test.passed).length;
+  const failed = count('differs') + pooled.filter((test) => !test.passed).length;
+  console.log(`${count('tooFewRecordings')} with too few recordings to agree or differ (marked ?)`);
+  console.log(
+    `${count('uncertain')} differences within the recording's own uncertainty (marked ~)`,
+  );
   console.log(`${passed} passed, ${failed} failed`);
   return failed === 0 ? 0 : 1;
 }

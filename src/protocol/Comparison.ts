@@ -1,11 +1,14 @@
 /** The recorded runs of a real redis-server 7.0.15 beside simulated ones, as `npm run fidelity -- --write` keeps them. */
 
 /**
- * `differs`: the medians are further apart than is allowed. `uncertain`: so they are, but the runs are too few to say
- * that it is not chance. `notJudged`: it measures the recording machine, or one side has no value.
+ * The verdict on one metric, as `tools/fidelity/judge.ts` decides it for the page and the command line.
+ *
+ * - `differs`: the medians are further apart than the bound allows.
+ * - `uncertain`: they are too, but by no more than the sampling error of the recording.
+ * - `tooFewRecordings`: no difference could count as `differs`, so the metric does not count as agreeing either.
+ * - `notJudged`: it measures the recording machine, or one side has no value.
  */
-export const AGREEMENTS = ['differs', 'uncertain', 'agrees', 'notJudged'] as const;
-export type Agreement = (typeof AGREEMENTS)[number];
+export type Agreement = 'differs' | 'uncertain' | 'tooFewRecordings' | 'agrees' | 'notJudged';
 
 /** One thing that was measured in each run of an experiment; values ascend. */
 export interface ComparedFigure {

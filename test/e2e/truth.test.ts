@@ -19,6 +19,7 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   await expect(truth).toContainText(/real runs of \d+ experiments .* Not in agreement: \d+/);
   await expect(truth.getByRole('heading', { level: 3 }).first()).toHaveText('Do not agree');
   await expect(truth.locator('[data-agreement]').first()).toContainText('does not agree');
+  await expect(truth).toContainText(/Another \d+ have too few recordings/);
   await truth.locator('summary', { hasText: 'A master is frozen' }).click();
   const promoted = truth.locator('details[open] li', { hasText: 'replica is promoted' });
   await expect(promoted).toContainText(/real 4043 ms\s*simulated \d{4} ms/);

@@ -1,16 +1,11 @@
 /** One recorded file beside simulated runs, in the form that the page shows. */
-import type {
-  Agreement,
-  ComparedExperiment,
-  ComparedFigure,
-} from '../../src/protocol/Comparison.ts';
+import type { ComparedExperiment, ComparedFigure } from '../../src/protocol/Comparison.ts';
 import { compareGroup } from './fidelity.ts';
 import { judgePhase, type Verdict } from './judge.ts';
 import { countedRuns, valuesOf, type RecordedFile, type RecordedRun } from './Recorded.ts';
 import type { RecordedGroup } from './RecordedGroup.ts';
 import { groupsOf } from './recordedGroups.ts';
 import type { ScenarioName, ScenarioOptions } from './ScenarioOptions.ts';
-import { medianHalfWidth } from './stats.ts';
 
 type Option = keyof ScenarioOptions;
 const CLUSTER: readonly Option[] = ['masters', 'replicas', 'nodeTimeoutMs'];
@@ -102,7 +97,7 @@ function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): ComparedFi
   const kept = (values: readonly number[]): number[] => values.map(rounded).sort((a, b) => a - b);
   return {
     name: verdict.phase,
-    agreement: agreementOf(verdict),
+    agreement: verdict.agreement,
     difference: rounded(verdict.difference),
     allowed: rounded(verdict.allowed),
     recorded: kept(verdict.recorded),
@@ -114,19 +109,4 @@ function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): ComparedFi
 /** To about three digits, and never less than whole numbers. */
 function rounded(value: number): number {
   return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
-}
-
-/** The judge takes the simulated median for exact; of some dozen runs it is not. */
-function agreementOf({
-  isJudged,
-  passed,
-  isUncertain,
-  difference,
-  allowed,
-  simulated,
-}: Verdict): Agreement {
-  if (!isJudged) return 'notJudged';
-  if (passed) return 'agrees';
-  const doubt = Math.hypot(allowed, medianHalfWidth(simulated, 0.99));
-  return isUncertain || Math.abs(difference) <= doubt ? 'uncertain' : 'differs';
 }

@@ -98,9 +98,9 @@ function poolOf(
  * Phases enter the pooled test where they have a shape of their own: not counts, and not the few ms of a
  * polled or client phase that only tell how busy the recording machine was.
  */
-function isPooled({ isJudged, phase, recorded }: Verdict): boolean {
+function isPooled({ agreement, phase, recorded }: Verdict): boolean {
   const reading = readingOf(phase);
-  if (!isJudged || reading === 'count') return false;
+  if (agreement === 'notJudged' || reading === 'count') return false;
   return reading === 'log' || median(recorded) >= LONG_MS;
 }
 

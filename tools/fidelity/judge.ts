@@ -4,10 +4,11 @@
  * Phases of 200 ms and more: medians differ by at most the larger of 5 % and half the recorded median's
  * 99 % bootstrap interval. Shorter ones: at most 3 ms when read from log stamps, 20 ms when polled. Where
  * a short phase's recorded median is itself less certain than that (a uniform 0-100 ms over 15 runs), a
- * difference within half its interval is called `uncertain`, neither passed nor failed; so is any difference from
- * the median of fewer than 8 runs. And for each phase one pooled Kolmogorov-Smirnov test over all files on
- * value / timeout, Holm-corrected.
+ * difference within half its interval is called `uncertain`, neither passed nor failed. A median of fewer than 8
+ * recorded runs has no such interval, so it can neither agree nor differ. And for each phase one pooled
+ * Kolmogorov-Smirnov test over all files on value / timeout, Holm-corrected.
  */
+import type { Agreement } from '../../src/protocol/Comparison.ts';
 import { deviation, holmRejects, ksTest, mean, median, medianHalfWidth } from './stats.ts';
 
 export type Reading = 'log' | 'poll' | 'client' | 'machine' | 'count';
@@ -18,10 +19,7 @@ export interface Verdict {
   readonly simulated: readonly number[];
   readonly difference: number;
   readonly allowed: number;
-  readonly isJudged: boolean;
-  readonly passed: boolean;
-  /** Outside the bound, inside the recorded median's own uncertainty. */
-  readonly isUncertain: boolean;
+  readonly agreement: Agreement;
 }
 
 /** Phases from here on are held by a share of their length, shorter ones by milliseconds. */
@@ -34,6 +32,7 @@ const CONFIDENCE = 0.99;
 const ENOUGH_RUNS = 8;
 /** Two-sided, of a normal distribution. */
 const QUANTILE_99 = 2.576;
+const NOT_JUDGED = { difference: 0, allowed: 0, agreement: 'notJudged' } as const;
 
 /** `machine` phases measure the recording machine's throughput and are shown, not judged. */
 export function judgePhase(
@@ -42,47 +41,44 @@ export function judgePhase(
   recorded: readonly number[],
   simulated: readonly number[],
 ): Verdict {
-  const isJudged = reading !== 'machine' && recorded.length > 0 && simulated.length > 0;
-  if (!isJudged) {
-    return {
-      phase,
-      recorded,
-      simulated,
-      difference: 0,
-      allowed: 0,
-      isJudged,
-      passed: true,
-      isUncertain: false,
-    };
-  }
+  const samples = { phase, recorded, simulated };
+  if (reading === 'machine' || recorded.length === 0 || simulated.length === 0)
+    return { ...samples, ...NOT_JUDGED };
   const expected = median(recorded);
   const difference = median(simulated) - expected;
-  const distance = Math.abs(difference);
   const isEnough = recorded.length >= ENOUGH_RUNS;
   const doubt = isEnough ? medianHalfWidth(recorded, CONFIDENCE) : 0;
   const isLong = Math.abs(expected) >= LONG_MS;
   const short = reading === 'log' || reading === 'count' ? SHORT_LOG_MS : SHORT_POLLED_MS;
   const allowed = isLong ? Math.max(Math.abs(expected) * SHARE, doubt) : short;
-  const passed = distance <= allowed;
-  const isUncertain = !passed && (!isEnough || distance <= doubt);
-  return { phase, recorded, simulated, difference, allowed, isJudged, passed, isUncertain };
+  const agreement = isEnough ? agreementOf(difference, allowed, doubt) : 'tooFewRecordings';
+  return { ...samples, difference, allowed, agreement };
 }
 
-/** Rates are held by a share: how many messages a cluster sends is not a matter of chance. */
+/** @param samplingError a difference that chance explains at 99 % confidence */
+function agreementOf(difference: number, allowed: number, samplingError: number): Agreement {
+  if (Math.abs(difference) <= allowed) return 'agrees';
+  return Math.abs(difference) <= samplingError ? 'uncertain' : 'differs';
+}
+
+/**
+ * Rates must agree within a share. One recording is enough to differ: each is a mean over many messages, and the
+ * simulated runs give its sampling error.
+ */
 export function judgeRate(
   phase: string,
   recorded: readonly number[],
   simulated: readonly number[],
   isComparable: boolean,
 ): Verdict {
-  const isJudged = recorded.length > 0 && isComparable;
-  const difference = isJudged ? mean(simulated) - mean(recorded) : 0;
-  const allowed = isJudged ? mean(recorded) * SHARE : 0;
-  const passed = Math.abs(difference) <= allowed;
-  // But a window of 30 s is: it depends on where in the second each node's ticks lie.
+  const samples = { phase, recorded, simulated };
+  if (recorded.length === 0 || !isComparable) return { ...samples, ...NOT_JUDGED };
+  const difference = mean(simulated) - mean(recorded);
+  const allowed = mean(recorded) * SHARE;
+  // The rate in a window of 30 s depends on where in the second each node's ticks lie.
   const chance = (QUANTILE_99 * deviation(simulated)) / Math.sqrt(recorded.length);
-  const isUncertain = !passed && recorded.length < ENOUGH_RUNS && Math.abs(difference) <= chance;
-  return { phase, recorded, simulated, difference, allowed, isJudged, passed, isUncertain };
+  const agreement = agreementOf(difference, allowed, recorded.length < ENOUGH_RUNS ? chance : 0);
+  return { ...samples, difference, allowed, agreement };
 }
 
 /** One phase's samples from one file. */

@@ -1,14 +1,24 @@
-import { Check, CircleDashed, Minus, TriangleAlert } from 'lucide-react';
+import { Check, CircleDashed, CircleQuestionMark, Minus, TriangleAlert } from 'lucide-react';
 import { useRef } from 'react';
 import { axisTop, dotsPath, layoutDots, xOfValue } from '../../charts/dots/layoutDots.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { ComparedFigure } from '../../protocol/Comparison.ts';
+import type { Agreement, ComparedFigure } from '../../protocol/Comparison.ts';
 import { spreadOf } from '../../formats/questions/metrics.ts';
 import { useSize } from '../../ui/useSize.ts';
 import styles from './Truth.module.css';
 import { sayFigure, sayValue } from './truthWords.ts';
 
-const ICONS = { differs: TriangleAlert, uncertain: CircleDashed, agrees: Check, notJudged: Minus };
+const ICONS = {
+  differs: TriangleAlert,
+  uncertain: CircleDashed,
+  tooFewRecordings: CircleQuestionMark,
+  agrees: Check,
+  notJudged: Minus,
+};
+const HINTS: Partial<Record<Agreement, 'hintNotJudged' | 'tooFewNote'>> = {
+  notJudged: 'hintNotJudged',
+  tooFewRecordings: 'tooFewNote',
+};
 
 /** One figure: real runs above simulated ones on one axis, both medians, and the verdict. */
 export function FigureRow({ figure }: { readonly figure: ComparedFigure }) {
@@ -33,10 +43,7 @@ export function FigureRow({ figure }: { readonly figure: ComparedFigure }) {
           <small>{t('truth.simulated')}</small> {median(simulated)}
         </span>
       </span>
-      <span
-        className={styles.verdict}
-        title={agreement === 'notJudged' ? t('truth.hintNotJudged') : t('truth.apart', apart)}
-      >
+      <span className={styles.verdict} title={t(`truth.${HINTS[agreement] ?? 'apart'}`, apart)}>
         <Icon size={13} aria-hidden /> {t(`truth.verdict_${agreement}`)}
       </span>
     </li>

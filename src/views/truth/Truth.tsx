@@ -29,7 +29,9 @@ export function Truth() {
 function Comparison({ all }: { readonly all: Experiments }) {
   const t = useT();
   const [differing, uncertain] = [withOnly(all, 'differs'), withOnly(all, 'uncertain')];
+  const tooFew = withOnly(all, 'tooFewRecordings');
   const counts = {
+    tooFew: countFigures(tooFew),
     differs: countFigures(differing),
     uncertain: countFigures(uncertain),
     agrees: countFigures(withOnly(all, 'agrees')),
@@ -50,6 +52,12 @@ function Comparison({ all }: { readonly all: Experiments }) {
         title={t('truth.uncertainNote')}
         note={t('truth.figures', { count: counts.uncertain })}
         experiments={uncertain}
+      />
+      <h3>{t('truth.tooFew')}</h3>
+      <Folded
+        title={t('truth.tooFewNote')}
+        note={t('truth.figures', { count: counts.tooFew })}
+        experiments={tooFew}
       />
       <h3>{t('truth.all')}</h3>
       {scenarios.map((scenario) => {

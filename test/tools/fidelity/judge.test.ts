@@ -6,14 +6,21 @@ const around = (middle: number, n: number): number[] =>
 
 describe('a phase', () => {
   test('is held by 5 % of its length', () => {
-    expect(judgePhase('promoted', 'log', around(2_000, 20), around(2_090, 200)).passed).toBe(true);
+    expect(judgePhase('promoted', 'log', around(2_000, 20), around(2_090, 200)).agreement).toBe(
+      'agrees',
+    );
     const late = judgePhase('promoted', 'log', around(2_000, 20), around(2_110, 200));
-    expect(late).toMatchObject({ passed: false, isUncertain: false });
+    expect(late).toMatchObject({ agreement: 'differs' });
   });
 
-  test('has an uncertain median when fewer than 8 runs were recorded', () => {
-    const few = judgePhase('promoted', 'log', around(2_000, 7), around(2_900, 200));
-    expect(few).toMatchObject({ passed: false, isUncertain: true });
+  test.each([
+    [7, 2_000, 'tooFewRecordings'],
+    [7, 2_900, 'tooFewRecordings'],
+    [8, 2_000, 'agrees'],
+    [8, 2_900, 'differs'],
+  ])('recorded %i times at 2000 ms and simulated at %i ms: %s', (runs, ms, agreement) => {
+    const verdict = judgePhase('promoted', 'log', around(2_000, runs), around(ms, 200));
+    expect(verdict.agreement).toBe(agreement);
   });
 });
 
@@ -21,24 +28,22 @@ describe('a rate', () => {
   const windows = [1.7, 1.75, 1.8, 1.85, 1.9];
 
   test('is held by 5 %', () => {
-    expect(judgeRate('pings', [1.88], windows, true).passed).toBe(true);
+    expect(judgeRate('pings', [1.88], windows, true).agreement).toBe('agrees');
     expect(judgeRate('pings', [2.2], windows, true)).toMatchObject({
-      passed: false,
-      isUncertain: false,
+      agreement: 'differs',
     });
   });
 
   test('of one window is uncertain where windows differ by more; of many it is not', () => {
     const one = judgeRate('pings', [1.95], windows, true);
-    expect(one).toMatchObject({ passed: false, isUncertain: true });
+    expect(one).toMatchObject({ agreement: 'uncertain' });
     const many = judgeRate('pings', Array<number>(8).fill(1.95), windows, true);
-    expect(many).toMatchObject({ passed: false, isUncertain: false });
+    expect(many).toMatchObject({ agreement: 'differs' });
   });
 
   test('that tells of the recording machine is not judged', () => {
     expect(judgeRate('pings', [9], windows, false)).toMatchObject({
-      isJudged: false,
-      passed: true,
+      agreement: 'notJudged',
     });
   });
 });

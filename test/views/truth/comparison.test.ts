@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { comparedFile } from '../../../tools/fidelity/comparedFile.ts';
+import { compareGroup, countedRuns, groupsOf } from '../../../tools/fidelity/fidelity.ts';
 import type { RecordedFile } from '../../../tools/fidelity/Recorded.ts';
 import type { ComparedExperiment } from '../../../src/protocol/Comparison.ts';
 import { dotRows, withOnly } from '../../../src/views/truth/comparison.ts';
@@ -33,6 +34,28 @@ test.each(['a_kill_3m1r_nt1000', 'j_sentinel_stop_3s2r_da1000'])(
     expect(shownOf(name)).toEqual(comparedFile(name, recorded(name), 40));
   },
 );
+
+test('a median of fewer than 8 recordings is labelled so, and no other is', () => {
+  const medians = ALL.filter(({ scenario }) => scenario !== 'idle')
+    .flatMap(({ figures }) => figures)
+    .filter(({ agreement }) => agreement !== 'notJudged');
+
+  expect(medians.filter(({ agreement }) => agreement === 'tooFewRecordings')).toEqual(
+    medians.filter((figure) => figure.recorded.length < 8),
+  );
+});
+
+test('the page shows the verdicts of the command line', () => {
+  const name = 'a_stop_3m1r_nt2000';
+  const file = recorded(name);
+  const printed = groupsOf(name, file, countedRuns(name, file))
+    .flatMap((group) => compareGroup(group, 40).verdicts)
+    .map(({ phase, agreement }) => [phase, agreement]);
+
+  const shown = shownOf(name).flatMap(({ figures }) => figures);
+
+  expect(printed).toEqual(expect.arrayContaining(shown.map((one) => [one.name, one.agreement])));
+});
 
 test('a recording that is far from the simulation does not agree', () => {
   const name = 'a_stop_3m1r_nt2000';
