@@ -1,14 +1,17 @@
 /** The bridge's command line: every flag checked, every refusal says what is allowed. */
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
+import { reading } from '../formats/InputError.ts';
+import { parseInteger } from '../formats/quantities.ts';
+import { COLD_NODES_MAX, modeNamed, REPLICAS_MAX, STARTS } from '../formats/settings/defaults.ts';
+import { MILLISECONDS, type Scale } from '../formats/settings/Setting.ts';
 import { SITES_MAX } from '../formats/setup/sites.ts';
+import { readConfigFlags } from './readConfigFlags.ts';
 
 const MODES = ['cluster', 'standalone', 'sentinel'] as const;
 
 type Mode = (typeof MODES)[number];
 
-/** Larger clusters start settled unless told otherwise: their cold start would keep programs waiting. */
-const COLD_NODES_MAX = 100;
 /** With more masters the node-timeout is Redis's own unless told otherwise: at 2000 they would drown in heartbeats. */
 const QUICK_MASTERS_MAX = 334;
 
@@ -79,6 +82,13 @@ type Flag = (typeof FLAGS)[number];
 
 const SENTINEL_FLAGS = ['--sentinels', '--quorum', '--down-after', '--failover-timeout'] as const;
 
+const DURATION_FLAGS: readonly Flag[] = [
+  '--node-timeout',
+  '--down-after',
+  '--failover-timeout',
+  '--site-latency',
+];
+
 class BadFlag extends Error {}
 
 export function parseOptions(args: readonly string[]): ParsedOptions {
@@ -118,7 +128,7 @@ function readFlags(args: readonly string[]): Values {
 
 function readOptions(values: Values): Options {
   const one = (flag: Flag): string | undefined => values.get(flag)?.[0];
-  const mode = choice('--mode', one('--mode') ?? 'cluster', MODES);
+  const mode = readMode(one('--mode') ?? 'cluster');
   const empty = whole('--empty', one('--empty') ?? '0', 0, 1_000);
   const usual = usualNodes(mode, empty > 0, values.has('--replicas'));
   const masters = whole(
@@ -127,7 +137,7 @@ function readOptions(values: Values): Options {
     empty > 0 ? 0 : 1,
     MASTERS_MAX,
   );
-  const replicas = whole('--replicas', one('--replicas') ?? usual.replicas, 0, 5);
+  const replicas = whole('--replicas', one('--replicas') ?? usual.replicas, 0, REPLICAS_MAX);
   const isLarge = mode === 'cluster' && masters * (1 + replicas) > COLD_NODES_MAX;
   const usualTimeout = masters > QUICK_MASTERS_MAX ? '15000' : '2000';
   const options: Options = {
@@ -137,7 +147,7 @@ function readOptions(values: Values): Options {
     empty,
     sentinels: readSentinels(mode, values),
     nodeTimeoutMs: whole('--node-timeout', one('--node-timeout') ?? usualTimeout, 1, 3_600_000),
-    start: choice('--start', one('--start') ?? (isLarge ? 'settled' : 'cold'), ['settled', 'cold']),
+    start: choice('--start', one('--start') ?? (isLarge ? 'settled' : 'cold'), STARTS),
     sites: whole('--sites', one('--sites') ?? '1', 1, SITES_MAX),
     siteLatencyMs: whole('--site-latency', one('--site-latency') ?? '10', 0, 10_000),
     port: whole('--port', one('--port') ?? '7000', 0, 65_535),
@@ -155,6 +165,11 @@ function readOptions(values: Values): Options {
     throw new BadFlag(`--start is about a cluster; it does not go with --mode ${mode}`);
   checkTogether(options);
   return options;
+}
+
+function readMode(name: string): Mode {
+  const mode = modeNamed(name) ?? choice('--mode', name, MODES);
+  return mode === 'replication' ? 'standalone' : mode;
 }
 
 /** Empty nodes are alone, unless a cluster is asked for beside them. */
@@ -230,40 +245,20 @@ function portOrNull(flag: Flag, text: string | undefined): number | null {
 }
 
 function whole(flag: Flag, text: string, min: number, max: number): number {
-  const value = /^\d{1,15}$/.test(text) ? Number(text) : NaN;
+  const { units, unit }: Scale = DURATION_FLAGS.includes(flag) ? MILLISECONDS : { units: {} };
+  const value = parseInteger(text, units, unit);
   if (value >= min && value <= max) return value;
   throw new BadFlag(`${flag} must be a whole number from ${min} to ${max}, not '${text}'`);
 }
 
 function choice<T extends string>(flag: Flag, text: string, allowed: readonly T[]): T {
-  const found = allowed.find((one) => one === text);
+  const found = allowed.find((one) => one === text.toLowerCase());
   if (found !== undefined) return found;
   throw new BadFlag(`${flag} must be one of ${allowed.join(', ')}, not '${text}'`);
 }
 
-/** Directives that have a flag of their own, or that the bridge decides. */
-const NOT_BY_CONFIG: Readonly<Record<string, string>> = {
-  port: '--port',
-  bind: '--host',
-  'cluster-enabled': '--mode',
-  replicaof: '--replicas',
-  slaveof: '--replicas',
-};
-
-function readConfig(pairs: readonly string[]): Readonly<Record<string, string>> {
-  const config: Record<string, string> = {};
-  for (const typed of pairs) {
-    // Node has put this character in the place of each byte that is not UTF-8.
-    if (typed.includes('\uFFFD')) throw new BadFlag(`--config ${typed}: it is not text in UTF-8`);
-    // Servers hold bytes, a character each: a password is what its client sends.
-    const pair = Buffer.from(typed).toString('latin1');
-    const equals = pair.indexOf('=');
-    if (equals < 1) throw new BadFlag(`--config must be name=value, not '${typed}'`);
-    // The word behind the directive's own is somebody's name: `user Alice`.
-    const name = pair.slice(0, equals).replace(/^\S+/, (word) => word.toLowerCase());
-    const flag = NOT_BY_CONFIG[name];
-    if (flag !== undefined) throw new BadFlag(`--config ${name}: use ${flag} instead`);
-    config[name] = pair.slice(equals + 1);
-  }
-  return config;
+function readConfig(values: readonly string[]): Options['config'] {
+  const config = reading(() => readConfigFlags(values));
+  if (config.ok) return config.value;
+  throw new BadFlag(`--config ${config.error.text}`);
 }

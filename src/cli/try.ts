@@ -12,6 +12,8 @@ import { planExperiment, playExperiment, runsPlayed } from '../analysis/experime
 import { checkRequirements } from '../analysis/experiments/requirements.ts';
 import { SEEDS_MAX, type Question } from '../formats/questions/Question.ts';
 import { readQuestionFile, readQuestionLink } from '../formats/questions/questionFile.ts';
+import { passwordsOf } from '../formats/questions/redactQuestion.ts';
+import { redact } from '../formats/redact.ts';
 import { inquiryRows } from '../analysis/experiments/runRows.ts';
 import { readOptions } from './arguments.ts';
 import { answerJson, answerText } from './try/answerText.ts';
@@ -84,7 +86,7 @@ async function main(words: readonly string[]): Promise<void> {
   );
   tell('');
   await threads.close();
-  if (failure !== null) refuse(failure.text);
+  if (failure !== null) refuse(redact(failure.text, passwordsOf(question)));
   const holds =
     checkRequirements(inquiry.many).holding.length >=
     (options['each'] ? question.choices.length : 1);

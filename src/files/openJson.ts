@@ -1,6 +1,6 @@
 /** Runs and lessons that somebody kept in a file. */
 import { chooseFiles } from './chooseFiles.ts';
-import { isLessonText, readJsonFile } from '../formats/jsonFile.ts';
+import { isLessonText, isQuestionText, readJsonFile } from '../formats/jsonFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import { notify } from '../store/notices.ts';
 import { hasNoText } from '../formats/decodeText.ts';
@@ -19,9 +19,8 @@ export function chooseRunFile(): void {
   chooseFiles('.json,application/json', ([file]) => file && void openJson(file));
 }
 
-/** Whatever the order of its fields; in a run or a lesson such words could only stand within a text, and be escaped. */
 async function isQuestionFile(file: File): Promise<boolean> {
-  return file.size <= RUN_FILE_CHARS_MAX && /"question"\s*:\s*\d/.test(await readJsonFile(file));
+  return file.size <= RUN_FILE_CHARS_MAX && isQuestionText(await readJsonFile(file));
 }
 
 /** More than a lesson has; a run may be longer. */

@@ -1,8 +1,9 @@
 import { fail, ok, type Result } from '../base/Result.ts';
 import { shorten } from '../base/shorten.ts';
 import type { RequestError } from '../protocol/messages.ts';
+import { redact } from './redact.ts';
 
-/** Words of a question that cannot be followed. It never leaves this folder: `reading` makes a refusal of it. */
+/** Typed text that cannot be read. `reading` turns it into an error value for callers outside the parsers. */
 export class InputError extends Error {
   readonly refusal: RequestError;
 
@@ -27,7 +28,20 @@ export function taken<T>(checked: Result<T, RequestError>): T {
   throw new InputError(checked.error.code, checked.error.text, checked.error.params);
 }
 
-/** What somebody typed, short enough for a sentence. */
+/** Adds the line to an error that does not name it yet. */
+export function inLine<T>(line: string, read: () => T): T {
+  try {
+    return read();
+  } catch (thrown) {
+    if (!(thrown instanceof InputError)) throw thrown;
+    const { code, text, params = {} } = thrown.refusal;
+    if ('line' in params || 'inLine' in params) throw thrown;
+    const shown = shortened(line.trim());
+    throw new InputError(code, `In "${shown}": ${text}`, { ...params, inLine: shown });
+  }
+}
+
+/** Typed text as an error message may quote it: short, and without passwords. */
 export function shortened(text: string): string {
-  return shorten(text, 60);
+  return shorten(redact(text), 60);
 }

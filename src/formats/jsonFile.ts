@@ -3,7 +3,7 @@ import { decodeText } from './decodeText.ts';
 
 const BEGINNING_BYTES = 512;
 /** No command that could be replayed begins like that, nor does a directive. */
-const BEGINNING = /^\s*(?:`{3,}\w*\s+)?(?:\/\/.*[\r\n]\s*)*\{/;
+const BEGINNING = /^\s*(?:`{3,}\w*\s+)?(?:(?:\/\/.*[\r\n]|\/\*(?:(?!\*\/)[^])*\*\/)\s*)*\{/;
 
 export async function isJsonFile(file: Blob): Promise<boolean> {
   return BEGINNING.test(await decodeFile(file.slice(0, BEGINNING_BYTES)));
@@ -14,15 +14,23 @@ export function isLessonText(json: string): boolean {
   return /"(?:steps|says|opensAtS)"\s*:/.test(json);
 }
 
-export async function readJsonFile(file: Blob): Promise<string> {
-  const text = await decodeFile(file);
-  const before = BEFORE.exec(text)?.[0] ?? '';
-  const json = text.slice(before.length);
-  return before.includes('```') ? json.replace(/`{3,}\s*$/, '') : json;
+/** Whether it is meant as a question. In a run or a lesson this could only occur inside a text, with escaped quotes. */
+export function isQuestionText(json: string): boolean {
+  return /(?:^|[{,，\n])\s*["'“”‘’]?question["'“”‘’]?\s*[:：]\s*["'“”‘’]?\d/.test(json);
 }
 
-/** The opening fence, and comments, which JSON does not have. */
-const BEFORE = /^\s*(?:`{3,}\w*\s+)?(?:\/\/.*[\r\n]\s*)*(?=\{)/;
+/** The text without the fence and the comments before it. Their lines stay, empty, so that errors give the right line. */
+export async function readJsonFile(file: Blob): Promise<string> {
+  const text = await decodeFile(file);
+  const fence = /^\s*(?:`{3,}\w*\s+)?/.exec(text)?.[0] ?? '';
+  // One comment at a time: a pattern that repeats overflows its stack on millions of them.
+  const comment = /\/\/.*[\r\n]\s*/y;
+  let start = (comment.lastIndex = fence.length);
+  while (comment.test(text)) start = comment.lastIndex;
+  if (text[start] !== '{') return text;
+  const json = text.slice(0, start).replaceAll(/[^\n]+/g, '') + text.slice(start);
+  return fence.includes('```') ? json.replace(/`{3,}\s*$/, '') : json;
+}
 
 async function decodeFile(file: Blob): Promise<string> {
   return decodeText(new Uint8Array(await file.arrayBuffer()));

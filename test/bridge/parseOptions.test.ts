@@ -127,7 +127,18 @@ test('a directive keeps the bytes that were typed, as a redis.conf does', () => 
   );
 
   expect(parsed).toMatchObject({ options: { config: { requirepass: 'Gr\xC3\xBC\xC3\x9Fe' } } });
-  expect(JSON.stringify(spoilt)).toContain(
-    '--config requirepass=Gr\uFFFDe: it is not text in UTF-8',
-  );
+  expect(JSON.stringify(spoilt)).toContain('--config requirepass=***: it is not text in UTF-8');
+});
+
+test('flags take the names, units and repeated directives that questions take', () => {
+  const configs = ['save=1 1', 'save 60 5', 'min-slaves-max-lag=2s', 'requirepass="a; b" # c'];
+  const flags = ['--mode', 'Replication', '--sites', '2', '--site-latency', '0.1s'];
+
+  expect(parseOptions([...flags, ...configs.map((one) => `--config=${one}`)])).toMatchObject({
+    options: {
+      mode: 'standalone',
+      siteLatencyMs: 100,
+      config: { save: '1 1 60 5', 'min-replicas-max-lag': '2', requirepass: '"a; b" # c' },
+    },
+  });
 });

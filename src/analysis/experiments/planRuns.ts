@@ -11,6 +11,7 @@ import { InputError, reading } from '../../formats/InputError.ts';
 import { RUNS_MAX, runCount, type Question } from '../../formats/questions/Question.ts';
 import { readFaults, type FaultLine } from '../../formats/faults/readFaults.ts';
 import { readSettings, type Deployment } from '../../formats/settings/readSettings.ts';
+import { checkSiteLatency } from '../../formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
 
 /** A choice whose words have been read. */
@@ -40,10 +41,12 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
     }
     const choices = question.choices.map((choice) => {
       const deployment = readSettings(question.setup, question.given, choice);
+      checkSiteLatency(choice, [question.given], [deployment.setup]);
       const cases = question.cases.map(({ faults }) => readFaults(faults, deployment.setup));
       return { ...deployment, cases };
     });
     const setups = choices.map(({ setup }) => setup);
+    checkSiteLatency(question.given, question.choices, setups);
     if (!leavesSentinelLoginOpen(question.setup, setups)) return choices;
     return choices.map((choice) => ({ ...choice, setup: withSentinelLogin(choice.setup) }));
   });

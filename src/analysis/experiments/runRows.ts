@@ -1,5 +1,6 @@
 /** Every run that was played as a row of a table, for a spreadsheet. */
 import { METRIC_NAMES, METRICS } from '../../formats/questions/metrics.ts';
+import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import type { Experiment } from './Experiment.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { WorstSearch } from './WorstSearch.ts';
@@ -12,7 +13,7 @@ type Row = readonly (string | number)[];
  * @param only one of the cases; absent = all
  */
 export function runRows(many: ManyRuns, only?: number): readonly Row[] {
-  const { choices, cases } = many.question;
+  const { choices, cases } = redactQuestion(many.question);
   const columns = METRIC_NAMES.map((name) => {
     const { unit } = METRICS[name];
     return unit === 's' || unit === 'ms' ? `${name}_${unit}` : name;

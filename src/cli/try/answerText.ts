@@ -3,6 +3,7 @@ import { isolate } from '../../base/isolate.ts';
 import { addWords, wordsIn, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { METRIC_NAMES, spreadOf } from '../../formats/questions/metrics.ts';
+import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import { runsPlayed, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import { checkRequirements } from '../../analysis/experiments/requirements.ts';
 import type { WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
@@ -11,6 +12,7 @@ import { figureRows } from '../../views/runs/figureRows.ts';
 import { sayAnswer, sayRefusals } from '../../views/runs/sayAnswer.ts';
 import { sayBasis } from '../../views/runs/sayBasis.ts';
 import { captionOf, sayChoice, sayRow, saySpread } from '../../views/runs/sayQuestion.ts';
+import { textTable } from './textTable.ts';
 
 function englishWords(): T {
   addWords('en', { runs: english });
@@ -22,19 +24,19 @@ export function answerText(inquiry: Experiment): string {
   const { many, search } = inquiry;
   const { figures, cases } = figureRows(t, many);
   const tables = cases.map(({ name, choices }) =>
-    table([
+    textTable([
       [name, ...figures.map((figure) => t(`runs.figure_${figure}`))],
       ...choices.map((choice) => [`  ${choice.name}`, ...choice.cells.map(cell)]),
     ]),
   );
-  const sentences = [...sayAnswer(t, inquiry), ...sayRefusals(t, many)].join('\n');
+  const sentences = [...sayAnswer(t, inquiry), ...sayRefusals(t, many)].map(isolate).join('\n');
   const worst = search?.findings?.length ? [worstText(t, search)] : [];
   const basis = sayBasis(t, many.question).map(isolate).join('\n');
   return [sentences, basis, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
 }
 
 function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
-  return table([
+  return textTable([
     [t('runs.worstTitle', { tried })],
     ...(findings ?? []).map(({ row, lost, middle }) => [
       `  ${sayRow(t, row)}`,
@@ -53,28 +55,14 @@ function cell([median, range]: readonly [string, string]): string {
   return range === '' ? median : `${median} (${range})`;
 }
 
-/** What people wrote cannot steer the terminal. */
-function table(given: readonly (readonly string[])[]): string {
-  const rows = given.map((row) => row.map(isolate));
-  const widthOf = (column: number): number =>
-    Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows
-    .map((row) =>
-      row
-        .map((text, column) => text.padEnd(widthOf(column)))
-        .join('   ')
-        .trimEnd(),
-    )
-    .join('\n');
-}
-
 /** An outage that never ended is null. */
 export function answerJson(inquiry: Experiment, holds: boolean): string {
   const t = englishWords();
   const { many, search } = inquiry;
   const { judged, holding } = checkRequirements(many);
-  const { cases, seeds, firstSeed } = many.question;
-  const choices = many.question.choices.map((settings, choice) => ({
+  const shown = redactQuestion(many.question);
+  const { cases, seeds, firstSeed } = shown;
+  const choices = shown.choices.map((settings, choice) => ({
     settings,
     holds: holding.includes(choice),
     must: judged[choice]?.map(({ spread, ...demand }) => ({ ...demand, runs: spread.runs })),

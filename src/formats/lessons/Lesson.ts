@@ -12,8 +12,8 @@ export interface Said {
 
 /** The lesson's deployment, where it differs from the page's own cluster. */
 export interface LessonWorld {
-  /** `plain`: one master without Cluster; `watched`: Sentinels look after it. Absent = a cluster. */
-  readonly kind?: 'cluster' | 'plain' | 'watched';
+  /** A name that `modeNamed` knows, such as `plain` (without Cluster) or `watched` (by Sentinels). Absent = a cluster. */
+  readonly kind?: string;
   readonly masters?: number;
   /** Replicas of each master. */
   readonly replicas?: number;

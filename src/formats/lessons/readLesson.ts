@@ -7,7 +7,10 @@ import { readDeeds, readTimed, type Names, type Sites } from '../faults/readDeed
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
 import { SENTINELS } from '../../scenarios/watched.ts';
 import { refuseWord } from '../../base/nearestWord.ts';
-import { setupOf } from './setupOf.ts';
+import { reading } from '../InputError.ts';
+import { parseRelaxedJson } from '../relaxedJson.ts';
+import { modeNamed } from '../settings/defaults.ts';
+import { directivesIn, setupOf } from './setupOf.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from './placeholders.ts';
 
@@ -44,7 +47,11 @@ class Objection extends Error {}
 /** @returns the lesson, or a text: the first thing that is wrong with it */
 export function readLesson(text: string): Lesson | string {
   try {
-    const given = part(parse(text), 'the lesson', 'lesson');
+    const given = part(
+      parsed('it is not JSON', () => parseRelaxedJson(text)),
+      'the lesson',
+      'lesson',
+    );
     return readWhole(given);
   } catch (thrown) {
     if (thrown instanceof Objection) return thrown.message;
@@ -52,12 +59,12 @@ export function readLesson(text: string): Lesson | string {
   }
 }
 
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (thrown) {
-    throw new Objection(`it is not JSON: ${thrown instanceof Error ? thrown.message : ''}`);
-  }
+/** Runs a parser that lessons share with questions, and puts the position in the lesson before its error. */
+function parsed<T>(position: string, read: () => T): T {
+  const result = reading(read);
+  if (result.ok) return result.value;
+  const cause = result.error.text.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase());
+  throw new Objection(`${position}: ${cause.replace(/\.$/, '')}`);
 }
 
 function readWhole(given: Given): Lesson {
@@ -108,7 +115,9 @@ function readWorld(value: unknown, place: string): LessonWorld {
       if (unknown !== undefined)
         throw new Objection(`${place}, ${name}: ${refuseWord('setting', unknown, settings)}`);
     }
-  oneOf(world['kind'], place, 'kind', KINDS);
+  const { kind } = world;
+  if (typeof kind !== 'string' || modeNamed(kind) === undefined) oneOf(kind, place, 'kind', KINDS);
+  parsed(place, () => directivesIn(world));
   if (world['settled'] !== undefined && typeof world['settled'] !== 'boolean')
     throw new Objection(`${place}: settled must be true or false`);
   if (!isCount(world['sites'], SITES_MAX) || world['sites'] === 0)

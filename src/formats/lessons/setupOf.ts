@@ -4,10 +4,11 @@ import { expandSetup } from '../setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { overSites } from '../setup/sites.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
-import { PLAIN, SENTINELS, WATCHED } from '../../scenarios/watched.ts';
+import { SENTINELS, WATCHED } from '../../scenarios/watched.ts';
+import { DEFAULT_DEPLOYMENTS } from '../settings/defaultDeployments.ts';
+import { modeNamed } from '../settings/defaults.ts';
+import { overlayDirectives, readDirectives } from '../settings/directives.ts';
 import type { Lesson, LessonWorld } from './Lesson.ts';
-
-const KINDS = { cluster: DEFAULT_SETUP, plain: PLAIN, watched: WATCHED } as const;
 
 /** One way. */
 const SITE_LATENCY_US = 500;
@@ -28,7 +29,7 @@ export function setupOf(
   changes: LessonWorld = {},
   seed = DEFAULT_SETUP.seed,
 ): RunSetup {
-  const base = KINDS[changes.kind ?? world.kind ?? 'cluster'];
+  const base = DEFAULT_DEPLOYMENTS[modeNamed(changes.kind ?? world.kind ?? '') ?? 'cluster'];
   const all = { ...world, ...changes };
   const topology: CountedSetup['topology'] = {
     ...base.topology,
@@ -43,10 +44,20 @@ export function setupOf(
     seed,
     scenario: `lesson-${name}`,
     topology,
-    config: { ...base.config, ...world.config, ...changes.config },
+    config: [world, changes].map(directivesIn).reduce(overlayDirectives, base.config),
     workload: { ...base.workload, ...world.workload, ...changes.workload },
     network: { ...base.network, ...world.network, ...changes.network },
     ...(all.settled === true && { settled: true }),
   });
   return overSites(setup, all.sites ?? 1, SITE_LATENCY_US);
+}
+
+/** A file may give a number without quotes. @throws InputError */
+export function directivesIn({ config }: LessonWorld): RunSetup['config'] {
+  return readDirectives(
+    Object.entries(config ?? {}).map(([name, value]: [string, unknown]) => ({
+      name,
+      value: String(value),
+    })),
+  );
 }

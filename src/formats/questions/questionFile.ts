@@ -9,8 +9,9 @@ import { laterVersion, readSetup } from '../runs/packedRun.ts';
 import { packSetup, unpackSetup } from '../runs/packedSetup.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../protocol/RunSetup.ts';
-import { METRIC_NAMES } from './metrics.ts';
-import { shortened } from '../InputError.ts';
+import { METRIC_NAMES, type MetricName } from './metrics.ts';
+import { reading, shortened } from '../InputError.ts';
+import { parseRelaxedJson } from '../relaxedJson.ts';
 import {
   CASES_MAX,
   CHOICES_MAX,
@@ -72,19 +73,27 @@ export function readQuestionLink(address: string): Result<Question, RequestError
 }
 
 export function readQuestionFile(text: string): Result<Question, RequestError> {
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch (thrown) {
-    const why = (thrown as Error).message;
-    return fail({ code: 'noJson', text: `The question is no JSON: ${why}`, params: { why } });
+  // Windows-1252 and GBK cannot be told apart reliably, and a wrong guess would garble the names.
+  const foreign = text.search(/[\uDC80-\uDCFF]/u);
+  if (foreign >= 0) {
+    const line = text.slice(0, foreign).split('\n').length;
+    const message = `Line ${line} of the question is not UTF-8. Save the file as UTF-8.`;
+    return fail({ code: 'notUtf8', text: message, params: { line } });
   }
+  const json = reading(() => parseRelaxedJson(text));
+  if (json.ok) return readQuestion(json.value);
+  return fail({ ...json.error, text: `The question is no JSON: ${json.error.text}.` });
+}
+
+function readQuestion(json: unknown): Result<Question, RequestError> {
   const check = new Checker();
   const given = check.record(json, 'The question');
   if (given['question'] === undefined)
     return fail({ code: 'noQuestion', text: 'This is no question: it lacks "question": 1.' });
-  const format = check.whole(given['question'], 'question', 1, Number.MAX_SAFE_INTEGER);
-  if (format > FORMAT) return fail(laterVersion('format', format));
+  const format = numberIn(given['question']);
+  if (typeof format === 'number' && format > FORMAT) return fail(laterVersion('format', format));
+  if (format !== FORMAT)
+    check.refuse('badFormat', '"question" is the version of the format: write "question": 1.');
   const whole = unpackSetup(check.record(given['setup'] ?? {}, 'setup'));
   // Whether Redis has its directives, the engine says when the runs begin.
   const setup = readSetup({ ...whole, engineVersion: ENGINE_VERSION }, () => null);
@@ -98,21 +107,26 @@ type Fields = Readonly<Record<string, unknown>>;
 function readFields(check: Checker, given: Fields): Omit<Question, 'setup'> {
   refuseOthers(check, given, FIELDS);
   const { choices = [''], cases = [], seeds = 100, firstSeed = 1, must = [], worst = 0 } = given;
-  const depth = check.whole(worst, 'worst', 0, 3);
+  const depth = check.whole(numberIn(worst), 'worst', 0, 3);
+  if (isEmptyList(cases) && !isEmptyList(must)) {
+    const text =
+      '"must" needs at least one entry in "cases": requirements are checked against cases, not against the search for the worst.';
+    check.refuse('mustWithoutCases', text);
+  }
   const read = check
     .list(cases, 'cases', depth > 0 ? 0 : 1, CASES_MAX)
     .map((one) => readCase(check, one));
   return {
-    given: check.text(given['given'] ?? '', 'given', LINE_CHARS_MAX),
+    given: check.text(joinedLines(given['given'] ?? ''), 'given', LINE_CHARS_MAX),
     choices: check
       .list(choices, 'choices', 1, CHOICES_MAX)
       .map((one) => check.text(one, 'choices', LINE_CHARS_MAX)),
     cases: read,
-    seeds: check.whole(seeds, 'seeds', 1, SEEDS_MAX),
-    firstSeed: check.whole(firstSeed, 'firstSeed', 0, SEED_MAX),
+    seeds: check.whole(numberIn(seeds), 'seeds', 1, SEEDS_MAX),
+    firstSeed: check.whole(numberIn(firstSeed), 'firstSeed', 0, SEED_MAX),
     must: check
-      .list(must, 'must', 0, read.length === 0 ? 0 : DEMANDS_MAX)
-      .map((one) => readDemand(check, one, read.length)),
+      .list(must, '"must"', 0, DEMANDS_MAX)
+      .map((one) => readRequirement(check, one, read.length)),
     worst: depth,
   };
 }
@@ -123,26 +137,52 @@ function readCase(check: Checker, value: unknown): Case {
   return {
     name: check.text(given['name'] ?? '', 'cases.name', NAME_CHARS_MAX),
     faults: check
-      .list(given['faults'], 'cases.faults', 0, FAULTS_MAX)
+      .list(
+        typeof given['faults'] === 'string' ? given['faults'].split('\n') : given['faults'],
+        'cases.faults',
+        0,
+        FAULTS_MAX,
+      )
       .map((line) => check.text(line, 'cases.faults', LINE_CHARS_MAX)),
     figures: check
       .list(given['figures'] ?? ['outage'], 'cases.figures', 0, METRIC_NAMES.length)
-      .map((figure) => check.choice(figure, 'cases.figures', METRIC_NAMES)),
+      .map((figure) => metricIn(check, figure, 'cases.figures')),
   };
 }
 
-function readDemand(check: Checker, value: unknown, cases: number): Requirement {
+function readRequirement(check: Checker, value: unknown, cases: number): Requirement {
   const given = check.record(value, 'must');
   refuseOthers(check, given, ['figure', 'atMost', 'percent', 'case']);
-  const { atMost, percent = 100, case: inCase = null } = given;
+  const { percent = 100, case: inCase = null } = given;
+  const atMost = numberIn(given['atMost']);
   const isBound = typeof atMost === 'number' && Number.isFinite(atMost) && atMost >= 0;
   if (!isBound) check.refuse('badBound', 'must.atMost must be a number, 0 or more.');
   return {
-    figure: check.choice(given['figure'], 'must.figure', METRIC_NAMES),
+    figure: metricIn(check, given['figure'], 'must.figure'),
     atMost: isBound ? atMost : 0,
-    percent: check.whole(percent, 'must.percent', 1, 100),
-    case: inCase === null ? null : check.whole(inCase, 'must.case', 0, cases - 1),
+    percent: check.whole(numberIn(percent), 'must.percent', 1, 100),
+    case: inCase === null ? null : check.whole(numberIn(inCase), 'must.case', 0, cases - 1),
   };
+}
+
+/** A number may be in quotes. Any other value is left for the caller to refuse. */
+function numberIn(value: unknown): unknown {
+  return typeof value === 'string' && /^\s*\d+(?:\.\d+)?\s*$/.test(value) ? Number(value) : value;
+}
+
+function metricIn(check: Checker, value: unknown, field: string): MetricName {
+  const typed = typeof value === 'string' ? value.trim().toLowerCase() : '';
+  const found = METRIC_NAMES.find((name) => name.toLowerCase() === typed);
+  return found ?? check.choice(value, field, METRIC_NAMES);
+}
+
+function joinedLines(value: unknown): unknown {
+  const isLines = Array.isArray(value) && value.every((line) => typeof line === 'string');
+  return isLines ? value.join('\n') : value;
+}
+
+function isEmptyList(value: unknown): boolean {
+  return Array.isArray(value) && value.length === 0;
 }
 
 /** A misspelt `must` would let every build pass. */

@@ -1,26 +1,99 @@
+/** Splits typed text into settings, and reads their values. Arguments are split as in redis.conf. */
+import { splitWords } from '../../base/splitWords.ts';
 import { InputError, shortened } from '../InputError.ts';
+import { COUNT_UNITS, parseInteger, TIME_UNITS, type Units } from '../quantities.ts';
+import { isSecretDirective } from '../redact.ts';
+import {
+  asBytes,
+  beforeUnquoted,
+  maskQuoted,
+  normalizeTyped,
+  splitUnquoted,
+} from '../typedText.ts';
+import { currentName } from './directives.ts';
+import { INITIAL_VALUES } from './initialValues.table.ts';
 
-/** One of the settings of a choice. */
 export interface Setting {
-  /** Its first word, in small letters. */
+  /** Its first word, in lower case. */
   readonly name: string;
+  /** The arguments after the name, without their quotes; null = a quote is not closed. */
+  readonly args: readonly string[] | null;
+  /** The arguments, joined by spaces. */
   readonly value: string;
-  /** All of it, as it was written. */
+  /** Name and value as typed, without a comment. It reads back to the same setting. */
   readonly text: string;
 }
 
-/** Semicolons and line ends part them; lines of a redis.conf may bring their comments. */
+/** The units that a number may have, and the one that it is counted in. */
+export interface Scale {
+  readonly units: Units;
+  readonly unit?: number;
+}
+
+export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
+
+/** Names that can follow a comma, besides the directives in `INITIAL_VALUES`. */
+const OTHER_NAMES =
+  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|masterauth|masteruser|user|rename-command)$/;
+/** A list bullet, the command that sets a directive at run time, or the hyphens of a command line. */
+const LEAD = /^(?:[-*•] )?(?:config set |--)?/i;
+/** `name value`, `name=value`, `name = value` or `name: value`. A password may itself begin with `=`. */
+const NAME_AND_VALUE = /^([a-z][\w-]*)(?:[=:] ?| [=:] | =(?=\d+$)| )(.*)$/is;
+
+/** Semicolons and line ends separate settings. This never throws: the page also splits text that is being typed. */
 export function splitSettings(text: string): readonly Setting[] {
-  const lines = text.split(/[\r\n]+/).filter((line) => !line.trimStart().startsWith('#'));
-  return lines
-    .flatMap((line) => line.split(/[;；]/))
-    .map((part) => part.trim().split(/\s+/))
-    .filter(([first]) => first !== '')
-    .map((words) => ({
-      name: words[0]?.toLowerCase() ?? '',
-      value: words.slice(1).join(' '),
-      text: words.join(' '),
-    }));
+  return text
+    .split(/[\r\n]+/)
+    .flatMap((line) => withoutComment(splitUnquoted(normalizeTyped(line), /;/g)))
+    .flatMap((part) => (part.startsWith('--') ? splitUnquoted(part, / (?=--[a-z])/gi) : [part]))
+    .flatMap(splitAtCommas)
+    .filter((part) => part !== '')
+    .map(settingOf);
+}
+
+/** A comment runs to the end of the line, across semicolons. A password or an ACL rule may begin with `#`. */
+function withoutComment([first, ...others]: readonly string[]): readonly string[] {
+  if (first === undefined) return [];
+  const part = first.trim();
+  const { name, value } = settingOf(part);
+  const isSecret = isSecretDirective(`${name} ${value.split(' ')[0]}`);
+  const code = beforeUnquoted(part, isSecret ? /^#|^\/\/|(?<= \S+) # / : /(?:^| )(?:#|\/\/)/);
+  return code === part ? [part, ...withoutComment(others)] : [code];
+}
+
+/** A comma separates settings only before a known name: `A, B in site 2` is one setting. */
+function splitAtCommas(part: string): readonly string[] {
+  const next = [...maskQuoted(part).matchAll(/, ?(?=([\w-]+)[ =:])/g)].find(([, name = '']) => {
+    const known = currentName(name.toLowerCase());
+    return OTHER_NAMES.test(known) || Object.hasOwn(INITIAL_VALUES, known);
+  });
+  if (next === undefined) return [part];
+  return [part.slice(0, next.index).trim(), ...splitAtCommas(part.slice(next.index + 1).trim())];
+}
+
+function settingOf(part: string): Setting {
+  const line = part.replace(LEAD, '');
+  const [, typedName = '', typedValue = ''] =
+    NAME_AND_VALUE.exec(line) ?? /^(\S*) ?(.*)$/s.exec(line) ?? [];
+  const name = typedName.toLowerCase().replaceAll(/(?<=[a-z])_(?=[a-z])/g, '-');
+  // A comma at the end is left over from a list, unless it can belong to a password.
+  const isSecret = isSecretDirective(`${name} ${typedValue.split(' ')[0]}`);
+  const rest = typedValue.replace(isSecret ? /(?<=["']),$/ : / ?,$|(?<=\d)\.$/, '');
+  const args = splitArguments(rest);
+  return { name, args, value: args?.join(' ') ?? rest, text: `${typedName} ${rest}`.trim() };
+}
+
+/** Redis refuses the apostrophe in `it's`; it is kept here, because stored questions may have it. */
+function splitArguments(text: string): readonly string[] | null {
+  return splitWords(text) ?? (/(?:^| )["'“‘]/.test(text) ? null : text.split(' '));
+}
+
+/** The arguments as bytes. @throws InputError */
+export function argumentsOf({ args, text }: Setting): readonly string[] {
+  if (args !== null) return args.map(asBytes);
+  const line = shortened(text);
+  const message = `The closing quote is missing in "${line}", or no space follows it.`;
+  throw new InputError('openQuote', message, { line });
 }
 
 /** The last of that name. */
@@ -28,11 +101,26 @@ export function settingCalled(settings: readonly Setting[], name: string): Setti
   return settings.findLast((one) => one.name === name);
 }
 
-/** @throws Misread */
-export function wholeOf({ name, value }: Omit<Setting, 'text'>, min: number, max: number): number {
-  const number = /^\d{1,12}$/.test(value) ? Number(value) : NaN;
+/** @throws InputError */
+export function wholeOf(
+  { name, value }: Pick<Setting, 'name' | 'value'>,
+  min: number,
+  max: number,
+  { units, unit }: Scale = { units: COUNT_UNITS },
+): number {
+  const number = parseInteger(value, units, unit);
   if (number >= min && number <= max) return number;
   const given = shortened(value);
-  const text = `${name} must be a whole number from ${min} to ${max}, not '${given}'.`;
-  throw new InputError('notWithin', text, { name, min, max, given });
+  const label = units === TIME_UNITS ? `${name} (ms)` : name;
+  const text = `${label} must be a whole number from ${min} to ${max}, not '${given}'.`;
+  throw new InputError('notWithin', text, { name: label, min, max, given });
+}
+
+/** In any letter case. @throws InputError */
+export function oneOf<T extends string>({ name, value }: Setting, known: readonly T[]): T {
+  const found = known.find((one) => one.toLowerCase() === value.toLowerCase());
+  if (found !== undefined) return found;
+  const [allowed, given] = [known.join(', '), shortened(value)];
+  const text = `${name} must be one of ${allowed}, not '${given}'.`;
+  throw new InputError('notOneOf', text, { name, allowed, given });
 }

@@ -2,14 +2,13 @@
 import { shorten } from '../../base/shorten.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { isSecretDirective, REDACTED } from '../redact.ts';
 import { countSentinels } from '../setup/sentinelProcesses.ts';
 import { INITIAL_VALUES } from './initialValues.table.ts';
 
 const TIMEOUT = 'cluster-node-timeout';
 /** The kind of deployment says these. */
 const OF_TOPOLOGY: ReadonlySet<string> = new Set(['cluster-enabled', 'replicaof']);
-/** An answer is made to be passed on. */
-const SECRET = /pass$|^master(?:auth|user)$|^(?:user|rename-command)\b/;
 const VALUE_CHARS = 60;
 
 /** The time-out comes first, and is named even where it is Redis's own: most figures follow from it. */
@@ -37,7 +36,7 @@ function linesOf(entries: readonly (readonly [string, string])[]): readonly stri
     .filter(([name]) => !OF_TOPOLOGY.has(name))
     .map(
       ([name, value]) =>
-        `${name} ${SECRET.test(name) ? '***' : shorten(value, VALUE_CHARS) || '""'}`,
+        `${name} ${isSecretDirective(name) ? REDACTED : shorten(value, VALUE_CHARS) || '""'}`,
     );
 }
 

@@ -1,83 +1,116 @@
 /**
- * Settings in people's words, laid over a deployment: `min-replicas-to-write 1; replicas 2; WAIT 1 500; S3 in site 2`.
- * What is no word of ours is a directive of redis.conf; whether Redis has it, the engine says when the runs begin.
+ * Applies settings to a deployment: `min-replicas-to-write 1; replicas 2; WAIT 1 500; S3 in site 2`. Any name that is not
+ * a setting of Slotscope is a directive of redis.conf; the engine checks those when the runs begin.
  */
 import { checkSetup } from '../validation/checkSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
-import { InputError, shortened, taken } from '../InputError.ts';
+import { inLine, InputError, shortened, taken } from '../InputError.ts';
+import { BANDWIDTH_UNITS, BYTE_UNITS, COUNT_UNITS, PERCENT_UNITS } from '../quantities.ts';
+import { isSecretDirective } from '../redact.ts';
+import { currentName, directiveOf, overlayDirectives, readDirectives } from './directives.ts';
+import { isOfSentinels, withSentinelSettings } from './withSentinelSettings.ts';
 import { isPlacing, withSites } from './withSites.ts';
-import { isOfTopology, isOfSentinels, withSentinelLines, withTopology } from './withTopology.ts';
-import { splitSettings, wholeOf, type Setting } from './Setting.ts';
+import { isOfTopology, withTopology } from './withTopology.ts';
+import {
+  argumentsOf,
+  MILLISECONDS,
+  oneOf,
+  splitSettings,
+  wholeOf,
+  type Scale,
+  type Setting,
+} from './Setting.ts';
 
 export interface Deployment {
   readonly setup: RunSetup;
-  /** Clients write its key space full before anything happens. */
+  /** Clients fill the key space before the first fault. */
   readonly isFilled: boolean;
 }
 
-/** Words for the clients, with their field and its bounds. */
-const CLIENT_NUMBERS: Readonly<Record<string, readonly [keyof WorkloadSetup, number, number]>> = {
+type ClientNumber = readonly [field: keyof WorkloadSetup, min: number, max: number, scale?: Scale];
+
+const RATE: Scale = { units: { ...COUNT_UNITS, '/s': 1, 'k/s': 1e3, 'ops/s': 1, qps: 1, rps: 1 } };
+const CLIENT_NUMBERS: Readonly<Record<string, ClientNumber>> = {
   clients: ['clients', 1, 1_000],
-  rate: ['ratePerSecond', 1, 10_000_000],
-  reads: ['readPercent', 0, 100],
+  rate: ['ratePerSecond', 1, 10_000_000, RATE],
+  reads: ['readPercent', 0, 100, { units: PERCENT_UNITS }],
   keys: ['keySpace', 1, 1_000_000],
-  'value-bytes': ['valueBytes', 1, 1_048_576],
+  'value-bytes': ['valueBytes', 1, 1_048_576, { units: BYTE_UNITS }],
   pipeline: ['pipeline', 1, 1_000],
-  'client-timeout': ['timeoutMs', 1, 600_000],
+  'client-timeout': ['timeoutMs', 1, 600_000, MILLISECONDS],
 };
 
 /** Of each host's link; 0 = unlimited. */
 const MBIT_MAX = 100_000;
 
-/** Of two settings of one name the later counts. @throws Misread */
+/**
+ * @param texts each is read like a redis.conf, and overrides the ones before it
+ * @throws InputError
+ */
 export function readSettings(base: RunSetup, ...texts: readonly string[]): Deployment {
-  const settings = texts.flatMap(splitSettings);
-  const built = withSentinelLines(withTopology(base, settings), settings);
-  const others = settings.filter(
-    (one) => !isOfTopology(one) && !isOfSentinels(one) && !isPlacing(one),
-  );
-  const setup = withSites(others.reduce(withSetting, built), base, settings);
+  const layers = texts.map(splitSettings);
+  const settings = layers.flat();
+  const built = withSentinelSettings(withTopology(base, settings), settings);
+  const loaded = settings.filter(isOfLoad).reduce(withLoadSetting, built);
+  const setup = withSites(layers.reduce(withDirectives, loaded), base, settings);
   taken(checkSetup(setup, () => null));
   return { setup, isFilled: settings.some(({ name }) => name === 'keys') };
 }
 
-function withSetting(setup: RunSetup, setting: Setting): RunSetup {
-  const clients = clientsBy(setting);
-  if (clients !== null) return { ...setup, workload: { ...setup.workload, ...clients } };
-  const { name, value } = setting;
-  if (name === 'bandwidth') {
-    const bandwidthBps = wholeOf(setting, 0, MBIT_MAX) * 1_000_000;
-    return { ...setup, network: { ...setup.network, bandwidthBps } };
-  }
-  if (value === '') {
-    const text = `"${shortened(name)}" needs a value, as in "cluster-node-timeout 5000".`;
-    throw new InputError('noValue', text, { name: shortened(name) });
-  }
-  // A node's own line would outweigh it.
-  const processes = setup.processes.map((process) => {
-    const { [name]: own, ...config } = process.config ?? {};
-    return own === undefined ? process : { ...process, config };
-  });
-  const config = { ...setup.config, [name]: value.replace(/^"([^"]*)"$/, '$1') };
-  return { ...setup, processes, config };
+function isOfLoad({ name }: Setting): boolean {
+  return Object.hasOwn(CLIENT_NUMBERS, name) || ['wait', 'library', 'bandwidth'].includes(name);
 }
 
-function clientsBy(setting: Setting): Partial<WorkloadSetup> | null {
-  const { name, value } = setting;
-  const bounds = Object.hasOwn(CLIENT_NUMBERS, name) ? CLIENT_NUMBERS[name] : undefined;
-  if (bounds !== undefined) return { [bounds[0]]: wholeOf(setting, bounds[1], bounds[2]) };
-  if (name === 'wait') {
-    const [, ms] = /^1 (\d+)$/.exec(value) ?? [];
-    if (ms !== undefined) return { waitMs: wholeOf({ name: 'WAIT 1', value: ms }, 1, 600_000) };
+function withLoadSetting(setup: RunSetup, setting: Setting): RunSetup {
+  if (setting.name !== 'bandwidth')
+    return { ...setup, workload: { ...setup.workload, ...workloadOf(setting) } };
+  const bandwidthBps = wholeOf(setting, 0, MBIT_MAX, { units: BANDWIDTH_UNITS }) * 1_000_000;
+  return { ...setup, network: { ...setup.network, bandwidthBps } };
+}
+
+function workloadOf(setting: Setting): Partial<WorkloadSetup> {
+  const [field, min = 0, max = 0, scale] = CLIENT_NUMBERS[setting.name] ?? [];
+  if (field !== undefined) return { [field]: wholeOf(setting, min, max, scale) };
+  if (setting.name === 'library') return { library: oneOf(setting, CLIENT_LIBRARIES) };
+  const [, value] = /^1 (\d.*)$/.exec(setting.value) ?? [];
+  if (value === undefined)
     throw new InputError(
       'badWait',
       'Clients wait for one replica: write "WAIT 1 500", with the ms.',
     );
+  return { waitMs: wholeOf({ name: 'WAIT 1', value }, 1, 600_000, MILLISECONDS) };
+}
+
+function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup {
+  const lines = settings.filter(
+    (one) => !isOfTopology(one) && !isOfSentinels(one) && !isPlacing(one) && !isOfLoad(one),
+  );
+  if (lines.length === 0) return setup;
+  const directives = lines.reduce((read, line, at) => {
+    if (line.args?.length === 0) throw noValue(line, lines[at - 1]);
+    return inLine(line.text, () =>
+      readDirectives([directiveOf([line.name, ...argumentsOf(line)])], read),
+    );
+  }, {});
+  // A node's own line would override the shared one.
+  const processes = setup.processes.map((process) => {
+    const own = Object.entries(process.config ?? {});
+    const others = own.filter(([name]) => !Object.hasOwn(directives, currentName(name)));
+    const isSame = others.length === own.length;
+    return isSame ? process : { ...process, config: Object.fromEntries(others) };
+  });
+  return { ...setup, processes, config: overlayDirectives(setup.config, directives) };
+}
+
+/** After a password the text may be the rest of that password, so the error must not quote it. */
+function noValue(setting: Setting, previous: Setting | undefined): InputError {
+  if (previous !== undefined && isSecretDirective(previous.name)) {
+    const line = shortened(previous.text);
+    const text = `The setting after "${line}" has no value. A semicolon ends a setting, so put the password in quotes if it contains one.`;
+    return new InputError('cutPassword', text, { line });
   }
-  if (name !== 'library') return null;
-  const library = CLIENT_LIBRARIES.find((one) => one === value);
-  if (library !== undefined) return { library };
-  const [allowed, given] = [CLIENT_LIBRARIES.join(', '), shortened(value)];
-  const text = `library must be one of ${allowed}, not '${given}'.`;
-  throw new InputError('notOneOf', text, { name, allowed, given });
+  const name = shortened(setting.name);
+  return new InputError('noValue', `"${name}" needs a value, as in "cluster-node-timeout 5000".`, {
+    name,
+  });
 }

@@ -2,13 +2,17 @@
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite, SITES_MAX, spreadOverSites, USUAL_SITE_LATENCY_US } from '../setup/sites.ts';
 import { Places } from '../faults/Places.ts';
-import { settingCalled, wholeOf, type Setting } from './Setting.ts';
+import { inLine, InputError } from '../InputError.ts';
+import { isSecretDirective } from '../redact.ts';
+import { MILLISECONDS, settingCalled, splitSettings, wholeOf, type Setting } from './Setting.ts';
 
-const PLACING = /^(.+) in site (\S+)$/i;
+const PLACING = /^(.+) in site ?(\S+)$/i;
 const ROUND_TRIP_MS_MAX = 10_000;
 
 export function isPlacing({ name, text }: Setting): boolean {
-  return name === 'sites' || name === 'site-latency' || PLACING.test(text);
+  return (
+    name === 'sites' || name === 'site-latency' || (!isSecretDirective(name) && PLACING.test(text))
+  );
 }
 
 /** @param base the deployment before any setting: its nodes stay where they stand, unless there are others now */
@@ -19,16 +23,36 @@ export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Se
   );
   const count = counted ? wholeOf(counted, 1, SITES_MAX) : Math.max(1, nodesBySite(base).length);
   const latencyUs = distance
-    ? wholeOf(distance, 0, ROUND_TRIP_MS_MAX) * 500
+    ? wholeOf(distance, 0, ROUND_TRIP_MS_MAX, MILLISECONDS) * 500
     : (former?.latencyUs ?? USUAL_SITE_LATENCY_US);
   const isKept = former !== undefined && counted === undefined && setup.hosts === base.hosts;
   const ofHost = [...(isKept ? former : spreadOverSites(setup, count, latencyUs)).ofHost];
   const places = new Places(setup);
-  for (const { text } of settings) {
+  for (const { text } of settings.filter(isPlacing)) {
     const [, who, value = ''] = PLACING.exec(text) ?? [];
-    for (const node of who === undefined ? [] : places.group(who))
+    for (const node of who === undefined ? [] : inLine(text, () => places.group(who)))
       ofHost[setup.processes[node]?.host ?? 0] = wholeOf({ name: 'site', value }, 1, SITES_MAX) - 1;
   }
   const sites: SitesSetup = { ofHost, latencyUs };
   return { ...setup, network: ofHost.some((site) => site > 0) ? { ...network, sites } : network };
+}
+
+/**
+ * Refuses a `site-latency` that has no effect on any of the deployments that it applies to. An explicit `sites 1`
+ * switches sites off on purpose, and may keep the latency for later.
+ *
+ * @param text the settings that may hold `site-latency`
+ * @param others the settings that are applied together with them
+ */
+export function checkSiteLatency(
+  text: string,
+  others: readonly string[],
+  setups: readonly RunSetup[],
+): void {
+  const latency = settingCalled(splitSettings(text), 'site-latency');
+  if (latency === undefined || setups.some(({ network }) => network.sites !== undefined)) return;
+  if (settingCalled([text, ...others].flatMap(splitSettings), 'sites') !== undefined) return;
+  const line = latency.text;
+  const message = `"${line}" has no effect, because this deployment has only one site. Write "sites 2; ${line}".`;
+  throw new InputError('latencyWithoutSites', message, { line });
 }

@@ -1,39 +1,20 @@
-/** Settings that change who there is, and what Sentinels are told. */
+/** Settings that change the mode, the number of nodes and how they start. */
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { countSetup } from '../setup/countSetup.ts';
 import { hasSlots, isSentinel, MODES, type Mode } from '../../protocol/deployment.ts';
 import { expandSetup } from '../setup/expandSetup.ts';
-import { DOWN_AFTER_MS_MAX, MASTERS_MAX, SENTINELS_MAX } from '../../protocol/limits.ts';
-import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
-import { mastersNamed } from '../setup/mastersNamed.ts';
-import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
-import { PLAIN, SENTINELS, WATCHED } from '../../scenarios/watched.ts';
-import { InputError, shortened } from '../InputError.ts';
-import { settingCalled, wholeOf, type Setting } from './Setting.ts';
+import { MASTERS_MAX, SENTINELS_MAX } from '../../protocol/limits.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { SENTINELS } from '../../scenarios/watched.ts';
+import { DEFAULT_DEPLOYMENTS } from './defaultDeployments.ts';
+import { COLD_MASTERS_MAX, modeNamed, REPLICAS_MAX, STARTS } from './defaults.ts';
+import { oneOf, settingCalled, wholeOf, type Setting } from './Setting.ts';
+import { noSentinels } from './withSentinelSettings.ts';
 
-const USUAL: Readonly<Record<Mode, CountedSetup>> = {
-  cluster: DEFAULT_SETUP,
-  sentinel: WATCHED,
-  replication: PLAIN,
-};
 const COUNTS = ['mode', 'masters', 'replicas', 'sentinels', 'start'];
-const SENTINEL_OPTIONS = [
-  'quorum',
-  'down-after-milliseconds',
-  'failover-timeout',
-  'parallel-syncs',
-];
-/** More masters start settled unless told otherwise; questions with fewer keep the runs that they always had. */
-const COLD_MASTERS_MAX = 50;
-const STARTS = ['settled', 'cold'] as const;
-const REPLICAS_MAX = 5;
 
 export function isOfTopology({ name }: Setting): boolean {
   return COUNTS.includes(name);
-}
-
-export function isOfSentinels({ name }: Setting): boolean {
-  return SENTINEL_OPTIONS.includes(name);
 }
 
 export function modeOf(setup: RunSetup): Mode {
@@ -76,45 +57,11 @@ function withStart(
   return isSettled && hasSlots(setup) ? { ...setup, settled: true } : setup;
 }
 
-function oneOf<T extends string>({ name, value }: Setting, words: readonly T[]): T {
-  const found = words.find((one) => one === value);
-  if (found !== undefined) return found;
-  const [allowed, given] = [words.join(', '), shortened(value)];
-  throw new InputError('notOneOf', `${name} must be one of ${allowed}, not '${given}'.`, {
-    name,
-    allowed,
-    given,
-  });
-}
-
 function inMode(counted: CountedSetup, present: Mode, setting: Setting | undefined): CountedSetup {
-  if (setting === undefined || setting.value === present) return counted;
-  const mode = oneOf(setting, MODES);
+  const mode =
+    setting === undefined ? present : (modeNamed(setting.value) ?? oneOf(setting, MODES));
+  if (mode === present) return counted;
   const kept = Object.entries(counted.config).filter(([name]) => !name.startsWith('cluster-'));
-  const { topology, config } = USUAL[mode];
+  const { topology, config } = DEFAULT_DEPLOYMENTS[mode];
   return { ...counted, topology, config: { ...config, ...Object.fromEntries(kept) } };
-}
-
-/** Every Sentinel is told the same, of each master that it watches. */
-export function withSentinelLines(setup: RunSetup, settings: readonly Setting[]): RunSetup {
-  const options = settings.filter(isOfSentinels);
-  if (options[0] === undefined) return setup;
-  if (!setup.processes.some(isSentinel)) throw noSentinels(options[0].name);
-  const told = (process: ProcessSetup): ProcessSetup => {
-    const config = { ...process.config };
-    for (const { line, name, ip, port } of mastersNamed(process.config)) {
-      for (const option of options) {
-        const value = wholeOf(option, 1, DOWN_AFTER_MS_MAX);
-        if (option.name === 'quorum') config[line] = `${ip} ${port} ${value}`;
-        else config[`sentinel ${option.name} ${name}`] = String(value);
-      }
-    }
-    return { ...process, config };
-  };
-  return { ...setup, processes: setup.processes.map((one) => (isSentinel(one) ? told(one) : one)) };
-}
-
-function noSentinels(name: string): InputError {
-  const text = `${name} is for Sentinels, and this deployment has none; "mode sentinel" makes one that has.`;
-  return new InputError('noSentinels', text, { name });
 }

@@ -3,7 +3,8 @@ import type { DirectiveVerdict } from '../../protocol/messages.ts';
 import type { SourceLine } from './InputText.ts';
 import { isPromptLine } from './isPromptLine.ts';
 import type { SentinelFile } from './sentinelConf/SentinelFile.ts';
-import { quoteArgument, splitWords } from '../../base/splitWords.ts';
+import { splitWords } from '../../base/splitWords.ts';
+import { addedUp, directiveOf } from '../settings/directives.ts';
 import { toBytes } from '../toBytes.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
@@ -48,28 +49,18 @@ export async function readRedisConf(
 /** Source: redis 7.0.15, config.c, loadServerConfigFromString. */
 export const QUOTES = 'Unbalanced quotes in configuration line';
 
-/** Directives of which each line adds to those before; of all others the last line counts. */
-const ADDING: ReadonlySet<string> = new Set(['save', 'client-output-buffer-limit']);
-
-/** Directives that may stand there for several things, which their second word tells. */
-const NAMED: ReadonlySet<string> = new Set(['user', 'rename-command']);
-
 function joinLines(source: readonly SourceLine[]): readonly ConfLine[] {
   const found = new Map<string, ConfLine>();
   for (const { line, text } of source) {
     const trimmed = text.trim();
     if (/^(?:#|$)/.test(trimmed) || isPromptLine(trimmed)) continue;
     const words = splitWords(toBytes(trimmed));
-    const first = (words?.[0] ?? trimmed.split(/\s/)[0] ?? '').toLowerCase();
-    const isNamed = NAMED.has(first) && words !== null && words.length > 1;
-    const name = isNamed ? `${first} ${words[1]}` : first;
-    const own = isNamed
-      ? words.slice(2).map(quoteArgument).join(' ')
-      : (words?.slice(1).join(' ') ?? null);
+    const { name, value } =
+      words === null
+        ? { name: (trimmed.split(/\s/)[0] ?? '').toLowerCase(), value: null }
+        : directiveOf(words);
     const former = found.get(name)?.value ?? '';
-    // `save ""` forgets the lines before it.
-    const isMore = ADDING.has(name) && former !== '' && own !== '' && own !== null;
-    found.set(name, { line, name, value: isMore ? `${former} ${own}` : own });
+    found.set(name, { line, name, value: value && addedUp(name, former, value) });
   }
   return [...found.values()];
 }

@@ -52,10 +52,10 @@ export function CaseFields({ question }: FieldsProps) {
               aria-expanded={index === open}
               onClick={() => setChosen(index === open ? -1 : index)}
             >
-              {sayCase(t, one, deployed)}
+              {sayCase(t, one, question, deployed)}
             </button>
             <Remove
-              name={sayCase(t, one, deployed)}
+              name={sayCase(t, one, question, deployed)}
               onClick={() => editQuestion(withoutCase(question, index))}
             />
           </div>
@@ -74,7 +74,7 @@ export function CaseFields({ question }: FieldsProps) {
           trigger={t('runs.addCase')}
           align="start"
         >
-          <UsualItems deployed={deployed} onAdd={add} />
+          <UsualItems question={question} deployed={deployed} onAdd={add} />
           <DropRule />
           <DropItem onSelect={() => add(ofOpenRun(), true)}>{t('runs.openRunCase')}</DropItem>
           <DropItem onSelect={() => add(defaultCase('kill', deployed), true)}>
@@ -100,16 +100,17 @@ export function CaseFields({ question }: FieldsProps) {
 }
 
 function UsualItems({
+  question,
   deployed,
   onAdd,
-}: {
+}: FieldsProps & {
   readonly deployed: RunSetup;
   readonly onAdd: (one: Case) => void;
 }) {
   const t = useT();
   return defaultCases(deployed).map((one) => (
     <DropItem key={one.faults.join()} onSelect={() => onAdd(one)}>
-      {sayCase(t, one, deployed)}
+      {sayCase(t, one, question, deployed)}
     </DropItem>
   ));
 }

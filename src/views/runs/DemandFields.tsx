@@ -14,7 +14,7 @@ export function DemandFields({ question }: FieldsProps) {
   const { must, cases } = question;
   if (cases.length === 0) return null;
   const deployed = deployedBy(question);
-  const caseNames = cases.map((one) => sayCase(t, one, deployed));
+  const caseNames = cases.map((one) => sayCase(t, one, question, deployed));
   const setMust = (others: readonly Requirement[]): void =>
     editQuestion({ ...question, must: others });
   return (

@@ -8,7 +8,6 @@ import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metr
 import type { ManyRuns, PlayedRun, WholeRun } from '../../analysis/experiments/ManyRuns.ts';
 import { recordedBeside } from '../../analysis/experiments/recordedBeside.ts';
 import { runRows } from '../../analysis/experiments/runRows.ts';
-import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { opensAtUs, openWholeRun } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useSize } from '../../ui/useSize.ts';
@@ -52,7 +51,7 @@ export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
     top: axisTop(all),
     hasBeyond: all.includes(Infinity),
   };
-  const said = sayCase(t, question.cases[inCase], deployedBy(question));
+  const said = sayCase(t, question.cases[inCase], question);
   const title = t('runs.chartTitle', { figure: t(`runs.figure_${figure}`), case: said });
   const whole = (choice: number, { seed }: PlayedRun): WholeRun | null =>
     many.runOf(choice, inCase, seed);

@@ -147,7 +147,7 @@ function RunButton({ question }: FieldsProps) {
   const isOver = isAsked && isAnswered(inquiry);
   const problem = refusal ?? error;
   const isEmpty = runs === 0 && question.worst === 0;
-  const whyNot = refusal ? sayError(refusal) : isEmpty ? t('runs.nothingHappens') : null;
+  const whyNot = refusal ? sayError(refusal, question) : isEmpty ? t('runs.nothingHappens') : null;
   const begin = runs === 0 ? t('runs.runSearch') : t('runs.run', { runs: formatWhole(runs) });
   const all = inquiry === null ? 0 : runCount(inquiry.many.question);
   const done = inquiry?.many.done ?? 0;
@@ -155,7 +155,7 @@ function RunButton({ question }: FieldsProps) {
     <div className={styles.go}>
       {(problem ?? whyNot) !== null && (
         <p role="alert" className={styles.wrong}>
-          {problem ? sayError(problem) : whyNot}
+          {problem ? sayError(problem, question) : whyNot}
         </p>
       )}
       {isPlaying && isAsked ? (

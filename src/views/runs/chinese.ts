@@ -211,6 +211,18 @@ export const chinese: Translated<typeof english> = {
   error_badWait: '客户端等待一个副本：请写“WAIT 1 500”，带上毫秒数。',
   error_notOneOf: '{{name}} 必须是 {{allowed}} 之一，不能是“{{given}}”。',
   error_notWithin: '{{name}} 必须是 {{min}} 至 {{max}} 的整数，不能是“{{given}}”。',
+  errorInLine: '“{{line}}”有误：{{cause}}',
+  error_notInteger: '{{name}} 的值必须是整数，例如“{{example}}”，不能是“{{given}}”。',
+  error_notDuration:
+    '{{name}} 的值必须是以 {{unit}} 为单位的整数，例如“{{example}}”，不能是“{{given}}”。',
+  error_openQuote: '“{{line}}”缺少右引号，或右引号后缺少空格。',
+  error_cutPassword:
+    '“{{line}}”之后的配置项没有值。分号用于分隔配置项；如果密码包含分号，请加上引号。',
+  error_latencyWithoutSites:
+    '当前部署只有一个机房，“{{line}}”不会生效。请写成“sites 2; {{line}}”。',
+  error_noMaster: '哨兵没有监控名为 {{name}} 的主节点；正在监控的是 {{names}}。',
+  error_badSentinelLine:
+    '“{{line}}”不是有效的 sentinel.conf 配置行，正确示例：“sentinel down-after-milliseconds mymaster 5000”。要设置哨兵数量，请写“sentinels 5”。',
   error_noSentinels: '{{name}} 用于哨兵，而这里没有哨兵：请写“mode sentinel”。',
   error_tooManyRuns: '这需要运行 {{runs}} 次；一个问题至多 {{max}} 次。',
   error_noWorker: '本页面无法启动后台线程。',

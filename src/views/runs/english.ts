@@ -217,6 +217,18 @@ export const english = {
   error_badWait: 'Clients wait for one replica: write “WAIT 1 500”, with the ms.',
   error_notOneOf: '{{name}} must be one of {{allowed}}, not “{{given}}”.',
   error_notWithin: '{{name}} must be a whole number from {{min}} to {{max}}, not “{{given}}”.',
+  errorInLine: 'In “{{line}}”: {{cause}}',
+  error_notInteger: '{{name}} takes a whole number, as in “{{example}}”, not “{{given}}”.',
+  error_notDuration:
+    '{{name}} takes a whole number of {{unit}}, as in “{{example}}”, not “{{given}}”.',
+  error_openQuote: 'The closing quote is missing in “{{line}}”, or no space follows it.',
+  error_cutPassword:
+    'The setting after “{{line}}” has no value. A semicolon ends a setting, so put the password in quotes if it contains one.',
+  error_latencyWithoutSites:
+    '“{{line}}” has no effect, because this deployment has only one site. Write “sites 2; {{line}}”.',
+  error_noMaster: 'The Sentinels have no master named {{name}}; they monitor {{names}}.',
+  error_badSentinelLine:
+    '“{{line}}” is not a line of sentinel.conf, such as “sentinel down-after-milliseconds mymaster 5000”. For the number of Sentinels, write “sentinels 5”.',
   error_noSentinels: '{{name}} is for Sentinels, and there are none: write “mode sentinel”.',
   error_tooManyRuns: 'These are {{runs}} runs; a question has at most {{max}}.',
   error_noWorker: 'This page cannot start a background worker.',

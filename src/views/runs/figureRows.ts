@@ -30,7 +30,7 @@ export function figureRows(t: T, many: ManyRuns): FigureRows {
   );
   const deployed = deployedBy(question);
   const cases = question.cases.map((one, inCase) => ({
-    name: sayCase(t, one, deployed),
+    name: sayCase(t, one, question, deployed),
     choices: question.choices.map((choice, index) => ({
       name: sayChoice(t, choice),
       cells: figures.map((figure) =>

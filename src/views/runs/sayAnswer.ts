@@ -5,7 +5,8 @@ import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metr
 import type { Experiment } from '../../analysis/experiments/Experiment.ts';
 import { checkRequirements, type Judged } from '../../analysis/experiments/requirements.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
-import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
+import { passwordsOf } from '../../formats/questions/redactQuestion.ts';
+import { redact } from '../../formats/redact.ts';
 import { SEARCH_SEEDS, type WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
 import { sayCase, sayChoice, sayRow, sayWithUnit } from './sayQuestion.ts';
 
@@ -31,7 +32,12 @@ export function sayRefusals(t: T, many: ManyRuns): readonly string[] {
     const why = runs.find(({ figures }) => figures.refusal !== '')?.figures.refusal;
     return why === undefined
       ? []
-      : [t('runs.refused', { case: sayCase(t, one, deployedBy(many.question)), why })];
+      : [
+          t('runs.refused', {
+            case: sayCase(t, one, many.question),
+            why: redact(why, passwordsOf(many.question)),
+          }),
+        ];
   });
 }
 
@@ -70,7 +76,7 @@ function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
       over: spread.runs - within,
       runs: spread.runs,
       count: spread.runs,
-      case: sayCase(t, question.cases[broken.case], deployedBy(question)),
+      case: sayCase(t, question.cases[broken.case], question),
       median: sayMedian(t, broken),
     });
   });
@@ -118,7 +124,7 @@ function sayMedians(
   });
   return t(isByRuns ? 'runs.toldRuns' : 'runs.told', {
     figure: isTime(figure) ? t(`runs.time_${figure}`) : t(`runs.figure_${figure}`),
-    case: sayCase(t, question.cases[inCase], deployedBy(question)),
+    case: sayCase(t, question.cases[inCase], question),
     runs,
     count: runs,
     medians: medians.join(t('runs.and')),

@@ -9,6 +9,8 @@ import { sitesOf } from '../../analysis/experiments/editQuestion.ts';
 import { METRICS, type MetricName, type Spread } from '../../formats/questions/metrics.ts';
 import type { FaultSequence } from '../../analysis/experiments/searchFaults.ts';
 import type { Case, Question } from '../../formats/questions/Question.ts';
+import { redactCase } from '../../formats/questions/redactQuestion.ts';
+import { redact } from '../../formats/redact.ts';
 import { splitSettings } from '../../formats/settings/Setting.ts';
 import { kindOf } from '../../analysis/experiments/defaultCases.ts';
 import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
@@ -36,7 +38,7 @@ export function sayDeployment(t: T, question: Question): string {
 export function sayChoice(t: T, choice: string): string {
   return (
     shorten(
-      splitSettings(choice)
+      splitSettings(redact(choice))
         .map(({ text }) => text)
         .join(', '),
       LABEL_CHARS,
@@ -46,7 +48,7 @@ export function sayChoice(t: T, choice: string): string {
 
 /** Values alone where all choices are of one setting, which is then the second of the answer. */
 export function sayChoices(t: T, choices: readonly string[]): readonly [readonly string[], string] {
-  const settings = choices.map(splitSettings);
+  const settings = choices.map((choice) => splitSettings(redact(choice)));
   const first = settings[0]?.[0];
   const isOne =
     choices.length > 1 && settings.every((all) => all.length === 1 && all[0]?.name === first?.name);
@@ -57,9 +59,16 @@ export function sayChoices(t: T, choices: readonly string[]): readonly [readonly
   ];
 }
 
-export function sayCase(t: T, one: Case | undefined, deployed: RunSetup): string {
-  const name = one?.name.trim() ?? '';
-  const faults = (one?.faults ?? [])
+/** @param deployed `deployedBy(question)`, if the caller has it already */
+export function sayCase(
+  t: T,
+  one: Case | undefined,
+  question: Question,
+  deployed: RunSetup = deployedBy(question),
+): string {
+  const shown = one && redactCase(one, question);
+  const name = shown?.name.trim().replaceAll(/\s*[\r\n]\s*/g, ' ') ?? '';
+  const faults = (shown?.faults ?? [])
     .map((line) => line.trim())
     .filter((line) => /^[^#]/.test(line));
   const usual = kindOf(faults, deployed);
@@ -108,7 +117,7 @@ export function sayRow(t: T, row: FaultSequence): string {
 export function captionOf(t: T, question: Question): string {
   const { firstSeed: first, seeds, given } = question;
   const setup = deployedBy(question);
-  const settings = splitSettings(given);
+  const settings = splitSettings(redact(given));
   const directives = directivesOf(setup).filter((line) =>
     settings.every(({ text }) => text !== line),
   );
@@ -116,7 +125,7 @@ export function captionOf(t: T, question: Question): string {
   const deployment = [
     sayDeployment(t, question),
     shorten(directives.join('; '), DIRECTIVES_CHARS),
-    given.trim(),
+    settings.map(({ text }) => text).join('; '),
     isEmpty ? t('runs.captionEmpty') : '',
   ]
     .filter((part) => part !== '')

@@ -1,6 +1,9 @@
 /** What came of one run, in words. */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { passwordsOf } from '../../formats/questions/redactQuestion.ts';
+import { redact } from '../../formats/redact.ts';
 import type { T } from '../../i18n/translate.ts';
 import { sayCode } from '../../i18n/useT.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
@@ -25,6 +28,17 @@ export function sayReason({ reason }: RunMetrics): string {
   return sayCode(`clients.loss${reason.charAt(0).toUpperCase()}${reason.slice(1)}`, {}, reason);
 }
 
-export function sayError({ code, params = {}, text }: RequestError): string {
-  return sayCode(`runs.error_${code}`, params, sayCode(`notices.error.${code}`, params, text));
+export function sayError({ code, params = {}, text }: RequestError, question: Question): string {
+  const cause = sayCode(
+    `runs.error_${code}`,
+    params,
+    sayCode(`notices.error.${code}`, params, text),
+  );
+  const line = params['inLine'];
+  // The English text, which stands in for a missing translation, names the line already.
+  const said =
+    line === undefined || cause === text
+      ? cause
+      : sayCode('runs.errorInLine', { line, cause }, cause);
+  return redact(said, passwordsOf(question));
 }

@@ -13,7 +13,7 @@ export interface FileLine {
 }
 
 /** Options about the Sentinel itself: no master's name follows them. */
-const OWN_OPTIONS: ReadonlySet<string> = new Set([
+export const OWN_OPTIONS: ReadonlySet<string> = new Set([
   'myid',
   'current-epoch',
   'announce-ip',
@@ -50,11 +50,14 @@ function lineOf(text: string, line: number): FileLine {
   // Before 5.0 a replica was a slave.
   const option = (words[0] ?? '').toLowerCase().replace('known-slave', 'known-replica');
   const rest = words.slice(1);
-  return { line, ...nameOf(option, rest), words: [option, ...rest] };
+  return { line, ...sentinelDirective(option, rest), words: [option, ...rest] };
 }
 
 /** A line with more words than its option takes keeps them in its name, where they are counted. */
-function nameOf(option: string, rest: readonly string[]): Pick<FileLine, 'name' | 'value'> {
+export function sentinelDirective(
+  option: string,
+  rest: readonly string[],
+): Pick<FileLine, 'name' | 'value'> {
   const own = OWN_OPTIONS.has(option) ? 0 : option === 'rename-command' ? 2 : 1;
   const isWhole = SEVERAL.has(option) || (option !== 'monitor' && rest.length !== own + 1);
   const called = isWhole ? rest : rest.slice(0, own);

@@ -1,0 +1,36 @@
+/** The values of `--config`: `name=value`, or lines as in redis.conf. */
+import { InputError, shortened } from '../formats/InputError.ts';
+import { directiveOf, readDirectives, type Directive } from '../formats/settings/directives.ts';
+import { splitSettings } from '../formats/settings/Setting.ts';
+import { toBytes } from '../formats/toBytes.ts';
+import type { Directives } from '../protocol/Directives.ts';
+
+/** Directives that have a flag of their own, or that the bridge decides. */
+const NOT_BY_CONFIG: Readonly<Record<string, string>> = {
+  port: '--port',
+  bind: '--host',
+  'cluster-enabled': '--mode',
+  replicaof: '--replicas',
+};
+const PAIR = /^((?:user|rename-command) [^\s=]+|(?!user=|rename-command=)[^\s=]+)=(.*)$/is;
+
+/** @throws InputError, whose text continues "--config" */
+export function readConfigFlags(values: readonly string[]): Directives {
+  const config = readDirectives(values.flatMap(directivesIn));
+  const taken = Object.keys(config).find((name) => Object.hasOwn(NOT_BY_CONFIG, name));
+  if (taken === undefined) return config;
+  throw new InputError('badConfig', `${taken}: use ${NOT_BY_CONFIG[taken]} instead`);
+}
+
+function directivesIn(typed: string): readonly Directive[] {
+  // Node has put this character in the place of each byte that is not UTF-8.
+  if (typed.includes('\uFFFD'))
+    throw new InputError('badConfig', `${shortened(typed)}: it is not text in UTF-8`);
+  // The shell has removed the quotes of a pair, so its value is taken literally.
+  const [, name, value = ''] = PAIR.exec(toBytes(typed)) ?? [];
+  if (name !== undefined) return [{ name, value: /^save=(?:""|'')$/i.test(typed) ? '' : value }];
+  const settings = splitSettings(typed);
+  if (settings.length === 0 || settings.some(({ args }) => !args?.length))
+    throw new InputError('badConfig', `must be name=value, not '${shortened(typed)}'`);
+  return settings.map((one) => directiveOf([one.name, ...(one.args ?? [])].map(toBytes)));
+}

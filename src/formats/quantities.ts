@@ -1,0 +1,77 @@
+/** Numbers with units, as they are typed in settings, faults and command-line flags. */
+
+/** A unit's name in lower case, and how many of the base unit it stands for. */
+export type Units = Readonly<Record<string, number>>;
+
+function named(factor: number, names: string): Units {
+  return Object.fromEntries(names.split(' ').map((name) => [name, factor]));
+}
+
+/** The base unit is the microsecond. */
+export const TIME_UNITS: Units = {
+  ...named(1, 'us µs μs microsecond microseconds 微秒'),
+  ...named(1e3, 'ms msec msecs millis millisecond milliseconds 毫秒'),
+  ...named(1e6, 's sec secs second seconds 秒'),
+  ...named(6e7, 'm min mins minute minutes 分钟'),
+  ...named(3.6e9, 'h hr hour hours 小时'),
+};
+
+/** As in redis.conf, `k` is 1000 bytes and `kb` is 1024. */
+export const BYTE_UNITS: Units = {
+  ...named(1, 'b byte bytes'),
+  k: 1e3,
+  m: 1e6,
+  g: 1e9,
+  ...named(2 ** 10, 'kb kib'),
+  ...named(2 ** 20, 'mb mib'),
+  ...named(2 ** 30, 'gb gib'),
+};
+
+export const PERCENT_UNITS: Units = named(1, '% percent');
+export const COUNT_UNITS: Units = { k: 1e3, m: 1e6, million: 1e6, 万: 1e4 };
+
+/** The base unit is Mbit/s. */
+export const BANDWIDTH_UNITS: Units = {
+  ...named(1, 'mbit mbit/s mbps'),
+  ...named(1e3, 'gbit gbit/s gbps'),
+};
+
+/** Patterns without capturing groups, for use in larger ones. */
+export const NUMBER = String.raw`(?:\d+(?:[.,_]\d+)*|\.\d+)`;
+export const TIME_UNIT = `(?:${Object.keys(TIME_UNITS)
+  .toSorted((a, b) => b.length - a.length)
+  .join('|')})`;
+
+const GROUPED = /^[1-9]\d{0,2}(?:[,_ ']\d{3})+$/;
+const QUANTITY = /^([+-]?)([\d.][\d.,_ ']*?) ?([^\d.,_ '].*)?$/;
+
+/**
+ * Reads a number with an optional unit.
+ *
+ * @param unit the unit of the result and of a bare number, in base units
+ * @returns NaN if the text is not a quantity, or if its comma could be a decimal comma or a thousands separator
+ */
+export function parseQuantity(text: string, units: Units, unit = 1): number {
+  const [, sign, digits = '', name] = QUANTITY.exec(text.toLowerCase()) ?? [];
+  const factor = name === undefined ? unit : Object.hasOwn(units, name) ? units[name] : undefined;
+  if (sign === undefined || factor === undefined) return NaN;
+  const isGrouped = GROUPED.test(digits);
+  // "1,500 s" for a value in ms is 1.5 s in Berlin and 25 minutes in London.
+  if (isGrouped && factor > unit && digits.includes(',')) return NaN;
+  const plain = isGrouped ? digits.replaceAll(/\D/g, '') : digits.replace(',', '.');
+  return Number(`${sign}${plain}`) * (factor / unit);
+}
+
+/** The same for a whole number. "1.000" is refused, because it means a thousand in many countries. */
+export function parseInteger(text: string, units: Units, unit = 1): number {
+  const value = parseQuantity(text, units, unit);
+  const isUnscaled = value === Number.parseFloat(text);
+  if (isUnscaled && /^[1-9]\d{0,2}\.\d{3}(?!\d)/.test(text)) return NaN;
+  // 1.1 s is 1100.0000000000002 ms in floating point.
+  return Math.abs(value - Math.round(value)) < 1e-6 ? Math.round(value) : NaN;
+}
+
+/** Whole microseconds of a duration. A bare number counts in `unitUs`. */
+export function parseDurationUs(text: string, unitUs: number): number {
+  return Math.round(parseQuantity(text, TIME_UNITS, unitUs) * unitUs);
+}

@@ -1,0 +1,101 @@
+/** Hides passwords in text that is shown, printed or exported. Answers are made to be shared, and end up in CI logs. */
+import { maskQuoted, normalizeTyped, splitUnquoted } from './typedText.ts';
+
+export const REDACTED = '***';
+
+/** Loose on purpose: a misspelt name is quoted in an error message, and its value is still a password. */
+const SECRET_NAME = String.raw`(?:req[\w-]*pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
+const NAMED = String.raw`(?:^|[\s,>])(?:--)?["']?(?:sentinel auth-pass [^\s"']+(?= [^#\s])|rename-command \S+|${SECRET_NAME})["']?(?: ?[=:] ?| )`;
+
+/** In each rule the first group leads up to a password, and the second group is the password. */
+const RULES = {
+  /** The value runs to the next directive, step or comment. */
+  directive: new RegExp(
+    String.raw`(${NAMED})(\S.*?)(?= --[a-z]|(?:, ?|; )[\w.-]+[ =]| # |$)`,
+    'gi',
+  ),
+  /** `CONFIG SET requirepass x`, `SENTINEL SET mymaster auth-pass x`. */
+  argument: new RegExp(String.raw`(${NAMED}|\bredis-cli(?: \S+)*? -a )(\S+)`, 'gi'),
+  /** AUTH by itself, and as an option of HELLO and MIGRATE. */
+  auth: /((?:^|[ >])["']?auth2?["']? )(.+?)(?= keys | setname |$)/gi,
+  url: /(\brediss?:\/\/(?:[^\s:@]*:)?)(\S+)(?=@)/gi,
+  /** ACL rules that add or remove a password or its hash. */
+  acl: /( ["']?[<>#!])(\S+?)(?=["']?(?: |$))/g,
+} as const;
+
+type Span = readonly [from: number, to: number];
+
+/** Whether the value of this directive is a secret. The new name of a renamed command serves as one. */
+export function isSecretDirective(name: string): boolean {
+  return new RegExp(`(?:^| )${SECRET_NAME}(?: |$)|^(?:user|rename-command)\\b`, 'i').test(name);
+}
+
+/**
+ * Replaces passwords by `***`.
+ *
+ * @param passwords what to hide in free text, such as a name or an error message. Without it the text is read as
+ *   settings or faults, and passwords are recognized by their position.
+ */
+export function redact(text: string, passwords?: readonly string[]): string {
+  if (passwords !== undefined) return passwords.reduce(hideEverywhere, text);
+  return text.replaceAll(/[^\r\n]+/g, (line) => {
+    const parts = partsOf(line);
+    const hidden = parts.map((part) => spansIn(part).reduceRight(hideSpan, part));
+    return hidden.every((part, at) => part === parts[at]) ? line : hidden.join(';');
+  });
+}
+
+/** The passwords in these settings and faults, the longest first. */
+export function passwordsIn(texts: readonly string[]): readonly string[] {
+  const values = texts
+    .flatMap((text) => text.split(/[\r\n]+/))
+    .flatMap(partsOf)
+    .flatMap((part) => spansIn(part).map((span) => part.slice(...span)))
+    // `AUTH user password` is hidden as a whole, but only its last argument is the password.
+    .flatMap((value) => [value, splitUnquoted(value, / /g).at(-1) ?? ''])
+    .map((value) => value.replace(/^(["'])(.*)\1$/, '$2'));
+  return [...new Set(values)].toSorted((a, b) => b.length - a.length);
+}
+
+/** A semicolon separates settings, but it can be part of a password in a command or after `--requirepass`. */
+function partsOf(line: string): readonly string[] {
+  const text = normalizeTyped(line);
+  return isCommand(text) || / --[a-z]/i.test(text) ? [text] : splitUnquoted(text, /;/g);
+}
+
+function isCommand(text: string): boolean {
+  return /^[^>;]*\w> ?[a-z"'-]/i.test(text) && !/^[^>]*(?:pass|auth)/i.test(text);
+}
+
+/** In order, without overlaps. An empty value is not a password, and shows that none is set. */
+function spansIn(part: string): readonly Span[] {
+  const mask = maskQuoted(part);
+  const rules = [
+    isCommand(part) ? RULES.argument : RULES.directive,
+    RULES.auth,
+    RULES.url,
+    ...(/user|acl/i.test(mask) ? [RULES.acl] : []),
+  ];
+  const spans = rules
+    .flatMap((rule) => [...mask.matchAll(rule)])
+    .filter(([, , value]) => value !== '""' && value !== "''")
+    .map(({ index, 0: all, 1: lead = '' }): Span => [index + lead.length, index + all.length])
+    .toSorted(([a], [b]) => a - b);
+  return spans.reduce<Span[]>((merged, [from, to]) => {
+    const last = merged.at(-1);
+    if (last === undefined || from > last[1]) return [...merged, [from, to]];
+    return merged.with(-1, [last[0], Math.max(last[1], to)]);
+  }, []);
+}
+
+function hideSpan(text: string, [from, to]: Span): string {
+  return `${text.slice(0, from)}${REDACTED}${text.slice(to)}`;
+}
+
+/** A short password is hidden only as a whole word, and `A` or `1` not at all: the gaps would give it away. */
+function hideEverywhere(text: string, password: string): string {
+  if (/^(?:.?|\d{2,3})$/s.test(password)) return text;
+  if (password.length >= 6) return text.replaceAll(password, REDACTED);
+  const literal = password.replaceAll(/[^\w\s]/g, (char) => `\\${char}`);
+  return text.replaceAll(new RegExp(`(?<![a-zA-Z\\d])${literal}(?![a-zA-Z\\d])`, 'g'), REDACTED);
+}

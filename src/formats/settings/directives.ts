@@ -1,0 +1,64 @@
+/** How lines of a redis.conf become the directives of a setup. Source: redis 7.0.15, config.c, loadServerConfigFromString. */
+import { quoteArgument } from '../../base/splitWords.ts';
+import type { Directives } from '../../protocol/Directives.ts';
+import { plainValue } from './plainValue.ts';
+
+export interface Directive {
+  /** In lower case. It includes the subject of `user app` and `rename-command KEYS`, which may be repeated. */
+  readonly name: string;
+  readonly value: string;
+}
+
+const BUFFER_LIMIT = 'client-output-buffer-limit';
+
+/** Directives of which each line adds to those before it. Of all others the last line counts. */
+const ADDING: ReadonlySet<string> = new Set(['save', BUFFER_LIMIT]);
+const WITH_SUBJECT: ReadonlySet<string> = new Set(['user', 'rename-command']);
+
+/** @param args the arguments of one line, beginning with the name */
+export function directiveOf([first = '', ...args]: readonly string[]): Directive {
+  const name = first.toLowerCase();
+  if (!WITH_SUBJECT.has(name) || args.length === 0) return { name, value: args.join(' ') };
+  return { name: `${name} ${args[0]}`, value: args.slice(1).map(quoteArgument).join(' ') };
+}
+
+/** The value after one more line. `save ""` discards the lines before it. */
+export function addedUp(name: string, former: string, value: string): string {
+  return ADDING.has(name) && former !== '' && value !== '' ? `${former} ${value}` : value;
+}
+
+/** The name that Redis 7 uses for a directive that was renamed. A test compares this with the engine's aliases. */
+export function currentName(name: string): string {
+  if (name === 'lua-time-limit') return 'busy-reply-threshold';
+  if (name === 'slaveof') return 'replicaof';
+  if (name.includes(' ')) return name;
+  return name.replace(/\bslave(?=s?-)/, 'replica').replace('-max-ziplist-', '-max-listpack-');
+}
+
+/**
+ * Reads directives as the lines of one file: old names and units are converted, and repeated lines add up.
+ *
+ * @param earlier the result of the lines before them
+ * @throws InputError
+ */
+export function readDirectives(lines: readonly Directive[], earlier: Directives = {}): Directives {
+  const read = new Map(Object.entries(earlier));
+  for (const line of lines) {
+    const name = currentName(line.name.replace(/^\S+/, (first) => first.toLowerCase()));
+    read.set(name, addedUp(name, read.get(name) ?? '', plainValue(name, line.value)));
+  }
+  return Object.fromEntries(read);
+}
+
+/** Overrides directives as CONFIG SET does: `save` is replaced, and the buffer limits of other client classes stay. */
+export function overlayDirectives(base: Directives, over: Directives): Directives {
+  const kept = Object.entries(base).filter(
+    ([name]) => name === currentName(name) || !Object.hasOwn(over, currentName(name)),
+  );
+  const limits = over[BUFFER_LIMIT];
+  return {
+    ...Object.fromEntries(kept),
+    ...over,
+    ...(limits && { [BUFFER_LIMIT]: addedUp(BUFFER_LIMIT, base[BUFFER_LIMIT] ?? '', limits) }),
+  };
+}

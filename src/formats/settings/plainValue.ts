@@ -1,0 +1,43 @@
+/** Converts a directive's value to the form that Redis accepts: `1s` to `1000`, `100 MB` to bytes, `true` to `yes`. */
+import { InputError, shortened } from '../InputError.ts';
+import { BYTE_UNITS, COUNT_UNITS, parseInteger, TIME_UNITS } from '../quantities.ts';
+import { INITIAL_VALUES } from './initialValues.table.ts';
+
+/** Directives that are durations, by their unit. */
+const DURATIONS: Readonly<Record<string, RegExp>> = {
+  µs: /^(?:slowlog-log-slower-than|rdb-key-save-delay|key-load-delay)$/,
+  ms: /^(?:cluster-node-timeout|busy-reply-threshold|latency-monitor-threshold|watchdog-period)$/,
+  s: /timeout$|^(?:tcp-keepalive|min-replicas-max-lag|repl-(?:ping-replica-period|backlog-ttl|diskless-sync-delay))$/,
+  min: /^lfu-decay-time$/,
+};
+const MEMORY = /^maxmemory(?:-clients)?$|(?:backlog|min)-size$|-(?:bytes|limit|value|bulk-len)$/;
+const YES = /^(?:true|on)$/i;
+const NO = /^(?:false|off)$/i;
+
+/**
+ * A value that Redis accepts is returned as it is.
+ *
+ * @throws InputError if a numeric directive has no readable number
+ */
+export function plainValue(name: string, value: string): string {
+  const initial = Object.hasOwn(INITIAL_VALUES, name) ? (INITIAL_VALUES[name] ?? '') : '';
+  if (initial === 'yes' || initial === 'no') return value.replace(YES, 'yes').replace(NO, 'no');
+  if (!/^-?\d+$/.test(initial) || /^-?\d+$/.test(value)) return value;
+  const unit = Object.keys(DURATIONS).find((one) => DURATIONS[one]?.test(name));
+  if (unit !== undefined) return duration(name, value, unit, initial);
+  const isMemory = MEMORY.test(name);
+  if (isMemory && /^\d*(?:[kmg]?b?|%)$/i.test(value)) return value;
+  const number = parseInteger(value, isMemory ? BYTE_UNITS : { ...COUNT_UNITS, '%': 1 });
+  if (Number.isSafeInteger(number)) return String(number);
+  const [given, example] = [shortened(value), `${name} ${isMemory ? '100mb' : initial}`];
+  const text = `${name} takes a whole number, as in "${example}", not '${given}'.`;
+  throw new InputError('notInteger', text, { name, given, example });
+}
+
+function duration(name: string, value: string, unit: string, initial: string): string {
+  const number = parseInteger(value, TIME_UNITS, TIME_UNITS[unit]);
+  if (Number.isSafeInteger(number)) return String(number);
+  const [given, example] = [shortened(value), `${name} ${initial}`];
+  const text = `${name} takes a whole number of ${unit}, as in "${example}", not '${given}'.`;
+  throw new InputError('notDuration', text, { name, unit, given, example });
+}

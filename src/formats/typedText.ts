@@ -1,0 +1,67 @@
+/** Lexical rules that settings and faults share: quotes, comments, and characters that editors and input methods substitute. */
+import { toBytes } from './toBytes.ts';
+
+/** A quote counts only around a whole argument, so the apostrophe in `it's` opens nothing. */
+const BEFORE = String.raw`(?<=^|[\s=:;,；，>])`;
+const AFTER = String.raw`(?=$|[\s;,；，])`;
+const STRAIGHT = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'`;
+const QUOTED = new RegExp(`${BEFORE}(?:${STRAIGHT})${AFTER}`, 'gs');
+const ANY_QUOTED = new RegExp(
+  `${BEFORE}(?:${STRAIGHT}|[“”„"]([^“”"]*)[“”"]|[‘’']([^‘’']*)[‘’'])${AFTER}`,
+  'gs',
+);
+const QUOTED_OR_SUBSTITUTE = new RegExp(
+  `(${QUOTED.source})|[\\s\\u200b]+|[\\uff01-\\uff5e、。…\\u2010-\\u2015\\u2212]`,
+  'gs',
+);
+const FULL_WIDTH_OFFSET = 0xfee0;
+const PUNCTUATION: Readonly<Record<string, string>> = { '、': ',', '。': '.', '…': '...' };
+
+/** Replaces typographic quotes around an argument by the straight ones. */
+export function straightenQuotes(text: string): string {
+  return text.replaceAll(ANY_QUOTED, (all, double?: string, single?: string) => {
+    if (double !== undefined) return `"${double}"`;
+    return single === undefined ? all : `'${single}'`;
+  });
+}
+
+/** One line with straight quotes, ASCII punctuation and single spaces. Quoted text is not changed. */
+export function normalizeTyped(line: string): string {
+  const text = straightenQuotes(line);
+  const plain = text.replaceAll(QUOTED_OR_SUBSTITUTE, (found, quoted?: string, at: number = 0) => {
+    if (quoted !== undefined) return quoted;
+    if (/^[\s\u200b]/.test(found)) return /^[\u200b\ufeff]+$/.test(found) ? '' : ' ';
+    if (found >= '\uff01') return String.fromCharCode(found.charCodeAt(0) - FULL_WIDTH_OFFSET);
+    // Word processors turn the two hyphens of `--appendonly` into a dash.
+    const isOption = /^\s[–—][a-z]/i.test(at === 0 ? ` ${text}` : text.slice(at - 1, at + 2));
+    return PUNCTUATION[found] ?? (isOption ? '--' : '-');
+  });
+  return plain.trim();
+}
+
+/** The same text with the separators inside quotes blanked out, so that a search for separators skips them. */
+export function maskQuoted(text: string): string {
+  return text.replaceAll(QUOTED, (quoted) => quoted.replaceAll(/[\s;,]/g, '_'));
+}
+
+/** Splits at every match of a global pattern that lies outside quotes. */
+export function splitUnquoted(text: string, separator: RegExp): readonly string[] {
+  const parts: string[] = [];
+  let from = 0;
+  for (const found of maskQuoted(text).matchAll(separator)) {
+    parts.push(text.slice(from, found.index));
+    from = found.index + found[0].length;
+  }
+  return [...parts, text.slice(from)];
+}
+
+/** The text before the first match that lies outside quotes. */
+export function beforeUnquoted(text: string, pattern: RegExp): string {
+  const at = maskQuoted(text).search(pattern);
+  return at < 0 ? text : text.slice(0, at);
+}
+
+/** Text that already consists of bytes stays as it is, because stored questions hold bytes. Other text becomes UTF-8. */
+export function asBytes(text: string): string {
+  return /[^\0-\xff]/.test(text) ? toBytes(text) : text;
+}
