@@ -51,6 +51,8 @@ export interface Conduct {
   readonly redirectionsPause?: number;
   /** Errors that are not told to the caller at once. */
   readonly replies: Readonly<Partial<Record<PassingError, Retry>>>;
+  /** A new connection holds its commands while the server is loading (`loadingCheck.ts`). */
+  readonly waitsForLoading?: true;
   /** Further tries go to whoever the map names, or to a random master. */
   readonly retriesAt: 'owner' | 'anyMaster';
   /** A further try waits until the map has been learnt. */

@@ -27,6 +27,7 @@ const IOREDIS_ALONE: Conduct = {
   replyMs: 0,
   lost: { tries: 21, pause: { fixed: 0, growing: 50, most: 5000, spread: 200 } },
   resends: 'everything',
+  waitsForLoading: true,
 };
 const IOREDIS: Library = {
   cluster: {
@@ -39,6 +40,7 @@ const IOREDIS: Library = {
       TRYAGAIN: { tries: 17, pause: SHORTLY },
       CLUSTERDOWN: { tries: 17, pause: SHORTLY, refreshes: true },
     },
+    waitsForLoading: true,
     retriesAt: 'anyMaster',
     awaitsMap: true,
     map: { moved: 1, gapMs: 5 },

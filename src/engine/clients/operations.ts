@@ -34,6 +34,7 @@ import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitCommand, waitingOp, waitTag } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
 import { connectClient } from './logins.ts';
+import { onLoadingCheckReply, startLoadingCheck } from './loadingCheck.ts';
 
 /** Wait before an address that cannot be followed, or nodes that point at each other, are tried again. */
 const REDIRECTED: Pause = { fixed: 100 };
@@ -88,6 +89,7 @@ function clientConnection(world: World, op: number, endpoint: number): Connectio
   const conn = connectClient(world, ConnUse.workload, client, endpoint);
   while (mine.length < endpoint) mine.push(-1);
   mine[endpoint] = conn.index;
+  if (conductOf(world).waitsForLoading === true) startLoadingCheck(world, conn);
   return conn;
 }
 
@@ -289,4 +291,9 @@ parkedOperations.current = {
     giveUp(world, op, false);
   },
 };
-serveConnections(ConnUse.workload, { onReply, onDown, timeoutUs: clientTimeoutUs });
+serveConnections(ConnUse.workload, {
+  onReply,
+  onCheckReply: onLoadingCheckReply,
+  onDown,
+  timeoutUs: clientTimeoutUs,
+});

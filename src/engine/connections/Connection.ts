@@ -36,8 +36,10 @@ export interface Connection {
   isUp: boolean;
   /** READONLY was sent. */
   isReadOnly: boolean;
-  /** The next reply answers AUTH, which has no tag. */
-  isLoggingIn: boolean;
+  /** Replies to AUTH and to a ready check that have not come yet; they have no tags. */
+  setupReplies: number;
+  /** Queued commands wait for a ready check. */
+  isHeld: boolean;
   /** Tags of commands sent and not answered: `expect[head]` is the next. */
   expect: number[];
   head: number;

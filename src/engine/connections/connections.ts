@@ -27,9 +27,19 @@ import { timerSlot, TimerKind } from './timers.ts';
 /** How a connection ended. `refused`: nothing that was queued on it ever left. */
 export type DownReason = 'refused' | 'connectTimeout' | 'closed' | 'timeout';
 
+/** The reason that is told if the connection still held its commands back. */
+const UNSENT: Readonly<Record<DownReason, DownReason>> = {
+  refused: 'refused',
+  closed: 'refused',
+  connectTimeout: 'connectTimeout',
+  timeout: 'connectTimeout',
+};
+
 export interface ConnectionUser {
   readonly onUp?: (world: World, conn: Connection) => void;
   readonly onReply: (world: World, conn: Connection, tag: number, reply: Reply) => void;
+  /** The reply to `sendAhead`. */
+  readonly onCheckReply?: (world: World, conn: Connection, reply: Reply) => void;
   /** Something came that no command waits for: a message of pub/sub, a line of MONITOR. */
   readonly onMessage?: (world: World, conn: Connection, message: Reply) => void;
   /** The connection is gone; `tags` were sent or queued and will not be answered. */
@@ -115,7 +125,8 @@ function takeRow({ process, conns, freeConns }: ConnectionTable): Connection {
     isTaken: false,
     isUp: false,
     isReadOnly: false,
-    isLoggingIn: false,
+    setupReplies: 0,
+    isHeld: false,
     expect: [],
     head: 0,
     batch: [],
@@ -144,7 +155,21 @@ export function queueOn(conn: Connection, command: Command, tag: number): void {
 export function queueLogin(conn: Connection, auth: Command): void {
   queueOn(conn, auth, NO_TAG);
   conn.expect.pop();
-  conn.isLoggingIn = true;
+  conn.setupReplies++;
+}
+
+/** Sends a check whose reply goes to `onCheckReply`. Commands that are queued from now on wait for `releaseCommands`. */
+export function sendAhead(world: World, conn: Connection, check: Command): void {
+  flush(world, conn, world.nowUs);
+  conn.isHeld = true;
+  conn.setupReplies++;
+  const payload: RequestPayload = { commands: [check] };
+  send(world, conn.socket, check.bytes, payload, world.nowUs);
+}
+
+export function releaseCommands(world: World, conn: Connection): void {
+  conn.isHeld = false;
+  flush(world, conn, world.nowUs);
 }
 
 /** The empty list of all connections without commands to write: `queueOn` pushes onto no empty list. */
@@ -156,7 +181,7 @@ export function flushConnections(world: World, atUs = world.nowUs): void {
 }
 
 function flush(world: World, conn: Connection, atUs: number): void {
-  if (conn.batch.length === 0 || conn.socket < 0) return;
+  if (conn.batch.length === 0 || conn.socket < 0 || conn.isHeld) return;
   // The kernel's buffer is full: the rest leaves when the socket is writable again.
   if (!canSend(world.net, conn.socket)) return;
   if (conn.waitingSinceUs < 0) conn.waitingSinceUs = atUs;
@@ -223,10 +248,14 @@ function readReplies(world: World, conn: Connection): void {
 export function takeReplies(world: World, conn: Connection, { replies }: ReplyPayload): void {
   const { socket } = conn;
   const user = must(users[conn.use], 'every connection has a user');
-  const first = conn.isLoggingIn ? 1 : 0;
-  conn.isLoggingIn = false;
-  for (let i = first; i < replies.length; i++) {
+  for (let i = 0; i < replies.length; i++) {
     if (conn.socket !== socket) return;
+    if (conn.setupReplies > 0) {
+      // The reply to AUTH comes before the one to a check.
+      if (--conn.setupReplies === 0 && conn.isHeld)
+        user.onCheckReply?.(world, conn, replies[i] as Reply);
+      continue;
+    }
     const tag = takeTag(world, conn);
     if (tag !== undefined) user.onReply(world, conn, tag, replies[i] as Reply);
     else user.onMessage?.(world, conn, replies[i] as Reply);
@@ -266,8 +295,9 @@ export function endConnection(
   if (!conn.isTaken) return;
   const tags = conn.expect.slice(conn.head);
   const user = users[conn.use];
+  const told = conn.isHeld ? UNSENT[reason] : reason;
   releaseConnection(world, from, conn);
-  user?.onDown(world, conn, reason, tags);
+  user?.onDown(world, conn, told, tags);
 }
 
 /** Closes all that are open now, and tells their users. */
@@ -289,7 +319,8 @@ export function releaseConnection(
   conn.socket = -1;
   conn.isUp = false;
   conn.isReadOnly = false;
-  conn.isLoggingIn = false;
+  conn.setupReplies = 0;
+  conn.isHeld = false;
   conn.expect = [];
   conn.head = 0;
   conn.batch = [];

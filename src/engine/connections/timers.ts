@@ -21,6 +21,8 @@ export const TimerKind = {
   operator: 10,
   /** A mixed client's next operation, or the same again: client. */
   mixed: 11,
+  /** A node that was loading is asked again: connection; stamp = when it was opened. */
+  loadingCheck: 12,
 } as const;
 
 const INDEX_BITS = 20;

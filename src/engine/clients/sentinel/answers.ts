@@ -1,6 +1,6 @@
 /** The questions that clients ask a Sentinel, and the reading of its answers. */
 import { asCommand, type Command } from '../../server/Command.ts';
-import { bulkText, type Reply } from '../../server/Reply.ts';
+import { bulkText, isError, type Reply } from '../../server/Reply.ts';
 import type { Asking } from '../Conduct.ts';
 
 export interface Address {
@@ -70,11 +70,11 @@ function addressUnless(instance: Instance, refused: readonly string[]): Address 
   return { ip, port: Number(port) };
 }
 
-/** ROLE's answer, or INFO's, of a master that serves. */
+/** ROLE's answer, or INFO's, of a master. ioredis skips its check if the user may not run INFO. */
 export function isMaster(reply: Reply): boolean {
   if (Array.isArray(reply)) return reply[0] === 'master';
-  const text = textOf(reply);
-  return text.includes('role:master') && !text.includes('loading:1');
+  if (isError(reply)) return /^NOPERM .*'info'/.test(reply.error);
+  return textOf(reply).includes('role:master');
 }
 
 /** A string of any kind; empty = it is none. */
