@@ -14,10 +14,10 @@ import { CLIENTS, OUTSIDE, runningProcess, type Process } from './kernel/Process
 import { emit } from './kernel/trace.ts';
 import type { World } from './kernel/World.ts';
 import { SOCKET_WORDS, Word } from './network/Network.ts';
-import { shownWords } from './commands/monitoring/shownWords.ts';
-import { findCommand } from './server/dispatch.ts';
+import { shownWordsAt } from './commands/monitoring/shownWords.ts';
 import { crashServer } from './server/crashServer.ts';
 import { commandInHand } from './server/propagation.ts';
+import type { ServerState } from './server/ServerState.ts';
 
 export interface Failure {
   /** Events that the failed call had handled before; null: it was an input that failed. */
@@ -47,14 +47,13 @@ export function failureIn(world: World, thrown: unknown): Failure | null {
     handled: noted.handled,
     atUs: world.nowUs,
     process,
-    words: shownOf(argv),
+    words: shownOf(world.servers[process] ?? null, argv),
   };
 }
 
-function shownOf(argv: readonly string[]): string[] {
+function shownOf(server: ServerState | null, argv: readonly string[]): string[] {
   if (argv.length === 0) return [];
-  const spec = findCommand(argv);
-  const shown = 'error' in spec ? argv : shownWords(spec.name, argv);
+  const shown = shownWordsAt(server, argv);
   return shown.slice(0, WORDS_MAX).map((word) => word.slice(0, WORD_BYTES_MAX));
 }
 

@@ -1,6 +1,7 @@
 /** One command of a script. Source: redis 7.0.15, script.c, scriptCall. */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import type { ScriptRecord, ScriptStep } from '../../../protocol/ScriptView.ts';
+import { shownWordsAt } from '../../commands/monitoring/shownWords.ts';
 import { asCommand } from '../../server/Command.ts';
 import { keyPositions } from '../../server/commandKeys.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
@@ -10,6 +11,7 @@ import { arityFits, callCommand, commandOf } from '../../server/dispatch.ts';
 import { charge, chargeBytes } from '../../server/charge.ts';
 import { keepEffect, keepEffectFor } from '../../server/propagation.ts';
 import { error, isError, NO_REPLY, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { ServerState } from '../../server/ServerState.ts';
 import { Bytes, FatalError, meter } from '../lua/meter.ts';
 import { chargeSteps, STEP_US, type Turn } from './inHand.ts';
 import { refuseCommand } from './refusals.ts';
@@ -29,7 +31,7 @@ export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
   const { cpuUs, dirty } = server;
   const reply = execute(turn, argv);
   const outcome = server.dirty > dirty ? 'wrote' : isError(reply) ? 'failed' : 'read';
-  noteStep(run.record, argv, outcome);
+  noteStep(server, run.record, argv, outcome);
   // The server has been charged; but the turn is that much nearer to its end.
   meter.left -= Math.max(COMMAND_SHARE, server.cpuUs - cpuUs) / STEP_US;
   turn.charged = meter.left;
@@ -76,13 +78,15 @@ const WORDS_MAX = 12;
 const WORD_BYTES_MAX = 64;
 
 function noteStep(
+  server: ServerState,
   record: ScriptRecord,
-  argv: readonly string[],
+  called: readonly string[],
   outcome: ScriptStep['outcome'],
 ): void {
   record.commands++;
   if (outcome === 'wrote') record.writes++;
   if (record.steps.length === STEPS_MAX) return;
+  const argv = shownWordsAt(server, called);
   const isShort = argv.length <= WORDS_MAX && argv.every(({ length }) => length <= WORD_BYTES_MAX);
   record.steps.push({ argv: isShort ? argv : shortened(argv), outcome });
 }
