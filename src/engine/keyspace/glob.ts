@@ -4,7 +4,8 @@
  * After a mismatch only the last star can help by taking more: what an earlier one would take more, that one
  * can take as well. So there is one place to go back to, and no recursion, however many stars there are.
  * Source: redis 7.0.15, util.c, stringmatchlen; its odd cases (no star matches an empty text, an unclosed
- * class, a trailing backslash, quotes in a class that heed case, ranges of signed bytes) are kept.
+ * class, a trailing backslash, quotes in a class that heed case, ranges of signed bytes) are kept, and so is
+ * the nesting limit that Debian's build has (CVE-2024-31228).
  */
 
 const STAR = 42;
@@ -14,6 +15,9 @@ const OPEN = 91;
 const QUOTE = 92;
 const CLOSE = 93;
 const CARET = 94;
+
+/** Redis recurses at each run of stars that does not end the pattern, and reports no match beyond this depth. */
+const NESTING_MAX = 1000;
 
 /** Whether a pattern of KEYS or SCAN lets a name pass: `*` alone asks nobody. */
 export function passesPattern(pattern: string, name: string): boolean {
@@ -27,10 +31,12 @@ export function matchGlob(pattern: string, text: string, ignoreCase = false): bo
   /** Behind the last star, and where in the text what follows it was tried last. */
   let retryAt = -1;
   let retryRead = 0;
+  let nesting = 0;
   while (read < text.length) {
     if (pattern.charCodeAt(at) === STAR) {
       at = skipStars(pattern, at);
       if (at === pattern.length) return true;
+      if (++nesting > NESTING_MAX) return false;
       retryAt = at;
       retryRead = read;
       continue;

@@ -47,10 +47,15 @@ describe('a pattern', () => {
 describe('however many stars there are', () => {
   const COUNT = 100_000;
 
+  test('more than 1000 runs of stars match nothing; a run at the end does not count', () => {
+    const text = 'a'.repeat(3_000);
+    expect(matchGlob(`${'**?'.repeat(1_000)}*`, text)).toBe(true);
+    expect(matchGlob('*?'.repeat(1_001), text)).toBe(false);
+  });
+
   test('a long text is answered', () => {
     const text = 'a'.repeat(COUNT);
-    expect(matchGlob('*?'.repeat(COUNT), text)).toBe(true);
-    expect(matchGlob('*?'.repeat(COUNT + 1), text)).toBe(false);
+    expect(matchGlob('*?'.repeat(COUNT), text)).toBe(false);
     expect(matchGlob(`${'*a'.repeat(COUNT / 2)}*b`, text)).toBe(false);
   });
 });

@@ -22,7 +22,6 @@ const HIDDEN_FLAGS: Readonly<Record<string, readonly CommandFlag[]>> = {
   evalsha: ['may_replicate'],
   fcall: ['may_replicate'],
   pfcount: ['may_replicate'],
-  'script|load': ['may_replicate'],
 };
 
 /** Flags of commands that have to do with nothing but keys. */
