@@ -1,5 +1,6 @@
-/** The bridge's message when a node crashes on a fault of the simulation's own code. */
+/** The bridge's message when a node crashes on a fault of the simulation's own code, or stops at one of its limits. */
 import { shorten } from '../base/shorten.ts';
+import { limitIn } from '../base/simulationLimit.ts';
 import type { ProcessCrashInput } from '../protocol/WorldInput.ts';
 
 const WORD_CHARS_MAX = 40;
@@ -21,7 +22,12 @@ export function crashText(
     command === ''
       ? 'What programs sent before repeats it: SAVE-WORKLOAD keeps that.'
       : 'The same command repeats it.';
-  return `${who} crashed${at}: the simulation's own code failed (${error}). ${next} ${again}`;
+  const limit = limitIn(error);
+  const what =
+    limit === null
+      ? `crashed${at}: the simulation's own code failed (${error})`
+      : `stopped${at}: it reached a limit of the simulation that real Redis does not have (${limit})`;
+  return `${who} ${what}. ${next} ${again}`;
 }
 
 /** A word as one types it at redis-cli, but cut to length. */

@@ -1,5 +1,6 @@
 /** Names the error that a process crashed on, in the sentence of its event. */
 import { shorten } from '../base/shorten.ts';
+import { limitIn } from '../base/simulationLimit.ts';
 import type { T } from '../i18n/useT.ts';
 import type { ProcessCrashInput } from '../protocol/WorldInput.ts';
 
@@ -11,6 +12,8 @@ export function crashWords(
   node: string,
   t: T,
 ): string {
+  const limit = limitIn(error);
+  if (limit !== null) return t('timeline.nodeAtLimit', { node, limit });
   const command = shorten(words.join(' '), COMMAND_CHARS_MAX);
   const params = { node, error, command };
   if (process < 0)

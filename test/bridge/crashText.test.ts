@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { limitError } from '../../src/base/simulationLimit.ts';
 import { crashText } from '../../src/bridge/crashText.ts';
 import type { ProcessCrashInput } from '../../src/protocol/WorldInput.ts';
 
@@ -22,5 +23,13 @@ test('a crash without a command names what repeats it all the same', () => {
   expect(crashText({ ...CRASH, words: [] }, [7_000, 7_001])).toContain('SAVE-WORKLOAD');
   expect(crashText({ ...CRASH, process: -3, words: [] }, [7_000, 7_001])).toContain(
     'connections were reset',
+  );
+});
+
+test('a limit of the simulation is not called a failure', () => {
+  const crash = { ...CRASH, error: limitError('a script does not end'), words: ['EVAL'] };
+
+  expect(crashText(crash, [7_000, 7_001])).toContain(
+    'node 7001 stopped at EVAL: it reached a limit of the simulation that real Redis does not have (a script does not end).',
   );
 });

@@ -66,6 +66,7 @@ export const chinese: Translated<typeof english> = {
   nodeBusy: '{{node}} 开始执行 {{command}}，{{amount}} 内无法应答',
   nodeExited: '{{node}} 退出',
   nodeCrashed: '{{node}} 执行 {{command}} 时崩溃：模拟程序自身的代码出错（{{error}}）',
+  nodeAtLimit: '{{node}} 因超出模拟器的限制而停止，真实的 Redis 没有此限制（{{limit}}）',
   nodeCrashedAlone: '{{node}} 崩溃：模拟程序自身的代码在其中出错（{{error}}）',
   nodePfail: '{{node}} 怀疑 {{subject}}（PFAIL）',
   nodePfailCleared: '{{node}} 不再怀疑 {{subject}}',

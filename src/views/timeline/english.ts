@@ -67,6 +67,8 @@ export const english = {
   nodeBusy: '{{node}} begins {{command}}, and answers nobody for {{amount}}',
   nodeExited: '{{node}} exits',
   nodeCrashed: '{{node}} crashes at {{command}}: the simulation’s own code fails ({{error}})',
+  nodeAtLimit:
+    '{{node}} stops at a limit of the simulation that real Redis does not have ({{limit}})',
   nodeCrashedAlone: '{{node}} crashes: the simulation’s own code fails in it ({{error}})',
   nodePfail: '{{node}} suspects {{subject}} (PFAIL)',
   nodePfailCleared: '{{node}} no longer suspects {{subject}}',

@@ -1,4 +1,5 @@
 /** Trace events in words. Facts are codes and node numbers; here they become names and sentences. */
+import { limitIn } from '../../base/simulationLimit.ts';
 import type { T } from '../../i18n/useT.ts';
 import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
 import type { FaultTrace } from '../../protocol/faults/faults.table.ts';
@@ -91,6 +92,8 @@ export function eventText(
     return say(t, 'timeline.slotsOwnedAnew', params);
   }
   if (event.facts['lastsUs'] === UNTIL_FREE_US) return say(t, 'timeline.nodeBusyOpen', params);
+  const limit = event.kind === 'node.crashed' ? limitIn(String(event.facts['error'])) : null;
+  if (limit !== null) return t('timeline.nodeAtLimit', { node: nameOf(event.node), limit });
   // It failed at work of its own.
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return say(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);

@@ -60,7 +60,12 @@ test.each([
   expect(caller.send('EVAL', script, '0').answer(60_000)).toBe('');
 
   expect(bench.world.takeCrashes()).toMatchObject([
-    { process: 0, error: expect.stringContaining('a script ') },
+    {
+      process: 0,
+      error: expect.stringMatching(
+        script === 'error({})' ? /^a script / : /^limit of the simulation: a script /,
+      ),
+    },
   ]);
   expect(new ScriptCaller(bench, 1).run("return redis.call('dbsize')")).toBe(':0\r\n');
 });
@@ -69,4 +74,28 @@ test('[LU18] garbage does not count', () => {
   const script = "local n = 0 for i = 1, 600 do n = n + #string.rep('x', 1e6) end return n";
 
   expect(new ScriptCaller(new LiveBench()).run(script)).toBe(':600000000\r\n');
+});
+
+test('[LU18] a million writes fit into one script', () => {
+  const script = "for i = 1, 1e6 do redis.call('sadd', 's', i) end return redis.call('scard', 's')";
+  const caller = new ScriptCaller(new LiveBench({ mode: 'standalone' }));
+
+  expect(caller.send('EVAL', script, '0').answer(60_000)).toBe(':1000000\r\n');
+}, 60_000);
+
+test('[LU18] a trim that takes Lua quadratic time succeeds, and takes seconds of virtual time', () => {
+  const script = "return #('a' .. (' '):rep(15000) .. 'b '):match('^%s*(.-)%s*$')";
+  const caller = new ScriptCaller(new LiveBench({ mode: 'standalone' })).send('EVAL', script, '0');
+
+  expect(caller.answer(1_000)).toBe('');
+  expect(caller.answer(3_000)).toBe(':15002\r\n');
+});
+
+test('SCRIPT LOAD is answered while writes are paused', () => {
+  const bench = new LiveBench({ mode: 'standalone' });
+  new ScriptCaller(bench).ask('CLIENT', 'PAUSE', '3000', 'WRITE');
+
+  expect(new ScriptCaller(bench).send('SCRIPT', 'LOAD', 'return 1').answer(10)).toBe(
+    bulk('e0e1f9fabfc9d4800c877a703b823ac0578ff8db'),
+  );
 });

@@ -8,6 +8,7 @@ import { eventText, faultLabel } from '../../../src/views/timeline/eventText.ts'
 import { fakeRun, NODES, recordedFailover } from '../../support/traceFixtures.ts';
 import { wordsIn } from '../../../src/i18n/translate.ts';
 import { startWords } from '../../support/startWords.ts';
+import { limitError } from '../../../src/base/simulationLimit.ts';
 
 const names = fakeRun(3, 1).nodes.map((node) => node.name);
 const nameOf = (node: number): string => names[node] ?? '–';
@@ -30,6 +31,14 @@ describe('events in words', () => {
     expect(say(event('node.crashed', NODES.B, facts))).toContain('B crashes at KEYS *?');
     expect(say(event('node.crashed', NODES.B, { ...facts, command: '' }))).toContain('B crashes:');
     expect(say(event('client.crashed', -1, facts), 'zh-CN')).toContain('KEYS *?');
+  });
+
+  test('a limit of the simulation is not called a failure', () => {
+    const facts = { error: limitError('a script does not end'), command: 'EVAL' };
+
+    expect(say(event('node.crashed', NODES.B, facts))).toBe(
+      'B stops at a limit of the simulation that real Redis does not have (a script does not end)',
+    );
   });
 
   test('name nodes and numbers, not indices', () => {

@@ -51,18 +51,19 @@ export class LuaState {
   /** The meter counts for this Lua from now on. */
   enter(steps: number): void {
     meter.left = steps;
+    meter.uncomputed = 0;
     meter.bytes = this.bytes;
     meter.ids = this.ids;
     meter.isNanPositive = this.isNanPositive;
   }
 
-  /** Takes its counts back. @param otherBytes what else is held for it @throws FatalError if it holds too much */
-  leave(otherBytes = 0): void {
+  /** Takes its counts back. @throws FatalError if it holds too much */
+  leave(): void {
     if (meter.bytes > 2 * this.heldBytes + GARBAGE_BYTES_MIN) meter.bytes = this.measure();
     this.bytes = meter.bytes;
     this.ids = meter.ids;
     this.isNanPositive = meter.isNanPositive && this.machine !== null;
-    if (this.heldBytes + otherBytes > MEMORY_BYTES_MAX) throw outOfMemory();
+    if (this.heldBytes > MEMORY_BYTES_MAX) throw outOfMemory();
   }
 
   measure(): number {

@@ -26,7 +26,7 @@ import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts'
 import { awaitOwnWork } from '../../server/systemCall.ts';
 import { killCommandOf, noteScriptOver, noteScriptSlow, resumeExec } from '../busy.ts';
 import { LuaState } from '../lua/LuaState.ts';
-import { FatalError, meter } from '../lua/meter.ts';
+import { beyondLimit, meter } from '../lua/meter.ts';
 import { placeOf, runTurn } from '../lua/run.ts';
 import { rawGet, rawSet } from '../lua/table.ts';
 import type { Machine } from '../lua/values.ts';
@@ -42,6 +42,8 @@ const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
 /** A script from a master or a file cannot be interrupted. Differs from Redis: after so many turns it ends the server. */
 const UNINTERRUPTED_TURNS_MAX = 20_000;
+/** The data that one script adds, and its commands that wait for replicas. Differs from Redis: there is no such limit. */
+const WRITTEN_MB_MAX = 512;
 /** Runs that are kept for people to look at. */
 const RECENT_MAX = 8;
 
@@ -57,7 +59,7 @@ export function beginTurns({ world, server, client }: Call, run: ScriptRun): Rep
   if (recent.push(run.record) > RECENT_MAX) recent.shift();
   let reply = takeTurn(world, server, run, STEP_US * machineProfile(server.machine).commandUs);
   for (let turns = 0; reply === undefined && client.kind !== 'normal'; turns++) {
-    if (turns === UNINTERRUPTED_TURNS_MAX) throw new FatalError('a script does not end');
+    if (turns === UNINTERRUPTED_TURNS_MAX) throw beyondLimit('a script does not end');
     reply = takeLaterTurn(world, server, run);
   }
   // Its commands were recorded one by one; the script itself is no effect.
@@ -102,7 +104,9 @@ function takeTurn(
     if (usedBefore < Infinity && run.writtenBytes > writtenBefore)
       run.writtenBytes += Math.max(0, usedMemory(server) - usedBefore);
     if (reply !== undefined) finish(server, run, reply);
-    lua.leave(reply === undefined ? run.writtenBytes : 0);
+    else if (run.writtenBytes > WRITTEN_MB_MAX * 1024 * 1024)
+      throw beyondLimit(`a script writes more than ${WRITTEN_MB_MAX} MB`);
+    lua.leave();
     return reply;
   } catch (thrown) {
     if (world.servers[server.process] === server) throw thrown;

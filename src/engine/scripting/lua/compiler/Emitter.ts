@@ -56,6 +56,11 @@ export class Emitter {
     return (this.stack[this.used++] ??= this.registers.push(undefined) - 1);
   }
 
+  /** Frees the registers that were taken after this one. */
+  freeAbove(register: number): void {
+    this.used = this.stack.lastIndexOf(register, this.used - 1) + 1;
+  }
+
   within(work: () => void): void {
     const { used } = this;
     work();

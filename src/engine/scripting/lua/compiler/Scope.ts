@@ -51,7 +51,7 @@ export class Scope {
     return { kind: 'upvalue', variable };
   }
 
-  private tooMany(limit: number, what: string): LuaError {
+  tooMany(limit: number, what: string): LuaError {
     const who = this.outer === null ? 'main function' : `function at line ${this.line}`;
     return this.lexer.error(`${who} has more than ${limit} ${what}`, null);
   }

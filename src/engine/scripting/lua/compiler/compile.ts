@@ -204,6 +204,6 @@ function compileReturn(out: Emitter, values: readonly Expression[]): void {
   const [only] = values;
   if (values.length !== 1 || only?.kind !== 'call')
     return out.emit(make.giveBack(compileList(out, values)));
-  compileCall(out, only, make.invokeLast);
+  compileCall(out, only, operand(out, only.callee), make.invokeLast);
   out.emit(make.giveBack({ registers: [], isOpen: true }));
 }

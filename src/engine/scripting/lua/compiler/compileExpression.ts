@@ -57,10 +57,9 @@ function compileValue(out: Emitter, to: number, e: Expression): void {
       return out.emit(make.readUpvalue(to, out.body.upvalues.indexOf(e.variable)));
     case 'global':
       return out.emit(make.readGlobal(to, e.name), e.line);
-    case 'index': {
-      const [object, key] = [operand(out, e.object), operand(out, e.key)];
-      return out.emit(make.readField(to, object, key, describe(e.object)), e.line);
-    }
+    case 'index':
+    case 'call':
+      return compileSuffixes(out, to, e);
     case 'vararg':
       return out.emit(make.readVarargs(to));
     case 'parentheses':
@@ -69,8 +68,6 @@ function compileValue(out: Emitter, to: number, e: Expression): void {
       return compileClosure(out, to, e.body);
     case 'table':
       return compileTable(out, to, e.fields);
-    case 'call':
-      return compileCall(out, e, (callee, args, what) => make.invoke(to, callee, args, what));
     case 'unary':
       return out.emit(unary(to, e.operator, operand(out, e.operand), describe(e.operand)), e.line);
     case 'binary':
@@ -84,6 +81,34 @@ function unary(to: number, operator: string, from: number, what: string): Instru
   if (operator === 'not') return make.not(to, from);
   if (operator === '#') return make.length(to, from, what);
   return make.arithmetic(to, '__unm', [from, from], [what, what]);
+}
+
+/** A field of, or a call of, what stands before it. */
+type Suffix = Extract<Expression, { kind: 'index' | 'call' }>;
+
+function prefixOf(suffix: Suffix): Expression {
+  return suffix.kind === 'index' ? suffix.object : suffix.callee;
+}
+
+/** `a.b.c(d):e()` leans to the left as far as it is long, so it is walked in a loop. */
+function compileSuffixes(out: Emitter, to: number, last: Suffix): void {
+  const chain = [{ suffix: last, into: to }];
+  let first = prefixOf(last);
+  for (; first.kind === 'index' || first.kind === 'call'; first = prefixOf(first))
+    chain.push({ suffix: first, into: out.take() });
+  let prefix = operand(out, first);
+  for (const { suffix, into } of chain.toReversed()) {
+    if (suffix.kind === 'call')
+      compileCall(out, suffix, prefix, (callee, args, what) =>
+        make.invoke(into, callee, args, what),
+      );
+    else {
+      const key = operand(out, suffix.key);
+      out.emit(make.readField(into, prefix, key, describe(suffix.object)), suffix.line);
+    }
+    if (suffix !== last) out.freeAbove(into);
+    prefix = into;
+  }
 }
 
 /** `a + b + c + …` leans to the left as far as it is long, so it is walked in a loop. */
@@ -119,12 +144,13 @@ function binary(to: number, operator: string, a: number, b: number, names: Names
   return make.equality(to, a, b, operator === '==');
 }
 
+/** @param first the register that holds its callee, or the object of its method */
 export function compileCall(
   out: Emitter,
   { callee, method, args, line }: Call,
+  first: number,
   invoke: (callee: number, args: List, what: string) => Instruction,
 ): void {
-  const first = operand(out, callee);
   const target = method === null ? first : out.take();
   if (method !== null)
     out.emit(make.readField(target, first, out.constant(method), describe(callee)), line);

@@ -2,12 +2,17 @@
 import type { Binary, Expression } from './syntax.ts';
 
 /** Whether Lua's compiler sees that it always has this truth. */
-function isSurely(truth: boolean, e: Expression): boolean {
+function isSurely(truth: boolean, whole: Expression): boolean {
+  let e = whole;
+  // A chain of `and` and `or` may have any length; all other nesting is limited by the parser.
+  for (; e.kind === 'binary'; e = e.left) {
+    if (!isSurely(truth, e.right)) return false;
+    if (e.operator === (truth ? 'or' : 'and')) return true;
+    if (e.operator !== 'and' && e.operator !== 'or') return false;
+  }
   if (e.kind === 'parentheses') return isSurely(truth, e.inner);
   if (e.kind === 'constant') return (e.value !== undefined && e.value !== false) === truth;
-  if (e.kind === 'unary' && e.operator === 'not') return isSurely(!truth, e.operand);
-  if (e.kind !== 'binary' || !isSurely(truth, e.right)) return false;
-  return e.operator === (truth ? 'or' : 'and') || isItsRight(e);
+  return e.kind === 'unary' && e.operator === 'not' && isSurely(!truth, e.operand);
 }
 
 /** As `true and x`: nothing is left of it but its right side. */

@@ -1,4 +1,5 @@
 /** The grammar of statements. Source: Lua 5.1.5, lparser.c. */
+import { NESTING_MAX } from '../calls.ts';
 import { Lexer } from './Lexer.ts';
 import {
   enterLevel,
@@ -168,7 +169,12 @@ function callOrAssignment(parser: Parser): Statement {
   const first = parseSuffixed(parser);
   if (first.kind === 'call') return first;
   const places = [asPlace(parser, first)];
-  while (lexer.accept(',')) places.push(asPlace(parser, parseSuffixed(parser)));
+  const most = NESTING_MAX - parser.levels;
+  while (lexer.accept(',')) {
+    const next = parseSuffixed(parser);
+    if (places.length > most) throw parser.scope.tooMany(most, 'variables in assignment');
+    places.push(asPlace(parser, next));
+  }
   lexer.expect('=');
   return { kind: 'assign', places, values: parseExpressions(parser), line: lexer.lastLine };
 }

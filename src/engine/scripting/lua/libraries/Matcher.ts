@@ -1,6 +1,11 @@
-/** Lua's patterns, by backtracking. Places count from 0; -1 = no match. Source: Lua 5.1.5, lstrlib.c. */
+/**
+ * Lua's patterns, by backtracking on a stack of its own. Places count from 0; -1 = no match.
+ *
+ * Lua tries a failed repetition again from each later place of the same run, which takes quadratic time for a pattern
+ * such as `(.-)%s*$`. Here these tries are charged to the script, but not made. Source: Lua 5.1.5, lstrlib.c.
+ */
 import { cString } from '../../../../base/cString.ts';
-import { partOf, spend } from '../meter.ts';
+import { meter, partOf, spend, spendUncomputed } from '../meter.ts';
 import { libraryError } from '../positions.ts';
 import type { Machine, Value } from '../values.ts';
 
@@ -9,6 +14,42 @@ const CAPTURES_MAX = 32;
 /** Lengths of captures that have none. */
 const UNFINISHED = -1;
 const POSITION = -2;
+/** Differs from Redis: a real server has no limit on open choices, and crashes when its C stack is full. */
+const CHOICES_MAX = 200_000;
+/** A shorter run is cheap to try again. */
+const LONG_RUN = 256;
+
+interface Capture {
+  readonly start: number;
+  length: number;
+}
+
+/** A repeated item, and the rest of the pattern behind it. */
+interface Repetition {
+  readonly kind: 'longest' | 'shortest';
+  readonly item: number;
+  readonly end: number;
+  /** The first place at which the rest may begin, the last that is known, and the one that is being tried. */
+  readonly from: number;
+  last: number;
+  at: number;
+  /** `meter.left` when it began. */
+  readonly stepsLeft: number;
+}
+
+/** What is tried next, or undone, when the rest of the pattern fails. */
+type Choice =
+  | Repetition
+  | { readonly kind: 'optional'; readonly at: number; readonly next: number }
+  | { readonly kind: 'opened' }
+  | { readonly kind: 'closed'; readonly capture: Capture };
+
+/** Places from which a repetition is known to fail, and the average cost of trying one. */
+interface FailedRun {
+  readonly from: number;
+  readonly last: number;
+  readonly stepsEach: number;
+}
 
 /** For each letter behind `%`, which bytes it stands for in the locale C. */
 const CLASSES = new Map(
@@ -43,7 +84,14 @@ export class Matcher {
   private readonly m: Machine;
   private readonly text: string;
   private readonly pattern: string;
-  private readonly captures: { readonly start: number; length: number }[] = [];
+  private readonly captures: Capture[] = [];
+  private readonly choices: Choice[] = [];
+  /** By the place of the repeated item. */
+  private failedRuns: Map<number, FailedRun> | null = null;
+  private hasBackReference: boolean | null = null;
+  /** Where text and pattern go on. */
+  private at = 0;
+  private item = 0;
 
   constructor(m: Machine, text: string, pattern: string) {
     this.m = m;
@@ -82,34 +130,59 @@ export class Matcher {
   }
 
   private match(from: number, first: number): number {
-    const { pattern, text } = this;
-    for (let at = from, item = first; at >= 0;) {
+    const { pattern, text, choices } = this;
+    choices.length = 0;
+    this.at = from;
+    this.item = first;
+    while (this.at >= 0 || this.backtrack()) {
       spend(2);
-      const sign = pattern[item];
-      if (sign === undefined) return at;
-      if (sign === '(') return this.open(at, item + 1);
-      if (sign === ')') return this.close(at, item + 1);
-      if (sign === '$' && item + 1 === pattern.length) return at === text.length ? at : -1;
-      if (sign === '%' && /[bf\d]/.test(pattern.charAt(item + 1))) {
-        [at, item] = this.special(at, item + 1);
-        continue;
-      }
-      const end = this.itemEnd(item);
-      const repeat = pattern[end];
-      if (repeat === '*') return this.longest(at, item, end);
-      if (repeat === '-') return this.shortest(at, item, end);
-      const fits = this.fits(at, item, end);
-      if (repeat === '+') return fits ? this.longest(at + 1, item, end) : -1;
-      if (repeat === '?') {
-        const found = fits ? this.match(at + 1, end + 1) : -1;
-        if (found >= 0) return found;
-        item = end + 1;
-      } else {
-        at = fits ? at + 1 : -1;
-        item = end;
-      }
+      const { at, item } = this;
+      if (item >= pattern.length) return at;
+      if (pattern[item] !== '$' || item + 1 < pattern.length) this.advance(at, item);
+      else if (at === text.length) return at;
+      else this.at = -1;
+      if (choices.length > CHOICES_MAX) throw libraryError(this.m, 'pattern too complex');
     }
     return -1;
+  }
+
+  /** Matches one item of the pattern. */
+  private advance(at: number, item: number): void {
+    const { pattern } = this;
+    const sign = pattern[item];
+    if (sign === '(') return this.open(at, item + 1);
+    if (sign === ')') return this.close(at, item + 1);
+    if (sign === '%' && /[bf\d]/.test(pattern.charAt(item + 1))) {
+      [this.at, this.item] = this.special(at, item + 1);
+      return;
+    }
+    const end = this.itemEnd(item);
+    const repeat = pattern[end];
+    if (repeat === '*') return this.repeat('longest', at, item, end);
+    if (repeat === '-') return this.repeat('shortest', at, item, end);
+    const fits = this.fits(at, item, end);
+    if (repeat === '+' && fits) return this.repeat('longest', at + 1, item, end);
+    const isOptional = repeat === '?';
+    if (isOptional && fits) this.choices.push({ kind: 'optional', at, next: end + 1 });
+    this.at = fits ? at + 1 : isOptional ? at : -1;
+    this.item = isOptional ? end + 1 : end;
+  }
+
+  /** Goes on at the latest choice that has an alternative left. @returns false = none has */
+  private backtrack(): boolean {
+    const { choices } = this;
+    for (let choice; (choice = choices.at(-1)) !== undefined; choices.pop()) {
+      if (choice.kind === 'opened') this.captures.pop();
+      else if (choice.kind === 'closed') choice.capture.length = UNFINISHED;
+      else if (choice.kind === 'optional') {
+        this.at = choice.at;
+        this.item = choice.next;
+        choices.pop();
+        return true;
+      } else if (this.repeatOtherwise(choice)) return true;
+      else this.noteFailed(choice);
+    }
+    return false;
   }
 
   /** `%b`, `%f` and `%1`. @returns where text and pattern go on */
@@ -182,38 +255,50 @@ export class Matcher {
     return isNegated;
   }
 
-  private longest(from: number, item: number, end: number): number {
+  private repeat(kind: Repetition['kind'], from: number, item: number, end: number): void {
+    const failed = this.failedRuns?.get(item);
+    if (failed !== undefined && failed.from <= from && from <= failed.last) {
+      spendUncomputed(Math.round(failed.stepsEach * (failed.last - from + 1)));
+      this.at = -1;
+      return;
+    }
+    const stepsLeft = meter.left;
     let at = from;
-    while (this.fits(at, item, end)) at++;
-    for (; at >= from; at--) {
-      const found = this.match(at, end + 1);
-      if (found >= 0) return found;
-    }
-    return -1;
+    if (kind === 'longest') while (this.fits(at, item, end)) at++;
+    this.choices.push({ kind, item, end, from, last: at, at, stepsLeft });
+    this.at = at;
+    this.item = end + 1;
   }
 
-  private shortest(from: number, item: number, end: number): number {
-    for (let at = from; ; at++) {
-      const found = this.match(at, end + 1);
-      if (found >= 0 || !this.fits(at, item, end)) return found;
-    }
+  /** Takes one byte less, or one more. @returns false = all lengths have been tried */
+  private repeatOtherwise(repetition: Repetition): boolean {
+    const { kind, item, end, from, at } = repetition;
+    if (kind === 'longest' ? at === from : !this.fits(at, item, end)) return false;
+    this.at = kind === 'longest' ? --repetition.at : (repetition.last = ++repetition.at);
+    this.item = end + 1;
+    return true;
   }
 
-  private open(at: number, item: number): number {
+  /** With a back reference in the pattern, the same place may match after other captures. */
+  private noteFailed({ item, from, last, stepsLeft }: Repetition): void {
+    if (last - from < LONG_RUN || (this.hasBackReference ??= /%\d/.test(this.pattern))) return;
+    const stepsEach = (stepsLeft - meter.left) / (last - from + 1);
+    (this.failedRuns ??= new Map()).set(item, { from, last, stepsEach });
+  }
+
+  private open(at: number, item: number): void {
     if (this.captures.length >= CAPTURES_MAX) throw libraryError(this.m, 'too many captures');
     const isPosition = this.pattern[item] === ')';
     this.captures.push({ start: at, length: isPosition ? POSITION : UNFINISHED });
-    const found = this.match(at, isPosition ? item + 1 : item);
-    if (found < 0) this.captures.pop();
-    return found;
+    this.choices.push({ kind: 'opened' });
+    this.item = isPosition ? item + 1 : item;
   }
 
-  private close(at: number, item: number): number {
+  private close(at: number, item: number): void {
     const capture = this.captures.findLast(({ length }) => length === UNFINISHED);
     if (capture === undefined) throw libraryError(this.m, 'invalid pattern capture');
     capture.length = at - capture.start;
-    const found = this.match(at, item);
-    if (found < 0) capture.length = UNFINISHED;
-    return found;
+    this.choices.push({ kind: 'closed', capture });
+    this.item = item;
   }
 }

@@ -82,7 +82,7 @@ function onlyArgument(args: Value[], m: Machine): Value {
 
 const FUNCTIONS: Readonly<Record<string, JsonFunction>> = {
   encode: (args, m, changed) => [
-    new JsonEncoder(m, settingsIn(changed)).value(onlyArgument(args, m), 0),
+    new JsonEncoder(m, settingsIn(changed)).whole(onlyArgument(args, m)),
   ],
   decode: (args, m, changed) => {
     const text = textAt(m, [onlyArgument(args, m)], 1);

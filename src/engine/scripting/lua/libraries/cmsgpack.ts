@@ -5,6 +5,7 @@ import { entriesOf, listOf, newTable, rawGet, rawSet } from '../table.ts';
 import { LuaTable, type Machine, type Value } from '../values.ts';
 import { addMembers, argumentError, longAt, STACK_MAX, textAt } from './arguments.ts';
 import { floatBytes, readFloat, readWhole, wholeBytes } from './binary.ts';
+import { runNested, type Nested } from './runNested.ts';
 
 /** LUACMSGPACK_MAX_NESTING: tables deeper than this become nil. */
 const NESTING_MAX = 16;
@@ -76,6 +77,11 @@ function pack(args: Value[], m: Machine): Value[] {
   return [args.map((value) => packValue(value, 0)).join('')];
 }
 
+function isTableMark(mark: number): boolean {
+  const isSmall = mark >= Mark.smallMap && mark < Mark.smallText;
+  return isSmall || (mark >= Mark.array16 && mark < Mark.smallNegative);
+}
+
 class Unpacker {
   at: number;
   private readonly m: Machine;
@@ -89,24 +95,32 @@ class Unpacker {
 
   /** @param held values that Lua's stack would hold by now */
   value(held: number): Value {
+    const mark = this.mark(held);
+    return isTableMark(mark) ? runNested(this.table(mark, held)) : this.scalar(mark);
+  }
+
+  private mark(held: number): number {
     const mark = this.take(1).charCodeAt(0);
     spend(VALUE_STEPS);
     if (held >= STACK_MAX) {
       const advice = 'too many return values at once; use unpack_one or unpack_limit instead.';
       throw libraryError(this.m, `stack overflow (${advice})`);
     }
-    if (mark < Mark.smallMap) return mark;
+    return mark;
+  }
+
+  private table(mark: number, held: number): Nested<Value> {
     if (mark < Mark.smallArray) return this.map(mark - Mark.smallMap, held);
     if (mark < Mark.smallText) return this.list(mark - Mark.smallArray, held);
-    if (mark < Mark.nil) return counted(this.take(mark - Mark.smallText));
-    if (mark >= Mark.smallNegative) return mark - 256;
     if (mark >= Mark.map16) return this.map(this.whole(2 << (mark - Mark.map16)), held);
-    if (mark >= Mark.array16) return this.list(this.whole(2 << (mark - Mark.array16)), held);
-    if (mark >= Mark.text8) return counted(this.take(this.whole(1 << (mark - Mark.text8))));
-    return this.scalar(mark);
+    return this.list(this.whole(2 << (mark - Mark.array16)), held);
   }
 
   private scalar(mark: number): Value {
+    if (mark < Mark.smallMap) return mark;
+    if (mark < Mark.nil) return counted(this.take(mark - Mark.smallText));
+    if (mark >= Mark.smallNegative) return mark - 256;
+    if (mark >= Mark.text8) return counted(this.take(this.whole(1 << (mark - Mark.text8))));
     if (mark === Mark.nil) return undefined;
     if (mark === Mark.false || mark === Mark.true) return mark === Mark.true;
     if (mark < Mark.float32 || mark > Mark.signed8 + 3)
@@ -125,19 +139,28 @@ class Unpacker {
     return readWhole(this.take(size), false);
   }
 
-  private list(length: number, held: number): LuaTable {
+  private *list(length: number, held: number): Nested<Value> {
+    if (held + 2 > STACK_MAX)
+      throw libraryError(this.m, 'stack overflow (in function mp_decode_to_lua_array)');
     const items: Value[] = [];
-    while (items.length < length) items.push(this.value(held + 2));
+    while (items.length < length) {
+      const mark = this.mark(held + 2);
+      items.push(isTableMark(mark) ? yield this.table(mark, held + 2) : this.scalar(mark));
+    }
     if (!items.includes(undefined)) return listOf(items);
     const table = newTable();
     for (const [at, item] of items.entries()) rawSet(table, at + 1, item);
     return table;
   }
 
-  private map(length: number, held: number): LuaTable {
+  private *map(length: number, held: number): Nested<Value> {
     const table = newTable();
-    for (let left = length; left > 0; left--)
-      rawSet(table, this.value(held + 1), this.value(held + 2));
+    for (let left = length; left > 0; left--) {
+      const keyMark = this.mark(held + 1);
+      const key = isTableMark(keyMark) ? yield this.table(keyMark, held + 1) : this.scalar(keyMark);
+      const mark = this.mark(held + 2);
+      rawSet(table, key, isTableMark(mark) ? yield this.table(mark, held + 2) : this.scalar(mark));
+    }
     return table;
   }
 }

@@ -4,7 +4,9 @@ import { counted, spend } from '../meter.ts';
 import { readNumber } from '../numbers.ts';
 import { libraryError } from '../positions.ts';
 import { listOf, newTable, rawSet } from '../table.ts';
-import type { LuaError, LuaTable, Machine, Value } from '../values.ts';
+import type { LuaError, Machine, Value } from '../values.ts';
+import { STACK_MAX } from './arguments.ts';
+import { runNested, type Nested } from './runNested.ts';
 
 export interface DecodeSettings {
   readonly decodeDepth: number;
@@ -37,6 +39,9 @@ const UNICODE =
 const NUMBER = /[-+.\w]+/y;
 const NOT_JSON = /^(?:\+|-?(?:0[x\d]|inf|nan))/i;
 const TOKEN_STEPS = 8;
+/** Free places that each table needs on Lua's stack. Source: json_decode_descend. */
+const LIST_SLOTS = 2;
+const OBJECT_SLOTS = 3;
 
 function utf8Of(text: string): string {
   return encodeURIComponent(text).replace(/%(..)/g, (_all, hex: string) =>
@@ -64,7 +69,7 @@ export class JsonDecoder {
 
   whole(): Value {
     this.next();
-    const value = this.value(0);
+    const value = this.isAtScalar() ? this.scalar : runNested(this.table(1, 1));
     if (this.next() !== 'T_END') throw this.unexpected('the end');
     return value;
   }
@@ -74,25 +79,30 @@ export class JsonDecoder {
     return libraryError(this.m, text);
   }
 
-  private value(depth: number): Value {
-    if (SCALARS.has(this.token)) return this.scalar;
+  private isAtScalar(): boolean {
+    return SCALARS.has(this.token);
+  }
+
+  /** @param depth 1 for the outermost table @param held values on Lua's stack before this table */
+  private table(depth: number, held: number): Nested<Value> {
     const isList = this.token === 'T_ARR_BEGIN';
     if (!isList && this.token !== 'T_OBJ_BEGIN') throw this.unexpected('value');
-    if (depth < this.settings.decodeDepth)
-      return isList ? this.list(depth + 1) : this.object(depth + 1);
-    const text = `Found too many nested data structures (${depth + 1}) at character ${this.at}`;
+    const slots = isList ? LIST_SLOTS : OBJECT_SLOTS;
+    if (depth <= this.settings.decodeDepth && held + slots <= STACK_MAX)
+      return isList ? this.list(depth, held) : this.object(depth, held);
+    const text = `Found too many nested data structures (${depth}) at character ${this.at}`;
     throw libraryError(this.m, text);
   }
 
-  private list(depth: number): LuaTable {
+  private *list(depth: number, held: number): Nested<Value> {
     const items: Value[] = [];
     if (this.next() === 'T_ARR_END') return newTable();
-    do items.push(this.value(depth));
+    do items.push(this.isAtScalar() ? this.scalar : yield this.table(depth + 1, held + 1));
     while (this.goesOn('T_ARR_END', 'array'));
     return listOf(items);
   }
 
-  private object(depth: number): LuaTable {
+  private *object(depth: number, held: number): Nested<Value> {
     const table = newTable();
     if (this.next() === 'T_OBJ_END') return table;
     do {
@@ -100,7 +110,7 @@ export class JsonDecoder {
       const key = this.scalar;
       if (this.next() !== 'T_COLON') throw this.unexpected('colon');
       this.next();
-      rawSet(table, key, this.value(depth));
+      rawSet(table, key, this.isAtScalar() ? this.scalar : yield this.table(depth + 1, held + 2));
     } while (this.goesOn('T_OBJ_END', 'object'));
     return table;
   }

@@ -4,6 +4,8 @@ import { isNegative, numberText, printGeneral } from '../numbers.ts';
 import { libraryError } from '../positions.ts';
 import { entriesOf, rawGet } from '../table.ts';
 import { LuaTable, typeName, type LuaError, type Machine, type Value } from '../values.ts';
+import { STACK_MAX } from './arguments.ts';
+import { runNested, type Nested } from './runNested.ts';
 
 export interface EncodeSettings {
   /** Whether a list with too many holes is written as an object; and what is too many. */
@@ -17,6 +19,8 @@ export interface EncodeSettings {
 }
 
 const VALUE_STEPS = 10;
+/** Free places that each table needs on Lua's stack. Source: json_check_encode_depth. */
+const TABLE_SLOTS = 3;
 const ESCAPED = /[^ !#-.0-[\]-~\x80-\xff]/g;
 
 function quoted(text: string): string {
@@ -37,12 +41,14 @@ export class JsonEncoder {
     this.settings = settings;
   }
 
-  /** @param depth tables around it */
-  value(value: Value, depth: number): string {
+  whole(value: Value): string {
+    return value instanceof LuaTable ? runNested(this.table(value, 1, 1)) : this.scalar(value);
+  }
+
+  private scalar(value: Value): string {
     spend(VALUE_STEPS);
     if (typeof value === 'string') return quoted(value);
     if (typeof value === 'number') return counted(this.number(value));
-    if (value instanceof LuaTable) return this.table(value, depth + 1);
     if (value === undefined || value === null) return counted('null');
     if (typeof value === 'boolean') return counted(String(value));
     throw this.refusal(value, 'type not supported');
@@ -63,17 +69,26 @@ export class JsonEncoder {
     return (isNegative(value) ? '-' : '') + printGeneral(Math.abs(value), precision);
   }
 
-  private table(table: LuaTable, depth: number): string {
-    if (depth > this.settings.encodeDepth)
+  /** @param depth 1 for the outermost table @param held values on Lua's stack, this table included */
+  private *table(table: LuaTable, depth: number, held: number): Nested<string> {
+    spend(VALUE_STEPS);
+    if (depth > this.settings.encodeDepth || held + TABLE_SLOTS > STACK_MAX)
       throw libraryError(this.m, `Cannot serialise, excessive nesting (${depth})`);
     const entries = entriesOf(table);
     const length = this.listLength(entries);
     let text = counted('');
-    for (let at = 1; at <= length; at++)
-      text += (at > 1 ? ',' : '') + this.value(rawGet(table, at), depth);
+    for (let at = 1; at <= length; at++) {
+      const item = rawGet(table, at);
+      if (at > 1) text += ',';
+      text +=
+        item instanceof LuaTable ? yield this.table(item, depth + 1, held + 1) : this.scalar(item);
+    }
     if (length > 0) return `[${text}]`;
-    for (const [key, value] of entries)
-      text += `${text === '' ? '' : ','}${this.key(key)}:${this.value(value, depth)}`;
+    for (const [key, item] of entries) {
+      text += `${text === '' ? '' : ','}${this.key(key)}:`;
+      text +=
+        item instanceof LuaTable ? yield this.table(item, depth + 1, held + 2) : this.scalar(item);
+    }
     return `{${text}}`;
   }
 
