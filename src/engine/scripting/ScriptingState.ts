@@ -76,9 +76,11 @@ export interface ScriptRun {
   isKilled: boolean;
   /** Its latest turn lasts until then, µs. */
   turnEndUs: number;
-  /** What it has to pass on, kept between its turns; about how many bytes its writes take. */
+  /** What it has to pass on, kept between its turns. */
   effects: Effects | null;
+  /** Estimated size of these effects, and the growth of the dataset after the first turn, bytes. */
   writtenBytes: number;
+  addedBytes: number;
   transaction: ExecProgress | null;
 }
 

@@ -83,6 +83,14 @@ test('[LU18] a million writes fit into one script', () => {
   expect(caller.send('EVAL', script, '0').answer(60_000)).toBe(':1000000\r\n');
 }, 60_000);
 
+test('[LU18] the time of a slow command does not count as a slow library function', () => {
+  const config = { 'enable-debug-command': 'yes', save: '' };
+  const caller = new ScriptCaller(new LiveBench({ mode: 'standalone', replicas: 0, config }));
+  expect(caller.send('DEBUG', 'POPULATE', '1100000').answer(60_000)).toBe('+OK\r\n');
+
+  expect(caller.run("return redis.call('flushall')")).toBe('+OK\r\n');
+}, 60_000);
+
 test('[LU18] a trim that takes Lua quadratic time succeeds, and takes seconds of virtual time', () => {
   const script = "return #('a' .. (' '):rep(15000) .. 'b '):match('^%s*(.-)%s*$')";
   const caller = new ScriptCaller(new LiveBench({ mode: 'standalone' })).send('EVAL', script, '0');

@@ -46,7 +46,7 @@ export function spend(steps: number): void {
     throw tooSlow();
 }
 
-/** Charges steps that a real server takes, and whose result is known here. */
+/** Charges steps that a real server takes, and that Lua does not compute here: a command, or a match whose result is known. */
 export function spendUncomputed(steps: number): void {
   meter.left -= steps;
   meter.uncomputed += steps;

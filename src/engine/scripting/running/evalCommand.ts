@@ -181,6 +181,7 @@ function createRun(call: Call, commandName: string, found: Script | LibraryFunct
     turnEndUs: startUs,
     effects: null,
     writtenBytes: 0,
+    addedBytes: 0,
     transaction: null,
   };
 }

@@ -12,7 +12,7 @@ import { charge, chargeBytes } from '../../server/charge.ts';
 import { keepEffect, keepEffectFor } from '../../server/propagation.ts';
 import { error, isError, NO_REPLY, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { Bytes, FatalError, meter } from '../lua/meter.ts';
+import { Bytes, FatalError, meter, spendUncomputed } from '../lua/meter.ts';
 import { chargeSteps, STEP_US, type Turn } from './inHand.ts';
 import { refuseCommand } from './refusals.ts';
 
@@ -33,7 +33,7 @@ export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
   const outcome = server.dirty > dirty ? 'wrote' : isError(reply) ? 'failed' : 'read';
   noteStep(server, run.record, argv, outcome);
   // The server has been charged; but the turn is that much nearer to its end.
-  meter.left -= Math.max(COMMAND_SHARE, server.cpuUs - cpuUs) / STEP_US;
+  spendUncomputed(Math.max(COMMAND_SHARE, server.cpuUs - cpuUs) / STEP_US);
   turn.charged = meter.left;
   return reply;
 }

@@ -42,8 +42,8 @@ const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
 /** A script from a master or a file cannot be interrupted. Differs from Redis: after so many turns it ends the server. */
 const UNINTERRUPTED_TURNS_MAX = 20_000;
-/** The data that one script adds, and its commands that wait for replicas. Differs from Redis: there is no such limit. */
-const WRITTEN_MB_MAX = 512;
+/** For each of `writtenBytes` and `addedBytes`. Differs from Redis: there is no such limit. */
+const WRITTEN_MB_MAX = 256;
 /** Runs that are kept for people to look at. */
 const RECENT_MAX = 8;
 
@@ -102,9 +102,9 @@ function takeTurn(
     const reply = machine.outcome === null ? undefined : replyOf(machine, run);
     chargeSteps(turn);
     if (usedBefore < Infinity && run.writtenBytes > writtenBefore)
-      run.writtenBytes += Math.max(0, usedMemory(server) - usedBefore);
+      run.addedBytes += Math.max(0, usedMemory(server) - usedBefore);
     if (reply !== undefined) finish(server, run, reply);
-    else if (run.writtenBytes > WRITTEN_MB_MAX * 1024 * 1024)
+    else if (Math.max(run.writtenBytes, run.addedBytes) > WRITTEN_MB_MAX * 1024 * 1024)
       throw beyondLimit(`a script writes more than ${WRITTEN_MB_MAX} MB`);
     lua.leave();
     return reply;
