@@ -11,6 +11,7 @@ import type {
   ProgramCause,
   PromotionCause,
   ReignCause,
+  RedirectCause,
   SyncCause,
   TrustCause,
   VoteDenial,
@@ -182,8 +183,8 @@ export interface FailoverWait {
 
 /** A reason in force for which replicas are not in sync, masters take no writes, or something else is not as it looks. */
 export interface StandingCause {
-  readonly id: SyncCause | WriteCause | TrustCause | ProgramCause;
-  readonly stops: 'sync' | 'write' | 'trust' | 'program';
+  readonly id: SyncCause | WriteCause | TrustCause | RedirectCause | ProgramCause;
+  readonly stops: 'sync' | 'write' | 'trust' | 'redirect' | 'program';
   /** The nodes that it concerns; the other fields are the first one's. */
   readonly nodes: readonly NodeIndex[];
   readonly master: NodeIndex;

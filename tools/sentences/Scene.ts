@@ -80,8 +80,12 @@ export class Scene {
     return this.probed.unserved;
   }
 
-  /** First word of what a client is answered that writes to this very node, a key of its own; empty = nothing. */
-  answerOf(node: NodeIndex, patienceUs = PATIENCE_US): string {
+  /**
+   * First word of the reply to a write of one of this node's keys; empty = no reply.
+   *
+   * @param entry the node that the client asks first; from any other than `node` it follows redirects
+   */
+  answerOf(node: NodeIndex, patienceUs = PATIENCE_US, entry = node): string {
     const { world } = this.halt;
     const own = this.isCluster ? frameOf(world, node).slots : null;
     const fates = engineApi.look.slotFates(world);
@@ -93,15 +97,19 @@ export class Scene {
     engineApi.giveInput(copy, {
       type: 'console.command',
       console: CONSOLE,
-      node,
+      node: entry,
       argv: ['SET', fate.key, 'x'],
-      follow: false,
+      follow: entry !== node,
     });
     const endUs = copy.nowUs + patienceUs;
     let answer: ConsoleReply | undefined;
     while (copy.nowUs < endUs && answer === undefined) {
       engineApi.runEvents(copy, copy.nowUs + LOOK_US, Infinity);
-      answer = listener.take().find((reply) => reply.console === CONSOLE);
+      answer = listener
+        .take()
+        .find(
+          (reply) => reply.console === CONSOLE && (entry === node || reply.kind !== 'redirect'),
+        );
     }
     return answer === undefined ? '' : firstWord(answer.text);
   }

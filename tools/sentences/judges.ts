@@ -116,6 +116,17 @@ const isOutOfService: Judge = (scene) => {
 const serves: Judge = (scene) =>
   scene.unserved() > 0 ? `${scene.unserved()} slots are not served` : null;
 
+const missesSlots: Judge = (scene) => (scene.unserved() === 0 ? 'every slot is served' : null);
+
+const misdirects: Judge = (scene) => {
+  const [master] = scene.summary.causes.find(({ stops }) => stops === 'redirect')?.nodes ?? [];
+  const fails = (entry: NodeIndex): boolean =>
+    master !== undefined && scene.answerOf(master, undefined, entry) !== 'OK';
+  return scene.nodes.some(({ state }, entry) => isUp(state) && fails(entry))
+    ? null
+    : 'every redirect leads to its master';
+};
+
 const servesNobody: Judge = (scene) =>
   scene.unserved() < ALL_SLOTS ? `${ALL_SLOTS - scene.unserved()} slots are served` : null;
 
@@ -185,7 +196,9 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
       ? null
       : 'every slot and client is served',
   dissolved: servesNobody,
-  forgetful: (scene) => (scene.unserved() === 0 ? 'every slot is served' : null),
+  forgetful: missesSlots,
+  unserved: missesSlots,
+  misdirected: misdirects,
   slotless: (scene) => (scene.slotsOf(scene.story.node) > 0 ? 'it has slots' : null),
   replicaDown: (scene) =>
     isOutOfService(scene) ?? takes(scene, scene.nodes[scene.story.node]?.master ?? -1),
@@ -222,7 +235,9 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
 
 /** Says why the sentence is false; null = it is true, or there is none. */
 export function judge(scene: Scene): string | null {
-  const { code, isNobodyServing } = scene.story;
+  const { code, isNobodyServing, isPartlyUnserved } = scene.story;
   const judged = code === null ? null : JUDGES[code](scene);
-  return judged === null && isNobodyServing ? servesNobody(scene) : judged;
+  if (judged !== null) return judged;
+  if (isNobodyServing) return servesNobody(scene);
+  return isPartlyUnserved && misdirects(scene) !== null ? missesSlots(scene) : null;
 }

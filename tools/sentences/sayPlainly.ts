@@ -3,7 +3,7 @@ import { english } from '../../src/views/story/english.ts';
 import type { Scene } from './Scene.ts';
 
 export function sayPlainly(scene: Scene): string {
-  const { code, failover, node, cause, isNobodyServing } = scene.story;
+  const { code, failover, node, cause, isNobodyServing, isPartlyUnserved } = scene.story;
   const texts: Readonly<Record<string, string>> = english;
   const text = texts[code ?? ''] ?? texts[`${code}_one`] ?? '';
   const wait = failover?.waitingFor;
@@ -15,5 +15,6 @@ export function sayPlainly(scene: Scene): string {
     reason: cause?.id ?? wait?.block ?? '',
   };
   const said = text.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => values[name] ?? '…');
-  return isNobodyServing ? said + english.meanwhile : said;
+  if (isNobodyServing) return said + english.meanwhile;
+  return isPartlyUnserved ? said + english.meanwhileUnserved : said;
 }

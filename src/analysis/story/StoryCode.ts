@@ -29,6 +29,8 @@ export type StoryCode =
   | 'rejoined'
   | 'whole'
   | 'unsettled'
+  | 'unserved'
+  | 'misdirected'
   | 'slotless'
   | 'forgetful'
   | 'replicaDown'

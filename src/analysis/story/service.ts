@@ -1,11 +1,13 @@
 /** Whom clients reach, and who is silent: what a story may claim of the service. */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import { ENDED } from '../../protocol/Frame.ts';
-import type { FailoverAnatomy, RunSummary } from '../../protocol/Summary.ts';
+import type { FailoverAnatomy, RunSummary, StandingCause } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import { DEADLY, isMasterUp, isOut, type StoryNode } from './storyNodes.ts';
 
 interface Service {
-  readonly summary: Pick<RunSummary, 'faults' | 'clients'>;
+  readonly summary: Pick<RunSummary, 'faults' | 'clients' | 'causes' | 'failovers'>;
   readonly nodes: readonly StoryNode[];
   readonly isCluster: boolean;
 }
@@ -23,6 +25,27 @@ export function isServing({ nodes, summary, isCluster }: Service, node: NodeInde
     (!isCluster || master?.isClusterOk === true) &&
     !isCutFromClients(summary.faults, node)
   );
+}
+
+/**
+ * Whether a new client could not write some keys. It is derived from the nodes, because the workload may be off, or may
+ * not have touched those keys yet.
+ */
+export function hasUnservedKeys(service: Service): boolean {
+  const { nodes, summary, isCluster } = service;
+  const blocked = new Set(summary.causes.filter(failsWrites).flatMap((cause) => cause.nodes));
+  const serving = nodes.filter((_, node) => isServing(service, node) && !blocked.has(node));
+  if (isCluster) return serving.reduce((sum, { slots }) => sum + slots, 0) < SLOT_COUNT;
+  // Sentinels send new clients to the successor of a replaced master.
+  for (const { outcome, master } of summary.failovers)
+    if (outcome === 'won') blocked.delete(master);
+  return serving.length === 0 || blocked.size > 0;
+}
+
+/** A cause without an error, such as CLIENT PAUSE, only delays writes. */
+function failsWrites({ id }: StandingCause): boolean {
+  const row = CAUSE_ROWS[id];
+  return row.stops === 'redirect' || (row.stops === 'write' && row.error !== undefined);
 }
 
 /** All may run, and somebody is refused: a master that has just come back waits, or clients have not found the new one. */

@@ -17,7 +17,7 @@ import type { FormStep } from './formCommands.ts';
 import { tellMove, type SlotMove } from './moveStory.ts';
 import { bringBack, type Offer } from './offers.ts';
 import { sentinelCode } from './sentinelStory.ts';
-import { isAnybodyRefused, isServing, silenceOf } from './service.ts';
+import { hasUnservedKeys, isAnybodyRefused, isServing, silenceOf } from './service.ts';
 import type { StoryCode } from './StoryCode.ts';
 import {
   hasMajorityOfSentinels,
@@ -61,6 +61,8 @@ export interface Story {
   readonly merger: Merger | null;
   /** While the failover goes on every master refuses its clients, also those whose keys are at hand. */
   readonly isNobodyServing: boolean;
+  /** The sentence reports a recovery or a harmless event, but some keys cannot be written. */
+  readonly isPartlyUnserved: boolean;
   readonly offers: readonly Offer[];
 }
 
@@ -73,10 +75,24 @@ export const NO_STORY: Story = {
   move: null,
   merger: null,
   isNobodyServing: false,
+  isPartlyUnserved: false,
   offers: [],
 };
 
 const LINK_CODES = { cut: 'linkCut', slow: 'linkSlow', lossy: 'linkLossy' } as const;
+
+/** Sentences that a reader would take to mean that every key is served. */
+const REASSURING: ReadonlySet<StoryCode | null | undefined> = new Set<StoryCode>([
+  'returned',
+  'replaced',
+  'promoted',
+  'rejoined',
+  'replicaDown',
+  'sentinelDown',
+  'slotless',
+  'slotlessDown',
+  'moving',
+]);
 
 export function tellStory(facts: StoryFacts): Story {
   const { failovers } = facts.summary;
@@ -95,7 +111,14 @@ export function tellStory(facts: StoryFacts): Story {
   const isLong = topic.code === 'neverCopied';
   const isTold = isWaiting && topic.failover === last;
   const isNobodyServing = isTold && !isLong && isClusterDown(facts.nodes);
-  return { ...NO_STORY, ...topic, isNobodyServing, offers: offersOf(facts, last) };
+  const isPartlyUnserved = REASSURING.has(topic.code) && hasUnservedKeys(facts);
+  return {
+    ...NO_STORY,
+    ...topic,
+    isNobodyServing,
+    isPartlyUnserved,
+    offers: offersOf(facts, last),
+  };
 }
 
 /** By default one slot without an owner is enough (cluster-require-full-coverage). */
@@ -130,7 +153,8 @@ function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Top
   if (node >= 0) return { node, code: isServed(facts.nodes) ? 'slotless' : 'forgetful' };
   const isWhole = facts.nodes.every(({ state }) => isUp(state));
   if (!facts.wasBroken || !isWhole) return {};
-  return { code: isAnybodyRefused(facts) ? 'unsettled' : 'whole' };
+  if (isAnybodyRefused(facts)) return { code: 'unsettled' };
+  return { code: hasUnservedKeys(facts) ? 'unserved' : 'whole' };
 }
 
 /** Why a node that runs takes no writes; null = it takes them. */
@@ -213,6 +237,7 @@ function standing({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic 
 const CAUSE_CODES = {
   trust: 'mistrusted',
   write: 'refusesWrites',
+  redirect: 'misdirected',
   program: 'notServed',
   sync: 'outOfSync',
 } as const;
@@ -299,7 +324,9 @@ function isMisled({ summary }: StoryFacts): boolean {
 
 /** Nodes run, and somebody is not served: breaking something else would teach nothing, and help nobody. */
 function isInTrouble({ summary }: StoryFacts): boolean {
-  return summary.causes.some(({ id, stops }) => stops === 'program' || id === 'filesGone');
+  return summary.causes.some(
+    ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
+  );
 }
 
 function isStuck({ waitingFor }: FailoverAnatomy): boolean {

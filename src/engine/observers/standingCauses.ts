@@ -31,6 +31,7 @@ import { clusterAt, isAlive, masterNodeOf, nodeCountOf, ownCell } from './identi
 import { hasForgottenOwners } from './ownersForgotten.ts';
 import { havePeersMoved } from './peersMoved.ts';
 import { programCauses } from './programCauses.ts';
+import { redirectCauses } from './redirectCauses.ts';
 import { replicationLag } from './replicationLag.ts';
 
 /** The command that a node is busy with now; undefined = it answers. */
@@ -56,13 +57,13 @@ export function standingCauses(
       found.set(cause, { id: cause, nodes: [node], ...factsOf(world, server, cause, commandOf) });
   }
   const all = [...found.values()];
-  const byNodes = [...trustCauses(world, sentinels), ...all];
+  const byNodes = [...trustCauses(world, sentinels), ...all, ...redirectCauses(world, all)];
   return [...byNodes, ...programCauses(world, all)].toSorted(
     (a, b) => RANK.indexOf(a.stops) - RANK.indexOf(b.stops),
   );
 }
 
-const RANK: readonly StandingCause['stops'][] = ['trust', 'write', 'program', 'sync'];
+const RANK: readonly StandingCause['stops'][] = ['trust', 'write', 'redirect', 'program', 'sync'];
 
 /**
  * Why a replica is not in sync, once an attempt has failed; null = it is, or is on its way. When its master dies

@@ -290,6 +290,13 @@ export const CHINESE_CAUSES: Words = {
       loses: null,
     },
   },
+  wrongAddress: {
+    why: '重定向（MOVED）给出的地址不是它监听的地址',
+    advice: {
+      do: '检查 {{node}} 的 cluster-announce-ip、cluster-announce-port 和 cluster-announce-hostname，以及所有节点的 cluster-preferred-endpoint-type。',
+      loses: null,
+    },
+  },
   notFollowing: {
     why: '它被告知键在别处（MOVED），却没有跟过去',
     advice: {

@@ -293,6 +293,13 @@ export const ENGLISH_CAUSES = {
       loses: null,
     },
   },
+  wrongAddress: {
+    why: 'redirects (MOVED) name an address at which it does not listen',
+    advice: {
+      do: 'Check cluster-announce-ip, cluster-announce-port and cluster-announce-hostname on {{node}}, and cluster-preferred-endpoint-type on all nodes.',
+      loses: null,
+    },
+  },
   notFollowing: {
     why: 'it is told that its keys are elsewhere (MOVED), and does not follow',
     advice: {

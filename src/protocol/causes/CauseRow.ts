@@ -91,5 +91,7 @@ export type CauseRow =
   | { readonly stops: 'reign' }
   /** The error that a program gets over and over and does not act on; empty = any other one. */
   | { readonly stops: 'program'; readonly error: string }
+  /** Why redirected clients do not reach a master that is running. */
+  | { readonly stops: 'redirect' }
   /** Why nodes that run take each other for failed. */
   | { readonly stops: 'trust' };

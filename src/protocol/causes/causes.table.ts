@@ -343,6 +343,12 @@ const CAUSES = {
     // sentinel.c, sentinelCheckSubjectivelyDown: the same after down_after_period / 2
   },
 
+  // Why redirected clients do not reach a master that is running.
+  wrongAddress: {
+    stops: 'redirect',
+    // cluster.c, clusterRedirectClient, getPreferredEndpoint
+  },
+
   // Errors that a program gets over and over, and does not act on.
   notFollowing: {
     stops: 'program',
@@ -422,6 +428,7 @@ export type PromotionCause = StopperOf<'promotion'>;
 /** Why a master that runs was replaced. */
 export type ReignCause = StopperOf<'reign'>;
 export type TrustCause = StopperOf<'trust'>;
+export type RedirectCause = StopperOf<'redirect'>;
 export type ProgramCause = StopperOf<'program'>;
 /** The causes that can keep anybody from replacing a master, and be known before it fails. */
 export type ForeseenCause = StopperOf<'election' | 'majority' | 'failover' | 'promotion'>;

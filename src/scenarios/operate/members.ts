@@ -93,8 +93,8 @@ function containerIp(node: number): string {
 export const NEW_ADDRESSES = operation(
   'newAddresses',
   {
-    en: 'At 8 s all nodes announce new addresses. For four seconds nothing shows it: connections last. Then A dies, clients ask for a new map, and are sent wherever the nodes say they are. Corrected at 24 s.',
-    zh: '第 8 秒所有节点都宣告了新地址。四秒内毫无迹象：连接都还在。然后 A 死亡，客户端要一张新的槽表，被指向节点自称所在的地方。第 24 秒改正。',
+    en: 'At 8 s all nodes announce new addresses. For four seconds clients notice nothing, because their connections stay open. Then A dies, clients ask for a new map, and are sent wherever the nodes say they are. Corrected at 24 s.',
+    zh: '第 8 秒所有节点都宣告了新地址。已有连接不受影响，所以前四秒客户端一切正常。然后 A 死亡，客户端要一张新的槽表，被指向节点自称所在的地方。第 24 秒改正。',
   },
   { en: 'cluster-announce-ip', zh: 'cluster-announce-ip' },
   [

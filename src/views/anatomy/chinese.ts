@@ -151,6 +151,7 @@ export const chinese: Translated<typeof english> = {
   causeSync: '{{node}} 未与 {{master}} 同步：{{reason}}。',
   causeWrite: '{{node}} 不接受写入：{{reason}}。',
   causeProgram: '{{node}} 的一个程序得不到服务：{{reason}}。',
+  causeRedirect: '新客户端无法连接 {{node}}：{{reason}}。',
   causeTrust: '仍在运行的节点被认定为失效：{{reason}}。',
   causeMore: '{{sentence}}{{names}} 也是如此。',
   waitBlocked: '{{fault}}{{candidate}} 无法参选：{{reason}}。',

@@ -159,6 +159,7 @@ export const english = {
   causeSync: '{{node}} is not in sync with {{master}}: {{reason}}.',
   causeWrite: '{{node}} takes no writes: {{reason}}.',
   causeProgram: 'A program at {{node}} is not served: {{reason}}.',
+  causeRedirect: 'New clients cannot reach {{node}}: {{reason}}.',
   causeTrust: 'Nodes that run are taken for failed: {{reason}}.',
   causeMore: '{{sentence}} So it is with {{names}}, too.',
   aReplica: 'a replica',

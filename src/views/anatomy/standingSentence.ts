@@ -12,6 +12,7 @@ const KEYS = {
   write: 'anatomy.causeWrite',
   sync: 'anatomy.causeSync',
   program: 'anatomy.causeProgram',
+  redirect: 'anatomy.causeRedirect',
   trust: 'anatomy.causeTrust',
 } as const;
 

@@ -2,11 +2,14 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { tellCrowd, type CrowdDeed } from '../../charts/crowd/crowdStory.ts';
 import { useT } from '../../i18n/useT.ts';
 import { frames } from '../../store/link/link.ts';
+import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { nameOf } from '../../store/nodeNames.ts';
-import { useRun, type RunState } from '../../store/run.ts';
+import { isClusterRun, useRun, type RunState } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { needsRemedy } from '../../analysis/story/findings.ts';
 import type { Offer } from '../../analysis/story/offers.ts';
+import { hasUnservedKeys } from '../../analysis/story/service.ts';
+import type { StoryNode } from '../../analysis/story/storyNodes.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
 import { sayCrowdDeed, sayCrowdStory } from '../crowd/sayCrowdStory.ts';
@@ -19,7 +22,8 @@ import { faultsGiven } from './useStory.ts';
 export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   const t = useT();
   const [crowd, standing, fields] = [useCrowd(), useStanding(), frames.latest?.nodes];
-  const hasOtherNews = useRun(hasNews);
+  const nodes = useNodeFacts();
+  const hasOtherNews = useRun((run) => hasNews(run, nodes));
   const story = crowd && standing && fields ? tellCrowd(crowd, standing, fields) : null;
   if (crowd === null || story === null || (story.kind === 'back' && hasOtherNews)) return children;
   const deed = story.kind === 'back' ? null : story.deed;
@@ -39,13 +43,15 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
 }
 
 /** Something goes on that matters more than what is over. */
-function hasNews({ summary }: RunState): boolean {
+function hasNews(run: RunState, nodes: readonly StoryNode[]): boolean {
+  const { summary } = run;
   if (summary === null) return false;
   const { causes, faults, failovers, operators, openSlots } = summary;
   return (
     causes.length + faults.length + openSlots.length > 0 ||
     failovers.some(({ waitingFor }) => waitingFor !== null) ||
-    operators.some(({ state }) => state !== 'ended')
+    operators.some(({ state }) => state !== 'ended') ||
+    hasUnservedKeys({ summary, nodes, isCluster: isClusterRun(run) })
   );
 }
 

@@ -28,6 +28,8 @@ export const english = {
   outOfSync_other: '{{count}} replicas are not in sync. {{node}}: {{reason}}.',
   refusesWrites_one: '{{node}} takes no writes: {{reason}}.',
   refusesWrites_other: '{{count}} masters take no writes. {{node}}: {{reason}}.',
+  misdirected_one: 'New clients cannot reach {{node}}: {{reason}}.',
+  misdirected_other: 'New clients cannot reach {{count}} masters. {{node}}: {{reason}}.',
   mistrusted: 'Nodes that run are taken for failed: {{reason}}.',
   impatient: 'A master that runs can be taken for failed: {{reason}}.',
   notServed: 'A program at {{node}} is not served: {{reason}}.',
@@ -58,6 +60,8 @@ export const english = {
   leftOpen:
     'Slot {{slot}} was left half-way from {{source}} to {{target}}: its keys may lie in two places until somebody repairs it.',
   whole: 'All nodes are up, and all links too.',
+  unserved: 'Some keys cannot be written: no master serves them.',
+  meanwhileUnserved: ' Some keys cannot be written at the moment.',
   unsettled: 'All nodes are up, but clients got errors a moment ago, or still wait.',
   replicaDown: '{{master}} was a replica: its master serves on, with one copy less.',
   copyGone: '{{master}} was a replica: there is one copy less now.',

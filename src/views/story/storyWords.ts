@@ -18,7 +18,13 @@ export interface Cast {
   readonly nameOf: (node: number) => string;
 }
 
-export function sayStory(story: Story, { nameOf }: Cast): string {
+export function sayStory(story: Story, cast: Cast): string {
+  const told = sayTopic(story, cast);
+  if (story.isNobodyServing) return told + sayCode('story.meanwhile', {}, '');
+  return story.isPartlyUnserved ? told + sayCode('story.meanwhileUnserved', {}, '') : told;
+}
+
+function sayTopic(story: Story, { nameOf }: Cast): string {
   const { code, failover, node, fault, cause, move, merger } = story;
   if (code === null) return '';
   if (cause !== null && failover === null) return sayStanding(cause, nameOf, `story.${code}`);
@@ -43,8 +49,7 @@ export function sayStory(story: Story, { nameOf }: Cast): string {
     ...(failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf)),
     ...(cause === null ? {} : { reason: sayWhy(say, cause.id, factsOfCause(cause, nameOf)) }),
   };
-  const told = sayCode(`story.${code}`, params, '');
-  return story.isNobodyServing ? told + sayCode('story.meanwhile', {}, '') : told;
+  return sayCode(`story.${code}`, params, '');
 }
 
 function clusterWords(failover: ClusterFailover, nameOf: Cast['nameOf']) {

@@ -29,7 +29,7 @@ export const chinese: Translated<typeof english> = {
   spread: '从 {{least}} 到 {{most}}',
   verdict_differs: '不一致',
   verdict_uncertain: '不确定',
-  verdict_tooFewRecordings: '实测样本不足',
+  verdict_tooFewRecordings: '样本不足',
   verdict_agrees: '一致',
   verdict_notJudged: '不评判',
   hintNotJudged: '它测量的是录制机器而非 Redis，或者只有一方有这项数据。',

@@ -54,6 +54,10 @@ test('all is well only when nobody is refused', () => {
   expect(codeOf({ [B]: { isClusterOk: false } })).toBe('unsettled');
   expect(codeOf({}, { clients: { ...clients, shardOk: [1, 0] } })).toBe('unsettled');
   expect(codeOf({}, { clients: { ...clients, shardOk: [1, -1] } })).toBe('whole');
+  expect(codeOf({ [B]: { slots: 8_000 } })).toBe('unserved');
+  expect(codeOf({ [A]: { isMaster: false }, [B]: { isMaster: false } }, {}, false)).toBe(
+    'unserved',
+  );
 });
 
 test('clients write to a master that is cut off, unless they are cut off from it or it has died since', () => {

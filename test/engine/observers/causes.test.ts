@@ -72,6 +72,8 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
     const run = plain().to(3_000);
     return run.type(1, `REPLICAOF ${addressOf(run, 1)}`).to(9_000);
   },
+  wrongAddress: () =>
+    new WatchedRun().to(8_000).type(0, 'CONFIG SET cluster-announce-port 6400').to(11_000),
   nobodyThere: () => plain().to(3_000).type(1, 'REPLICAOF 10.0.0.1 9').to(6_000),
   masterFull: () =>
     dropReplicas(plain().to(3_000).type(0, 'CONFIG SET maxclients 1').to(3_100)).to(6_000),

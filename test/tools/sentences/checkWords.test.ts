@@ -42,6 +42,7 @@ const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
   [235, 'a replica had all that its silent master had, and was said to be out of sync'],
   [434, 'a Sentinel in TILT judges nobody, and was said to take a slow master for failed'],
   [374, 'no replica was said to be good, as the Sentinel that was asked knew none'],
+  [7_300_032, 'a master announced a wrong address, and all nodes were reported as up'],
 ];
 
 test.each(SEEDS_TOLD_WRONGLY)('nor where one was: seed %i, %s', { timeout: 60_000 }, (seed) => {

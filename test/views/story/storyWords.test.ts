@@ -14,7 +14,9 @@ import { startWords } from '../../support/startWords.ts';
 
 const CODES = Object.keys(english.story).filter(
   (key) =>
-    !/^(intro|offer|label|nodes|meanwhile|unfit|outOfSync|refusesWrites|ruler|stills)/.test(key),
+    !/^(intro|offer|label|nodes|meanwhile|unfit|outOfSync|refusesWrites|misdirected|ruler|stills)/.test(
+      key,
+    ),
 ) as readonly StoryCode[];
 
 const cast = { nameOf: (node: number) => `#${node}` };

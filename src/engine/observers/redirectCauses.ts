@@ -1,0 +1,50 @@
+/**
+ * Finds masters that other nodes name by an address at which they do not listen.
+ *
+ * Open connections keep working, so the workload may see no error, while every client that follows a MOVED fails.
+ */
+import type { StandingCause } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { addressOf, cellOf } from '../cluster/BusTable.ts';
+import { preferredEndpoint } from '../cluster/describe.ts';
+import type { World } from '../kernel/World.ts';
+import { addressNamed } from '../network/names.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { clusterAt, columnAt, everyNode, isAlive, isVoter } from './identity.ts';
+
+/** A larger cluster is sampled: a summary must not grow with the square of the nodes. */
+const OBSERVERS_MAX = 8;
+
+/** @param known causes found so far; a master that rejects writes anyway is not listed again */
+export function redirectCauses(
+  world: World,
+  known: readonly StandingCause[],
+): readonly StandingCause[] {
+  const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
+  const stride = Math.ceil(members.length / OBSERVERS_MAX);
+  const observers = members.filter((_, at) => at % stride === 0);
+  const rejecting = new Set(known.flatMap(({ stops, nodes }) => (stops === 'write' ? nodes : [])));
+  const nodes = members.filter(
+    (master) =>
+      isVoter(world, master) &&
+      !rejecting.has(master) &&
+      observers.some((observer) => observer !== master && misdirects(world, observer, master)),
+  );
+  const facts = { master: -1, command: '', have: 0, need: 0, error: '', name: '' };
+  return nodes.length === 0 ? [] : [{ id: 'wrongAddress', stops: 'redirect', nodes, ...facts }];
+}
+
+/** Whether a MOVED from `observer` for the slots of `master` would name another address than the master's. */
+function misdirects(world: World, observer: NodeIndex, master: NodeIndex): boolean {
+  const column = columnAt(world, master);
+  if (world.bus.numSlots[cellOf(world.bus, observer, column)] === 0) return false;
+  const address = addressOf(world.bus, observer, column);
+  const host = preferredEndpoint(world.servers[observer] as ServerState, address);
+  // An empty host means the host that the client asked.
+  const ip = host === '' ? ipOf(world, observer) : addressNamed(world, host);
+  return ip !== ipOf(world, master) || address.port !== world.processes[master]?.port;
+}
+
+function ipOf(world: World, node: NodeIndex): string | undefined {
+  return world.hosts[world.processes[node]?.host ?? -1]?.ip;
+}
