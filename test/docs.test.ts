@@ -64,9 +64,10 @@ describe('docs/bridge.md tells of', () => {
   });
 
   test('every word of the control port', () => {
-    const words = Object.keys(ORDERS);
+    const listed = page.match(/^\| `[^|]*/gm)?.join() ?? '';
+    const isListed = (name: string): boolean => new RegExp(`\`${name}[ \`]`).test(listed);
 
-    expect(words.filter((word) => !new RegExp(`^\\| \`${word}[ \`]`, 'm').test(page))).toEqual([]);
+    expect(Object.keys(ORDERS).filter((name) => !isListed(name))).toEqual([]);
   });
 });
 

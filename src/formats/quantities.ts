@@ -37,7 +37,7 @@ export const BANDWIDTH_UNITS: Units = {
 };
 
 /** Patterns without capturing groups, for use in larger ones. */
-export const NUMBER = String.raw`(?:\d+(?:[.,_]\d+)*|\.\d+)`;
+export const NUMBER = String.raw`(?:\d{1,3}(?:[,_]\d+)+|\d*\.\d+|\d+)`;
 export const TIME_UNIT = `(?:${Object.keys(TIME_UNITS)
   .toSorted((a, b) => b.length - a.length)
   .join('|')})`;
@@ -56,8 +56,9 @@ export function parseQuantity(text: string, units: Units, unit = 1): number {
   const factor = name === undefined ? unit : Object.hasOwn(units, name) ? units[name] : undefined;
   if (sign === undefined || factor === undefined) return NaN;
   const isGrouped = GROUPED.test(digits);
-  // "1,500 s" for a value in ms is 1.5 s in Berlin and 25 minutes in London.
-  if (isGrouped && factor > unit && digits.includes(',')) return NaN;
+  // "1,500 s" is 1.5 s in Berlin and 25 minutes in London. Of small units no fraction is meant.
+  const isLarge = units === TIME_UNITS ? factor > 1e3 : factor > unit;
+  if (isGrouped && isLarge && digits.includes(',')) return NaN;
   const plain = isGrouped ? digits.replaceAll(/\D/g, '') : digits.replace(',', '.');
   return Number(`${sign}${plain}`) * (factor / unit);
 }

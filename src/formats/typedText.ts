@@ -25,13 +25,20 @@ export function straightenQuotes(text: string): string {
   });
 }
 
+/** Replaces the full-width characters of Chinese input methods by their ASCII forms, one for one. */
+export function foldWidth(text: string): string {
+  return text.replaceAll(/[\uff01-\uff5e]/g, (char) =>
+    String.fromCharCode(char.charCodeAt(0) - FULL_WIDTH_OFFSET),
+  );
+}
+
 /** One line with straight quotes, ASCII punctuation and single spaces. Quoted text is not changed. */
 export function normalizeTyped(line: string): string {
   const text = straightenQuotes(line);
   const plain = text.replaceAll(QUOTED_OR_SUBSTITUTE, (found, quoted?: string, at: number = 0) => {
     if (quoted !== undefined) return quoted;
     if (/^[\s\u200b]/.test(found)) return /^[\u200b\ufeff]+$/.test(found) ? '' : ' ';
-    if (found >= '\uff01') return String.fromCharCode(found.charCodeAt(0) - FULL_WIDTH_OFFSET);
+    if (found >= '\uff01') return foldWidth(found);
     // Word processors turn the two hyphens of `--appendonly` into a dash.
     const isOption = /^\s[–—][a-z]/i.test(at === 0 ? ` ${text}` : text.slice(at - 1, at + 2));
     return PUNCTUATION[found] ?? (isOption ? '--' : '-');

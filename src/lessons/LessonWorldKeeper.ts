@@ -3,11 +3,11 @@ import type { Claim } from '../protocol/claims/Claim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Ahead } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import { nodesBySite } from '../formats/setup/sites.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Lesson, LessonWorld } from '../formats/lessons/Lesson.ts';
 import type { LessonHost } from './LessonHost.ts';
-import { readDeeds, readTimed } from '../formats/faults/readDeeds.ts';
+import { NodeDirectory } from '../formats/faults/NodeDirectory.ts';
+import { readAction, readScript } from '../formats/faults/readFaults.ts';
 import { setupOf } from '../formats/lessons/setupOf.ts';
 
 export interface Place {
@@ -50,8 +50,7 @@ export class LessonWorldKeeper {
     changes: LessonWorld = this.changes,
   ): Promise<RunFacts | null> {
     const setup = setupOf(lesson, changes, seed);
-    const names = setup.processes.map(({ name }) => name);
-    const inputs = script.flatMap((line) => insist(readTimed(line, names, nodesBySite(setup))));
+    const inputs = readScript(script, new NodeDirectory(setup));
     const atUs = Math.round(lesson.opensAtS * US_PER_S);
     const isThere = await this.goTo({ setup, inputs, atUs, opensAtUs: atUs, changes });
     if (!isThere) return null;
@@ -123,12 +122,25 @@ export class LessonWorldKeeper {
     return here.value.nowUs;
   }
 
-  /** Now. */
+  /** Applies a line of an act now. Its later steps, such as the end of `pause A for 3 s`, are scheduled. */
   async give(line: string): Promise<void> {
-    const names = this.setup?.processes.map(({ name }) => name) ?? [];
-    const sites = this.setup === null ? [] : nodesBySite(this.setup);
-    for (const input of insist(readDeeds(line, names, sites)))
-      await this.host.ask('input.give', input);
+    const { setup, inputs, atUs: nowUs } = this.place;
+    const past = inputs.filter(({ atUs }) => atUs <= nowUs).map(({ input }) => input);
+    const steps = readAction(line, NodeDirectory.after(setup, past));
+    // The host takes a change of the network's latency only as part of a schedule.
+    const later = steps.filter(({ atUs, input }) => atUs > 0 || input.type === 'network.latency');
+    for (const step of steps)
+      if (!later.includes(step)) await this.host.ask('input.give', step.input);
+    await this.look();
+    if (later.length === 0) return;
+    const schedule = [
+      ...this.inputs.filter(({ atUs }) => atUs >= nowUs),
+      ...later.map(({ atUs, input }) => ({ atUs: nowUs + atUs, input })),
+    ];
+    await this.host.ask('run.again', {
+      atUs: nowUs,
+      inputs: schedule.toSorted((a, b) => a.atUs - b.atUs),
+    });
     await this.look();
   }
 
@@ -160,10 +172,4 @@ export class LessonWorldKeeper {
 
 function lastOf({ events }: RunFacts): number {
   return events.at(-1)?.atUs ?? 0;
-}
-
-/** Lessons are checked before they are opened: what cannot be read here is a fault of ours. */
-function insist<T>(read: T | string): T {
-  if (typeof read === 'string') throw new Error(read);
-  return read;
 }

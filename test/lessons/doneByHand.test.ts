@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { setupOf } from '../../src/formats/lessons/setupOf.ts';
 import { doneByHand } from '../../src/lessons/doneByHand.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 
-const NAMES = ['A', 'B', 'A/1', 'B/1'];
+const SETUP = setupOf({ name: '', world: { masters: 2 } });
 const says = { en: '', zh: '' };
 const ONE = { says, does: ['kill A'] };
 const BOTH = { says, does: ['kill A', 'cut B from all'] };
@@ -22,6 +23,6 @@ test.each([
   [[cutB], 'begun'],
   [[{ type: 'node.kill', node: 1 }], null],
   [[killA, { type: 'node.kill', node: 1 }], null],
-] as const)('%j is %j', (deeds, act) => {
-  expect(doneByHand([WORLD, ONE, BOTH], deeds, NAMES)).toBe(act);
+] as const)('%j is %j', (inputs, act) => {
+  expect(doneByHand([WORLD, ONE, BOTH], inputs, SETUP)).toBe(act);
 });

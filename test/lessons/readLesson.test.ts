@@ -86,9 +86,9 @@ test.each([
   [{ ...SMALL, steps: [{ says: '{mood}' }] }, /^step 1, says: there is no figure \{mood\}/],
   [
     { ...SMALL, script: ['8 kill Q'] },
-    'script: there is no node Q; there are A, B, C, A/1, B/1, C/1',
+    /^script: there is no node Q; there are A, B, C, A\/1, B\/1, C\/1 \(in "8 kill Q"\)$/,
   ],
-  [{ ...SMALL, script: ['kill A'] }, /does not begin with the second/],
+  [{ ...SMALL, script: ['kill A'] }, /must begin with its second/],
   [{ ...SMALL, goal: { wish: 1 } }, /^goal: a claim needs one of event/],
   [{ ...SMALL, world: { masters: 5_000 } }, /at most 100/],
   [{ ...SMALL, world: { masters: 1_000, replicas: 1 } }, /at most 1024 nodes, not 2000/],
@@ -98,7 +98,7 @@ test.each([
   [{ ...SMALL, world: { replicas: 1.5 } }, /whole numbers/],
   [
     { ...SMALL, steps: [{ says: 'x', acts: [{ says: 'y', does: ['melt A'] }] }] },
-    /^step 1, act 1, does: nobody understands "melt A"/,
+    /^step 1, act 1, does: "melt A" is not understood/,
   ],
   [waiting({ event: 'node.pfial' }), 'there is no event node.pfial, did you mean node.pfail\\?'],
   [

@@ -28,7 +28,11 @@ export function nodeAt(context: ControlContext, text = ''): number {
   const ports = context.act((world) => world.ports());
   const node = /^\d{1,5}$/.test(text) ? ports.indexOf(Number(text)) : -1;
   if (node >= 0) return node;
-  throw new Refusal(`'${text}' is no node; nodes are ${rangesOf(ports)}`);
+  throw new Refusal(noSuchNode(text, ports));
+}
+
+export function noSuchNode(text: string, ports: readonly number[]): string {
+  return `'${text}' is no node; nodes are ${rangesOf(ports)}`;
 }
 
 /** `7000 to 7002, 7010`. */
@@ -43,29 +47,6 @@ function rangesOf(ports: readonly number[]): string {
       return first === end ? String(end) : `${first} to ${end}`;
     })
     .join(', ');
-}
-
-export interface Sides {
-  readonly from: readonly number[];
-  readonly to: readonly number[];
-  /** The programs outside are on the second side. */
-  readonly clients: boolean;
-}
-
-/** Two sides of a fault, in words; on the second `*` is all other nodes, and `clients` the programs. */
-export function sidesAt(context: ControlContext, a = '', b = ''): Sides {
-  const isClients = (word: string): boolean => word.toLowerCase() === 'clients';
-  if (a === '*') throw new Refusal("'*' (all others) can only be the second group");
-  if (a.split(',').some(isClients)) throw new Refusal("'clients' can only be in the second group");
-  const from = groupAt(context, a);
-  const clients = b.split(',').some(isClients);
-  const named = b.split(',').filter((word) => !isClients(word));
-  if (named.length === 0) return { from, to: [], clients };
-  if (named.join() !== '*') return { from, to: groupAt(context, named.join()), clients };
-  const all = context.act((world) => world.ports()).map((_, node) => node);
-  const to = all.filter((node) => !from.includes(node));
-  if (to.length === 0 && !clients) throw new Refusal('nobody is left on the other side');
-  return { from, to, clients };
 }
 
 /** One port, or several with commas. */

@@ -4,6 +4,7 @@ import type { RespReply } from '../../engine/RespReader.ts';
 import { LoopStopped } from '../Loop.ts';
 import { bytesOf, textOf } from './bytes.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
+import { runFault } from './faultCommands.ts';
 import type { Order } from './Order.ts';
 import { ORDERS } from './orders.ts';
 
@@ -97,10 +98,12 @@ function plainly(reply: RespReply): unknown {
   return 'text' in reply ? textOf(reply.text) : reply;
 }
 
-function orderOf([word = '', ...words]: readonly string[]): Order {
+function orderOf([word = '', ...words]: readonly string[]): Pick<Order, 'run' | 'data'> {
   const name = word.toUpperCase();
   const order = Object.hasOwn(ORDERS, name) ? ORDERS[name] : undefined;
-  if (order === undefined) throw new Refusal(unknown(word));
+  // Faults have more synonyms than the table of commands lists.
+  if (order === undefined)
+    return { run: (context) => runFault(context, [word, ...words], unknown(word)) };
   const [fewest, most] = order.words;
   if (words.length >= fewest && words.length <= most) return order;
   throw new Refusal(`usage: ${`${name} ${order.syntax}`.trim()}`);

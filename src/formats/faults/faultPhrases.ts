@@ -1,71 +1,58 @@
-/**
- * The ways to write a fault, each of which can be read and written: those of lessons (`cut A from all`) and those of the
- * control port (`DISK 7000 FULL`), both from the rows of `faults.table.ts`.
- */
+/** The grammar of a single fault: the forms in `faults.table.ts` (`cut A from all`, `DISK 7000 FULL`), and their synonyms. */
 import type { FaultForm } from '../../protocol/faults/FaultRow.ts';
 import { FAULT_ROWS, FAULT_TYPES, type FaultType } from '../../protocol/faults/faults.table.ts';
-import { numberField } from './numberField.ts';
-import type { Places } from './Places.ts';
+import { NUMBER, TIME_UNIT } from '../quantities.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+export type Fields = Readonly<Record<string, unknown>>;
 
 export interface Phrase {
-  readonly type: FaultType;
-  /** With `{node}`, `{a}`, `{b}`, `{ms}`, `{percent}`, `{directives}`, or a field's name for its number. */
+  readonly type: FaultType | 'network.latency';
+  /** With placeholders: `{node}`, `{a}` and `{b}` are groups; `{ms}`, `{percent}`, `{bytes}` and `{fault}` are numbers. */
   readonly text: string;
-  readonly like: RegExp;
-  /** What it does not say. */
+  /** Has a named group for each placeholder. */
+  readonly pattern: RegExp;
+  /** The fields that the phrase implies. */
   readonly fixed: Fields;
 }
 
-/** How many of a field's units one of what is said comes to. */
-const UNITS: Readonly<Record<string, number>> = { ms: 1_000, percent: 10 };
-const PART = /\{(\w+)\}/g;
-const NAME = String.raw`(?:site \d+|[^\s,]+)`;
-const GROUP = `(${NAME}(?:(?:,? and |, ?)${NAME})*)`;
-const PATTERNS: Readonly<Record<string, string>> = {
-  node: GROUP,
-  a: GROUP,
-  b: GROUP,
-  directives: '(--.+)',
-};
-const BOTH_WAYS = { ways: 'both', clients: false };
+export const DURATION = `${NUMBER} ?${TIME_UNIT}`;
 
-/** Those that no row has: the control port knows them by code of its own, or they are this list's alone. */
-const FURTHER: readonly (readonly [FaultType, string, Fields])[] = [
-  ['link.cut', 'cut {a} from {b} and clients', { ways: 'both', clients: true }],
-  ['link.cut', 'cut {a} from clients', { ways: 'both', clients: true, to: [] }],
-  ['link.heal', 'heal {fault}', {}],
-  ['link.heal', 'HEAL ALL', { fault: 'all' }],
-  ['link.slow', 'LATENCY {ms} {a} {b}', {}],
-  ['node.restart', 'restart {node} at another address', { files: 'kept', address: 'new' }],
-  ['node.restart', 'RESTART {node} WITHOUT-FILES', { files: 'lost' }],
-  ['node.restart', 'restart {node} {directives}', { files: 'kept' }],
-  ['node.restart', 'RESTART {node} WITHOUT-FILES {directives}', { files: 'lost' }],
-  ['host.powerCut', 'lose {node}', {}],
+const NAME = String.raw`(?:site \d+|[^\s,]+)`;
+const GROUP = `${NAME}(?:(?:,? and |, ?)${NAME})*`;
+/** A placeholder, with the unit that follows it in the text. */
+const PLACEHOLDER = /\{\w+\}(?: ms| %)?/g;
+/** Without a unit a number matches any word, so that the error can say what is wrong with it. */
+const PATTERNS: Readonly<Record<string, string>> = {
+  '{node}': `(?<node>${GROUP})`,
+  '{a}': `(?<a>${GROUP})`,
+  '{b}': `(?<b>${GROUP})`,
+  '{ms} ms': `(?<ms>[+-]?${DURATION})`,
+  '{ms}': `(?<ms>[+-]?${DURATION}|\\S+)`,
+  '{percent} %': `(?<percent>${NUMBER} ?(?:%|percent))`,
+  '{bytes}': String.raw`(?<bytes>\S+(?: bytes?| [kmg]i?b)?)`,
+  '{fault}': String.raw`#?(?<fault>\S+)`,
+};
+
+/** Forms that the table has no column for. */
+const FURTHER: readonly (readonly [Phrase['type'], string, Fields?])[] = [
+  ['link.heal', 'heal {fault}'],
+  ['link.slow', 'LATENCY {ms} {a} {b}'],
+  ['network.latency', 'LATENCY {ms}'],
+  ['host.powerCut', 'lose {node}'],
 ];
 
-/** The control port's words for a whole site, in those of lessons. */
-export function withoutSiteOrder(text: string): string {
-  const [, site, word = ''] = /^SITE (\d+) (OFF|ON|CUT)$/i.exec(text) ?? [];
-  if (site === undefined) return text;
-  const isCut = word.toUpperCase() === 'CUT';
-  return isCut ? `cut site ${site} from all` : `power ${word.toLowerCase()} site ${site}`;
-}
-
-/** Those of lessons first: a fault is written by the first that fits it. */
+/** Lower-case forms first: a fault is written with the first phrase that reads back to it. */
 export const PHRASES: readonly Phrase[] = [
-  ...ofRows(({ lesson }) => lesson),
-  ...FURTHER.map(([type, text, fixed]) => phraseOf(type, text, fixed)),
-  ...ofRows(({ control }) =>
+  ...fromTable(({ lesson }) => lesson),
+  ...FURTHER.map(([type, text, fixed = {}]) => phraseOf(type, text, fixed)),
+  ...fromTable(({ control }) =>
     control
       ?.replaceAll(/ \[[^\]]*\]/g, '')
       .replaceAll(/\b(?:port|a|b|ms|bytes)\b/g, (part) => `{${part === 'port' ? 'node' : part}}`),
   ),
-  phraseOf('link.cut', 'isolate {a}', { ...BOTH_WAYS, to: 'others' }),
 ];
 
-function ofRows(textOf: (form: FaultForm) => string | undefined): readonly Phrase[] {
+function fromTable(textOf: (form: FaultForm) => string | undefined): readonly Phrase[] {
   return FAULT_TYPES.flatMap((type) =>
     FAULT_ROWS[type].forms.flatMap((form) => {
       const text = textOf(form);
@@ -74,45 +61,63 @@ function ofRows(textOf: (form: FaultForm) => string | undefined): readonly Phras
   );
 }
 
-function phraseOf(type: FaultType, text: string, fixed: Fields): Phrase {
-  const like = text.replaceAll(
-    PART,
-    (_, part: string) => PATTERNS[part] ?? String.raw`(-?\d+(?:\.\d+)?)`,
-  );
-  return { type, text, fixed, like: new RegExp(`^${like}$`, 'i') };
+function phraseOf(type: Phrase['type'], text: string, fixed: Fields): Phrase {
+  const source = text.replaceAll(PLACEHOLDER, (placeholder) => PATTERNS[placeholder] ?? '');
+  return { type, text, fixed, pattern: new RegExp(`^${source}$`, 'i') };
 }
 
-/** The inputs that a text means by this phrase, not checked yet: one for each node, or one for two groups. */
-export function readPhrase(phrase: Phrase, text: string, places: Places): readonly Fields[] {
-  const { type, like, fixed } = phrase;
-  const words = like.exec(text)?.slice(1) ?? [];
-  const fields: Record<string, unknown> = { type, ...fixed };
-  let nodes: readonly number[] | null = null;
-  let from: readonly number[] = [];
-  for (const [at, [, part = '']] of [...phrase.text.matchAll(PART)].entries()) {
-    const word = words[at] ?? '';
-    const unit = UNITS[part];
-    if (part === 'node') nodes = places.group(word);
-    else if (part === 'a') fields['from'] = from = places.group(word);
-    else if (part === 'b') fields['to'] = places.group(word).filter((node) => !from.includes(node));
-    else if (unit !== undefined) fields[numberField(type)] = Math.round(Number(word) * unit);
-    else fields[part] = part === 'directives' ? word : Number(word);
-  }
-  if (fields['to'] === 'others')
-    fields['to'] = places.group('all').filter((node) => !from.includes(node));
-  if (nodes === null) return [fields];
-  const each = FAULT_ROWS[type].isOfMachine ? places.oneOfEachMachine(nodes) : nodes;
-  return each.map((node) => ({ ...fields, node }));
+/** The longest phrase that matches: in `CLOCK A RIGHT` the last word is not a number of ms. */
+export function phraseFor(text: string): Phrase | undefined {
+  const matching = PHRASES.filter(({ pattern }) => pattern.test(text));
+  return matching.toSorted((a, b) => b.text.length - a.text.length)[0];
 }
 
-/** An input in the words of a phrase; whether they say all of it, reading them tells. */
-export function writePhrase({ type, text }: Phrase, input: Fields, places: Places): string {
-  const [from = [], to = []] = [input['from'], input['to']] as (readonly number[] | undefined)[];
-  return text.replaceAll(PART, (_, part: string) => {
-    const unit = UNITS[part];
-    if (part === 'node') return places.nodes[Number(input['node'])]?.name ?? '';
-    if (part === 'a') return places.say(from);
-    if (part === 'b') return places.say(to, from);
-    return String(unit === undefined ? input[part] : Number(input[numberField(type)]) / unit);
-  });
+/** Applied in order. They include the sentences that the page prints for a fault, in both languages. */
+const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
+  [/机房 ?(\d+)/g, 'site $1'],
+  [/ (?:all (?:the )?others|the (?:others|rest)|all nodes|everything)(?=,| |$)/gi, ' all'],
+  [/ ,/g, ','],
+  [/^(?:freeze |(?:冻结|暂停) ?)(.+)$/i, 'pause $1'],
+  [/^(?:unfreeze|thaw|unpause) (.+)$/i, 'resume $1'],
+  [/^(?:kill -9 |crash |杀掉 ?)(.+)$/i, 'kill $1'],
+  [/^(?:power-(off|on) (.+)|power (?!off |on )(.+) (off|on))$/i, 'power $1$4 $2$3'],
+  [/^cut the power of (.+)$/i, 'power off $1'],
+  [/^(?:切断 ?(.+?) ?的电源|让 ?(.+?) ?断电)$/, 'power off $1$2'],
+  [/^(?:bring (site \d+) back|恢复 ?(site \d+))$/i, 'power on $1$2'],
+  [/^(site \d+) (off|on)$/i, 'power $2 $1'],
+  [/^partition (.+ from .+)$/i, 'cut $1'],
+  [/^(?:cut (.+) off|cut off (.+)|isolate (.+)) from (.+)$/i, 'cut $1$2$3 from $4'],
+  [/^(?:cut (.+) off|(?:cut off |isolate |隔离 ?)(.+)|(site \d+) cut)$/i, 'cut $1$2$3 from all'],
+  [/^(?:restart (.+) at once|(?:立即)?重启 ?(.+))$/i, 'restart $1$2'],
+];
+
+export function withoutSynonyms(text: string): string {
+  return SYNONYMS.reduce((standard, synonym) => standard.replace(...synonym), text);
+}
+
+const EXAMPLES = [
+  'kill A',
+  'restart A',
+  'restart A without files',
+  'pause A',
+  'pause A for 12 s',
+  'resume A',
+  'power off A',
+  'power on A',
+  'cut A from all',
+  'slow A to B by 20 ms',
+  'lose 5 % from A to B',
+  'lose site 2',
+  'DISK A FULL',
+  'CLOCK A 5 s',
+  'heal',
+  'A> SET k v',
+];
+
+/** Examples that begin like this text; all of them if none does. */
+export function examplesLike(text: string): readonly string[] {
+  const start = text.slice(0, 3).toLowerCase();
+  const similar = EXAMPLES.filter((one) => one.toLowerCase().startsWith(start));
+  if (similar.length === 0) return EXAMPLES;
+  return start === 'cut' ? [...similar, 'heal'] : similar;
 }

@@ -1,17 +1,16 @@
 /**
- * A list of timed faults: `0 kill A`, `2..8 DISK B FULL`, `30 heal`. The number is seconds after the list begins; between
- * two numbers each seed draws a moment. Behind it stands what lessons or the control port would say.
+ * Lists of faults in questions and lessons: `0 kill A`, `2..8 DISK B FULL`, `30 heal`. The number is the time in seconds
+ * since the list began; within a range each seed samples its own time. `parseFault.ts` reads the rest of the line.
  */
-import { checkInput } from '../validation/checkInput.ts';
-import { readDeeds } from './readDeeds.ts';
-import { hostIp } from '../setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import type { ProcessAddInput, WorldInput } from '../../protocol/WorldInput.ts';
-import { stepsOf, wordsNear } from './everydayWords.ts';
-import { PHRASES, readPhrase, withoutSiteOrder } from './faultPhrases.ts';
-import { InputError, shortened, taken } from '../InputError.ts';
-import { Places } from './Places.ts';
+import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
+import { inLine, InputError, shortened, taken } from '../InputError.ts';
+import { NUMBER, parseDurationUs, TIME_UNIT } from '../quantities.ts';
 import { FAULTS_MAX, LINE_CHARS_MAX } from '../questions/Question.ts';
+import { foldWidth, splitUnquoted } from '../typedText.ts';
+import { checkInput } from '../validation/checkInput.ts';
+import { NodeDirectory } from './NodeDirectory.ts';
+import { DELAY, durationUs, parseFault, withoutComment, type FaultStep } from './parseFault.ts';
 
 export interface FaultLine {
   /** It happens between these, both included. */
@@ -20,117 +19,143 @@ export interface FaultLine {
   readonly inputs: readonly WorldInput[];
 }
 
+interface Start extends Omit<FaultLine, 'inputs'> {
+  /** The rest of the line. */
+  readonly text: string;
+}
+
+const SECOND_US = 1_000_000;
 /** A list is no longer than a day. */
 const SECONDS_MAX = 86_400;
-const TIMED = /^\+?(\d+(?:\.\d+)?)(?: ?\.\. ?(\d+(?:\.\d+)?))?(?: ?s)?:?\s(.+)$/;
-/** A new server listens by then. */
-const STARTED_US = 500_000;
-const FIRST_PORT = 7_000;
+const BULLET = String.raw`^[\s\u200b]*(?:[-*•]\s+)?`;
+const TIME = String.raw`(${NUMBER})(?:\s*(${TIME_UNIT}))?`;
+const ABSOLUTE = new RegExp(
+  String.raw`${BULLET}(?:at\s+|t\s*=\s*|t?\+|@)?${TIME}(?:\s*(?:\.{2,3}|[…~–—-]|to)\s*${TIME})?(?:\s*:(?!\d)\s*|,?\s+(?:[-–—]\s+)?)(?=\S)`,
+  'i',
+);
+const RELATIVE = new RegExp(`${BULLET}(?:then )?${DELAY}`, 'i');
 
-/** @throws Misread */
+/** The faults of a case in a question. @throws InputError */
 export function readFaults(lines: readonly string[], setup: RunSetup): readonly FaultLine[] {
   if (lines.length > FAULTS_MAX || lines.some(({ length }) => length > LINE_CHARS_MAX)) {
     const text = `A list has at most ${FAULTS_MAX} lines of ${LINE_CHARS_MAX} characters.`;
     throw new InputError('longList', text, { lines: FAULTS_MAX, chars: LINE_CHARS_MAX });
   }
-  const places = new Places(setup);
-  return lines.flatMap((written) => {
-    const line = written.trim();
-    if (line === '' || line.startsWith('#')) return [];
-    const [, from, to = from, text = ''] = TIMED.exec(line.replace(/\s+/, ' ')) ?? [];
-    const steps = stepsOf(text.trim());
-    const lastS = Number(to) + Math.max(...steps.map(({ afterS }) => afterS));
-    if (from === undefined || Number(to) < Number(from) || lastS > SECONDS_MAX) {
-      const text = `"${shortened(line)}" must begin with its second, 0 to ${SECONDS_MAX}, as in "0 kill A" or "2..8 kill A".`;
-      throw new InputError('noSecond', text, { line: shortened(line), max: SECONDS_MAX });
-    }
-    if (steps.length > 1 && Number(to) > Number(from)) {
-      const text = `"${shortened(line)}" has several steps, so it needs one second, not a range.`;
-      throw new InputError('rangeOfSteps', text, { line: shortened(line) });
-    }
-    return steps.flatMap(({ afterS, text: deed }) => {
-      const usOf = (second: string | undefined): number =>
-        Math.round((Number(second) + afterS) * 1e6);
-      return readStep(deed, usOf(from), usOf(to), places);
-    });
+  return readLines(lines, new NodeDirectory(setup));
+}
+
+/** The script of a lesson, which has the same times in every run. @throws InputError */
+export function readScript(
+  lines: readonly string[],
+  directory: NodeDirectory,
+): readonly TimedInput[] {
+  const timed = readLines(lines, directory).flatMap(({ fromUs, toUs, inputs }) => {
+    if (toUs === fromUs) return inputs.map((input) => ({ atUs: fromUs, input }));
+    const [from, to] = [fromUs / SECOND_US, toUs / SECOND_US];
+    const text = `A lesson needs one time, such as "${from}", not the range "${from}..${to}".`;
+    throw new InputError('rangeInLesson', text);
+  });
+  return timed.toSorted((a, b) => a.atUs - b.atUs);
+}
+
+/** A line without a start time; the times count from the moment when it is applied. @throws InputError */
+export function readAction(line: string, directory: NodeDirectory): readonly TimedInput[] {
+  return checkedSteps(line, directory).flatMap(({ afterUs, inputs }) =>
+    inputs.map((input) => ({ atUs: afterUs, input })),
+  );
+}
+
+function readLines(lines: readonly string[], directory: NodeDirectory): readonly FaultLine[] {
+  let previous: readonly FaultLine[] = [];
+  return lines.flatMap(splitLine).flatMap((line) => {
+    previous = inLine(line, () => readLine(line, previous, directory));
+    return previous;
   });
 }
 
-function readStep(
-  text: string,
-  fromUs: number,
-  toUs: number,
-  places: Places,
+/** Leaves out comments, and splits `0 kill A; 3 restart A`. A command keeps its semicolons. */
+function splitLine(line: string): readonly string[] {
+  const code = withoutComment(line);
+  if (code === '') return [];
+  if (code.includes('>')) return [line.trim()];
+  const parts = splitUnquoted(code, /; ?(?=[\d+][^;]* \S)/g);
+  return parts.every((part) => ABSOLUTE.test(part) && !RELATIVE.test(part)) ? parts : [code];
+}
+
+function readLine(
+  line: string,
+  previous: readonly FaultLine[],
+  directory: NodeDirectory,
 ): readonly FaultLine[] {
-  const [, master] = /^add master (\S+)$/i.exec(text) ?? [];
-  const inputs = readDeed(master === undefined ? text : `add server ${master}`, places);
-  const joining = inputs.find((input) => input.type === 'process.add');
-  if (joining === undefined) return [{ fromUs, toUs, inputs }];
-  places.admit(joining);
-  // Later lines count on it: it has no moment of its own in each run.
-  const started = { fromUs, toUs: fromUs, inputs };
-  return master === undefined ? [started] : [started, introduction(places, fromUs + STARTED_US)];
+  const { fromUs, toUs, text } = relativeStart(line, previous) ?? absoluteStart(line);
+  const steps = checkedSteps(text, directory);
+  const lastUs = toUs + Math.max(...steps.map(({ afterUs }) => afterUs));
+  if (steps.length === 0 || lastUs > SECONDS_MAX * SECOND_US) throw noSecond(line);
+  if (toUs > fromUs && steps.length > 1 && steps.some(({ isFixed }) => !isFixed)) {
+    const message = `"${shortened(line)}" has several steps, so it needs one second, not a range.`;
+    throw new InputError('rangeOfSteps', message, { line: shortened(line) });
+  }
+  return steps.map(({ afterUs, inputs, isFixed }) => ({
+    fromUs: fromUs + afterUs,
+    toUs: (isFixed ? fromUs : toUs) + afterUs,
+    inputs,
+  }));
 }
 
-/** One line without its second. @throws Misread */
-export function readDeed(text: string, places: Places): readonly WorldInput[] {
-  const inputs = ownDeed(text, places) ?? faultsIn(text, places) ?? typedIn(text, places);
-  return inputs.map((input) => taken(checkInput(input, places.nodes.length)));
+function absoluteStart(line: string): Start {
+  const [all, from, fromUnit, to = from, toUnit] = ABSOLUTE.exec(foldWidth(line)) ?? [];
+  // In `500..800 ms` the unit applies to both.
+  const fromUs = parseDurationUs(`${from} ${fromUnit ?? toUnit ?? 's'}`, SECOND_US);
+  const toUs = parseDurationUs(`${to} ${toUnit ?? fromUnit ?? 's'}`, SECOND_US);
+  if (all === undefined || !(fromUs <= toUs)) throw noSecond(line);
+  return { fromUs, toUs, text: line.slice(all.length) };
 }
 
-function faultsIn(written: string, places: Places): readonly unknown[] | null {
-  if (/^\S+> /.test(written)) return null;
-  const text = withoutSiteOrder(written.replaceAll(/\s+/g, ' '));
-  // The longest: `cut A from B and clients` names no node "clients".
-  const [phrase] = PHRASES.filter(({ like }) => like.test(text)).toSorted(
-    (a, b) => b.text.length - a.text.length,
-  );
-  return phrase === undefined ? null : readPhrase(phrase, text, places);
+/** `1 s later kill B` counts from the line before it, which must have exactly one time. */
+function relativeStart(line: string, previous: readonly FaultLine[]): Start | null {
+  const [all, later, after] = RELATIVE.exec(foldWidth(line)) ?? [];
+  if (all === undefined) return null;
+  const times = new Set(previous.flatMap(({ fromUs, toUs }) => [fromUs, toUs]));
+  if (times.size > 1) throw noSecond(line);
+  const fromUs = (previous[0]?.fromUs ?? 0) + durationUs(later ?? after ?? '');
+  return { fromUs, toUs: fromUs, text: line.slice(all.length) };
 }
 
-/** Commands at a console, as lessons type them. */
-function typedIn(text: string, places: Places): readonly WorldInput[] {
-  const [, who] = /^(\S+)> /.exec(text) ?? [];
-  if (who !== undefined) places.group(who);
-  const inputs = readDeeds(text, places.names);
-  if (typeof inputs !== 'string') return inputs;
-  const line = shortened(text);
-  const near = wordsNear(text).join(' · ');
-  const said = `"${line}" is not understood. You can write: ${near}`;
-  throw new InputError('noFault', said, { line, near });
+function noSecond(typed: string): InputError {
+  const line = shortened(typed);
+  const text = `"${line}" must begin with its second, 0 to ${SECONDS_MAX}, as in "0 kill A" or "2..8 kill A".`;
+  return new InputError('noSecond', text, { line, max: SECONDS_MAX });
 }
 
-function ownDeed(text: string, places: Places): readonly WorldInput[] | null {
-  const [, name] = /^add server (\S+)$/i.exec(text) ?? [];
-  if (name !== undefined) return [emptyServer(name, places)];
-  if (text.toLowerCase() !== 'rebalance') return null;
-  return [program(2, `rebalance ${addressOf(places, 0)} --cluster-use-empty-masters`)];
+function checkedSteps(text: string, directory: NodeDirectory): readonly FaultStep[] {
+  let nodeCount = directory.nodes.length;
+  return parseFault(text, directory).map((step) => ({
+    ...step,
+    inputs: step.inputs.flatMap((input) => {
+      const inputs = checked(input, nodeCount, directory);
+      if (input.type === 'process.add') nodeCount++;
+      return inputs;
+    }),
+  }));
 }
 
-/** On a machine of its own, at the next address and port. */
-function emptyServer(name: string, { nodes }: Places): ProcessAddInput {
-  if (nodes.some((node) => node.name === name))
-    throw new InputError('nameTaken', `There is a node ${name} already.`, { name });
-  let at = nodes.length;
-  const isTaken = (place: number): boolean =>
-    nodes.some(({ ip, port }) => ip === hostIp(place) || port === FIRST_PORT + place);
-  while (isTaken(at)) at++;
-  const shard = Math.max(...nodes.map((node) => node.shard)) + 1;
-  const process = { kind: 'server', name, shard, port: FIRST_PORT + at } as const;
-  return { type: 'process.add', process, on: { ip: hostIp(at) } };
-}
-
-function introduction(places: Places, atUs: number): FaultLine {
-  const addresses = `${addressOf(places, places.nodes.length - 1)} ${addressOf(places, 0)}`;
-  return { fromUs: atUs, toUs: atUs, inputs: [program(1, `add-node ${addresses}`)] };
-}
-
-function addressOf({ nodes }: Places, node: number): string {
-  return `${nodes[node]?.ip}:${nodes[node]?.port}`;
-}
-
-/** In a console of its own: what is typed at another is no answer to it. */
-function program(console: number, line: string): WorldInput {
-  const argv = `redis-cli --cluster ${line}`.split(' ');
-  return { type: 'console.command', console, node: 0, argv, follow: false };
+function checked(
+  input: WorldInput,
+  nodeCount: number,
+  directory: NodeDirectory,
+): readonly WorldInput[] {
+  if (input.type === 'outside.slow' || (input.type === 'link.slow' && input.addedUs === 0)) {
+    const text =
+      'In a list, latency must be above 0 and between nodes, as in "slow A to B by 20 ms". "heal" removes it.';
+    throw new InputError('badLatency', text);
+  }
+  if (input.type === 'network.latency') {
+    directory.apply(input);
+    return [input];
+  }
+  const valid = taken(checkInput(input, nodeCount));
+  if (input.type !== 'link.heal' || input.fault !== 'all' || !directory.isLatencyChanged)
+    return [valid];
+  const { latencyUs } = directory.setup.network;
+  return [valid, ...checked({ type: 'network.latency', latencyUs }, nodeCount, directory)];
 }

@@ -1,42 +1,69 @@
-/** What was done in a run, as a list of timed faults that reads back to the same. */
+/** Writes the inputs of a run as a list of timed faults that reads back to the same inputs. */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import { PHRASES, writePhrase } from './faultPhrases.ts';
 import { reading } from '../InputError.ts';
-import { Places } from './Places.ts';
-import { readDeed } from './readFaults.ts';
+import { quoteCommandArgument } from './commandLine.ts';
+import { FIELD_UNITS, numberField } from './faultAmounts.ts';
+import { PHRASES, type Fields, type Phrase } from './faultPhrases.ts';
+import { NodeDirectory } from './NodeDirectory.ts';
+import { readAction } from './readFaults.ts';
 
-/** The first is at second 0. What the list has no words for stays in it as a comment, so that nobody misses it. */
+/** The first is at second 0. An input that has no syntax stays in the list as a comment, so that its absence is visible. */
 export function writeFaults(inputs: readonly TimedInput[], setup: RunSetup): readonly string[] {
-  const places = new Places(setup);
+  const added: WorldInput[] = [];
   const firstUs = inputs[0]?.atUs ?? 0;
   return inputs.map(({ atUs, input }) => {
     const second = Math.round((atUs - firstUs) / 1_000) / 1_000;
-    const text = waysToSay(input, places).find((way) => means(way, input, places));
+    const text = candidates(input, NodeDirectory.after(setup, added)).find((candidate) =>
+      readsBack(candidate, input, NodeDirectory.after(setup, added)),
+    );
     if (text === undefined) return `# ${second} ${input.type}`;
-    if (input.type === 'process.add') places.admit(input);
+    if (input.type === 'process.add') added.push(input);
     return `${second} ${text}`;
   });
 }
 
-function waysToSay(input: WorldInput, places: Places): readonly string[] {
+function candidates(input: WorldInput, directory: NodeDirectory): readonly string[] {
   if (input.type === 'console.interrupt') return ['stop redis-cli'];
   if (input.type === 'process.add') return [`add server ${input.process.name}`];
-  if (input.type !== 'console.command')
-    return PHRASES.filter(({ type }) => type === input.type).map((phrase) =>
-      writePhrase(phrase, { ...input }, places),
-    );
-  const words = input.argv.map((word) => (/^\S+$/.test(word) ? word : `"${word}"`));
-  return [`${places.nodes[input.node]?.name}> ${input.follow ? '-c ' : ''}${words.join(' ')}`];
+  if (input.type === 'network.latency') return [];
+  if (input.type === 'console.command') {
+    const command = input.argv.map(quoteCommandArgument).join(' ');
+    return [`${directory.nodes[input.node]?.name}> ${input.follow ? '-c ' : ''}${command}`];
+  }
+  return PHRASES.filter(({ type }) => type === input.type).map(
+    (phrase) => fillIn(phrase, { ...input }, directory) + restartOptions(input),
+  );
 }
 
-function means(text: string, input: WorldInput, places: Places): boolean {
-  const read = reading(() => readDeed(text, places));
-  return read.ok && read.value.map(essenceOf).join() === essenceOf(input);
+function fillIn({ type, text }: Phrase, input: Fields, directory: NodeDirectory): string {
+  const [from = [], to = []] = [input['from'], input['to']] as (readonly number[] | undefined)[];
+  return text.replaceAll(/\{(\w+)\}/g, (_, part: string) => {
+    const unit = FIELD_UNITS[part];
+    if (part === 'node') return directory.nodes[Number(input['node'])]?.name ?? '';
+    if (part === 'a') return directory.format(from);
+    if (part === 'b') {
+      const sides = [directory.format(to, from), input['clients'] === true ? 'clients' : ''];
+      return sides.filter((side) => side !== '').join(' and ');
+    }
+    return String(unit === undefined ? input[part] : Number(input[numberField(type).name]) / unit);
+  });
 }
 
-/** Whichever console it was typed at, and in whatever order its fields stand. */
-function essenceOf(input: WorldInput): string {
+function restartOptions(input: WorldInput): string {
+  if (input.type !== 'node.restart') return '';
+  const { address, port, directives } = input;
+  const at = address === 'new' ? ` at ${port ?? 'another address'}` : '';
+  return directives === undefined ? at : `${at} ${directives}`;
+}
+
+function readsBack(text: string, input: WorldInput, directory: NodeDirectory): boolean {
+  const read = reading(() => readAction(text, directory));
+  return read.ok && read.value.map((one) => comparable(one.input)).join() === comparable(input);
+}
+
+/** Ignores the console that a command was typed at, and the order of the fields. */
+function comparable(input: WorldInput): string {
   const fields = Object.entries(input).filter(([name]) => name !== 'console');
   return JSON.stringify(fields.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -43,14 +43,14 @@ export interface Option {
   readonly isTrue: Claim;
 }
 
-/** A deed that the learner may do; the world stands still until it is done. */
+/** An action that the learner may do; the world stands still until it is done. */
 export interface Act {
   readonly says: Said;
-  /** In the words of `readDeeds`, such as `kill A` or `A> GET user:1`. */
+  /** Faults or commands without a time, such as `kill A` or `A> GET user:1`. */
   readonly does?: readonly string[];
   /** The run begins anew with these changes, and comes to the same moment. */
   readonly world?: LessonWorld;
-  /** Deeds that then happen by themselves, with the second before each: `9.5 resume A`. */
+  /** Faults that then happen by themselves, with the second before each: `9.5 resume A`. */
   readonly script?: readonly string[];
   /** Leads to the goal: "Show me" does it. */
   readonly solves?: true;
@@ -94,7 +94,7 @@ export interface Lesson {
   readonly name: string;
   readonly title: Said;
   readonly world: LessonWorld;
-  /** Deeds that happen by themselves: `15.5 restart A`. */
+  /** Faults that happen by themselves: `15.5 restart A`. */
   readonly script?: readonly string[];
   /** Virtual second at which it opens, standing still. */
   readonly opensAtS: number;

@@ -1,9 +1,12 @@
 /** Reads a lesson that somebody wrote. What is wrong with it is said with its place, so that it can be mended. */
 import { readClaim } from './readClaim.ts';
 import { MASTERS_MAX, NODES_MAX } from '../../protocol/limits.ts';
-import { nodesBySite, SITES_MAX } from '../setup/sites.ts';
+import { SITES_MAX } from '../setup/sites.ts';
 import type { Lesson, LessonWorld } from './Lesson.ts';
-import { readDeeds, readTimed, type Names, type Sites } from '../faults/readDeeds.ts';
+import { splitCommandLine } from '../faults/commandLine.ts';
+import { NodeDirectory } from '../faults/NodeDirectory.ts';
+import { readAction, readScript } from '../faults/readFaults.ts';
+import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
 import { SENTINELS } from '../../scenarios/watched.ts';
 import { refuseWord } from '../../base/nearestWord.ts';
@@ -15,6 +18,14 @@ import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from './placeholders.ts';
 
 type Given = Readonly<Record<string, unknown>>;
+type Names = readonly string[];
+
+/** The world in which a step's faults are read. */
+interface Scope {
+  readonly world: LessonWorld;
+  /** The inputs of the lesson that add a node, as far as it has been read. Later lines and claims may name these nodes. */
+  readonly added: WorldInput[];
+}
 
 /** The fields of each part of a lesson. A name that begins with `_`, `$` or `//` is a note of its author. */
 const FIELDS = {
@@ -63,8 +74,13 @@ export function readLesson(text: string): Lesson | string {
 function parsed<T>(position: string, read: () => T): T {
   const result = reading(read);
   if (result.ok) return result.value;
-  const cause = result.error.text.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase());
-  throw new Objection(`${position}: ${cause.replace(/\.$/, '')}`);
+  const { text, params } = result.error;
+  const line = params?.['inLine'];
+  const cause = text
+    .replace(`In "${line}": `, '')
+    .replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())
+    .replace(/\.$/, '');
+  throw new Objection(`${position}: ${cause}${line === undefined ? '' : ` (in "${line}")`}`);
 }
 
 function readWhole(given: Given): Lesson {
@@ -77,8 +93,13 @@ function readWhole(given: Given): Lesson {
     throw new Objection('opensAtS must be a number of seconds from 0 to 3600');
   const steps = list(given['steps'], 'steps');
   if (steps.length === 0) throw new Objection('steps must hold at least one step');
-  const script = lines(given['script'] ?? [], 'script', world, readTimed);
-  const everybody = [...new Set(worldsIn(steps, world).flatMap(namesOf))];
+  const added: WorldInput[] = [];
+  const script = readLines(given['script'] ?? [], 'script', { world, added }, 'timed');
+  const known = [...new Set(worldsIn(steps, world).flatMap(namesOf))];
+  const everybody = (): Names => [
+    ...known,
+    ...added.flatMap((one) => (one.type === 'process.add' ? [one.process.name] : [])),
+  ];
   const whole = { ...given, name: given['name'], title, world, opensAtS, script };
   const knows = given['knows'] === undefined ? {} : { knows: said(given['knows'], 'knows') };
   // Nodes have the names of the world that was opened last.
@@ -90,10 +111,10 @@ function readWhole(given: Given): Lesson {
       const place = `step ${at + 1}`;
       const own = record(step, place)['world'];
       if (own !== undefined) here = { ...world, ...readWorld(own, `${place}, world`) };
-      return readStep(step, place, here, everybody);
+      return readStep(step, place, { world: here, added }, everybody());
     }),
-    goal: claim(given['goal'], 'goal', everybody),
-    idle: claim(given['idle'] ?? { all: [given['goal']] }, 'idle', everybody),
+    goal: claim(given['goal'], 'goal', everybody()),
+    idle: claim(given['idle'] ?? { all: [given['goal']] }, 'idle', everybody()),
   };
 }
 
@@ -128,7 +149,7 @@ function readWorld(value: unknown, place: string): LessonWorld {
 function readStep(
   value: unknown,
   place: string,
-  here: LessonWorld,
+  here: Scope,
   everybody: Names,
 ): Lesson['steps'][number] {
   const step = part(value, place, 'step');
@@ -137,7 +158,7 @@ function readStep(
   oneOf(look, `${place}, look`, 'panel', PANELS);
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
     throw new Objection(`${place}, waitsS must be a number of seconds`);
-  if (step['again'] !== undefined) lines(step['again'], `${place}, again`, here, readTimed);
+  if (step['again'] !== undefined) readLines(step['again'], `${place}, again`, here, 'timed');
   const bet = step['bet'] === undefined ? undefined : readBet(step['bet'], place, everybody);
   const acts = list(step['acts'] ?? [], `${place}, acts`).map((one, at) =>
     readAct(one, `${place}, act ${at + 1}`, here),
@@ -158,7 +179,7 @@ function readStep(
 
 function isTyped(acts: readonly Given[]): boolean {
   const [line] = list(acts[0]?.['does'] ?? [], 'does');
-  return acts.length === 1 && /^\S+> /.test(String(line));
+  return acts.length === 1 && splitCommandLine(String(line)) !== null;
 }
 
 function readBet(value: unknown, place: string, everybody: Names) {
@@ -172,12 +193,12 @@ function readBet(value: unknown, place: string, everybody: Names) {
   return { asks: said(bet['asks'], `${place}, asks`), options };
 }
 
-function readAct(value: unknown, place: string, world: LessonWorld) {
+function readAct(value: unknown, place: string, { world, added }: Scope) {
   const act = part(value, place, 'act');
   const own = readWorld(act['world'] ?? {}, `${place}, world`);
-  const here = { ...world, ...own };
-  lines(act['does'] ?? [], `${place}, does`, here, readDeeds);
-  lines(act['script'] ?? [], `${place}, script`, here, readTimed);
+  const here = { world: { ...world, ...own }, added };
+  readLines(act['script'] ?? [], `${place}, script`, here, 'timed');
+  readLines(act['does'] ?? [], `${place}, does`, here, 'untimed');
   return { ...act, says: said(act['says'], `${place}, says`) };
 }
 
@@ -258,17 +279,26 @@ function claim(value: unknown, place: string, everybody: Names) {
   return read;
 }
 
-function lines(
+/** A script starts with the nodes of its world; an act also knows the nodes that were added before it. */
+function readLines(
   value: unknown,
   place: string,
-  world: LessonWorld,
-  read: (line: string, names: Names, sites: Sites) => unknown,
+  { world, added }: Scope,
+  kind: 'timed' | 'untimed',
 ): readonly string[] {
-  const names = namesOf(world);
-  const sites = nodesBySite(setupOf({ name: '', world }));
-  return list(value, place).map((line) => {
-    const found = read(String(line), names, sites);
-    if (typeof found === 'string') throw new Objection(`${place}: ${found}`);
-    return String(line);
-  });
+  // This refuses counts that are too large before a setup is built from them.
+  namesOf(world);
+  const setup = setupOf({ name: '', world });
+  const lines = list(value, place).map(String);
+  const read = (earlier: readonly WorldInput[]): readonly TimedInput[] => {
+    const directory = NodeDirectory.after(setup, earlier);
+    return kind === 'timed'
+      ? readScript(lines, directory)
+      : lines.flatMap((line) => readAction(line, directory));
+  };
+  // Acts are alternatives, so two of them may add the same node.
+  const alone = reading(() => read([]));
+  const inputs = alone.ok ? alone.value : parsed(place, () => read(kind === 'timed' ? [] : added));
+  added.push(...inputs.map(({ input }) => input).filter(({ type }) => type === 'process.add'));
+  return lines;
 }

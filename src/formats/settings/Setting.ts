@@ -40,6 +40,10 @@ const LEAD = /^(?:[-*•] )?(?:config set |--)?/i;
 /** `name value`, `name=value`, `name = value` or `name: value`. A password may itself begin with `=`. */
 const NAME_AND_VALUE = /^([a-z][\w-]*)(?:[=:] ?| [=:] | =(?=\d+$)| )(.*)$/is;
 
+/** The first argument is a value even if it begins like a comment, and a later `#` can begin an ACL rule. */
+const COMMENT = /^#|^\/\/| (?:#|\/\/)(?= |$)|(?<=[ =]\S+) (?:#|\/\/)/;
+const COMMENT_AFTER_SECRET = /^#|^\/\/|(?<=[ =]\S+) (?:#|\/\/) /;
+
 /** Semicolons and line ends separate settings. This never throws: the page also splits text that is being typed. */
 export function splitSettings(text: string): readonly Setting[] {
   return text
@@ -51,13 +55,13 @@ export function splitSettings(text: string): readonly Setting[] {
     .map(settingOf);
 }
 
-/** A comment runs to the end of the line, across semicolons. A password or an ACL rule may begin with `#`. */
+/** A comment runs to the end of the line, across semicolons. */
 function withoutComment([first, ...others]: readonly string[]): readonly string[] {
   if (first === undefined) return [];
   const part = first.trim();
   const { name, value } = settingOf(part);
   const isSecret = isSecretDirective(`${name} ${value.split(' ')[0]}`);
-  const code = beforeUnquoted(part, isSecret ? /^#|^\/\/|(?<= \S+) # / : /(?:^| )(?:#|\/\/)/);
+  const code = beforeUnquoted(part, isSecret ? COMMENT_AFTER_SECRET : COMMENT);
   return code === part ? [part, ...withoutComment(others)] : [code];
 }
 

@@ -22,7 +22,7 @@ const NO = /^(?:false|off)$/i;
 export function plainValue(name: string, value: string): string {
   const initial = Object.hasOwn(INITIAL_VALUES, name) ? (INITIAL_VALUES[name] ?? '') : '';
   if (initial === 'yes' || initial === 'no') return value.replace(YES, 'yes').replace(NO, 'no');
-  if (!/^-?\d+$/.test(initial) || /^-?\d+$/.test(value)) return value;
+  if (!/^-?\d+$/.test(initial) || /^-?\d*$/.test(value)) return value;
   const unit = Object.keys(DURATIONS).find((one) => DURATIONS[one]?.test(name));
   if (unit !== undefined) return duration(name, value, unit, initial);
   const isMemory = MEMORY.test(name);

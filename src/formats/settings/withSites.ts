@@ -1,7 +1,7 @@
 /** Settings that say where nodes stand: `sites 2`, `site-latency 10` (ms there and back), `S3, C/1 in site 3`. */
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite, SITES_MAX, spreadOverSites, USUAL_SITE_LATENCY_US } from '../setup/sites.ts';
-import { Places } from '../faults/Places.ts';
+import { NodeDirectory } from '../faults/NodeDirectory.ts';
 import { inLine, InputError } from '../InputError.ts';
 import { isSecretDirective } from '../redact.ts';
 import { MILLISECONDS, settingCalled, splitSettings, wholeOf, type Setting } from './Setting.ts';
@@ -27,10 +27,10 @@ export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Se
     : (former?.latencyUs ?? USUAL_SITE_LATENCY_US);
   const isKept = former !== undefined && counted === undefined && setup.hosts === base.hosts;
   const ofHost = [...(isKept ? former : spreadOverSites(setup, count, latencyUs)).ofHost];
-  const places = new Places(setup);
+  const directory = new NodeDirectory(setup);
   for (const { text } of settings.filter(isPlacing)) {
     const [, who, value = ''] = PLACING.exec(text) ?? [];
-    for (const node of who === undefined ? [] : inLine(text, () => places.group(who)))
+    for (const node of who === undefined ? [] : inLine(text, () => directory.group(who)))
       ofHost[setup.processes[node]?.host ?? 0] = wholeOf({ name: 'site', value }, 1, SITES_MAX) - 1;
   }
   const sites: SitesSetup = { ofHost, latencyUs };

@@ -103,7 +103,7 @@ export interface Offer extends OfferWords {
 /** One way in which people write the fault; what they do not say of its fields stands in `with`. */
 export interface FaultForm {
   /**
-   * At the control port. `port` is the node, `a` and `b` are groups, `ms` is the number (its field holds µs), capitals
+   * As the control port's help lists it; both forms are accepted everywhere. `port` is the node, `a` and `b` are groups, `ms` is the number (its field holds µs), capitals
    * are said as they are, `[CAPITALS]` may be said, `[CAPITALS port]` with a number. `bytes` is the number as it is,
    * `--directive value ...` any directives. ASCII alone: not every terminal shows more.
    */
@@ -111,7 +111,7 @@ export interface FaultForm {
   /** The words of HELP about it. */
   readonly about?: string;
   /**
-   * In a lesson. `{node}` are nodes, to each of which it happens, `{a}` and `{b}` groups; `{ms}` and `{percent}` are the
+   * As a sentence. `{node}` are nodes, to each of which it happens, `{a}` and `{b}` groups; `{ms}` and `{percent}` are the
    * number, whose field holds µs or permille.
    */
   readonly lesson?: string;

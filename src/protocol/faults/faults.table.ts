@@ -268,7 +268,7 @@ const FAULTS = {
         with: { addedUs: 200_000 },
       },
     },
-    // At the control port LATENCY also sets the network's own: see `bridge/control/orders.ts`.
+    // At the control port LATENCY also sets the network's own: see `formats/faults/faultPhrases.ts`.
     forms: [{ lesson: 'slow {a} to {b} by {ms} ms' }],
   },
   'link.lossy': {

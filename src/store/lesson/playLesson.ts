@@ -20,7 +20,6 @@ import {
 import { numberOfStep, placeOfStep } from '../../lessons/stepNumbers.ts';
 import type { RunOpened, RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { nodesBySite } from '../../formats/setup/sites.ts';
 import { becomeOpened } from '../actions.ts';
 import { appendEntry } from '../console/consoleLog.ts';
 import { layoutStore } from '../layout.ts';
@@ -314,8 +313,7 @@ lessonStore.subscribe(({ deeds, state, own }, former) => {
   const isTyped = deeds.every(({ type }) => type === 'console.command');
   if (acts.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
     return void (isActing() || busy((player) => player.tryTyped()));
-  const names = state.facts.summary.nodes.map(({ name }) => name);
-  const done = doneByHand(acts, deeds, names, nodesBySite(state.facts.setup));
+  const done = doneByHand(acts, deeds, state.facts.setup, state.facts.summary.nodes);
   if (done !== null && done !== 'begun') void busy((player) => player.actDone(done));
   else if (done === 'begun' || acts.length > 1) lessonStore.setState({ own: 'try' });
   else goAside();

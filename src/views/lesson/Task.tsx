@@ -1,5 +1,7 @@
 import { Square, SquareCheck } from 'lucide-react';
 import { useState, type KeyboardEvent } from 'react';
+import { splitCommandLine } from '../../formats/faults/commandLine.ts';
+import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { Said } from '../../formats/lessons/Lesson.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
@@ -24,9 +26,11 @@ export function Task({ state, goal }: { readonly state: LessonState; readonly go
   const [line, setLine] = useState('');
   const [hasTried, setTried] = useState(false);
   const answer = useConsole(({ entries }) => entries.at(-1));
-  const deed = state.lesson.steps[state.at]?.acts?.[0]?.does?.[0] ?? '';
-  const [, name = 'A', example = ''] = /^(\S+)> (?:-c )?(.+)$/.exec(deed) ?? [];
-  const node = state.facts.summary.nodes.findIndex((one) => one.name === name);
+  const solution = state.lesson.steps[state.at]?.acts?.[0]?.does?.[0] ?? '';
+  const { target = 'A', command: example = '' } = splitCommandLine(solution) ?? {};
+  const directory = new NodeDirectory(state.facts.setup, state.facts.summary.nodes);
+  const [node = -1] = directory.has(target) ? directory.group(target) : [];
+  const name = directory.nodes[node]?.name ?? target;
   return (
     <form
       className={styles.asked}

@@ -207,6 +207,17 @@ export const chinese: Translated<typeof english> = {
   error_longList: '一份清单至多 {{lines}} 行，每行至多 {{chars}} 个字符。',
   error_rangeOfSteps: '“{{line}}”包含多个步骤，因此需要确定的秒数，不能是范围。',
   error_nameTaken: '节点 {{name}} 已经存在。',
+  error_ambiguousNode: '{{name}} 可能指 {{names}} 中的任意一个，请写出节点名称。',
+  error_badAmount: '{{name}} 必须是 {{min}} 至 {{max}} 之间的数字，不能是“{{given}}”。',
+  error_badDuration: '时长“{{given}}”不明确，请写成“1.5 s”或“1500 ms”的形式。',
+  error_badHeal:
+    '“heal”后面不能跟节点。“heal”恢复所有网络故障，“heal 1”恢复第一个；不能写“heal {{given}}”。',
+  error_badLatency:
+    '故障列表中的延迟必须大于 0，且只能加在节点之间，例如“slow A to B by 20 ms”。要取消延迟，请用“heal”。',
+  error_emptySide: '另一侧没有剩余节点。请先写节点较少的一侧，例如“cut A from all”。',
+  error_misplacedClients: '客户端只能写在网络分区的第二侧，例如“cut A from B and clients”。',
+  error_lastingLinkFault:
+    '“{{line}}”有歧义，因为“heal”会恢复所有网络故障。如果确实要这样做，请写“{{fixed}}”。',
   error_noValue: '“{{name}}”需要一个值，例如“cluster-node-timeout 5000”。',
   error_badWait: '客户端等待一个副本：请写“WAIT 1 500”，带上毫秒数。',
   error_notOneOf: '{{name}} 必须是 {{allowed}} 之一，不能是“{{given}}”。',

@@ -213,6 +213,19 @@ export const english = {
   error_longList: 'A list has at most {{lines}} lines of {{chars}} characters.',
   error_rangeOfSteps: '“{{line}}” has several steps, so it needs one second, not a range.',
   error_nameTaken: 'There is a node {{name}} already.',
+  error_ambiguousNode: '{{name}} could be any of {{names}}; write one of these names.',
+  error_badAmount: '{{name}} must be a number from {{min}} to {{max}}, not “{{given}}”.',
+  error_badDuration: '“{{given}}” is not a clear duration. Write it like “1.5 s” or “1500 ms”.',
+  error_badHeal:
+    '“heal” takes no node. Write “heal” for all network faults, or “heal 1” for the first one, not “heal {{given}}”.',
+  error_badLatency:
+    'In a list, latency must be above 0 and between nodes, as in “slow A to B by 20 ms”. “heal” removes it.',
+  error_emptySide:
+    'No node is left for the second side. Name the smaller side first, as in “cut A from all”.',
+  error_misplacedClients:
+    'Clients can only be on the second side of a cut, as in “cut A from B and clients”.',
+  error_lastingLinkFault:
+    '“{{line}}” is ambiguous, because “heal” ends every network fault. If that is intended, write “{{fixed}}”.',
   error_noValue: '“{{name}}” needs a value, as in “cluster-node-timeout 5000”.',
   error_badWait: 'Clients wait for one replica: write “WAIT 1 500”, with the ms.',
   error_notOneOf: '{{name}} must be one of {{allowed}}, not “{{given}}”.',

@@ -79,7 +79,7 @@ test.each([
   ['0 pause A a while', 'noFault', 'You can write: pause A · pause A for 12 s'],
   ['2..8 pause A for 3 s', 'rangeOfSteps', 'not a range'],
   ['1 pause A for 86400 s', 'noSecond', '0 to 86400'],
-  ['0 DISK A SLOW 0', 'badNumber', 'addedUs'],
+  ['0 DISK A SLOW 0', 'badAmount', 'ms must be a number from 1 to 60000'],
   [`0 A> SET k ${'x'.repeat(4_000)}`, 'longList', '500 lines of 4000'],
   ['0 add master A', 'nameTaken', 'A already'],
 ])('line %# is refused with its cause', (line, code, text) => {

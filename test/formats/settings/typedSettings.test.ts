@@ -89,7 +89,7 @@ test.each([
   ['maxmemory 100 MB; repl-backlog-size 1.5MiB', 'maxmemory 104857600; repl-backlog-size 1572864'],
   ["save ''", 'save ""'],
   ['save “”', 'save ""'],
-  ['sites 2; site-latency 10ms; A/1 IN SITE 1', 'sites 2; site-latency 10; A/1 in site 1'],
+  ['sites 2; site-latency 10ms; a/1 IN SITE 1', 'sites 2; site-latency 10; A/1 in site 1'],
   ['reads 80%; keys 1,000; rate 2k/s', 'reads 80; keys 1000; rate 2000'],
   ['value-bytes 1kb; bandwidth 1 Gbit/s', 'value-bytes 1024; bandwidth 1000'],
   ['wait 1 0.5s; client-timeout 2 s', 'WAIT 1 500; client-timeout 2000'],

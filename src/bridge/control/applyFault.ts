@@ -1,0 +1,83 @@
+/** Applies a parsed fault to the live world. */
+import type { Result } from '../../base/Result.ts';
+import { whenThere, type Awaitable } from '../../base/whenThere.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
+import type { FaultStep } from '../../formats/faults/parseFault.ts';
+import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import type { FaultInput } from '../../protocol/faults/faults.table.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { LinkFault, WorldInput } from '../../protocol/WorldInput.ts';
+import { Refusal, type ControlContext } from './ControlContext.ts';
+import { OK } from './Order.ts';
+import { stateError } from './stateError.ts';
+
+type Outcome = Result<null, RequestError>;
+
+/** Throws a `Refusal`, or rejects with one. */
+export function applyFault(context: ControlContext, step: FaultStep): Awaitable<RespReply> {
+  const inputs = context.act((world) => applicable(world, step));
+  const [first] = inputs;
+  if (first === undefined) return OK;
+  if (!('node' in first))
+    return replyTo(context.act((world) => inputs.flatMap((one) => changeNetwork(world, one))));
+  if (inputs.length === 1) return whenThere(context.give(first), (outcome) => replyTo([outcome]));
+  // Each start has to get its port back; one that fails does not keep the others from starting.
+  if (first.type === 'node.restart' || first.type === 'host.powerOn')
+    return Promise.all(inputs.map(async (input) => context.give(input))).then(replyTo);
+  // All nodes fail at the same virtual time.
+  return replyTo(context.act((world) => inputs.map((input) => world.give(input))));
+}
+
+/** A node in the wrong state is an error if it was named, and is skipped if it is only part of a site or of `all`. */
+function applicable(world: LiveWorld, { inputs, isCollective }: FaultStep): readonly WorldInput[] {
+  const nodes = world.nodes();
+  return inputs.filter((input) => {
+    const error = stateError(input, nodes);
+    if (error !== null && !isCollective) throw new Refusal(error);
+    return error === null;
+  });
+}
+
+function replyTo(outcomes: readonly Outcome[]): RespReply {
+  const errors = outcomes.flatMap((one) => (one.ok ? [] : [one.error.text]));
+  if (errors.length > 0) throw new Refusal(errors.join('; '));
+  return OK;
+}
+
+function changeNetwork(world: LiveWorld, input: WorldInput): readonly Outcome[] {
+  if (input.type === 'link.heal') return heal(world, input.fault);
+  // A second cut like it would remain after the first one is healed.
+  if (input.type === 'link.cut' && world.faults().some((one) => isSameCut(one, input))) return [];
+  if (input.type !== 'link.slow' && input.type !== 'outside.slow') return [world.give(input)];
+  // A latency replaces the earlier one between the same groups.
+  const [from, to] = input.type === 'link.slow' ? [input.from, input.to] : [input.nodes, []];
+  const earlier = world.faults().filter((one) => one.kind === 'slow' && isBetween(one, from, to));
+  for (const { id } of earlier) world.give({ type: 'link.heal', fault: id });
+  return input.addedUs === 0 ? [] : [world.give(input)];
+}
+
+/** Healing everything succeeds even if there is nothing to heal. */
+function heal(world: LiveWorld, fault: number | 'all'): readonly Outcome[] {
+  const outcome = world.give({ type: 'link.heal', fault });
+  if (fault === 'all') {
+    world.give({ type: 'network.latency', latencyUs: world.setup.network.latencyUs });
+    world.give({ type: 'outside.endErrors' });
+  } else if (!outcome.ok)
+    throw new Refusal(`there is no fault ${fault}; STATUS shows those in force`);
+  return [];
+}
+
+function isSameCut(fault: LinkFault, { from, to, ways, clients }: FaultInput<'link.cut'>): boolean {
+  return (
+    fault.kind === 'cut' &&
+    fault.ways === ways &&
+    fault.clients === clients &&
+    isBetween(fault, from, to)
+  );
+}
+
+function isBetween(fault: LinkFault, from: readonly number[], to: readonly number[]): boolean {
+  const isSame = (a: readonly number[], b: readonly number[]): boolean =>
+    a.length === b.length && a.every((node) => b.includes(node));
+  return isSame(fault.from, from) && isSame(fault.to, to);
+}

@@ -1,0 +1,59 @@
+/** The parser's errors in the control port's terms. Scripts may match these texts, so they stay as they were released. */
+import type { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
+import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import { bytesOf } from './bytes.ts';
+import { noSuchNode } from './ControlContext.ts';
+
+/** @returns bytes; null = the command's usage says it best */
+export function faultError(
+  { code, text, params = {} }: RequestError,
+  argv: readonly string[],
+  directory: NodeDirectory,
+): string | null {
+  const given = bytesOf(String(params['given'] ?? params['name']));
+  switch (code) {
+    case 'noFault':
+      return syntaxError(argv, directory);
+    case 'noNode':
+      return noSuchNode(
+        given,
+        directory.nodes.map(({ port }) => port),
+      );
+    case 'noSite':
+      return noSuchSite(String(params['site']), directory);
+    case 'badHeal':
+      return `'${given}' is no fault; HEAL takes ALL or a number that STATUS shows`;
+    case 'misplacedClients':
+      return /^lose$/i.test(argv[0] ?? '')
+        ? 'packets can only be lost between nodes'
+        : "'clients' can only be in the second group";
+    case 'emptySide':
+      if (params['a'] === '*') return "'*' (all others) can only be the second group";
+      if (/^(?:\*|all)$/i.test(String(params['b']))) return 'nobody is left on the other side';
+      return 'a node cannot stand on both sides of a link fault';
+    default:
+      if (code !== 'badAmount' || argv[0] !== 'LATENCY') return bytesOf(text.replace(/\.$/, ''));
+      return `latency must be a number of ms from 0 to ${params['max']}, not '${given}'`;
+  }
+}
+
+function syntaxError([name, ...args]: readonly string[], directory: NodeDirectory): string | null {
+  const [first = '', ...others] = args;
+  if (name === 'LATENCY' && args.length === 2)
+    return 'LATENCY takes one time for all, or a time and two nodes';
+  if (name === 'SITE' && args.length === 2 && !directory.has(`site ${first}`))
+    return noSuchSite(first, directory);
+  if (name !== 'RESTART') return null;
+  const options = Object.keys(FAULT_ROWS['node.restart'].forms[0]?.options ?? {});
+  const unknown = others.find(
+    (arg, at) => !options.includes(arg.toUpperCase()) && others[at - 1]?.toUpperCase() !== 'AT',
+  );
+  if (unknown === undefined || unknown.startsWith('--')) return null;
+  return `'${unknown}' is no option of RESTART; there are WITHOUT-FILES, AT port`;
+}
+
+function noSuchSite(site: string, { sites }: NodeDirectory): string {
+  if (sites.length === 0) return 'there are no sites; start the bridge with --sites 2';
+  return `'${site}' is no site; sites are 1 to ${sites.length}`;
+}

@@ -1,0 +1,131 @@
+/** The nodes that a fault can name: by name, port or address, and sites by number. */
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { InputError, shortened } from '../InputError.ts';
+import { nodesBySite } from '../setup/sites.ts';
+
+export interface NodeEntry {
+  readonly name: string;
+  readonly ip: string;
+  readonly port: number;
+  readonly shard: number;
+}
+
+const ALL = /^(?:all|\*|others)$/i;
+const SITE = /^site (\d+)$/i;
+
+export class NodeDirectory {
+  readonly setup: RunSetup;
+  readonly nodes: NodeEntry[];
+  /** An earlier line has changed the latency of the whole network, which `heal` has to undo. */
+  isLatencyChanged = false;
+
+  /** @param current the names and ports in a running world, where they may differ from its setup */
+  constructor(
+    setup: RunSetup,
+    current: readonly Pick<NodeEntry, 'name' | 'port'>[] = setup.processes,
+  ) {
+    this.setup = setup;
+    this.nodes = current.map(({ name, port }, node) => {
+      const { host = -1, shard = 0 } = setup.processes[node] ?? {};
+      return { name, port, shard, ip: setup.hosts[host]?.ip ?? '' };
+    });
+  }
+
+  /** The directory after these inputs. */
+  static after(setup: RunSetup, inputs: readonly WorldInput[]): NodeDirectory {
+    const directory = new NodeDirectory(setup);
+    for (const input of inputs) directory.apply(input);
+    return directory;
+  }
+
+  get sites(): readonly (readonly number[])[] {
+    return nodesBySite(this.setup, this.nodes.length);
+  }
+
+  /** Records what later lines need to know about an input. */
+  apply(input: WorldInput): void {
+    if (input.type === 'network.latency')
+      this.isLatencyChanged = input.latencyUs !== this.setup.network.latencyUs;
+    if (input.type !== 'process.add') return;
+    const { process, on } = input;
+    const ip = 'ip' in on ? on.ip : (this.nodes[on.node]?.ip ?? '');
+    this.nodes.push({ name: process.name, port: process.port, shard: process.shard, ip });
+  }
+
+  /** `A`, `7000`, `A, B and C`, `site 2`, `all`. @throws InputError */
+  group(text: string): readonly number[] {
+    return this.resolve(splitNames(text));
+  }
+
+  /** Each node once, in the order in which they are named. @throws InputError */
+  resolve(names: readonly string[]): readonly number[] {
+    return [...new Set(names.flatMap((name) => this.find(name) ?? this.refuse(name)))];
+  }
+
+  has(name: string): boolean {
+    return this.find(name) !== null;
+  }
+
+  /** One of these nodes for each machine, so that a machine's power is cut only once. */
+  onePerMachine(nodes: readonly number[]): readonly number[] {
+    const hosts = nodes.map((node) => this.setup.processes[node]?.host ?? -1 - node);
+    return nodes.filter((_, at) => hosts.indexOf(hosts[at] ?? 0) === at);
+  }
+
+  /** The shortest name for a group. `opposite` is the other side of a link fault. */
+  format(group: readonly number[], opposite: readonly number[] = []): string {
+    if (group.length > 1 && group.length + opposite.length === this.nodes.length) return 'all';
+    const site = this.sites.findIndex((nodes) => nodes.length > 1 && nodes.join() === group.join());
+    return site >= 0 ? `site ${site + 1}` : group.map((node) => this.nodes[node]?.name).join(',');
+  }
+
+  private find(name: string): readonly number[] | null {
+    const exact = this.where((node) => node.name === name);
+    if (name === 'all' || (ALL.test(name) && exact.length === 0)) return [...this.nodes.keys()];
+    const [, site] = SITE.exec(name) ?? [];
+    const inSite = site === undefined ? [] : (this.sites[Number(site) - 1] ?? []);
+    if (inSite.length > 0) return inSite;
+    const found = exact.length > 0 ? exact : this.resembling(name);
+    return found.length === 1 ? found : null;
+  }
+
+  private resembling(name: string): readonly number[] {
+    if (/^\d+$/.test(name)) return this.where(({ port }) => port === Number(name));
+    const lower = name.toLowerCase();
+    return this.where((one) => [one.name.toLowerCase(), `${one.ip}:${one.port}`].includes(lower));
+  }
+
+  private where(matches: (node: NodeEntry) => boolean): readonly number[] {
+    return [...this.nodes.keys()].filter((node) => matches(this.nodes[node] as NodeEntry));
+  }
+
+  private refuse(typed: string): never {
+    const [, site] = SITE.exec(typed) ?? [];
+    if (site !== undefined) {
+      const text = `No node is in site ${site}; "sites 2" spreads the nodes over two.`;
+      throw new InputError('noSite', text, { site: Number(site) });
+    }
+    const several = this.resembling(typed);
+    const listed = several.length > 1 ? several : [...this.nodes.keys()];
+    const name = shortened(typed);
+    const names = shortened(listed.map((node) => this.nodes[node]?.name).join(', '));
+    if (several.length > 1) {
+      const text = `${name} could be any of ${names}; write one of these names.`;
+      throw new InputError('ambiguousNode', text, { name, names });
+    }
+    throw new InputError('noNode', `There is no node ${name}; there are ${names}.`, {
+      name,
+      names,
+    });
+  }
+}
+
+export function splitNames(text: string): readonly string[] {
+  return text.split(/,? and (?=\S)|, ?/i);
+}
+
+/** Whether a group stands for whatever nodes there are, as `site 2` and `all` do, instead of listing them. */
+export function isCollective(text: string): boolean {
+  return splitNames(text).some((name) => ALL.test(name) || SITE.test(name));
+}

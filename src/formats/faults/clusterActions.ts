@@ -1,0 +1,40 @@
+/** Operator actions that grow a cluster: `add server D`, `add master D` and `rebalance`. */
+import type { ProcessAddInput, WorldInput } from '../../protocol/WorldInput.ts';
+import { InputError } from '../InputError.ts';
+import { hostIp } from '../setup/expandSetup.ts';
+import type { NodeDirectory } from './NodeDirectory.ts';
+
+const FIRST_PORT = 7_000;
+
+/** On a machine of its own, at the next free address and port. @throws InputError */
+export function addServer(name: string, { nodes }: NodeDirectory): ProcessAddInput {
+  if (nodes.some((node) => node.name === name))
+    throw new InputError('nameTaken', `There is a node ${name} already.`, { name });
+  let at = nodes.length;
+  const isTaken = (index: number): boolean =>
+    nodes.some(({ ip, port }) => ip === hostIp(index) || port === FIRST_PORT + index);
+  while (isTaken(at)) at++;
+  const shard = Math.max(...nodes.map((node) => node.shard)) + 1;
+  const process = { kind: 'server', name, shard, port: FIRST_PORT + at } as const;
+  return { type: 'process.add', process, on: { ip: hostIp(at) } };
+}
+
+/** Joins the node that was added last to the cluster. */
+export function joinNewest(directory: NodeDirectory): WorldInput {
+  const newest = addressOf(directory, directory.nodes.length - 1);
+  return clusterManager(1, `add-node ${newest} ${addressOf(directory, 0)}`);
+}
+
+export function rebalance(directory: NodeDirectory): WorldInput {
+  return clusterManager(2, `rebalance ${addressOf(directory, 0)} --cluster-use-empty-masters`);
+}
+
+function addressOf({ nodes }: NodeDirectory, node: number): string {
+  return `${nodes[node]?.ip}:${nodes[node]?.port}`;
+}
+
+/** Each runs in its own console, so that it does not take other commands for answers to its prompts. */
+function clusterManager(console: number, line: string): WorldInput {
+  const argv = `redis-cli --cluster ${line}`.split(' ');
+  return { type: 'console.command', console, node: 0, argv, follow: false };
+}

@@ -1,0 +1,65 @@
+/** The number in a fault, in the unit of its input's field and within the bounds of its row. */
+import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import { LATENCY_US_MAX } from '../../protocol/Outside.ts';
+import { InputError, shortened } from '../InputError.ts';
+import { BYTE_UNITS, parseQuantity, PERCENT_UNITS, TIME_UNITS } from '../quantities.ts';
+import type { Fields, Phrase } from './faultPhrases.ts';
+
+/** How many units of the field (µs, permille) one unit of the placeholder is. */
+export const FIELD_UNITS: Readonly<Record<string, number>> = { ms: 1_000, percent: 10 };
+
+interface NumberField {
+  readonly name: string;
+  readonly min: number;
+  readonly max: number;
+}
+
+/** A fault has at most one such field. A latency of 0 takes an earlier one back. */
+export function numberField(type: Phrase['type']): NumberField {
+  if (type === 'network.latency') return { name: 'latencyUs', min: 0, max: LATENCY_US_MAX };
+  const [found] = Object.entries(FAULT_ROWS[type].fields).flatMap(([name, field]) =>
+    field.is === 'whole'
+      ? [{ name, min: type === 'link.slow' ? 0 : field.min, max: field.max }]
+      : [],
+  );
+  return found ?? { name: '', min: 0, max: 0 };
+}
+
+/** @param typed what stands in the placeholders of a phrase @throws InputError */
+export function readAmount(
+  type: Phrase['type'],
+  typed: Readonly<Record<string, string | undefined>>,
+): Fields {
+  const { ms, percent, bytes, port, fault } = typed;
+  if (fault !== undefined) return { fault: faultNumber(fault) };
+  const field = numberField(type);
+  if (ms !== undefined) return scaled(field, 'ms', ms, parseQuantity(ms, TIME_UNITS, 1_000));
+  if (percent !== undefined)
+    return scaled(field, 'percent', percent, parseQuantity(percent, PERCENT_UNITS));
+  const text = bytes ?? port;
+  if (text === undefined) return {};
+  const { name, min, max } = field;
+  const value = parseQuantity(text, bytes === undefined ? {} : BYTE_UNITS);
+  if (Number.isInteger(value) && value >= min && value <= max) return { [name]: value };
+  const given = shortened(text);
+  const message = `${name} must be a whole number from ${min} to ${max}, not '${given}'.`;
+  throw new InputError('notWithin', message, { name, min, max, given });
+}
+
+function scaled(field: NumberField, name: string, text: string, number: number): Fields {
+  const unit = FIELD_UNITS[name] ?? 1;
+  const value = Math.round(number * unit);
+  if (value >= field.min && value <= field.max) return { [field.name]: value };
+  const [min, max, given] = [field.min / unit, field.max / unit, shortened(text)];
+  const message = `${name} must be a number from ${min} to ${max}, not '${given}'.`;
+  throw new InputError('badAmount', message, { name, min, max, given });
+}
+
+function faultNumber(text: string): number | 'all' {
+  if (text.toLowerCase() === 'all') return 'all';
+  const number = parseQuantity(text, {});
+  if (Number.isSafeInteger(number) && number >= 0) return number;
+  const given = shortened(text);
+  const message = `"heal" takes no node. Write "heal" for all network faults, or "heal 1" for the first one, not "heal ${given}".`;
+  throw new InputError('badHeal', message, { given });
+}

@@ -1,0 +1,157 @@
+/**
+ * The parser for faults in lessons, questions and at the control port: `kill A`, `pause A for 3 s`, `CUT 7000 *,clients`,
+ * `A> GET user:1`. It reads one line without its start time. docs/faults.md describes the syntax.
+ */
+import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { InputError, shortened } from '../InputError.ts';
+import { NUMBER, parseDurationUs } from '../quantities.ts';
+import { beforeUnquoted, maskQuoted, normalizeTyped } from '../typedText.ts';
+import { addServer, joinNewest, rebalance } from './clusterActions.ts';
+import { commandArguments, splitCommandLine } from './commandLine.ts';
+import { DURATION, examplesLike, withoutSynonyms } from './faultPhrases.ts';
+import type { NodeDirectory } from './NodeDirectory.ts';
+import { phraseInputs } from './phraseInputs.ts';
+import { readRestartDirectives } from './restartOptions.ts';
+
+/** Inputs that happen at the same time. Their bounds are checked, but not whether the caller can apply them. */
+export interface FaultStep {
+  /** Since the start of the line. */
+  readonly afterUs: number;
+  readonly inputs: readonly WorldInput[];
+  /** The nodes were named as a site or as `all`, not one by one. */
+  readonly isCollective?: boolean;
+  /** It adds a node that later lines rely on, so its time must not vary between runs. */
+  readonly isFixed?: boolean;
+}
+
+const SECOND_US = 1_000_000;
+/** A new server is listening by then. */
+const STARTUP_US = 500_000;
+
+/** `1 s later`, `after 1 s`, `1 秒后`, with the duration in one of two groups. */
+export const DELAY = `(?:(${DURATION}) ?(?:later,? |后,? ?)|after (${DURATION}),? )`;
+/** Among directives only punctuation followed by a space separates steps, because a value may contain any text. */
+const STEP_SEPARATOR = new RegExp(
+  `(?:[,;] ?(?:and )?(?:then )?| (?:and then|and|then) )${DELAY}|; (?:then )?|(?<! --.*)(?:;|,? (?:and )?then )`,
+  'gi',
+);
+const LASTING = new RegExp(`^(.+) for (${DURATION}|${NUMBER})$`, 'i');
+
+/**
+ * @param directory learns of the nodes that the line adds
+ * @returns no steps for an empty line or a comment
+ * @throws InputError
+ */
+export function parseFault(line: string, directory: NodeDirectory): readonly FaultStep[] {
+  const pieces =
+    splitCommandLine(line) === null
+      ? splitSteps(normalizeTyped(line))
+      : [{ afterUs: 0, text: line }];
+  return pieces.flatMap(({ afterUs, text }) =>
+    parseStep(text, directory).map((step) => ({ ...step, afterUs: afterUs + step.afterUs })),
+  );
+}
+
+/** The line in normal form. Among directives a value may begin with `#`, and `heal #2` names a fault. */
+export function withoutComment(line: string): string {
+  return beforeUnquoted(normalizeTyped(line), /(?:^|(?<!\bheal| --.*) )(?:#|\/\/)| #(?!\S)/i);
+}
+
+/** A command keeps its semicolons and `#`; only a delay ends it. */
+function splitSteps(line: string, afterUs = 0): readonly { afterUs: number; text: string }[] {
+  const isCommand = splitCommandLine(line) !== null;
+  const code = isCommand ? line : withoutComment(line);
+  const separator = [...maskQuoted(code).matchAll(STEP_SEPARATOR)].find(
+    ([, later, after]) => !isCommand || (later ?? after) !== undefined,
+  );
+  const text = code.slice(0, separator?.index).trim();
+  const steps = text === '' ? [] : [{ afterUs, text }];
+  if (separator === undefined) return steps;
+  const [all, later, after] = separator;
+  const rest = line.slice(separator.index + all.length).trim();
+  return [...steps, ...splitSteps(rest, afterUs + durationUs(later ?? after ?? '0 s'))];
+}
+
+function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[] {
+  const command = splitCommandLine(typed);
+  if (command !== null) {
+    const [argv, { follow }] = [commandArguments(command.command), command];
+    const inputs = directory
+      .group(normalizeTyped(command.target))
+      .map((node): WorldInput => ({ type: 'console.command', console: 0, node, argv, follow }));
+    return [{ afterUs: 0, inputs }];
+  }
+  const head = beforeUnquoted(typed, / "?--/);
+  const text = head.replace(/[ ,;.]+$/, '').trim();
+  const directives = typed.slice(head.length).trim();
+  const steps =
+    directives === ''
+      ? (operatorSteps(text, directory) ?? faultSteps(text, directory))
+      : restartSteps(text, directives, directory);
+  if (steps !== null) return steps;
+  const [line, near] = [shortened(typed), examplesLike(typed).join(' · ')];
+  throw new InputError('noFault', `"${line}" is not understood. You can write: ${near}`, {
+    line,
+    near,
+  });
+}
+
+function operatorSteps(text: string, directory: NodeDirectory): readonly FaultStep[] | null {
+  if (/^stop redis-cli$/i.test(text))
+    return [{ afterUs: 0, inputs: [{ type: 'console.interrupt', console: 0 }] }];
+  if (/^rebalance$/i.test(text)) return [{ afterUs: 0, inputs: [rebalance(directory)] }];
+  const [, master, name] = /^add (?:(master)|server) (\S+)$/i.exec(text) ?? [];
+  if (name === undefined) return null;
+  const added = addServer(name, directory);
+  directory.apply(added);
+  const start = { afterUs: 0, inputs: [added], isFixed: true };
+  if (master === undefined) return [start];
+  return [start, { afterUs: STARTUP_US, inputs: [joinNewest(directory)], isFixed: true }];
+}
+
+function restartSteps(
+  text: string,
+  typed: string,
+  directory: NodeDirectory,
+): readonly FaultStep[] | null {
+  const standard = withoutSynonyms(text);
+  const read = /^restart /i.test(standard) ? phraseInputs(standard, directory) : null;
+  if (read === null) return null;
+  const directives = readRestartDirectives(typed);
+  return [{ ...read, afterUs: 0, inputs: read.inputs.map((input) => ({ ...input, directives })) }];
+}
+
+/** A fault, followed by its reversal if it has a duration. */
+function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[] | null {
+  const [, fault = text, duration] = LASTING.exec(text) ?? [];
+  const read = phraseInputs(withoutSynonyms(fault), directory);
+  if (read === null) return null;
+  const start = { ...read, afterUs: 0 };
+  if (duration === undefined) return [start];
+  const afterUs = durationUs(duration);
+  const reversals = read.inputs.flatMap(reversalOf);
+  if (reversals.length > 0) return [start, { ...read, afterUs, inputs: reversals }];
+  if (read.inputs.some((input) => 'node' in input || 'fault' in input)) return null;
+  const [line, fixed] = [shortened(text), `${shortened(fault)}, ${duration} later heal`];
+  const message = `"${line}" is ambiguous, because "heal" ends every network fault. If that is intended, write "${fixed}".`;
+  throw new InputError('lastingLinkFault', message, { line, fixed });
+}
+
+function reversalOf(input: WorldInput): readonly WorldInput[] {
+  const type = Object.entries(FAULT_ROWS).find(([one]) => one === input.type)?.[1].undoneBy;
+  if (type === undefined || !('node' in input)) return [];
+  // Every reversal takes only the node, except a restart.
+  return [
+    { type, node: input.node, ...(type === 'node.restart' && { files: 'kept' }) } as WorldInput,
+  ];
+}
+
+/** A duration must have a unit: faults count in both s and ms. @throws InputError */
+export function durationUs(text: string): number {
+  const us = /\d$/.test(text) ? NaN : parseDurationUs(text, SECOND_US);
+  if (us >= 0) return us;
+  const given = shortened(text);
+  const message = `"${given}" is not a clear duration. Write it like "1.5 s" or "1500 ms".`;
+  throw new InputError('badDuration', message, { given });
+}

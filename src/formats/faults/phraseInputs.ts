@@ -1,0 +1,82 @@
+/** Turns one fault in standard wording into inputs: one for each node, or one for the two sides of a link. */
+import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { InputError } from '../InputError.ts';
+import { readAmount } from './faultAmounts.ts';
+import { phraseFor, type Fields, type Phrase } from './faultPhrases.ts';
+import { isCollective, splitNames, type NodeDirectory } from './NodeDirectory.ts';
+import { takeRestartOptions } from './restartOptions.ts';
+
+export interface PhraseInputs {
+  readonly inputs: readonly WorldInput[];
+  /** The nodes were named as a site or as `all`, not one by one. */
+  readonly isCollective: boolean;
+}
+
+/** @returns null if no phrase matches @throws InputError */
+export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInputs | null {
+  const [rest, options] = takeRestartOptions(typed);
+  const text = phraseFor(rest) === undefined ? withCommas(rest, directory) : rest;
+  const phrase = phraseFor(text);
+  if (phrase === undefined) return null;
+  const { node, a, b = '', ...numbers } = phrase.pattern.exec(text)?.groups ?? {};
+  const nodes = node === undefined ? null : directory.group(node);
+  const fields = { ...phrase.fixed, ...options, ...readAmount(phrase.type, numbers) };
+  const all =
+    a === undefined
+      ? nodeInputs(phrase, nodes, fields, directory)
+      : linkInputs(phrase, [a, b], fields, directory);
+  // The row says which fields each phrase fills; a test reads every phrase and checks its input.
+  return { inputs: all as readonly WorldInput[], isCollective: isCollective(node ?? '') };
+}
+
+/** Spaces may separate the names in a list, as in `kill A B`. They count as commas only between two known names. */
+function withCommas(text: string, directory: NodeDirectory): string {
+  const [verb = '', ...words] = text.match(/site \d+|[^\s,]+|,/gi) ?? [];
+  const isName = words.map((word) => directory.has(word));
+  const separator = (at: number): string =>
+    words[at] === ',' ? '' : isName[at] && isName[at - 1] ? ',' : ' ';
+  return verb + words.map((word, at) => separator(at) + word).join('');
+}
+
+function nodeInputs(
+  { type }: Phrase,
+  nodes: readonly number[] | null,
+  fields: Fields,
+  directory: NodeDirectory,
+): readonly object[] {
+  if (type === 'network.latency')
+    return [{ type, latencyUs: fields['latencyUs'] || directory.setup.network.latencyUs }];
+  if (nodes === null) return [{ type, ...fields }];
+  const each = FAULT_ROWS[type].isOfMachine ? directory.onePerMachine(nodes) : nodes;
+  return each.map((node) => ({ type, node, ...fields }));
+}
+
+/** A node that both groups name is on the first side, so that `cut A from all` means all others. */
+function linkInputs(
+  { type }: Phrase,
+  [a, b]: readonly [string, string],
+  fields: Fields,
+  directory: NodeDirectory,
+): readonly object[] {
+  const isClients = (name: string): boolean => /^clients$/i.test(name) && !directory.has(name);
+  const clients = splitNames(b).some(isClients);
+  if (splitNames(a).some(isClients) || (clients && type === 'link.lossy')) {
+    const text =
+      'Clients can only be on the second side of a cut, as in "cut A from B and clients".';
+    throw new InputError('misplacedClients', text);
+  }
+  const from = directory.group(a);
+  const second = directory.resolve(splitNames(b).filter((name) => !isClients(name)));
+  const to = second.filter((node) => !from.includes(node));
+  if (to.length === 0 && !clients && fields['addedUs'] !== 0) {
+    const text =
+      'No node is left for the second side. Name the smaller side first, as in "cut A from all".';
+    throw new InputError('emptySide', text, { a, b });
+  }
+  if (type === 'link.cut') return [{ type, from, to, ...fields, clients }];
+  return [
+    ...(to.length > 0 ? [{ type, from, to, ...fields }] : []),
+    ...(clients ? [{ type: 'outside.slow', nodes: from, ...fields }] : []),
+  ];
+}

@@ -1,0 +1,48 @@
+/** What may follow `restart A`: `without files`, `at another address`, `AT 7100`, and directives such as `--appendonly yes`. */
+import { quoteArgument, splitWords } from '../../base/splitWords.ts';
+import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import { InputError, reading, shortened } from '../InputError.ts';
+import { redact } from '../redact.ts';
+import { currentName } from '../settings/directives.ts';
+import { plainValue } from '../settings/plainValue.ts';
+import { asBytes } from '../typedText.ts';
+import { readAmount } from './faultAmounts.ts';
+import type { Fields } from './faultPhrases.ts';
+
+const OPTIONS = FAULT_ROWS['node.restart'].forms[0]?.options ?? {};
+const LAST_OPTION = / (?:(without[- ]files)|at another address|at(?: port)?(?: (\S+))?)$/i;
+
+/** @returns the text without its options, and the fields that they set. Of two like options the later one counts. */
+export function takeRestartOptions(text: string): readonly [rest: string, fields: Fields] {
+  const found = /^restart \S+ /i.test(text) ? LAST_OPTION.exec(text) : null;
+  if (found === null) return [text, {}];
+  const [option, withoutFiles, port = ''] = found;
+  const [rest, earlier] = takeRestartOptions(text.slice(0, found.index));
+  if (withoutFiles !== undefined) return [rest, { ...earlier, ...OPTIONS['WITHOUT-FILES'] }];
+  const address = /address$/i.test(option) ? {} : readAmount('node.restart', { port });
+  return [rest, { ...earlier, ...OPTIONS['AT'], ...address }];
+}
+
+/** Directives as redis-server takes them. Text that it takes already is returned unchanged; the engine checks it. */
+export function readRestartDirectives(typed: string): string {
+  // Punctuation at the end is left over from a list, unless it can belong to a password.
+  const text = asBytes(redact(typed) === typed ? typed.replace(/[,;]+$/, '') : typed);
+  const words = splitWords(text);
+  if (words === null) {
+    const line = shortened(typed);
+    const message = `The closing quote is missing in "${line}", or no space follows it.`;
+    throw new InputError('openQuote', message, { line });
+  }
+  const groups: string[][] = [];
+  for (const word of words)
+    if (word.startsWith('--')) groups.push(word.split(/=(.*)/s, 2));
+    else groups.at(-1)?.push(word);
+  const plain = groups.flatMap(withPlainValue);
+  return plain.join('\0') === words.join('\0') ? text : plain.map(quoteArgument).join(' ');
+}
+
+function withPlainValue([option = '', ...args]: readonly string[]): readonly string[] {
+  const value = args.join(' ');
+  const plain = reading(() => plainValue(currentName(option.slice(2).toLowerCase()), value));
+  return plain.ok && plain.value !== value ? [option, plain.value] : [option, ...args];
+}
