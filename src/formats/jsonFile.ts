@@ -14,9 +14,11 @@ export function isLessonText(json: string): boolean {
   return /"(?:steps|says|opensAtS)"\s*:/.test(json);
 }
 
-/** Whether it is meant as a question. In a run or a lesson this could only occur inside a text, with escaped quotes. */
+/** Whether it is meant as a question. A text in a run or a lesson has no unescaped quote, and no line break. */
 export function isQuestionText(json: string): boolean {
-  return /(?:^|[{,，\n])\s*["'“”‘’]?question["'“”‘’]?\s*[:：]\s*["'“”‘’]?\d/.test(json);
+  return /(?:"question"|(?:^[ \t]*|\{\s?)['“”‘’]?question['“”‘’]?)\s*[:：]\s*["'“”‘’]?\d/m.test(
+    json,
+  );
 }
 
 /** The text without the fence and the comments before it. Their lines stay, empty, so that errors give the right line. */

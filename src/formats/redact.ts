@@ -5,6 +5,10 @@ export const REDACTED = '***';
 
 /** Loose on purpose: a misspelt name is quoted in an error message, and its value is still a password. */
 const SECRET_NAME = String.raw`(?:req[\w-]*pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
+const SECRET_DIRECTIVE = new RegExp(
+  `(?:^| )${SECRET_NAME}(?: |$)|^(?:user|rename-command)\\b`,
+  'i',
+);
 const NAMED = String.raw`(?:^|[\s,>])(?:--)?["']?(?:sentinel auth-pass [^\s"']+(?= [^#\s])|rename-command \S+|${SECRET_NAME})["']?(?: ?[=:] ?| )`;
 
 /** In each rule the first group leads up to a password, and the second group is the password. */
@@ -27,7 +31,7 @@ type Span = readonly [from: number, to: number];
 
 /** Whether the value of this directive is a secret. The new name of a renamed command serves as one. */
 export function isSecretDirective(name: string): boolean {
-  return new RegExp(`(?:^| )${SECRET_NAME}(?: |$)|^(?:user|rename-command)\\b`, 'i').test(name);
+  return SECRET_DIRECTIVE.test(name);
 }
 
 /**

@@ -15,7 +15,8 @@ const CAUSES: Readonly<Record<Expected, string>> = {
   end: 'there is more text after the last closing bracket',
 };
 const SKIPPED = /[\s\u200b]+|(?:\/\/|#).*|\/\*[^]*?\*\//y;
-const STRING = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"(?=\s*(?:[,:}\]，："/#]|$))/my;
+/** The bound on escapes keeps the regular expression's own stack from overflowing. */
+const STRING = /"[^"\\\n]*(?:\\.[^"\\\n]*){0,100000}"(?=\s*(?:[,:}\]，："/#]|$))/my;
 /** It ends at the first quote that punctuation follows, so it may contain other quotes. */
 const OTHER_STRING =
   /(?:[“”„]|"(?=[^"\n]*[“”]))([^"\n]*?|[^“”\n]*?(?=[“”]))[“”"](?=\s*(?:[,:}\]，：/#]|$))|[‘’'](.*?)[‘’'](?=\s*(?:[,:}\]，：/#]|$))/my;

@@ -10,8 +10,11 @@ const ANY_QUOTED = new RegExp(
   `${BEFORE}(?:${STRAIGHT}|[“”„"]([^“”"]*)[“”"]|[‘’']([^‘’']*)[‘’'])${AFTER}`,
   'gs',
 );
+/** Zero-width spaces and direction marks, which come along when text is copied. */
+const INVISIBLE = String.raw`\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069`;
+const BLANK = new RegExp(`^[\\s${INVISIBLE}]`);
 const QUOTED_OR_SUBSTITUTE = new RegExp(
-  `(${QUOTED.source})|[\\s\\u200b]+|[\\uff01-\\uff5e、。…\\u2010-\\u2015\\u2212]`,
+  `(${QUOTED.source})|[\\s${INVISIBLE}]+|[\\uff01-\\uff5e、。…\\u2010-\\u2015\\u2212]`,
   'gs',
 );
 const FULL_WIDTH_OFFSET = 0xfee0;
@@ -37,7 +40,7 @@ export function normalizeTyped(line: string): string {
   const text = straightenQuotes(line);
   const plain = text.replaceAll(QUOTED_OR_SUBSTITUTE, (found, quoted?: string, at: number = 0) => {
     if (quoted !== undefined) return quoted;
-    if (/^[\s\u200b]/.test(found)) return /^[\u200b\ufeff]+$/.test(found) ? '' : ' ';
+    if (BLANK.test(found)) return /[^\S\ufeff]/.test(found) ? ' ' : '';
     if (found >= '\uff01') return foldWidth(found);
     // Word processors turn the two hyphens of `--appendonly` into a dash.
     const isOption = /^\s[–—][a-z]/i.test(at === 0 ? ` ${text}` : text.slice(at - 1, at + 2));

@@ -12,13 +12,14 @@ export interface NodeEntry {
 }
 
 const ALL = /^(?:all|\*|others)$/i;
-const SITE = /^site (\d+)$/i;
+const SITE = /^site[ -]?(\d+)$/i;
 
 export class NodeDirectory {
   readonly setup: RunSetup;
   readonly nodes: NodeEntry[];
-  /** An earlier line has changed the latency of the whole network, which `heal` has to undo. */
+  /** What `heal` has to undo. */
   isLatencyChanged = false;
+  hasLinkFault = false;
 
   /** @param current the names and ports in a running world, where they may differ from its setup */
   constructor(
@@ -47,6 +48,8 @@ export class NodeDirectory {
   apply(input: WorldInput): void {
     if (input.type === 'network.latency')
       this.isLatencyChanged = input.latencyUs !== this.setup.network.latencyUs;
+    if ('from' in input) this.hasLinkFault = true;
+    if (input.type === 'link.heal' && input.fault === 'all') this.hasLinkFault = false;
     if (input.type !== 'process.add') return;
     const { process, on } = input;
     const ip = 'ip' in on ? on.ip : (this.nodes[on.node]?.ip ?? '');
@@ -85,14 +88,14 @@ export class NodeDirectory {
     if (name === 'all' || (ALL.test(name) && exact.length === 0)) return [...this.nodes.keys()];
     const [, site] = SITE.exec(name) ?? [];
     const inSite = site === undefined ? [] : (this.sites[Number(site) - 1] ?? []);
-    if (inSite.length > 0) return inSite;
+    if (inSite.length > 0 && (exact.length === 0 || name.includes(' '))) return inSite;
     const found = exact.length > 0 ? exact : this.resembling(name);
     return found.length === 1 ? found : null;
   }
 
   private resembling(name: string): readonly number[] {
     if (/^\d+$/.test(name)) return this.where(({ port }) => port === Number(name));
-    const lower = name.toLowerCase();
+    const lower = name.toLowerCase().replace(/^(["'`])(.+)\1$/, '$2');
     return this.where((one) => [one.name.toLowerCase(), `${one.ip}:${one.port}`].includes(lower));
   }
 

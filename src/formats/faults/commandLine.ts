@@ -15,6 +15,10 @@ const ARGUMENT = /"((?:[^"\\]|\\.)*)"(?=\s|$)|'([^']*)'(?=\s|$)|"[^"]*"|\S+/gs;
 const BEFORE_COMMENT =
   /^(?:cluster|debug|failover|replicaof|slaveof|sentinel|shutdown|b?g?save|bgrewriteaof|flush(?:all|db)|client|redis-cli|(?:config )?set \S+ \S+|(?:get|incr) \S+)(?: |$)/i;
 
+/** Commands whose last argument cannot end in punctuation, which is then left over from a list. */
+const WITHOUT_DATA =
+  /^(?:cluster (?!keyslot)|debug sleep|sentinel failover|failover|replicaof|slaveof|shutdown|bg|save|flush)/i;
+
 /** Null = the text is not a command. */
 export function splitCommandLine(text: string): CommandLine | null {
   const [, target, follow, command = ''] = COMMAND_LINE.exec(text.trim()) ?? [];
@@ -32,6 +36,9 @@ export function commandArguments(command: string): readonly string[] {
     .map(
       ([all, double, single]) =>
         double?.replaceAll('\\"', '"') ?? single ?? all.replaceAll('"', ''),
+    )
+    .map((one, at, { length }) =>
+      at === length - 1 && WITHOUT_DATA.test(command) ? one.replace(/(?<=\w)[,;.]+$/, '') : one,
     )
     .map(asBytes);
 }

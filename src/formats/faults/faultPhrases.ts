@@ -76,7 +76,12 @@ export function phraseFor(text: string): Phrase | undefined {
 const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
   [/机房 ?(\d+)/g, 'site $1'],
   [/ (?:all (?:the )?others|the (?:others|rest)|all nodes|everything)(?=,| |$)/gi, ' all'],
-  [/ ,/g, ','],
+  [/ ,| &(?= )/g, ','],
+  [/ (?:node|master|replica|sentinel)(?= (?:[a-z]\d*(?:\/\d+)?|\d+)(?:,| |$))/gi, ''],
+  [/, (?=without files$)/i, ' '],
+  [/^drop (?=[\d.])/i, 'lose '],
+  [/^cut (?:between (\S+) and (\S+)|(.+) <-> (.+))$/i, 'cut $1$3 from $2$4'],
+  [/^cut (?:(.+) from (.+?),? one[ -]way|(.+) -> (.+))$/i, 'CUT-ONE-WAY $1$3 $2$4'],
   [/^(?:freeze |(?:冻结|暂停) ?)(.+)$/i, 'pause $1'],
   [/^(?:unfreeze|thaw|unpause) (.+)$/i, 'resume $1'],
   [/^(?:kill -9 |crash |杀掉 ?)(.+)$/i, 'kill $1'],

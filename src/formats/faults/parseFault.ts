@@ -33,7 +33,7 @@ const STARTUP_US = 500_000;
 export const DELAY = `(?:(${DURATION}) ?(?:later,? |后,? ?)|after (${DURATION}),? )`;
 /** Among directives only punctuation followed by a space separates steps, because a value may contain any text. */
 const STEP_SEPARATOR = new RegExp(
-  `(?:[,;] ?(?:and )?(?:then )?| (?:and then|and|then) )${DELAY}|; (?:then )?|(?<! --.*)(?:;|,? (?:and )?then )`,
+  `(?:[,;] ?(?:and )?(?:then )?| (?:and then|and|then) )${DELAY}|; (?:then )?|(?:;|,? (?:and )?then )(?<! --.*)`,
   'gi',
 );
 const LASTING = new RegExp(`^(.+) for (${DURATION}|${NUMBER})$`, 'i');
@@ -44,33 +44,33 @@ const LASTING = new RegExp(`^(.+) for (${DURATION}|${NUMBER})$`, 'i');
  * @throws InputError
  */
 export function parseFault(line: string, directory: NodeDirectory): readonly FaultStep[] {
-  const pieces =
-    splitCommandLine(line) === null
-      ? splitSteps(normalizeTyped(line))
-      : [{ afterUs: 0, text: line }];
-  return pieces.flatMap(({ afterUs, text }) =>
-    parseStep(text, directory).map((step) => ({ ...step, afterUs: afterUs + step.afterUs })),
-  );
+  if (splitCommandLine(line) !== null) return parseStep(line, directory);
+  const steps: FaultStep[] = [];
+  for (let [rest, afterUs] = [normalizeTyped(line), 0]; rest !== '';) {
+    const { text, delayUs, next } = firstStep(rest);
+    for (const step of text === '' ? [] : parseStep(text, directory))
+      steps.push({ ...step, afterUs: afterUs + step.afterUs });
+    [rest, afterUs] = [next, afterUs + delayUs];
+  }
+  return steps;
 }
 
-/** The line in normal form. Among directives a value may begin with `#`, and `heal #2` names a fault. */
-export function withoutComment(line: string): string {
-  return beforeUnquoted(normalizeTyped(line), /(?:^|(?<!\bheal| --.*) )(?:#|\/\/)| #(?!\S)/i);
+/** Among directives a value may begin with `#`, and `heal #2` names a fault. */
+export function withoutComment(normalized: string): string {
+  return beforeUnquoted(normalized, /(?:^| )(?=#|\/\/)(?<!\bheal | --.*)| #(?!\S)/i);
 }
 
 /** A command keeps its semicolons and `#`; only a delay ends it. */
-function splitSteps(line: string, afterUs = 0): readonly { afterUs: number; text: string }[] {
+function firstStep(line: string): { text: string; delayUs: number; next: string } {
   const isCommand = splitCommandLine(line) !== null;
   const code = isCommand ? line : withoutComment(line);
-  const separator = [...maskQuoted(code).matchAll(STEP_SEPARATOR)].find(
-    ([, later, after]) => !isCommand || (later ?? after) !== undefined,
-  );
-  const text = code.slice(0, separator?.index).trim();
-  const steps = text === '' ? [] : [{ afterUs, text }];
-  if (separator === undefined) return steps;
-  const [all, later, after] = separator;
-  const rest = line.slice(separator.index + all.length).trim();
-  return [...steps, ...splitSteps(rest, afterUs + durationUs(later ?? after ?? '0 s'))];
+  for (const { 0: all, 1: later, 2: after, index } of maskQuoted(code).matchAll(STEP_SEPARATOR)) {
+    const delay = later ?? after;
+    if (isCommand && delay === undefined) continue;
+    const [text, next] = [code.slice(0, index).trim(), line.slice(index + all.length)];
+    return { text, delayUs: durationUs(delay ?? '0 s'), next: next.replace(/^[ ;]+/, '') };
+  }
+  return { text: code.trim(), delayUs: 0, next: '' };
 }
 
 function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[] {
@@ -83,7 +83,8 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
     return [{ afterUs: 0, inputs }];
   }
   const head = beforeUnquoted(typed, / "?--/);
-  const text = head.replace(/[ ,;.]+$/, '').trim();
+  // A remark in parentheses is a comment.
+  const text = head.replace(/(?: \([^()]*\))?[ ,;.!]*$/, '').trim();
   const directives = typed.slice(head.length).trim();
   const steps =
     directives === ''

@@ -7,7 +7,7 @@ import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { inLine, InputError, shortened, taken } from '../InputError.ts';
 import { NUMBER, parseDurationUs, TIME_UNIT } from '../quantities.ts';
 import { FAULTS_MAX, LINE_CHARS_MAX } from '../questions/Question.ts';
-import { foldWidth, splitUnquoted } from '../typedText.ts';
+import { foldWidth, normalizeTyped, splitUnquoted } from '../typedText.ts';
 import { checkInput } from '../validation/checkInput.ts';
 import { NodeDirectory } from './NodeDirectory.ts';
 import { DELAY, durationUs, parseFault, withoutComment, type FaultStep } from './parseFault.ts';
@@ -27,10 +27,10 @@ interface Start extends Omit<FaultLine, 'inputs'> {
 const SECOND_US = 1_000_000;
 /** A list is no longer than a day. */
 const SECONDS_MAX = 86_400;
-const BULLET = String.raw`^[\s\u200b]*(?:[-*•]\s+)?`;
+const BULLET = String.raw`^[\s\u200b\u200e\u2068]*(?:[-*•]\s+)?`;
 const TIME = String.raw`(${NUMBER})(?:\s*(${TIME_UNIT}))?`;
 const ABSOLUTE = new RegExp(
-  String.raw`${BULLET}(?:at\s+|t\s*=\s*|t?\+|@)?${TIME}(?:\s*(?:\.{2,3}|[…~–—-]|to)\s*${TIME})?(?:\s*:(?!\d)\s*|,?\s+(?:[-–—]\s+)?)(?=\S)`,
+  String.raw`${BULLET}(?:at\s+|t\s*=\s*|t?\+|@)?${TIME}(?:\s*(?:\.{2,3}|[…~–—-]|to)\s*${TIME})?(?:\s*:(?!\d)\s*|,?\s+(?:[-–—]\s+)?|,(?!\d))(?=\S)`,
   'i',
 );
 const RELATIVE = new RegExp(`${BULLET}(?:then )?${DELAY}`, 'i');
@@ -60,22 +60,31 @@ export function readScript(
 
 /** A line without a start time; the times count from the moment when it is applied. @throws InputError */
 export function readAction(line: string, directory: NodeDirectory): readonly TimedInput[] {
-  return checkedSteps(line, directory).flatMap(({ afterUs, inputs }) =>
-    inputs.map((input) => ({ atUs: afterUs, input })),
+  const steps = checkedSteps(line, directory).map(({ afterUs, inputs }) => ({
+    fromUs: afterUs,
+    toUs: afterUs,
+    inputs,
+  }));
+  return withLatencyRestored(steps, directory).flatMap(({ fromUs, inputs }) =>
+    inputs.map((input) => ({ atUs: fromUs, input })),
   );
 }
 
 function readLines(lines: readonly string[], directory: NodeDirectory): readonly FaultLine[] {
   let previous: readonly FaultLine[] = [];
-  return lines.flatMap(splitLine).flatMap((line) => {
-    previous = inLine(line, () => readLine(line, previous, directory));
-    return previous;
-  });
+  const read = lines
+    .flatMap((line) => line.split(/[\r\n]+/))
+    .flatMap(splitLine)
+    .flatMap((line) => {
+      previous = inLine(line, () => readLine(line, previous, directory));
+      return previous;
+    });
+  return withLatencyRestored(read, directory);
 }
 
 /** Leaves out comments, and splits `0 kill A; 3 restart A`. A command keeps its semicolons. */
 function splitLine(line: string): readonly string[] {
-  const code = withoutComment(line);
+  const code = withoutComment(normalizeTyped(line));
   if (code === '') return [];
   if (code.includes('>')) return [line.trim()];
   const parts = splitUnquoted(code, /; ?(?=[\d+][^;]* \S)/g);
@@ -131,31 +140,40 @@ function checkedSteps(text: string, directory: NodeDirectory): readonly FaultSte
   let nodeCount = directory.nodes.length;
   return parseFault(text, directory).map((step) => ({
     ...step,
-    inputs: step.inputs.flatMap((input) => {
-      const inputs = checked(input, nodeCount, directory);
+    inputs: step.inputs.map((input) => {
+      const valid = checked(input, nodeCount);
       if (input.type === 'process.add') nodeCount++;
-      return inputs;
+      return valid;
     }),
   }));
 }
 
-function checked(
-  input: WorldInput,
-  nodeCount: number,
-  directory: NodeDirectory,
-): readonly WorldInput[] {
+function checked(input: WorldInput, nodeCount: number): WorldInput {
   if (input.type === 'outside.slow' || (input.type === 'link.slow' && input.addedUs === 0)) {
     const text =
       'In a list, latency must be above 0 and between nodes, as in "slow A to B by 20 ms". "heal" removes it.';
     throw new InputError('badLatency', text);
   }
-  if (input.type === 'network.latency') {
-    directory.apply(input);
-    return [input];
-  }
-  const valid = taken(checkInput(input, nodeCount));
-  if (input.type !== 'link.heal' || input.fault !== 'all' || !directory.isLatencyChanged)
-    return [valid];
-  const { latencyUs } = directory.setup.network;
-  return [valid, ...checked({ type: 'network.latency', latencyUs }, nodeCount, directory)];
+  return input.type === 'network.latency' ? input : taken(checkInput(input, nodeCount));
+}
+
+/** Makes `heal` undo `LATENCY ms` as well, as it does at the control port. Lines need not be in order of time. */
+function withLatencyRestored(
+  lines: readonly FaultLine[],
+  directory: NodeDirectory,
+): readonly FaultLine[] {
+  const restore = {
+    type: 'network.latency',
+    latencyUs: directory.setup.network.latencyUs,
+  } as const;
+  const expand = (input: WorldInput): readonly WorldInput[] => {
+    const isDue = input.type === 'link.heal' && input.fault === 'all' && directory.isLatencyChanged;
+    // The engine refuses to heal if no link has a fault.
+    const inputs = isDue ? [...(directory.hasLinkFault ? [input] : []), restore] : [input];
+    for (const one of inputs) if (one.type !== 'process.add') directory.apply(one);
+    return inputs;
+  };
+  const inOrder = lines.toSorted((a, b) => a.fromUs - b.fromUs);
+  const expanded = new Map(inOrder.map((line) => [line, line.inputs.flatMap(expand)]));
+  return lines.map((line) => ({ ...line, inputs: expanded.get(line) ?? [] }));
 }

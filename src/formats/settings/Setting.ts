@@ -35,10 +35,15 @@ export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
 /** Names that can follow a comma, besides the directives in `INITIAL_VALUES`. */
 const OTHER_NAMES =
   /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|masterauth|masteruser|user|rename-command)$/;
+/** The bridge's flags for two settings. */
+const FLAG_NAMES: ReadonlyMap<string, string> = new Map([
+  ['node-timeout', 'cluster-node-timeout'],
+  ['down-after', 'down-after-milliseconds'],
+]);
 /** A list bullet, the command that sets a directive at run time, or the hyphens of a command line. */
 const LEAD = /^(?:[-*•] )?(?:config set |--)?/i;
 /** `name value`, `name=value`, `name = value` or `name: value`. A password may itself begin with `=`. */
-const NAME_AND_VALUE = /^([a-z][\w-]*)(?:[=:] ?| [=:] | =(?=\d+$)| )(.*)$/is;
+const NAME_AND_VALUE = /^"?([a-z][\w-]*)"?(?:[=:] ?| [=:] | =(?=\d+$)| )(.*)$/is;
 
 /** The first argument is a value even if it begins like a comment, and a later `#` can begin an ACL rule. */
 const COMMENT = /^#|^\/\/| (?:#|\/\/)(?= |$)|(?<=[ =]\S+) (?:#|\/\/)/;
@@ -56,18 +61,22 @@ export function splitSettings(text: string): readonly Setting[] {
 }
 
 /** A comment runs to the end of the line, across semicolons. */
-function withoutComment([first, ...others]: readonly string[]): readonly string[] {
-  if (first === undefined) return [];
-  const part = first.trim();
-  const { name, value } = settingOf(part);
-  const isSecret = isSecretDirective(`${name} ${value.split(' ')[0]}`);
-  const code = beforeUnquoted(part, isSecret ? COMMENT_AFTER_SECRET : COMMENT);
-  return code === part ? [part, ...withoutComment(others)] : [code];
+function withoutComment(parts: readonly string[]): readonly string[] {
+  const kept: string[] = [];
+  for (const part of parts.map((one) => one.trim())) {
+    const { name, value } = settingOf(part);
+    const isSecret = isSecretDirective(`${name} ${value.split(' ')[0]}`);
+    kept.push(beforeUnquoted(part, isSecret ? COMMENT_AFTER_SECRET : COMMENT));
+    if (kept.at(-1) !== part) break;
+  }
+  return kept;
 }
 
-/** A comma separates settings only before a known name: `A, B in site 2` is one setting. */
+/** A comma, or a space between `name=value` pairs, separates settings only before a known name: `A, B in site 2` is one setting. */
 function splitAtCommas(part: string): readonly string[] {
-  const next = [...maskQuoted(part).matchAll(/, ?(?=([\w-]+)[ =:])/g)].find(([, name = '']) => {
+  const next = [
+    ...maskQuoted(part).matchAll(/(?:, ?|(?<==\S+) (?=[\w-]+=))(?=([\w-]+)[ =:])/g),
+  ].find(([, name = '']) => {
     const known = currentName(name.toLowerCase());
     return OTHER_NAMES.test(known) || Object.hasOwn(INITIAL_VALUES, known);
   });
@@ -79,10 +88,11 @@ function settingOf(part: string): Setting {
   const line = part.replace(LEAD, '');
   const [, typedName = '', typedValue = ''] =
     NAME_AND_VALUE.exec(line) ?? /^(\S*) ?(.*)$/s.exec(line) ?? [];
-  const name = typedName.toLowerCase().replaceAll(/(?<=[a-z])_(?=[a-z])/g, '-');
+  const lower = typedName.toLowerCase().replaceAll(/(?<=[a-z])_(?=[a-z])/g, '-');
+  const name = FLAG_NAMES.get(lower) ?? lower;
   // A comma at the end is left over from a list, unless it can belong to a password.
   const isSecret = isSecretDirective(`${name} ${typedValue.split(' ')[0]}`);
-  const rest = typedValue.replace(isSecret ? /(?<=["']),$/ : / ?,$|(?<=\d)\.$/, '');
+  const rest = typedValue.replace(isSecret ? /(?<=["']),$/ : / ?,$|(?<=\d ?[a-z%]*)\.$/, '');
   const args = splitArguments(rest);
   return { name, args, value: args?.join(' ') ?? rest, text: `${typedName} ${rest}`.trim() };
 }

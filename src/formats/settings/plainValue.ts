@@ -20,6 +20,7 @@ const NO = /^(?:false|off)$/i;
  * @throws InputError if a numeric directive has no readable number
  */
 export function plainValue(name: string, value: string): string {
+  if (name === 'save' || name === 'client-output-buffer-limit') return plainNumbers(value);
   const initial = Object.hasOwn(INITIAL_VALUES, name) ? (INITIAL_VALUES[name] ?? '') : '';
   if (initial === 'yes' || initial === 'no') return value.replace(YES, 'yes').replace(NO, 'no');
   if (!/^-?\d+$/.test(initial) || /^-?\d*$/.test(value)) return value;
@@ -32,6 +33,17 @@ export function plainValue(name: string, value: string): string {
   const [given, example] = [shortened(value), `${name} ${isMemory ? '100mb' : initial}`];
   const text = `${name} takes a whole number, as in "${example}", not '${given}'.`;
   throw new InputError('notInteger', text, { name, given, example });
+}
+
+/** In a list of sizes, counts and seconds, converts the items that Redis would refuse. */
+function plainNumbers(value: string): string {
+  return value.replaceAll(/(?<!\S)\d[\d.,]*(?: ?(?:[kmg]i?b|s|min|h))?(?!\S)/gi, (item) => {
+    const isSize = /b$/i.test(item);
+    const number = isSize
+      ? parseInteger(item, BYTE_UNITS)
+      : parseInteger(item, /\d$/.test(item) ? {} : TIME_UNITS, TIME_UNITS['s']);
+    return /^\d+(?:[kmg]b)?$/i.test(item) || Number.isNaN(number) ? item : String(number);
+  });
 }
 
 function duration(name: string, value: string, unit: string, initial: string): string {

@@ -3,6 +3,7 @@ import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite, SITES_MAX, spreadOverSites, USUAL_SITE_LATENCY_US } from '../setup/sites.ts';
 import { NodeDirectory } from '../faults/NodeDirectory.ts';
 import { inLine, InputError } from '../InputError.ts';
+import { parseDurationUs } from '../quantities.ts';
 import { isSecretDirective } from '../redact.ts';
 import { MILLISECONDS, settingCalled, splitSettings, wholeOf, type Setting } from './Setting.ts';
 
@@ -22,9 +23,7 @@ export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Se
     settingCalled(settings, name),
   );
   const count = counted ? wholeOf(counted, 1, SITES_MAX) : Math.max(1, nodesBySite(base).length);
-  const latencyUs = distance
-    ? wholeOf(distance, 0, ROUND_TRIP_MS_MAX, MILLISECONDS) * 500
-    : (former?.latencyUs ?? USUAL_SITE_LATENCY_US);
+  const latencyUs = distance ? oneWayUs(distance) : (former?.latencyUs ?? USUAL_SITE_LATENCY_US);
   const isKept = former !== undefined && counted === undefined && setup.hosts === base.hosts;
   const ofHost = [...(isKept ? former : spreadOverSites(setup, count, latencyUs)).ofHost];
   const directory = new NodeDirectory(setup);
@@ -35,6 +34,13 @@ export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Se
   }
   const sites: SitesSetup = { ofHost, latencyUs };
   return { ...setup, network: ofHost.some((site) => site > 0) ? { ...network, sites } : network };
+}
+
+/** Availability zones are often less than a millisecond apart, so the round trip may be a fraction. */
+function oneWayUs(setting: Setting): number {
+  const us = /\.\d{3}$/.test(setting.value) ? NaN : parseDurationUs(setting.value, 1_000);
+  if (us >= 0 && us <= ROUND_TRIP_MS_MAX * 1_000) return Math.round(us / 2);
+  return wholeOf(setting, 0, ROUND_TRIP_MS_MAX, MILLISECONDS) * 500;
 }
 
 /**

@@ -50,6 +50,8 @@ const FORMS: readonly (readonly [inputs: readonly object[], ...forms: string[]])
     'Kill a',
     'kill A,',
     'kill A;',
+    'kill master A (the first)',
+    'kill "A"\u200e',
     'kill A # the master',
     'kill -9 127.0.0.1:7000',
     '杀掉 A。',
@@ -59,6 +61,7 @@ const FORMS: readonly (readonly [inputs: readonly object[], ...forms: string[]])
     'kill A, B/1',
     'kill A and B/1',
     'kill A B/1',
+    'kill A & B/1',
     'kill 7000,7004',
     'kill A，B／1',
   ],
@@ -67,6 +70,7 @@ const FORMS: readonly (readonly [inputs: readonly object[], ...forms: string[]])
     each('host.powerCut', [1, 3, 5]),
     'lose site 2',
     'SITE 2 OFF',
+    'lose site2',
     'power off site 2',
     'POWEROFF B A/1 C/1',
     'power site 2 off',
@@ -98,7 +102,13 @@ const FORMS: readonly (readonly [inputs: readonly object[], ...forms: string[]])
   [cut([0, 3], [1, 2]), 'cut A, A/1 from B, C', 'cut A A/1 from B C', 'CUT 7000,7003 7001,7002'],
   [cut([0], OTHERS, { clients: true }), 'cut A from all and clients', 'CUT 7000 *,clients'],
   [cut([0], [], { clients: true }), 'cut A from clients', 'CUT 7000 CLIENTS'],
-  [cut([0], [1], { ways: 'one' }), 'CUT-ONE-WAY 7000 7001', 'cut-one-way a b'],
+  [
+    cut([0], [1], { ways: 'one' }),
+    'CUT-ONE-WAY 7000 7001',
+    'cut-one-way a b',
+    'cut A from B, one way',
+    'cut 7000 -> 7001',
+  ],
   [cut([1, 3, 5], [0, 2, 4]), 'SITE 2 CUT', 'cut site 2 from site 1'],
   [
     [{ type: 'link.slow', from: [0], to: [1], addedUs: 500 }],
@@ -170,9 +180,11 @@ describe('in a list', () => {
       ['1.5 kill A', '120 heal'],
     ],
     [
-      ['0 LATENCY 5', '1 heal', '2 heal'],
-      ['0 LATENCY 5', '1 heal; LATENCY 0', '2 heal'],
+      ['3 heal', '0 LATENCY 5', '1 heal', '2 LATENCY 9; isolate A'],
+      ['3 heal; LATENCY 0', '0 LATENCY 5', '1 LATENCY 0', '2 LATENCY 9; isolate A'],
     ],
+    [['0,kill A\r\n3 B> PING\n4 heal'], ['0 kill A', '3 B> PING', '4 heal']],
+    [[`0 kill A${';'.repeat(3_900)}`], ['0 kill A']],
   ])('%j means %j', (typed, plain) => {
     const timed = (lines: readonly string[]) =>
       readFaults(lines, SETUP).flatMap(({ inputs, ...times }) =>
@@ -189,6 +201,7 @@ describe('in a list', () => {
     [String.raw`A> SET b "{\"a\":\n1}"`, ['SET', 'b', String.raw`{"a":\n1}`]],
     ["A> SET b it's;#1,", ['SET', 'b', "it's;#1,"]],
     ['A> CLUSTER FAILOVER # by hand', ['CLUSTER', 'FAILOVER']],
+    ['A> CLUSTER FAILOVER FORCE;', ['CLUSTER', 'FAILOVER', 'FORCE']],
     ['A> SORT l GET # GET x', ['SORT', 'l', 'GET', '#', 'GET', 'x']],
     ['heal, 1 s later A> SET k #a;b', ['SET', 'k', '#a;b']],
   ])('%s has the arguments %j', (text, argv) => {

@@ -87,6 +87,9 @@ test.each([
   ['\uFEFFhz\u00A0２０；replicas 2，rate 50', 'hz 20; replicas 2; rate 50'],
   ['repl-timeout 2 min; min-slaves-max-lag 3000ms', 'repl-timeout 120; min-replicas-max-lag 3'],
   ['maxmemory 100 MB; repl-backlog-size 1.5MiB', 'maxmemory 104857600; repl-backlog-size 1572864'],
+  ['replicas=2 masters=4; "node-timeout": 5s.', 'replicas 2; masters 4; cluster-node-timeout 5000'],
+  ['save 15 min 10,000', 'save 900 10000'],
+  [`${LIMIT} replica 1 mb 64kb 60s`, `${LIMIT} replica 1048576 64kb 60`],
   ["save ''", 'save ""'],
   ['save “”', 'save ""'],
   ['sites 2; site-latency 10ms; a/1 IN SITE 1', 'sites 2; site-latency 10; A/1 in site 1'],
@@ -104,6 +107,10 @@ test.each([
   ['sentinel monitor prod 127.0.0.1 6379 3\nsentinel config-epoch prod 7', 'quorum 3'],
 ])('the sentinel.conf line %s means %s', (typed, plain) => {
   expect(deployed('mode sentinel', typed)).toEqual(deployed('mode sentinel', plain));
+});
+
+test('sites may be less than a millisecond apart', () => {
+  expect(deployed('sites 2; site-latency 0.5 ms').network.sites?.latencyUs).toBe(250);
 });
 
 test('a sentinel.conf line applies to the master that it names', () => {
