@@ -8,7 +8,7 @@ import { fetchLaterParts, later } from '../ui/later.tsx';
 import { useMedia } from '../ui/useMedia.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
-import { Boundary } from './Boundary.tsx';
+import { Boundary, OverlayBoundary } from './Boundary.tsx';
 import { CrashScreen } from './CrashScreen.tsx';
 import { DesktopLayout } from './DesktopLayout.tsx';
 import { LaterParts } from './LaterParts.tsx';
@@ -50,14 +50,14 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
           <Boundary>
             <TopBar
               line={
-                <Boundary>
+                <OverlayBoundary>
                   <ScenarioLine />
-                </Boundary>
+                </OverlayBoundary>
               }
               manyRuns={
-                <Boundary>
+                <OverlayBoundary>
                   <RunsButton />
-                </Boundary>
+                </OverlayBoundary>
               }
               isNarrow={isNarrow}
             />

@@ -27,7 +27,7 @@ interface OverlayBoundaryProps {
   readonly children: ReactNode;
 }
 
-/** For a dialog or another part that has no place in the layout. The message floats above the page. */
+/** For a dialog or a part that is too small to hold the message. The message floats above the page. */
 export function OverlayBoundary({ dialog, children }: OverlayBoundaryProps) {
   const fallback = (failure: Failure): ReactNode => <OverlayFailure {...failure} dialog={dialog} />;
   return <ErrorBoundary fallback={fallback}>{children}</ErrorBoundary>;

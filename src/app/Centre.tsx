@@ -3,7 +3,7 @@ import { showCentreTab, useLayout } from '../store/layout.ts';
 import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
-import { Boundary } from './Boundary.tsx';
+import { Boundary, OverlayBoundary } from './Boundary.tsx';
 import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { SeenBy } from './SeenBy.tsx';
@@ -22,9 +22,9 @@ export function Centre() {
       onChange={showCentreTab}
       panes={panes}
       extra={
-        <Boundary>
+        <OverlayBoundary>
           <SeenBy />
-        </Boundary>
+        </OverlayBoundary>
       }
       top={
         <Boundary>

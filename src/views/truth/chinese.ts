@@ -20,7 +20,7 @@ export const chinese: Translated<typeof english> = {
   uncertain: '不确定',
   uncertainNote: '差距超出阈值，但仍在真实运行的抽样误差之内。',
   tooFew: '实测样本不足',
-  tooFewNote: '真实运行少于 8 次时，中位数无法证明存在差异，因此也不计为一致。',
+  tooFewNote: '实测值少于 8 个时，中位数无法证明存在差异，因此也不计为一致。',
   all: '全部实验',
   figures_other: '{{count}} 项指标',
   runs_other: '{{count}} 次真实运行',

@@ -19,7 +19,7 @@ export const english = {
     'The difference exceeds the bound, but is within the sampling error of the real runs.',
   tooFew: 'Too few recordings',
   tooFewNote:
-    'A median of fewer than 8 real runs cannot show a difference, so it does not count as agreeing.',
+    'A median of fewer than 8 recorded values cannot show a difference, so it does not count as agreeing.',
   all: 'All experiments',
   figures_one: '{{count}} figure',
   figures_other: '{{count}} figures',
