@@ -7,7 +7,8 @@
  * backlogs, `--sentinels` masters without Cluster and Sentinels that watch them, `--trees` servers that follow and replace
  * each other by hand, `--addresses` nodes that come back elsewhere, `--disks` servers with append-only files that lose
  * power, `--settled` clusters of every size that start settled, `--hundreds` only those of 100 to 300 nodes.
- * `--words` checks what the page says of such runs. A failure prints one line that repeats it; the end counts the states that Redis too cannot leave, and what was lost why.
+ * `--words` checks what the page says of such runs, and `--writes` compares the ledger with an application's own record.
+ * A failure prints one line that repeats it; the end counts the states that Redis too cannot leave, and what was lost why.
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
@@ -23,6 +24,8 @@ import { SwarmTally } from './simulation/SwarmTally.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.ts';
 import { checkWords, drawSpoken, type WordsResult } from './sentences/checkWords.ts';
 import { WordsTally } from './sentences/WordsTally.ts';
+import { checkWrites, type WritesResult } from './writes/checkWrites.ts';
+import { WritesTally } from './writes/WritesTally.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   seeds: { kind: 'number', min: 1, max: 1e6 },
@@ -39,6 +42,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   hundreds: { kind: 'flag' },
   disks: { kind: 'flag' },
   words: { kind: 'flag' },
+  writes: { kind: 'flag' },
 };
 const SEEDS = 100;
 
@@ -54,11 +58,12 @@ const SORTS = {
   settled: (seed: number): Swarm => drawSettled(seed),
   hundreds: (seed: number): Swarm => drawSettled(seed, 'hundreds'),
 };
-type Sort = keyof typeof SORTS | 'disks' | 'words';
+type Sort = keyof typeof SORTS | 'disks' | 'words' | 'writes';
 const NAMES: readonly Sort[] = [
   ...(Object.keys(SORTS) as (keyof typeof SORTS)[]),
   'disks',
   'words',
+  'writes',
 ];
 
 interface Share {
@@ -99,7 +104,7 @@ function main(words: readonly string[]): void {
   }
 }
 
-type Result = SwarmResult | WordsResult;
+type Result = SwarmResult | WordsResult | WritesResult;
 
 interface Tally {
   readonly failed: number;
@@ -110,6 +115,7 @@ interface Tally {
 
 function tallyOf(sort: Sort): Tally {
   if (sort === 'words') return new WordsTally();
+  if (sort === 'writes') return new WritesTally();
   return new SwarmTally(sort === 'operated' ? '' : ` --${sort}`);
 }
 
@@ -120,7 +126,12 @@ function finish(tally: Tally): void {
 
 /** One run with its story: what was drawn, what was given, what was found. */
 function tellOne(seed: number, sort: Sort): void {
-  const swarm = sort === 'words' ? drawSpoken(seed) : sort === 'disks' ? null : SORTS[sort](seed);
+  const swarm =
+    sort === 'words'
+      ? drawSpoken(seed)
+      : sort === 'disks' || sort === 'writes'
+        ? null
+        : SORTS[sort](seed);
   if (swarm !== null) {
     const { setup, inputs } = swarm;
     console.log(JSON.stringify(setup, null, 1));
@@ -140,6 +151,7 @@ function runShare({ from, to, step, sort }: Share): void {
 
 function runOne(seed: number, sort: Sort, tell?: (line: string) => void): Result {
   if (sort === 'words') return checkWords(seed);
+  if (sort === 'writes') return checkWrites(seed, tell);
   return sort === 'disks' ? runDisks(seed, tell) : runDrawn(SORTS[sort](seed), tell);
 }
 

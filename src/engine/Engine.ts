@@ -18,7 +18,7 @@ import type {
 } from '../protocol/messages.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import type { RunSummary } from '../protocol/Summary.ts';
+import type { LedgerSummary, RunSummary } from '../protocol/Summary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
@@ -122,11 +122,7 @@ export interface Observers {
   ): Omit<Foresight, 'text' | 'lastsUs' | 'isOver'>;
   /** Slots by who every node believes has them, each group with a key to write and whom to ask. */
   slotFates(world: EngineWorld): readonly SlotFate[];
-  /** The newest acknowledged write of each key, to be noted once a second or so; none yet. */
-  emptyAcks(world: EngineWorld): Int32Array;
-  noteAcks(world: EngineWorld, newest: Int32Array): void;
-  /** `WriteFate` of each key. @param servers who answers for each slot; -1 = nobody */
-  writeFates(world: EngineWorld, newest: Int32Array, servers: Int16Array): Uint8Array;
+  countWrites(world: EngineWorld): LedgerSummary;
   standingOf(world: EngineWorld): Standing;
   /** The longest way there and back between two nodes, ms. */
   longestAnswerMs(world: EngineWorld): number;

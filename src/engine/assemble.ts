@@ -10,8 +10,7 @@ import {
   type ProcessKind,
 } from '../protocol/deployment.ts';
 import { aclExtension } from './acl/aclExtension.ts';
-import { ledgerExtension } from './checkers/ledgerHooks.ts';
-import { listenToWrites } from './checkers/listenToWrites.ts';
+import { ledgerExtension, listenToWrites } from './ledger/ledgerExtension.ts';
 import { onClientTimer, runClients } from './clients/driver.ts';
 import { onReplyArrive } from './clients/expectedReply.ts';
 import { runOutside } from './clients/outside.ts';

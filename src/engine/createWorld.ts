@@ -3,7 +3,7 @@ import { nextBelow, randomStream } from '../base/random.ts';
 import { copyState } from '../base/stateCopy.ts';
 import type { ProcessSetup, RunSetup } from '../protocol/RunSetup.ts';
 import { isSentinel, holdsData } from '../protocol/deployment.ts';
-import { createLedger } from './checkers/Ledger.ts';
+import { createLedger } from './ledger/Ledger.ts';
 import { createClients } from './clients/createClients.ts';
 import { configureSearches } from './clients/sentinel/configureSearches.ts';
 import { loginsOf } from './clients/logins.ts';

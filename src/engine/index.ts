@@ -60,22 +60,13 @@ export {
   type NodeStatus,
 } from './observers/liveNodes.ts';
 export { linkFaults } from './network/faults.ts';
-export { nodeCountOf as nodeCount } from './observers/identity.ts';
+export { nodeCountOf as nodeCount } from './topology/identity.ts';
 export { inspectNode } from './observers/inspectNode.ts';
 export { inspectSlot } from './observers/inspectSlot.ts';
 export { operatorFate } from './observers/operatorFate.ts';
 export { openSlots } from './observers/openSlots.ts';
 export { outcomeOf } from './observers/outcome.ts';
-export {
-  emptyAcks,
-  noteAcks,
-  slotFates,
-  standingOf,
-  writeFates,
-  WriteFate,
-  type SlotFate,
-  type Standing,
-} from './observers/service.ts';
+export { slotFates, standingOf, type SlotFate, type Standing } from './observers/service.ts';
 export { sentinelViews } from './observers/sentinelViews.ts';
 export { clientSecond, summarize } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';
@@ -154,5 +145,4 @@ export { broken, excepted, type Finding } from './checkers/Finding.ts';
 export { ackedWrites, checkPromise, heldWrites } from './checkers/promises.ts';
 export { checkElections } from './checkers/elections.ts';
 export { judgeAlways, judgeAtRest } from './checkers/judge.ts';
-export { judgeNow } from './checkers/judgeNow.ts';
-export { summarizeLedger } from './checkers/Ledger.ts';
+export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';

@@ -21,8 +21,10 @@ export type SymptomKind =
   | 'open'
   /** A master has lost its last replica, and gets none although another master has several. */
   | 'orphaned'
-  /** Acknowledged writes that no node which clients reach can give back. */
+  /** More acknowledged writes are lost than an ordinary failover loses. */
   | 'lost'
+  /** The same number of acknowledged writes is at risk. */
+  | 'atRisk'
   /** A master lost its place although it never died. */
   | 'replaced'
   /** Replicas that run and copy nobody. */
@@ -111,8 +113,11 @@ export interface Future {
   readonly servedAfterUs: number;
   /** Stretches in which it was not served, [from, to] in µs from now. */
   readonly outages: readonly (readonly [number, number])[];
-  /** Acknowledged writes that could be read before, and are gone in the end. */
+  /** Acknowledged writes that were not lost before and are lost in the end. */
   readonly costs: number;
+  /** Acknowledged writes that are at risk in the end, and how many more that is than were at risk before. */
+  readonly atRisk: number;
+  readonly endangers: number;
   /** Its trace, for the timeline; null where that is too long to send. */
   readonly events: readonly TraceEvent[] | null;
 }
@@ -121,7 +126,7 @@ export interface Trial extends Future {
   readonly remedy: Remedy;
   /** Whether the harm ended. */
   readonly helps: boolean;
-  /** Acknowledged writes that are gone in the end, those that it cost among them; and others that it brought back. */
+  /** Acknowledged writes that are lost in the end, including its costs; and writes at risk that it made safe again. */
   readonly lost: number;
   readonly brings: number;
   /** A node's answer to a command that it refused; empty = none did. */

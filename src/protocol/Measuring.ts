@@ -1,6 +1,6 @@
 /** Runs that are played only to be measured, and their figures. */
 import type { RunSetup } from './RunSetup.ts';
-import type { WriteLossReason } from './Trace.ts';
+import type { WriteLossReason } from './Writes.ts';
 import type { TimedInput } from './WorldInput.ts';
 
 /** Runs that are the same until `faultUs`, and go their own ways from there. */

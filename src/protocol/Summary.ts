@@ -240,13 +240,12 @@ export interface ExposedMaster {
   readonly ageUs: number;
 }
 
+/** Every acknowledged write is safe, at risk or lost; `engine/ledger/WriteClassifier.ts` has the definitions. */
 export interface LedgerSummary {
   readonly acked: number;
-  readonly kept: number;
-  readonly lost: number;
-  /** Not judged yet, and only the master has them that accepted them: another's election loses them. */
+  readonly safe: number;
   readonly atRisk: number;
-  readonly unknown: number;
+  readonly lost: number;
   readonly staleReads: number;
   readonly lostByReason: Readonly<Record<string, number>>;
 }

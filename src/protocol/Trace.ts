@@ -79,24 +79,6 @@ export type TraceKind =
 /** Why a replica does not stand for election now. */
 export type FailoverBlock = 'none' | ElectionCause;
 
-/** Why an acknowledged write is gone. */
-export type WriteLossReason =
-  | 'asyncReplication' // W1: the master died before the stream reached the winner
-  | 'minorityMaster' // W2: accepted on the losing side of a partition
-  | 'promotedByHand' // accepted by the old master after REPLICAOF NO ONE had made another one
-  | 'replacedMaster' // accepted by a master that was none to the Sentinels any more, until they made it a replica
-  | 'resumedMaster' // W3: accepted by a master that woke up already failed over
-  | 'isolatedRestart' // W4
-  | 'emptyRestart' // W5: the master came back without its data
-  | 'notOnDisk' // its append-only file lacked the newest writes
-  | 'staleVote' // W8
-  | 'neverSynced' // a replica that never had its master's data became the master
-  | 'behindCopy' // a copy that had been down meanwhile was made the master
-  | 'slotSteal' // W9
-  | 'clustersMet' // accepted by a master of the cluster that lost when two met
-  | 'overwrittenByOlder' // an older value won: same mechanism, later overwritten on the winner
-  | 'unexplained'; // a checker failure: our bug
-
 export interface TraceEvent {
   /** Position in the run's list, from 0; never reused within a branch. */
   readonly seq: number;

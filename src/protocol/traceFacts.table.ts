@@ -1,7 +1,8 @@
 /** Names of the facts that each kind of event has, and their words where these come from a known set: see `Trace.ts`. */
 import { FAULT_ROWS, type FaultTrace } from './faults/faults.table.ts';
 import { SENTINEL_EVENTS } from './sentinel/events.table.ts';
-import type { TraceKind, WriteLossReason } from './Trace.ts';
+import type { TraceKind } from './Trace.ts';
+import { WRITE_LOSS_REASONS } from './Writes.ts';
 
 const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'node.started': 'id',
@@ -78,24 +79,6 @@ export const TRACE_FACTS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(OF_FAULTS),
 };
 
-const LOSSES: Readonly<Record<WriteLossReason, true>> = {
-  asyncReplication: true,
-  minorityMaster: true,
-  promotedByHand: true,
-  replacedMaster: true,
-  resumedMaster: true,
-  isolatedRestart: true,
-  emptyRestart: true,
-  notOnDisk: true,
-  staleVote: true,
-  neverSynced: true,
-  behindCopy: true,
-  slotSteal: true,
-  clustersMet: true,
-  overwrittenByOlder: true,
-  unexplained: true,
-};
-
 /** By kind and name. */
 export const FACT_WORDS: Readonly<Record<string, readonly string[]>> = {
   'sentinel.event event': Object.keys(SENTINEL_EVENTS),
@@ -104,7 +87,7 @@ export const FACT_WORDS: Readonly<Record<string, readonly string[]>> = {
   'node.fail via': ['quorum', 'message'],
   'node.failCleared reason': ['replica', 'slotless', 'undo'],
   'failover.ordered how': ['default', 'force', 'takeover'],
-  'write.lost reason': Object.keys(LOSSES),
+  'write.lost reason': WRITE_LOSS_REASONS,
 };
 
 /** Facts that are nodes: a claim calls them by their names. A Sentinel's master is called as it calls it. */

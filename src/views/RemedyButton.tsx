@@ -12,10 +12,11 @@ interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly trial: Trial;
 }
 
-/** Does what was tried. If that cost writes, it asks again first. */
+/** Does what was tried. If that lost writes or put them at risk, it asks again first. */
 export function RemedyButton({ trial, look, ...rest }: Props) {
   const t = useT();
   const [isAsking, setAsking] = useState(false);
+  const isHarmful = trial.costs + trial.endangers > 0;
   const act = (): void => {
     setAsking(false);
     void doRemedy(trial);
@@ -24,18 +25,18 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
     <>
       <Button
         {...rest}
-        look={trial.costs > 0 ? 'danger' : (look ?? 'plain')}
+        look={isHarmful ? 'danger' : (look ?? 'plain')}
         onClick={({ currentTarget }) => {
           // The button may be gone in a moment: who works by keyboard must not start from the top again.
           currentTarget.closest('section')?.focus();
-          if (trial.costs > 0) setAsking(true);
+          if (isHarmful) setAsking(true);
           else act();
         }}
       />
       <Modal
         open={isAsking}
         onClose={() => setAsking(false)}
-        title={t('proof.loseTitle')}
+        title={t(trial.costs > 0 ? 'proof.loseTitle' : 'proof.riskTitle')}
         intro={t('proof.outcomeOf', {
           remedy: sayRemedy(trial.remedy, nameOf, t),
           outcome: sayOutcome(trial, t),
@@ -48,7 +49,7 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
             {t('proof.loseNo')}
           </Button>
           <Button look="danger" onClick={act}>
-            {t('proof.loseYes', { count: trial.costs })}
+            {trial.costs > 0 ? t('proof.loseYes', { count: trial.costs }) : t('proof.doIt')}
           </Button>
         </div>
       </Modal>

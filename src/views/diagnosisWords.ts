@@ -132,7 +132,7 @@ export function sayProgress(done: number, toTry: number, t: T): string {
 }
 
 /** The outcome of a remedy that helps. */
-export function sayOutcome({ servedAfterUs, costs, brings, lost }: Trial, t: T): string {
+export function sayOutcome({ servedAfterUs, costs, brings, lost, atRisk }: Trial, t: T): string {
   const served =
     servedAfterUs === 0
       ? t('proof.atOnce')
@@ -141,6 +141,7 @@ export function sayOutcome({ servedAfterUs, costs, brings, lost }: Trial, t: T):
   const writes = [
     costs > 0 ? t('proof.costs', { count: costs }) : '',
     brings > 0 ? t('proof.brings', { count: brings }) : '',
+    atRisk > 0 ? t('proof.thenAtRisk', { count: atRisk }) : '',
     left > 0 ? t('proof.stay', { count: left }) : '',
   ].filter((text) => text !== '');
   return [served, ...(writes.length > 0 ? writes : [t('proof.keeps')])].join(' ');

@@ -57,8 +57,12 @@ export function sayVerdict(survey: Survey, nameOf: NameOf, t: T): string {
 }
 
 export function sayRisk(risk: Risk, t: T): string {
-  const served = sayService(risk, t);
-  return risk.costs > 0 ? `${served} ${t('proof.costs', { count: risk.costs })}` : served;
+  const { costs, endangers } = risk;
+  return [
+    sayService(risk, t),
+    ...(costs > 0 ? [t('proof.costs', { count: costs })] : []),
+    ...(endangers > 0 ? [t('proof.thenAtRisk', { count: endangers })] : []),
+  ].join(' ');
 }
 
 function sayService({ unserved, servedAfterUs }: Risk, t: T): string {

@@ -11,7 +11,7 @@ const haveSameMap = runInThisContext(
   '(a, b) => { %TryMigrateInstance(a); %TryMigrateInstance(b); return %HaveSameMap(a, b); }',
 ) as (a: object, b: object) => boolean;
 /** Touched once a second at most, or alive for some microseconds. */
-const COLD = /^\.(disks|ledger\.(reigns|lineage)|clients\.cache\.groups|net\.segPayload)\b/;
+const COLD = /^\.(disks|ledger\.(terms|log)|clients\.cache\.groups|net\.segPayload)\b/;
 
 test('what a run works with has the same layout in a world and in its copy', () => {
   const workload = { ...DEFAULT_RUN.workload, ratePerSecond: 2_000 };

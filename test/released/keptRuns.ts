@@ -42,20 +42,20 @@ export interface KeptBrowser {
 /**
  * Corrected figures. The released ledger left out what was typed at a console, and took the QUEUED of a recorded
  * transaction for an acknowledgement, also where none was ever executed. Its clients that were to read from replicas
- * found none until a connection of theirs broke. Of masters without a Cluster it judged no write. `appendonly yes`, as
+ * found none until a connection of theirs broke. `appendonly yes`, as
  * in ownCluster, changed nothing: now writes wait for the disk.
  */
 const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  '49606f0/links/oddBytes': { acknowledged: '3331', kept: '3259' },
+  '49606f0/links/oddBytes': { acknowledged: '3331' },
   '49606f0/links/ownCluster': {
     acknowledged: '6822',
-    kept: '6226',
-    'not judged yet': '596',
     'stale reads': '14',
   },
-  '49606f0/links/standalone': { kept: '3282', 'not judged yet': '2' },
-  '49606f0/files/commands': { acknowledged: '739', kept: '633' },
+  '49606f0/files/commands': { acknowledged: '739' },
 };
+
+/** The other rows of released pages showed how far replication had come, and have no counterpart today. */
+const COMPARED_ROWS: readonly string[] = ['acknowledged', 'lost', 'stale reads'];
 
 const FOLDER = import.meta.dirname;
 const RELEASES: readonly string[] = readdirSync(FOLDER, { withFileTypes: true })
@@ -104,7 +104,8 @@ function namesIn(folder: string): readonly string[] {
 }
 
 function corrected(name: string, run: Omit<KeptRun, 'name'>): Omit<KeptRun, 'name'> {
-  const ledger = { ...run.facts.ledger, ...COUNTED_SINCE[name] };
+  const rows = Object.entries({ ...run.facts.ledger, ...COUNTED_SINCE[name] });
+  const ledger = Object.fromEntries(rows.filter(([row]) => COMPARED_ROWS.includes(row)));
   return { ...run, facts: { ...run.facts, ledger } };
 }
 

@@ -35,12 +35,9 @@ function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownF
     const facts = readFacts(nodes, index);
     return [name, `${ROLES[roleOf(facts)]}${STATES[facts.state] ?? ''}`] as const;
   });
-  const { acked, kept, lost, atRisk, staleReads } = summary.ledger;
+  const { acked, lost, staleReads } = summary.ledger;
   const ledger = {
     acknowledged: formatWhole(acked),
-    kept: formatWhole(kept),
-    'not judged yet': formatWhole(acked - kept - lost),
-    'of them at risk': formatWhole(atRisk),
     lost: formatWhole(lost),
     'stale reads': formatWhole(staleReads),
   };

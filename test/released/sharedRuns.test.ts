@@ -12,14 +12,29 @@ interface Shared {
 
 const RUNS = JSON.parse(readKept('52e80f5d/runs.json')) as readonly Shared[];
 
-test.each(RUNS)('a link opens whole: $name', ({ link }) => {
+/** Counts that the release had wrong. */
+const CORRECTED: Readonly<Record<string, { acked?: number; lost?: number }>> = {
+  // It counted MIGRATE as a write.
+  sourceDies: { acked: 3056 },
+  'sourceDies-2': { acked: 5477 },
+  targetDies: { acked: 5474 },
+  // It counted only the last write to each key that an empty restart took.
+  watchdogWipe: { lost: 1150 },
+  powerAndFsync: { lost: 1841 },
+  // It counted writes as lost that the old master's append-only file still holds.
+  newerData: { lost: 19 },
+  // It counted no loss while a shard had no running node.
+  orphan: { lost: 889 },
+};
+
+test.each(RUNS)('a link opens whole: $name', ({ name, link }) => {
   const bench = new HostBench(engineApi);
   bench.returnsFrames = false;
   const { shared, setup } = bench.get('run.openLink', { link });
 
   expect(shared).toMatchObject({ engineVersion: 2, dropped: [] });
   expect(setup).not.toHaveProperty('settled');
-  expect(shared?.found).toEqual(shared?.told);
+  expect(shared?.found).toEqual({ ...shared?.told, ...CORRECTED[name] });
 });
 
 test.each(RUNS.filter(({ file }) => file !== undefined))(

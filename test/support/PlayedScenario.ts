@@ -10,7 +10,7 @@ import {
   type TraceSink,
   type World,
 } from '../../src/engine/index.ts';
-import { ownCell } from '../../src/engine/observers/identity.ts';
+import { ownCell } from '../../src/engine/topology/identity.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { SentinelEvent } from '../../src/protocol/sentinel/events.table.ts';
 import type { LedgerSummary, RunSummary } from '../../src/protocol/Summary.ts';

@@ -8,7 +8,7 @@ export const emptySummary: RunSummary = {
   faults: [],
   nodeFaults: [],
   failovers: [],
-  ledger: { acked: 0, kept: 0, lost: 0, atRisk: 0, unknown: 0, staleReads: 0, lostByReason: {} },
+  ledger: { acked: 0, safe: 0, lost: 0, atRisk: 0, staleReads: 0, lostByReason: {} },
   causes: [],
   exposed: [],
   handovers: [],

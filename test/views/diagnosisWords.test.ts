@@ -88,6 +88,8 @@ test('what comes of it names every write that it costs, brings back or leaves lo
     helps: true,
     lost: 0,
     costs: 0,
+    atRisk: 0,
+    endangers: 0,
     brings: 0,
     refusal: '',
   };

@@ -14,6 +14,8 @@ test('a loss after which clients still fail is not called safe, though every slo
     outages: [[0, 30e6]],
     events: null,
     costs: 0,
+    atRisk: 0,
+    endangers: 0,
     unserved: 0,
     servedAfterUs: -1,
   };

@@ -9,9 +9,9 @@ export class SwarmTally {
   failed = 0;
   private virtualSeconds = 0;
   private acked = 0;
-  private kept = 0;
+  private safe = 0;
   private lost = 0;
-  private unknown = 0;
+  private atRisk = 0;
   private staleReads = 0;
   private movedSlots = 0;
   private closedSlots = 0;
@@ -29,9 +29,9 @@ export class SwarmTally {
     const { seed, broken, exceptions, ledger } = result;
     this.virtualSeconds += result.virtualSeconds;
     this.acked += ledger.acked;
-    this.kept += ledger.kept;
+    this.safe += ledger.safe;
     this.lost += ledger.lost;
-    this.unknown += ledger.unknown;
+    this.atRisk += ledger.atRisk;
     this.staleReads += ledger.staleReads;
     this.movedSlots += result.movedSlots;
     this.closedSlots += result.closedSlots;
@@ -52,10 +52,10 @@ export class SwarmTally {
   }
 
   summary(): string[] {
-    const { acked, kept, lost, unknown, staleReads } = this;
+    const { acked, safe, lost, atRisk, staleReads } = this;
     return [
       `${Math.round(this.virtualSeconds)} virtual seconds`,
-      `writes: ${acked} acknowledged, ${kept} kept, ${lost} lost, ${unknown} unknown; ${staleReads} stale reads`,
+      `writes: ${acked} acknowledged, ${safe} safe, ${lost} lost, ${atRisk} at risk; ${staleReads} stale reads`,
       `slots: ${this.movedSlots} have changed shards, ${this.closedSlots} were left open and closed by fix`,
       `lost because of: ${list(this.reasons)}`,
       `states that Redis cannot leave either: ${list(this.exceptions)}`,

@@ -30,8 +30,6 @@ export interface Snapshot {
   /** Inputs from this moment on are yet to be given. */
   readonly nextUs: number;
   readonly world: EngineWorld;
-  /** See `Look.noteAcks`. */
-  readonly acks: Int32Array;
   /** See `isRoleOrLinkChange`; all so far. */
   readonly upheavals: readonly TraceEvent[];
 }
@@ -84,18 +82,15 @@ export function* playRun(
   untilUs: number,
   from: Snapshot | null = null,
 ): Steps<Played> {
-  const { look } = engine;
   const listener = new Listener();
   const { sink } = listener;
   const world = from === null ? beginRun(engine, run, sink) : engine.copyWorld(from.world, sink);
-  const acks = from === null ? look.emptyAcks(world) : from.acks.slice();
   const upheavals = [...(from?.upheavals ?? [])];
   const stops: Snapshot[] = [];
   const goTo = function* (atUs: number): Steps<void> {
     while (world.nowUs < atUs) {
       const second = (Math.floor(world.nowUs / SECOND_US) + 1) * SECOND_US;
       yield* advance(engine, world, Math.min(atUs, second));
-      look.noteAcks(world, acks);
       upheavals.push(...listener.takeEvents().filter(isRoleOrLinkChange));
       listener.take();
     }
@@ -107,11 +102,11 @@ export function* playRun(
     if (from === null && isStop && !isTraffic(input)) {
       yield* goTo(atUs - 1);
       const copy = engine.copyWorld(world, silentSink());
-      stops.push({ nextUs: atUs, world: copy, acks: acks.slice(), upheavals: [...upheavals] });
+      stops.push({ nextUs: atUs, world: copy, upheavals: [...upheavals] });
     }
     yield* goTo(atUs);
     engine.giveInput(world, input);
   }
   yield* goTo(untilUs);
-  return { nextUs: untilUs + 1, world, acks, upheavals, stops };
+  return { nextUs: untilUs + 1, world, upheavals, stops };
 }

@@ -12,13 +12,7 @@ import { amountOf, symptomsIn, measureImpact, type Impact } from './measureImpac
 import { remediesOf, repairsOf, WAIT, type Proposal } from './remediesOf.ts';
 import { playRun, type Steps, type WhatIfRun } from './WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
-import {
-  chargeKeys,
-  rankTrials,
-  tryRemedy,
-  type CountedTrial,
-  type Incident,
-} from './tryRemedy.ts';
+import { rankTrials, tryRemedy, type Incident } from './tryRemedy.ts';
 
 /** An outage that passes within this is no harm to find a cause for: a failover takes its time. */
 const AHEAD_US = 15_000_000;
@@ -89,7 +83,7 @@ function* diagnosePassing(
   const budget = runBudget(engine.look.nodeCount(world));
   const proposals = repairsOf(world, setup, engine.look).slice(0, budget);
   const repairs = yield* tryEach(engine, passing, proposals, () => {});
-  return { harm, passesAfterUs: waited?.trial.servedAfterUs ?? -1, repairs, isComplete: true };
+  return { harm, passesAfterUs: waited?.servedAfterUs ?? -1, repairs, isComplete: true };
 }
 
 /** @param tell hears all so far after each, the best first */
@@ -99,12 +93,11 @@ function* tryEach(
   proposals: readonly Proposal[],
   tell: (done: readonly Trial[]) => void,
 ): Steps<readonly Trial[]> {
-  const tried: CountedTrial[] = [];
+  const tried: Trial[] = [];
   let ranked: readonly Trial[] = [];
   for (const proposal of proposals) {
     tried.push(yield* tryRemedy(engine, patient, proposal));
-    const hasOwnWrites = patient.measure.keys > 0;
-    ranked = rankTrials(hasOwnWrites ? tried.map(({ trial }) => trial) : chargeKeys(tried));
+    ranked = rankTrials(tried);
     tell(ranked);
   }
   return ranked;

@@ -9,8 +9,8 @@ import { candidatesOf, isMost } from './candidates.ts';
 import { amountOf, measureImpact, type Impact } from './measureImpact.ts';
 import { playRun, type Played, type Steps, type WhatIfRun } from './WhatIfRun.ts';
 
-/** Less of a harm than this share of it is none. */
-const SAME = 0.15;
+/** A symptom below this fraction of its original size counts as gone. */
+const RESIDUAL_FRACTION = 0.15;
 
 export interface CaseFile {
   readonly run: WhatIfRun;
@@ -87,11 +87,17 @@ function* measureWithout(
 }
 
 function isSame(was: Impact, now: Impact, harm: Symptom): boolean {
-  return amountOf(now, harm) > amountOf(was, harm) * SAME;
+  return amountOf(now, harm) > amountOf(was, harm) * RESIDUAL_FRACTION;
 }
 
-/** It is gone, not for want of anything that could be harmed, and no other has come in its place. */
+/** Lost writes may exceed the original ones by this many, plus this fraction of all writes, through chance alone. */
+const CHANCE_LOSSES = 5;
+const CHANCE_FRACTION = 0.1;
+
+/** The symptom is gone, no other has taken its place, and clients still wrote at least half as much as before. */
 function isPrevented(was: Impact, now: Impact, harm: Symptom): boolean {
-  const isWorse = now.lost > was.lost + 5 + was.keys / 10 || now.unserved > was.unserved;
-  return now.keys >= was.keys / 2 && !isWorse && !isSame(was, now, harm);
+  const unsafe = ({ writes }: Impact): number => writes.lost + writes.atRisk;
+  const allowed = unsafe(was) + CHANCE_LOSSES + was.writes.acked * CHANCE_FRACTION;
+  const isWorse = unsafe(now) > allowed || now.unserved > was.unserved;
+  return now.writes.acked >= was.writes.acked / 2 && !isWorse && !isSame(was, now, harm);
 }

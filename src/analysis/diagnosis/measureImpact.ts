@@ -7,22 +7,19 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
 import type { Symptom, SymptomKind } from '../../protocol/Diagnosis.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
-import { WriteFate, type Standing } from '../../engine/index.ts';
+import type { Standing } from '../../engine/index.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { userActionsIn } from './userActions.ts';
 import { advance, Listener, type Steps, type Snapshot, type WhatIfRun } from './WhatIfRun.ts';
 import { instabilityIn, type Instability } from './instability.ts';
+import type { LedgerSummary } from '../../protocol/Summary.ts';
 
 export interface Impact extends Instability {
   /** Slots. */
   readonly unserved: number;
   /** First word that most of them are answered; empty = nothing. */
   readonly answer: string;
-  /** `WriteFate` of each key. */
-  readonly fates: Uint8Array;
-  /** Keys whose newest acknowledged write is gone, and all that have one. */
-  readonly lost: number;
-  readonly keys: number;
+  readonly writes: LedgerSummary;
   readonly replaced: readonly NodeIndex[];
   readonly uncopied: readonly NodeIndex[];
   readonly orphaned: readonly NodeIndex[];
@@ -38,22 +35,17 @@ export const FIRST_CONSOLE = 1_000;
 const USUAL_LOSSES = 15;
 
 export function* measureImpact(engine: Engine, run: WhatIfRun, at: Snapshot): Steps<Impact> {
-  const { servers, unserved, answer } = yield* probeService(engine, at.world);
-  const fates = engine.look.writeFates(at.world, at.acks, servers);
+  const { unserved, answer } = yield* probeService(engine, at.world);
   const standing = engine.look.standingOf(at.world);
   const { masters, uncopied, follows, openSlots } = standing;
   const orphaned = orphanedMasters(run.setup, standing);
   const former = run.since && engine.look.standingOf(run.since.world).masters;
   const replaced = replacedMasters(run, masters).filter((node) => former?.includes(node) ?? true);
-  const lost = countFate(fates, WriteFate.gone);
-  const keys = fates.length - countFate(fates, WriteFate.none);
   const unrest = instabilityIn(at.upheavals, at.world.nowUs, run.setup, follows);
   return {
     unserved,
     answer,
-    fates,
-    lost,
-    keys,
+    writes: engine.look.countWrites(at.world),
     replaced,
     uncopied,
     orphaned,
@@ -63,8 +55,6 @@ export function* measureImpact(engine: Engine, run: WhatIfRun, at: Snapshot): St
 }
 
 export interface Service {
-  /** The node that answered for each slot; -1 = nobody took a write. */
-  readonly servers: Int16Array;
   readonly unserved: number;
   readonly answer: string;
 }
@@ -72,7 +62,6 @@ export interface Service {
 interface Asked {
   readonly fate: number;
   word: string | null;
-  by: NodeIndex;
 }
 
 export function* probeService(engine: Engine, world: EngineWorld): Steps<Service> {
@@ -84,7 +73,7 @@ export function* probeService(engine: Engine, world: EngineWorld): Steps<Service
   for (const [fate, { key, entries }] of fates.entries())
     for (const node of entries) {
       engine.giveInput(copy, write(FIRST_CONSOLE + asked.length, node, key));
-      asked.push({ fate, word: null, by: -1 });
+      asked.push({ fate, word: null });
     }
   const endUs = copy.nowUs + PATIENCE_US;
   while (copy.nowUs < endUs && asked.some(({ word }) => word === null)) {
@@ -94,7 +83,6 @@ export function* probeService(engine: Engine, world: EngineWorld): Steps<Service
       if (one === undefined || reply.kind === 'redirect') continue;
       one.word =
         reply.kind === 'reply' ? 'OK' : reply.kind === 'error' ? firstWord(reply.text) : '';
-      one.by = reply.node;
     }
   }
   return judgeAnswers(
@@ -113,21 +101,17 @@ export function firstWord(text: string): string {
 }
 
 function judgeAnswers(fates: readonly (readonly number[])[], asked: readonly Asked[]): Service {
-  const servers = new Int16Array(SLOT_COUNT).fill(-1);
   const refused = new Map<string, number>();
   let unserved = fates.length === 0 ? SLOT_COUNT : 0;
   for (const [fate, slots] of fates.entries()) {
     const own = asked.filter((one) => one.fate === fate);
-    const served = own.find(({ word }) => word === 'OK');
-    if (served !== undefined) for (const slot of slots) servers[slot] = served.by;
-    else {
-      const word = own.find((one) => one.word !== null)?.word ?? '';
-      refused.set(word, (refused.get(word) ?? 0) + slots.length);
-      unserved += slots.length;
-    }
+    if (own.some(({ word }) => word === 'OK')) continue;
+    const word = own.find((one) => one.word !== null)?.word ?? '';
+    refused.set(word, (refused.get(word) ?? 0) + slots.length);
+    unserved += slots.length;
   }
   const [answer = ''] = [...refused].toSorted((a, b) => b[1] - a[1])[0] ?? [];
-  return { servers, unserved, answer };
+  return { unserved, answer };
 }
 
 /** Ends a process, or takes it from its master's place because somebody said so. */
@@ -180,17 +164,14 @@ export function startsAsReplica({ processes }: RunSetup, node: NodeIndex): boole
   return typeof conf === 'object' && conf.replicaOf !== undefined;
 }
 
-export function countFate(fates: Uint8Array, wanted: number): number {
-  return fates.reduce((count, fate) => count + (fate === wanted ? 1 : 0), 0);
-}
-
 /** How much of a harm there is. */
 export function amountOf(measure: Impact, { kind, node, amount }: Symptom): number {
   switch (kind) {
     case 'unserved':
       return measure.unserved;
     case 'lost':
-      return measure.lost;
+    case 'atRisk':
+      return measure.writes.lost + measure.writes.atRisk;
     case 'replaced':
       return measure.replaced.includes(node) ? 1 : 0;
     case 'uncopied':
@@ -211,14 +192,14 @@ export function amountOf(measure: Impact, { kind, node, amount }: Symptom): numb
 
 /** The worst first, and what can still be mended before what is over. */
 export function symptomsIn(measure: Impact): readonly Symptom[] {
-  const { unserved, lost, keys, replaced, uncopied, answer } = measure;
+  const { unserved, writes, replaced, uncopied, answer } = measure;
   const harm = (kind: SymptomKind, amount: number, node: NodeIndex = -1): Symptom => ({
     kind,
     amount,
     answer: kind === 'unserved' ? answer : '',
     node,
   });
-  const isLossUnusual = lost > USUAL_LOSSES || lost * 2 > keys;
+  const isUnusual = (count: number): boolean => count > USUAL_LOSSES || count * 2 > writes.acked;
   return [
     ...(unserved > 0 ? [harm('unserved', unserved)] : []),
     ...(['restless', 'flapping', 'abandoned'] as const).flatMap((kind) => {
@@ -227,7 +208,9 @@ export function symptomsIn(measure: Impact): readonly Symptom[] {
     }),
     ...measure.openSlots.map((slot) => harm('open', slot)),
     ...(uncopied.length > 0 ? [harm('uncopied', uncopied.length, uncopied[0])] : []),
-    ...(lost > 0 && isLossUnusual ? [harm('lost', lost)] : []),
+    ...(['lost', 'atRisk'] as const).flatMap((kind) =>
+      isUnusual(writes[kind]) ? [harm(kind, writes[kind])] : [],
+    ),
     ...replaced.map((node) => harm('replaced', 1, node)),
     ...measure.orphaned.map((node) => harm('orphaned', 1, node)),
   ];

@@ -93,6 +93,7 @@ function worstFirst(a: Risk, b: Risk): number {
     b.unserved - a.unserved ||
     b.servedAfterUs - a.servedAfterUs ||
     b.costs - a.costs ||
+    b.endangers - a.endangers ||
     a.place.nodes.length - b.place.nodes.length
   );
 }

@@ -1,11 +1,10 @@
 /** Tries the next half minute with something done now, and judges it by the harm that it was to end. */
-import { WriteFate } from '../../engine/index.ts';
 import { WATCHED_US, type Symptom, type Remedy, type Trial } from '../../protocol/Diagnosis.ts';
 import type { Engine } from '../../engine/Engine.ts';
-import { countFate, hasReplica } from './measureImpact.ts';
+import { hasReplica } from './measureImpact.ts';
 import type { Proposal } from './remediesOf.ts';
 import type { Steps } from './WhatIfRun.ts';
-import { countChanged, watchFuture, type Present, type Watched } from './watchFuture.ts';
+import { watchFuture, type Present, type Watched } from './watchFuture.ts';
 
 const SECOND_US = 1_000_000;
 /** The share of lost writes that makes a remedy of what brings them back. */
@@ -18,35 +17,23 @@ export interface Incident extends Present {
   readonly harm: Symptom | null;
 }
 
-/** With the keys that masters hold in the end. */
-export interface CountedTrial {
-  readonly trial: Trial;
-  readonly keys: number;
-}
-
 export function* tryRemedy(
   engine: Engine,
   patient: Incident,
   { remedy, inputs }: Proposal,
-): Steps<CountedTrial> {
-  const { at, measure, harm } = patient;
+): Steps<Trial> {
   const watched = yield* watchFuture(engine, patient, inputs, WATCHED_US);
-  const { future, fates, world } = watched;
-  const brings = countChanged(measure.fates, fates, [WriteFate.gone], WriteFate.readable);
-  // The ledger judges no write while nobody serves: it would charge a remedy with what was lost before.
-  const isLedgerExact = harm?.kind !== 'unserved' || measure.keys === 0;
-  const judgedLost = engine.look.outcome(world).lost - engine.look.outcome(at.world).lost;
-  const costs = Math.max(future.costs, isLedgerExact ? judgedLost : 0);
-  const trial: Trial = {
+  const { future, writes } = watched;
+  const before = patient.measure.writes;
+  const brings = Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk);
+  return {
     ...future,
     remedy,
     helps: future.servedAfterUs >= 0 && isEnded(engine, patient, watched, brings),
-    costs,
-    lost: Math.max(costs, countFate(fates, WriteFate.gone)),
+    lost: writes.lost,
     brings,
     refusal: watched.refusals[0] ?? '',
   };
-  return { trial, keys: engine.look.standingOf(world).keys };
 }
 
 function isEnded(
@@ -76,6 +63,7 @@ function isEnded(
     case 'orphaned':
       return hasReplica(standing, harm.node);
     case 'lost':
+    case 'atRisk':
       return brings > harm.amount * BROUGHT;
     case 'uncopied':
       return uncopied.length < harm.amount;
@@ -84,18 +72,6 @@ function isEnded(
     case 'refused':
       return false;
   }
-}
-
-/**
- * Of the writes of real programs nobody keeps a list, and the ledger waits for a dead master that may have them. So a remedy
- * is charged with the keys that another one leaves, and it does not.
- */
-export function chargeKeys(tried: readonly CountedTrial[]): readonly Trial[] {
-  const most = Math.max(0, ...tried.map(({ keys }) => keys));
-  return tried.map(({ trial, keys }) => {
-    const more = trial.helps ? Math.max(0, most - keys - trial.costs) : 0;
-    return { ...trial, costs: trial.costs + more, lost: trial.lost + more };
-  });
 }
 
 /** What somebody would rather wait than do. A network or a disk is seldom theirs to mend. */
@@ -124,7 +100,7 @@ function effortOf(remedy: Remedy): number {
 
 /** Served and kept first; then what asks for the least, and comes the soonest. */
 export function rankTrials(trials: readonly Trial[]): readonly Trial[] {
-  const costOf = ({ helps, servedAfterUs, costs, brings, remedy }: Trial): number =>
-    (helps ? 0 : 1e12) + (costs - brings) * 1e6 + servedAfterUs / SECOND_US + effortOf(remedy);
+  const costOf = ({ helps, servedAfterUs, costs, atRisk, remedy }: Trial): number =>
+    (helps ? 0 : 1e12) + (costs + atRisk) * 1e6 + servedAfterUs / SECOND_US + effortOf(remedy);
   return trials.toSorted((a, b) => costOf(a) - costOf(b));
 }

@@ -1,5 +1,4 @@
 /** Gives a copy of the run some inputs, and watches what clients get from then on. */
-import { WriteFate } from '../../engine/index.ts';
 import type { Future } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -9,6 +8,7 @@ import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
 import { probeService, type Impact, type Service } from './measureImpact.ts';
 import { advance, Listener, type Steps, type Snapshot } from './WhatIfRun.ts';
 import { isRoleOrLinkChange } from './instability.ts';
+import type { LedgerSummary } from '../../protocol/Summary.ts';
 
 const SECOND_US = 1_000_000;
 /** Once everything is served it is looked at less often: does it last? */
@@ -32,8 +32,7 @@ export interface Watched {
   /** The copy at the end. */
   readonly world: EngineWorld;
   readonly upheavals: readonly TraceEvent[];
-  /** `WriteFate` of each key when everything was served first: later, clients have written many of them anew. */
-  readonly fates: Uint8Array;
+  readonly writes: LedgerSummary;
   /** Inputs that were refused, and errors that consoles were answered. */
   readonly refusals: readonly string[];
 }
@@ -47,27 +46,24 @@ export function* watchFuture(
   const listener = new Listener();
   const world = engine.copyWorld(at.world, listener.sink);
   const given = inputs.map((input) => engine.giveInput(world, input));
-  const { isServed, outages, fates: first } = yield* watchService(engine, world, at.acks, forUs);
-  const fates = first ?? measure.fates;
+  const { isServed, outages } = yield* watchService(engine, world, forUs);
+  const writes = engine.look.countWrites(world);
   const events = listener.takeEvents();
   const errors = listener.take().filter(({ kind }) => kind === 'error');
   const future: Future = {
     inputs,
     servedAfterUs: isServed ? (outages.at(-1)?.[1] ?? 0) : -1,
     outages,
-    costs: countChanged(
-      measure.fates,
-      fates,
-      [WriteFate.readable, WriteFate.unreachable],
-      WriteFate.gone,
-    ),
+    costs: Math.max(0, writes.lost - measure.writes.lost),
+    atRisk: writes.atRisk,
+    endangers: Math.max(0, writes.atRisk - measure.writes.atRisk),
     events: eventsToShow(events, engine.look.nodeCount(world)),
   };
   const refusals = [
     ...given.flatMap((answer) => (answer.ok ? [] : [answer.error.text])),
     ...errors.map(({ text }) => text.trim().slice(0, REFUSAL_CHARS_MAX)),
   ];
-  return { future, world, fates, refusals, upheavals: events.filter(isRoleOrLinkChange) };
+  return { future, world, writes, refusals, upheavals: events.filter(isRoleOrLinkChange) };
 }
 
 /** The bands of a crowd are drawn without what each node thinks of each other one. */
@@ -78,36 +74,15 @@ function eventsToShow(events: readonly TraceEvent[], nodeCount: number): Future[
   return kept.length > CROWD_EVENTS_MAX ? null : kept;
 }
 
-/** Keys whose fate was one of `from`, and is `to`. */
-export function countChanged(
-  before: Uint8Array,
-  after: Uint8Array,
-  from: readonly number[],
-  to: number,
-): number {
-  return after.reduce(
-    (count, fate, key) => count + (fate === to && from.includes(before[key] ?? -1) ? 1 : 0),
-    0,
-  );
-}
-
 interface Served {
   readonly isServed: boolean;
   readonly outages: Future['outages'];
-  /** Null = it never was. */
-  readonly fates: Uint8Array | null;
 }
 
-function* watchService(
-  engine: Engine,
-  world: EngineWorld,
-  acks: Int32Array,
-  forUs: number,
-): Steps<Served> {
+function* watchService(engine: Engine, world: EngineWorld, forUs: number): Steps<Served> {
   const { look } = engine;
   const startUs = world.nowUs;
   const outages: [number, number][] = [];
-  let fates: Uint8Array | null = null;
   let isServed = false;
   for (let second = 1; second * SECOND_US <= forUs; second++) {
     const sinceUs = second * SECOND_US;
@@ -121,9 +96,9 @@ function* watchService(
       isQuiet || clients.ok === 0 ? yield* probeService(engine, world) : null;
     isServed = service?.unserved === 0;
     const last = outages.at(-1);
-    if (isServed) fates ??= service && look.writeFates(world, acks, service.servers);
-    else if (last !== undefined && last[1] === sinceUs - SECOND_US) last[1] = sinceUs;
+    if (isServed) continue;
+    if (last !== undefined && last[1] === sinceUs - SECOND_US) last[1] = sinceUs;
     else outages.push([sinceUs - SECOND_US, sinceUs]);
   }
-  return { isServed, outages, fates };
+  return { isServed, outages };
 }

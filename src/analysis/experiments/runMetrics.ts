@@ -1,7 +1,8 @@
 /** The figures of a measured run, read from the summaries and the trace that the page shows of an open one. */
 import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { FailoverAnatomy, RunSummary } from '../../protocol/Summary.ts';
-import type { TraceEvent, WriteLossReason } from '../../protocol/Trace.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
+import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { WatchedRun } from './ConvergenceWatch.ts';
 
 const SECOND_US = 1_000_000;
@@ -21,7 +22,7 @@ export function runMetrics(
   course: WatchedRun,
   trace: readonly TraceEvent[],
 ): Omit<RunMetrics, 'refusal'> {
-  const { first, last, isServed, isAtRest } = course;
+  const { first, last, isServed } = course;
   const since = trace.filter(({ atUs }) => atUs >= plan.faultUs);
   const won = last.failovers.filter(({ wonAtUs }) => wonAtUs >= plan.faultUs);
   const openUs = longestOpenUs(since, last.nowUs);
@@ -40,7 +41,7 @@ export function runMetrics(
     replaced: won.filter((failover) => wasRunning(failover, since)).length,
     lost: more(({ ledger }) => ledger.lost),
     reason: mainReason(last),
-    atRisk: isAtRest ? 0 : last.ledger.atRisk,
+    atRisk: last.ledger.atRisk,
     unwritten: unwrittenOf(plan, course),
     latencyUs: first.clients.latencyP99Us,
     slowestUs: course.slowestUs,

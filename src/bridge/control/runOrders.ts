@@ -9,13 +9,13 @@ import type { RequestError } from '../../protocol/messages.ts';
 import { bytesOf, textOf } from './bytes.ts';
 import { Refusal } from './ControlContext.ts';
 import { logText } from './logText.ts';
-import { lostData, lostLines } from './lostWrites.ts';
+import { writeData, writeLines } from './unsafeWrites.ts';
 import type { Order } from './Order.ts';
 import { statusText } from './statusText.ts';
 
 /** Where `npx slotscope` serves the page, unless that port is taken. */
 const OWN_PAGE = 'http://127.0.0.1:4173/';
-const LOST_SHOWN = 20;
+const WRITES_SHOWN = 20;
 
 function linkOf(world: LiveWorld, page: string): Result<string, RequestError> {
   const link = liveLink(world, (bytes) => deflateRawSync(bytes));
@@ -29,12 +29,14 @@ function orRefuse(result: Result<string, RequestError>): string {
 }
 
 function report(world: LiveWorld, lines: number): string {
-  const lost = lostLines(world);
+  const lost = writeLines(world, 'lost');
+  const atRisk = writeLines(world, 'atRisk');
   const link = linkOf(world, OWN_PAGE);
   const parts = [
     `${statusText(world)}${unsettledLine(world)}`,
     ...world.ports().map((port, node) => `log of ${port}\n${logText(world, node, lines)}`),
-    lost.length === 0 ? 'no acknowledged write is lost\n' : lostPart(lost),
+    lost.length === 0 ? 'no acknowledged write is lost\n' : listPart('lost writes', lost),
+    ...(atRisk.length === 0 ? [] : [listPart('writes at risk', atRisk)]),
     link.ok
       ? `this run in the page, while \`npx slotscope\` serves it:\n${link.value}\n`
       : `no link to this run: ${link.error.text}\n`,
@@ -47,9 +49,9 @@ function unsettledLine(world: LiveWorld): string {
   return reason === null ? '' : `not settled: ${reason}\n`;
 }
 
-function lostPart(lost: readonly string[]): string {
-  const more = lost.length > LOST_SHOWN ? [`and ${lost.length - LOST_SHOWN} more`] : [];
-  return `${['lost writes', ...lost.slice(0, LOST_SHOWN), ...more].join('\n')}\n`;
+function listPart(title: string, lines: readonly string[]): string {
+  const more = lines.length > WRITES_SHOWN ? [`and ${lines.length - WRITES_SHOWN} more`] : [];
+  return `${[title, ...lines.slice(0, WRITES_SHOWN), ...more].join('\n')}\n`;
 }
 
 export function readLines(text: string): number {
@@ -75,14 +77,23 @@ export function writeNewFile(file: string, text: string): string {
 export const RUN_ORDERS: Readonly<Record<string, Order>> = {
   LOST: {
     syntax: '',
-    forms: ['LOST - the acknowledged writes that no running node has, and why'],
+    forms: ['LOST - the acknowledged writes that no process and no file holds, and why'],
     words: [0, 0],
-    run: (context) => context.act(lostLines),
-    data: (context) => context.act(lostData),
+    run: (context) => context.act((world) => writeLines(world, 'lost')),
+    data: (context) => context.act((world) => writeData(world, 'lost')),
+  },
+  ATRISK: {
+    syntax: '',
+    forms: ['ATRISK - the acknowledged writes that only a file or a down or replaced node holds'],
+    words: [0, 0],
+    run: (context) => context.act((world) => writeLines(world, 'atRisk')),
+    data: (context) => context.act((world) => writeData(world, 'atRisk')),
   },
   REPORT: {
     syntax: '[lines]',
-    forms: ['REPORT [lines] - STATUS, the end of every log, LOST and LINK: for a test that failed'],
+    forms: [
+      'REPORT [lines] - STATUS, the end of every log, LOST, ATRISK and LINK: for a failed test',
+    ],
     words: [0, 1],
     run: (context, [lines = '12']) => ({
       format: 'txt',

@@ -90,6 +90,10 @@ export class TestWorld implements Api.World {
     return (await this.order('LOST')) as Api.LostWrite[];
   }
 
+  async atRisk(): Promise<Api.LostWrite[]> {
+    return (await this.order('ATRISK')) as Api.LostWrite[];
+  }
+
   async kill(node: Api.NodeRef): Promise<void> {
     await this.order('KILL', portOf(node));
   }

@@ -123,7 +123,7 @@ export interface LostWrite {
   /** The node that acknowledged it, and when, as `Status.timeMs` counts. */
   port: number;
   timeMs: number;
-  /** A word for programs, such as `asyncReplication`, `minorityMaster`, `emptyRestart` or `notOnDisk`. */
+  /** A code such as `asyncReplication`, `minorityMaster`, `emptyRestart` or `notOnDisk`; in `atRisk()` it is `atRisk`. */
   reason: string;
   /** The same for people. */
   why: string;
@@ -212,8 +212,10 @@ export interface World extends AsyncDisposable {
   /** The running nodes that follow this one. */
   replicasOf(master: NodeRef): Promise<Address[]>;
   status(): Promise<Status>;
-  /** The acknowledged writes that no running node has, oldest first. */
+  /** The acknowledged writes that no process and no file holds, oldest first. To rule out data loss, check `atRisk()` too. */
   lost(): Promise<LostWrite[]>;
+  /** The acknowledged writes that only a file, or a node that is down, paused or replaced, holds; oldest first. */
+  atRisk(): Promise<LostWrite[]>;
 
   /** kill -9: its port refuses, its connections end. */
   kill(node: NodeRef): Promise<void>;

@@ -11,10 +11,8 @@ import { broken, type Finding } from './Finding.ts';
 export function checkBounds(world: World): Finding[] {
   const nodes = world.servers.length;
   const pairs = nodes * nodes;
-  const { clients, conns } = {
-    clients: world.clients.load.setup.clients,
-    conns: world.clients.conns,
-  };
+  const { clients } = world.clients.load.setup;
+  const { conns } = world.clients;
   const limits: readonly (readonly [string, number, number])[] = [
     // One timer a process, a cron, what is in flight: a few for each pair of nodes.
     ['events', world.wheel.size, 64 + 40 * nodes + 12 * pairs + 4 * clients],
@@ -23,7 +21,6 @@ export function checkBounds(world: World): Finding[] {
     ['connections', openConnections(world), 16 + 4 * pairs + (clients + 8) * nodes],
     ['client connections', conns.length - world.clients.freeConns.length, (clients + 8) * nodes],
     ['endpoints', world.clients.endpoints.length, Math.max(nodes, toldPlaces(world))],
-    ['unsettled keys', world.ledger.dirty.length, world.ledger.writes.size],
   ];
   const findings = limits
     .filter(([, value, limit]) => value > limit)

@@ -1,56 +1,31 @@
-/**
- * Every lost write has a reason from Redis's own table; at rest nothing is undecided, and what the ledger
- * says survived is what the owners hold.
- */
+/** Every lost write has a known reason, and every write that the ledger calls safe can be found in the data. */
 import { keySlotOf } from '../clients/keys.ts';
 import type { World } from '../kernel/World.ts';
-import { replicasOfOldAddress } from './oldAddresses.ts';
-import { holders, holdsSlot } from './copies.ts';
+import { countWrites, summarizeLedger } from '../ledger/countWrites.ts';
+import { KeyField } from '../ledger/LedgerKeys.ts';
+import { isOlder, storedWrite } from '../ledger/staleReads.ts';
 import { broken, type Finding } from './Finding.ts';
-import { writeHeld } from './ledgerHooks.ts';
-import { isAlive, members } from './members.ts';
 
 export function checkLosses(world: World): Finding[] {
-  const { acked, kept, lost, unknown, lostByReason } = world.ledger;
-  const findings: Finding[] = [];
-  const unexplained = lostByReason.unexplained ?? 0;
-  if (unexplained > 0) findings.push(broken('losses', `${unexplained} writes lost without reason`));
-  if (kept < 0 || kept + lost > acked)
-    findings.push(broken('losses', `${acked} acknowledged, but ${kept} kept and ${lost} lost`));
-  if (kept + lost + unknown + world.ledger.writes.size < acked)
-    findings.push(
-      broken('losses', `${acked} acknowledged, ${kept} kept, ${lost} lost, ${unknown} unknown`),
-    );
-  return findings;
+  const { unexplained = 0 } = summarizeLedger(world).lostByReason;
+  return unexplained > 0 ? [broken('losses', `${unexplained} writes lost without reason`)] : [];
 }
 
-/** At rest, where every slot has a living owner: all is settled, and settled right. */
+/** The ledger goes by positions. This compares its verdict with the values that the masters really have. */
 export function checkLossesAtRest(world: World): Finding[] {
-  const findings = checkLosses(world);
-  const all = members(world);
-  const known = all.filter(({ isStranger }) => !isStranger || all.length === 1);
-  // Nodes own nothing where several strangers are left.
-  const isServed =
-    known.length > 0 &&
-    known.every(({ cluster }) =>
-      cluster.owner.every((owner) => owner >= 0 && isAlive(world, owner)),
-    );
-  const isOpen = known.some(
-    ({ cluster }) => cluster.migratingTo.size + cluster.importingFrom.size > 0,
-  );
-  const isLacking = known.some(({ server }) => server.isReplica && server.replication.lacksKeys);
-  // Nothing is settled in an open slot, nor what a replica will never hear of.
-  if (!isServed || isOpen || isLacking || replicasOfOldAddress(world).length > 0) return findings;
-  const left = world.ledger.writes.size;
-  if (left > 0) findings.push(broken('losses', `${left} writes are still undecided`));
-  const holding = holders(world);
+  const { log, keys } = world.ledger;
+  const { classifier } = countWrites(world);
   let wrong = 0;
-  world.ledger.keys.forEachLive((key, live) => {
+  for (const key of keys.ackedKeys()) {
+    const serial = keys.get(key, KeyField.ackedSerial);
     const slot = keySlotOf(key);
-    const owner = holding.find((holder) => holder.isMaster && holdsSlot(holder, slot));
-    if (owner !== undefined && writeHeld(world, owner.server, key) !== live) wrong++;
-  });
-  if (wrong > 0)
-    findings.push(broken('losses', `${wrong} keys hold another value than the ledger's`));
-  return findings;
+    if (serial < log.start || classifier.serving.importers.has(slot)) continue;
+    const master = classifier.serving.masterOf(slot, log.history(log.historyOf(serial)).process);
+    if (master === null || master.stats.evictedKeys > 0) continue;
+    const stored = storedWrite(world, master, key);
+    const isMissing = isOlder(world.ledger, stored, keys.get(key, KeyField.acked));
+    if (isMissing && classifier.statusOf(serial) === 'safe') wrong++;
+  }
+  const text = `${wrong} keys lack a write that the ledger calls safe`;
+  return [...checkLosses(world), ...(wrong > 0 ? [broken('losses', text)] : [])];
 }

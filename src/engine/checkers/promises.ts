@@ -4,8 +4,8 @@
  */
 import type { World } from '../kernel/World.ts';
 import { broken, type Finding } from './Finding.ts';
-import { KeyField } from './LedgerKeys.ts';
-import { writeHeld } from './ledgerHooks.ts';
+import { KeyField } from '../ledger/LedgerKeys.ts';
+import { storedWrite } from '../ledger/staleReads.ts';
 
 /**
  * The newest write of each key that was acknowledged until now, if it came after `since`.
@@ -27,14 +27,14 @@ export function ackedWrites(
 export function heldWrites(world: World, node: number, keySpace: number): readonly number[] {
   const server = world.servers[node];
   const keys = Array.from({ length: keySpace }, (_, key) => key);
-  return keys.map((key) => (server ? Math.max(0, writeHeld(world, server, key)) : 0));
+  return keys.map((key) => (server ? Math.max(0, storedWrite(world, server, key)) : 0));
 }
 
 /** @param promised as `ackedWrites` told before the server ended */
 export function checkPromise(world: World, node: number, promised: readonly number[]): Finding[] {
   const server = world.servers[node];
   if (!server || server.isLoading) return [broken('promises', `node ${node} has not started`)];
-  const missing = promised.filter((write, key) => writeHeld(world, server, key) < write).length;
+  const missing = promised.filter((write, key) => storedWrite(world, server, key) < write).length;
   if (missing === 0) return [];
   return [
     broken('promises', `${missing} keys lack a write that their policy of fsync had promised`),

@@ -17,7 +17,7 @@ export function checkStrayKeys(world: World): Finding[] {
       const [key] = keysInSlot(server, slot, 1);
       const whose = owner < 0 ? 'nobody' : nameOf(world, owner);
       const detail = `${nameOf(world, column)} has ${key} of slot ${slot}, which is ${whose}'s`;
-      const { known, current } = world.ledger.reigns;
+      const { known, current } = world.ledger.terms;
       const wasReplica = known.get(current[server.process] as number)?.began === 'promoted';
       findings.push(
         wasReplica ? excepted('strayKeys', 'keptKeys', detail) : broken('strayKeys', detail),

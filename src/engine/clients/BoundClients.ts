@@ -104,7 +104,6 @@ function write(world: World, index: number): void {
   const key = takeKey(group);
   const number = clients.nextWrite++;
   client.sent.push(number, key);
-  writeObserver.current.issued(world, number, key, VALUE_BYTES);
   queueOn(clients.conns[client.conn] as Connection, setCommand(key, number, VALUE_BYTES), 0);
   if (client.isPipelining) arm(world, index, PAUSE_US);
 }
@@ -132,11 +131,11 @@ function onReply(world: World, conn: Connection, _tag: number, reply: Reply): vo
     group.ackedKeys.push(key);
     group.ackedWrites.push(number);
     group.ackedUs.push(world.nowUs);
-    writeObserver.current.acked(world, number);
+    writeObserver.current.acked(world, number, key);
     if (!client.isPipelining) arm(world, conn.owner, THINK_US);
     return;
   }
-  writeObserver.current.abandoned(world, number, false);
+  writeObserver.current.abandoned(world, number);
   noteRefusal(world, group, reply.error.split(' ')[0] ?? '');
   if (!client.isPipelining) arm(world, conn.owner, PAUSE_US);
 }
@@ -152,7 +151,7 @@ function onDown(world: World, conn: Connection): void {
   const client = world.clients.bound[conn.owner] as BoundClient;
   if (client.conn === conn.index) client.conn = -1;
   for (let i = 0; i < client.sent.length; i += 2)
-    writeObserver.current.abandoned(world, client.sent[i] as number, true);
+    writeObserver.current.abandoned(world, client.sent[i] as number);
   const hadSent = client.sent.length > 0;
   client.sent = [];
   if (hadSent && !client.isPipelining) arm(world, conn.owner, PAUSE_US);

@@ -119,7 +119,6 @@ function tryAt(world: World, index: number, endpoint: number): void {
   const conn = connectionTo(world, index, endpoint);
   const key = writer.keys[writer.at] as number;
   writer.write = clients.nextWrite++;
-  writeObserver.current.issued(world, writer.write, key, VALUE_BYTES);
   queueOn(conn, setCommand(key, writer.write, VALUE_BYTES), index);
   arm(world, index, TIMEOUT_US);
 }
@@ -153,13 +152,13 @@ function note(world: World, writer: PacedWriter, outcome: PacedOutcome): void {
 function onReply(world: World, conn: Connection, index: number, reply: Reply): void {
   const writer = world.clients.paced[index] as PacedWriter;
   if (typeof reply !== 'object' || reply === null || !('error' in reply)) {
-    writeObserver.current.acked(world, writer.write);
+    writeObserver.current.acked(world, writer.write, writer.keys[writer.at] as number);
     note(world, writer, 'OK');
     writer.tries = 0;
     writer.isWaiting = true;
     return arm(world, index, Math.max(0, writer.startedUs + writer.pauseUs - world.nowUs));
   }
-  writeObserver.current.abandoned(world, writer.write, false);
+  writeObserver.current.abandoned(world, writer.write);
   const [code = '', , address = ''] = reply.error.split(' ');
   if (code !== 'MOVED') {
     note(world, writer, code === 'CLUSTERDOWN' || code === 'ASK' ? code : 'OTHER');
@@ -191,7 +190,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   const writer = world.clients.paced[conn.owner] as PacedWriter;
   if (writer.conn === conn.index) writer.conn = -1;
   if (tags.length === 0) return;
-  writeObserver.current.abandoned(world, writer.write, reason === 'closed');
+  writeObserver.current.abandoned(world, writer.write);
   note(world, writer, reason === 'closed' ? 'CLOSED' : 'REFUSED');
   retryElsewhere(world, conn.owner);
 }
@@ -208,7 +207,7 @@ function onPacedTimer(world: World, index: number, step: number): void {
   }
   const conn = clients.conns[writer.conn];
   note(world, writer, conn?.isUp === true ? 'TIMEOUT' : 'CONNTIMEOUT');
-  writeObserver.current.abandoned(world, writer.write, true);
+  writeObserver.current.abandoned(world, writer.write);
   if (conn !== undefined) releaseConnection(world, world.clients, conn);
   writer.conn = -1;
   retryElsewhere(world, index);

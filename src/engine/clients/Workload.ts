@@ -41,8 +41,6 @@ export interface Workload {
   /** A write's number; a read's expectation. */
   write: Int32Array;
   startedUs: Float64Array;
-  /** 1 = it may have been done already, by a connection that broke. */
-  mayBeDone: Uint8Array;
   /** Connection row, plus 1, on which the write was accepted whose WAIT is not answered yet; 0 = none. */
   waited: Int32Array;
   // per client
@@ -73,7 +71,6 @@ export function createWorkload(world: World, setup: WorkloadSetup): Workload {
     tries: new Uint8Array(0),
     write: new Int32Array(0),
     startedUs: new Float64Array(0),
-    mayBeDone: new Uint8Array(0),
     waited: new Int32Array(0),
     left: new Int32Array(0),
     dueUs: new Float64Array(0),
@@ -124,7 +121,6 @@ function prepareClients(load: Workload): void {
   load.tries = new Uint8Array(ops);
   load.write = new Int32Array(ops);
   load.startedUs = new Float64Array(ops);
-  load.mayBeDone = new Uint8Array(ops);
   load.waited = new Int32Array(ops);
   load.left = new Int32Array(clients);
   load.dueUs = new Float64Array(clients);
@@ -154,8 +150,7 @@ function stopClients(world: World): void {
 
 function abandonOp(world: World, op: number): void {
   const { load } = world.clients;
-  if (load.isWrite[op] === 1)
-    writeObserver.current.abandoned(world, load.write[op] as number, true);
+  if (load.isWrite[op] === 1) writeObserver.current.abandoned(world, load.write[op] as number);
 }
 
 /** The first slot map is there: each client begins at a moment of its own within one interval. */

@@ -43,12 +43,11 @@ function startBatch(world: World, client: number): void {
 }
 
 function drawOperation(world: World, load: Workload, op: number): void {
-  const { readPercent, valueBytes } = load.setup;
+  const { readPercent } = load.setup;
   const key = drawKey(world, load, op);
   const isRead = nextBelow(world.random, load.stream, 100) < readPercent;
   load.key[op] = key;
   load.tries[op] = 0;
-  load.mayBeDone[op] = 0;
   load.startedUs[op] = world.nowUs;
   load.isWrite[op] = isRead ? 0 : 1;
   if (isRead) {
@@ -56,7 +55,6 @@ function drawOperation(world: World, load: Workload, op: number): void {
   } else {
     const write = world.clients.nextWrite++;
     load.write[op] = write;
-    writeObserver.current.issued(world, write, key, valueBytes);
   }
 }
 

@@ -58,12 +58,14 @@ export class KeyCommand implements Command {
   readonly key: number;
   /** Number of the write; `NO_WRITE` = it reads. */
   readonly write: number;
+  readonly stamp: number;
   private readonly valueBytes: number;
 
-  constructor(key: number, write: number, valueBytes: number, bytes: number) {
+  constructor(key: number, write: number, valueBytes: number, bytes: number, stamp = 0) {
     this.bytes = bytes;
     this.key = key;
     this.write = write;
+    this.stamp = stamp;
     this.valueBytes = valueBytes;
   }
 
@@ -86,6 +88,11 @@ export class KeyCommand implements Command {
     into[at + 1] = this.key;
     into[at + 2] = this.write;
     into[at + 3] = this.valueBytes;
+    into[at + 4] = this.stamp;
+  }
+
+  stamped(stamp: number): KeyCommand {
+    return new KeyCommand(this.key, this.write, this.valueBytes, this.bytes, stamp);
   }
 
   /** Itself: nothing changes it. */
@@ -96,7 +103,13 @@ export class KeyCommand implements Command {
 
 recallCommandsWith((from, at) => {
   const [bytes, key, write, valueBytes] = [from[at], from[at + 1], from[at + 2], from[at + 3]];
-  return new KeyCommand(key as number, write as number, valueBytes as number, bytes as number);
+  return new KeyCommand(
+    key as number,
+    write as number,
+    valueBytes as number,
+    bytes as number,
+    from[at + 4],
+  );
 });
 
 /** Before a command that follows an ASK. */

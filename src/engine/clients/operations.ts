@@ -112,7 +112,7 @@ function onReply(world: World, conn: Connection, op: number, reply: Reply): void
   const key = load.key[op] as number;
   noteOk(world, keySlotOf(key), load.startedUs[op] as number);
   const write = load.write[op] as number;
-  if (load.isWrite[op] === 1) writeObserver.current.acked(world, write);
+  if (load.isWrite[op] === 1) writeObserver.current.acked(world, write, key);
   else writeObserver.current.read(world, key, write, typeof reply === 'string' ? reply : null);
   finish(world, op);
 }
@@ -126,10 +126,10 @@ function onWaited(world: World, conn: Connection, tag: number, reply: Reply): vo
   const slot = keySlotOf(load.key[op] as number);
   if (typeof reply !== 'number' || reply === 0) {
     noteError(world, slot, false);
-    return giveUp(world, op, true);
+    return giveUp(world, op);
   }
   noteOk(world, slot, load.startedUs[op] as number);
-  writeObserver.current.acked(world, load.write[op] as number);
+  writeObserver.current.acked(world, load.write[op] as number, load.key[op] as number);
   finish(world, op);
 }
 
@@ -141,7 +141,7 @@ function onError(world: World, conn: Connection, op: number, text: string): void
   noteError(world, slot, false, code);
   if (code === 'READONLY' && world.clients.asksSentinels) leaveReplica(world, conn.owner);
   const retry = conductOf(world).replies[code as PassingError];
-  if (retry === undefined || tries >= retry.tries) return giveUp(world, op, false);
+  if (retry === undefined || tries >= retry.tries) return giveUp(world, op);
   if (retry.refreshes === true) requestRefresh(world, conn.endpoint, conn.owner);
   backOff(world, op, retry.pause, tries);
 }
@@ -168,7 +168,7 @@ function onRedirect(
   const { redirections, redirectionsPause = Infinity } = conductOf(world);
   if (tries >= redirections) {
     noteError(world, Number(slotText), false, code);
-    return giveUp(world, op, false);
+    return giveUp(world, op);
   }
   const target = redirectedTo(world.clients, address, conn.endpoint);
   if (target < 0) return backOff(world, op, REDIRECTED, tries);
@@ -199,7 +199,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
     else if (op >= 0) {
       // Accepted, but nobody says whether a replica has it.
       noteError(world, keySlotOf(load.key[op] as number), reason === 'timeout');
-      giveUp(world, op, true);
+      giveUp(world, op);
     }
   }
 }
@@ -216,10 +216,9 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
   noteError(world, keySlotOf(load.key[op] as number), isTimeout);
   const isWrite = load.isWrite[op] === 1;
-  if (hasLeft && isWrite) load.mayBeDone[op] = 1;
   const isResent = !hasLeft || resends === 'everything' || (resends === 'reads' && !isWrite);
   const isLate = world.nowUs - (load.startedUs[op] as number) >= giveUpMs * 1000;
-  if (!isResent || isLate || tries >= lost.tries * dials) return giveUp(world, op, false);
+  if (!isResent || isLate || tries >= lost.tries * dials) return giveUp(world, op);
   if (tries % dials !== 0) return backOff(world, op, lost.dialPause ?? lost.pause, 1);
   if (lost.refreshes === true) requestRefresh(world, endpoint, clientOf(load, op));
   backOff(world, op, lost.pause, tries / dials);
@@ -255,12 +254,11 @@ function retry(world: World, op: number): void {
   sendOperation(world, op, group.master, load.isWrite[op] === 0 && load.setup.readFromReplicas);
 }
 
-function giveUp(world: World, op: number, isAmbiguous: boolean): void {
+function giveUp(world: World, op: number): void {
   const { load } = world.clients;
   if (load.isWrite[op] === 1) {
-    const mayBeDone = isAmbiguous || load.mayBeDone[op] === 1;
     world.clients.metrics.failedWrites++;
-    writeObserver.current.abandoned(world, load.write[op] as number, mayBeDone);
+    writeObserver.current.abandoned(world, load.write[op] as number);
   }
   finish(world, op);
 }
@@ -288,7 +286,7 @@ parkedOperations.current = {
   lose: (world, op) => onLost(world, op, -1, 'refused'),
   giveUp: (world, op) => {
     noteError(world, keySlotOf(world.clients.load.key[op] as number), false);
-    giveUp(world, op, false);
+    giveUp(world, op);
   },
 };
 serveConnections(ConnUse.workload, {

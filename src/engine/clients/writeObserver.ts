@@ -1,5 +1,5 @@
 /**
- * The hook by which clients report what they wrote and read: the acknowledged-write ledger listens (`engine/checkers`).
+ * The hook by which clients report what they wrote and read: the acknowledged-write ledger listens (`engine/ledger`).
  *
  * A write's identity is its number, carried by its value. The observer changes nothing that clients do.
  */
@@ -9,12 +9,10 @@ import type { World } from '../kernel/World.ts';
 export type ReplayEnd = 'acked' | 'refused' | 'unheard';
 
 export interface WriteObserver {
-  /** Write `write` to `key:<key>` is about to be sent. */
-  readonly issued: (world: World, write: number, key: number, valueBytes: number) => void;
-  /** +OK arrived. */
-  readonly acked: (world: World, write: number) => void;
-  /** It will not be acknowledged. `isAmbiguous`: it may have been applied all the same. */
-  readonly abandoned: (world: World, write: number, isAmbiguous: boolean) => void;
+  /** The client has +OK for write number `write` to `key:<key>`. */
+  readonly acked: (world: World, write: number, key: number) => void;
+  /** It will not be acknowledged, although it may have been executed. */
+  readonly abandoned: (world: World, write: number) => void;
   /** The oldest write that a read of this key may see if it starts now: a write's number; 0 = any. */
   readonly expected: (world: World, key: number) => number;
   /** How the command under way of recorded connection `client` ended. */
@@ -32,7 +30,6 @@ export interface WriteObserver {
 /** The observer in force; `observeWrites` replaces it once, when the engine is assembled. */
 export const writeObserver: { current: WriteObserver } = {
   current: {
-    issued: () => undefined,
     acked: () => undefined,
     abandoned: () => undefined,
     expected: () => 0,

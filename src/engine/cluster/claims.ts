@@ -16,12 +16,16 @@ import { clusterSetMaster } from './roles.ts';
 import { sendUpdate } from './send.ts';
 import { addSlot, delSlot, isNotClaiming } from './slots.ts';
 import { bitmapOfOwner, EMPTY_SET, spanOf } from './slotSets.ts';
+import { dataListener } from '../server/provenance.ts';
 
 /** The changes of one claim: who lost slots, and which of ours still hold keys. */
 interface ClaimOutcome {
   taken: number;
   fromCurrent: number;
   claimed: number;
+  /** Slots that were our own. */
+  lostSlots: number[];
+  /** Those among them that still have keys here. */
   dirtySlots: number[];
   losers: Map<number, number>;
 }
@@ -53,12 +57,20 @@ export function updateSlotsConfigWith(
   }
   if (followIfEmptied(world, server, claimant, current, outcome)) return;
   if (followGrandmaster(world, server)) return;
+  for (const slot of outcome.lostSlots) reportLostSlot(world, server, slot);
   if (outcome.dirtySlots.length > 0) markActive(server);
   let keys = 0;
   for (const slot of outcome.dirtySlots) keys += delKeysInSlot(server, slot);
   if (keys === 0) return;
   emit(world, server.process, 'slots.lostKeys', { keys });
   server.replication.lacksKeys = true;
+}
+
+function reportLostSlot(world: World, server: ServerState, slot: number): void {
+  const hasKeys = countKeysInSlot(server, slot) > 0;
+  if (!hasKeys || clusterOf(server).migratingTo.has(slot))
+    dataListener.current.onSlotReleased(world, server, slot);
+  if (hasKeys) dataListener.current.onSlotDropped(world, server, slot);
 }
 
 function rebindClaimed(
@@ -76,6 +88,7 @@ function rebindClaimed(
     taken: 0,
     fromCurrent: 0,
     claimed: bus.sets.counts[set] as number,
+    lostSlots: [],
     dirtySlots: [],
     losers: new Map(),
   };
@@ -85,6 +98,7 @@ function rebindClaimed(
     if (cluster.importingFrom.has(slot)) continue;
     const isFree = owner === NOBODY || isNotClaiming(cluster, slot);
     if (!isFree && (bus.configEpoch[base + owner] as number) >= epoch) continue;
+    if (owner === cluster.myself) outcome.lostSlots.push(slot);
     if (owner === cluster.myself && countKeysInSlot(server, slot) > 0)
       outcome.dirtySlots.push(slot);
     if (owner === current) outcome.fromCurrent++;

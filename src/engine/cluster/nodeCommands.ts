@@ -35,6 +35,7 @@ import { delNodeSlots } from './slots.ts';
 import { isInteger64 } from '../keyspace/integers.ts';
 import { optionOf, readInteger } from '../server/table/arguments.ts';
 import { isLink } from './resting/Link.ts';
+import { NO_PROVENANCE, replaceProvenance } from '../server/provenance.ts';
 
 const PORT_MAX = 65_535;
 
@@ -167,6 +168,7 @@ function clusterReset(world: World, server: ServerState, isHard: boolean): void 
   if (!isMaster(world, server, cluster.myself)) {
     becomeMaster(world, server);
     flushAll(server);
+    replaceProvenance(server, NO_PROVENANCE);
   }
   cluster.migratingTo.clear();
   cluster.importingFrom.clear();

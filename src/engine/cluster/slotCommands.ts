@@ -22,6 +22,8 @@ import { broadcastPong } from './send.ts';
 import { addSlot, delNodeSlots, delSlot } from './slots.ts';
 import { optionOf, readInteger } from '../server/table/arguments.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
+import { dataListener } from '../server/provenance.ts';
+import type { World } from '../kernel/World.ts';
 
 const readSlot = (word: string | undefined): number | ErrorReply =>
   readInteger(word ?? '', 0, SLOT_COUNT - 1, 'ERR Invalid or out of range slot');
@@ -178,6 +180,7 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
       `ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`,
     );
   }
+  if (column !== former) reportRelease(world, server, slot, former);
   if (keys === 0) cluster.migratingTo.delete(slot);
   delSlot(world, server, slot);
   addSlot(world, server, column, slot);
@@ -200,6 +203,14 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
     broadcastPong(world, server, 'all');
   }
   return null;
+}
+
+/** The source or the target of a migration ends it, whichever gets SETSLOT NODE first. */
+function reportRelease(world: World, server: ServerState, slot: number, former: number): void {
+  const { myself, importingFrom } = clusterOf(server);
+  if (former === NOBODY || (former !== myself && !importingFrom.has(slot))) return;
+  const source = world.servers[processOf(world, former)];
+  if (source && !source.isReplica) dataListener.current.onSlotReleased(world, source, slot);
 }
 
 export const slotCommands: readonly CommandSpec[] = [

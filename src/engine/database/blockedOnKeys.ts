@@ -13,13 +13,19 @@ import type { World } from '../kernel/World.ts';
 import { typeName, type Entry } from '../keyspace/Entry.ts';
 import { INT64_MAX } from '../keyspace/integers.ts';
 import { ceilOfProduct, parseLongDouble } from '../keyspace/longDouble.ts';
-import { afterWait, blockClient, noteServed, unblockClient } from '../server/blocked.ts';
+import {
+  afterWait,
+  blockClient,
+  noteServed,
+  noteServedChange,
+  unblockClient,
+} from '../server/blocked.ts';
 import type { Client } from '../server/Client.ts';
 import type { Command } from '../server/Command.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { serverMs, updateClock } from '../server/clock.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
-import { beginUnit, endUnit } from '../server/propagation.ts';
+import { beginUnit, effectCount, endUnit } from '../server/propagation.ts';
 import { error, isError, NO_REPLY } from '../server/Reply.ts';
 import type { ErrorReply, NoReply, Reply } from '../server/Reply.ts';
 import { isInsideYieldingLongCommand } from '../server/scriptClient.ts';
@@ -163,11 +169,13 @@ function answer({ world, server, client }: Call, reply: Dismiss): void {
   if (blocked === null) return;
   const startCpuUs = server.cpuUs;
   server.cpuUs += machineProfile(server.machine).commandUs;
+  const effectsBefore = effectCount();
   const made = reply(blocked.facts);
   if (made === NO_REPLY) {
     server.cpuUs = startCpuUs;
     return;
   }
+  if (effectCount() > effectsBefore) noteServedChange(world, server, client);
   unblockClient(server, client, made as Reply);
   const replyUs = Math.round(server.cpuUs - startCpuUs);
   noteServed(world, server, client, blocked.call, replyUs, isError(made));

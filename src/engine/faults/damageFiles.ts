@@ -2,10 +2,11 @@
  * Damage to the files of a node that does not run: a torn tail, as a power cut leaves where a disk lies about fsync, or a
  * few bytes that are overwritten.
  */
-import { diskOf, writeFile, type Inode } from '../disk/Disk.ts';
+import { diskOf, type Inode } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { fileText, isOfRedis } from '../persistence/aof/aofText.ts';
+import { overwriteWithBytes } from '../persistence/fileProvenance.ts';
 
 const GARBAGE = 'XXXX';
 
@@ -41,7 +42,7 @@ function change(
   const path = fileOf(world, process, kind);
   if (path === null) return;
   const text = damage(fileText(world, process.host, path) ?? '');
-  writeFile(world, process.host, path, { bytes: text.length, shared: { text } });
+  overwriteWithBytes(world, process.host, path, text);
 }
 
 /** Cuts bytes off the end of the newest increment. */

@@ -5,7 +5,7 @@
  */
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';
-import type { WriteNews } from '../../protocol/WriteNews.ts';
+import type { AckedWrite } from '../../protocol/Writes.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface TraceSink {
@@ -19,8 +19,8 @@ export interface TraceSink {
   outside?: OutsideEvent[];
   /** The commands of clients outside; absent = nobody records them. */
   commands?: SentCommand[] | undefined;
-  /** Their acknowledged writes, and which are lost; absent = nobody asks. */
-  writes?: WriteNews[] | undefined;
+  /** Their acknowledged writes; absent = no caller will ask for their names. */
+  writes?: AckedWrite[] | undefined;
 }
 
 export function createTraceSink(isOn = true): TraceSink {

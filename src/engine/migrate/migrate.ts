@@ -24,7 +24,7 @@ import type { World } from '../kernel/World.ts';
 import type { Database } from '../keyspace/Database.ts';
 import { NO_EXPIRE } from '../keyspace/Entry.ts';
 import { blockClient, unblockClient } from '../server/blocked.ts';
-import { asCommand } from '../server/Command.ts';
+import { asCommand, withStamp } from '../server/Command.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { serverMs } from '../server/clock.ts';
 import { configBool } from '../server/config.ts';
@@ -44,6 +44,7 @@ import { awaitSocket, goOnWith } from '../server/systemCall.ts';
 import type { Migration } from './MigrateState.ts';
 import { readMigrate } from './readMigrate.ts';
 import { migrateCloseSocket, connectionOf, migrateGetSocket } from './targets.ts';
+import { dataListener } from '../server/provenance.ts';
 
 const IN_TRANSACTION = error('ERR MIGRATE inside a transaction is not simulated');
 
@@ -106,7 +107,8 @@ function send(world: World, server: ServerState, migration: Migration): void {
     const ttl = entry.expireMs === NO_EXPIRE ? 0 : Math.max(1, entry.expireMs - nowMs);
     const payload = dumpPayload(server, entry.value) ?? '';
     const words = [verb, key, String(ttl), payload, ...(migration.isReplacing ? ['REPLACE'] : [])];
-    queueOn(conn, asCommand(words), 0);
+    const stamp = dataListener.current.onKeySent(world, server, migration.fromDb, key);
+    queueOn(conn, withStamp(asCommand(words), stamp), 0);
     return true;
   });
   flushConnections(world, serverNowUs(server));
@@ -155,6 +157,7 @@ function finish(
 ): void {
   const { moved, fromDb, refusal } = migration;
   server.migrate.current = null;
+  for (const key of moved) dataListener.current.onKeyRemoved(world, server, fromDb, key);
   if (moved.length > 0) propagateNow(world, server, fromDb, ['DEL', ...moved]);
   const client = server.clients.get(migration.client);
   if (client === undefined) return;

@@ -7,7 +7,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
-import { clusterAt, everyNode, isAlive, isVoter, masterNodeOf } from './identity.ts';
+import { clusterAt, everyNode, isAlive, isVoter, masterNodeOf } from '../topology/identity.ts';
 
 export class Roll {
   readonly world: World;

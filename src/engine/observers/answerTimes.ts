@@ -11,7 +11,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import { addedLatencyUs } from '../network/faults.ts';
 import { configNumber } from '../server/config.ts';
-import { clusterAt, isAlive, isVoter, everyNode } from './identity.ts';
+import { clusterAt, isAlive, isVoter, everyNode } from '../topology/identity.ts';
 
 /** The cluster's cron looks so often: an answer may be late by as much, ms. */
 const CRON_MS = 100;

@@ -9,7 +9,7 @@ import { differencesIn, packBeliefs } from '../../base/beliefLists.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
 import { fillBeliefRow } from './beliefs.ts';
-import { clusterAt, nodeCountOf } from './identity.ts';
+import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
 /** Cells read in their turn for one frame: each row of a thousand nodes comes within two seconds. */
 const CELLS_IN_TURN = 10_000;

@@ -6,7 +6,7 @@ import type { World } from '../kernel/World.ts';
 import type { Address } from '../cluster/addresses.ts';
 import { firstCellOf, NOBODY, NodeFlag, type Identity } from '../cluster/BusTable.ts';
 import { isEstablished } from '../cluster/resting/Link.ts';
-import { clusterAt, columnAt, nodeCountOf } from './identity.ts';
+import { clusterAt, columnAt, nodeCountOf } from '../topology/identity.ts';
 
 /**
  * Fills `cells` (nodeCount² of them). A process that runs nobody's row believes nothing. Where an observer

@@ -2,7 +2,7 @@
 import type { NodeCard, ShardCard } from '../../protocol/Summary.ts';
 import { nodeId } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
-import { columnAt } from './identity.ts';
+import { columnAt } from '../topology/identity.ts';
 
 export function nodeCards(world: World): readonly NodeCard[] {
   return world.shared.processes.map(({ kind, shard }, index) => {

@@ -11,7 +11,7 @@ import {
   processOf,
   Traffic,
 } from '../cluster/BusTable.ts';
-import { clusterAt, nodeCountOf } from './identity.ts';
+import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
 /** `cluster_state` of a running node; null when it does not answer (dead or paused). */
 export function clusterStateAt(world: World, node: number): 'ok' | 'fail' | null {

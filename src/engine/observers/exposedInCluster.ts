@@ -7,7 +7,7 @@ import { keyCount } from '../persistence/dataset.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Exposure } from './Exposure.ts';
-import { clusterAt, isAlive } from './identity.ts';
+import { clusterAt, isAlive } from '../topology/identity.ts';
 import type { Roll } from './Roll.ts';
 
 const NOBODY = -1;

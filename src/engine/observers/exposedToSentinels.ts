@@ -5,7 +5,7 @@ import type { SentinelWait } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import type { Exposure } from './Exposure.ts';
-import { isAlive, isMasterNode, everyNode } from './identity.ts';
+import { isAlive, isMasterNode, everyNode } from '../topology/identity.ts';
 import { bestOf, consentMissing, deadSentinel } from './sentinelWait.ts';
 import { unfitReplicas } from './unfitReplicas.ts';
 

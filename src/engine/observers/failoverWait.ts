@@ -18,7 +18,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { wasEverInSync } from '../replication/ReplicationState.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
 import type { FailoverCase } from './FailoverCase.ts';
-import { clusterAt, columnAt, isAlive, virtualUs } from './identity.ts';
+import { clusterAt, columnAt, isAlive, virtualUs } from '../topology/identity.ts';
 import type { Roll } from './Roll.ts';
 import { troubleOf } from './standingCauses.ts';
 

@@ -1,7 +1,7 @@
 import { cellOf, NOBODY } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { clusterAt, isAlive, everyNode, ownCell } from './identity.ts';
+import { clusterAt, isAlive, everyNode, ownCell } from '../topology/identity.ts';
 
 /**
  * Whether it was somebody else before it started without its nodes.conf, and nobody has taken over who it was: the others

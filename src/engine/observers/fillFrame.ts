@@ -12,10 +12,10 @@ import type { World } from '../kernel/World.ts';
 import { beliefDifferences } from './beliefDifferences.ts';
 import { fillBeliefs } from './beliefs.ts';
 import { flowsOfLastSecond, type FlowList } from './flows.ts';
-import { nodeCountOf } from './identity.ts';
+import { nodeCountOf } from '../topology/identity.ts';
 import { fillNodes } from './nodeFields.ts';
 import { packetsInFlight, type PacketList } from './packets.ts';
-import { fillSlotOwners } from './slotOwners.ts';
+import { fillSlotOwners } from '../topology/slotOwners.ts';
 
 /** Facts of the moment that only the host knows. */
 export interface FrameClock {

@@ -4,7 +4,7 @@ import type { SlotAnswer } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
-import { fillSlotOwners } from './slotOwners.ts';
+import { fillSlotOwners } from '../topology/slotOwners.ts';
 
 /** @param seenBy -1 = god view */
 export function inspectSlot(world: World, key: string, seenBy: NodeIndex): SlotAnswer {

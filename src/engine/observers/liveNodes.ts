@@ -8,7 +8,7 @@ import type { NodeFault } from '../../protocol/WorldInput.ts';
 import { isStillLoading } from '../replication/linkNow.ts';
 import { clientType } from '../server/clientLine.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { ownCell } from './identity.ts';
+import { ownCell } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
 
 /** A replica's link to its master: what its copy is worth. */

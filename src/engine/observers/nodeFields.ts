@@ -29,9 +29,9 @@ import {
   nodeCountOf,
   ownCell,
   virtualUs,
-} from './identity.ts';
+} from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
-import { godSlotCounts } from './slotOwners.ts';
+import { godSlotCounts } from '../topology/slotOwners.ts';
 
 const LINKS: Readonly<Record<LinkState, number>> = {
   none: ReplLink.none,

@@ -3,7 +3,7 @@ import type { OpenSlot, SlotSide } from '../../protocol/Summary.ts';
 import { processOf } from '../cluster/BusTable.ts';
 import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import type { World } from '../kernel/World.ts';
-import { clusterAt, isMasterNode, everyNode } from './identity.ts';
+import { clusterAt, isMasterNode, everyNode } from '../topology/identity.ts';
 
 /** More are not listed: whoever has so many open has another problem than this slot or that. */
 const SLOTS_MAX = 256;

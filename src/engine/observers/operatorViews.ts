@@ -1,7 +1,7 @@
 import type { OperatorView, SlotTransfer } from '../../protocol/Summary.ts';
 import type { World } from '../kernel/World.ts';
 import { answersSince } from '../operator/Operator.ts';
-import { clusterAt } from './identity.ts';
+import { clusterAt } from '../topology/identity.ts';
 
 /** Operators' programs: the last that moved slots and is over, then those that run. Changes nothing. */
 export function operatorViews(world: World): OperatorView[] {

@@ -1,11 +1,12 @@
 /** The outcome of a run so far, in a few numbers that outlive changes of the state's form. */
 import type { RunOutcome } from '../../protocol/RunOutcome.ts';
 import type { World } from '../kernel/World.ts';
-import { clusterAt, isAlive, isMasterNode } from './identity.ts';
-import { godSlotCounts } from './slotOwners.ts';
+import { clusterAt, isAlive, isMasterNode } from '../topology/identity.ts';
+import { godSlotCounts } from '../topology/slotOwners.ts';
+import { summarizeLedger } from '../ledger/countWrites.ts';
 
 export function outcomeOf(world: World): RunOutcome {
-  const { acked, lost } = world.ledger;
+  const { acked, lost } = summarizeLedger(world);
   const masters: (readonly [number, number])[] = [];
   for (const [node, slots] of godSlotCounts(world).entries()) {
     if (!isAlive(world, node)) continue;

@@ -2,7 +2,7 @@ import { cellOf, NodeFlag } from '../cluster/BusTable.ts';
 import { clusterOf } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { isAlive, ownCell } from './identity.ts';
+import { isAlive, ownCell } from '../topology/identity.ts';
 
 /** Whether masters own slots and know it, while it knows nothing of them: it was told to forget them. */
 export function hasForgottenOwners(world: World, server: ServerState): boolean {

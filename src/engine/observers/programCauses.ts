@@ -6,9 +6,9 @@ import {
   type WriteCause,
 } from '../../protocol/causes/causes.table.ts';
 import type { StandingCause } from '../../protocol/Summary.ts';
-import { standingRefusals, type Refusal } from '../checkers/refusals.ts';
+import { standingRefusals, type Refusal } from '../ledger/refusals.ts';
 import type { World } from '../kernel/World.ts';
-import { masterNodeOf } from './identity.ts';
+import { masterNodeOf } from '../topology/identity.ts';
 
 /** @param told why nodes refuse everybody: that is no program's fault */
 export function programCauses(

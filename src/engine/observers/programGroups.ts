@@ -4,7 +4,7 @@ import { holdsData } from '../../protocol/deployment.ts';
 import type { ProgramGroup, ProgramState } from '../../protocol/Programs.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { standingRefusals } from '../checkers/refusals.ts';
+import { standingRefusals } from '../ledger/refusals.ts';
 import { BUSY_US } from '../commands/monitoring/busy.ts';
 import type { SlowEntry } from '../commands/monitoring/MonitoringState.ts';
 import type { World } from '../kernel/World.ts';
@@ -13,8 +13,8 @@ import type { Client } from '../server/Client.ts';
 import { clientAddress } from '../server/clientLine.ts';
 import { quoteBytes } from '../server/quoteBytes.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { everyNode, isAlive, isMasterNode, isVoter } from './identity.ts';
-import { godSlotCounts } from './slotOwners.ts';
+import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
+import { godSlotCounts } from '../topology/slotOwners.ts';
 
 /** A slow command, and a program's last one, are told for so long, s. */
 const LATELY_S = 10;

@@ -6,7 +6,7 @@ import { SOCKET_TIMES, SOCKET_WORDS, Time, Word } from '../network/Network.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { replicationOffset } from '../replication/role.ts';
-import { masterNodeOf, virtualUs } from './identity.ts';
+import { masterNodeOf, virtualUs } from '../topology/identity.ts';
 
 export interface Lag {
   readonly bytes: number;

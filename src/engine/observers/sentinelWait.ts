@@ -12,7 +12,7 @@ import { keyCount } from '../persistence/dataset.ts';
 import { wasEverInSync } from '../replication/ReplicationState.ts';
 import { configText } from '../server/config.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
-import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from './identity.ts';
+import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../topology/identity.ts';
 import { abortOf, type SentinelCase } from './SentinelCases.ts';
 import { unfitReplicas } from './unfitReplicas.ts';
 

@@ -1,21 +1,13 @@
-/**
- * Predicts the clients' service: which writes stand for all slots, and which acknowledged writes could be read. Whoever
- * wants to know gives the writes to a copy of the world (`host/trials`); nothing here changes one.
- */
+/** Describes who serves: the slots that one probe write can stand for, and the masters and replicas that run. */
 import { holdsData } from '../../protocol/deployment.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeState } from '../../protocol/faults/FaultRow.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { KeyField } from '../checkers/LedgerKeys.ts';
-import { writeHeld } from '../checkers/ledgerHooks.ts';
-import { keySlotOf } from '../clients/keys.ts';
 import { keyOfSlot } from '../clients/MixedClients.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
-import { keyCount } from '../persistence/dataset.ts';
 import { isLinkUp } from '../replication/role.ts';
-import type { ServerState } from '../server/ServerState.ts';
-import { clusterAt, isAlive, isMasterNode, everyNode, masterNodeOf } from './identity.ts';
+import { clusterAt, isAlive, isMasterNode, everyNode, masterNodeOf } from '../topology/identity.ts';
 import { nodeState } from './liveNodes.ts';
 import { openSlots } from './openSlots.ts';
 import { sentinelViews } from './sentinelViews.ts';
@@ -29,17 +21,6 @@ export interface SlotFate {
   readonly entries: readonly NodeIndex[];
 }
 
-/** The fate of the newest acknowledged write of a key. */
-export const WriteFate = {
-  /** Nobody wrote it, or it was written anew since. */
-  none: 0,
-  readable: 1,
-  /** A running node has it, but its slot is not served. */
-  unreachable: 2,
-  /** No running node has it, or the one that serves its slot has not. */
-  gone: 3,
-} as const;
-
 /** The nodes that serve, and those that should copy. */
 export interface Standing {
   readonly masters: readonly NodeIndex[];
@@ -49,8 +30,6 @@ export interface Standing {
   readonly states: readonly NodeState[];
   /** The master that each node follows by its own belief; -1 = none. */
   readonly follows: readonly NodeIndex[];
-  /** Keys that masters hold; of two masters of one shard the fuller one counts. */
-  readonly keys: number;
   /** Slots that are on their way, or were left there; of very many the first. */
   readonly openSlots: readonly number[];
 }
@@ -115,51 +94,6 @@ function masterInUse(world: World, shard: number): NodeIndex {
   return named?.master ?? running ?? own[0] ?? 0;
 }
 
-/** Keys that one look can go through: beyond them a sample tells as much. */
-const KEYS_MAX = 65_536;
-
-/** Room for the newest acknowledged write of each key; the ledger forgets it once it is judged. */
-export function emptyAcks(world: World): Int32Array {
-  return new Int32Array(Math.min(KEYS_MAX, world.clients.load.setup.keySpace));
-}
-
-export function noteAcks(world: World, newest: Int32Array): void {
-  const { keys } = world.ledger;
-  for (let key = 0; key < newest.length; key++) {
-    const acked = keys.get(key, KeyField.acked);
-    if (acked > (newest[key] as number)) newest[key] = acked;
-  }
-}
-
-/** A newer write that was executed and not yet acknowledged may stand there, with a lower number. */
-const IN_FLIGHT_MIN = 16;
-
-/**
- * `WriteFate` of each key.
- *
- * @param newest as `noteAcks` noted it
- * @param servers who answered for each slot; -1 = nobody
- */
-export function writeFates(world: World, newest: Int32Array, servers: Int16Array): Uint8Array {
-  const running = world.servers.flatMap((server, node) =>
-    server !== null && isAlive(world, node) ? [server] : [],
-  );
-  const { clients, pipeline } = world.clients.load.setup;
-  const inFlight = Math.max(IN_FLIGHT_MIN, clients * pipeline);
-  const latest = newest.reduce((most, write) => Math.max(most, write), 0) + inFlight;
-  return Uint8Array.from(newest, (acked, key) => {
-    if (acked === 0) return WriteFate.none;
-    const server = world.servers[servers[keySlotOf(key)] ?? -1] ?? null;
-    const asked = server === null ? running : [server];
-    const writes = asked.map((one) => writeHeld(world, one, key));
-    const held = Math.max(0, ...writes);
-    // Somebody else's value has taken its place.
-    if (held > latest || writes.includes(-1)) return WriteFate.none;
-    if (held < acked - inFlight) return WriteFate.gone;
-    return server === null ? WriteFate.unreachable : WriteFate.readable;
-  });
-}
-
 export function standingOf(world: World): Standing {
   const nodes = everyNode(world);
   const servers = nodes.filter((node) => isAlive(world, node) && holdsData(world.processes[node]));
@@ -167,7 +101,6 @@ export function standingOf(world: World): Standing {
   return {
     states: nodes.map((node) => nodeState(world, node)),
     follows: nodes.map((node) => masterNodeOf(world, node)),
-    keys: keysOfShards(world, masters),
     openSlots: openSlots(world).map(({ slot }) => slot),
     masters,
     uncopied: servers.filter((node) => {
@@ -175,16 +108,6 @@ export function standingOf(world: World): Standing {
       return server?.isReplica === true && !isLinkUp(server);
     }),
   };
-}
-
-function keysOfShards(world: World, masters: readonly NodeIndex[]): number {
-  const fullest = new Map<number, number>();
-  for (const node of masters) {
-    const shard = world.shared.processes[node]?.shard ?? -1;
-    const keys = keyCount(world.servers[node] as ServerState);
-    fullest.set(shard, Math.max(keys, fullest.get(shard) ?? 0));
-  }
-  return [...fullest.values()].reduce((sum, keys) => sum + keys, 0);
 }
 
 /** Outside a cluster every master has all of them. */

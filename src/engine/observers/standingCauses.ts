@@ -27,7 +27,7 @@ import { isPaused } from '../server/pause.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { trustCauses } from './answerTimes.ts';
 import { hasForgottenItself } from './filesGone.ts';
-import { clusterAt, isAlive, masterNodeOf, nodeCountOf, ownCell } from './identity.ts';
+import { clusterAt, isAlive, masterNodeOf, nodeCountOf, ownCell } from '../topology/identity.ts';
 import { hasForgottenOwners } from './ownersForgotten.ts';
 import { havePeersMoved } from './peersMoved.ts';
 import { programCauses } from './programCauses.ts';

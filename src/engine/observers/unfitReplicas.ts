@@ -4,7 +4,7 @@ import type { UnfitReplica } from '../../protocol/Summary.ts';
 import type { PromotionCause } from '../../protocol/causes/causes.table.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
-import { isAlive, masterNodeOf, everyNode } from './identity.ts';
+import { isAlive, masterNodeOf, everyNode } from '../topology/identity.ts';
 
 /** The next answer may end these: what is asked for every second comes within five. */
 const PASSING: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);

@@ -12,7 +12,7 @@ import type { World } from '../kernel/World.ts';
 /** Numbers of a packed record, its value's place; numbers of the ledger. */
 const BYTES_PER_KEY = 56;
 /** Command of a stream, as numbers. */
-const BYTES_PER_COMMAND = 16;
+const BYTES_PER_COMMAND = 20;
 const BYTES_PER_SEGMENT = 200;
 const BYTES_PER_SERVER = 110_000;
 /** A record by itself, not packed. */

@@ -17,7 +17,7 @@ import type { Command } from '../server/Command.ts';
 import { configText } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { StreamEntries } from '../server/StreamEntries.ts';
-import { masterNodeOf, virtualUs } from './identity.ts';
+import { masterNodeOf, virtualUs } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
 
 /** Words in a stream that are no writes of anybody. */

@@ -13,7 +13,13 @@ import {
   restoreLibraries,
 } from '../scripting/libraries.ts';
 import { serverMs } from '../server/clock.ts';
-import { serverNowUs, type ServerState } from '../server/ServerState.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import {
+  NO_PROVENANCE,
+  provenanceOf,
+  replaceProvenance,
+  type Provenance,
+} from '../server/provenance.ts';
 
 /** An immutable copy of every database, and of the libraries. */
 export interface DatasetSnapshot {
@@ -22,8 +28,8 @@ export interface DatasetSnapshot {
   readonly libraries: readonly string[];
   /** Bytes of the libraries, keys and values as an RDB holds them, without its header and trailer. */
   readonly rdbBytes: number;
-  /** When it was taken, virtual µs: it holds what was executed until then. Absent in files from outside. */
-  readonly takenUs?: number;
+  /** The writes that it holds. Absent in files from outside. */
+  readonly provenance?: Provenance;
   /** The keyspace's own copy; nobody writes to it. */
   readonly shared: KeyspaceSnapshot;
 }
@@ -37,7 +43,7 @@ export interface ExpiredKey {
 /** @param isEmpty a copy without any key, whatever there is */
 export function takeSnapshot(server: ServerState, isEmpty = false): DatasetSnapshot {
   const dataset = datasetOf(snapshotKeyspace(server, isEmpty), libraryCodes(server));
-  return { ...dataset, takenUs: serverNowUs(server) };
+  return isEmpty ? dataset : { ...dataset, provenance: provenanceOf(server) };
 }
 
 export function datasetOf(shared: KeyspaceSnapshot, libraries: readonly string[]): DatasetSnapshot {
@@ -48,6 +54,7 @@ export function datasetOf(shared: KeyspaceSnapshot, libraries: readonly string[]
 export function loadDataset(server: ServerState, snapshot: DatasetSnapshot): void {
   loadSnapshot(server, snapshot.shared);
   restoreLibraries(server, snapshot.libraries, 'flush');
+  replaceProvenance(server, snapshot.provenance ?? NO_PROVENANCE);
 }
 
 /** Loads a copy beside what is there; a key that is in both becomes the copy's. */
@@ -85,6 +92,7 @@ export function dropExpired(world: World, server: ServerState): ExpiredKey[] {
 export function clearDataset(server: ServerState): void {
   flushAll(server);
   flushLibraries(server);
+  replaceProvenance(server, NO_PROVENANCE);
 }
 
 export function keyCount(server: ServerState): number {

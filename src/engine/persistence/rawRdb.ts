@@ -5,11 +5,16 @@ import { log, type ServerState } from '../server/ServerState.ts';
 import type { RawFile } from './aof/aofFiles.ts';
 import type { RdbImage } from './PersistenceState.ts';
 import { readRdbFile } from './readRdbFile.ts';
+import { rawProvenance } from './fileProvenance.ts';
 
 /** Reads the file. Null: it is damaged, and the server has ended with Redis's last words. */
 export function openRawRdb(world: World, server: ServerState, file: RawFile): RdbImage | null {
   const read = readRdbFile(server, file.text);
-  if (read.ok) return read.value;
+  if (read.ok) {
+    const { bytes, shared } = read.value;
+    const dataset = { ...shared.dataset, provenance: rawProvenance(file) };
+    return { bytes, shared: { ...shared, dataset } };
+  }
   endWith(world, server, read.error);
   return null;
 }

@@ -101,8 +101,6 @@ export interface ScriptingState {
   allowsEveryCommand: boolean;
   /** The script that has begun in an earlier event and is not over. */
   running: ScriptRun | null;
-  /** The run that has just ended, until the ledger has taken it. */
-  unwatched: ScriptRecord | null;
   /** Runs so far, and the latest of them, oldest first. */
   runs: number;
   readonly recent: ScriptRecord[];
@@ -129,7 +127,6 @@ export function createScripting(): ScriptingState {
     random: FIRST_RANDOM,
     allowsEveryCommand: false,
     running: null,
-    unwatched: null,
     runs: 0,
     recent: [],
   };

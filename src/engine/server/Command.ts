@@ -12,12 +12,16 @@ export interface Command {
   readonly slot?: number;
   /** Number of its only key, the same in every command: for senders that have few keys and number them. */
   readonly keyNumber?: number | undefined;
+  /** The position of the data set that propagated it, see `provenance.ts`. */
+  readonly stamp?: number;
+  /** The same command with a stamp. Left out: `withStamp` makes a plain one. */
+  readonly stamped?: (stamp: number) => Command;
   /** Writes the numbers that it follows from, `STORED` of them, for `recallCommand`. Left out: it follows from none. */
   readonly store?: (into: Int32Array, at: number) => void;
 }
 
 /** Numbers that a command may follow from; the first is not 0. */
-export const STORED = 4;
+export const STORED = 5;
 
 type Recall = (from: Int32Array, at: number) => Command;
 
@@ -60,6 +64,11 @@ export type CommandFlag =
 /** These words as a command. */
 export function asCommand(argv: readonly string[]): Command {
   return { argv, bytes: commandBytes(argv) };
+}
+
+export function withStamp(command: Command, stamp: number): Command {
+  if (stamp === (command.stamp ?? 0)) return command;
+  return command.stamped?.(stamp) ?? { argv: command.argv, bytes: command.bytes, stamp };
 }
 
 /** Bytes of a command as a RESP array of bulk strings. */

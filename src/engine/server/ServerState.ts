@@ -10,6 +10,7 @@ import type { World } from '../kernel/World.ts';
 import type { CallStats } from './CallStats.ts';
 import type { Client } from './Client.ts';
 import type { Renamed } from './renamed.ts';
+import type { ServerProvenance } from './provenance.ts';
 
 /** Slices of subsystems; each merges its own field. */
 // oxlint-disable-next-line typescript/no-empty-interface, typescript/no-empty-object-type
@@ -112,6 +113,7 @@ export interface ServerState extends ServerSlices {
   commandMs: number;
   /** Changes to the dataset since the last save. */
   dirty: number;
+  readonly provenance: ServerProvenance;
   /** Set by replication: expiry, cluster and scripts ask for it more often than for the link. */
   isReplica: boolean;
   isLoading: boolean;

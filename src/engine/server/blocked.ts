@@ -19,6 +19,7 @@ import { kitOf } from './kit.ts';
 import { latencyAddSampleIfNeeded } from './latency.ts';
 import { isError, NULL_ARRAY, type Reply } from './Reply.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
+import { dataListener } from './provenance.ts';
 
 export interface BlockingSlice {
   /** Ids of blocked clients, oldest first. */
@@ -114,6 +115,15 @@ export function noteServed(
   const { argv } = waited;
   const call: Call = { world, server, client, command: asCommand(argv), argv };
   for (const extension of kitOf(server).extensions) extension.onServed?.(call, spec, durationUs);
+}
+
+/** Serving a waiting command has changed the data set; its reply comes next. */
+export function noteServedChange(world: World, server: ServerState, client: Client): void {
+  const waited = client.blocked?.call;
+  const spec = kitOf(server).commands.get(waited?.name ?? '');
+  if (!waited || spec === undefined) return;
+  const { argv } = waited;
+  dataListener.current.onChange({ world, server, client, command: asCommand(argv), argv }, spec);
 }
 
 /** To Redis these clients are not blocked. */

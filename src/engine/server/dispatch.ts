@@ -28,6 +28,7 @@ import {
 } from './tracking/aroundCommand.ts';
 import { trackingRememberKeys } from './tracking/trackers.ts';
 import { discardTransaction, queueMultiCommand } from './transaction.ts';
+import { dataListener } from './provenance.ts';
 
 /** Commands that a transaction runs at once instead of queueing. */
 const NOT_QUEUED: ReadonlySet<string> = new Set([
@@ -173,7 +174,7 @@ function executePlain(call: Call, spec: CommandSpec, startCpuUs: number): void {
   const reply = spec.run(call) as Reply;
   const hasFailed = typeof reply === 'object' && isError(reply);
   if (hasFailed) countError(server, client, reply);
-  recordEffects(call, server.dirty > before);
+  recordChange(call, spec, server.dirty > before);
   const durationUs = Math.round(server.cpuUs - startCpuUs);
   countCall(server, spec, durationUs, hasFailed);
   addReply(server, client, reply);
@@ -248,7 +249,7 @@ export function callCommand(
   const hasFailed = typeof reply === 'object' && isError(reply);
   if (hasFailed) countError(server, call.client, reply);
   // A save sets the count back, which is no change.
-  recordEffects(call, server.dirty > before);
+  recordChange(call, spec, server.dirty > before);
   const durationUs = Math.round(server.cpuUs - startCpuUs);
   const { blocked } = call.client;
   if (blocked === null) countCall(server, spec, durationUs, hasFailed);
@@ -262,6 +263,11 @@ export function callCommand(
   onCall[1]?.(call, spec, durationUs);
   for (let i = NAMED; i < onCall.length; i++) onCall[i]?.(call, spec, durationUs);
   return reply;
+}
+
+function recordChange(call: Call, spec: CommandSpec, hasChanged: boolean): void {
+  if (hasChanged && call.client.kind === 'normal') dataListener.current.onChange(call, spec);
+  recordEffects(call, hasChanged);
 }
 
 function countCommand(world: World, server: ServerState): void {

@@ -23,6 +23,7 @@ import { logInitialized, logStart } from './startLog.ts';
 import { updateClock } from './clock.ts';
 import type { ServerState } from './ServerState.ts';
 import { createPubsub } from './subscriptions.ts';
+import { createProvenance } from './provenance.ts';
 
 type Directives = Readonly<Record<string, string>>;
 
@@ -97,6 +98,7 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     activeUs: -1,
     canSkipGates: false,
     dirty: 0,
+    provenance: createProvenance(),
     isReplica: false,
     isLoading: false,
     keepsAof: false,

@@ -7,7 +7,7 @@
  */
 import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';
-import { asCommand, type Command } from './Command.ts';
+import { asCommand, withStamp, type Command } from './Command.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
 import { kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
@@ -108,11 +108,13 @@ export function endUnit(world: World, server: ServerState, isWhole = true): void
   unit.dbs = [];
   unit.effects = [];
   const isWrapped = isWhole && effects.length > 1;
-  if (isWrapped) feed(world, server, dbs[0] as number, asCommand(['MULTI']));
+  if (isWrapped) feedAsIs(world, server, dbs[0] as number, asCommand(['MULTI']));
   for (let i = 0; i < effects.length; i++) {
     const effect = effects[i] as Effect;
-    if (effect.only !== 'replicas') append(world, server, dbs[i] as number, effect);
-    if (effect.only !== 'file') replicate(world, server, dbs[i] as number, effect);
+    // Only EXEC completes a transaction, so only EXEC carries its stamp.
+    const sent = isWrapped ? effect : withStamp(effect, server.provenance.position);
+    if (effect.only !== 'replicas') append(world, server, dbs[i] as number, sent);
+    if (effect.only !== 'file') replicate(world, server, dbs[i] as number, sent);
   }
   // In the database of the last effect, so that no SELECT comes between.
   if (isWrapped) feed(world, server, dbs.at(-1) as number, asCommand(['EXEC']));
@@ -128,6 +130,10 @@ export function appendWith(append: Appender): void {
 }
 
 function feed(world: World, server: ServerState, db: number, command: Command): void {
+  feedAsIs(world, server, db, withStamp(command, server.provenance.position));
+}
+
+function feedAsIs(world: World, server: ServerState, db: number, command: Command): void {
   append(world, server, db, command);
   replicate(world, server, db, command);
 }
@@ -190,10 +196,20 @@ export function recordEffects(call: Call, changed: boolean): void {
   unit.rewritten = null;
   unit.isForced = false;
   unit.isPrevented = false;
+  if (call.client.kind === 'master') takeStamp(call);
   if (isPrevented || (!changed && !isForced)) return;
   if (call.client.kind === 'master' && !call.server.keepsAof) return;
   if (rewritten === null) unit.isAsSent = true;
   else for (const argv of rewritten) alsoPropagate(call.client.db, argv);
+}
+
+function takeStamp({ server, command: { stamp = 0 } }: Call): void {
+  if (stamp !== 0) server.provenance.position = stamp;
+}
+
+/** Effects that the running unit has so far. */
+export function effectCount(): number {
+  return unit.effects.length;
 }
 
 /** Forgets a unit that an assertion cut short; a new world starts clean. */

@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '../../base/Result.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { ProcessAddInput } from '../../protocol/WorldInput.ts';
-import { admitToLedger } from '../checkers/Ledger.ts';
+import { admitToLedger } from '../ledger/Ledger.ts';
 import { addRow } from '../cluster/BusTable.ts';
 import { diskOf } from '../disk/Disk.ts';
 import { EventKind } from '../kernel/EventKind.ts';

@@ -1,6 +1,6 @@
 /** The engine as a live host sees it: what `Engine` offers, and what only programs outside need. */
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';
-import type { WriteNews } from '../../protocol/WriteNews.ts';
+import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 import type { NodeStatus } from '../../engine/index.ts';
 import type { LinkFault, NodeFault } from '../../protocol/WorldInput.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -10,8 +10,8 @@ export interface LiveSink extends HistorySink {
   outside: OutsideEvent[];
   /** Absent while nobody records them. */
   commands: SentCommand[] | undefined;
-  /** Absent unless somebody will ask which are lost. */
-  writes?: WriteNews[] | undefined;
+  /** Absent unless a caller will ask for the names of lost writes. */
+  writes?: AckedWrite[] | undefined;
 }
 
 export type { CopyStatus, NodeStatus } from '../../engine/index.ts';
@@ -28,8 +28,8 @@ export interface LiveEngine extends Engine {
   nodeFaults(world: EngineWorld): readonly NodeFault[];
   /** What is still to come before the deployment is at rest and serves, in English; null = nothing. */
   whyUnsettled(world: EngineWorld): string | null;
-  /** Lets the ledger of a copy look now. @returns acknowledged writes that are lost */
-  judgeNow(copy: EngineWorld): number;
+  /** The acknowledged writes that are at risk or lost, oldest first. */
+  unsafeWrites(world: EngineWorld): readonly UnsafeWrite[];
   /** A copy from now on writes what happens in it to another sink. */
   attachSink(world: EngineWorld, sink: HistorySink): void;
 }

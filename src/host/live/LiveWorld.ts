@@ -22,10 +22,17 @@ import { crashLive, markOf, type Mark } from './crashLive.ts';
 import { InputTape } from './InputTape.ts';
 import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 import { LiveHistory } from './LiveHistory.ts';
-import { WriteJournal, type LostWrite } from './WriteJournal.ts';
+import { WriteJournal } from './WriteJournal.ts';
+import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 
 /** More events within one microsecond can only be a loop without cost: a bug. */
 const EVENTS_PER_US_MAX = 1_000_000;
+
+/** `count` may be greater than the list: the commands of simulated clients and of old writes are not kept. */
+export interface WriteList {
+  readonly named: readonly (AckedWrite & UnsafeWrite)[];
+  readonly count: number;
+}
 
 export class LiveWorld {
   readonly setup: RunSetup;
@@ -139,17 +146,23 @@ export class LiveWorld {
     return commands;
   }
 
-  /** From now on writes of programs are noted, so that `lostWrites` can name them. */
+  /** From now on writes of programs are noted, so that `writesThatAre` can name them. */
   nameWrites(): void {
     this.sink.writes ??= [];
   }
 
-  /** Acknowledged writes that no running node has. `count` may be greater: not all are known by name. */
-  lostWrites(): { readonly named: readonly LostWrite[]; readonly count: number } {
-    const sink = { events: [], isOn: false, replies: [], writes: [...(this.sink.writes ?? [])] };
-    const count = this.engine.judgeNow(this.engine.copyWorld(this.world, sink));
-    const named = this.journal.lost(sink.writes);
-    return { named, count: Math.max(count, named.length) };
+  /** The acknowledged writes that have a status, oldest first. */
+  writesThatAre(status: 'atRisk' | 'lost'): WriteList {
+    const count = this.engine.look.countWrites(this.world)[status];
+    if (count === 0) return { named: [], count };
+    this.journal.add(this.sink.writes?.splice(0) ?? []);
+    const names = this.journal.bySerial();
+    const named = this.engine.unsafeWrites(this.world).flatMap((write) => {
+      const name = names.get(write.serial);
+      const isWanted = (write.reason === null) === (status === 'atRisk');
+      return name !== undefined && isWanted ? [{ ...name, ...write }] : [];
+    });
+    return { named, count };
   }
 
   /** What is still to come before all is at rest and serves, in English; null = nothing. */

@@ -2,7 +2,7 @@
 import {
   attachSink,
   isAccepting,
-  judgeNow,
+  unsafeWrites,
   latencyUs,
   linkFaults,
   nodeFaults,
@@ -26,6 +26,6 @@ export const liveEngineApi: LiveEngine = {
   linkFaults,
   nodeFaults,
   whyUnsettled,
-  judgeNow,
+  unsafeWrites,
   attachSink,
 };

@@ -5,23 +5,18 @@ import { showLoss } from '../../store/showLoss.ts';
 import styles from './Ledger.module.css';
 import { Remedies } from './Remedies.tsx';
 
-/** Every write the clients were told is safe: what became of it, and why some are gone. */
+/** The acknowledged writes by status, and the reasons of those that are lost. */
 export function Ledger() {
   const t = useT();
   const acked = useRun((run) => run.summary?.ledger.acked ?? 0);
-  const kept = useRun((run) => run.summary?.ledger.kept ?? 0);
+  const safe = useRun((run) => run.summary?.ledger.safe ?? 0);
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const atRisk = useRun((run) => run.summary?.ledger.atRisk ?? 0);
   const staleReads = useRun((run) => run.summary?.ledger.staleReads ?? 0);
   const reasons = useRun((run) => JSON.stringify(run.summary?.ledger.lostByReason ?? {}));
   const rows = [
     { word: t('clients.ledgerAcked'), hint: t('clients.hintAcked'), value: acked },
-    { word: t('clients.ledgerKept'), hint: t('clients.hintKept'), value: kept },
-    {
-      word: t('clients.ledgerUnknown'),
-      hint: t('clients.hintUnknown'),
-      value: acked - kept - lost,
-    },
+    { word: t('clients.ledgerSafe'), hint: t('clients.hintSafe'), value: safe },
     { word: t('clients.ledgerAtRisk'), hint: t('clients.hintAtRisk'), value: atRisk },
     { word: t('clients.ledgerLost'), hint: t('clients.hintLost'), value: lost, isBad: lost > 0 },
     { word: t('clients.ledgerStale'), hint: t('clients.hintStale'), value: staleReads },

@@ -38,6 +38,8 @@ export function remediesFor(
 ): readonly Change[] {
   // Nobody was replaced: the server that had them lost them.
   if (reasons.length > 0 && reasons.every((reason) => reason === 'notOnDisk')) return byDisk(setup);
+  if (reasons.length > 0 && reasons.every((reason) => reason === 'notPersisted'))
+    return [{ config: { appendonly: 'yes', appendfsync: 'always' } }];
   const { workload } = setup;
   const isByFormer = reasons.some((reason) => BY_FORMER_MASTER.has(reason));
   const options = sentinelOptions(setup);

@@ -22,12 +22,12 @@ export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
 }
 
 function helpfulRow(trial: Trial, t: T): TriedRow {
-  const { remedy, costs } = trial;
+  const { remedy, costs, atRisk } = trial;
   return {
     name: sayRemedy(remedy, nameOf, t),
     future: trial,
     outcome: sayOutcome(trial, t),
-    isBad: costs > 0,
+    isBad: costs + atRisk > 0,
     action: remedy.kind !== 'wait' && (
       <RemedyButton trial={trial}>
         {costs > 0 ? t('proof.lose', { count: costs }) : t('proof.doIt')}

@@ -38,8 +38,8 @@ function Losses({ survey }: { readonly survey: Survey }) {
   );
 }
 
-function isFelt({ outages, costs }: Risk): boolean {
-  return outages.length > 0 || costs > 0;
+function isFelt({ outages, costs, endangers }: Risk): boolean {
+  return outages.length > 0 || costs + endangers > 0;
 }
 
 function harmlessRow(risk: Risk, t: T): TriedRow {

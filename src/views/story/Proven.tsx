@@ -83,7 +83,7 @@ export function Aside({ offers }: { readonly offers: readonly Offer[] }) {
   return (
     <>
       {trial !== undefined && (
-        <span className={styles.proof} data-lost={trial.costs > 0 || undefined}>
+        <span className={styles.proof} data-lost={trial.costs + trial.atRisk > 0 || undefined}>
           {sayPrice(trial, t)}
         </span>
       )}
@@ -92,9 +92,10 @@ export function Aside({ offers }: { readonly offers: readonly Offer[] }) {
   );
 }
 
-function sayPrice({ costs, servedAfterUs }: Trial, t: T): string {
+function sayPrice({ costs, atRisk, servedAfterUs }: Trial, t: T): string {
   if (costs > 0) return t('proof.provenCosts', { count: costs });
-  return t(servedAfterUs < 0 ? 'proof.provenUseless' : 'proof.provenFree');
+  if (servedAfterUs < 0) return t('proof.provenUseless');
+  return atRisk > 0 ? t('proof.provenAtRisk', { count: atRisk }) : t('proof.provenFree');
 }
 
 function sayProof({ isComplete, trials, toTry, harm }: Diagnosis, t: T): string {

@@ -112,7 +112,7 @@ export const chinese: Translated<typeof english> = {
   branchWhy: '改变过去会产生分支；原来的未来保留在这里。',
   lost: '丢失 {{count}}',
   ledger:
-    '账本将每一次已确认的写入与幸存的数据逐一核对。目前丢失：{{lost}}。处于风险中（只有独自写入的主节点才有）：{{atRisk}}',
+    '已确认但已丢失的写入（没有任何进程或文件持有）：{{lost}}。有风险的写入（只有文件，或已宕机、已暂停、已被取代的节点持有）：{{atRisk}}',
   acked: '已确认',
   lostShort: '丢失',
   atRiskShort: '有风险',

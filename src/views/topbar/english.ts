@@ -112,7 +112,7 @@ export const english = {
   branchWhy: 'A change in the past makes a branch; the old future stays here.',
   lost: '{{count}} lost',
   ledger:
-    'The ledger judges every acknowledged write against the data that survives. Lost so far: {{lost}}. At risk, because only a master that writes alone has them: {{atRisk}}',
+    'Acknowledged writes that are lost, because no process and no file has them: {{lost}}. At risk, because only a file or a node that is down, paused or replaced has them: {{atRisk}}',
   acked: 'acked',
   lostShort: 'lost',
   atRiskShort: 'at risk',

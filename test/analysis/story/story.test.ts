@@ -11,10 +11,9 @@ const { A, B, B1 } = NODES;
 const CUT = { kind: 'cut', from: [B], to: [A], sinceUs: KILLED_AT_US } as unknown as LinkFault;
 const LEDGER = {
   acked: 9,
-  kept: 9,
+  safe: 9,
   lost: 0,
   atRisk: 0,
-  unknown: 0,
   staleReads: 0,
   lostByReason: {},
 };

@@ -1,13 +1,14 @@
 /** A checker is worth what it finds: a healthy world passes, and each kind of damage is noticed. */
 import { describe, expect, test, vi } from 'vitest';
 import { judgeAlways, judgeAtRest } from '../../../src/engine/checkers/judge.ts';
-import { KeyField } from '../../../src/engine/checkers/LedgerKeys.ts';
+import { KeyField } from '../../../src/engine/ledger/LedgerKeys.ts';
 import { NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
 import { clusterOf, type ClusterState } from '../../../src/engine/cluster/ClusterState.ts';
 import { copyWorld } from '../../../src/engine/index.ts';
 import type { World } from '../../../src/engine/kernel/World.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { runWorld } from '../../support/engine/runWorld.ts';
+import { countLost } from '../../../src/engine/ledger/LossCounts.ts';
 
 // On a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
@@ -98,7 +99,6 @@ describe('damage is noticed', () => {
     run.run(6);
     // A bug of ours, simulated: the value vanishes everywhere, and nobody was told.
     for (const server of run.world.servers) server?.keyspace.databases[0]?.delete('key:3');
-    run.world.ledger.isAuditWanted = true;
     run.quiet();
 
     expect(judgeAtRest(run.world).map(({ checker }) => checker)).toContain('losses');
@@ -106,7 +106,7 @@ describe('damage is noticed', () => {
 
   test('a ledger that says something else than the data', () => {
     const world = healthy();
-    world.ledger.keys.set(1, KeyField.live, 123_456);
+    world.ledger.keys.set(1, KeyField.acked, 123_456);
 
     expect(found(world)).toContain('losses');
   });
@@ -132,8 +132,7 @@ const DAMAGES: Record<string, (world: World) => void> = {
   },
   'another replication id': (world) => void (replicaIn(world).replication.masterId = 'x'),
   'falls short of': (world) => void (replicaIn(world).replication.appliedOffset -= 1000),
-  'writes lost without reason': ({ ledger }) => void (ledger.lostByReason.unexplained = 1),
-  'acknowledged, but': ({ ledger }) => void (ledger.kept += 1_000_000),
+  'writes lost without reason': ({ ledger }) => countLost(ledger.retired, 'unexplained', 1),
   'stalled directions, at most 0': ({ net }) =>
     void net.stalls.set(0, {
       sinceUs: 0,

@@ -21,7 +21,6 @@ vi.setConfig({ testTimeout: 120_000 });
 /** Moments at which writes to the first shard were acknowledged, virtual s. */
 function ackedBy(workload: Partial<WorkloadSetup>, seed: number): [RunningWorld, number[]] {
   const moments: number[] = [];
-  const keys = new Map<number, number>();
   const run = runWorld({
     seed,
     config: { 'cluster-node-timeout': '2000' },
@@ -30,13 +29,9 @@ function ackedBy(workload: Partial<WorkloadSetup>, seed: number): [RunningWorld,
   const before = writeObserver.current;
   observeWrites({
     ...before,
-    issued: (world, write, key, bytes) => {
-      keys.set(write, keySlotOf(key));
-      before.issued(world, write, key, bytes);
-    },
-    acked: (world, write) => {
-      if ((keys.get(write) ?? 16_383) <= 5460) moments.push(world.nowUs / 1_000_000);
-      before.acked(world, write);
+    acked: (world, write, key) => {
+      if (keySlotOf(key) <= 5460) moments.push(world.nowUs / 1_000_000);
+      before.acked(world, write, key);
     },
   });
   onTestFinished(() => observeWrites(before));

@@ -150,7 +150,7 @@ describe('behind Sentinels that watch three masters', () => {
       expect(clients.masters.map(({ node }) => node)).toEqual([0, 4, 2]);
       expect(clients.okPerSecond).toBeGreaterThan(290);
       expect(ledger.lost).toBe(0);
-      expect(ledger.kept).toBeGreaterThan(ledger.acked - 400);
+      expect(ledger.safe).toBeGreaterThan(ledger.acked - 400);
     },
   );
 

@@ -11,7 +11,7 @@ import {
   type World,
 } from '../../../src/engine/index.ts';
 import { fillBeliefs } from '../../../src/engine/observers/beliefs.ts';
-import { columnAt } from '../../../src/engine/observers/identity.ts';
+import { columnAt } from '../../../src/engine/topology/identity.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { crowdSetup } from '../../../tools/benchmarks/crowdBenchmark.ts';
 import {

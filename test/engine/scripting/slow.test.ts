@@ -211,5 +211,5 @@ test('[LU19] the ledger counts the writes that scripts made, slow ones and those
   for (const argv of lines) c.node('A').ask(...argv);
   c.run(3_000);
 
-  expect(summarize(c.world, c.sink.events).ledger).toMatchObject({ acked: 7, kept: 7, lost: 0 });
+  expect(summarize(c.world, c.sink.events).ledger).toMatchObject({ acked: 7, safe: 7, lost: 0 });
 });

@@ -7,7 +7,7 @@ import {
   nodeStatuses,
   type World,
 } from '../../../src/engine/index.ts';
-import { isMasterNode, masterNodeOf } from '../../../src/engine/observers/identity.ts';
+import { isMasterNode, masterNodeOf } from '../../../src/engine/topology/identity.ts';
 import type { ProcessAddInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { HostBench } from '../../support/hostBench.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';

@@ -30,7 +30,7 @@ function keysAt(bench: LiveBench, node: number): readonly string[] {
 }
 
 function lostKeys(bench: LiveBench): readonly string[] {
-  return bench.world.lostWrites().named.map(({ key }) => key);
+  return bench.world.writesThatAre('lost').named.map(({ key }) => key);
 }
 
 function faultOf(draw: (below: number) => number, node: number): WorldInput {
@@ -55,7 +55,7 @@ test('an old master that comes back is not taken for the owner of what its succe
   bench.give({ type: 'node.restart', node: 0, files: 'kept' });
   bench.run(3_000);
 
-  expect(bench.world.lostWrites()).toEqual({ named: [], count: 0 });
+  expect(bench.world.writesThatAre('lost')).toEqual({ named: [], count: 0 });
 });
 
 test('the ledger of the page counts a loss when the last copy is gone', () => {

@@ -20,7 +20,7 @@ import { assembleServer } from '../../../src/engine/server/kit.ts';
 import { onServerTimer, runServerLoop } from '../../../src/engine/server/loop.ts';
 import { startServer } from '../../../src/engine/server/process.ts';
 import { OK, type ErrorReply, type Reply } from '../../../src/engine/server/Reply.ts';
-import { createLedger } from '../../../src/engine/checkers/Ledger.ts';
+import { createLedger } from '../../../src/engine/ledger/Ledger.ts';
 import { observeWrites } from '../../../src/engine/clients/writeObserver.ts';
 import { createClients } from '../../../src/engine/clients/createClients.ts';
 import { onClientTimer, runClients } from '../../../src/engine/clients/driver.ts';
@@ -60,7 +60,6 @@ export function tinyWorld(nodes: number, seed = 1): TinyWorld {
   // Nobody judges these writes: their servers have no data sets that a ledger could read.
   createLedger(tiny.world);
   observeWrites({
-    issued: () => undefined,
     acked: () => undefined,
     abandoned: () => undefined,
     expected: () => 0,

@@ -32,7 +32,6 @@ export function outageOf(
   story: Story,
 ): Outage {
   const moments: number[] = [];
-  const slots = new Map<number, number>();
   const sink = createTraceSink();
   const writes = { clients: 1, ratePerSecond: 200, keySpace: 100_000, ...workload };
   const world = createWorld(expandSetup({ ...setup, workload: cleanWorkload(writes) }), sink);
@@ -41,14 +40,10 @@ export function outageOf(
   const before = writeObserver.current;
   observeWrites({
     ...before,
-    issued: (of, write, key, bytes) => {
-      slots.set(write, keySlotOf(key));
-      before.issued(of, write, key, bytes);
-    },
-    acked: (of, write) => {
-      const isFirst = setup.topology.masters === 1 || (slots.get(write) ?? 16_383) <= 5460;
+    acked: (of, write, key) => {
+      const isFirst = setup.topology.masters === 1 || keySlotOf(key) <= 5460;
       if (isFirst) moments.push(of.nowUs / 1_000_000);
-      before.acked(of, write);
+      before.acked(of, write, key);
     },
   });
   try {

@@ -145,10 +145,9 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     programs: [],
     ledger: {
       acked: world.acked,
-      kept: world.acked - world.lost,
+      safe: world.acked - world.lost,
       lost: world.lost,
       atRisk: 0,
-      unknown: 0,
       staleReads: 0,
       lostByReason: world.lost > 0 ? { asyncReplication: world.lost } : {},
     },

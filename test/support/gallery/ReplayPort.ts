@@ -178,10 +178,9 @@ export class ReplayPort implements WallPort {
       programs: [],
       ledger: {
         acked,
-        kept: acked - lost - 2,
+        safe: acked - lost,
         lost,
         atRisk: 0,
-        unknown: 2,
         staleReads: 4,
         lostByReason: lost > 0 ? { asyncReplication: lost } : {},
       },

@@ -102,6 +102,8 @@ const ENGINE_ORDER: readonly string[] = [
   'cluster',
   'clients',
   'operator',
+  'topology',
+  'ledger',
   'checkers',
   'observers',
   // What a world and its later processes start from; used by the root, which assembles them, and by restarts.

@@ -1,6 +1,6 @@
 /** The nodes that can carry on together: they run, and each reaches every other. Without a cut, all that run. */
 import type { World } from '../../kernel/World.ts';
-import { canTalk, everyNode, isAlive, isMasterNode } from '../identity.ts';
+import { canTalk, everyNode, isAlive, isMasterNode } from '../../topology/identity.ts';
 
 export class Side {
   readonly world: World;

@@ -1,7 +1,7 @@
 /** Sentinels are at rest when all name the true master, and could replace it now. */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
-import { isMasterNode, masterNodeOf } from '../identity.ts';
+import { isMasterNode, masterNodeOf } from '../../topology/identity.ts';
 import { sentinelViews } from '../sentinelViews.ts';
 import { firstReason, type Side } from './Side.ts';
 

@@ -6,7 +6,7 @@
 import type { World } from '../../kernel/World.ts';
 import { isStillLoading, syncCause } from '../../replication/linkNow.ts';
 import { isLinkUp } from '../../replication/role.ts';
-import { masterNodeOf } from '../identity.ts';
+import { masterNodeOf } from '../../topology/identity.ts';
 import { replicationLag } from '../replicationLag.ts';
 import { whyClusterUnsettled, whySlotsDisputed } from './whyClusterUnsettled.ts';
 import { whySentinelsUnsettled } from './whySentinelsUnsettled.ts';

@@ -29,6 +29,14 @@ export const UNWRITTEN_MANIFEST = 'The manifest of the append-only file cannot b
 export interface RawFile {
   /** One character for each byte. */
   readonly text: string;
+  /** In order of their place in the text. Absent in files from outside. */
+  readonly stamps?: readonly StampAt[];
+}
+
+/** The first `end` bytes of a file hold the data set at this position, see `server/provenance.ts`. */
+export interface StampAt {
+  readonly end: number;
+  readonly stamp: number;
 }
 
 export function isRaw(shared: unknown): shared is RawFile {

@@ -47,7 +47,10 @@ export function rewriteAppendOnlyFile(
 
 function writeCommands(world: World, server: ServerState, path: string, image: RdbImage): boolean {
   const host = hostOfServer(world, server);
-  if (!openToAppend(world, host, path, new StreamEntries())) return false;
+  // An empty data set has no command that could carry its stamp.
+  const stamps = [{ end: 0, stamp: image.shared.dataset.provenance?.position ?? 0 }];
+  if (!writeFile(world, host, path, { bytes: 0, shared: { text: '', stamps } })) return false;
+  openToAppend(world, host, path, new StreamEntries());
   const stamp = configBool(server, 'aof-timestamp-enabled') ? [annotation(server.unixtime)] : [];
   const commands = [...stamp, ...rewriteCommands(image.shared.dataset)];
   const bytes = commands.reduce((sum, command) => sum + command.bytes, 0);

@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile, loadAppendOnlyFiles.
  */
-import { writeFile } from '../../disk/Disk.ts';
+import { diskOf } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
 import { configBool } from '../../server/config.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
@@ -15,6 +15,7 @@ import { aofPath } from './aofFiles.ts';
 import { fileText } from './aofText.ts';
 import { cutShort, malformed, NOT_THE_LAST } from './damage.ts';
 import type { OpenFile, Replay } from './Replay.ts';
+import { fileProvenance, overwriteWithBytes } from '../fileProvenance.ts';
 
 /** @returns false: the server has ended */
 export function endFile(
@@ -35,12 +36,20 @@ export function endFile(
     discardTransaction(server, replay.client);
     if (replay.names.length > 0) return refuse(world, server, [NOT_THE_LAST]);
   }
+  takeFilePosition(world, server, name);
   // A file without a byte is passed over.
   if (file.at === 0 && end === 'whole') return true;
   const kind = aofOf(server).manifest.base?.name === name ? 'base' : 'incr';
   const seconds = ((serverNowUs(server) - file.startedUs) / 1_000_000).toFixed(3);
   log(world, server, 'notice', `DB loaded from ${kind} file ${name}: ${seconds} seconds`);
   return true;
+}
+
+/** Commands that were read from bytes have no stamps, so the position comes from the file as a whole. */
+function takeFilePosition(world: World, server: ServerState, name: string): void {
+  const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(server, name));
+  const position = inode === undefined ? 0 : fileProvenance(inode).position;
+  if (position !== 0) server.provenance.position = position;
 }
 
 function refuse(world: World, server: ServerState, lines: readonly string[]): false {
@@ -52,7 +61,7 @@ function cut(world: World, server: ServerState, name: string, bytes: number): vo
   const host = hostOfServer(world, server);
   const path = aofPath(server, name);
   const text = (fileText(world, host, path) ?? '').slice(0, bytes);
-  writeFile(world, host, path, { bytes: text.length, shared: { text } });
+  overwriteWithBytes(world, host, path, text);
   for (const line of [
     `!!! Warning: short read while loading the AOF file ${name}!!!`,
     `!!! Truncating the AOF ${name} at offset ${bytes} !!!`,

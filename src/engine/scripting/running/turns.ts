@@ -143,7 +143,6 @@ function finish(server: ServerState, run: ScriptRun, reply: Reply): void {
   const lua = luaOf(server, run);
   record.durationUs = serverNowUs(server) - record.startUs;
   record.error = isError(reply) ? reply.error.slice(0, ERROR_BYTES_MAX) : null;
-  if (run.client.caller.kind === 'normal') server.scripting.unwatched = record;
   lua.machine = null;
   if (record.isEval) for (const name of ['KEYS', 'ARGV']) rawSet(lua.registry, name, undefined);
   if (server.scripting.running === run) lua.measure();

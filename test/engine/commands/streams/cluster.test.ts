@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { copyWorld, directClient, hashWorld } from '../../../../src/engine/index.ts';
 import { healthyCluster, type TestCluster } from '../../../support/cluster.ts';
+import { summarizeLedger } from '../../../../src/engine/ledger/countWrites.ts';
 
 /** Of key b, A's. */
 const SLOT = '3300';
@@ -139,5 +140,5 @@ test('the ledger counts entries that a master cut off from the others has taken 
   c.run(15_000);
 
   expect(c.node('A').look('XLEN', 'b')).toBe(3);
-  expect(c.world.ledger).toMatchObject({ acked: 7, kept: 5, lost: 2 });
+  expect(summarizeLedger(c.world)).toMatchObject({ acked: 7, safe: 5, lost: 2 });
 });

@@ -1,0 +1,73 @@
+/** The output of LOST and ATRISK: the acknowledged writes that are not safe, each with its reason. */
+import { quoteWord } from '../../engine/RespReader.ts';
+import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import type { WriteLossReason } from '../../protocol/Writes.ts';
+import type { LostWrite } from '../library/slotscope.d.ts';
+import { textOf } from './bytes.ts';
+
+type Status = 'atRisk' | 'lost';
+
+const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
+  atRisk: 'only a file, or a node that is down, paused or replaced, holds it',
+  asyncReplication: 'its master stopped or was replaced before the write had reached a replica',
+  minorityMaster: 'its master was on the losing side of a partition',
+  promotedByHand: 'its master accepted it after REPLICAOF NO ONE had promoted another node',
+  replacedMaster: 'its master accepted it after the Sentinels had promoted another node',
+  resumedMaster: 'its master accepted it after a pause during which it had been replaced',
+  isolatedRestart: 'its master accepted it after a restart, unaware that it had been replaced',
+  emptyRestart: 'its master restarted without it, and no replica has it any more',
+  notOnDisk: 'it had not reached the append-only file on disk when its master stopped',
+  notPersisted: 'the last node that held it is down, and no file has it',
+  staleVote: 'its master was elected by votes that were out of date',
+  neverSynced: 'a replica that never had the data became the master',
+  behindCopy: 'a replica that had been down meanwhile became the master',
+  slotSteal: 'another master took its slot, without the keys',
+  clustersMet: 'two clusters met, and its master was in the one that lost',
+  overwrittenByOlder: 'MIGRATE replaced its key by a value that lacks it',
+  replicaWrite: 'a writable replica accepted it, and replicas do not propagate their own writes',
+  unexplained: 'the reason is not known',
+};
+
+/** Oldest first; one entry without a command stands for all that are not known by name. */
+function listWrites(world: LiveWorld, status: Status): readonly LostWrite[] {
+  const { named, count } = world.writesThatAre(status);
+  const ports = world.ports();
+  const known = named.map(({ key, argv, node, atMs, reason }) => ({
+    key,
+    command: [...argv],
+    port: ports[node] ?? 0,
+    timeMs: atMs,
+    reason: reason ?? 'atRisk',
+    why: WHY[reason ?? 'atRisk'],
+  }));
+  const more = count - named.length;
+  if (more === 0) return known;
+  const state = status === 'lost' ? 'lost' : 'at risk';
+  const why = `${more} more are ${state}: older writes, or writes of the page's console or workload`;
+  return [{ key: '', command: [], port: 0, timeMs: 0, reason: 'unnamed', why }, ...known];
+}
+
+export function writeData(world: LiveWorld, status: Status): readonly LostWrite[] {
+  return listWrites(world, status).map((one) => ({
+    ...one,
+    key: textOf(one.key),
+    command: one.command.map(textOf),
+  }));
+}
+
+const WORD_CHARS_MAX = 60;
+const WORDS_MAX = 8;
+
+/** `31.204 7000 "set" "order" "1": its master …`, with the seconds that STATUS counts. */
+export function writeLines(world: LiveWorld, status: Status): readonly string[] {
+  return listWrites(world, status).map(({ command, port, timeMs, why }) => {
+    if (command.length === 0) return why;
+    const words = command.slice(0, WORDS_MAX).map(shown);
+    if (command.length > WORDS_MAX) words.push('...');
+    return `${(timeMs / 1_000).toFixed(3)} ${port} ${words.join(' ')}: ${why}`;
+  });
+}
+
+function shown(word: string): string {
+  return `${quoteWord(word.slice(0, WORD_CHARS_MAX))}${word.length > WORD_CHARS_MAX ? '...' : ''}`;
+}

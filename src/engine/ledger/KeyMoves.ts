@@ -1,0 +1,119 @@
+/**
+ * Follows a write's key through MIGRATE, RENAME and MOVE. It is an index of the write log, built when it is first
+ * needed and no part of any state.
+ */
+import { EntryKind, type WriteLog } from './WriteLog.ts';
+
+/** One place where a write has been: under one key, in every data set that holds `since` and none of `ends`. */
+export interface Stay {
+  readonly since: number;
+  readonly key: number;
+  readonly ends: number[];
+}
+
+export interface Route {
+  /** The first is where the write was executed. */
+  readonly stays: readonly Stay[];
+  /**
+   * The key no longer existed when its slot went to another master, which therefore has nothing to hold: the key's
+   * absence is the write's final result.
+   */
+  readonly isReleased: boolean;
+}
+
+const indexes = new WeakMap<WriteLog, KeyMoves>();
+
+export function keyMovesOf(log: WriteLog): KeyMoves {
+  let moves = indexes.get(log);
+  // An index that is mostly of retired entries is built again, so that it does not grow for ever.
+  if (moves === undefined || log.start - moves.start > log.end - log.start)
+    indexes.set(log, (moves = new KeyMoves(log)));
+  moves.catchUp();
+  return moves;
+}
+
+export class KeyMoves {
+  readonly start: number;
+  private readonly log: WriteLog;
+  private end: number;
+  private readonly byKey = new Map<number, number[]>();
+  private readonly bySlot = new Map<number, number[]>();
+  /** The `restore` entries of each `send` entry. */
+  private readonly arrivals = new Map<number, number[]>();
+
+  constructor(log: WriteLog) {
+    this.log = log;
+    this.start = this.end = log.start;
+  }
+
+  catchUp(): void {
+    const { log } = this;
+    // Renames matter only to a move that follows them.
+    for (this.end = Math.max(this.end, log.start); this.end <= log.lastMove; this.end++) {
+      const serial = this.end;
+      const kind = log.kind(serial);
+      if (kind === EntryKind.restore || kind === EntryKind.restoreOver)
+        add(this.arrivals, log.detail(serial), serial);
+      if (kind === EntryKind.release || kind === EntryKind.drop)
+        add(this.bySlot, log.slot(serial), serial);
+      else if (kind > EntryKind.moreKeys && kind !== EntryKind.restore)
+        add(this.byKey, log.key(serial), serial);
+    }
+  }
+
+  /** Null: nothing has moved the key or the slot of this entry. */
+  routeOf(serial: number): Route | null {
+    const { log } = this;
+    if (serial > log.lastMove) return null;
+    const [key, slot] = [log.key(serial), log.slot(serial)];
+    if (!this.byKey.has(key) && !this.bySlot.has(slot)) return null;
+    const stays: Stay[] = [{ since: serial, key, ends: [] }];
+    let isReleased = false;
+    // `follow` appends to the list.
+    for (const stay of stays) if (this.follow(stay, slot, stays)) isReleased = true;
+    return { stays, isReleased };
+  }
+
+  /** Finds the ends of a stay and adds the stays that come of it. @returns whether it was released */
+  private follow(stay: Stay, slot: number, stays: Stay[]): boolean {
+    const { log } = this;
+    const events = [...(this.byKey.get(stay.key) ?? []), ...(this.bySlot.get(slot) ?? [])];
+    let leftBehind = 0;
+    for (const event of events.sort((a, b) => a - b)) {
+      if (event <= stay.since || !this.isPresentAt(event, stay)) continue;
+      const kind = log.kind(event);
+      if (kind === EntryKind.leftBehind) leftBehind = event;
+      else if (kind === EntryKind.release) {
+        if (leftBehind < log.detail(event)) return true;
+      } else if (kind === EntryKind.send)
+        for (const since of this.arrivals.get(event) ?? []) addStay(stays, since, log.key(since));
+      else {
+        stay.ends.push(event);
+        if (kind === EntryKind.rename) addStay(stays, event, log.detail(event));
+      }
+    }
+    return false;
+  }
+
+  /** Whether the data set in which an event happened had the write. */
+  private isPresentAt(event: number, { since, ends }: Stay): boolean {
+    const { log } = this;
+    const processOf = (serial: number): number => log.history(log.historyOf(serial)).process;
+    // No later entry descends from a drop, because it is not propagated.
+    const isEnded = (end: number): boolean =>
+      log.kind(end) === EntryKind.drop
+        ? processOf(end) === processOf(event)
+        : log.holds(event, end);
+    return log.holds(event, since) && !ends.some(isEnded);
+  }
+}
+
+function addStay(stays: Stay[], since: number, key: number): void {
+  if (!stays.some((stay) => stay.since === since)) stays.push({ since, key, ends: [] });
+}
+
+function add(lists: Map<number, number[]>, key: number, serial: number): void {
+  const known = lists.get(key);
+  if (known === undefined) lists.set(key, [serial]);
+  else known.push(serial);
+}

@@ -1,0 +1,70 @@
+/**
+ * The ledger of acknowledged writes. It knows for each one whether it is safe, at risk or lost, and why it was lost.
+ *
+ * Servers report each write that changes a data set (`recordChanges.ts`), and clients report the replies that they get
+ * (`acknowledgements.ts`). Every data set, in memory or in a file, knows its position in the log of those writes
+ * (`server/provenance.ts`). The status of a write follows from these positions at any time (`WriteClassifier.ts`).
+ *
+ * The ledger never changes what servers or clients do.
+ */
+import type { World } from '../kernel/World.ts';
+import { createUnanswered, type Unanswered } from './acknowledgements.ts';
+import { LedgerKeys } from './LedgerKeys.ts';
+import { emptyCounts, type LossCounts } from './LossCounts.ts';
+import { createRefusals, type Refusals } from './refusals.ts';
+import { admitToRoleTerms, createRoleTerms, type RoleTerms } from './roleTerms.ts';
+import { WriteLog } from './WriteLog.ts';
+
+export interface Ledger {
+  readonly log: WriteLog;
+  readonly unanswered: Unanswered;
+  readonly terms: RoleTerms;
+  readonly refusals: Refusals;
+  keys: LedgerKeys;
+  /** For each recent workload write that was executed out of order, the higher write number that it overwrote. */
+  readonly lateWrites: Map<number, number>;
+  acked: number;
+  staleReads: number;
+  /** The writes that have left the log, with the status that they had then. */
+  readonly retired: LossCounts;
+  readonly watch: LossWatch;
+}
+
+/** Decides when the ledger looks for new losses to put in the trace, see `reportLosses.ts`. */
+export interface LossWatch {
+  /** When a process last started, stopped, changed its role or replaced its data, virtual ms. */
+  changedMs: number;
+  /** When the next check is due, virtual ms; -1 = none is needed. */
+  dueMs: number;
+  /** The sum of `replacements` over all servers at the last tick. */
+  replacements: number;
+  /** The trace has the totals since the last change. */
+  hasReportedTotals: boolean;
+}
+
+declare module '../kernel/World.ts' {
+  interface World {
+    ledger: Ledger;
+  }
+}
+
+/** An empty ledger for `world.processes`; those that join later are admitted one by one. */
+export function createLedger(world: World): void {
+  world.ledger = {
+    log: new WriteLog(),
+    unanswered: createUnanswered(),
+    terms: createRoleTerms(world.processes.length),
+    refusals: createRefusals(),
+    keys: new LedgerKeys(),
+    lateWrites: new Map(),
+    acked: 0,
+    staleReads: 0,
+    retired: emptyCounts(),
+    watch: { changedMs: 0, dueMs: -1, replacements: 0, hasReportedTotals: true },
+  };
+}
+
+/** A process has joined the world. */
+export function admitToLedger(world: World): void {
+  admitToRoleTerms(world.ledger.terms);
+}

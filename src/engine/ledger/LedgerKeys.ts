@@ -1,0 +1,98 @@
+/**
+ * The ledger's record of each workload key `key:<n>`, for detecting stale reads. Low numbers stand in one table, high
+ * ones in small chunks made when touched. Copies of a world share both until one of them writes.
+ */
+
+/** Offsets into one key's numbers; 0 = none. */
+export const KeyField = {
+  /** Number of the write that was acknowledged last, unless it is known to be lost. */
+  acked: 0,
+  /** The entry of that write in the write log. */
+  ackedSerial: 1,
+  /** The highest write number that any server has executed. */
+  newest: 2,
+} as const;
+
+const WIDTH = 4;
+/** Keys below this stand in the table: 1 MB at most, and one memory access away. */
+const DENSE = 65_536;
+const CHUNK_BITS = 5;
+const PER_CHUNK = 1 << CHUNK_BITS;
+
+interface Chunk {
+  owner: object;
+  readonly numbers: Int32Array;
+}
+
+export class LedgerKeys {
+  private dense = new Int32Array(64 * WIDTH);
+  private denseOwner: object;
+  private chunks: (Chunk | undefined)[] = [];
+  private stamp: object = {};
+
+  constructor() {
+    this.denseOwner = this.stamp;
+  }
+
+  get(key: number, field: number): number {
+    if (key < DENSE) return this.dense[key * WIDTH + field] ?? 0;
+    const chunk = this.chunks[(key - DENSE) >>> CHUNK_BITS];
+    return chunk === undefined ? 0 : (chunk.numbers[keyOffset(key) + field] as number);
+  }
+
+  set(key: number, field: number, value: number): void {
+    this.writable(key)[keyOffset(key) + field] = value;
+  }
+
+  /** The array that holds the key's numbers, for writing; they start at `keyOffset(key)`. */
+  private writable(key: number): Int32Array {
+    if (key >= DENSE) return this.writableChunk((key - DENSE) >>> CHUNK_BITS);
+    if (this.denseOwner !== this.stamp || key * WIDTH >= this.dense.length) this.ownDense(key);
+    return this.dense;
+  }
+
+  private ownDense(key: number): void {
+    let { length } = this.dense;
+    while (key * WIDTH >= length) length *= 2;
+    const own = new Int32Array(length);
+    own.set(this.dense);
+    this.dense = own;
+    this.denseOwner = this.stamp;
+  }
+
+  private writableChunk(at: number): Int32Array {
+    const chunk = this.chunks[at];
+    if (chunk !== undefined && chunk.owner === this.stamp) return chunk.numbers;
+    while (this.chunks.length < at) this.chunks.push(undefined);
+    const numbers = chunk === undefined ? new Int32Array(PER_CHUNK * WIDTH) : chunk.numbers.slice();
+    this.chunks[at] = { owner: this.stamp, numbers };
+    return numbers;
+  }
+
+  /** Every key that has an acknowledged write. */
+  *ackedKeys(): IterableIterator<number> {
+    const end = Math.max(this.dense.length / WIDTH, DENSE + this.chunks.length * PER_CHUNK);
+    for (let key = 0; key < end; key++) if (this.get(key, KeyField.acked) !== 0) yield key;
+  }
+
+  copy(): LedgerKeys {
+    const twin = new LedgerKeys();
+    twin.dense = this.dense;
+    twin.chunks = this.chunks.slice();
+    this.stamp = {};
+    twin.stamp = {};
+    return twin;
+  }
+
+  *entries(): IterableIterator<readonly (number | Int32Array)[]> {
+    yield [-1, this.dense];
+    for (let at = 0; at < this.chunks.length; at++) {
+      const chunk = this.chunks[at];
+      if (chunk !== undefined) yield [at, chunk.numbers];
+    }
+  }
+}
+
+function keyOffset(key: number): number {
+  return (key < DENSE ? key : key & (PER_CHUNK - 1)) * WIDTH;
+}

@@ -1,0 +1,24 @@
+import type { WriteLossReason } from '../../protocol/Writes.ts';
+
+/** The acknowledged writes that are not safe, among some part of the write log. */
+export interface LossCounts {
+  atRisk: number;
+  lost: number;
+  readonly lostByReason: Partial<Record<WriteLossReason, number>>;
+}
+
+export function emptyCounts(): LossCounts {
+  return { atRisk: 0, lost: 0, lostByReason: {} };
+}
+
+export function countLost(counts: LossCounts, reason: WriteLossReason, writes: number): void {
+  counts.lost += writes;
+  counts.lostByReason[reason] = (counts.lostByReason[reason] ?? 0) + writes;
+}
+
+export function addCounts(sum: LossCounts, part: LossCounts): void {
+  sum.atRisk += part.atRisk;
+  if (part.lost === 0) return;
+  for (const [reason, writes] of Object.entries(part.lostByReason))
+    countLost(sum, reason as WriteLossReason, writes);
+}

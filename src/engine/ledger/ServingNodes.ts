@@ -1,0 +1,142 @@
+/**
+ * Decides which nodes' data clients can count on: the master that is in charge of a key or, while that master is down
+ * or paused, its running replicas. A master that has been replaced is not among them, and neither are its replicas.
+ */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { holdsData } from '../../protocol/deployment.ts';
+import { cellOf, NodeFlag, processOf } from '../cluster/BusTable.ts';
+import type { World } from '../kernel/World.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { clusterAt, columnAt, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';
+import { fillStrongestClaims, slotClaims, type SlotClaim } from '../topology/slotOwners.ts';
+import { replacedMasters } from './replacedMasters.ts';
+
+export const NO_OWNER = -1;
+
+export class ServingNodes {
+  /** The process with the strongest claim to each slot; empty outside a cluster. */
+  readonly owners: Int16Array;
+  /** For each slot in migration, the processes to which its keys are moving. */
+  readonly importers = new Map<number, number[]>();
+  /** The nodes that serve each owner's slots. Those of `NO_OWNER` replicate a master that has forgotten its slots. */
+  readonly byOwner = new Map<number, number[]>();
+  /** Nodes that serve any key that they hold: those outside a cluster, and masters of a separate cluster. */
+  readonly anySlot: number[] = [];
+  /** Outside a cluster, the running master of each shard. */
+  private readonly shardMasters = new Map<number, ServerState>();
+  private readonly world: World;
+  private readonly masters: readonly number[];
+
+  constructor(world: World) {
+    this.world = world;
+    const running = world.servers.filter((one): one is ServerState => isServing(world, one));
+    const claims = slotClaims(world);
+    this.owners = new Int16Array(claims.length === 0 ? 0 : SLOT_COUNT).fill(NO_OWNER);
+    fillStrongestClaims(world, claims, (claim) => isRecognised(world, claim), this.owners);
+    this.masters = claims.map(({ node }) => node);
+    const claimants = new Set(this.masters);
+    for (const server of running) if (server.cluster) this.addClusterNode(server, claimants);
+    const standalone = running.filter(({ cluster }) => !cluster);
+    if (standalone.length > 0) this.addStandalone(standalone);
+  }
+
+  ownerOf(slot: number): number {
+    return this.owners[slot] ?? NO_OWNER;
+  }
+
+  /** The running master that is in charge of a slot's writes, given the process that executed them; null = none. */
+  masterOf(slot: number, writer: number): ServerState | null {
+    const { world } = this;
+    const owner = world.servers[this.ownerOf(slot)] ?? null;
+    if (isServing(world, owner)) return owner;
+    return this.shardMasters.get(shardOf(world, writer)) ?? null;
+  }
+
+  /** Whether no slot waits for a master. */
+  get hasAllMasters(): boolean {
+    const { world, owners, masters, shardMasters } = this;
+    if (owners.length === 0) return shardMasters.size > 0;
+    return masters.every(
+      (node) => isServing(world, world.servers[node] ?? null) || !owners.includes(node),
+    );
+  }
+
+  private addClusterNode(server: ServerState, claimants: ReadonlySet<number>): void {
+    const { world } = this;
+    const { process, cluster } = server;
+    if (!server.isReplica) {
+      addTo(this.byOwner, process, process);
+      for (const [slot, column] of cluster?.migratingTo ?? [])
+        if (this.ownerOf(slot) === process) addTo(this.importers, slot, processOf(world, column));
+      for (const slot of cluster?.importingFrom.keys() ?? [])
+        if (this.masterOf(slot, -1) === null) addTo(this.importers, slot, process);
+      if (claimants.has(process) && this.isOutbidByStranger(server)) this.anySlot.push(process);
+      return;
+    }
+    const master = masterNodeOf(world, process);
+    if (!claimants.has(master)) addTo(this.byOwner, NO_OWNER, process);
+    if (!isServing(world, world.servers[master] ?? null)) addTo(this.byOwner, master, process);
+  }
+
+  /** Two clusters that have not met claim the same slots, and neither has replaced the other. */
+  private isOutbidByStranger({ process, cluster }: ServerState): boolean {
+    const { world, owners } = this;
+    // Nearly always a node knows every other one, which spares the search through its slots.
+    if (!cluster || cluster.known.length >= world.servers.length) return false;
+    const rivals = new Set(owners.filter((_, slot) => cluster.owner[slot] === cluster.myself));
+    return [...rivals].some(
+      (rival) => !knows(world, process, rival) && !knows(world, rival, process),
+    );
+  }
+
+  private addStandalone(servers: readonly ServerState[]): void {
+    const { world } = this;
+    const replaced = replacedMasters(world, servers);
+    for (const { process } of servers) {
+      const top = topOfChain(world, process);
+      if (replaced.has(top)) continue;
+      const master = world.servers[top] ?? null;
+      const hasMaster = isServing(world, master) && !master.isReplica;
+      if (top === process || !hasMaster) this.anySlot.push(process);
+      if (hasMaster) this.shardMasters.set(shardOf(world, process), master);
+    }
+  }
+}
+
+function isServing(world: World, server: ServerState | null): server is ServerState {
+  return (
+    server !== null && holdsData(server) && isAlive(world, server.process) && !server.isLoading
+  );
+}
+
+/** A node that is down keeps its claim for as long as a running node still assigns slots to it. */
+function isRecognised(world: World, { node }: SlotClaim): boolean {
+  if (world.servers[node] !== null) return true;
+  const { bus } = world;
+  const column = columnAt(world, node);
+  return world.servers.some(
+    (other) => other?.cluster && (bus.numSlots[cellOf(bus, other.process, column)] as number) > 0,
+  );
+}
+
+function knows(world: World, observer: number, node: number): boolean {
+  if (clusterAt(world, observer) === null) return true;
+  const { bus } = world;
+  const flags = bus.flags[cellOf(bus, observer, columnAt(world, node))] as number;
+  return (flags & NodeFlag.known) !== 0;
+}
+
+/** Follows a chain of running replicas up to the first node that is a master or down; -1 = an unknown address. */
+function topOfChain(world: World, start: number): number {
+  let node = start;
+  // Replicas can follow each other in a circle.
+  for (let steps = 0; steps < world.servers.length; steps++) {
+    if (world.servers[node]?.isReplica !== true) return node;
+    node = masterNodeOf(world, node);
+  }
+  return -1;
+}
+
+function addTo(lists: Map<number, number[]>, key: number, node: number): void {
+  lists.set(key, [...(lists.get(key) ?? []), node]);
+}

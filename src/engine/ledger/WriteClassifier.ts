@@ -1,0 +1,142 @@
+/**
+ * The one definition of what has become of a write:
+ *
+ * - *safe*: a node that serves its key holds it (`ServingNodes.ts`);
+ * - *at risk*: only a file, or a node that is down, paused or replaced, holds it;
+ * - *lost*: no process and no file holds it.
+ *
+ * A data set holds a write if its content is the result of that write and later ones, so an overwritten, expired or
+ * evicted key is no loss. A write to several keys has the worst status of any of them.
+ */
+import type { WriteStatus } from '../../protocol/Writes.ts';
+import type { World } from '../kernel/World.ts';
+import { dataCopies, type DataCopy } from './dataCopies.ts';
+import { keyMovesOf, type KeyMoves, type Route, type Stay } from './KeyMoves.ts';
+import { ServingNodes } from './ServingNodes.ts';
+import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
+
+/** Stands for the owner of a write without a key, which any serving node may hold. */
+const ANY_OWNER = -2;
+
+/** Classifies writes at one moment. It must not outlive a change of the world. */
+export class WriteClassifier {
+  readonly copies: readonly DataCopy[];
+  readonly serving: ServingNodes;
+  private readonly log: WriteLog;
+  private readonly moves: KeyMoves;
+  private readonly memories = new Map<number, DataCopy>();
+  private readonly servingCopies = new Map<number, readonly DataCopy[]>();
+  /** The newest entry of each history that the nodes serving an owner's slots hold, by owner. */
+  private readonly safeLimits = new Map<number, Map<number, number>>();
+  private readonly heldLimits = new Map<number, number>();
+
+  constructor(world: World) {
+    this.log = world.ledger.log;
+    this.moves = keyMovesOf(this.log);
+    this.copies = dataCopies(world);
+    this.serving = new ServingNodes(world);
+    for (const copy of this.copies)
+      if (copy.medium === 'memory') this.memories.set(copy.process, copy);
+  }
+
+  /** @param serial an entry of kind `write` */
+  statusOf(serial: number): WriteStatus {
+    let status = this.statusOfKey(serial);
+    for (let next = serial + 1; this.log.kind(next) === EntryKind.moreKeys; next++) {
+      const more = this.statusOfKey(next);
+      if (status === 'safe' || more === 'lost') status = more;
+    }
+    return status;
+  }
+
+  /** The last place of a write that is not safe. */
+  lastStayOf(serial: number): Stay | null {
+    const status = this.statusOf(serial);
+    let part = serial;
+    while (this.statusOfKey(part) !== status) part++;
+    return this.moves.routeOf(part)?.stays.reduce((a, b) => (b.since > a.since ? b : a)) ?? null;
+  }
+
+  /** Whether a running replica could take over the slot of a write. */
+  hasStandby(serial: number): boolean {
+    return this.copiesServing(this.ownerOf(serial)).length > 0;
+  }
+
+  private statusOfKey(serial: number): WriteStatus {
+    const route = this.moves.routeOf(serial);
+    if (route !== null) return this.statusOfRoute(serial, route);
+    const history = this.log.historyOf(serial);
+    if (serial <= this.safeUpTo(this.ownerOf(serial), history)) return 'safe';
+    if (this.importerCopies(serial).some((copy) => this.holds(copy, serial))) return 'safe';
+    return serial <= this.heldUpTo(history) ? 'atRisk' : 'lost';
+  }
+
+  private statusOfRoute(serial: number, { stays, isReleased }: Route): WriteStatus {
+    const owner = this.ownerOf(serial);
+    const hasWrite = (copy: DataCopy): boolean => stays.some((stay) => this.hasStay(copy, stay));
+    if (isReleased || this.copiesServing(owner).some(hasWrite)) return 'safe';
+    if (this.importerCopies(serial).some(hasWrite)) return 'safe';
+    // The replicas and files of a master that dropped a slot still have its keys, but can never serve them again.
+    const canRecover = (copy: DataCopy, stay: Stay): boolean =>
+      copy.process === owner || !stay.ends.some((end) => this.log.kind(end) === EntryKind.drop);
+    const isHeld = this.copies.some((copy) =>
+      stays.some((stay) => canRecover(copy, stay) && this.hasStay(copy, stay)),
+    );
+    return isHeld ? 'atRisk' : 'lost';
+  }
+
+  private ownerOf(serial: number): number {
+    const { log } = this;
+    return log.has(serial, EntryFlag.keyless) ? ANY_OWNER : this.serving.ownerOf(log.slot(serial));
+  }
+
+  private copiesServing(owner: number): readonly DataCopy[] {
+    let copies = this.servingCopies.get(owner);
+    if (copies !== undefined) return copies;
+    const { byOwner, anySlot } = this.serving;
+    const owners = owner === ANY_OWNER ? new Set(this.serving.owners) : [owner];
+    const nodes = [...anySlot, ...[...owners].flatMap((one) => byOwner.get(one) ?? [])];
+    copies = nodes.flatMap((node) => this.memories.get(node) ?? []);
+    this.servingCopies.set(owner, copies);
+    return copies;
+  }
+
+  private importerCopies(serial: number): readonly DataCopy[] {
+    const importers = this.serving.importers.get(this.log.slot(serial)) ?? [];
+    return importers.flatMap((node) => this.copiesServing(node));
+  }
+
+  private safeUpTo(owner: number, history: number): number {
+    let limits = this.safeLimits.get(owner);
+    if (limits === undefined) this.safeLimits.set(owner, (limits = new Map()));
+    let limit = limits.get(history);
+    if (limit === undefined)
+      limits.set(history, (limit = this.newestHeld(this.copiesServing(owner), history)));
+    return limit;
+  }
+
+  private heldUpTo(history: number): number {
+    let limit = this.heldLimits.get(history);
+    if (limit === undefined)
+      this.heldLimits.set(history, (limit = this.newestHeld(this.copies, history)));
+    return limit;
+  }
+
+  private newestHeld(copies: readonly DataCopy[], history: number): number {
+    let newest = 0;
+    for (const { position, localPositions } of copies) {
+      newest = Math.max(newest, this.log.heldUpTo(position, history));
+      for (const local of localPositions)
+        newest = Math.max(newest, this.log.heldUpTo(local, history));
+    }
+    return newest;
+  }
+
+  private holds(copy: DataCopy, serial: number): boolean {
+    return this.newestHeld([copy], this.log.historyOf(serial)) >= serial;
+  }
+
+  private hasStay(copy: DataCopy, { since, ends }: Stay): boolean {
+    return this.holds(copy, since) && !ends.some((end) => this.holds(copy, end));
+  }
+}

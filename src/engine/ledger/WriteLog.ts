@@ -1,0 +1,225 @@
+/**
+ * Every change of a data set that the ledger tracks, in order of execution across all servers.
+ *
+ * An entry's *serial* is its place in the log, from 1. Each entry belongs to a *history*: the entries that one server made
+ * in a row, starting from the data set at the history's parent entry. Histories form a tree, so one serial describes a
+ * whole data set: it holds that entry, the earlier entries of the same history, and everything that the parent holds.
+ *
+ * Entries are four integers each, in chunks that copies of a world share until one of them writes.
+ */
+
+export const EntryKind = {
+  /** A client's write, with its first key. */
+  write: 0,
+  /** A further key of the write before it. */
+  moreKeys: 1,
+  /** The key's content went to another key, as by RENAME or MOVE; the detail is the new key. */
+  rename: 2,
+  /** MIGRATE sent the key. */
+  send: 3,
+  /** The key arrived; the detail is the serial of the `send` entry. */
+  restore: 4,
+  /** The same, in place of a value that the target had. */
+  restoreOver: 5,
+  /** MIGRATE deleted the key at its source. */
+  remove: 6,
+  /** The key was still here when its slot was released; `release` follows. */
+  leftBehind: 7,
+  /** The slot went to another master; the detail is the serial of the first of its `leftBehind` entries. */
+  release: 8,
+  /** The server deleted the keys of a slot that another master took. */
+  drop: 9,
+} as const;
+
+export const EntryFlag = {
+  acked: 1 << 18,
+  /** A network partition separated the server from other servers or from clients. */
+  cutOff: 1 << 19,
+  /** The write has no key, like FLUSHALL. */
+  keyless: 1 << 20,
+} as const;
+
+const SLOT_MASK = 0x3fff;
+const KIND_SHIFT = 14;
+const KIND_MASK = 15;
+const REASON_SHIFT = 21;
+
+const Column = { history: 0, bits: 1, key: 2, detail: 3 } as const;
+const WIDTH = 4;
+const CHUNK_BITS = 10;
+export const CHUNK_ENTRIES = 1 << CHUNK_BITS;
+
+export interface History {
+  /** Serial of the entry that the data set held last when this history began; 0 = it held none. */
+  readonly parent: number;
+  readonly process: number;
+  /** See `roleTerms.ts`. */
+  readonly term: number;
+}
+
+interface Chunk {
+  readonly owner: object;
+  readonly numbers: Int32Array;
+  /** Counts changes, so that a result computed from the chunk can be recognised as current. */
+  version: number;
+}
+
+export class WriteLog {
+  /** Serial of the next entry. */
+  end = 1;
+  /** Serial of the newest entry that moves writes between data sets or drops them; 0 = none. */
+  lastMove = 0;
+  /** By number; 0 is not used. */
+  private histories: History[] = [{ parent: 0, process: -1, term: 0 }];
+  private chunks: Chunk[] = [];
+  /** Number of `chunks[0]`: earlier chunks are retired. */
+  private firstChunk = 0;
+  private stamp: object = {};
+
+  /** Serial of the oldest entry that is not retired. */
+  get start(): number {
+    return Math.max(1, this.firstChunk * CHUNK_ENTRIES);
+  }
+
+  /** @returns its number */
+  addHistory(history: History): number {
+    return this.histories.push(history) - 1;
+  }
+
+  /**
+   * @param bits the slot, and `EntryFlag`s
+   * @param detail of a write, the virtual ms of its execution
+   * @returns its serial
+   */
+  append(history: number, kind: number, bits: number, key: number, detail: number): number {
+    const serial = this.end++;
+    if ((serial >> CHUNK_BITS) - this.firstChunk === this.chunks.length) {
+      const numbers = new Int32Array(CHUNK_ENTRIES * WIDTH);
+      this.chunks.push({ owner: this.stamp, numbers, version: 0 });
+    }
+    const numbers = this.writable(serial);
+    const at = offsetOf(serial);
+    numbers[at + Column.history] = history;
+    numbers[at + Column.bits] = bits | (kind << KIND_SHIFT);
+    numbers[at + Column.key] = key;
+    numbers[at + Column.detail] = detail;
+    if (kind > EntryKind.rename) this.lastMove = serial;
+    return serial;
+  }
+
+  /** Number of the entry's history; 0 = the entry is retired, or the serial is 0. */
+  historyOf(serial: number): number {
+    return this.read(serial, Column.history);
+  }
+
+  history(number: number): History {
+    return this.histories[number] as History;
+  }
+
+  kind(serial: number): number {
+    return (this.read(serial, Column.bits) >> KIND_SHIFT) & KIND_MASK;
+  }
+
+  slot(serial: number): number {
+    return this.read(serial, Column.bits) & SLOT_MASK;
+  }
+
+  key(serial: number): number {
+    return this.read(serial, Column.key);
+  }
+
+  detail(serial: number): number {
+    return this.read(serial, Column.detail);
+  }
+
+  has(serial: number, flag: number): boolean {
+    return (this.read(serial, Column.bits) & flag) !== 0;
+  }
+
+  /** The recorded reason of a lost write, from 1; 0 = none. */
+  reasonCode(serial: number): number {
+    return this.read(serial, Column.bits) >> REASON_SHIFT;
+  }
+
+  markAcked(serial: number): void {
+    this.addBits(serial, EntryFlag.acked);
+  }
+
+  recordReason(serial: number, code: number): void {
+    this.addBits(serial, code << REASON_SHIFT);
+  }
+
+  /** Whether the data set at `position` holds the entry `serial`. */
+  holds(position: number, serial: number): boolean {
+    return this.heldUpTo(position, this.historyOf(serial)) >= serial;
+  }
+
+  /** The newest entry of a history that the data set at `position` holds; 0 = none. */
+  heldUpTo(position: number, history: number): number {
+    // A history's parent belongs to an older history, which has a lower number.
+    for (let at = position; ;) {
+      const own = this.historyOf(at);
+      if (own <= history) return own === history ? at : 0;
+      at = this.history(own).parent;
+    }
+  }
+
+  /** Changes when an entry in the same chunk as `serial` does. */
+  versionAt(serial: number): number {
+    return this.chunkOf(serial)?.version ?? 0;
+  }
+
+  retireOldestChunk(): void {
+    this.chunks.shift();
+    this.firstChunk++;
+  }
+
+  private chunkOf(serial: number): Chunk | undefined {
+    const at = (serial >> CHUNK_BITS) - this.firstChunk;
+    // JavaScript looks a negative index up as a name, which is slow.
+    return at < 0 ? undefined : this.chunks[at];
+  }
+
+  private read(serial: number, column: number): number {
+    return this.chunkOf(serial)?.numbers[offsetOf(serial) + column] ?? 0;
+  }
+
+  private addBits(serial: number, bits: number): void {
+    if (serial < this.start) return;
+    const numbers = this.writable(serial);
+    const at = offsetOf(serial) + Column.bits;
+    numbers[at] = (numbers[at] as number) | bits;
+  }
+
+  private writable(serial: number): Int32Array {
+    const at = (serial >> CHUNK_BITS) - this.firstChunk;
+    let chunk = this.chunks[at] as Chunk;
+    if (chunk.owner !== this.stamp) {
+      chunk = { owner: this.stamp, numbers: chunk.numbers.slice(), version: chunk.version };
+      this.chunks[at] = chunk;
+    }
+    chunk.version++;
+    return chunk.numbers;
+  }
+
+  copy(): WriteLog {
+    const twin = new WriteLog();
+    twin.end = this.end;
+    twin.lastMove = this.lastMove;
+    twin.histories = this.histories.slice();
+    twin.chunks = this.chunks.slice();
+    twin.firstChunk = this.firstChunk;
+    this.stamp = {};
+    return twin;
+  }
+
+  /** The whole content, for hashing. */
+  *entries(): IterableIterator<readonly (number | Int32Array)[]> {
+    for (const { parent, process, term } of this.histories) yield [parent, process, term];
+    for (const [at, { numbers }] of this.chunks.entries()) yield [this.firstChunk + at, numbers];
+  }
+}
+
+function offsetOf(serial: number): number {
+  return (serial & (CHUNK_ENTRIES - 1)) * WIDTH;
+}

@@ -1,0 +1,117 @@
+/** Matches executed writes with their replies. A write is acknowledged when its client has a reply that is no error. */
+import type { AckedWrite } from '../../protocol/Writes.ts';
+import type { ReplayEnd, WriteObserver } from '../clients/writeObserver.ts';
+import { ConnUse } from '../connections/Connection.ts';
+import type { World } from '../kernel/World.ts';
+import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import type { Call } from '../server/CommandSpec.ts';
+import { KeyField } from './LedgerKeys.ts';
+import { watchForLateAck } from './reportLosses.ts';
+import { checkRead } from './staleReads.ts';
+
+/** Writes that were executed and have no reply yet, as serials of the write log. */
+export interface Unanswered {
+  /** By the workload's write number. A write that is sent again counts with its last execution. */
+  readonly workload: Map<number, number>;
+  /** By console or recorded connection, each of which has one command under way. */
+  readonly simulated: Map<number, number[]>;
+  /** By the connection of an external client, oldest first. */
+  readonly external: Map<number, ExternalWrite[]>;
+}
+
+interface ExternalWrite extends AckedWrite {
+  /** Bytes that the client gets on this connection before the reply. */
+  readonly replyAt: number;
+}
+
+export function createUnanswered(): Unanswered {
+  return { workload: new Map(), simulated: new Map(), external: new Map() };
+}
+
+/** The key of a client in `Unanswered.external` or `Unanswered.simulated`; null = it will get no reply that counts. */
+export function senderOf({ world: { net, clients }, client }: Call): number | null {
+  if (client.socket < 0 || client.replies !== 'on') return null;
+  const row = (client.socket ^ 1) * SOCKET_WORDS;
+  const ref = net.words[row + Word.ref] as number;
+  if (client.outside !== null) return ref;
+  if (net.words[row + Word.process] !== clients.process) return null;
+  const conn = clients.conns[ref];
+  // The client may have closed this connection and reused its row.
+  if (conn?.socket !== (client.socket ^ 1)) return null;
+  if (conn.use === ConnUse.console) return consoleSender(conn.owner);
+  return conn.use === ConnUse.replay ? conn.owner : null;
+}
+
+/** Consoles have negative numbers, recorded connections the others. */
+function consoleSender(console: number): number {
+  return -1 - console;
+}
+
+export function awaitReply(call: Call, sender: number, serial: number, key: string): void {
+  const { world, client, argv } = call;
+  const { simulated, external } = world.ledger.unanswered;
+  if (client.outside === null) return addTo(simulated, sender, serial);
+  const replyAt = client.outside.sentBytes + client.outside.wire.bytes;
+  addTo(external, sender, { serial, key, argv, replyAt });
+}
+
+function addTo<T>(lists: Map<number, T[]>, sender: number, item: T): void {
+  const known = lists.get(sender);
+  if (known === undefined) lists.set(sender, [item]);
+  else known.push(item);
+}
+
+function acknowledge(world: World, serial: number): void {
+  world.ledger.acked++;
+  world.ledger.log.markAcked(serial);
+  watchForLateAck(world, serial);
+}
+
+function onWorkloadAck(world: World, write: number, key: number): void {
+  const { unanswered, keys } = world.ledger;
+  const serial = unanswered.workload.get(write);
+  if (serial === undefined) return;
+  unanswered.workload.delete(write);
+  acknowledge(world, serial);
+  keys.set(key, KeyField.acked, write);
+  keys.set(key, KeyField.ackedSerial, serial);
+}
+
+function onSimulatedReply(world: World, sender: number, end: ReplayEnd): void {
+  const { simulated } = world.ledger.unanswered;
+  if (end === 'acked') for (const serial of simulated.get(sender) ?? []) acknowledge(world, serial);
+  simulated.delete(sender);
+}
+
+/** An external client was sent `pieces`, after `before` earlier bytes. */
+function onBytesSent(world: World, conn: number, before: number, pieces: readonly string[]): void {
+  const { external } = world.ledger.unanswered;
+  const waiting = external.get(conn);
+  if (waiting === undefined) return;
+  let answered = 0;
+  let [piece, start] = [0, before];
+  for (const { replyAt, serial, key, argv } of waiting) {
+    while (piece < pieces.length && replyAt >= start + (pieces[piece] as string).length)
+      start += (pieces[piece++] as string).length;
+    const text = pieces[piece];
+    if (text === undefined) break;
+    answered++;
+    // Only an error begins with this byte.
+    if (text.charAt(replyAt - start) === '-') continue;
+    acknowledge(world, serial);
+    world.trace.writes?.push({ serial, key, argv });
+  }
+  if (answered === waiting.length) external.delete(conn);
+  else waiting.splice(0, answered);
+}
+
+export const replyRecorder: WriteObserver = {
+  acked: onWorkloadAck,
+  abandoned: (world, write) => void world.ledger.unanswered.workload.delete(write),
+  expected: (world, key) => world.ledger.keys.get(key, KeyField.acked),
+  replayed: onSimulatedReply,
+  typed: (world, console, end) => onSimulatedReply(world, consoleSender(console), end),
+  heard: onBytesSent,
+  hungUp: (world, conn) => void world.ledger.unanswered.external.delete(conn),
+  read: checkRead,
+};

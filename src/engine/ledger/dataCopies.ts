@@ -1,0 +1,66 @@
+/** Lists every copy of data that exists now: in the memory of processes, in files, and on its way to a replica. */
+import { holdsData } from '../../protocol/deployment.ts';
+import type { World } from '../kernel/World.ts';
+import { NONE, SOCKET_TIMES, SOCKET_WORDS, SocketBit, Time, Word } from '../network/Network.ts';
+import { peerSocket } from '../network/sockets.ts';
+import { isOfRedis } from '../persistence/aof/aofText.ts';
+import { fileProvenance } from '../persistence/fileProvenance.ts';
+import { provenanceOf, type Provenance } from '../server/provenance.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import type { Command } from '../server/Command.ts';
+import type { StreamPayload } from '../replication/wire.ts';
+
+export interface DataCopy extends Provenance {
+  /** The process whose memory or folder has it. */
+  readonly process: number;
+  readonly medium: 'memory' | 'file' | 'transfer';
+}
+
+export function dataCopies(world: World): readonly DataCopy[] {
+  const copies: DataCopy[] = [];
+  const add = (process: number, medium: DataCopy['medium'], held?: Provenance): void => {
+    if (held === undefined || (held.position === 0 && held.localPositions.length === 0)) return;
+    copies.push({ process, medium, position: held.position, localPositions: held.localPositions });
+  };
+  for (const server of world.servers) {
+    if (server === null || !holdsData(server)) continue;
+    add(server.process, 'memory', provenanceOf(server));
+    add(server.process, 'transfer', server.persistence.loading?.image.shared.dataset.provenance);
+    add(server.process, 'transfer', streamInFlight(world, server));
+  }
+  for (const { names } of world.disks)
+    for (const [path, inode] of names)
+      if (isOfRedis(path, inode)) add(Number.parseInt(path, 10), 'file', fileProvenance(inode));
+  return copies;
+}
+
+/**
+ * A master that has stopped may have sent writes that its replica has yet to execute. While segments are still on their
+ * way, all that the master had counts as in flight, so that a write is never reported lost shortly before it arrives.
+ */
+function streamInFlight(world: World, { replication }: ServerState): Provenance | undefined {
+  const { master, socket } = replication;
+  if (master === null) return undefined;
+  const { words, times, stalls } = world.net;
+  const sender = peerSocket(socket);
+  const row = sender * SOCKET_WORDS;
+  if (((words[row + Word.bits] as number) & SocketBit.open) !== 0) return undefined;
+  const isOnTheWire = (times[sender * SOCKET_TIMES + Time.lastArrivalUs] as number) > world.nowUs;
+  const isArriving = !stalls.has(sender) && (isOnTheWire || words[row + Word.heldHead] !== NONE);
+  const position = isArriving
+    ? world.ledger.terms.exitPositions[words[row + Word.process] as number]
+    : (lastUnreadStamp(world, socket) ?? lastStamp(master.queue));
+  return { position: position ?? 0, localPositions: [] };
+}
+
+function lastUnreadStamp({ net }: World, socket: number): number | undefined {
+  let stamp: number | undefined;
+  const first = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
+  for (let segment = first; segment !== NONE; segment = net.segNext[segment] as number)
+    stamp = lastStamp((net.segPayload[segment] as Partial<StreamPayload>).commands ?? []) ?? stamp;
+  return stamp;
+}
+
+function lastStamp(commands: readonly Command[]): number | undefined {
+  return commands.findLast(({ stamp }) => stamp)?.stamp;
+}

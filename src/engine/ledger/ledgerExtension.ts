@@ -1,0 +1,49 @@
+/** Connects the ledger to servers and clients. */
+import { observeWrites } from '../clients/writeObserver.ts';
+import { onEveryTick } from '../connections/connections.ts';
+import type { Call, CommandSpec } from '../server/CommandSpec.ts';
+import type { ServerExtension } from '../server/Extension.ts';
+import { dataListener } from '../server/provenance.ts';
+import { replyRecorder } from './acknowledgements.ts';
+import { changeRecorder, noteRestoreTarget, recordScript } from './recordChanges.ts';
+import { noteArrival, noteRefusal } from './refusals.ts';
+import { onLedgerTick, watchForLosses } from './reportLosses.ts';
+import { beginTerm, endTerm } from './roleTerms.ts';
+
+/** Called once for all worlds of this thread. */
+export function listenToWrites(): void {
+  dataListener.current = changeRecorder;
+  observeWrites(replyRecorder);
+  onEveryTick(onLedgerTick);
+}
+
+/** The last of all gates: a command that gets here is executed next. */
+function onExecuting(call: Call, spec: CommandSpec): null {
+  if (call.world.ledger.refusals.sent.size > 0) noteArrival(call, spec);
+  noteRestoreTarget(call);
+  return null;
+}
+
+/** It is the last of a server's extensions, so that roles are settled when its hooks run. */
+export const ledgerExtension: ServerExtension = {
+  name: 'ledger',
+  gates: [{ at: 1000, gate: onExecuting }],
+  onRefusal: noteRefusal,
+  onCall: recordScript,
+  onServed: recordScript,
+  boot: (world, server) => {
+    const isFirst = world.processes[server.process]?.incarnation === 1;
+    beginTerm(world, server, isFirst ? 'start' : 'boot', !server.isReplica);
+    watchForLosses(world);
+  },
+  onExit: (world, { process, provenance }) => {
+    world.ledger.terms.exitPositions[process] = provenance.position;
+    endTerm(world, process, 'died');
+    watchForLosses(world);
+  },
+  onRoleChanged: (world, server) => {
+    server.provenance.history = 0;
+    beginTerm(world, server, server.isReplica ? 'demoted' : 'promoted', !server.isReplica);
+    watchForLosses(world);
+  },
+};

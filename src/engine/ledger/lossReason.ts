@@ -1,0 +1,129 @@
+/** Explains a lost write from the server that executed it, what became of that server, and the slot's present master. */
+import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
+import type { World } from '../kernel/World.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
+import { isMasterToSentinels, watchedLossReason } from './watchedLossReason.ts';
+import type { WriteClassifier } from './WriteClassifier.ts';
+import { EntryFlag, EntryKind } from './WriteLog.ts';
+
+export interface LossExplanation {
+  readonly reason: WriteLossReason;
+  /** False: the write's shard has no master yet, and the reason may become more exact when it has one. */
+  readonly isFinal: boolean;
+}
+
+export function explainLoss(
+  world: World,
+  classifier: WriteClassifier,
+  serial: number,
+): LossExplanation {
+  const { log } = world.ledger;
+  const recorded = WRITE_LOSS_REASONS[log.reasonCode(serial) - 1];
+  if (recorded !== undefined) return { reason: recorded, isFinal: true };
+  const stay = classifier.lastStayOf(serial);
+  const ends = stay?.ends.map((end) => log.kind(end)) ?? [];
+  if (ends.includes(EntryKind.drop)) return { reason: 'slotSteal', isFinal: true };
+  if (ends.includes(EntryKind.restoreOver)) return { reason: 'overwrittenByOlder', isFinal: true };
+  const write = executedWrite(world, serial, stay?.since ?? serial);
+  const writer = log.history(log.historyOf(write.serial)).process;
+  const master = classifier.serving.masterOf(log.slot(serial), writer);
+  if (master !== null) return { reason: reasonWithMaster(world, write, master), isFinal: true };
+  const restarted = world.servers.find((one) => one && heldAtExit(world, one.process, write));
+  if (restarted && !restarted.isLoading) return { reason: restartReason(restarted), isFinal: true };
+  const reason = classifier.hasStandby(serial) ? 'asyncReplication' : 'notPersisted';
+  return { reason, isFinal: false };
+}
+
+/** A write that has moved is explained by its arrival at the last master that had it. */
+function executedWrite({ ledger }: World, serial: number, since: number): ExecutedWrite {
+  const { log, terms } = ledger;
+  const { term } = log.history(log.historyOf(since));
+  const hasMoved = log.historyOf(since) !== log.historyOf(serial);
+  return {
+    serial: since,
+    term,
+    atMs: Math.max(log.detail(serial), terms.known.get(term)?.startMs ?? 0),
+    isCut: !hasMoved && log.has(serial, EntryFlag.cutOff),
+  };
+}
+
+function reasonWithMaster(
+  world: World,
+  write: ExecutedWrite,
+  master: ServerState,
+): WriteLossReason {
+  const { terms } = world.ledger;
+  const term = terms.known.get(write.term);
+  const successor = terms.known.get(terms.current[master.process] as number);
+  if (term === undefined || successor === undefined) return 'unexplained';
+  if (term.isStale || successor.isStale) return 'staleVote';
+  const restart = reasonInRestart(world, write, master, successor);
+  if (restart !== null) return restart;
+  if (!term.isMaster) return 'replicaWrite';
+  if (term === successor) return 'unexplained';
+  if (isMasterToSentinels(world, master)) return watchedLossReason(world, write, term, successor);
+  if (term.ended === 'died' && successor.began === 'boot' && !write.isCut)
+    return restartReason(master);
+  const wasReplaced = successor.startMs <= write.atMs;
+  // Without Cluster and Sentinels only an operator replaces a master.
+  if (master.cluster === null) return wasReplaced ? 'promotedByHand' : 'asyncReplication';
+  return clusterReason(world, write, term, successor);
+}
+
+/** The present master, or the master that it replicated, came back from a restart without the write. */
+function reasonInRestart(
+  world: World,
+  write: ExecutedWrite,
+  master: ServerState,
+  successor: RoleTerm,
+): WriteLossReason | null {
+  if (successor.began !== 'promoted')
+    return heldAtExit(world, master.process, write) ? restartReason(master) : null;
+  const bootedBetween = (process: number): boolean =>
+    [...world.ledger.terms.known.values()].some(
+      (one) =>
+        one.process === process &&
+        one.began === 'boot' &&
+        one.startMs >= write.atMs &&
+        one.number < successor.number,
+    );
+  const hadWrite = heldAtExit(world, successor.promotedFrom, write);
+  if (hadWrite && bootedBetween(successor.promotedFrom)) return 'emptyRestart';
+  return successor.promotedFrom < 0 && bootedBetween(master.process) ? 'behindCopy' : null;
+}
+
+function clusterReason(
+  world: World,
+  { atMs, isCut }: ExecutedWrite,
+  term: RoleTerm,
+  successor: RoleTerm,
+): WriteLossReason {
+  if (term.ended === 'no') return 'slotSteal';
+  const wasReplaced = successor.startMs <= atMs;
+  if (term.ended === 'demoted' && wasAlwaysMaster(world, successor)) return 'clustersMet';
+  // A partitioned master that died before it was replaced was never on a minority side.
+  if (isCut && (wasReplaced || term.ended !== 'died')) return 'minorityMaster';
+  if (term.began === 'boot' && wasReplaced) return 'isolatedRestart';
+  const pausedMs = world.ledger.terms.pausedMs[term.process] as number;
+  if (pausedMs >= term.startMs && pausedMs <= atMs) return 'resumedMaster';
+  if (wasReplaced && term.ended === 'demoted') return 'minorityMaster';
+  const hasNeverSynced = successor.began === 'promoted' && successor.promotedFrom < 0;
+  return hasNeverSynced ? 'neverSynced' : 'asyncReplication';
+}
+
+/** In a cluster only a replica replaces a master, so a successor that never was one came from another cluster. */
+function wasAlwaysMaster({ ledger }: World, term: RoleTerm): boolean {
+  for (const { process, isMaster } of ledger.terms.known.values())
+    if (process === term.process && !isMaster) return false;
+  return true;
+}
+
+function heldAtExit({ ledger }: World, process: number, { serial }: ExecutedWrite): boolean {
+  return ledger.log.holds(ledger.terms.exitPositions[process] ?? 0, serial);
+}
+
+/** The server's files lacked everything, or the writes that had not reached the disk. */
+function restartReason({ aof }: ServerState): WriteLossReason {
+  return aof?.hasLoaded === true ? 'notOnDisk' : 'emptyRestart';
+}

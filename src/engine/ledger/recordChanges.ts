@@ -1,0 +1,165 @@
+/** Puts the changes of data sets into the write log: writes of clients, and keys that move by MIGRATE, RENAME or MOVE. */
+import { KeyCommand } from '../clients/keys.ts';
+import { database } from '../database/keyspaceSlice.ts';
+import type { World } from '../kernel/World.ts';
+import { keySlot } from '../keyspace/keySlot.ts';
+import { keyPositions } from '../server/commandKeys.ts';
+import { runsScript, type Call, type CommandSpec } from '../server/CommandSpec.ts';
+import type { DataListener } from '../server/provenance.ts';
+import { isScriptClient } from '../server/scriptClient.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { awaitReply, senderOf } from './acknowledgements.ts';
+import { keyId, NO_KEY } from './keyIds.ts';
+import { watchForLosses } from './reportLosses.ts';
+import { isCutOff, nowMs } from './roleTerms.ts';
+import { forgetAllKeys, forgetKey, noteWorkloadWrite } from './staleReads.ts';
+import { EntryFlag, EntryKind } from './WriteLog.ts';
+
+type DatabaseKey = readonly [db: number, key: string];
+
+function onChange(call: Call, spec: CommandSpec): void {
+  const { command, client, server } = call;
+  if (command instanceof KeyCommand) return recordWorkloadWrite(call, command);
+  if (command.stamp !== undefined) return recordRestore(call, command.stamp);
+  // EXEC has no write flag, and the commands inside a script or a transaction are reported one by one.
+  if (!spec.flags.includes('write') || runsScript(spec)) return;
+  const keys = recordKeys(call, spec);
+  if (isScriptClient(client)) for (const key of keys) server.provenance.scriptKeys.push(key);
+  else recordWrite(call, keys);
+}
+
+function recordWorkloadWrite({ world, server }: Call, { key, write, slot }: KeyCommand): void {
+  const bits = slot | cutFlag(world, server);
+  const serial = append(world, server, EntryKind.write, bits, key, nowMs(world));
+  world.ledger.unanswered.workload.set(write, serial);
+  noteWorkloadWrite(world.ledger, key, write);
+}
+
+/** A script is one write, with every key that it changed. */
+export function recordScript(call: Call, spec: CommandSpec): void {
+  const { server, client } = call;
+  const { scriptKeys } = server.provenance;
+  if (scriptKeys.length === 0 || !runsScript(spec) || client.blocked !== null) return;
+  server.provenance.scriptKeys = [];
+  recordWrite(call, scriptKeys);
+}
+
+/** Stands for the key of a command without any. No database has this number. */
+const KEYLESS: DatabaseKey = [-1, ''];
+
+/** When one of these commands leaves nothing under its first key, the earlier writes to that key live on in the target. */
+const MOVING: ReadonlySet<string> = new Set(
+  'rename renamenx move lmove blmove rpoplpush brpoplpush smove'.split(' '),
+);
+
+/** Records what a command does to its keys besides writing them. @returns its keys */
+function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): DatabaseKey[] {
+  const keys = keyPositions(spec, argv).map((at): DatabaseKey => [client.db, argv[at] ?? '']);
+  if (spec.name === 'flushall' || (spec.name === 'flushdb' && client.db === 0))
+    forgetAllKeys(world.ledger);
+  for (const [db, key] of keys) forgetKey(world.ledger, keyId(db, key));
+  const [source = KEYLESS, second = KEYLESS] = keys;
+  const isMoved = MOVING.has(spec.name) && database(server, client.db).get(source[1]) === undefined;
+  if (!isMoved) return keys.length === 0 ? [KEYLESS] : keys;
+  const target: DatabaseKey = spec.name === 'move' ? [Number(argv[2]), source[1]] : second;
+  append(world, server, EntryKind.rename, keySlot(source[1]), keyId(...source), keyId(...target));
+  return [source, target];
+}
+
+function recordWrite(call: Call, keys: readonly DatabaseKey[]): void {
+  const { world, server } = call;
+  const sender = senderOf(call);
+  if (sender === null) return;
+  const flags = cutFlag(world, server);
+  const serial = world.ledger.log.end;
+  const seen = new Set<number>();
+  for (const [db, key] of keys) {
+    const id = db < 0 ? NO_KEY : keyId(db, key);
+    if (seen.has(id)) continue;
+    const kind = seen.size === 0 ? EntryKind.write : EntryKind.moreKeys;
+    const bits = flags | (db < 0 ? EntryFlag.keyless : keySlot(key));
+    append(world, server, kind, bits, id, nowMs(world));
+    seen.add(id);
+  }
+  awaitReply(call, sender, serial, keys[0]?.[1] ?? '');
+}
+
+/** Whether the RESTORE that passed the gates last found its key there. It has no meaning between events. */
+let isRestoringOver = false;
+
+/** A command has passed all gates and is executed next. */
+export function noteRestoreTarget({ server, client, command, argv }: Call): void {
+  if (!command.stamp || client.kind !== 'normal') return;
+  isRestoringOver = database(server, client.db).get(argv[1] ?? '') !== undefined;
+}
+
+function recordRestore({ world, server, client, argv }: Call, sent: number): void {
+  const key = argv[1] ?? '';
+  const kind = isRestoringOver ? EntryKind.restoreOver : EntryKind.restore;
+  append(world, server, kind, keySlot(key), keyId(client.db, key), sent);
+  if (isRestoringOver) watchForLosses(world);
+}
+
+function onSlotReleased(world: World, server: ServerState, slot: number): void {
+  if (server.provenance.position === 0) return;
+  const first = world.ledger.log.end;
+  for (const key of database(server, 0).keysInSlot(slot, Infinity))
+    append(world, server, EntryKind.leftBehind, slot, keyId(0, key), 0);
+  append(world, server, EntryKind.release, slot, NO_KEY, first);
+}
+
+/** Redis 7.0 does not propagate these deletions, so the entry gets a history of its own. */
+function onSlotDropped(world: World, server: ServerState, slot: number): void {
+  const { provenance } = server;
+  const { log } = world.ledger;
+  if (provenance.position === 0) return;
+  const last = provenance.localPositions.at(-1) ?? 0;
+  const isSameBatch = last === log.end - 1 && log.kind(last) === EntryKind.drop;
+  const history = isSameBatch
+    ? log.historyOf(last)
+    : addHistory(world, server, provenance.position);
+  setLocalPosition(world, server, log.append(history, EntryKind.drop, slot, NO_KEY, 0));
+  watchForLosses(world);
+}
+
+function append(
+  world: World,
+  server: ServerState,
+  kind: number,
+  bits: number,
+  key: number,
+  detail: number,
+): number {
+  const { provenance, isReplica } = server;
+  // The writes of a writable replica are no part of its master's history.
+  provenance.history ||= addHistory(world, server, isReplica ? 0 : provenance.position);
+  const serial = world.ledger.log.append(provenance.history, kind, bits, key, detail);
+  if (isReplica) setLocalPosition(world, server, serial);
+  else provenance.position = serial;
+  return serial;
+}
+
+function addHistory({ ledger }: World, { process }: ServerState, parent: number): number {
+  return ledger.log.addHistory({ parent, process, term: ledger.terms.current[process] as number });
+}
+
+function setLocalPosition({ ledger }: World, { provenance }: ServerState, serial: number): void {
+  const { log } = ledger;
+  const history = log.historyOf(serial);
+  const others = provenance.localPositions.filter((one) => log.historyOf(one) !== history);
+  provenance.localPositions = [...others, serial];
+}
+
+function cutFlag(world: World, { process }: ServerState): number {
+  return isCutOff(world, process) ? EntryFlag.cutOff : 0;
+}
+
+export const changeRecorder: DataListener = {
+  onChange,
+  onKeySent: (world, server, db, key) =>
+    append(world, server, EntryKind.send, keySlot(key), keyId(db, key), 0),
+  onKeyRemoved: (world, server, db, key) =>
+    void append(world, server, EntryKind.remove, keySlot(key), keyId(db, key), 0),
+  onSlotReleased,
+  onSlotDropped,
+};

@@ -1,0 +1,105 @@
+/**
+ * Puts losses into the trace. Counts are exact whenever they are asked for; the event `write.lost` follows when the reason
+ * is final, which is when a master runs without the write.
+ */
+import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
+import { armTick } from '../connections/connections.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { countWrites, forEachUnsafe, type ChunkCounts, type WriteCounts } from './countWrites.ts';
+import { addCounts } from './LossCounts.ts';
+import { notePausedProcesses, nowMs } from './roleTerms.ts';
+import { forgetLostWrite } from './staleReads.ts';
+import { CHUNK_ENTRIES } from './WriteLog.ts';
+
+/** For this long after a change the ledger checks at every tick, and later once a second. */
+const ALERT_MS = 10_000;
+const CHECK_MS = 1_000;
+/** The log keeps 32 MiB. Older writes keep the status that they had when they left it. */
+const LOG_ENTRIES_MAX = 2 ** 21;
+/** Chunks are retired in batches, because each retirement needs a count. */
+const RETIRED_CHUNKS = 32;
+
+/** Something has happened that may have put writes at risk or lost them. */
+export function watchForLosses(world: World): void {
+  const { watch, log } = world.ledger;
+  if (log.end === 1) return;
+  watch.changedMs = watch.dueMs = nowMs(world);
+  watch.hasReportedTotals = false;
+  armTick(world, world.clients);
+}
+
+/** A reply can reach its client after the server that sent it has stopped, and the write with it. */
+export function watchForLateAck(world: World, serial: number): void {
+  const { watch, log } = world.ledger;
+  if (watch.dueMs < 0 && log.detail(serial) <= watch.changedMs) watch.dueMs = nowMs(world);
+  armTick(world, world.clients);
+}
+
+/** Runs ten times a second. @returns whether it needs further ticks */
+export function onLedgerTick(world: World): boolean {
+  const { watch, log } = world.ledger;
+  if (log.end === 1) return false;
+  notePausedProcesses(world);
+  let replacements = 0;
+  for (const server of world.servers) replacements += server?.provenance.replacements ?? 0;
+  if (replacements !== watch.replacements) watchForLosses(world);
+  watch.replacements = replacements;
+  if (watch.dueMs >= 0 && watch.dueMs <= nowMs(world)) check(world);
+  while (log.end - log.start > LOG_ENTRIES_MAX + RETIRED_CHUNKS * CHUNK_ENTRIES) retire(world);
+  return true;
+}
+
+function check(world: World): void {
+  const { watch, acked } = world.ledger;
+  const counts = countWrites(world);
+  recordNewLosses(world, counts);
+  const { atRisk, lost } = counts.total;
+  const quietMs = nowMs(world) - watch.changedMs;
+  const isServed = counts.classifier.serving.hasAllMasters;
+  if (!watch.hasReportedTotals && quietMs >= CHECK_MS && isServed && acked > 0) {
+    watch.hasReportedTotals = true;
+    emit(world, -1, 'write.judged', { acked, kept: acked - atRisk - lost, lost });
+  }
+  const isOver = quietMs >= CHECK_MS && atRisk === 0 && isServed;
+  watch.dueMs = isOver ? -1 : nowMs(world) + (quietMs < ALERT_MS ? 0 : CHECK_MS);
+}
+
+interface Loss {
+  readonly shard: number;
+  readonly reason: WriteLossReason;
+  /** The trace event that began the term of the slot's present master. */
+  readonly cause: number;
+  writes: number;
+}
+
+/** Emits one event for each shard and reason. */
+function recordNewLosses(world: World, { classifier, chunks }: WriteCounts): void {
+  const { log, terms } = world.ledger;
+  const losses = new Map<string, Loss>();
+  for (const { start } of chunks.filter(({ unrecorded }) => unrecorded > 0))
+    forEachUnsafe(world, classifier, start, (serial, loss) => {
+      if (loss?.isFinal !== true || log.reasonCode(serial) !== 0) return;
+      const { reason } = loss;
+      log.recordReason(serial, WRITE_LOSS_REASONS.indexOf(reason) + 1);
+      forgetLostWrite(world.ledger, serial);
+      const shard = world.clients.slotShard[log.slot(serial)] as number;
+      const known = losses.get(`${shard} ${reason}`);
+      if (known !== undefined) return void known.writes++;
+      const writer = log.history(log.historyOf(serial)).process;
+      const master = classifier.serving.masterOf(log.slot(serial), writer);
+      const cause = terms.known.get(terms.current[master?.process ?? -1] ?? 0)?.cause ?? -1;
+      losses.set(`${shard} ${reason}`, { shard, reason, cause, writes: 1 });
+    });
+  for (const { shard, reason, writes, cause } of losses.values())
+    emit(world, -1, 'write.lost', { shard, writes, reason }, cause);
+}
+
+function retire(world: World): void {
+  const { log, retired } = world.ledger;
+  const oldest: readonly ChunkCounts[] = countWrites(world).chunks.slice(0, RETIRED_CHUNKS);
+  for (const counts of oldest) {
+    addCounts(retired, counts);
+    log.retireOldestChunk();
+  }
+}

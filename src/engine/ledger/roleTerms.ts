@@ -1,0 +1,176 @@
+/**
+ * Records the roles that each process has had. A *term* is a period of one life of a process in one role.
+ *
+ * It also records, ten times a second, which processes are paused. The ledger needs both to explain a lost write.
+ */
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { World } from '../kernel/World.ts';
+import type { NetworkFault } from '../network/Network.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { cellOf } from '../cluster/BusTable.ts';
+
+export interface RoleTerm {
+  readonly number: number;
+  readonly process: number;
+  /** `start`: the process's first life; `boot`: a later one began in this role. */
+  readonly began: 'start' | 'boot' | 'promoted' | 'demoted';
+  readonly isMaster: boolean;
+  /** It won by counting votes of an earlier election (`isStaleWinner`). */
+  readonly isStale: boolean;
+  /** Process whose data it was promoted with: its last master; -1 = it never had any, or began otherwise. */
+  readonly promotedFrom: number;
+  readonly startMs: number;
+  /** Trace event that led to it. */
+  readonly cause: number;
+  endMs: number;
+  ended: 'no' | 'died' | 'demoted' | 'promoted';
+}
+
+/** A write that was executed: in which term, when, and whether that master was cut off. */
+export interface ExecutedWrite {
+  /** Its entry in the write log. */
+  readonly serial: number;
+  readonly term: number;
+  readonly atMs: number;
+  readonly isCut: boolean;
+}
+
+export interface RoleTerms {
+  /** Running term of each process; 0 = it is down. */
+  current: number[];
+  known: Map<number, RoleTerm>;
+  next: number;
+  /** When each process was last seen paused, virtual ms; -1 = never. */
+  pausedMs: number[];
+  /** The position of each process's data set when its previous life ended. */
+  exitPositions: number[];
+}
+
+/** Terms remembered; older ones explain nothing any more. */
+const TERMS_MAX = 4096;
+
+export function createRoleTerms(processes: number): RoleTerms {
+  const terms: RoleTerms = {
+    current: [],
+    known: new Map(),
+    next: 1,
+    pausedMs: [],
+    exitPositions: [],
+  };
+  for (let process = 0; process < processes; process++) admitToRoleTerms(terms);
+  return terms;
+}
+
+/** One more process, which has not started yet. */
+export function admitToRoleTerms({ current, pausedMs, exitPositions }: RoleTerms): void {
+  current.push(0);
+  pausedMs.push(-1);
+  exitPositions.push(0);
+}
+
+/** The process begins a term; the one before, if any, ends for the reason given. */
+export function beginTerm(
+  world: World,
+  server: ServerState,
+  began: RoleTerm['began'],
+  isMaster: boolean,
+): void {
+  const { terms } = world.ledger;
+  const { process } = server;
+  const isNewLife = began === 'start' || began === 'boot';
+  endTerm(world, process, isNewLife ? 'died' : isMaster ? 'promoted' : 'demoted');
+  const number = terms.next++;
+  const isStale = began === 'promoted' && isStaleWinner(world, server);
+  const startMs = nowMs(world);
+  terms.current[process] = number;
+  terms.known.set(number, {
+    number,
+    process,
+    began,
+    isMaster,
+    isStale,
+    promotedFrom: began === 'promoted' ? server.replication.syncedWith : -1,
+    startMs,
+    cause: world.cause,
+    endMs: -1,
+    ended: 'no',
+  });
+  if (terms.known.size <= TERMS_MAX) return;
+  for (const [old, term] of terms.known) {
+    if (term.ended === 'no') continue;
+    terms.known.delete(old);
+    return;
+  }
+}
+
+export function endTerm(world: World, process: number, ended: RoleTerm['ended']): void {
+  const { terms } = world.ledger;
+  const term = terms.known.get(terms.current[process] as number);
+  terms.current[process] = 0;
+  if (term === undefined || term.ended !== 'no') return;
+  term.endMs = nowMs(world);
+  term.ended = ended;
+}
+
+export function notePausedProcesses(world: World): void {
+  const { pausedMs } = world.ledger.terms;
+  for (const { state, index } of world.processes)
+    if (state === 'paused') pausedMs[index] = nowMs(world);
+}
+
+/** Whether a cut separates this process's host from another redis-server's or the clients', either way. */
+export function isCutOff(world: World, process: number): boolean {
+  if (world.net.faults.length === 0) return false;
+  const host = world.processes[process]?.host ?? -1;
+  for (const fault of world.net.faults)
+    if (fault.kind === 'cut' && hostsCutBy(world, fault).has(host)) return true;
+  return false;
+}
+
+/** Each write asks. The answer holds for as long as no process is added. */
+const knownCuts = new WeakMap<
+  NetworkFault,
+  { readonly processes: number; readonly hosts: ReadonlySet<number> }
+>();
+
+function hostsCutBy({ processes }: World, fault: NetworkFault): ReadonlySet<number> {
+  const known = knownCuts.get(fault);
+  if (known?.processes === processes.length) return known.hosts;
+  const { fromHosts, toHosts, clients } = fault;
+  const ofSentinels = new Set(processes.filter(isSentinel).map(({ host }) => host));
+  for (const process of processes) if (!isSentinel(process)) ofSentinels.delete(process.host);
+  const matters = (others: readonly number[]): boolean =>
+    clients || !others.every((other) => ofSentinels.has(other));
+  const from = new Set(fromHosts);
+  const hosts = new Set([
+    ...(matters(toHosts) ? from : []),
+    ...(matters(fromHosts) ? toHosts.filter((host) => !from.has(host)) : []),
+  ]);
+  knownCuts.set(fault, { processes: processes.length, hosts });
+  return hosts;
+}
+
+export function nowMs(world: World): number {
+  return Math.floor(world.nowUs / 1000);
+}
+
+/**
+ * A replica that just became master although a running master claims its slots with an epoch at least as
+ * great: it counted votes of an earlier election.
+ */
+function isStaleWinner(world: World, server: ServerState): boolean {
+  const { cluster } = server;
+  if (cluster === null || cluster === undefined) return false;
+  const { bus } = world;
+  const epoch = bus.configEpoch[cellOf(bus, server.process, cluster.myself)] as number;
+  return world.servers.some((other) => {
+    if (other === null || other === server || !other.cluster) return false;
+    const cell = cellOf(bus, other.process, other.cluster.myself);
+    const isOwner = (bus.numSlots[cell] as number) > 0 && (bus.slaveOf[cell] as number) < 0;
+    if (!isOwner || (bus.configEpoch[cell] as number) < epoch) return false;
+    const slot = other.cluster.owner.indexOf(other.cluster.myself);
+    const column = bus.slaveOf[cellOf(bus, server.process, cluster.myself)] as number;
+    const mine = cluster.owner[slot] as number;
+    return mine === cluster.myself || (column >= 0 && mine === column);
+  });
+}

@@ -1,0 +1,65 @@
+/**
+ * Detects stale reads of the workload: a read is stale when it returns a value older than a write that was acknowledged
+ * before the read began. Each value of the workload carries the number of the write that made it.
+ */
+import { identitiesOf, keyText, writeIn } from '../clients/keys.ts';
+import type { World } from '../kernel/World.ts';
+import { isString, textOf } from '../keyspace/Entry.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import type { Ledger } from './Ledger.ts';
+import { KeyField, LedgerKeys } from './LedgerKeys.ts';
+
+/** A read can only meet a late write that was under way at about the same time. */
+const LATE_WRITES_MAX = 4_096;
+
+export function noteWorkloadWrite({ keys, lateWrites }: Ledger, key: number, write: number): void {
+  const newest = keys.get(key, KeyField.newest);
+  if (write >= newest) return keys.set(key, KeyField.newest, write);
+  lateWrites.set(write, newest);
+  if (lateWrites.size > LATE_WRITES_MAX)
+    lateWrites.delete(lateWrites.keys().next().value as number);
+}
+
+/** Another client changed the key, so the workload can expect nothing of its value. */
+export function forgetKey({ keys }: Ledger, id: number): void {
+  if (id >= 0 && keys.get(id, KeyField.acked) !== 0) keys.set(id, KeyField.acked, 0);
+}
+
+export function forgetAllKeys(ledger: Ledger): void {
+  ledger.keys = new LedgerKeys();
+}
+
+/** Once a write is known to be lost, reading the value before it is not stale. */
+export function forgetLostWrite(ledger: Ledger, serial: number): void {
+  const id = ledger.log.key(serial);
+  if (id >= 0 && ledger.keys.get(id, KeyField.ackedSerial) === serial) forgetKey(ledger, id);
+}
+
+export function checkRead(world: World, key: number, expected: number, value: string | null): void {
+  const { ledger } = world;
+  if (expected === 0) return;
+  const write = value === null ? 0 : writeOfValue(ledger, key, value);
+  if (isOlder(ledger, write, expected) && ledger.keys.get(key, KeyField.acked) !== 0)
+    ledger.staleReads++;
+}
+
+/** A write that was sent earlier but executed later has rightly overwritten the expected one. */
+export function isOlder({ lateWrites }: Ledger, write: number, expected: number): boolean {
+  return write >= 0 && write < expected && (lateWrites.get(write) ?? 0) < expected;
+}
+
+/** The write that made a value; -1 = no write of the workload. A short value stands for the newest write that fits. */
+function writeOfValue({ keys }: Ledger, key: number, value: string): number {
+  const parsed = writeIn(key, value);
+  if (parsed < 0) return parsed;
+  const modulus = identitiesOf(value.length);
+  const laps = Math.floor((keys.get(key, KeyField.newest) - parsed) / modulus);
+  return parsed + Math.max(0, laps) * modulus;
+}
+
+/** The write whose value a server has for a workload key, expired or not: 0 = none, -1 = another client's value. */
+export function storedWrite(world: World, server: ServerState, key: number): number {
+  const entry = server.keyspace.databases[0]?.get(keyText(key));
+  if (entry === undefined) return 0;
+  return isString(entry.value) ? writeOfValue(world.ledger, key, textOf(entry.value)) : -1;
+}

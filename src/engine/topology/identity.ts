@@ -1,0 +1,86 @@
+/** Which identity a process answers to, and what it is by its own belief; for dead ones, as it was last. */
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { World } from '../kernel/World.ts';
+import { passesBothWays } from '../network/faults.ts';
+import { cellOf, NOBODY, NodeFlag, processOf } from '../cluster/BusTable.ts';
+import type { ClusterState } from '../cluster/ClusterState.ts';
+import { masterIndex } from '../replication/role.ts';
+import type { ServerState } from '../server/ServerState.ts';
+
+/** Processes of the run that have a number, Sentinels too: 0 to this, exclusive. */
+export function nodeCountOf(world: World): number {
+  return world.servers.length;
+}
+
+/** Their numbers. */
+export function everyNode(world: World): number[] {
+  return Array.from(world.servers.keys());
+}
+
+export function clusterAt(world: World, node: number): ClusterState | null {
+  return world.servers[node]?.cluster ?? null;
+}
+
+/** Column of the identity a process answers to, or answered to before it ended; `NOBODY` = none yet. */
+export function columnAt(world: World, node: number): number {
+  return clusterAt(world, node)?.myself ?? world.nodesConf[node]?.shared?.myself ?? NOBODY;
+}
+
+/** The cell of a process about itself; -1 = it never was anybody. */
+export function ownCell(world: World, node: number): number {
+  const column = columnAt(world, node);
+  return column === NOBODY ? -1 : cellOf(world.bus, node, column);
+}
+
+/** The server of a process that is in no cluster; null = it is in one, or dead. */
+function aloneAt(world: World, node: number): ServerState | null {
+  const server = world.servers[node] ?? null;
+  return server?.cluster === null ? server : null;
+}
+
+export function isMasterNode(world: World, node: number): boolean {
+  if (isSentinel(world.processes[node])) return false;
+  const alone = aloneAt(world, node);
+  if (alone !== null) return !alone.isReplica;
+  const cell = ownCell(world, node);
+  return cell < 0 || ((world.bus.flags[cell] as number) & NodeFlag.slave) === 0;
+}
+
+/** Process that a node replicates by its own belief; -1 = it is a master, or does not know. */
+export function masterNodeOf(world: World, node: number): number {
+  if (isSentinel(world.processes[node])) return -1;
+  const alone = aloneAt(world, node);
+  if (alone !== null) return masterIndex(world, alone);
+  const cell = ownCell(world, node);
+  const master = cell < 0 ? NOBODY : (world.bus.slaveOf[cell] as number);
+  return master === NOBODY ? -1 : processOf(world, master);
+}
+
+/** Up, running and with power: it can answer. */
+export function isAlive(world: World, node: number): boolean {
+  return world.processes[node]?.state === 'running' && world.servers[node] !== null;
+}
+
+/** Virtual µs at which a host's wall clock shows `wallMs`. */
+export function virtualUs(world: World, node: number, wallMs: number): number {
+  const host = world.hosts[world.processes[node]?.host ?? -1];
+  return wallMs * 1_000 - world.startWallUs - (host?.wallOffsetUs ?? 0);
+}
+
+/** A master that runs and owns slots. */
+export function isVoter(world: World, node: number): boolean {
+  const cell = ownCell(world, node);
+  if (cell < 0 || !isAlive(world, node) || !isMasterNode(world, node)) return false;
+  return (world.bus.numSlots[cell] as number) > 0;
+}
+
+/** Whether packets to the clients' port pass both ways between two nodes. */
+export function canTalk(world: World, a: number, b: number): boolean {
+  const [from, to] = [world.processes[a]?.host ?? -1, world.processes[b]?.host ?? -1];
+  return passesBothWays(world, from, to, 'data');
+}
+
+/** The shard in which the setup placed a process; -1 = none. */
+export function shardOf(world: World, node: number): number {
+  return world.shared.processes[node]?.shard ?? -1;
+}

@@ -1,0 +1,107 @@
+/**
+ * Owner process of every slot: as one node sees it, or as a god does.
+ *
+ * A god asks every node which slots it claims itself and believes the greatest configEpoch. What nobody
+ * alive claims is still shown as its last owner's, who is dead.
+ */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import type { World } from '../kernel/World.ts';
+import { NOBODY, processOf } from '../cluster/BusTable.ts';
+import { EMPTY_SET } from '../cluster/slotSets.ts';
+import { clusterAt, isAlive, nodeCountOf, ownCell } from './identity.ts';
+
+const NO_OWNER = -1;
+
+/** @param seenBy node whose table is shown; -1 = god view */
+export function fillSlotOwners(world: World, seenBy: number, owners: Int16Array): void {
+  owners.fill(NO_OWNER);
+  if (seenBy < 0) return fillGodView(world, owners);
+  const cluster = clusterAt(world, seenBy);
+  if (cluster === null) return;
+  for (let slot = 0; slot < SLOT_COUNT; slot++) {
+    const column = cluster.owner[slot] as number;
+    if (column !== NOBODY) owners[slot] = processOf(world, column);
+  }
+}
+
+/** Slots that each process owns in the god view. */
+export function godSlotCounts(world: World): Int32Array {
+  const owners = new Int16Array(SLOT_COUNT).fill(NO_OWNER);
+  fillGodView(world, owners);
+  const counts = new Int32Array(nodeCountOf(world));
+  for (let slot = 0; slot < SLOT_COUNT; slot++) {
+    const owner = owners[slot] as number;
+    if (owner >= 0) counts[owner] = (counts[owner] as number) + 1;
+  }
+  return counts;
+}
+
+/** A node's claim to the slots that it owns by its own view, or owned when it went down. */
+export interface SlotClaim {
+  readonly node: number;
+  readonly cell: number;
+  readonly epoch: number;
+}
+
+export function slotClaims(world: World): readonly SlotClaim[] {
+  const claims: SlotClaim[] = [];
+  for (let node = 0; node < nodeCountOf(world); node++) {
+    const cell = ownCell(world, node);
+    if (cell >= 0 && world.bus.numSlots[cell] !== 0)
+      claims.push({ node, cell, epoch: world.bus.configEpoch[cell] as number });
+  }
+  return claims;
+}
+
+/** Gives each claimed slot to the claim with the greatest epoch among the preferred ones, or else among the others. */
+export function fillStrongestClaims(
+  world: World,
+  claims: readonly SlotClaim[],
+  isPreferred: (claim: SlotClaim) => boolean,
+  owners: Int16Array,
+): void {
+  const ranked = claims.map((one) => ({ ...one, rank: Number(isPreferred(one)) }));
+  // The weakest claim comes first, so that the strongest is written last.
+  ranked.sort((a, b) => a.rank - b.rank || a.epoch - b.epoch || b.node - a.node);
+  for (const { node, cell } of ranked) claim(world, node, cell, owners);
+}
+
+function fillGodView(world: World, owners: Int16Array): void {
+  fillStrongestClaims(world, slotClaims(world), ({ node }) => isAlive(world, node), owners);
+}
+
+function claim(world: World, node: number, cell: number, owners: Int16Array): void {
+  const { bus } = world;
+  const set = bus.slotSet[cell] as number;
+  if (set === NOBODY) return claimByTable(world, node, owners);
+  if (set === EMPTY_SET) return;
+  const ranges = rangesOf(bus.sets.bitmaps[set] as Uint8Array);
+  for (let at = 0; at < ranges.length; at += 2) owners.fill(node, ranges[at], ranges[at + 1]);
+}
+
+/** Interned sets never change, and hundreds of masters have a megabyte of them. */
+const knownRanges = new WeakMap<Uint8Array, readonly number[]>();
+
+/** The first slot of each range, and the one after its last. */
+function rangesOf(bitmap: Uint8Array): readonly number[] {
+  const known = knownRanges.get(bitmap);
+  if (known !== undefined) return known;
+  const ranges: number[] = [];
+  for (let slot = 0; slot < SLOT_COUNT; slot++) {
+    const byte = bitmap[slot >> 3] as number;
+    const isInside = ranges.length & 1;
+    if (byte === isInside * 255) slot |= 7;
+    else if (((byte >> (slot & 7)) & 1) !== isInside) ranges.push(slot);
+  }
+  if (ranges.length % 2 === 1) ranges.push(SLOT_COUNT);
+  knownRanges.set(bitmap, ranges);
+  return ranges;
+}
+
+/** Its set is not interned at the moment; looking must not do it. */
+function claimByTable(world: World, node: number, owners: Int16Array): void {
+  const cluster = clusterAt(world, node);
+  if (cluster === null) return;
+  for (let slot = 0; slot < SLOT_COUNT; slot++)
+    if (cluster.owner[slot] === cluster.myself) owners[slot] = node;
+}

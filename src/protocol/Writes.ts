@@ -1,0 +1,45 @@
+/** Acknowledged writes and what has become of them. `engine/ledger/WriteClassifier.ts` defines the statuses. */
+import type { NodeIndex } from './WorldInput.ts';
+
+export type WriteStatus = 'safe' | 'atRisk' | 'lost';
+
+export const WRITE_LOSS_REASONS = [
+  'asyncReplication', // W1: the master died before the stream reached its successor
+  'minorityMaster', // W2: accepted on the losing side of a partition
+  'promotedByHand', // accepted by the old master after REPLICAOF NO ONE had promoted another node
+  'replacedMaster', // accepted by a master that the Sentinels had replaced, until they made it a replica
+  'resumedMaster', // W3: accepted by a master that was replaced while it was paused
+  'isolatedRestart', // W4: accepted after a restart by a master that had been replaced
+  'emptyRestart', // W5: the master came back without its data
+  'notOnDisk', // the master's append-only file lacked the newest writes
+  'notPersisted', // the last node that held it is down, and no file has it
+  'staleVote', // W8
+  'neverSynced', // a replica that never had its master's data became the master
+  'behindCopy', // a replica that had been down meanwhile became the master
+  'slotSteal', // W9: another master took the slot without its keys
+  'clustersMet', // accepted by a master of the cluster that lost when two clusters met
+  'overwrittenByOlder', // MIGRATE replaced the key by a value that lacks the write
+  'replicaWrite', // accepted by a writable replica, which does not propagate its own writes
+  'unexplained', // the ledger found no reason, which is a bug of the simulator
+] as const;
+
+export type WriteLossReason = (typeof WRITE_LOSS_REASONS)[number];
+
+/** A write of an external client that has its reply. */
+export interface AckedWrite {
+  /** Identifies the write within its run. */
+  readonly serial: number;
+  /** The command's first key; of a script, the first key that it changed. */
+  readonly key: string;
+  readonly argv: readonly string[];
+}
+
+export interface UnsafeWrite {
+  readonly serial: number;
+  /** The node that acknowledged it. */
+  readonly node: NodeIndex;
+  /** When it was executed, virtual ms. */
+  readonly atMs: number;
+  /** Null = it is at risk, not lost. */
+  readonly reason: WriteLossReason | null;
+}

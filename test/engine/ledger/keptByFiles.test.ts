@@ -1,0 +1,80 @@
+/** What a server reads from its files when it starts again is not lost, whoever wrote it. */
+import { expect, test, vi } from 'vitest';
+import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
+import type { World } from '../../../src/engine/index.ts';
+import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const AOF = { appendonly: 'yes', save: '' };
+
+function ledgerOf(bench: LiveBench) {
+  const { acked, safe, lost, atRisk } = summarizeLedger(bench.world.world as World);
+  return { acked, safe, lost, atRisk };
+}
+
+/** One write each 100 ms. */
+function write(bench: LiveBench, program: OutsideProgram, from: number, to: number): void {
+  for (let n = from; n < to; n++) {
+    expect(program.ask(`SET k${n} v\r\n`)).toBe('+OK\r\n');
+    bench.run(99);
+  }
+}
+
+/** Keys that are there again. */
+function keysLeft(bench: LiveBench): number {
+  return Number(bench.connect().ask('DBSIZE\r\n').slice(1));
+}
+
+function killAndStart(bench: LiveBench): void {
+  bench.give({ type: 'node.kill', node: 0 });
+  bench.run(500);
+  bench.give({ type: 'node.restart', node: 0, files: 'kept' });
+  bench.run(4_000);
+}
+
+function cutPower(bench: LiveBench): void {
+  bench.give({ type: 'host.powerCut', node: 0 });
+  bench.run(500);
+  bench.give({ type: 'host.powerOn', node: 0 });
+  bench.run(4_000);
+}
+
+test('an append-only file keeps all that was answered when its server is killed, time and again', () => {
+  const bench = new LiveBench({ config: AOF });
+  write(bench, bench.connect(), 0, 30);
+  killAndStart(bench);
+  expect(ledgerOf(bench)).toEqual({ acked: 30, safe: 30, lost: 0, atRisk: 0 });
+
+  write(bench, bench.connect(), 30, 40);
+  killAndStart(bench);
+  expect(ledgerOf(bench)).toEqual({ acked: 40, safe: 40, lost: 0, atRisk: 0 });
+  expect(keysLeft(bench)).toBe(40);
+});
+
+test('when power fails, what was not synced is lost, and nothing else', () => {
+  const bench = new LiveBench({ config: AOF });
+  write(bench, bench.connect(), 0, 45);
+  cutPower(bench);
+  const left = keysLeft(bench);
+  const { acked, safe, lost, atRisk } = ledgerOf(bench);
+
+  expect(left).toBeGreaterThan(30);
+  expect(left).toBeLessThan(45);
+  expect(acked).toBe(45);
+  expect({ safe, lost, atRisk }).toEqual({ safe: left, lost: 45 - left, atRisk: 0 });
+});
+
+test('a dump keeps what was written before it, though its master never had a replica', () => {
+  const bench = new LiveBench({ config: { save: '' } });
+  const program = bench.connect();
+  write(bench, program, 0, 20);
+  bench.run(1_500);
+  program.ask('SAVE\r\n');
+  bench.run(1_500);
+  write(bench, program, 20, 25);
+  killAndStart(bench);
+
+  expect(keysLeft(bench)).toBe(20);
+  expect(ledgerOf(bench)).toEqual({ acked: 25, safe: 20, lost: 5, atRisk: 0 });
+});

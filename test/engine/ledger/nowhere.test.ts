@@ -1,0 +1,57 @@
+/** Servers that come back one by one without their files, until there is no cluster: nobody serves what is lost. */
+import { expect, test, vi } from 'vitest';
+import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
+import type { World } from '../../../src/engine/index.ts';
+import { runWorld } from '../../support/engine/runWorld.ts';
+import { LiveBench } from '../../support/liveWorld.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const ALL = [0, 1, 2, 3, 4, 5];
+/** Long enough for a replica to take over. */
+const FAILOVER_MS = 8_000;
+
+test('writes of programs are lost with the last copy, though no slot has an owner any more', () => {
+  const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
+  const ledger = () => summarizeLedger(bench.world.world as World);
+  // Slots 1044, 7365 and 12182: one of each master.
+  for (const [node, key] of ['foo2', 'c', 'foo'].entries())
+    expect(bench.connect(node).ask(`SET ${key} 1\r\n`)).toBe('+OK\r\n');
+  bench.run(2_000);
+  expect(ledger()).toMatchObject({ acked: 3, safe: 3 });
+  const lost = ALL.map((node) => {
+    bench.give({ type: 'node.kill', node });
+    bench.run(FAILOVER_MS);
+    const whileDown = ledger().lost;
+    bench.give({ type: 'node.restart', node, files: 'lost' });
+    bench.run(3_000);
+    return [whileDown, ledger().lost];
+  });
+
+  // Each has a copy left at first. The last one is lost as soon as its node is killed.
+  expect(lost).toEqual([
+    [0, 0],
+    [0, 0],
+    [0, 0],
+    [1, 1],
+    [2, 2],
+    [3, 3],
+  ]);
+  expect(ledger()).toMatchObject({ safe: 0, lostByReason: { emptyRestart: 3 } });
+});
+
+test('so are those of the workload', () => {
+  const run = runWorld({ config: { 'cluster-node-timeout': '2000' } });
+  run.run(6);
+  for (const node of ALL) {
+    run.give({ type: 'node.restart', node, files: 'lost' });
+    run.run(5);
+  }
+  run.run(5);
+  const { acked, safe, lost, lostByReason } = summarizeLedger(run.world);
+
+  expect(lost).toBeGreaterThan(500);
+  // What had been overwritten before was kept until then.
+  expect(safe + lost).toBe(acked);
+  expect(Object.keys(lostByReason)).toEqual(['emptyRestart']);
+});

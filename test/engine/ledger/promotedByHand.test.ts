@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { WatchedRun } from '../../support/watchedRun.ts';
+
+const PLAIN = {
+  topology: { mode: 'standalone', masters: 1, replicasPerMaster: 2 },
+  config: { 'cluster-enabled': 'no', 'repl-diskless-sync-delay': '0' },
+} as const;
+
+test('a promotion by hand is told, and so is what the old master took after it', () => {
+  const run = new WatchedRun(PLAIN).to(8_000).type(1, 'REPLICAOF NO ONE').to(9_000);
+  const successor = run.summary.nodes[1];
+  for (const node of [0, 2]) run.type(node, `REPLICAOF ${successor?.ip} ${successor?.port}`);
+  const { ledger } = run.to(20_000).summary;
+  const kinds = run.sink.events.filter(({ node }) => node === 1).map(({ kind }) => kind);
+
+  expect(kinds).toContain('role.master');
+  expect(kinds).toContain('repl.promoted');
+  expect(ledger.lost).toBeGreaterThan(0);
+  expect(ledger.lostByReason).toEqual({ promotedByHand: ledger.lost });
+});
+
+test('what a copy lacked when it was promoted was lost on no losing side', () => {
+  const run = new WatchedRun(PLAIN).to(8_000);
+  run.give({ type: 'link.cut', from: [0], to: [1], ways: 'both', clients: false }).to(9_000);
+  run.type(1, 'REPLICAOF NO ONE').give({ type: 'link.heal', fault: 'all' });
+  const successor = run.summary.nodes[1];
+  for (const node of [0, 2]) run.type(node, `REPLICAOF ${successor?.ip} ${successor?.port}`);
+  const { lostByReason } = run.to(20_000).summary.ledger;
+
+  expect(lostByReason.asyncReplication).toBeGreaterThan(0);
+  expect(Object.keys(lostByReason)).not.toContain('minorityMaster');
+});
+
+test('a copy that was down meanwhile lacks what all others had agreed on', () => {
+  const run = new WatchedRun(PLAIN).to(8_000).kill(2).to(12_000).kill(0).kill(1);
+  run.give({ type: 'node.restart', node: 2, files: 'kept' }).to(13_000);
+  const { ledger } = run.type(2, 'REPLICAOF NO ONE').to(20_000).summary;
+
+  expect(ledger.lostByReason.behindCopy).toBeGreaterThan(0);
+  expect(Object.keys(ledger.lostByReason)).not.toContain('unexplained');
+});
+
+test('what a copy that was behind did not have died with the master, and on no losing side', () => {
+  const run = new WatchedRun({ topology: { replicasPerMaster: 2 } }).to(8_000);
+  run.give({ type: 'link.cut', from: [0], to: [6], ways: 'both', clients: false }).to(9_500);
+  run.type(3, 'CONFIG SET cluster-replica-no-failover yes').kill(0).to(19_000);
+  const { ledger } = run.give({ type: 'link.heal', fault: 'all' }).to(30_000).summary;
+
+  expect(ledger.lost).toBeGreaterThan(0);
+  expect(ledger.lostByReason).toEqual({ asyncReplication: ledger.lost });
+});
+
+test('of two monitored masters without replicas, only the one that dies loses its writes', () => {
+  const sentinels = { count: 3, quorum: 2, downAfterMs: 1_000 };
+  const run = new WatchedRun({
+    ...PLAIN,
+    topology: { mode: 'standalone', masters: 2, replicasPerMaster: 0, sentinels },
+  }).to(8_000);
+  const { ledger } = run.kill(0).to(9_500).summary;
+
+  expect(ledger.safe).toBeGreaterThan(500);
+  expect(ledger.lostByReason).toEqual({ notPersisted: ledger.acked - ledger.safe });
+});

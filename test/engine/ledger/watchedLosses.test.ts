@@ -1,0 +1,88 @@
+/** What Sentinels' masters accepted and nobody has: each loss by the name of what led to it. */
+import { expect, test } from 'vitest';
+import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
+import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { cleanWorkload } from '../../support/engine/workloads.ts';
+import { WatchedRun } from '../../support/watchedRun.ts';
+
+const [MASTER, REPLICAS, SENTINELS] = [0, [1, 2], [3, 4, 5]] as const;
+const CUT = { type: 'link.cut', ways: 'both', clients: false } as const;
+const HEAL: WorldInput = { type: 'link.heal', fault: 'all' };
+const FAILOVER: WorldInput = {
+  type: 'console.command',
+  console: 0,
+  node: SENTINELS[0],
+  argv: ['SENTINEL', 'FAILOVER', 'mymaster'],
+  follow: false,
+};
+
+/** Inputs at their seconds, with clients that stay where they are connected. */
+function lossesOf(story: readonly (readonly [second: number, input: WorldInput])[]): object {
+  const run = new WatchedRun({
+    topology: WATCHED.topology,
+    config: { 'cluster-enabled': 'no', save: '' },
+    workload: cleanWorkload({
+      clients: 4,
+      ratePerSecond: 200,
+      keySpace: 1000,
+      library: 'ioredis',
+    }),
+  });
+  for (const [second, input] of story) run.to(second * 1_000).give(input);
+  const { ledger } = run.to(70_000).summary;
+  expect(ledger.acked - ledger.safe - ledger.lost).toBeLessThan(250);
+  return Object.fromEntries(
+    Object.entries(ledger.lostByReason).map(([reason, lost]) => [reason, lost > 100]),
+  );
+}
+
+test('a healthy master is replaced, and its clients are not told', () => {
+  expect(lossesOf([[15, FAILOVER]])).toEqual({ replacedMaster: true });
+});
+
+test('its successor is replaced as well before it is made a replica', () => {
+  const again: readonly [number, WorldInput] = [19, FAILOVER];
+
+  expect(lossesOf([[15, FAILOVER], again])).toEqual({ replacedMaster: true });
+});
+
+test('one that was stopped long ago has not woken up replaced', () => {
+  const story = [
+    [8, { type: 'node.pause', node: MASTER }],
+    [9, { type: 'node.resume', node: MASTER }],
+    [20, FAILOVER],
+  ] as const;
+
+  expect(lossesOf(story)).toEqual({ replacedMaster: true });
+});
+
+// Healed, it is still written to until Sentinels make it a replica.
+test('a master is cut off from everybody but its clients', () => {
+  const others = [...REPLICAS, ...SENTINELS];
+
+  expect(
+    lossesOf([
+      [15, { ...CUT, from: [MASTER], to: others }],
+      [25, HEAL],
+    ]),
+  ).toEqual({ minorityMaster: true, replacedMaster: true });
+});
+
+test('a machine dies while the network keeps its stream from the replicas', () => {
+  expect(
+    lossesOf([
+      [15, { ...CUT, from: [MASTER], to: REPLICAS }],
+      [17, { type: 'host.powerCut', node: MASTER }],
+      [18, HEAL],
+    ]),
+  ).toEqual({ asyncReplication: true });
+});
+
+test('a master is back without its data before anybody missed it', () => {
+  expect(
+    lossesOf([
+      [15, { type: 'node.kill', node: MASTER }],
+      [15.3, { type: 'node.restart', node: MASTER, files: 'lost' }],
+    ]),
+  ).toEqual({ emptyRestart: true });
+});

@@ -1,0 +1,79 @@
+/** Sends jobs to a deployment and keeps its own record of every acknowledged write. */
+import { writeOf } from '../../src/engine/clients/keys.ts';
+import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
+import type { ExternalClients, Reply } from './ExternalClients.ts';
+import { JOBS, type JobCommand, type Step } from './jobs.ts';
+
+/** A write of the simulated workload has no `argv`. */
+export type RecordedWrite = JobCommand;
+
+/** Few slots, so that migrations meet many keys; two for each of three masters. */
+export const TAGS: readonly string[] = ['b', 'f', 'c', 'g', 'a', 'd'];
+
+export class Application {
+  readonly writes: RecordedWrite[] = [];
+  private readonly dice: Dice;
+  private readonly live: LiveWorld;
+  private readonly clients: ExternalClients;
+  private readonly open: Step[][] = [];
+  private jobs = 0;
+
+  constructor(dice: Dice, live: LiveWorld, clients: ExternalClients) {
+    this.dice = dice;
+    this.live = live;
+    this.clients = clients;
+  }
+
+  /** Starts a job, or takes the next step of one. */
+  work(): void {
+    const { dice, open } = this;
+    if (open.length === 0 || chance(dice, 50)) {
+      const name = `{${pick(dice, TAGS)}}${++this.jobs}`;
+      open.push([...pick(dice, JOBS)(`${name}a`, `${name}b`)]);
+    }
+    const at = below(dice, open.length);
+    const step = open[at]?.shift();
+    if (open[at]?.length === 0) open.splice(at, 1);
+    const masters = this.live.nodes().filter(({ role }) => role === 'master');
+    if (step !== undefined && masters.length > 0) this.send(step, pick(dice, masters).index, 3);
+    this.clients.wait(pick(dice, [1, 1, 5, 40]));
+  }
+
+  recordWorkloadWrite(write: number, key: number): void {
+    const isIn = (value: unknown): boolean => typeof value === 'string' && writeOf(value) === write;
+    this.writes.push({ argv: [], effects: [[{ db: 0, key: `key:${key}`, isIn }]] });
+  }
+
+  private send(step: Step, node: number, redirections: number, isAsking = false): void {
+    const { commands, isTransaction } = step;
+    const argvs = commands.map(({ argv }) => argv);
+    const sent = isTransaction ? [['MULTI'], ...argvs, ['EXEC']] : argvs;
+    const replies: Reply[] = [];
+    this.clients.send(node, isAsking ? [['ASKING'], ...sent] : sent, (reply, index) => {
+      const at = index - Number(isAsking);
+      if (at < 0) return;
+      replies.push(reply);
+      if (!isTransaction) this.record(commands[at], reply);
+      else if (Array.isArray(reply))
+        reply.forEach((one: Reply, i) => this.record(commands[i], one));
+      if (replies.length === sent.length && redirections > 0)
+        this.follow(step, replies, redirections);
+    });
+  }
+
+  /** Sends a step again where it was redirected, unless a part of it has been executed. */
+  private follow(step: Step, replies: readonly Reply[], redirections: number): void {
+    const answers = step.isTransaction ? replies.slice(1, 2) : replies;
+    const [first] = answers;
+    if (!answers.every((one) => one instanceof Error) || !(first instanceof Error)) return;
+    const [, kind, port] = /^(MOVED|ASK) \d+ \S*:(\d+)/.exec(first.message) ?? [];
+    const node = this.live.ports().indexOf(Number(port));
+    if (node >= 0) this.send(step, node, redirections - 1, kind === 'ASK');
+  }
+
+  private record(command: JobCommand | undefined, reply: Reply): void {
+    const hasChanged = reply !== null && reply !== 0 && !(reply instanceof Error);
+    if (command !== undefined && hasChanged) this.writes.push(command);
+  }
+}

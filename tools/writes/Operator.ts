@@ -1,0 +1,147 @@
+/** Breaks and operates a deployment at random, and repairs it in the end. */
+import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import { chance, pick, type Dice } from '../simulation/Dice.ts';
+import { TAGS } from './Application.ts';
+import type { Deployment } from './drawDeployment.ts';
+import type { ExternalClients } from './ExternalClients.ts';
+import { keySlot } from '../../src/engine/keyspace/keySlot.ts';
+
+const RECOVERY_MS = 12_000;
+
+export class Operator {
+  private readonly dice: Dice;
+  private readonly live: LiveWorld;
+  private readonly clients: ExternalClients;
+  private readonly deployment: Deployment;
+  /** The remaining steps of the migration in progress. */
+  private migration: (() => void)[] = [];
+
+  constructor(dice: Dice, live: LiveWorld, clients: ExternalClients, deployment: Deployment) {
+    this.dice = dice;
+    this.live = live;
+    this.clients = clients;
+    this.deployment = deployment;
+  }
+
+  /** A fault may be refused, such as the restart of a machine without power. */
+  injectFault(): void {
+    const { dice, live } = this;
+    const all = [...live.ports().keys()];
+    const node = pick(dice, chance(dice, 85) ? this.deployment.servers : all);
+    const others = all.filter((one) => one !== node && chance(dice, 85));
+    const hasFiles = !this.deployment.servers.includes(node) || chance(dice, 70);
+    const faults: readonly WorldInput[] = [
+      { type: 'node.kill', node },
+      { type: 'node.restart', node, files: hasFiles ? 'kept' : 'lost' },
+      { type: 'node.restart', node, files: 'kept' },
+      { type: 'host.powerCut', node },
+      { type: 'host.powerOn', node },
+      { type: chance(dice, 50) ? 'node.pause' : 'node.resume', node },
+      { type: 'link.cut', from: [node], to: others, ways: 'both', clients: false },
+      { type: 'link.cut', from: [node], to: others, ways: 'both', clients: false },
+      { type: 'link.heal', fault: 'all' },
+    ];
+    live.give(pick(dice, faults));
+  }
+
+  operate(): void {
+    const { dice, clients } = this;
+    const { mode, servers } = this.deployment;
+    const node = pick(dice, servers);
+    if (chance(dice, 70)) this.migrate();
+    else if (chance(dice, 50)) clients.ask(node, [pick(dice, ['BGSAVE', 'BGREWRITEAOF'])]);
+    else if (mode === 'cluster')
+      clients.ask(node, ['CLUSTER', 'FAILOVER', ...pick(dice, [[], ['FORCE'], ['TAKEOVER']])]);
+    else if (mode === 'standalone') clients.ask(node, ['REPLICAOF', 'NO', 'ONE']);
+    else clients.ask(servers.length, ['SENTINEL', 'FAILOVER', this.monitoredName()]);
+  }
+
+  /** Ends every fault. Without automatic failover, each shard is then given one master. */
+  repair(): void {
+    const { live, clients } = this;
+    live.give({ type: 'link.heal', fault: 'all' });
+    for (const node of live.ports().keys()) {
+      live.give({ type: 'host.powerOn', node });
+      live.give({ type: 'node.resume', node });
+      if (live.nodes()[node]?.state === 'dead')
+        live.give({ type: 'node.restart', node, files: 'kept' });
+    }
+    clients.wait(RECOVERY_MS);
+    while (this.migration.length > 0) this.migration.shift()?.();
+    if (this.deployment.mode === 'standalone') this.followOneMaster();
+    clients.wait(RECOVERY_MS);
+  }
+
+  private followOneMaster(): void {
+    const { processes } = this.deployment.setup;
+    for (const shard of new Set(processes.map((one) => one.shard))) {
+      const nodes = this.deployment.servers.filter((node) => processes[node]?.shard === shard);
+      const master = pick(this.dice, nodes);
+      const address = ['127.0.0.1', String(this.live.ports()[master])];
+      for (const node of nodes)
+        this.clients.ask(node, ['REPLICAOF', ...(node === master ? ['NO', 'ONE'] : address)]);
+    }
+  }
+
+  private monitoredName(): string {
+    return this.live.sentinels()[0]?.name ?? '';
+  }
+
+  /** Takes a few steps of a migration, so that faults and writes come between them. */
+  private migrate(): void {
+    const { dice } = this;
+    if (this.migration.length === 0) this.migration = this.planMigration();
+    for (let steps = pick(dice, [1, 2, 6]); steps > 0; steps--) this.migration.shift()?.();
+  }
+
+  private planMigration(): (() => void)[] {
+    const { dice, clients } = this;
+    const tag = pick(dice, TAGS);
+    const masters = this.live.nodes().filter(({ role }) => role === 'master');
+    const source = masters.find(({ index }) => this.keysOf(index, tag).length > 0)?.index;
+    const targets = masters.filter(({ index }) => index !== source);
+    if (source === undefined || targets.length === 0) return [];
+    const target = pick(dice, targets).index;
+    const moveKeys = (count: number) => (): void => this.moveKeys(source, target, tag, count);
+    if (this.deployment.mode !== 'cluster') return [moveKeys(3)];
+    const [from, to] = [source, target].map((node) => clients.ask(node, ['CLUSTER', 'MYID'])[0]);
+    if (typeof from !== 'string' || typeof to !== 'string') return [];
+    const setSlot = (node: number, state: string, id: string) => (): void =>
+      void clients.ask(node, ['CLUSTER', 'SETSLOT', String(keySlot(tag)), state, id]);
+    return [
+      setSlot(target, 'IMPORTING', from),
+      setSlot(source, 'MIGRATING', to),
+      moveKeys(2),
+      moveKeys(Infinity),
+      setSlot(target, 'NODE', to),
+      setSlot(source, 'NODE', to),
+    ];
+  }
+
+  private keysOf(node: number, tag: string): readonly string[] {
+    const [keys] = this.clients.ask(node, ['KEYS', `{${tag}}*`]);
+    return Array.isArray(keys) ? (keys as string[]) : [];
+  }
+
+  private moveKeys(source: number, target: number, tag: string, count: number): void {
+    const keys = this.keysOf(source, tag).slice(0, count);
+    const { password } = this.deployment;
+    const address = ['127.0.0.1', String(this.live.ports()[target])];
+    const options = [
+      ...(chance(this.dice, 30) ? ['REPLACE'] : []),
+      ...(password === null ? [] : ['AUTH', password]),
+    ];
+    if (keys.length > 0)
+      this.clients.ask(source, [
+        'MIGRATE',
+        ...address,
+        '',
+        '0',
+        '100',
+        ...options,
+        'KEYS',
+        ...keys,
+      ]);
+  }
+}

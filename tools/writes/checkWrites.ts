@@ -1,0 +1,141 @@
+/**
+ * The independent check of the ledger. An application writes to a random deployment under faults, migrations and
+ * failovers, and keeps its own record of acknowledged writes. That record is compared with the data, and the result with
+ * what the library, the page and `slotscope try` report.
+ */
+import { measureRuns } from '../../src/analysis/experiments/measureRuns.ts';
+import { must } from '../../src/base/assert.ts';
+import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import { observeWrites, writeObserver } from '../../src/engine/clients/writeObserver.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { liveEngineApi } from '../../src/host/live/liveEngineApi.ts';
+import { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import { Run } from '../../src/host/Run.ts';
+import type { LedgerSummary } from '../../src/protocol/Summary.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
+import { Application } from './Application.ts';
+import { compareWithData, type Scene } from './compareWithData.ts';
+import { drawDeployment, TIMEOUT_MS } from './drawDeployment.ts';
+import { ExternalClients } from './ExternalClients.ts';
+import { Operator } from './Operator.ts';
+
+export interface WritesResult {
+  readonly seed: number;
+  readonly disagreements: readonly string[];
+  /** While the faults were in force, and after the repair. */
+  readonly broken: LedgerSummary;
+  readonly repaired: LedgerSummary;
+}
+
+const WARM_UP_MS = 4_000;
+/** Long enough for everything that is on the wire to arrive. */
+const DRAIN_MS = 200;
+
+/** @param tell gets every input except the application's traffic */
+export function checkWrites(seed: number, tell?: (line: string) => void): WritesResult {
+  const streams = createRandomStreams(seed);
+  const dice: Dice = { streams, stream: randomStream(streams, 'writes') };
+  const deployment = drawDeployment(dice, seed);
+  const live = new LiveWorld(liveEngineApi, deployment.setup);
+  live.nameWrites();
+  const clients = new ExternalClients(live, deployment.password);
+  const application = new Application(dice, live, clients);
+  const operator = new Operator(dice, live, clients, deployment);
+  const ledger = writeObserver.current;
+  observeWrites({
+    ...ledger,
+    acked: (world, write, key) => {
+      if (world === live.world) application.recordWorkloadWrite(write, key);
+      ledger.acked(world, write, key);
+    },
+  });
+  try {
+    const scene = { live, clients, deployment, writes: application.writes };
+    return { seed, ...play(dice, scene, application, operator) };
+  } finally {
+    observeWrites(ledger);
+    if (tell !== undefined) tellInputs(live, tell);
+  }
+}
+
+function play(
+  dice: Dice,
+  scene: Scene,
+  application: Application,
+  operator: Operator,
+): Omit<WritesResult, 'seed'> {
+  const { live, clients } = scene;
+  const disagreements: string[] = [];
+  clients.wait(WARM_UP_MS);
+  for (let round = 4 + below(dice, 10); round > 0; round--) {
+    for (let step = below(dice, 12); step >= 0; step--) application.work();
+    if (chance(dice, 60)) operator.operate();
+    if (chance(dice, 60)) operator.injectFault();
+    clients.wait(pick(dice, [1, 50, 1_500, 4_000]));
+    if (!chance(dice, 15)) continue;
+    clients.wait(DRAIN_MS);
+    disagreements.push(...compareWithData(scene, 'held'));
+  }
+  disagreements.push(...compareWithTry(scene), ...compareWithData(scene, 'held'));
+  const broken = engineApi.look.countWrites(live.world);
+  disagreements.push(...compareWithPage(live));
+  operator.repair();
+  disagreements.push(...compareWithData(scene, 'readable'), ...compareWithPage(live));
+  return { disagreements, broken, repaired: engineApi.look.countWrites(live.world) };
+}
+
+function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
+  return [...must(tape.inputs, 'the run is short enough for its tape')];
+}
+
+/** Replays the run as an experiment, and lets the live world run on to the moment at which that was measured. */
+function compareWithTry({ live, clients }: Scene): readonly string[] {
+  const plan = { setup: live.setup, before: [], faultUs: WARM_UP_MS * 1_000 };
+  const scripts = [inputsOf(live)];
+  const measured = measureRuns(engineApi, { ...plan, noticeUs: TIMEOUT_MS * 1_000, scripts });
+  if (!measured.ok) return [`try: ${measured.error.text}`];
+  const { endUs, lost, atRisk } = must(measured.value[0], 'a script has a result');
+  clients.waitUntil(endUs);
+  return live.nowUs === endUs ? compareCounts('try', live, { lost, atRisk }) : [];
+}
+
+function compareWithPage(live: LiveWorld): readonly string[] {
+  live.finishMicrosecond();
+  const { cursor } = new Run(engineApi, live.setup, inputsOf(live));
+  while (!cursor.advance(live.nowUs, 1_000_000));
+  return compareCounts('the page', live, engineApi.look.summarize(cursor.world, []).ledger);
+}
+
+function compareCounts(
+  name: string,
+  live: LiveWorld,
+  counts: Pick<LedgerSummary, 'lost' | 'atRisk'>,
+): readonly string[] {
+  return (['lost', 'atRisk'] as const).flatMap((status) => {
+    const { count } = live.writesThatAre(status);
+    return count === counts[status]
+      ? []
+      : [`${status}: ${name} has ${counts[status]}, the library ${count}`];
+  });
+}
+
+function tellInputs(live: LiveWorld, tell: (line: string) => void): void {
+  const { processes, config, network, workload } = live.setup;
+  const machines = processes.map(({ name, host }) => `${name}@${host}`).join(' ');
+  tell(
+    JSON.stringify({ machines, config, latencyUs: network.latencyUs, clients: workload.clients }),
+  );
+  const nodes = new Map<number, number>();
+  for (const { atUs, input } of inputsOf(live)) {
+    if (input.type === 'outside.open') nodes.set(input.conn, input.node);
+    const text =
+      input.type === 'outside.data'
+        ? `${nodes.get(input.conn)}> ${input.bytes
+            .replaceAll(/([*$]\d+)?\r\n/g, ' ')
+            .replaceAll(/ +/g, ' ')
+            .slice(0, 200)}`
+        : JSON.stringify(input);
+    if (input.type !== 'outside.open') tell(`${(atUs / 1e6).toFixed(3)} s  ${text}`);
+  }
+}

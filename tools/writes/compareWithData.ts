@@ -1,0 +1,93 @@
+/** Compares the lists of `lost()` and `atRisk()` with what the data shows of each recorded write. */
+import { writeData } from '../../src/bridge/control/unsafeWrites.ts';
+import type { World } from '../../src/engine/index.ts';
+import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import type { WriteStatus } from '../../src/protocol/Writes.ts';
+import type { RecordedWrite } from './Application.ts';
+import type { Deployment } from './drawDeployment.ts';
+import type { ExternalClients } from './ExternalClients.ts';
+import {
+  allDataSets,
+  answeringMasters,
+  hasTrace,
+  isPresent,
+  runningServers,
+} from './findWrites.ts';
+
+export interface Scene {
+  readonly live: LiveWorld;
+  readonly clients: ExternalClients;
+  readonly deployment: Deployment;
+  readonly writes: readonly RecordedWrite[];
+}
+
+const STATUSES: readonly WriteStatus[] = ['safe', 'atRisk', 'lost'];
+
+/**
+ * @param depth `held`: looks only where each write is, which leaves open whether a running node serves it; `readable`:
+ * also reads every key as a client, in a deployment that has been repaired
+ */
+export function compareWithData(scene: Scene, depth: 'held' | 'readable'): readonly string[] {
+  const { live, writes } = scene;
+  const allowedFor = statusesByData(scene, depth);
+  const at = `${(live.nowUs / 1e6).toFixed(3)} s`;
+  const counts = live.engine.look.countWrites(live.world);
+  if (counts.acked !== writes.length)
+    return [`${at}: ${writes.length} writes were acknowledged, the ledger has ${counts.acked}`];
+  const listed = listedWrites(live);
+  const problems: string[] = [];
+  for (const write of writes.filter(({ argv }) => argv.length > 0)) {
+    const line = write.argv.join(' ');
+    const { status = 'safe', reason = '' } = listed.get(line) ?? {};
+    const allowed = allowedFor(write, reason === 'slotSteal');
+    if (!allowed.includes(status) || reason === 'unexplained')
+      problems.push(`${at}: ${line} is ${status} ${reason}, the data says ${allowed.join(' or ')}`);
+  }
+  // The workload's writes have no names, so they are compared by their numbers.
+  const hasSteal = (counts.lostByReason['slotSteal'] ?? 0) > 0;
+  const allowed = writes.map((write) => allowedFor(write, hasSteal));
+  for (const status of STATUSES) {
+    const possible = allowed.filter((one) => one.includes(status));
+    const [least, most] = [possible.filter(({ length }) => length === 1).length, possible.length];
+    if (counts[status] < least || counts[status] > most)
+      problems.push(`${at}: ${counts[status]} are ${status}, the data says ${least} to ${most}`);
+  }
+  return problems;
+}
+
+function listedWrites(
+  live: LiveWorld,
+): ReadonlyMap<string, { readonly status: WriteStatus; readonly reason: string }> {
+  return new Map(
+    (['atRisk', 'lost'] as const).flatMap((status) =>
+      writeData(live, status).map(({ command, reason }) => [command.join(' '), { status, reason }]),
+    ),
+  );
+}
+
+/** `mayBeStray`: its master dropped its slot, so the keys that the master's replicas and files keep do not count. */
+type Allowed = (write: RecordedWrite, mayBeStray: boolean) => readonly WriteStatus[];
+
+function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
+  const { live, clients, deployment, writes } = scene;
+  const keysOf = ({ effects }: RecordedWrite): string[] => effects.flat().map(({ key }) => key);
+  const keys = [...new Set(writes.flatMap(keysOf))];
+  const masters = answeringMasters(live, clients, depth === 'readable' ? keys : []);
+  const world = live.world as World;
+  const [anywhere, running] = [allDataSets(world, deployment), runningServers(world)];
+  const workloadKeys = writes.filter(({ argv }) => argv.length === 0).flatMap(keysOf);
+  return (write, mayBeStray) => {
+    const [key = ''] = keysOf(write);
+    // A value shows only the last of two writes of the workload to one key.
+    if (workloadKeys.indexOf(key) !== workloadKeys.lastIndexOf(key)) return STATUSES;
+    if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace)))) return ['lost'];
+    const unsafe: readonly WriteStatus[] = mayBeStray ? ['atRisk', 'lost'] : ['atRisk'];
+    if (!isPresent(write, (trace) => running.some((one) => hasTrace(one, trace)))) return unsafe;
+    const isAnswered = keysOf(write).every((one) => masters.get(one)?.length);
+    if (!isAnswered) return ['safe', ...unsafe];
+    const isRead = isPresent(write, (trace) =>
+      (masters.get(trace.key) ?? []).some((node) => hasTrace(world.servers[node], trace)),
+    );
+    return isRead ? ['safe'] : unsafe;
+  };
+}

@@ -1,0 +1,82 @@
+/** A random deployment for the check of acknowledged writes. */
+import { liveSetup, type LiveOptions } from '../../src/host/live/liveSetup.ts';
+import { holdsData } from '../../src/protocol/deployment.ts';
+import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
+import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
+
+export interface Deployment {
+  readonly mode: LiveOptions['mode'];
+  readonly setup: RunSetup;
+  readonly password: string | null;
+  /** The nodes that hold data. */
+  readonly servers: readonly number[];
+}
+
+export const TIMEOUT_MS = 1_000;
+
+const PERSISTENCE: readonly Readonly<Record<string, string>>[] = [
+  { save: '' },
+  { save: '' },
+  { save: '2 1' },
+  { save: '3600 1' },
+  { save: '', appendonly: 'yes' },
+  { save: '', appendonly: 'yes', appendfsync: 'always' },
+  { save: '5 1', appendonly: 'yes', appendfsync: 'no' },
+  { save: '', appendonly: 'yes', 'aof-use-rdb-preamble': 'no' },
+];
+
+/** So many keys that the workload nearly never writes one twice. */
+const WORKLOAD = { ...NO_WORKLOAD, clients: 2, ratePerSecond: 20, keySpace: 1e7, valueBytes: 8 };
+
+export function drawDeployment(dice: Dice, seed: number): Deployment {
+  const mode = pick(dice, ['cluster', 'cluster', 'cluster', 'sentinel', 'standalone'] as const);
+  const password = chance(dice, 25) ? 'secret' : null;
+  const sentinels = { count: 3, quorum: 2, downAfterMs: TIMEOUT_MS, failoverTimeoutMs: 3_000 };
+  const options: LiveOptions = {
+    mode,
+    masters: mode === 'cluster' ? 3 : mode === 'sentinel' ? 1 : pick(dice, [1, 2]),
+    replicas: pick(dice, mode === 'sentinel' ? [1, 2] : [0, 1, 1, 2]),
+    empty: 0,
+    sentinels: mode === 'sentinel' ? sentinels : null,
+    nodeTimeoutMs: TIMEOUT_MS,
+    ip: '127.0.0.1',
+    port: 7_000,
+    seed,
+    config: drawConfig(dice, mode, password),
+    cpu: 'real',
+    startWallUs: 1_700_000_000_000_000,
+  };
+  const made = liveSetup(options, () => null);
+  if (!made.ok) throw new Error(made.error.text);
+  const latencyUs = pick(dice, [25, 1_000, 20_000]);
+  const setup: RunSetup = {
+    ...(chance(dice, 30) ? onSharedMachines(dice, made.value) : made.value),
+    network: { ...made.value.network, latencyUs },
+    workload: chance(dice, 50) ? WORKLOAD : NO_WORKLOAD,
+  };
+  const servers = [...setup.processes.keys()].filter((node) => holdsData(setup.processes[node]));
+  return { mode, setup, password, servers };
+}
+
+function drawConfig(
+  dice: Dice,
+  mode: Deployment['mode'],
+  password: string | null,
+): Readonly<Record<string, string>> {
+  return {
+    ...pick(dice, PERSISTENCE),
+    ...(password !== null && { requirepass: password, masterauth: password }),
+    ...(mode === 'cluster' && { 'cluster-require-full-coverage': 'no' }),
+    'repl-diskless-sync': pick(dice, ['yes', 'no']),
+    'repl-diskless-sync-delay': pick(dice, ['0', '1']),
+    'repl-diskless-load': pick(dice, ['disabled', 'disabled', 'swapdb']),
+    'repl-ping-replica-period': '1',
+    'repl-timeout': '5',
+  };
+}
+
+function onSharedMachines(dice: Dice, setup: RunSetup): RunSetup {
+  const machines = Math.min(3, setup.hosts.length);
+  const processes = setup.processes.map((one) => ({ ...one, host: below(dice, machines) }));
+  return { ...setup, processes };
+}

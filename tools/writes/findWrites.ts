@@ -1,0 +1,78 @@
+/** Finds recorded writes in the data itself: in memory, in files, and where a client's read is answered. */
+import type { World } from '../../src/engine/index.ts';
+import { copyWorld, createTraceSink, giveInput, runEvents } from '../../src/engine/index.ts';
+import type { ServerState } from '../../src/engine/server/ServerState.ts';
+import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import type { RecordedWrite } from './Application.ts';
+import type { Deployment } from './drawDeployment.ts';
+import type { ExternalClients } from './ExternalClients.ts';
+import type { Trace } from './jobs.ts';
+
+const LOAD_US = 100_000;
+
+export function isPresent({ effects }: RecordedWrite, has: (trace: Trace) => boolean): boolean {
+  return effects.every((traces) => traces.some(has));
+}
+
+export function hasTrace(server: ServerState | null | undefined, trace: Trace): boolean {
+  const entry = server?.keyspace.databases[trace.db]?.get(trace.key);
+  return entry !== undefined && trace.isIn(entry.value);
+}
+
+export function runningServers(world: World): readonly ServerState[] {
+  return world.servers.flatMap((server, node) =>
+    server !== null && world.processes[node]?.state === 'running' ? [server] : [],
+  );
+}
+
+/** Every data set that exists now, or that a node gets by executing what it has received or by loading one of its files. */
+export function allDataSets(
+  world: World,
+  { servers }: Deployment,
+): readonly (ServerState | null)[] {
+  const resumed = inIsolation(world, (copy) => {
+    for (const node of servers) giveInput(copy, { type: 'node.resume', node });
+  });
+  const loaded = ['yes', 'no'].flatMap((appendonly) =>
+    inIsolation(world, (copy) => {
+      // A machine that gets power starts its processes, and their first act may be to rewrite a file.
+      for (const host of copy.hosts) host.isUp = true;
+      const directives = `--appendonly ${appendonly}`;
+      for (const node of servers)
+        giveInput(copy, { type: 'node.restart', node, files: 'kept', directives });
+    }),
+  );
+  return [...world.servers, ...resumed, ...loaded];
+}
+
+function inIsolation(world: World, act: (copy: World) => void): readonly (ServerState | null)[] {
+  const copy = copyWorld(world, createTraceSink(false));
+  const nodes = [...copy.servers.keys()];
+  for (const node of nodes) {
+    const to = nodes.filter((other) => copy.processes[other]?.host !== copy.processes[node]?.host);
+    giveInput(copy, { type: 'link.cut', from: [node], to, ways: 'both', clients: true });
+  }
+  act(copy);
+  runEvents(copy, copy.nowUs + LOAD_US, Infinity);
+  return copy.servers;
+}
+
+/** For each key, the masters that answer a client's read of it without an error. */
+export function answeringMasters(
+  live: LiveWorld,
+  clients: ExternalClients,
+  keys: readonly string[],
+): ReadonlyMap<string, readonly number[]> {
+  const found = new Map(keys.map((key) => [key, [] as number[]]));
+  const reads = keys.map((key) => ['EXISTS', key]);
+  for (const { index, role } of live.nodes()) {
+    if (role !== 'master' || keys.length === 0) continue;
+    for (const [at, reply] of clients.ask(index, ...reads).entries()) {
+      const key = keys[at] as string;
+      const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
+      if (!(reply instanceof Error)) found.get(key)?.push(index);
+      else if (port !== undefined) found.get(key)?.push(live.ports().indexOf(Number(port)));
+    }
+  }
+  return found;
+}

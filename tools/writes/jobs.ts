@@ -1,0 +1,104 @@
+/**
+ * Short sequences of commands on keys of their own. Each write says how its effect can be recognised in a data set, so
+ * that the check needs nothing from the ledger.
+ */
+import type { Value } from '../../src/engine/keyspace/Entry.ts';
+import type { Hash } from '../../src/engine/keyspace/Hash.ts';
+import type { SortedSet } from '../../src/engine/keyspace/SortedSet.ts';
+import type { Stream } from '../../src/engine/keyspace/stream/Stream.ts';
+
+export interface Trace {
+  readonly db: number;
+  readonly key: string;
+  readonly isIn: (value: Value) => boolean;
+}
+
+export interface JobCommand {
+  readonly argv: readonly string[];
+  /** The write is present if every list has a trace that is; empty = the command never changes anything. */
+  readonly effects: readonly (readonly Trace[])[];
+}
+
+/** The commands of one pipeline or transaction. A job's steps may go to different nodes, seconds apart. */
+export interface Step {
+  readonly commands: readonly JobCommand[];
+  readonly isTransaction?: true;
+}
+
+export type Job = (a: string, b: string) => readonly Step[];
+
+function exists(key: string, db = 0): Trace {
+  return { db, key, isIn: () => true };
+}
+
+function equals(key: string, text: string): Trace {
+  return { db: 0, key, isIn: (value) => value === text };
+}
+
+function command(line: string, ...effects: JobCommand['effects']): JobCommand {
+  return { argv: line.split(' '), effects };
+}
+
+function steps(...commands: readonly JobCommand[]): readonly Step[] {
+  return commands.map((one) => ({ commands: [one] }));
+}
+
+function set(key: string): JobCommand {
+  return command(`SET ${key} first`, [equals(key, 'first')]);
+}
+
+function field(key: string, name: string): JobCommand {
+  const isIn = (value: Value): boolean => (value as Hash).get(name) !== undefined;
+  return command(`HSET ${key} ${name} x`, [{ db: 0, key, isIn }]);
+}
+
+function inGroup(key: string, pending: number): Trace {
+  const isIn = (value: Value): boolean =>
+    ((value as Stream).groups.get('g')?.pending.size ?? -1) >= pending;
+  return { db: 0, key, isIn };
+}
+
+function queue(a: string, b: string): readonly [push: JobCommand, take: JobCommand] {
+  return [
+    command(`RPUSH ${a} job`, [exists(a), exists(b)]),
+    command(`BLMOVE ${a} ${b} LEFT LEFT 2`, [exists(b)]),
+  ];
+}
+
+const SCRIPT = "redis.call('set',KEYS[1],'x');return(redis.call('set',KEYS[2],'x'))";
+
+export const JOBS: readonly Job[] = [
+  (a) => steps(set(a)),
+  (a) => steps(field(a, 'one'), field(a, 'two'), field(a, 'three')),
+  (a, b) => steps(command(`MSET ${a} x ${b} x`, [exists(a)], [exists(b)])),
+  (a, b) => steps(command(`EVAL ${SCRIPT} 2 ${a} ${b}`, [exists(a)], [exists(b)])),
+  (a, b) => [{ commands: [set(a), command(`DEL ${a}none`), set(b)], isTransaction: true }],
+  (a, b) => [
+    { commands: [set(a)] },
+    {
+      commands: [
+        command(`SET ${a} second NX`, [equals(a, 'second')]),
+        command(`LPOP ${b}none`),
+        set(b),
+      ],
+    },
+  ],
+  (a, b) =>
+    steps(command(`SET ${a} x`, [exists(a), exists(b)]), command(`RENAME ${a} ${b}`, [exists(b)])),
+  (a) =>
+    steps(command(`SET ${a} x`, [exists(a), exists(a, 1)]), command(`MOVE ${a} 1`, [exists(a, 1)])),
+  (a, b) => steps(...queue(a, b)),
+  // The consumer waits before the job is there.
+  (a, b) => steps(...queue(a, b).toReversed()),
+  (a) =>
+    steps(
+      command(`ZADD ${a} 1 x 2 y`, [exists(a)]),
+      command(`BZPOPMIN ${a} 0.1`, [{ db: 0, key: a, isIn: (v) => (v as SortedSet).size === 1 }]),
+    ),
+  (a) =>
+    steps(
+      command(`XADD ${a} 1-1 f v`, [exists(a)]),
+      command(`XGROUP CREATE ${a} g 0`, [inGroup(a, 0)]),
+      command(`XREADGROUP GROUP g c STREAMS ${a} >`, [inGroup(a, 1)]),
+    ),
+];
