@@ -8,15 +8,19 @@ import type { Result } from '../base/Result.ts';
 import { readJsonFile } from '../formats/jsonFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import type { RequestError } from '../protocol/messages.ts';
-import { planExperiment, playExperiment, runsPlayed } from '../analysis/experiments/Experiment.ts';
-import { checkRequirements } from '../analysis/experiments/requirements.ts';
+import {
+  conclusionOf,
+  planExperiment,
+  playExperiment,
+  runsPlayed,
+} from '../analysis/experiments/Experiment.ts';
 import { SEEDS_MAX, type Question } from '../formats/questions/Question.ts';
 import { readQuestionFile, readQuestionLink } from '../formats/questions/questionFile.ts';
 import { passwordsOf } from '../formats/questions/redactQuestion.ts';
 import { redact } from '../formats/redact.ts';
 import { inquiryRows } from '../analysis/experiments/runRows.ts';
 import { readOptions } from './arguments.ts';
-import { answerJson, answerText } from './try/answerText.ts';
+import { answerJson, answerText, invalidText } from './try/answerText.ts';
 import { servePlans, Threads } from './try/Threads.ts';
 
 const HELP = `slotscope try QUESTION [flags]    QUESTION is a file or a link from the page's "Many runs"
@@ -27,7 +31,8 @@ const HELP = `slotscope try QUESTION [flags]    QUESTION is a file or a link fro
   --workers N    so many threads; else one for each core
   --each         what must hold has to hold for each choice, not just for one
 
-Ends with 0 if what must hold does, 1 if it does not, 2 if the question cannot be answered.`;
+The exit code is 0 if the requirements are met and 1 if they are not. It is 2 if the question cannot be read, or if the
+experiment did not take place: a line was refused in every run, or no command succeeded before the first fault.`;
 
 const SPECS = {
   json: { kind: 'flag' },
@@ -37,8 +42,14 @@ const SPECS = {
   workers: { kind: 'number', min: 1, max: 256 },
 } as const;
 
-function refuse(text: string): never {
+const EXIT_CODES = { met: 0, notMet: 1, invalid: 2 } as const;
+
+function complain(text: string): void {
   console.error(`slotscope try: ${isolate(text)}`);
+}
+
+function refuse(text: string): never {
+  complain(text);
   process.exit(2);
 }
 
@@ -87,16 +98,16 @@ async function main(words: readonly string[]): Promise<void> {
   tell('');
   await threads.close();
   if (failure !== null) refuse(redact(failure.text, passwordsOf(question)));
-  const holds =
-    checkRequirements(inquiry.many).holding.length >=
-    (options['each'] ? question.choices.length : 1);
+  const conclusion = conclusionOf(inquiry, options['each'] === true);
+  const holds = conclusion === 'met';
   if (options['csv']) process.stdout.write(csvOf(inquiryRows(inquiry)));
   else console.log(options['json'] ? answerJson(inquiry, holds) : answerText(inquiry));
-  process.exitCode = holds ? 0 : 1;
+  if (conclusion === 'invalid') complain(invalidText(inquiry));
+  process.exitCode = EXIT_CODES[conclusion];
 }
 
 if (isMainThread) {
-  // Whoever started us is gone without a word, or reads no further.
+  // The parent process has ended, or has closed our output.
   process.on('disconnect', () => process.exit(2));
   process.channel?.unref();
   process.stdout.on('error', () => process.exit());

@@ -4,6 +4,7 @@ import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import { isBefore, type Moment } from './Moment.ts';
+import { runUpToInput } from '../analysis/runUpToInput.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -76,17 +77,11 @@ export class Cursor {
     this.arrive(false);
   }
 
-  /**
-   * Handles the events before an input, at most `eventsMax`. A crash stands in place of one event among others of
-   * its microsecond; any other input follows them all.
-   *
-   * @returns events handled
-   */
-  private approach({ atUs, input }: TimedInput, eventsMax: number): number {
-    if (input.type !== 'process.crash') return this.handle(atUs, eventsMax);
-    const earlier = this.handle(atUs - 1, eventsMax);
-    const rest = Math.min(eventsMax - earlier, input.events - this.events);
-    return rest > 0 ? earlier + this.handle(atUs, rest) : earlier;
+  /** @returns events handled */
+  private approach(next: TimedInput, eventsMax: number): number {
+    const handled = runUpToInput(this.engine, this.world, next, this.events, eventsMax);
+    this.events += handled;
+    return handled;
   }
 
   private handle(untilUs: number, eventsMax: number): number {

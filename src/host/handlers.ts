@@ -9,7 +9,6 @@ import { whenThere } from '../base/whenThere.ts';
 import type { RequestName, Requests, RequestError } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
 import { branchCard } from './Branch.ts';
-import { lookAhead } from './lookAhead.ts';
 import { Checker } from '../formats/validation/Checker.ts';
 import { checkHistory } from '../formats/validation/checkHistory.ts';
 import { checkInput, checkInputs } from '../formats/validation/checkInput.ts';
@@ -17,14 +16,13 @@ import { readGlide, readStep, readTopic, readUntil } from './checkLaterRequest.t
 import { readMoment, readSpeed, readWants } from './checkRequest.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import type { Session } from './Session.ts';
-import { dryRun } from './dryRun.ts';
 import { giveTogether } from './giveTogether.ts';
 import { measureRuns } from '../analysis/experiments/measureRuns.ts';
 import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
 import { diagnosisHandler } from './diagnosisHandler.ts';
-import { tryRun } from './tryRun.ts';
+import { onDryRun, onLookAhead, onTryRun } from './previewHandlers.ts';
 
 type Handler<K extends RequestName> = (
   context: HostContext,
@@ -34,11 +32,11 @@ type Handler<K extends RequestName> = (
 
 export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.open': onRunOpen,
-  'run.try': tryRun,
+  'run.try': onTryRun,
   'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
   'run.diagnose': diagnosisHandler('run.diagnose'),
   'run.survey': diagnosisHandler('run.survey'),
-  'run.ahead': withRun(lookAhead),
+  'run.ahead': withRun(onLookAhead),
   'run.again': withRun(onAgain),
   'run.free': withRun((session, _context, _payload, reply) => {
     session.free();
@@ -100,7 +98,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     if (check.error !== null) return reply(fail(check.error));
     reply(ok(context.engine.look.inspectSlot(session.run.cursor.world, key, seenBy)));
   }),
-  'operator.foresee': withRun(dryRun),
+  'operator.foresee': withRun(onDryRun),
   'console.commands': (context, _payload, reply) => reply(ok(context.engine.look.commandHelp())),
   'config.read': (context, payload, reply) => reply(readConfig(context.engine.look, payload)),
   'workload.set': withRun((session, _context, payload, reply) => {

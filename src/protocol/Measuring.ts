@@ -19,16 +19,14 @@ export interface RunPlan {
 export interface RunMetrics {
   /** The moment at which it was measured. */
   readonly endUs: number;
-  /** The longest time that the clients of a shard were without a master. */
+  /** The next six are defined in `analysis/outcome.ts`. */
   readonly outageUs: number;
-  /** False: clients still failed at `endUs`, and the outage is longer than it says. */
+  /** False: clients were still not served at `endUs`, and the outage is longer than `outageUs`. */
   readonly isBack: boolean;
-  /** Masters that lost their place although their process never ended. */
+  /** Unnecessary failovers. */
   readonly replaced: number;
-  /** Acknowledged writes that are gone, as the ledger counts them, and the reason of most. */
   readonly lost: number;
   readonly reason: WriteLossReason | null;
-  /** Acknowledged writes that one master alone has at the end, where the run never came to rest. */
   readonly atRisk: number;
   /** Writes that failed, or that clients never sent because they were waiting. */
   readonly unwritten: number;
@@ -40,8 +38,11 @@ export interface RunMetrics {
   readonly redirects: number;
   /** How long the last program that moved slots was at work; 0 = there was none. */
   readonly movingUs: number;
-  /** Why the first input that had no effect was refused, in English; empty = all were taken. */
-  readonly refusal: string;
+  /** The inputs that had no effect, each by its place in the script, with the cause in English. */
+  readonly refusals: readonly { readonly input: number; readonly text: string }[];
+  /** Commands that had succeeded before the first fault, and the writes among them. */
+  readonly okBefore: number;
+  readonly ackedBefore: number;
 }
 
 /** Runs of one plan. */

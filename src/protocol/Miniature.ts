@@ -16,9 +16,10 @@ export interface MiniatureLane {
 }
 
 export interface MiniatureOutcome {
-  /** Acknowledged writes that are gone. */
   readonly lost: number;
-  /** The shard whose clients failed longest, and for how long in all; 0 = none did. */
+  /** Absent on cards that earlier versions saved. */
+  readonly atRisk?: number;
+  /** The shard with the longest outage, and its length; 0 = there was none. */
   readonly letter: string;
   readonly outageUs: number;
   /** They still fail at the end. */

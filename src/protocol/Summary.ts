@@ -49,6 +49,11 @@ export type FailoverAnatomy = ClusterFailover | SentinelFailover;
 interface Failover {
   readonly id: number;
   readonly master: NodeIndex;
+  readonly shard: number;
+  /** The master's process was killed, crashed, shut down or lost power before it was replaced. */
+  readonly hasMasterEnded: boolean;
+  /** An operator asked for it, by CLUSTER FAILOVER or SENTINEL FAILOVER. */
+  readonly isForced: boolean;
   readonly winner: NodeIndex;
   readonly epoch: number;
   readonly outcome: 'running' | 'won' | 'noFailover' | 'returned';
@@ -88,8 +93,6 @@ export interface SentinelFailover extends Failover {
   readonly by: 'sentinels';
   /** The Sentinels' name for the master. */
   readonly name: string;
-  /** By SENTINEL FAILOVER: nobody had to agree or to vote. */
-  readonly isForced: boolean;
   /** The Sentinel that leads it, or tried last; -1 = none has tried. */
   readonly leader: NodeIndex;
   /** Tries that were given up, and why the last of them was. */
@@ -240,6 +243,17 @@ export interface ExposedMaster {
   readonly ageUs: number;
 }
 
+/** A period in which the commands of one shard's simulated clients failed or waited. Times are virtual µs. */
+export interface Interruption {
+  readonly shard: number;
+  /** The last success before it. */
+  readonly lastOkUs: number;
+  /** When the first command that failed or waited was sent. */
+  readonly fromUs: number;
+  /** The first success after it; -1 = it goes on. */
+  readonly toUs: number;
+}
+
 /** Every acknowledged write is safe, at risk or lost; `engine/ledger/WriteClassifier.ts` has the definitions. */
 export interface LedgerSummary {
   readonly acked: number;
@@ -373,6 +387,7 @@ export interface RunSummary {
   /** The streams of masters that are followed, the first forty and those that the page asks for. */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;
+  readonly interruptions: readonly Interruption[];
   readonly clients: ClientsSummary;
   /** Absent outside Cluster. */
   readonly bus?: BusTraffic;

@@ -278,6 +278,8 @@ export interface ConsoleReply {
     | 'output'
     /** The program is over. */
     | 'ended';
+  /** Of `ended`: the program failed before it had begun to move any slot. */
+  readonly hasFailed?: true;
 }
 
 export interface CrashReport {

@@ -14,7 +14,7 @@ import {
   WATCHDOG_WIPE,
 } from '../../src/scenarios/replication/masters.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
-import { outcomeOf } from '../../src/store/story/alternatives.ts';
+import { comparedOutcome } from '../../src/store/story/alternatives.ts';
 import { enoughBacklog } from '../../src/views/replication/enoughBacklog.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
@@ -48,7 +48,7 @@ describe('full copies', () => {
 
   test('a larger backlog, as the page suggests it, spares the same cut the full copy', () => {
     const long = new PlayedScenario(CUT_AND_BACKLOG, 'longer than the backlog reaches', 36);
-    const verdict = outcomeOf(long.summary).verdicts[1];
+    const verdict = comparedOutcome(long.summary).verdicts[1];
     const bytes = verdict === undefined ? null : enoughBacklog(verdict);
     const config = { 'repl-backlog-size': String(bytes) };
     const choices = CUT_AND_BACKLOG.choices.map((choice) => ({
@@ -62,7 +62,7 @@ describe('full copies', () => {
     );
 
     expect(verdict?.fullReason).toBe('beforeBacklog');
-    expect(outcomeOf(again.summary).verdicts[1]?.fullReason).toBe(null);
+    expect(comparedOutcome(again.summary).verdicts[1]?.fullReason).toBe(null);
   });
 
   test('without the disk a copy does not wait for it', () => {

@@ -1,7 +1,8 @@
 /** From a harm to its cause, and to the last remedy that is tried: over all offered runs, and in larger clusters. */
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
-import { finish, type WhatIfRun } from '../../src/analysis/diagnosis/WhatIfRun.ts';
+import { finish } from '../../src/analysis/Sandbox.ts';
+import type { WhatIfRun } from '../../src/analysis/diagnosis/WhatIfRun.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { OFFERED } from '../../src/scenarios/offered.ts';

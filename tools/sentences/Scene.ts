@@ -8,9 +8,10 @@ import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
 import {
   firstWord,
   probeService,
+  withoutWorkload,
   type Service,
-} from '../../src/analysis/diagnosis/measureImpact.ts';
-import { finish, Listener } from '../../src/analysis/diagnosis/WhatIfRun.ts';
+} from '../../src/analysis/diagnosis/probeService.ts';
+import { finish, listTrace, Sandbox } from '../../src/analysis/Sandbox.ts';
 import type { Halt } from '../simulation/haltSwarm.ts';
 import { hasSlots } from '../../src/protocol/deployment.ts';
 import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';
@@ -23,7 +24,7 @@ import {
   type FrameView,
 } from '../../src/protocol/Frame.ts';
 import type { ConsoleReply } from '../../src/protocol/messages.ts';
-import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { NodeIndex, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { readFacts, type NodeFacts } from '../../src/store/readFacts.ts';
@@ -91,37 +92,30 @@ export class Scene {
     const fates = engineApi.look.slotFates(world);
     const fate = fates.find(({ slots }) => own === null || own[slots[0] ?? 0] === node);
     if (fate === undefined) return 'MOVED';
-    const listener = new Listener();
-    const copy = engineApi.copyWorld(world, listener.sink);
-    engineApi.giveInput(copy, { type: 'workload.set', workload: NO_WORKLOAD });
-    engineApi.giveInput(copy, {
+    const sandbox = withoutWorkload(engineApi, world);
+    sandbox.apply({
       type: 'console.command',
       console: CONSOLE,
       node: entry,
       argv: ['SET', fate.key, 'x'],
       follow: entry !== node,
     });
-    const endUs = copy.nowUs + patienceUs;
-    let answer: ConsoleReply | undefined;
-    while (copy.nowUs < endUs && answer === undefined) {
-      engineApi.runEvents(copy, copy.nowUs + LOOK_US, Infinity);
-      answer = listener
-        .take()
-        .find(
-          (reply) => reply.console === CONSOLE && (entry === node || reply.kind !== 'redirect'),
-        );
-    }
+    const isFinal = (reply: ConsoleReply): boolean =>
+      reply.console === CONSOLE && (entry === node || reply.kind !== 'redirect');
+    let answer = undefined as ConsoleReply | undefined;
+    const isAnswered = (): boolean =>
+      (answer ??= sandbox.takeReplies().find(isFinal)) !== undefined;
+    finish(sandbox.runUntil(isAnswered, LOOK_US, patienceUs));
     return answer === undefined ? '' : firstWord(answer.text);
   }
 
   /** The same run some time later, if nobody does anything, or only this. */
   later(afterUs: number, ...inputs: readonly WorldInput[]): Scene {
     const { world, events, given } = this.halt;
-    const sink = { events: [], isOn: true, replies: [] };
-    const copy = engineApi.copyWorld(world, sink);
-    for (const input of inputs) engineApi.giveInput(copy, input);
-    engineApi.runEvents(copy, world.nowUs + afterUs, Infinity);
-    const halt = { world: copy, events: [...events, ...sink.events], given };
+    const sandbox = Sandbox.ofWorld(engineApi, world, { trace: listTrace([...events]) });
+    for (const input of inputs) sandbox.apply(input);
+    finish(sandbox.runTo(world.nowUs + afterUs));
+    const halt = { world: sandbox.world, events: sandbox.eventsFrom(0), given };
     return new Scene(this.setup, halt, this.tell);
   }
 

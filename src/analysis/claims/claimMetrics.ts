@@ -4,6 +4,7 @@ import type { ClusterFailover, FailoverAnatomy } from '../../protocol/Summary.ts
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
+import { outageDuringUs, recoveryUs } from '../outcome.ts';
 
 export interface ClaimMetric {
   /** `us`: a span of time. */
@@ -15,20 +16,24 @@ export interface ClaimMetric {
 export const CLAIM_METRICS = {
   /** How long a node waits for an answer before it suspects anybody. */
   timeout: { unit: 'us', read: timeoutUs },
-  /** From the fault to the first acknowledged write. */
+  /** How long clients were not served during the last failover. */
   outage: {
     unit: 'us',
-    read: (facts) => span(lastFailover(facts), 'faultAtUs', 'writeOkAtUs'),
+    read: (facts) => {
+      const failover = lastFailover(facts);
+      return failover && outageDuringUs(facts.summary, failover);
+    },
   },
-  /** The part of the outage in which nobody suspected anything. */
+  /** From the fault to the first suspicion. */
   silence: { unit: 'us', read: silenceUs },
-  /** The part after that. */
+  /** From then to the first acknowledged write. */
   rest: {
     unit: 'us',
     read: (facts) => {
-      const outageUs = span(lastFailover(facts), 'faultAtUs', 'writeOkAtUs');
+      const failover = lastFailover(facts);
+      const totalUs = failover && recoveryUs(failover);
       const silentUs = silenceUs(facts);
-      return outageUs === null || silentUs === null ? null : outageUs - silentUs;
+      return totalUs === null || silentUs === null ? null : totalUs - silentUs;
     },
   },
   /** How long the replica that planned an election last chose to wait before it. */
@@ -127,7 +132,6 @@ export const CLAIM_METRICS = {
   open: { unit: 'count', read: ({ summary }) => summary.openSlots.length },
   /** Since the lesson's opening moment. */
   elapsed: { unit: 'us', read: ({ summary, sinceUs }) => summary.nowUs - sinceUs },
-  /** Writes that only the master has that accepted them. */
   atRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
   lost: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
   acked: { unit: 'count', read: ({ summary }) => summary.ledger.acked },
@@ -181,13 +185,6 @@ function silenceUs(facts: RunFacts): number | null {
   const failover = clusterFailover(facts);
   if (failover === null || failover.firstPfailAtUs < 0) return null;
   return failover.firstPfailAtUs - failover.faultAtUs;
-}
-
-type Moment = 'faultAtUs' | 'writeOkAtUs' | 'wonAtUs';
-
-function span(failover: FailoverAnatomy | null, from: Moment, to: Moment): number | null {
-  if (failover === null || failover[from] < 0 || failover[to] < 0) return null;
-  return failover[to] - failover[from];
 }
 
 function lastEvent(

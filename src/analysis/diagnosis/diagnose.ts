@@ -10,7 +10,8 @@ import { runBudget } from './runBudget.ts';
 import { findCause } from './findCause.ts';
 import { amountOf, symptomsIn, measureImpact, type Impact } from './measureImpact.ts';
 import { remediesOf, repairsOf, WAIT, type Proposal } from './remediesOf.ts';
-import { playRun, type Steps, type WhatIfRun } from './WhatIfRun.ts';
+import type { Steps } from '../Sandbox.ts';
+import { playRun, resumeRun, type WhatIfRun } from './WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
 import { rankTrials, tryRemedy, type Incident } from './tryRemedy.ts';
 
@@ -38,19 +39,19 @@ export function* diagnose(
 ): Steps<void> {
   const run = { ...whole, inputs: whole.inputs.filter((one) => one.atUs <= atUs) };
   const known: Diagnosis = { ...NOTHING_KNOWN, atUs };
-  const now = yield* playRun(engine, run, atUs);
-  const measure = yield* measureImpact(engine, run, now);
+  const { end: now, snapshots } = yield* playRun(engine, run, atUs);
+  const measure = yield* measureImpact(run.setup, now);
   const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
   if (refused !== undefined)
     return tell({ ...known, ...(yield* diagnoseProgram(engine, run, now.world, refused)) });
-  const later = yield* playRun(engine, run, atUs + AHEAD_US, now);
-  const measureLater = yield* measureImpact(engine, run, later);
+  const later = yield* resumeRun(now, run, atUs + AHEAD_US);
+  const measureLater = yield* measureImpact(run.setup, later);
   const harm = lastingHarm(measure, measureLater);
   const patient = { at: now, measure, harm };
   if (harm === null) return tell({ ...known, ...(yield* diagnosePassing(engine, run, patient)) });
   tell({ ...known, harm });
   const trials = runBudget(engine.look.nodeCount(now.world));
-  const played = { ...later, stops: now.stops };
+  const played = { end: later, snapshots };
   const cause = yield* findCause(engine, { run, played, measure: measureLater, harm, trials });
   const proposals = remediesOf(now.world, run.setup, { harm, cause }, engine.look);
   const toTry = Math.min(trials, proposals.length);

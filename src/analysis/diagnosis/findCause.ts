@@ -7,7 +7,8 @@ import type { Engine } from '../../engine/Engine.ts';
 import { CAUSE_PRIORITY, type Candidate } from './Candidate.ts';
 import { candidatesOf, isMost } from './candidates.ts';
 import { amountOf, measureImpact, type Impact } from './measureImpact.ts';
-import { playRun, type Played, type Steps, type WhatIfRun } from './WhatIfRun.ts';
+import type { Steps } from '../Sandbox.ts';
+import { playRun, resumeRun, type Played, type WhatIfRun } from './WhatIfRun.ts';
 
 /** A symptom below this fraction of its original size counts as gone. */
 const RESIDUAL_FRACTION = 0.15;
@@ -24,7 +25,7 @@ export interface CaseFile {
 
 export function* findCause(engine: Engine, file: CaseFile): Steps<Cause | null> {
   const { run, played, measure, harm } = file;
-  const answerMs = engine.look.longestAnswerMs(played.world);
+  const answerMs = engine.look.longestAnswerMs(played.end.world);
   const all = candidatesOf(run, measure, answerMs, engine.look);
   const present = all
     .filter(({ surprise }) => surprise !== 'lack')
@@ -76,10 +77,13 @@ function* measureWithout(
 ): Steps<Impact | null> {
   const changed = left.reduce((next, one) => one.change(next), run);
   const fromUs = Math.min(...left.map((one) => one.fromUs));
-  const from = fromUs === 0 ? undefined : played.stops.findLast(({ nextUs }) => nextUs <= fromUs);
+  const from = played.snapshots.findLast(({ nowUs }) => nowUs < fromUs);
+  const { nowUs: endUs } = played.end;
   try {
-    const other = yield* playRun(engine, changed, played.world.nowUs, from ?? null);
-    return yield* measureImpact(engine, changed, other);
+    const end = from
+      ? yield* resumeRun(from, changed, endUs)
+      : (yield* playRun(engine, changed, endUs)).end;
+    return yield* measureImpact(changed.setup, end);
   } catch {
     // Nothing follows from a run that the engine cannot compute.
     return null;

@@ -16,14 +16,6 @@ export interface Instability {
   readonly abandoned: Repetition | null;
 }
 
-const KINDS: ReadonlySet<TraceKind> = new Set([
-  'role.master',
-  'repl.lost',
-  'failover.ordered',
-  'failover.paused',
-  'failover.aborted',
-]);
-
 const LOOKED_BACK_US = 30_000_000;
 /** Twice may be chance, or two faults. */
 const AGAIN_AND_AGAIN = 3;
@@ -32,18 +24,14 @@ const CALM_US = 15_000_000;
 /** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
 const MANUAL_FAILOVER_US = 5_000_000;
 
-export function isRoleOrLinkChange({ kind }: TraceEvent): boolean {
-  return KINDS.has(kind);
-}
-
 /** @param follows the master of each node now */
 export function instabilityIn(
-  upheavals: readonly TraceEvent[],
+  events: readonly TraceEvent[],
   nowUs: number,
   { processes }: Pick<RunSetup, 'processes'>,
   follows: readonly NodeIndex[],
 ): Instability {
-  const recent = upheavals.filter(({ atUs }) => atUs > nowUs - LOOKED_BACK_US);
+  const recent = events.filter(({ atUs }) => atUs > nowUs - LOOKED_BACK_US);
   const ofKind = (wanted: TraceKind) => recent.filter(({ kind }) => kind === wanted);
   const linkOf = ({ node, facts }: TraceEvent): string => `${node} ${facts['master']}`;
   return {

@@ -1,141 +1,43 @@
-/**
- * Measures the clients' harm at a moment: a write for each group of slots is tried in a copy, and every acknowledged
- * one looked for.
- */
-import { hasSlots, holdsData } from '../../protocol/deployment.ts';
-import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
-import type { Symptom, SymptomKind } from '../../protocol/Diagnosis.ts';
-import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
+/** Measures what is wrong for the clients at one moment of a run. */
 import type { Standing } from '../../engine/index.ts';
-import type { Engine, EngineWorld } from '../../engine/Engine.ts';
-import { userActionsIn } from './userActions.ts';
-import { advance, Listener, type Steps, type Snapshot, type WhatIfRun } from './WhatIfRun.ts';
+import { hasSlots } from '../../protocol/deployment.ts';
+import type { Symptom, SymptomKind } from '../../protocol/Diagnosis.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { outcomeOf, type Outcome } from '../outcome.ts';
+import type { Steps } from '../Sandbox.ts';
 import { instabilityIn, type Instability } from './instability.ts';
-import type { LedgerSummary } from '../../protocol/Summary.ts';
+import { probeService, type Service } from './probeService.ts';
+import type { Snapshot } from './WhatIfRun.ts';
 
-export interface Impact extends Instability {
-  /** Slots. */
-  readonly unserved: number;
-  /** First word that most of them are answered; empty = nothing. */
-  readonly answer: string;
-  readonly writes: LedgerSummary;
+export interface Impact extends Service, Instability {
+  readonly writes: Pick<Outcome, 'acked' | 'atRisk' | 'lost'>;
+  /** Masters that were replaced unnecessarily and have not become masters again. */
   readonly replaced: readonly NodeIndex[];
   readonly uncopied: readonly NodeIndex[];
   readonly orphaned: readonly NodeIndex[];
   readonly openSlots: readonly number[];
 }
 
-/** Longer than a client waits for a redirection and an answer. */
-const PATIENCE_US = 2_500_000;
-const LOOK_US = 20_000;
-/** The first of consoles of their own, so that nobody else's answers are taken for theirs. */
-export const FIRST_CONSOLE = 1_000;
-/** Fewer are lost by any failover: replication is asynchronous. */
+/** Any failover may lose this many writes, because replication is asynchronous. */
 const USUAL_LOSSES = 15;
 
-export function* measureImpact(engine: Engine, run: WhatIfRun, at: Snapshot): Steps<Impact> {
-  const { unserved, answer } = yield* probeService(engine, at.world);
-  const standing = engine.look.standingOf(at.world);
+export function* measureImpact(setup: RunSetup, at: Snapshot): Steps<Impact> {
+  const { engine, world } = at;
+  const service = yield* probeService(engine, world);
+  const outcome = outcomeOf(at.summarize());
+  const standing = engine.look.standingOf(world);
   const { masters, uncopied, follows, openSlots } = standing;
-  const orphaned = orphanedMasters(run.setup, standing);
-  const former = run.since && engine.look.standingOf(run.since.world).masters;
-  const replaced = replacedMasters(run, masters).filter((node) => former?.includes(node) ?? true);
-  const unrest = instabilityIn(at.upheavals, at.world.nowUs, run.setup, follows);
+  const replaced = new Set(outcome.unnecessaryFailovers.map(({ master }) => master));
   return {
-    unserved,
-    answer,
-    writes: engine.look.countWrites(at.world),
-    replaced,
+    ...service,
+    ...instabilityIn(at.eventsFrom(0), world.nowUs, setup, follows),
+    writes: outcome,
+    replaced: [...replaced].filter((node) => !masters.includes(node)),
     uncopied,
-    orphaned,
+    orphaned: orphanedMasters(setup, standing),
     openSlots,
-    ...unrest,
   };
-}
-
-export interface Service {
-  readonly unserved: number;
-  readonly answer: string;
-}
-
-interface Asked {
-  readonly fate: number;
-  word: string | null;
-}
-
-export function* probeService(engine: Engine, world: EngineWorld): Steps<Service> {
-  const listener = new Listener();
-  const copy = engine.copyWorld(world, listener.sink);
-  const fates = engine.look.slotFates(copy);
-  engine.giveInput(copy, { type: 'workload.set', workload: NO_WORKLOAD });
-  const asked: Asked[] = [];
-  for (const [fate, { key, entries }] of fates.entries())
-    for (const node of entries) {
-      engine.giveInput(copy, write(FIRST_CONSOLE + asked.length, node, key));
-      asked.push({ fate, word: null });
-    }
-  const endUs = copy.nowUs + PATIENCE_US;
-  while (copy.nowUs < endUs && asked.some(({ word }) => word === null)) {
-    yield* advance(engine, copy, Math.min(endUs, copy.nowUs + LOOK_US));
-    for (const reply of listener.take()) {
-      const one = asked[reply.console - FIRST_CONSOLE];
-      if (one === undefined || reply.kind === 'redirect') continue;
-      one.word =
-        reply.kind === 'reply' ? 'OK' : reply.kind === 'error' ? firstWord(reply.text) : '';
-    }
-  }
-  return judgeAnswers(
-    fates.map(({ slots }) => slots),
-    asked,
-  );
-}
-
-function write(console: number, node: NodeIndex, key: string): WorldInput {
-  return { type: 'console.command', console, node, argv: ['SET', key, 'x'], follow: true };
-}
-
-/** `(error) CLUSTERDOWN The cluster is down` → `CLUSTERDOWN`; who could not connect was answered nothing. */
-export function firstWord(text: string): string {
-  return text.replace('(error) ', '').split(' ', 1)[0] ?? '';
-}
-
-function judgeAnswers(fates: readonly (readonly number[])[], asked: readonly Asked[]): Service {
-  const refused = new Map<string, number>();
-  let unserved = fates.length === 0 ? SLOT_COUNT : 0;
-  for (const [fate, slots] of fates.entries()) {
-    const own = asked.filter((one) => one.fate === fate);
-    if (own.some(({ word }) => word === 'OK')) continue;
-    const word = own.find((one) => one.word !== null)?.word ?? '';
-    refused.set(word, (refused.get(word) ?? 0) + slots.length);
-    unserved += slots.length;
-  }
-  const [answer = ''] = [...refused].toSorted((a, b) => b[1] - a[1])[0] ?? [];
-  return { unserved, answer };
-}
-
-/** Ends a process, or takes it from its master's place because somebody said so. */
-const TAKES_OFFICE =
-  /^(?:cluster failover|failover|replicaof|slaveof|cluster replicate|sentinel failover|cluster reset)/i;
-
-/** Masters of the start that lost their place although they never ended and nobody told them to give it up. */
-function replacedMasters(
-  { setup, inputs }: WhatIfRun,
-  masters: readonly NodeIndex[],
-): readonly NodeIndex[] {
-  const ended = new Set<NodeIndex>();
-  for (const { deed: input } of userActionsIn(inputs)) {
-    if (input.type === 'node.kill' || input.type === 'host.powerCut') ended.add(input.node);
-    if (input.type === 'console.command' && TAKES_OFFICE.test(input.argv.join(' '))) return [];
-  }
-  const { processes } = setup;
-  return processes.flatMap((process, node) => {
-    if (!holdsData(process) || startsAsReplica(setup, node) || masters.includes(node)) return [];
-    const hasSuccessor = masters.some(
-      (other) => processes[other]?.shard === process.shard && startsAsReplica(setup, other),
-    );
-    return hasSuccessor && !ended.has(node) ? [node] : [];
-  });
 }
 
 function replicasOf({ follows, states }: Standing, master: NodeIndex): number {

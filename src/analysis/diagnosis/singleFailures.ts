@@ -4,10 +4,12 @@ import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { Risk, Survey } from '../../protocol/Survey.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from './runBudget.ts';
-import { measureImpact, probeService } from './measureImpact.ts';
+import { measureImpact } from './measureImpact.ts';
 import { failureDomains } from './failureDomains.ts';
-import { playRun, type Steps, type WhatIfRun } from './WhatIfRun.ts';
+import type { Steps } from '../Sandbox.ts';
+import { playRun, resumeRun, type WhatIfRun } from './WhatIfRun.ts';
 import { watchFuture, type Present } from './watchFuture.ts';
+import { probeService } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
 /** A run that has just begun is given so long to serve and to fill its replicas, in steps. */
@@ -62,12 +64,12 @@ export function* analyzeSingleFailures(
 }
 
 function* settle(engine: Engine, run: WhatIfRun, askedUs: number): Steps<Present> {
-  let at = yield* playRun(engine, run, askedUs);
+  let { end: at } = yield* playRun(engine, run, askedUs);
   for (;;) {
-    const measure = yield* measureImpact(engine, run, at);
+    const measure = yield* measureImpact(run.setup, at);
     const isSettled = measure.unserved === 0 && measure.uncopied.length === 0;
     if (isSettled || at.world.nowUs >= askedUs + SETTLING_US) return { at, measure };
-    at = yield* playRun(engine, run, at.world.nowUs + SETTLING_STEP_US, at);
+    at = yield* resumeRun(at, run, at.nowUs + SETTLING_STEP_US);
   }
 }
 

@@ -1,11 +1,11 @@
 /** Tries what a program that is sent elsewhere would get if it asked in another way. */
 import type { ProgramTrial } from '../../protocol/Diagnosis.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
-import { NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
-import { FIRST_CONSOLE } from './measureImpact.ts';
-import { advance, Listener, type Steps } from './WhatIfRun.ts';
+import { FIRST_CONSOLE, withoutWorkload } from './probeService.ts';
+import type { Steps } from '../Sandbox.ts';
 
 const WRITES = 300;
 const LOOK_US = 100_000;
@@ -41,19 +41,18 @@ function* countAnswered(
   world: EngineWorld,
   { node, follows }: Pick<ProgramTrial, 'node' | 'follows'>,
 ): Steps<number> {
-  const listener = new Listener();
-  const copy = engine.copyWorld(world, listener.sink);
-  engine.giveInput(copy, { type: 'workload.set', workload: NO_WORKLOAD });
+  const sandbox = withoutWorkload(engine, world);
   for (let at = 0; at < WRITES; at++) {
     const argv = ['SET', `user:${at}`, 'x'];
     const command = { console: FIRST_CONSOLE, node, argv, follow: follows };
-    engine.giveInput(copy, { type: 'console.command', ...command });
+    sandbox.apply({ type: 'console.command', ...command });
   }
   const kinds: string[] = [];
-  while (kinds.length < WRITES && copy.nowUs < world.nowUs + PATIENCE_US) {
-    yield* advance(engine, copy, copy.nowUs + LOOK_US);
-    for (const { console, kind } of listener.take())
+  const isAnswered = (): boolean => {
+    for (const { console, kind } of sandbox.takeReplies())
       if (console === FIRST_CONSOLE && kind !== 'redirect') kinds.push(kind);
-  }
+    return kinds.length >= WRITES;
+  };
+  yield* sandbox.runUntil(isAnswered, LOOK_US, PATIENCE_US);
   return kinds.filter((kind) => kind === 'reply').length;
 }

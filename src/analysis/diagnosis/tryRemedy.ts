@@ -3,7 +3,7 @@ import { WATCHED_US, type Symptom, type Remedy, type Trial } from '../../protoco
 import type { Engine } from '../../engine/Engine.ts';
 import { hasReplica } from './measureImpact.ts';
 import type { Proposal } from './remediesOf.ts';
-import type { Steps } from './WhatIfRun.ts';
+import type { Steps } from '../Sandbox.ts';
 import { watchFuture, type Present, type Watched } from './watchFuture.ts';
 
 const SECOND_US = 1_000_000;
@@ -32,7 +32,7 @@ export function* tryRemedy(
     helps: future.servedAfterUs >= 0 && isEnded(engine, patient, watched, brings),
     lost: writes.lost,
     brings,
-    refusal: watched.refusals[0] ?? '',
+    refusal: watched.refusal,
   };
 }
 
@@ -45,7 +45,7 @@ function isEnded(
   const standing = engine.look.standingOf(watched.world);
   const { uncopied, masters, openSlots } = standing;
   const isCalm = (wanted: string): boolean =>
-    watched.upheavals.every(
+    watched.events.every(
       ({ kind, atUs }) => kind !== wanted || atUs < at.world.nowUs + SETTLING_US,
     );
   switch (harm?.kind) {

@@ -5,16 +5,15 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
-import { probeService, type Impact, type Service } from './measureImpact.ts';
-import { advance, Listener, type Steps, type Snapshot } from './WhatIfRun.ts';
-import { isRoleOrLinkChange } from './instability.ts';
+import type { Impact } from './measureImpact.ts';
+import { Sandbox, type Steps } from '../Sandbox.ts';
+import type { Snapshot } from './WhatIfRun.ts';
 import type { LedgerSummary } from '../../protocol/Summary.ts';
+import { probeService, type Service } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
 /** Once everything is served it is looked at less often: does it last? */
 const LOOKS_AGAIN_S = 10;
-/** The first words tell why. */
-const REFUSAL_CHARS_MAX = 120;
 /** Redirections and a late answer are no outage. */
 const ERRORS_MAX = 0.05;
 /** A longer trace is of a cluster whose lanes nobody could read. */
@@ -31,10 +30,10 @@ export interface Watched {
   readonly future: Future;
   /** The copy at the end. */
   readonly world: EngineWorld;
-  readonly upheavals: readonly TraceEvent[];
+  readonly events: readonly TraceEvent[];
   readonly writes: LedgerSummary;
-  /** Inputs that were refused, and errors that consoles were answered. */
-  readonly refusals: readonly string[];
+  /** Why the first input without effect was refused; empty = all had one. */
+  readonly refusal: string;
 }
 
 export function* watchFuture(
@@ -43,13 +42,12 @@ export function* watchFuture(
   inputs: readonly WorldInput[],
   forUs: number,
 ): Steps<Watched> {
-  const listener = new Listener();
-  const world = engine.copyWorld(at.world, listener.sink);
-  const given = inputs.map((input) => engine.giveInput(world, input));
-  const { isServed, outages } = yield* watchService(engine, world, forUs);
+  const sandbox = Sandbox.ofWorld(engine, at.world);
+  const { world } = sandbox;
+  for (const input of inputs) sandbox.apply(input);
+  const { isServed, outages } = yield* watchService(sandbox, forUs);
   const writes = engine.look.countWrites(world);
-  const events = listener.takeEvents();
-  const errors = listener.take().filter(({ kind }) => kind === 'error');
+  const events = sandbox.eventsFrom(0);
   const future: Future = {
     inputs,
     servedAfterUs: isServed ? (outages.at(-1)?.[1] ?? 0) : -1,
@@ -59,11 +57,7 @@ export function* watchFuture(
     endangers: Math.max(0, writes.atRisk - measure.writes.atRisk),
     events: eventsToShow(events, engine.look.nodeCount(world)),
   };
-  const refusals = [
-    ...given.flatMap((answer) => (answer.ok ? [] : [answer.error.text])),
-    ...errors.map(({ text }) => text.trim().slice(0, REFUSAL_CHARS_MAX)),
-  ];
-  return { future, world, writes, refusals, upheavals: events.filter(isRoleOrLinkChange) };
+  return { future, world, writes, events, refusal: sandbox.refusals()[0]?.text ?? '' };
 }
 
 /** The bands of a crowd are drawn without what each node thinks of each other one. */
@@ -79,14 +73,15 @@ interface Served {
   readonly outages: Future['outages'];
 }
 
-function* watchService(engine: Engine, world: EngineWorld, forUs: number): Steps<Served> {
+function* watchService(sandbox: Sandbox, forUs: number): Steps<Served> {
+  const { engine, world } = sandbox;
   const { look } = engine;
   const startUs = world.nowUs;
   const outages: [number, number][] = [];
   let isServed = false;
   for (let second = 1; second * SECOND_US <= forUs; second++) {
     const sinceUs = second * SECOND_US;
-    yield* advance(engine, world, startUs + sinceUs);
+    yield* sandbox.runTo(startUs + sinceUs);
     const clients = look.clientSecond(world);
     const isQuiet = clients.errors <= clients.ok * ERRORS_MAX;
     // Without clients of its own a run gives no sign when the service ends.

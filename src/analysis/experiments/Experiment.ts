@@ -5,6 +5,7 @@ import { ManyRuns } from './ManyRuns.ts';
 import { runCount, type Question } from '../../formats/questions/Question.ts';
 import type { Workers } from './Workers.ts';
 import { WorstSearch } from './WorstSearch.ts';
+import { checkRequirements } from './requirements.ts';
 
 export interface Experiment {
   readonly many: ManyRuns;
@@ -31,6 +32,22 @@ export async function playExperiment(
 
 export function isAnswered({ many, search }: Experiment): boolean {
   return many.done === runCount(many.question) && search?.findings !== null;
+}
+
+/**
+ * `invalid`: the experiment did not take place for enough choices to decide.
+ *
+ * @param isEach every choice must meet the requirements, not just one
+ */
+export function conclusionOf(
+  { many, search }: Experiment,
+  isEach: boolean,
+): 'met' | 'notMet' | 'invalid' {
+  const { holding, invalid } = checkRequirements(many);
+  const choices = many.question.choices.length;
+  const needed = isEach ? choices : 1;
+  if (choices - invalid.length < needed || search?.isInvalid === true) return 'invalid';
+  return holding.length >= needed ? 'met' : 'notMet';
 }
 
 export function runsPlayed({ many, search }: Experiment): number {

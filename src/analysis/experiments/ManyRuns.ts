@@ -5,7 +5,8 @@ import type { RequestError } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { METRICS, type MetricName } from '../../formats/questions/metrics.ts';
-import { planRuns, readChoices, type ReadChoice } from './planRuns.ts';
+import { Omissions } from './Omissions.ts';
+import { linesOfInputs, planRuns, readChoices, type ReadChoice } from './planRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import type { FaultLine } from '../../formats/faults/readFaults.ts';
 import type { Deployment } from '../../formats/settings/readSettings.ts';
@@ -38,6 +39,8 @@ export class ManyRuns {
   readonly choices: readonly ReadChoice[];
   /** Runs that have been played. */
   done = 0;
+  /** By choice and case. */
+  readonly omissions: readonly (readonly Omissions[])[];
   /** By choice and by the seed's place: the figures of each case. */
   private readonly results: (readonly RunMetrics[] | undefined)[][];
 
@@ -49,6 +52,7 @@ export class ManyRuns {
   private constructor(question: Question, choices: readonly ReadChoice[]) {
     this.question = question;
     this.choices = choices;
+    this.omissions = choices.map(({ cases }) => cases.map(() => new Omissions()));
     this.results = choices.map(() => Array.from({ length: question.seeds }, () => undefined));
   }
 
@@ -59,11 +63,15 @@ export class ManyRuns {
    * @returns null when all are there; else why not, which may be that the workers were stopped
    */
   play(workers: Workers, onPlayed: () => void): Promise<RequestError | null> {
-    return shareOut(workers, this.missing(), async ({ choice, place, results }) => {
-      const answer = await workers.measure(planRuns(choice, choice.cases, this.seedAt(place)));
+    return shareOut(workers, this.missing(), async ({ choice, place, results, omissions }) => {
+      const seed = this.seedAt(place);
+      const answer = await workers.measure(planRuns(choice, choice.cases, seed));
       if (!answer.ok) return answer.error;
-      if (results[place] === undefined) this.done += answer.value.length;
+      if (results[place] !== undefined) return null;
       results[place] = answer.value;
+      this.done += answer.value.length;
+      for (const [inCase, run] of answer.value.entries())
+        omissions[inCase]?.add(seed, run, () => linesOfInputs(choice.cases[inCase] ?? [], seed));
       onPlayed();
       return null;
     });
@@ -96,7 +104,8 @@ export class ManyRuns {
     for (let place = 0; place < seeds && cases.length > 0; place++)
       for (const [index, choice] of this.choices.entries()) {
         const results = this.results[index] ?? [];
-        if (results[place] === undefined) yield { choice, place, results };
+        const omissions = this.omissions[index] ?? [];
+        if (results[place] === undefined) yield { choice, place, results, omissions };
       }
   }
 }

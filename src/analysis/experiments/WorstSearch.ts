@@ -15,19 +15,22 @@ import { readFaults } from '../../formats/faults/readFaults.ts';
 import { readSettings, type Deployment } from '../../formats/settings/readSettings.ts';
 import { shareOut, type Workers } from './Workers.ts';
 
-export interface Finding {
+export interface Losses {
+  readonly lost: Spread;
+  readonly atRisk: Spread;
+}
+
+export interface Finding extends Losses {
   readonly row: FaultSequence;
   /** With its undoing, as a case would have it. */
   readonly faults: readonly string[];
-  readonly lost: Spread;
-  /** The run that lost the median. */
+  /** The run with the median number of writes that are lost or at risk. */
   readonly middle: PlayedRun;
 }
 
 /** A setting that was tried against the worst. */
-export interface Cure {
+export interface Cure extends Losses {
   readonly settings: string;
-  readonly lost: Spread;
 }
 
 export const SEARCH_SEEDS = 9;
@@ -71,7 +74,7 @@ export class WorstSearch {
       for (const settings of worst ? CURES : [])
         await play([worst?.row ?? []], SEARCH_SEEDS, settings);
       this.cures = worst
-        ? CURES.map((settings) => ({ settings, lost: this.lostBy(worst.row, settings) }))
+        ? CURES.map((settings) => ({ settings, ...this.lossesBy(worst.row, settings) }))
         : [];
       this.findings = findings;
       onPlayed();
@@ -80,6 +83,12 @@ export class WorstSearch {
       if (thrown instanceof InputError) return thrown.refusal;
       throw thrown;
     }
+  }
+
+  /** A search that has no acknowledged write to lose says nothing about the deployment. */
+  get isInvalid(): boolean {
+    const runs = [...this.known.values()];
+    return this.findings?.length === 0 && runs.every(({ ackedBefore }) => ackedBefore === 0);
   }
 
   runOf({ faults, middle }: Finding): WholeRun {
@@ -96,7 +105,7 @@ export class WorstSearch {
     for (let length = 1; length <= this.question.worst; length++) {
       await play(rows, 1);
       this.tried += rows.length;
-      const lost = (row: FaultSequence): number => this.runsOf(row, '')[0]?.figures.lost ?? 0;
+      const lost = (row: FaultSequence): number => unsafeOf(this.runsOf(row, '')[0]);
       const sorted = rows.toSorted((a, b) => lost(b) - lost(a));
       worst.push(
         ...oneOfEachKind(
@@ -127,11 +136,12 @@ export class WorstSearch {
     await play(rows, SEARCH_SEEDS);
     return rows
       .flatMap((row) => {
-        const lost = this.lostBy(row);
-        const middle = this.runsOf(row, '').find(({ figures }) => figures.lost === lost.median);
-        return middle && lost.most > 0 ? [{ row, faults: faultsOf(row, setup), lost, middle }] : [];
+        const { median, most } = this.unsafeBy(row);
+        const middle = this.runsOf(row, '').find((run) => unsafeOf(run) === median);
+        if (middle === undefined || most === 0) return [];
+        return [{ row, faults: faultsOf(row, setup), ...this.lossesBy(row, ''), middle }];
       })
-      .toSorted((a, b) => b.lost.median - a.lost.median || a.row.length - b.row.length);
+      .toSorted((a, b) => unsafeOf(b.middle) - unsafeOf(a.middle) || a.row.length - b.row.length);
   }
 
   /** The others keep their moments: a later fault finds more writes to lose, whatever came before it. */
@@ -139,13 +149,21 @@ export class WorstSearch {
     if (row.length === 1) return row;
     const shorter = row.map((_, at) => row.toSpliced(at, 1));
     await play(shorter, SEARCH_SEEDS);
-    const enough = this.lostBy(row).median * HARM_KEPT;
-    const kept = shorter.find((one) => this.lostBy(one).median >= enough);
+    const enough = this.unsafeBy(row).median * HARM_KEPT;
+    const kept = shorter.find((one) => this.unsafeBy(one).median >= enough);
     return kept === undefined ? row : this.shrink(play, kept);
   }
 
-  private lostBy(row: FaultSequence, settings = ''): Spread {
-    return spreadOf(this.runsOf(row, settings).map(({ figures }) => figures.lost));
+  private unsafeBy(row: FaultSequence): Spread {
+    return spreadOf(this.runsOf(row, '').map(unsafeOf));
+  }
+
+  private lossesBy(row: FaultSequence, settings: string): Losses {
+    const runs = this.runsOf(row, settings).map(({ figures }) => figures);
+    return {
+      lost: spreadOf(runs.map(({ lost }) => lost)),
+      atRisk: spreadOf(runs.map(({ atRisk }) => atRisk)),
+    };
   }
 
   private runsOf(row: FaultSequence, settings: string): readonly PlayedRun[] {
@@ -159,7 +177,7 @@ export class WorstSearch {
     return Array.from({ length: count }, (_, place) => this.question.firstSeed + place);
   }
 
-  /** @throws Misread */
+  /** @throws InputError */
   private async playRows(workers: Workers, onPlayed: () => void, wanted: Wanted): Promise<void> {
     const { settings } = wanted;
     const deployment = readSettings(this.question.setup, this.question.given, settings);
@@ -191,6 +209,11 @@ interface Wanted {
   readonly rows: readonly FaultSequence[];
   readonly seeds: number;
   readonly settings: string;
+}
+
+/** The search ranks faults by the writes that are lost or at risk. */
+function unsafeOf(run: PlayedRun | undefined): number {
+  return run === undefined ? 0 : run.figures.lost + run.figures.atRisk;
 }
 
 function keyOf(row: FaultSequence, seed: number, settings: string): string {

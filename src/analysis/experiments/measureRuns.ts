@@ -1,6 +1,6 @@
 /**
- * Plays the runs of a plan and tells their figures. What they have in common is played once, and each goes on in a copy
- * until it is at rest: a minute that changes nothing would cost more than the failover.
+ * Plays the runs of a plan and returns their metrics. Their common start is played once, and each then goes on only until
+ * it has converged: a minute in which nothing changes would cost more than the failover.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
@@ -10,9 +10,10 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { Checker } from '../../formats/validation/Checker.ts';
 import { checkHistory } from '../../formats/validation/checkHistory.ts';
 import { checkInputs } from '../../formats/validation/checkInput.ts';
-import type { Engine, EngineWorld, HistorySink } from '../../engine/Engine.ts';
 import { runMetrics } from './runMetrics.ts';
 import { ConvergenceWatch } from './ConvergenceWatch.ts';
+import type { Engine } from '../../engine/Engine.ts';
+import { finish, Sandbox } from '../Sandbox.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -56,39 +57,23 @@ function checkPlan(engine: Engine, payload: unknown): Result<RunPlan, RequestErr
 }
 
 function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
-  const sink: HistorySink = { events: [], isOn: true, replies: [] };
-  const world = engine.createWorld(plan.setup, sink);
-  for (const { atUs, input } of plan.before) {
-    engine.runEvents(world, atUs, Infinity);
-    engine.giveInput(world, input);
-  }
-  engine.runEvents(world, plan.faultUs, Infinity);
-  return plan.scripts.map((script, index) => {
-    if (index === plan.scripts.length - 1) return playScript(engine, plan, script, world, sink);
-    const own: HistorySink = { events: [...sink.events], isOn: true, replies: [] };
-    return playScript(engine, plan, script, engine.copyWorld(world, own), own);
-  });
+  const common = Sandbox.ofSetup(engine, plan.setup);
+  common.schedule(plan.before);
+  finish(common.runTo(plan.faultUs));
+  // The last script needs no copy, but the refusals of a sandbox are numbered from its first input.
+  const isReusable = (index: number): boolean =>
+    index === plan.scripts.length - 1 && plan.before.length === 0;
+  return plan.scripts.map((script, index) =>
+    playScript(isReusable(index) ? common : common.fork(), plan, script),
+  );
 }
 
-function playScript(
-  engine: Engine,
-  plan: RunPlan,
-  script: readonly TimedInput[],
-  world: EngineWorld,
-  sink: HistorySink,
-): RunMetrics {
-  const watch = new ConvergenceWatch(engine.look, plan, script, world, sink.events);
-  let refusal = '';
-  let given = 0;
+function playScript(sandbox: Sandbox, plan: RunPlan, script: readonly TimedInput[]): RunMetrics {
+  const watch = new ConvergenceWatch(sandbox, plan, script);
+  sandbox.schedule(script);
   for (let second = Math.floor(plan.faultUs / SECOND_US) + 1; ; second++) {
-    const untilUs = second * SECOND_US;
-    for (let next = script[given]; next && next.atUs <= untilUs; next = script[++given]) {
-      engine.runEvents(world, next.atUs, Infinity);
-      const outcome = engine.giveInput(world, next.input);
-      if (!outcome.ok) refusal ||= outcome.error.text;
-    }
-    engine.runEvents(world, untilUs, Infinity);
-    const course = watch.look();
-    if (course !== null) return { ...runMetrics(plan, course, sink.events), refusal };
+    finish(sandbox.runTo(second * SECOND_US));
+    const watched = watch.check();
+    if (watched !== null) return { ...runMetrics(plan, watched), refusals: sandbox.refusals() };
   }
 }

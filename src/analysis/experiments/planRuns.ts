@@ -69,11 +69,18 @@ export function planRuns(
     (before.at(-1)?.atUs ?? 0) + 2 * SECOND_US,
   );
   const faultUs = earliestUs + drawer(seed, 'moment')(roundUs);
-  const scripts = lists.map((lines) => timed(lines, faultUs, drawer(seed, 'faults')));
+  const scripts = lists.map((lines) =>
+    timed(lines, faultUs, seed).map(({ atUs, input }) => ({ atUs, input })),
+  );
   return { setup, before, faultUs, noticeUs, scripts };
 }
 
-/** The node timeout, or the Sentinels' down-after; 0 = nobody watches. */
+/** The written line of each input of the script that `planRuns` makes of these lines. */
+export function linesOfInputs(lines: readonly FaultLine[], seed: number): readonly string[] {
+  return timed(lines, 0, seed).map(({ line }) => line);
+}
+
+/** The node timeout, or the Sentinels' down-after; 0 = there is no automatic failover. */
 export function noticeMsOf(setup: RunSetup): number {
   if (!hasSlots(setup)) return countSentinels(setup.processes).sentinels?.downAfterMs ?? 0;
   return numberOf(setup, 'cluster-node-timeout', NODE_TIMEOUT_MS);
@@ -117,12 +124,13 @@ function drawer(seed: number, name: string): (mostUs: number) => number {
 function timed(
   lines: readonly FaultLine[],
   beginUs: number,
-  draw: (mostUs: number) => number,
-): readonly TimedInput[] {
+  seed: number,
+): readonly (TimedInput & Pick<FaultLine, 'line'>)[] {
+  const draw = drawer(seed, 'faults');
   return lines
-    .flatMap(({ fromUs, toUs, inputs }) => {
+    .flatMap(({ fromUs, toUs, inputs, line }) => {
       const atUs = beginUs + fromUs + (toUs > fromUs ? draw(toUs - fromUs) : 0);
-      return inputs.map((input) => ({ atUs, input }));
+      return inputs.map((input) => ({ atUs, input, line }));
     })
     .toSorted((a, b) => a.atUs - b.atUs);
 }

@@ -1,39 +1,97 @@
-/** Whether what must hold does, for each choice, by the runs that have been played. */
-import { spreadOf, type Spread } from '../../formats/questions/metrics.ts';
+/** Decides for each choice whether it meets the requirements, from the runs that have been played. */
+import { METRICS, spreadOf, type Spread } from '../../formats/questions/metrics.ts';
+import type { Question, Requirement } from '../../formats/questions/Question.ts';
+import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { ManyRuns } from './ManyRuns.ts';
-import type { Requirement } from '../../formats/questions/Question.ts';
+import type { Omission } from './Omissions.ts';
 
-/** A demand in one case. */
+/** A requirement in one case. */
 export interface Judged extends Requirement {
   readonly case: number;
   readonly spread: Spread;
-  /** Runs that keep within its bound. */
+  /** The number of runs that meet it. */
   readonly within: number;
+  /** The number of runs that keep its bound on `lost`, but do not meet it because writes are at risk. */
+  readonly atRiskRuns: number;
   readonly holds: boolean;
+}
+
+/** Something that did not happen in the runs of one choice and case. */
+export interface Problem extends Omission {
+  readonly choice: number;
+  readonly case: number;
+  readonly ofRuns: number;
+  /** The experiment did not take place, so the choice meets no requirement. Otherwise it is a warning. */
+  readonly isFatal: boolean;
 }
 
 export interface Verdict {
   /** By choice. */
   readonly judged: readonly (readonly Judged[])[];
-  /** The choices under which all of it holds. */
+  /** The choices that meet every requirement. */
   readonly holding: readonly number[];
+  /** The choices that have a fatal problem. */
+  readonly invalid: readonly number[];
+  readonly problems: readonly Problem[];
 }
 
 export function checkRequirements(many: ManyRuns): Verdict {
   const { choices, cases, must } = many.question;
-  const demands = must.flatMap((demand) =>
+  const problems = problemsOf(many);
+  const invalid = [
+    ...new Set(problems.filter(({ isFatal }) => isFatal).map(({ choice }) => choice)),
+  ];
+  const requirements = must.flatMap((requirement) =>
     [...cases.keys()]
-      .filter((index) => (demand.case ?? index) === index)
-      .map((index) => ({ ...demand, case: index })),
+      .filter((index) => (requirement.case ?? index) === index)
+      .map((index) => ({ ...requirement, case: index })),
   );
   const judged = choices.map((_, choice) =>
-    demands.map((demand): Judged => {
-      const values = many.values(choice, demand.case, demand.figure);
-      const within = values.filter((value) => value <= demand.atMost).length;
-      const holds = values.length > 0 && within * 100 >= demand.percent * values.length;
-      return { ...demand, spread: spreadOf(values), within, holds };
+    requirements.map((requirement): Judged => {
+      const runs = many.played(choice, requirement.case).map(({ figures }) => figures);
+      const one = judge(requirement, runs);
+      return invalid.includes(choice) ? { ...one, holds: false } : one;
     }),
   );
-  const holding = [...choices.keys()].filter((choice) => judged[choice]?.every((one) => one.holds));
-  return { judged, holding };
+  const holding = [...choices.keys()].filter(
+    (choice) => !invalid.includes(choice) && judged[choice]?.every((one) => one.holds),
+  );
+  return { judged, holding, invalid, problems };
+}
+
+function judge(
+  requirement: Requirement & Pick<Judged, 'case'>,
+  runs: readonly RunMetrics[],
+): Judged {
+  const { figure, atMost, percent } = requirement;
+  const valueOf = METRICS[figure].of;
+  const bounded = runs.filter((run) => valueOf(run) <= atMost);
+  const atRiskRuns = figure === 'lost' ? bounded.filter(({ atRisk }) => atRisk > 0).length : 0;
+  const within = bounded.length - atRiskRuns;
+  const holds = runs.length > 0 && within * 100 >= percent * runs.length;
+  return { ...requirement, spread: spreadOf(runs.map(valueOf)), within, atRiskRuns, holds };
+}
+
+function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
+  return omissions.flatMap((cases, choice) =>
+    cases.flatMap((tally, inCase) =>
+      tally
+        .list()
+        .filter(({ kind }) => kind !== 'noWrite' || isAboutWrites(question, inCase))
+        .map((omission) => ({
+          ...omission,
+          choice,
+          case: inCase,
+          ofRuns: tally.runs,
+          isFatal: omission.kind !== 'partlyRefused' && omission.runs === tally.runs,
+        })),
+    ),
+  );
+}
+
+/** A load that only reads is a valid experiment, unless the question is whether writes survive. */
+function isAboutWrites({ must }: Question, inCase: number): boolean {
+  return must.some(
+    (one) => (one.case ?? inCase) === inCase && (one.figure === 'lost' || one.figure === 'atRisk'),
+  );
 }

@@ -7,6 +7,9 @@ import type { WorstSearch } from './WorstSearch.ts';
 
 type Row = readonly (string | number)[];
 
+/** `at_risk` is the last column, so that the others keep their places for scripts that count them. */
+const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk');
+
 /**
  * The first row names the columns. An outage that was not over is as long as it was seen to be, with `back` 0.
  *
@@ -14,7 +17,7 @@ type Row = readonly (string | number)[];
  */
 export function runRows(many: ManyRuns, only?: number): readonly Row[] {
   const { choices, cases } = redactQuestion(many.question);
-  const columns = METRIC_NAMES.map((name) => {
+  const columns = FIRST_METRICS.map((name) => {
     const { unit } = METRICS[name];
     return unit === 's' || unit === 'ms' ? `${name}_${unit}` : name;
   });
@@ -22,16 +25,16 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
     cases.flatMap(({ name, faults }, inCase) =>
       (inCase === (only ?? inCase) ? many.played(index, inCase) : []).map(
         ({ seed, figures }): Row => {
-          const values = METRIC_NAMES.map((figure) =>
+          const values = FIRST_METRICS.map((figure) =>
             METRICS[figure].of({ ...figures, isBack: true }),
           );
-          const told = [Number(figures.isBack), figures.reason ?? ''];
+          const told = [Number(figures.isBack), figures.reason ?? '', figures.atRisk];
           return [choice, name || faults.join('; '), seed, ...values, ...told];
         },
       ),
     ),
   );
-  return [['choice', 'case', 'seed', ...columns, 'back', 'loss_reason'], ...rows];
+  return [['choice', 'case', 'seed', ...columns, 'back', 'loss_reason', 'at_risk'], ...rows];
 }
 
 /** The faults that lost most, and the settings that were tried against the first of them. */
@@ -40,15 +43,21 @@ export function worstRows({ findings, cures }: WorstSearch): readonly Row[] {
   const rows = [
     ...(findings ?? []).map((one) => ({ ...one, settings: '' })),
     ...cures.map((one) => ({ ...one, faults: worst })),
-  ].map(({ faults, settings, lost }): Row => [
+  ].map(({ faults, settings, lost, atRisk }): Row => [
     faults.join('; '),
     settings,
     lost.runs,
     lost.least,
     lost.median,
     lost.most,
+    atRisk.least,
+    atRisk.median,
+    atRisk.most,
   ]);
-  return [['faults', 'settings', 'runs', 'lost_least', 'lost_median', 'lost_most'], ...rows];
+  const columns = ['lost', 'at_risk'].flatMap((name) =>
+    ['least', 'median', 'most'].map((part) => `${name}_${part}`),
+  );
+  return [['faults', 'settings', 'runs', ...columns], ...rows];
 }
 
 /** Its runs; of a question that only searches, what was found. */

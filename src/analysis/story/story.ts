@@ -28,11 +28,21 @@ import {
   replicaOf,
   type StoryNode,
 } from './storyNodes.ts';
+import { outageDuringUs } from '../outcome.ts';
 
 export interface StoryFacts {
   readonly summary: Pick<
     RunSummary,
-    'failovers' | 'faults' | 'ledger' | 'causes' | 'clients' | 'operators' | 'openSlots' | 'mergers'
+    | 'failovers'
+    | 'faults'
+    | 'ledger'
+    | 'causes'
+    | 'clients'
+    | 'operators'
+    | 'openSlots'
+    | 'mergers'
+    | 'nowUs'
+    | 'interruptions'
   >;
   readonly nodes: readonly StoryNode[];
   readonly selected: NodeIndex | null;
@@ -50,6 +60,8 @@ export interface Story {
   readonly code: StoryCode | null;
   /** The failover that it tells of. */
   readonly failover: FailoverAnatomy | null;
+  /** How long that failover kept clients waiting; null = they still wait. */
+  readonly outageUs: number | null;
   /** The node that it is about when there is no failover, or whom a master follows that was replaced. */
   readonly node: NodeIndex;
   /** The fault that it is about when nobody is out. */
@@ -69,6 +81,7 @@ export interface Story {
 export const NO_STORY: Story = {
   code: null,
   failover: null,
+  outageUs: null,
   node: -1,
   fault: null,
   cause: null,
@@ -138,7 +151,7 @@ function aboutAll({ summary, nodes }: StoryFacts): Topic | null {
 }
 
 type Topic = Partial<
-  Pick<Story, 'code' | 'failover' | 'node' | 'fault' | 'cause' | 'move' | 'merger'>
+  Pick<Story, 'code' | 'failover' | 'outageUs' | 'node' | 'fault' | 'cause' | 'move' | 'merger'>
 >;
 
 function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Topic {
@@ -147,7 +160,8 @@ function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Top
     const code = codeOf(failover, facts, cause !== null);
     // Its successor may have been replaced as well.
     const node = code === 'rejoined' ? (facts.nodes[failover.master]?.master ?? -1) : -1;
-    return { failover, code, node, cause: code === 'replacedRefusing' ? cause : null };
+    const outageUs = outageDuringUs(facts.summary, failover);
+    return { failover, outageUs, code, node, cause: code === 'replacedRefusing' ? cause : null };
   }
   const node = slotlessMaster(facts);
   if (node >= 0) return { node, code: isServed(facts.nodes) ? 'slotless' : 'forgetful' };
@@ -268,7 +282,7 @@ function codeOf(
   if (failover.outcome !== 'won') return 'returned';
   const master = nodes[failover.master];
   if (master !== undefined && !isOut(master.state)) return codeOfReturned(master);
-  return failover.writeOkAtUs < 0 ? 'won' : 'replaced';
+  return outageDuringUs(summary, failover) === null ? 'won' : 'replaced';
 }
 
 /** Cut off, a master stops to serve about when the others suspect it: before anybody can replace it. */
@@ -300,7 +314,7 @@ function codeOfWait(
 }
 
 /**
- * The next thing to break, or a fault to undo; commands and settings are offered only once they were tried (`host/trials`).
+ * The next thing to break, or a fault to undo; commands and settings are offered only once they were tried (`analysis/diagnosis`).
  * Nothing is suggested while a failover goes on: it is worth watching.
  */
 function offersOf(facts: StoryFacts, failover: FailoverAnatomy | null): readonly Offer[] {

@@ -60,8 +60,3 @@ export function wholeEndUs(phases: readonly AnatomyPhase[]): number {
     !summed.some(({ state }) => state === 'running');
   return isStuck ? -1 : Math.max(...summed.map(({ endUs }) => endUs));
 }
-
-/** From the fault to the first acknowledged write; -1 while clients still fail. */
-export function outageUs(failover: FailoverAnatomy): number {
-  return failover.writeOkAtUs < 0 ? -1 : failover.writeOkAtUs - failover.faultAtUs;
-}

@@ -8,7 +8,13 @@ import type { SpanTrack } from './SpanTrack.ts';
 import { createTimelineModel, readRole, servedFromUs } from './TimelineModel.ts';
 import type { NodeLane, ShardLane } from './TimelineModel.ts';
 import { MINIATURE_WIDTH } from '../../protocol/Miniature.ts';
-import type { LaneLook, Miniature, MiniatureLane, Stretch } from '../../protocol/Miniature.ts';
+import type {
+  LaneLook,
+  Miniature,
+  MiniatureLane,
+  MiniatureOutcome,
+  Stretch,
+} from '../../protocol/Miniature.ts';
 
 const LANES_MAX = 3;
 /** Until then nodes boot, replicas get their first copy and clients are refused. */
@@ -34,6 +40,7 @@ export function layoutMiniature(
   summary: RunSummary,
   trace: readonly TraceEvent[],
   areStrangers: boolean,
+  verdict: Pick<MiniatureOutcome, 'lost' | 'atRisk' | 'letter' | 'outageUs' | 'isFailing'>,
 ): Miniature {
   const events = trace.filter(({ atUs }) => atUs <= summary.nowUs);
   const model = createTimelineModel(summary, areStrangers);
@@ -43,9 +50,8 @@ export function layoutMiniature(
     role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
   const late = events.filter(({ atUs, kind }) => atUs >= BOOTED_US || kind.startsWith('fault.'));
   const whole = { fromUs: Math.min(BOOTED_US, late[0]?.atUs ?? BOOTED_US), toUs: summary.nowUs };
-  const [worst] = model.shards.toSorted((a, b) => outageOf(b, whole) - outageOf(a, whole));
-  const isFailing = worst?.failing.isOpen === true && outageOf(worst, whole) > 0;
-  const window = windowOf(late, summary.nowUs, isFailing);
+  const [worst] = model.shards.toSorted((a, b) => failingUs(b, whole) - failingUs(a, whole));
+  const window = windowOf(late, summary.nowUs, verdict.isFailing);
   const servedUs = worst ? servedFromUs(worst, summary.clients.shardOk[worst.shard] ?? -1) : NaN;
   const count = (kind: string): number => late.filter((event) => event.kind === kind).length;
   return {
@@ -62,10 +68,7 @@ export function layoutMiniature(
       LOSSES_APART,
     ),
     outcome: {
-      lost: summary.ledger.lost,
-      letter: worst?.letter ?? '',
-      outageUs: worst ? outageOf(worst, whole) : 0,
-      isFailing,
+      ...verdict,
       promotions: count('role.master'),
       fullCopies: count('repl.fullresync'),
       slotsMoved: model.lanes.reduce((sum, { arrivals }) => sum + sumOf(arrivals), 0),
@@ -131,7 +134,7 @@ function copiesOf(node: number, events: readonly TraceEvent[]): readonly Window[
   );
 }
 
-function outageOf({ failing }: ShardLane, { fromUs, toUs }: Window): number {
+function failingUs({ failing }: ShardLane, { fromUs, toUs }: Window): number {
   return spansOf(failing).reduce(
     (sum, span) => sum + Math.max(0, Math.min(toUs, span.toUs) - Math.max(fromUs, span.fromUs)),
     0,

@@ -6,12 +6,18 @@ import { METRIC_NAMES, spreadOf } from '../../formats/questions/metrics.ts';
 import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import { runsPlayed, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import { checkRequirements } from '../../analysis/experiments/requirements.ts';
-import type { WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
+import type { Losses, WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
 import { english } from '../../views/runs/english.ts';
 import { figureRows } from '../../views/runs/figureRows.ts';
-import { sayAnswer, sayRefusals } from '../../views/runs/sayAnswer.ts';
+import { sayAnswer, sayInvalid, sayWarnings } from '../../views/runs/sayAnswer.ts';
 import { sayBasis } from '../../views/runs/sayBasis.ts';
-import { captionOf, sayChoice, sayRow, saySpread } from '../../views/runs/sayQuestion.ts';
+import {
+  captionOf,
+  sayChoice,
+  sayRow,
+  saySpreadInline,
+  withRange,
+} from '../../views/runs/sayQuestion.ts';
 import { textTable } from './textTable.ts';
 
 function englishWords(): T {
@@ -26,45 +32,48 @@ export function answerText(inquiry: Experiment): string {
   const tables = cases.map(({ name, choices }) =>
     textTable([
       [name, ...figures.map((figure) => t(`runs.figure_${figure}`))],
-      ...choices.map((choice) => [`  ${choice.name}`, ...choice.cells.map(cell)]),
+      ...choices.map((choice) => [`  ${choice.name}`, ...choice.cells.map(withRange)]),
     ]),
   );
-  const sentences = [...sayAnswer(t, inquiry), ...sayRefusals(t, many)].map(isolate).join('\n');
+  const sentences = [...sayAnswer(t, inquiry), ...sayWarnings(t, many)].map(isolate).join('\n');
   const worst = search?.findings?.length ? [worstText(t, search)] : [];
   const basis = sayBasis(t, many.question).map(isolate).join('\n');
   return [sentences, basis, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
 }
 
-function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
-  return textTable([
-    [t('runs.worstTitle', { tried })],
-    ...(findings ?? []).map(({ row, lost, middle }) => [
-      `  ${sayRow(t, row)}`,
-      cell(saySpread(t, 'lost', lost)),
-      middle.figures.reason ?? '',
-    ]),
-    [t('runs.cures')],
-    ...cures.map(({ settings, lost }) => [
-      `  ${sayChoice(t, settings)}`,
-      cell(saySpread(t, 'lost', lost)),
-    ]),
-  ]);
+/** Why the experiment did not take place; empty = it did. */
+export function invalidText(inquiry: Experiment): string {
+  return sayInvalid(englishWords(), inquiry).join(' ');
 }
 
-function cell([median, range]: readonly [string, string]): string {
-  return range === '' ? median : `${median} (${range})`;
+function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
+  const cells = ({ lost, atRisk }: Losses): readonly string[] => [
+    saySpreadInline(t, 'lost', lost),
+    saySpreadInline(t, 'atRisk', atRisk),
+  ];
+  return textTable([
+    [t('runs.worstTitle', { tried }), t('runs.figure_lost'), t('runs.figure_atRisk')],
+    ...(findings ?? []).map((finding) => [
+      `  ${sayRow(t, finding.row)}`,
+      ...cells(finding),
+      finding.middle.figures.reason ?? '',
+    ]),
+    [t('runs.cures')],
+    ...cures.map((cure) => [`  ${sayChoice(t, cure.settings)}`, ...cells(cure)]),
+  ]);
 }
 
 /** An outage that never ended is null. */
 export function answerJson(inquiry: Experiment, holds: boolean): string {
   const t = englishWords();
   const { many, search } = inquiry;
-  const { judged, holding } = checkRequirements(many);
+  const { judged, holding, invalid } = checkRequirements(many);
   const shown = redactQuestion(many.question);
   const { cases, seeds, firstSeed } = shown;
   const choices = shown.choices.map((settings, choice) => ({
     settings,
     holds: holding.includes(choice),
+    valid: !invalid.includes(choice),
     must: judged[choice]?.map(({ spread, ...demand }) => ({ ...demand, runs: spread.runs })),
     cases: cases.map(({ name, faults }, inCase) => ({
       name,
@@ -76,15 +85,20 @@ export function answerJson(inquiry: Experiment, holds: boolean): string {
   }));
   const worst = search && {
     tried: search.tried,
-    findings: search.findings?.map(({ faults, lost, middle }) => ({
+    findings: search.findings?.map(({ faults, lost, atRisk, middle }) => ({
       faults,
       lost,
+      atRisk,
       seed: middle.seed,
       reason: middle.figures.reason,
     })),
     cures: search.cures,
   };
-  const told = { answer: sayAnswer(t, inquiry), warnings: sayRefusals(t, many) };
+  const told = {
+    answer: sayAnswer(t, inquiry),
+    warnings: sayWarnings(t, many),
+    errors: sayInvalid(t, inquiry),
+  };
   const counts = { runs: runsPlayed(inquiry), seeds, firstSeed, engineVersion: ENGINE_VERSION };
   return JSON.stringify({ holds, ...told, ...counts, choices, worst }, null, 2);
 }

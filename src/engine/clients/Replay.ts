@@ -26,7 +26,7 @@ import {
   serveConnections,
   type DownReason,
 } from '../connections/connections.ts';
-import { noteError, noteOk, noteRedirect } from './metrics.ts';
+import { noteError, noteOk, noteRedirect, type FailedCommand } from './metrics.ts';
 import { ASKING } from './keys.ts';
 import { awaitService, WAITING, whenServing } from './readyCheck.ts';
 import {
@@ -215,7 +215,7 @@ function onError(world: World, conn: Connection, client: ReplayClient, text: str
     if (client.tries >= TRIES_MAX / 2) return backOff(world, conn.owner);
     return sendTo(world, conn.owner, target, code === 'ASK');
   }
-  noteError(world, Math.max(0, client.slot), false, code);
+  noteError(world, failedCommand(client), false, code);
   // It was taken for the master, and is none, or none any more.
   if (code === 'READONLY') requestRefresh(world, conn.endpoint, 0);
   const isPassing = PASSING.has(code);
@@ -243,7 +243,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   }
   if (!tags.some((tag) => tag !== NO_TAG && tag === client.queue[0])) return;
   requestRefresh(world, endpoint, 0);
-  noteError(world, Math.max(0, client.slot), reason === 'timeout' || reason === 'connectTimeout');
+  noteError(world, failedCommand(client), reason === 'timeout' || reason === 'connectTimeout');
   client.tries++;
   writeObserver.current.replayed(world, owner, 'unheard');
   const hasLeft = !endSelecting(client) && (reason === 'closed' || reason === 'timeout');
@@ -261,3 +261,11 @@ onTimer(TimerKind.replay, (world, index, stamp) => {
   if (world.clients.replay.clients[index - 1]?.step === stamp) route(world, index - 1);
 });
 serveConnections(ConnUse.replay, { onReply, onDown, timeoutUs: TIMEOUT_US });
+
+/** Recorded traffic is not classified, so any success ends an interruption. */
+function failedCommand({
+  slot,
+  startedUs,
+}: Pick<FailedCommand, 'slot' | 'startedUs'>): FailedCommand {
+  return { slot: Math.max(0, slot), startedUs, isWrite: false };
+}

@@ -40,6 +40,7 @@ export interface Workload {
   tries: Uint8Array;
   /** A write's number; a read's expectation. */
   write: Int32Array;
+  /** -1 = it is not under way. */
   startedUs: Float64Array;
   /** Connection row, plus 1, on which the write was accepted whose WAIT is not answered yet; 0 = none. */
   waited: Int32Array;
@@ -120,7 +121,7 @@ function prepareClients(load: Workload): void {
   load.isWrite = new Uint8Array(ops);
   load.tries = new Uint8Array(ops);
   load.write = new Int32Array(ops);
-  load.startedUs = new Float64Array(ops);
+  load.startedUs = new Float64Array(ops).fill(-1);
   load.waited = new Int32Array(ops);
   load.left = new Int32Array(clients);
   load.dueUs = new Float64Array(clients);

@@ -6,6 +6,12 @@ import { nodeAt } from '../connections/endpoints.ts';
 import type { ClientsSummary, MasterPath } from '../../protocol/Summary.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
+import {
+  createInterruptions,
+  noteFailed,
+  noteServed,
+  type Interruptions,
+} from './interruptions.ts';
 
 /** Counters of one virtual second. */
 export interface SecondCounts {
@@ -34,6 +40,7 @@ export interface Metrics {
   failingSinceUs: Float64Array;
   /** Last second in which a redirection of this (endpoint, kind) was traced. */
   redirectsSeen: Map<number, number>;
+  readonly interruptions: Interruptions;
 }
 
 declare module './ClientsState.ts' {
@@ -59,6 +66,7 @@ export function createMetrics(shards: number): Metrics {
     shardOk: new Int8Array(shards).fill(-1),
     failingSinceUs: new Float64Array(shards),
     redirectsSeen: new Map(),
+    interruptions: createInterruptions(shards),
   };
 }
 
@@ -79,7 +87,7 @@ function currentSecond(world: World): SecondCounts {
   return metrics.now;
 }
 
-export function noteOk(world: World, slot: number, startedUs: number): void {
+export function noteOk(world: World, slot: number, startedUs: number, isWrite = false): void {
   const { metrics, slotShard } = world.clients;
   const counts = currentSecond(world);
   counts.ok++;
@@ -88,6 +96,7 @@ export function noteOk(world: World, slot: number, startedUs: number): void {
   counts.latency[at] = (counts.latency[at] as number) + 1;
   const shard = slotShard[slot] as number;
   if (metrics.shardOk[shard] !== 1) recover(world, shard);
+  noteServed(world, shard, startedUs, isWrite);
 }
 
 function recover(world: World, shard: number): void {
@@ -99,8 +108,20 @@ function recover(world: World, shard: number): void {
   metrics.shardOk[shard] = 1;
 }
 
+export interface FailedCommand {
+  readonly slot: number;
+  readonly startedUs: number;
+  readonly isWrite: boolean;
+}
+
 /** @param error first word of the reply; empty = there was none */
-export function noteError(world: World, slot: number, isTimeout: boolean, error = ''): void {
+export function noteError(
+  world: World,
+  command: FailedCommand,
+  isTimeout: boolean,
+  error = '',
+): void {
+  const { slot, startedUs, isWrite } = command;
   const { metrics, slotShard } = world.clients;
   currentSecond(world).errors++;
   metrics.errors++;
@@ -111,6 +132,7 @@ export function noteError(world: World, slot: number, isTimeout: boolean, error 
     metrics.failingSinceUs[shard] = world.nowUs;
   }
   if (shard < metrics.shardOk.length) metrics.shardOk[shard] = 0;
+  noteFailed(world, shard, startedUs, isWrite);
 }
 
 /** A MOVED or ASK; the first of each kind from each endpoint in a second is traced. */

@@ -19,7 +19,7 @@ import { redirectedTo } from '../connections/endpoints.ts';
 import { NO_TAG, queueOn, serveConnections, type DownReason } from '../connections/connections.ts';
 import { ASKING, getCommand, keySlotOf, READONLY, setCommand } from './keys.ts';
 import { routeOperationsWith, scheduleBatch } from './batches.ts';
-import { noteError, noteOk, noteRedirect } from './metrics.ts';
+import { noteError, noteOk, noteRedirect, type FailedCommand } from './metrics.ts';
 import {
   applyMoved,
   noteLostNode,
@@ -110,7 +110,7 @@ function onReply(world: World, conn: Connection, op: number, reply: Reply): void
     return;
   }
   const key = load.key[op] as number;
-  noteOk(world, keySlotOf(key), load.startedUs[op] as number);
+  noteOk(world, keySlotOf(key), load.startedUs[op] as number, load.isWrite[op] === 1);
   const write = load.write[op] as number;
   if (load.isWrite[op] === 1) writeObserver.current.acked(world, write, key);
   else writeObserver.current.read(world, key, write, typeof reply === 'string' ? reply : null);
@@ -125,20 +125,19 @@ function onWaited(world: World, conn: Connection, tag: number, reply: Reply): vo
   load.waited[op] = 0;
   const slot = keySlotOf(load.key[op] as number);
   if (typeof reply !== 'number' || reply === 0) {
-    noteError(world, slot, false);
+    noteError(world, failedCommand(world, op), false);
     return giveUp(world, op);
   }
-  noteOk(world, slot, load.startedUs[op] as number);
+  noteOk(world, slot, load.startedUs[op] as number, true);
   writeObserver.current.acked(world, load.write[op] as number, load.key[op] as number);
   finish(world, op);
 }
 
 function onError(world: World, conn: Connection, op: number, text: string): void {
   const tries = countTry(world, op, 1);
-  const slot = keySlotOf(world.clients.load.key[op] as number);
   const code = text.slice(0, text.indexOf(' '));
   if (code === 'MOVED' || code === 'ASK') return onRedirect(world, conn, op, code, text);
-  noteError(world, slot, false, code);
+  noteError(world, failedCommand(world, op), false, code);
   if (code === 'READONLY' && world.clients.asksSentinels) leaveReplica(world, conn.owner);
   const retry = conductOf(world).replies[code as PassingError];
   if (retry === undefined || tries >= retry.tries) return giveUp(world, op);
@@ -167,7 +166,7 @@ function onRedirect(
   const tries = load.tries[op] as number;
   const { redirections, redirectionsPause = Infinity } = conductOf(world);
   if (tries >= redirections) {
-    noteError(world, Number(slotText), false, code);
+    noteError(world, failedCommand(world, op), false, code);
     return giveUp(world, op);
   }
   const target = redirectedTo(world.clients, address, conn.endpoint);
@@ -198,7 +197,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
     if (tag >= 0) onLost(world, tag, endpoint, reason);
     else if (op >= 0) {
       // Accepted, but nobody says whether a replica has it.
-      noteError(world, keySlotOf(load.key[op] as number), reason === 'timeout');
+      noteError(world, failedCommand(world, op), reason === 'timeout');
       giveUp(world, op);
     }
   }
@@ -214,7 +213,7 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   // Dials of one try follow each other; a connection that was there is a try of its own.
   const tries = countTry(world, op, hasLeft ? dials - (before % dials) : 1);
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
-  noteError(world, keySlotOf(load.key[op] as number), isTimeout);
+  noteError(world, failedCommand(world, op), isTimeout);
   const isWrite = load.isWrite[op] === 1;
   const isResent = !hasLeft || resends === 'everything' || (resends === 'reads' && !isWrite);
   const isLate = world.nowUs - (load.startedUs[op] as number) >= giveUpMs * 1000;
@@ -254,6 +253,11 @@ function retry(world: World, op: number): void {
   sendOperation(world, op, group.master, load.isWrite[op] === 0 && load.setup.readFromReplicas);
 }
 
+function failedCommand({ clients: { load } }: World, op: number): FailedCommand {
+  const slot = keySlotOf(load.key[op] as number);
+  return { slot, startedUs: load.startedUs[op] as number, isWrite: load.isWrite[op] === 1 };
+}
+
 function giveUp(world: World, op: number): void {
   const { load } = world.clients;
   if (load.isWrite[op] === 1) {
@@ -268,6 +272,7 @@ function finish(world: World, op: number): void {
   const client = clientOf(load, op);
   const left = (load.left[client] as number) - 1;
   load.left[client] = left;
+  load.startedUs[op] = -1;
   if (left === 0) scheduleBatch(world, client);
 }
 
@@ -285,7 +290,7 @@ parkedOperations.current = {
   send: (world, op, endpoint) => sendOperation(world, op, endpoint, false),
   lose: (world, op) => onLost(world, op, -1, 'refused'),
   giveUp: (world, op) => {
-    noteError(world, keySlotOf(world.clients.load.key[op] as number), false);
+    noteError(world, failedCommand(world, op), false);
     giveUp(world, op);
   },
 };

@@ -28,6 +28,8 @@ export interface FailoverCase {
   fail: TraceEvent | null;
   readonly attempts: Attempt[];
   won: TraceEvent | null;
+  /** The winner acted on CLUSTER FAILOVER. */
+  isForced: boolean;
   /** Last node that accepted the winner, and when all live ones had. */
   lastAccepted: TraceEvent | null;
   readonly accepted: Set<NodeIndex>;
@@ -47,6 +49,7 @@ export function newCase(master: NodeIndex, fault: TraceEvent): FailoverCase {
     fail: null,
     attempts: [],
     won: null,
+    isForced: false,
     lastAccepted: null,
     accepted: new Set(),
     spread: null,

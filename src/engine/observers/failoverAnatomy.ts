@@ -6,6 +6,8 @@ import { failoverWait, isCleared, mostReports } from './failoverWait.ts';
 import { num, outSinceUs } from './faultScene.ts';
 import type { Roll } from './Roll.ts';
 import { timeoutOfOthersMs } from './timeoutOfOthers.ts';
+import { shardOf } from '../topology/identity.ts';
+import { hasMasterEnded } from './hasMasterEnded.ts';
 
 /** Time alone does not end these. */
 const IMPOSSIBLE: ReadonlySet<FailoverWait['kind']> = new Set([
@@ -21,17 +23,21 @@ export function failoverAnatomy(roll: Roll, one: FailoverCase, bySeq: BySeq): Cl
   const waitingFor = isRunning ? failoverWait(roll, one) : null;
   const cannot = waitingFor !== null && IMPOSSIBLE.has(waitingFor.kind);
   const attempt = attemptOf(one);
+  const nodeTimeoutMs = timeoutOfOthersMs(roll, one);
   return {
     by: 'cluster',
     id: one.id,
     master: one.master,
+    shard: shardOf(roll.world, one.master),
+    hasMasterEnded: hasMasterEnded(roll.world, one.master, one, nodeTimeoutMs),
+    isForced: one.isForced,
     winner: one.won?.node ?? -1,
     epoch: num(one.won ?? attempt?.started ?? one.fault, 'epoch'),
     outcome: one.won ? 'won' : isBack ? 'returned' : cannot ? 'noFailover' : 'running',
     faultAtUs: outSinceUs(one.fault, one.firstPfail),
     faultKind: one.fault.kind,
     command: String(one.fault.facts['command'] ?? ''),
-    nodeTimeoutMs: timeoutOfOthersMs(roll, one),
+    nodeTimeoutMs,
     firstPfailAtUs: one.firstPfail?.atUs ?? -1,
     failAtUs: one.fail?.atUs ?? -1,
     scheduledAtUs: attempt?.scheduled.atUs ?? -1,

@@ -21,6 +21,9 @@ import {
   type FaultScene,
 } from './faultScene.ts';
 
+/** CLUSTER_MF_TIMEOUT. */
+const MANUAL_US = 5_000_000;
+
 export class FailoverCases {
   readonly list: FailoverCase[] = [];
   private readonly scene: FaultScene;
@@ -30,6 +33,7 @@ export class FailoverCases {
   /** The cases that each node has won, and its attempts with theirs. */
   private readonly wins = new Map<NodeIndex, FailoverCase[]>();
   private readonly attempts = new Map<NodeIndex, (readonly [FailoverCase, Attempt])[]>();
+  private readonly orderedUs = new Map<NodeIndex, number>();
   /** The case of a master that is not closed yet. */
   private readonly open = new Map<NodeIndex, FailoverCase>();
 
@@ -126,6 +130,8 @@ export class FailoverCases {
         return this.onAttempt(event);
       case 'failover.denied':
         return this.onDenied(event);
+      case 'failover.ordered':
+        return void this.orderedUs.set(event.node, event.atUs);
       case 'failover.won':
         return this.onWon(event);
       case 'slots.taken':
@@ -259,6 +265,7 @@ export class FailoverCases {
     const one = this.open.get(master);
     if (one === undefined) return;
     one.won = event;
+    one.isForced = event.atUs - (this.orderedUs.get(event.node) ?? -Infinity) <= MANUAL_US;
     one.accepted.add(event.node);
     this.open.delete(master);
     this.wins.set(event.node, [...(this.wins.get(event.node) ?? []), one]);

@@ -10,7 +10,7 @@ import { preferredEndpoint } from '../cluster/describe.ts';
 import type { World } from '../kernel/World.ts';
 import { addressNamed } from '../network/names.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { clusterAt, columnAt, everyNode, isAlive, isVoter } from './identity.ts';
+import { clusterAt, columnAt, everyNode, isAlive, isVoter } from '../topology/identity.ts';
 
 /** A larger cluster is sampled: a summary must not grow with the square of the nodes. */
 const OBSERVERS_MAX = 8;

@@ -12,6 +12,8 @@ import { CREEPING, num } from './faultScene.ts';
 import { readTrace } from './readTrace.ts';
 import { abortOf, SentinelCases, type SentinelCase, type SentinelTry } from './SentinelCases.ts';
 import { sentinelWait } from './sentinelWait.ts';
+import { shardOf } from '../topology/identity.ts';
+import { hasMasterEnded } from './hasMasterEnded.ts';
 
 /** @param views what the Sentinels that run believe now */
 export function sentinelFailovers(
@@ -23,8 +25,8 @@ export function sentinelFailovers(
   const { processes, setup } = world.shared;
   const watched = watchedFirst(world, past, views);
   const begin = (): SentinelCases => {
-    const shardOf = processes.map(({ shard }) => shard);
-    return new SentinelCases(new Map(watched), shardOf, bySeq, setup.processes.length);
+    const shards = processes.map(({ shard }) => shard);
+    return new SentinelCases(new Map(watched), shards, bySeq, setup.processes.length);
   };
   const key = `${processes.length} ${JSON.stringify([...watched])}`;
   const cases = readTrace(past, 'sentinelFailovers', world.traceSeq, key, begin);
@@ -74,6 +76,8 @@ function failoverOf(
     id: fault.seq,
     name: one.name,
     master: one.master,
+    shard: shardOf(world, one.master),
+    hasMasterEnded: hasMasterEnded(world, one.master, one, settings.downAfterMs),
     winner: won === null ? -1 : num(won, 'subject'),
     epoch: attempt === undefined ? -1 : num(attempt.started, 'epoch'),
     outcome: won ? 'won' : returned ? 'returned' : cannot ? 'noFailover' : 'running',

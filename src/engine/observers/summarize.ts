@@ -28,6 +28,7 @@ import { sentinelFailovers } from './sentinelFailovers.ts';
 import { sentinelViews } from './sentinelViews.ts';
 import { streamViews } from './streamViews.ts';
 import { standingCauses } from './standingCauses.ts';
+import { listInterruptions } from '../clients/interruptions.ts';
 
 /** Older failovers are on the timeline only. A large cluster may lose half of its masters at once. */
 function failoversMax({ servers }: World): number {
@@ -81,6 +82,7 @@ export function summarize(
     streams: streamViews(world, past, streamsOf),
     ledger: summarizeLedger(world),
     clients: summarizeClients(world),
+    interruptions: listInterruptions(world),
     ...(hasSlots(world.shared.setup) && { bus: busTraffic(world) }),
     programs: programGroups(world, sentinels, cases.list.length > 0 || isWatched),
     operators: operatorViews(world),

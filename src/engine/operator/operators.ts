@@ -105,6 +105,7 @@ function follow(
   program: Program<number>,
   first: IteratorResult<Step, number>,
 ): void {
+  const { console } = operator;
   let text = '';
   let result = first;
   while (result.done !== true) {
@@ -115,10 +116,17 @@ function follow(
     if (isRemembered(step)) remember(operator, answer);
     result = program.next(answer);
   }
-  if (text !== '') print(world, operator, text, 'output');
+  if (text !== '') emitReply(world, { console, node: -1, text: decodeUtf8(text), kind: 'output' });
   if (result.done === true) {
     end(world, operator);
-    print(world, operator, '', 'ended');
+    const hasFailed = result.value !== 0 && operator.transfers.length === 0;
+    emitReply(world, {
+      console,
+      node: -1,
+      text: '',
+      kind: 'ended',
+      ...(hasFailed && { hasFailed }),
+    });
   }
 }
 
@@ -248,10 +256,6 @@ function onDown(world: World, conn: Connection, reason: DownReason): void {
   if (operator.waitsFor !== line) return;
   const isRefused = reason === 'refused' || reason === 'connectTimeout';
   hear(world, operator, isRefused ? { error: connectError(world, conn) } : undefined);
-}
-
-function print(world: World, { console }: Operator, text: string, kind: 'output' | 'ended'): void {
-  emitReply(world, { console, node: -1, text: decodeUtf8(text), kind });
 }
 
 // A kernel ends a connect that nobody answers; replies are waited for as long as it takes.

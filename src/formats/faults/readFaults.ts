@@ -13,13 +13,15 @@ import { NodeDirectory } from './NodeDirectory.ts';
 import { DELAY, durationUs, parseFault, withoutComment, type FaultStep } from './parseFault.ts';
 
 export interface FaultLine {
+  /** As it was written. A line with several steps gives several of these. */
+  readonly line: string;
   /** It happens between these, both included. */
   readonly fromUs: number;
   readonly toUs: number;
   readonly inputs: readonly WorldInput[];
 }
 
-interface Start extends Omit<FaultLine, 'inputs'> {
+interface Start extends Pick<FaultLine, 'fromUs' | 'toUs'> {
   /** The rest of the line. */
   readonly text: string;
 }
@@ -105,6 +107,7 @@ function readLine(
     throw new InputError('rangeOfSteps', message, { line: shortened(line) });
   }
   return steps.map(({ afterUs, inputs, isFixed }) => ({
+    line,
     fromUs: fromUs + afterUs,
     toUs: (isFixed ? fromUs : toUs) + afterUs,
     inputs,

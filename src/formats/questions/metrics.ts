@@ -8,10 +8,11 @@ interface Metric {
 }
 
 export const METRICS = {
-  /** Infinity: writes were not back when the run was given up. */
+  /** Infinity: clients were still not served when the run ended. */
   outage: { unit: 's', of: ({ isBack, outageUs }) => (isBack ? outageUs / 1e6 : Infinity) },
   replaced: { unit: 'runs', of: ({ replaced }) => replaced },
   lost: { unit: 'count', of: ({ lost }) => lost },
+  atRisk: { unit: 'count', of: ({ atRisk }) => atRisk },
   unwritten: { unit: 'count', of: ({ unwritten }) => unwritten },
   latency: { unit: 'ms', of: ({ latencyUs }) => latencyUs / 1e3 },
   slowest: { unit: 'ms', of: ({ slowestUs }) => slowestUs / 1e3 },

@@ -45,6 +45,7 @@ const isMiniature = recordOf({
   losses: listOf(isNumber),
   outcome: recordOf({
     lost: isNumber,
+    atRisk: (value) => value === undefined || isNumber(value),
     letter: isText,
     outageUs: isNumber,
     isFailing: (value) => typeof value === 'boolean',

@@ -21,6 +21,7 @@ import {
   withSentinelOptions,
   type SentinelOptions,
 } from '../../analysis/story/sentinelOptions.ts';
+import { outageDuringUs, outcomeOf } from '../../analysis/outcome.ts';
 
 /** Settings to change; the rest stays as in the baseline. */
 export interface Change {
@@ -32,14 +33,14 @@ export interface Change {
   readonly asksSentinels?: true;
 }
 
-export interface Outcome {
+export interface ComparedOutcome {
   readonly acked: number;
-  /** Also those that will be: only a master has them that has been replaced, or is alone. */
   readonly lost: number;
+  readonly atRisk: number;
   /** Writes whose callers were told that they failed. */
   readonly refused: number;
   /** The failover that clients of a shard waited for the longest; null = none that has ended. */
-  readonly longest: FailoverAnatomy | null;
+  readonly longest: { readonly failover: FailoverAnatomy; readonly outageUs: number } | null;
   /** The master's verdict when each replica last asked to go on. */
   readonly verdicts: Readonly<Record<NodeIndex, SyncVerdict>>;
 }
@@ -48,7 +49,7 @@ export interface Outcome {
 export interface Tried {
   readonly setup: RunSetup;
   /** `null` while it is computed. */
-  readonly outcome: Outcome | 'failed' | null;
+  readonly outcome: ComparedOutcome | 'failed' | null;
 }
 
 export interface Comparison {
@@ -181,7 +182,7 @@ async function compute(setup: RunSetup): Promise<void> {
   const answer = await inTurn(() => askHost('run.try', { setup, inputs, untilUs }));
   // More was done to the run meanwhile: what is compared now has other inputs.
   if (comparisonStore.getState().comparison?.inputs !== comparison.inputs) return;
-  const outcome = answer.ok ? outcomeOf(answer.value) : 'failed';
+  const outcome = answer.ok ? comparedOutcome(answer.value) : 'failed';
   update(({ tried, ...rest }) => ({
     ...rest,
     tried: tried.map((one) => (one.setup === setup ? { setup, outcome } : one)),
@@ -193,17 +194,19 @@ export function isSameSetup(one: RunSetup, other: RunSetup): boolean {
   return JSON.stringify({ ...one, scenario: '' }) === JSON.stringify({ ...other, scenario: '' });
 }
 
-export function outcomeOf({ ledger, failovers, clients, streams }: RunSummary): Outcome {
-  const waited = ({ writeOkAtUs, faultAtUs }: FailoverAnatomy): number => writeOkAtUs - faultAtUs;
-  const longest = failovers
-    .filter(({ writeOkAtUs }) => writeOkAtUs >= 0)
-    .reduce<FailoverAnatomy | null>(
-      (most, one) => (most === null || waited(one) > waited(most) ? one : most),
-      null,
-    );
+export function comparedOutcome(summary: RunSummary): ComparedOutcome {
+  const { failovers, clients, streams } = summary;
+  const { acked, lost, atRisk } = outcomeOf(summary);
+  const [longest = null] = failovers
+    .flatMap((failover) => {
+      const outageUs = outageDuringUs(summary, failover);
+      return outageUs === null ? [] : [{ failover, outageUs }];
+    })
+    .toSorted((a, b) => b.outageUs - a.outageUs);
   return {
-    acked: ledger.acked,
-    lost: ledger.lost + ledger.atRisk,
+    acked,
+    lost,
+    atRisk,
     refused: clients.failedWrites,
     longest,
     verdicts: Object.fromEntries(

@@ -1,6 +1,6 @@
 /** The one sentence: why a failover happened, or what it is still waiting for. Codes in, words out. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import { outageUs, shownMs } from '../../charts/anatomy/anatomyPhases.ts';
+import { shownMs } from '../../charts/anatomy/anatomyPhases.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
@@ -15,6 +15,7 @@ import {
   type SentenceFacts,
 } from './sentenceWords.ts';
 import { sentinelSentence } from './sentinelSentence.ts';
+import { recoveryUs } from '../../analysis/outcome.ts';
 
 export function failoverSentence(facts: SentenceFacts, t: T): string {
   const { failover } = facts;
@@ -35,8 +36,8 @@ function clusterSentence(facts: Facts, t: T): string {
 }
 
 function wonSentence({ failover, hasClients }: Facts, params: Params, t: T): string {
-  const outage = outageUs(failover);
-  if (outage < 0) return say(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
+  const outage = recoveryUs(failover);
+  if (outage === null) return say(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
   // Behind a cut the old master may have served on for a while.
   const key = faultKey(failover.faultKind) === 'faultCut' ? 'whyWonCut' : 'whyWon';
   return say(t, key, { ...params, outage: formatDuration(outage) });

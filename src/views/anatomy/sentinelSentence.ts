@@ -1,5 +1,4 @@
 /** A failover by Sentinels in words: why it happened, what it waits for, or why it cannot happen and what would help. */
-import { outageUs } from '../../charts/anatomy/anatomyPhases.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
@@ -7,6 +6,7 @@ import { sayAdvice } from '../sayCause.ts';
 import { sayWhy } from '../sayWhy.ts';
 import { factsOfUnrest, factsOfWait } from '../factsOfWait.ts';
 import { say, sayFault, sayWith, type Params, type SentenceFacts } from './sentenceWords.ts';
+import { recoveryUs } from '../../analysis/outcome.ts';
 
 type Facts = SentenceFacts<SentinelFailover>;
 
@@ -96,7 +96,7 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
     following: failover.following,
     parallel: failover.parallelSyncs,
     odown: formatDuration(Math.max(0, odownAtUs - faultAtUs)),
-    outage: formatDuration(Math.max(0, outageUs(failover))),
+    outage: formatDuration(recoveryUs(failover) ?? 0),
     downAfter: `${failover.downAfterMs} ms`,
     abort: lastAbort === null ? '' : say(t, ABORTS[lastAbort], {}),
   };

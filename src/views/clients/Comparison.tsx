@@ -2,12 +2,12 @@ import { promisedTotalUs } from '../../charts/anatomy/anatomyPhases.ts';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration, formatRange } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import {
   isSameSetup,
   reopen,
   useComparison,
   type Comparison as Compared,
+  type ComparedOutcome,
   type Tried,
 } from '../../store/story/alternatives.ts';
 import { useRun } from '../../store/run.ts';
@@ -30,6 +30,7 @@ export function Comparison() {
           <tr>
             <th scope="col">{t('clients.settings')}</th>
             <th scope="col">{t('clients.ledgerLost')}</th>
+            <th scope="col">{t('clients.ledgerAtRisk')}</th>
             <th scope="col">{t('clients.refused')}</th>
             <th scope="col">{t('clients.ledgerAcked')}</th>
             <th scope="col">{t('clients.longestWait')}</th>
@@ -89,30 +90,31 @@ function Numbers({
   first,
 }: Pick<Tried, 'outcome'> & { readonly first: Tried['outcome'] }) {
   const t = useT();
-  if (outcome === null) return <td colSpan={4}>{t('clients.computing')}</td>;
-  if (outcome === 'failed') return <td colSpan={4}>{t('clients.notComputed')}</td>;
-  const { lost, refused, acked, longest } = outcome;
+  if (outcome === null) return <td colSpan={5}>{t('clients.computing')}</td>;
+  if (outcome === 'failed') return <td colSpan={5}>{t('clients.notComputed')}</td>;
+  const { lost, atRisk, refused, acked, longest } = outcome;
   const fewer = first === null || first === 'failed' ? 0 : first.acked - acked;
   return (
     <>
       <td data-bad={lost > 0 || undefined}>{formatWhole(lost)}</td>
+      <td data-bad={atRisk > 0 || undefined}>{formatWhole(atRisk)}</td>
       <td>{formatWhole(refused)}</td>
       <td>
         {formatWhole(acked)}
         {fewer > 0 && <small>{t('clients.fewer', { number: formatWhole(fewer) })}</small>}
       </td>
-      <td>{longest === null ? '–' : <Wait failover={longest} />}</td>
+      <td>{longest === null ? '–' : <Wait {...longest} />}</td>
     </>
   );
 }
 
 /** Beside what this alternative's own settings promise. */
-function Wait({ failover }: { readonly failover: FailoverAnatomy }) {
+function Wait({ failover, outageUs }: NonNullable<ComparedOutcome['longest']>) {
   const t = useT();
   const [minUs, maxUs] = promisedTotalUs(failover);
   return (
     <>
-      {formatDuration(failover.writeOkAtUs - failover.faultAtUs)}
+      {formatDuration(outageUs)}
       <small>{t('clients.promised', { range: formatRange(minUs, maxUs) })}</small>
     </>
   );

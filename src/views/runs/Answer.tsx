@@ -8,7 +8,7 @@ import { useManyRuns } from '../../store/runs/manyRuns.ts';
 import styles from './Answer.module.css';
 import { FigureChart } from './FigureChart.tsx';
 import { FigureTable } from './FigureTable.tsx';
-import { sayAnswer, sayRefusals } from './sayAnswer.ts';
+import { sayAnswer, sayWarnings } from './sayAnswer.ts';
 import { sayBasis, sayUnwritten } from './sayBasis.ts';
 import { captionOf } from './sayQuestion.ts';
 import { WorstList } from './WorstList.tsx';
@@ -51,9 +51,9 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
       <p className={styles.basis} data-testid="basis">
         {sayBasis(t, many.question).join(' ')}
       </p>
-      {sayRefusals(t, many).map((refusal, index) => (
+      {sayWarnings(t, many).map((warning, index) => (
         <p key={index} className={styles.note}>
-          {refusal}
+          {warning}
         </p>
       ))}
       {many.done > 0 && (
@@ -81,7 +81,7 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
   );
 }
 
-/** What each case is there for and what is demanded of it; then every other loss of writes, which is never left unsaid. */
+/** The metrics that each case asks for or that a requirement names, then any writes that are lost or at risk. */
 function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: MetricName])[] {
   const { cases, choices, must } = many.question;
   const asked = cases.flatMap(({ figures }, inCase) => {
@@ -91,9 +91,10 @@ function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: M
     return [...new Set([...figures, ...demanded])].map((figure) => [inCase, figure] as const);
   });
   const losses = [...cases.keys()]
-    .filter((inCase) => !asked.some(([other, figure]) => other === inCase && figure === 'lost'))
-    .filter((inCase) =>
-      choices.some((_, choice) => many.values(choice, inCase, 'lost').some((lost) => lost > 0)),
+    .flatMap((inCase) => (['lost', 'atRisk'] as const).map((loss) => [inCase, loss] as const))
+    .filter(([inCase, loss]) => !asked.some(([other, one]) => other === inCase && one === loss))
+    .filter(([inCase, loss]) =>
+      choices.some((_, choice) => many.values(choice, inCase, loss).some((count) => count > 0)),
     );
-  return [...asked, ...losses.map((inCase) => [inCase, 'lost'] as const)];
+  return [...asked, ...losses];
 }

@@ -1,19 +1,19 @@
 import { useRef } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { Spread } from '../../formats/questions/metrics.ts';
 import { undoneAfterS } from '../../analysis/experiments/searchFaults.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { worstRows } from '../../analysis/experiments/runRows.ts';
 import {
   SEARCH_SEEDS,
   type Finding,
+  type Losses,
   type WorstSearch,
 } from '../../analysis/experiments/WorstSearch.ts';
 import { editQuestion, openWholeRun, playQuestion } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SaveChart } from '../SaveChart.tsx';
 import styles from './Answer.module.css';
-import { captionOf, sayChoice, sayRow, saySpread } from './sayQuestion.ts';
+import { captionOf, sayChoice, sayRow, saySpread, saySpreadInline } from './sayQuestion.ts';
 import { sayReason } from './sayRun.ts';
 
 interface WorstListProps {
@@ -54,7 +54,7 @@ export function WorstList({ search, question }: WorstListProps) {
           const row = sayRow(t, finding.row);
           return (
             <li key={index}>
-              <Loss name={row} lost={finding.lost} top={top} />
+              <Loss name={row} losses={finding} top={top} />
               <span className={styles.quiet}>{sayReason(finding.middle.figures)}</span>
               <span className={styles.buttons} data-no-picture>
                 <Button
@@ -73,9 +73,9 @@ export function WorstList({ search, question }: WorstListProps) {
       </ol>
       <h3>{t('runs.cures')}</h3>
       <ul>
-        {cures.map(({ settings, lost }) => (
-          <li key={settings}>
-            <Loss name={sayChoice(t, settings)} lost={lost} top={top} />
+        {cures.map((cure) => (
+          <li key={cure.settings}>
+            <Loss name={sayChoice(t, cure.settings)} losses={cure} top={top} />
           </li>
         ))}
       </ul>
@@ -91,18 +91,22 @@ export function WorstList({ search, question }: WorstListProps) {
 
 function Loss({
   name,
-  lost,
+  losses: { lost, atRisk },
   top,
 }: {
   readonly name: string;
-  readonly lost: Spread;
+  readonly losses: Losses;
   readonly top: number;
 }) {
   const t = useT();
   const [median, range] = saySpread(t, 'lost', lost);
   return (
     <>
-      <span>{name}</span>
+      <span>
+        {name}
+        {atRisk.most > 0 &&
+          ` · ${t('runs.worstAtRisk', { atRisk: saySpreadInline(t, 'atRisk', atRisk) })}`}
+      </span>
       <div className={styles.bar}>
         <i style={{ width: `${(100 * lost.median) / top}%` }} />
       </div>

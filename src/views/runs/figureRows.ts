@@ -17,7 +17,7 @@ export interface FigureRows {
   }[];
 }
 
-const ALWAYS: readonly MetricName[] = ['outage', 'replaced', 'lost', 'unwritten'];
+const ALWAYS: readonly MetricName[] = ['outage', 'replaced', 'lost', 'atRisk', 'unwritten'];
 
 export function figureRows(t: T, many: ManyRuns): FigureRows {
   const { question } = many;

@@ -3,11 +3,14 @@ import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
 import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
 import type { Experiment } from '../../analysis/experiments/Experiment.ts';
-import { checkRequirements, type Judged } from '../../analysis/experiments/requirements.ts';
+import {
+  checkRequirements,
+  type Judged,
+  type Verdict,
+} from '../../analysis/experiments/requirements.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
-import { passwordsOf } from '../../formats/questions/redactQuestion.ts';
-import { redact } from '../../formats/redact.ts';
 import { SEARCH_SEEDS, type WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
+import { sayProblems } from './sayProblems.ts';
 import { sayCase, sayChoice, sayRow, sayWithUnit } from './sayQuestion.ts';
 
 interface Told {
@@ -17,44 +20,45 @@ interface Told {
 }
 
 /** @returns none while some choice has no run yet */
-export function sayAnswer(t: T, { many, search }: Experiment): readonly string[] {
+export function sayAnswer(t: T, experiment: Experiment): readonly string[] {
+  const { many, search } = experiment;
   const { choices } = many.question;
   const runs = Math.min(...choices.map((_, choice) => many.played(choice, 0).length));
   const ofRuns = runs === 0 ? [] : sayRuns(t, many, runs);
-  return [...ofRuns, ...(search?.findings ? [sayWorst(t, search)] : [])];
+  const worst = search?.findings && !search.isInvalid ? [sayWorst(t, search)] : [];
+  return [...ofRuns, ...(runs === 0 && many.done > 0 ? [] : sayInvalid(t, experiment)), ...worst];
 }
 
-/** Actions that the engine refused, such as the resuming of a node that is dead: the figures are of runs without them. */
-export function sayRefusals(t: T, many: ManyRuns): readonly string[] {
-  const { choices, cases } = many.question;
-  return cases.flatMap((one, inCase) => {
-    const runs = choices.flatMap((_, choice) => many.played(choice, inCase));
-    const why = runs.find(({ figures }) => figures.refusal !== '')?.figures.refusal;
-    return why === undefined
-      ? []
-      : [
-          t('runs.refused', {
-            case: sayCase(t, one, many.question),
-            why: redact(why, passwordsOf(many.question)),
-          }),
-        ];
-  });
+/** What did not happen in some of the runs. These runs are counted like the others. */
+export function sayWarnings(t: T, many: ManyRuns): readonly string[] {
+  const warnings = checkRequirements(many).problems.filter(({ isFatal }) => !isFatal);
+  return sayProblems(t, many.question, warnings);
+}
+
+/** Why the experiment did not take place, for some choice or for the search. */
+export function sayInvalid(t: T, { many, search }: Experiment): readonly string[] {
+  const fatal = checkRequirements(many).problems.filter(({ isFatal }) => isFatal);
+  const ofSearch = search?.isInvalid ? [t('runs.worstInvalid')] : [];
+  return [...sayProblems(t, many.question, fatal), ...ofSearch];
 }
 
 /** The main figure of the first case leads where nothing must hold, and where the question is how long slots move. */
 function sayRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
-  const { cases, must } = many.question;
+  const { choices, cases, must } = many.question;
+  const verdict = checkRequirements(many);
+  const valid = [...choices.keys()].filter((choice) => !verdict.invalid.includes(choice));
+  if (valid.length === 0) return [t(must.length > 0 ? 'runs.invalid' : 'runs.invalidPlain')];
   const figure = cases[0]?.figures[0] ?? 'outage';
   const isLed = must.length === 0 || figure === 'moving';
   return [
-    ...(isLed ? [sayMedians(t, many, { inCase: 0, figure, runs })] : []),
-    ...(must.length > 0 ? sayVerdict(t, many, runs) : []),
+    ...(isLed ? [sayMedians(t, many, { inCase: 0, figure, runs }, valid)] : []),
+    ...(must.length > 0 ? sayVerdict(t, many, verdict, runs) : []),
   ];
 }
 
-function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
+function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): readonly string[] {
   const { question } = many;
-  const { judged, holding } = checkRequirements(many);
+  const { judged, holding, invalid } = verdict;
   const names = question.choices.map((choice) => sayChoice(t, choice));
   const choices = holding.map((choice) => names[choice]).join(t('runs.or'));
   const isAlone = names.length === 1;
@@ -68,7 +72,7 @@ function sayVerdict(t: T, many: ManyRuns, runs: number): readonly string[] {
         });
   const against = judged.flatMap((all, choice) => {
     const broken = all.find(({ holds }) => !holds);
-    if (broken === undefined) return [];
+    if (broken === undefined || invalid.includes(choice)) return [];
     const { spread, within } = broken;
     return t(isAlone ? 'runs.brokenAlone' : 'runs.broken', {
       choice: names[choice],
@@ -94,7 +98,12 @@ function sayMedian(t: T, { figure, spread: { median }, atMost }: Judged): string
   return t('runs.brokenMedian', { median: sayWithUnit(t, figure, median) });
 }
 
-function sayBroken(t: T, { figure, atMost: bound }: Judged): string {
+function sayBroken(t: T, judged: Judged): string {
+  const { figure, atMost: bound, atRiskRuns, spread, within } = judged;
+  if (atRiskRuns === spread.runs - within || (figure === 'atRisk' && bound < 1))
+    return t('runs.broken_atRisk');
+  if (atRiskRuns > 0)
+    return t(bound < 1 ? 'runs.broken_unsafeAny' : 'runs.broken_unsafe', { bound });
   if (figure === 'outage') return t('runs.broken_outage', { bound });
   if (figure === 'replaced' && bound < 1) return t('runs.broken_replaced');
   if (figure === 'lost')
@@ -102,12 +111,12 @@ function sayBroken(t: T, { figure, atMost: bound }: Judged): string {
   return t('runs.brokenOther', { figure: t(`runs.figure_${figure}`), bound });
 }
 
-/** One figure of one case, for these choices or for all. */
+/** One metric of one case, for these choices. */
 function sayMedians(
   t: T,
   many: ManyRuns,
   { inCase, figure, runs }: Told,
-  choices: readonly number[] = [...many.question.choices.keys()],
+  choices: readonly number[],
 ): string {
   const { question } = many;
   const isByRuns = METRICS[figure].unit === 'runs';
@@ -116,7 +125,8 @@ function sayMedians(
     const value = isByRuns ? spread.some : spread.median;
     const median = value === Infinity ? t('runs.toldNever') : sayWithUnit(t, figure, value);
     const choice = sayChoice(t, question.choices[index] ?? '');
-    if (choices.length === 1) return median;
+    if (choices.length === 1 && (figure === 'unwritten' || question.choices.length === 1))
+      return median;
     return t(choice === t('runs.asItIs') ? 'runs.toldAsItIs' : 'runs.toldChoice', {
       median,
       choice,
@@ -139,6 +149,10 @@ function isTime(figure: MetricName): figure is 'outage' | 'latency' | 'slowest' 
 function sayWorst(t: T, { findings, tried }: WorstSearch): string {
   const worst = findings?.[0];
   if (worst === undefined) return t('runs.worstNone', { tried });
-  const lost = formatWhole(worst.lost.median);
-  return t('runs.worstIs', { row: sayRow(t, worst.row), lost, seeds: SEARCH_SEEDS });
+  return t('runs.worstIs', {
+    row: sayRow(t, worst.row),
+    lost: formatWhole(worst.lost.median),
+    atRisk: formatWhole(worst.atRisk.median),
+    seeds: SEARCH_SEEDS,
+  });
 }

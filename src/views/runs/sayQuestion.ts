@@ -104,12 +104,23 @@ export function saySpread(t: T, figure: MetricName, spread: Spread): readonly [s
   return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];
 }
 
+/** The median with its range in brackets. */
+export function saySpreadInline(t: T, figure: MetricName, spread: Spread): string {
+  return withRange(saySpread(t, figure, spread));
+}
+
+export function withRange([median, range]: readonly [string, string]): string {
+  return range === '' ? median : `${median} (${range})`;
+}
+
 export function sayRow(t: T, row: FaultSequence): string {
   return row.reduce((said, { act, who, second }, at) => {
     const [, site] = /^site (\d)$/.exec(who) ?? [];
-    const deed = t(`runs.act_${act}`, { who: site === undefined ? who : t('runs.site', { site }) });
+    const fault = t(`runs.act_${act}`, {
+      who: site === undefined ? who : t('runs.site', { site }),
+    });
     const seconds = second - (row[at - 1]?.second ?? 0);
-    return at === 0 ? deed : t('runs.later', { row: said, seconds, act: deed });
+    return at === 0 ? fault : t('runs.later', { row: said, seconds, act: fault });
   }, '');
 }
 

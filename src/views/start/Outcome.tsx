@@ -12,9 +12,22 @@ interface OutcomeProps {
 /** The worst that came of a run, in a few words. */
 export function Outcome({ outcome, errors = [] }: OutcomeProps) {
   const t = useT();
-  const { lost, letter, outageUs, isFailing, promotions, fullCopies, slotsMoved } = outcome;
+  const {
+    lost,
+    atRisk = 0,
+    letter,
+    outageUs,
+    isFailing,
+    promotions,
+    fullCopies,
+    slotsMoved,
+  } = outcome;
   const counted = (count: number) => ({ count, many: formatWhole(count) });
-  if (lost > 0) return <b className={styles.lost}>{t('start.lost', counted(lost))}</b>;
+  const unsafe = [
+    ...(lost > 0 ? [t('start.lost', counted(lost))] : []),
+    ...(atRisk > 0 ? [t('start.atRisk', counted(atRisk))] : []),
+  ];
+  if (unsafe.length > 0) return <b className={styles.lost}>{unsafe.join(' · ')}</b>;
   if (isFailing) return <b className={styles.failing}>{t('start.stillFailing', { letter })}</b>;
   // Copies that begin again and again say more than a moment's outage.
   if (fullCopies > COPIES_USUAL_MAX) return t('start.fullCopies', counted(fullCopies));

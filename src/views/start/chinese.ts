@@ -33,6 +33,7 @@ export const chinese: Translated<typeof english> = {
   look_failing: '出错',
   look_lost: '丢失',
   toBreak: '动手破坏',
+  atRisk_other: '{{many}} 次写入有丢失风险',
   lost_other: '丢失 {{many}} 次写入',
   stillFailing: '{{letter}} 持续停止服务',
   outage: '{{letter}} 出错 {{time}}',

@@ -30,6 +30,8 @@ export const english = {
   look_failing: 'failing',
   look_lost: 'lost',
   toBreak: 'to break',
+  atRisk_one: '{{many}} write at risk',
+  atRisk_other: '{{many}} writes at risk',
   lost_one: '{{many}} write lost',
   lost_other: '{{many}} writes lost',
   stillFailing: '{{letter}} stays out of service',

@@ -4,6 +4,7 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { topologyOf } from '../../formats/setup/countSetup.ts';
+import { lengthUs, outcomeOf } from '../../analysis/outcome.ts';
 
 /** The picture of a run up to the moment of its summary; the build draws those of offered runs in the same way. */
 export function miniatureOf(
@@ -11,5 +12,8 @@ export function miniatureOf(
   summary: RunSummary,
   trace: readonly TraceEvent[],
 ): Miniature {
-  return layoutMiniature(summary, trace, topologyOf(setup).start === 'strangers');
+  const { lost, atRisk, outage, isDown: isFailing } = outcomeOf(summary);
+  const letter = summary.shards[outage?.shard ?? -1]?.letter ?? '';
+  const verdict = { lost, atRisk, letter, outageUs: lengthUs(outage), isFailing };
+  return layoutMiniature(summary, trace, topologyOf(setup).start === 'strangers', verdict);
 }

@@ -40,12 +40,12 @@ function sayTopic(story: Story, { nameOf }: Cast): string {
     const sides = { from: sayGroup(fault?.from, nameOf), to: sayGroup(fault?.to, nameOf) };
     return sayCode(`story.${code}`, { master: nameOf(node), ...sides }, '');
   }
-  const { master, winner, writeOkAtUs, faultAtUs, command } = failover;
+  const { master, winner, command } = failover;
   const params = {
     master: nameOf(master),
     winner: nameOf(node >= 0 ? node : winner),
     command,
-    outage: formatDuration(Math.max(0, writeOkAtUs - faultAtUs)),
+    outage: formatDuration(story.outageUs ?? 0),
     ...(failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf)),
     ...(cause === null ? {} : { reason: sayWhy(say, cause.id, factsOfCause(cause, nameOf)) }),
   };

@@ -10,6 +10,7 @@ import { useSelection } from '../../store/selection.ts';
 import { areClientsFailing } from '../../analysis/story/service.ts';
 import { NO_STORY, tellStory, type Story, type StoryFacts } from '../../analysis/story/story.ts';
 import { isBreaking, troubleIn } from '../../analysis/story/troubleIn.ts';
+import { outageDuringUs } from '../../analysis/outcome.ts';
 
 export interface PageStory extends Story {
   /** Nobody has broken anything yet. */
@@ -61,9 +62,11 @@ function stageOf(run: RunState): string {
   const { summary, generation } = run;
   if (summary === null) return '';
   const { given, hasMore } = faultsGiven(run);
-  const failovers = summary.failovers.map(({ id, outcome, writeOkAtUs, waitingFor }) =>
-    [id, outcome, writeOkAtUs, waitStage(waitingFor)].join(),
-  );
+  const failovers = summary.failovers.map((failover) => {
+    const { id, outcome, writeOkAtUs, waitingFor } = failover;
+    const outageUs = outageDuringUs(summary, failover);
+    return [id, outcome, writeOkAtUs, outageUs, waitStage(waitingFor)].join();
+  });
   const causes = summary.causes.map((cause) => Object.values(cause).join());
   const move = tellMove(summary.operators, summary.openSlots);
   // Not the slot at work: it is another one every few milliseconds.

@@ -1,7 +1,7 @@
 /** Diagnoses of incidents, as the page would get them. */
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { diagnose } from '../../../src/analysis/diagnosis/diagnose.ts';
-import { finish } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import { finish } from '../../../src/analysis/Sandbox.ts';
 import type { Diagnosis, Remedy } from '../../../src/protocol/Diagnosis.ts';
 import type { Incident } from './incidents.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { analyzeSingleFailures } from '../../../src/analysis/diagnosis/singleFailures.ts';
-import { finish } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import { finish } from '../../../src/analysis/Sandbox.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { overSites } from '../../../src/formats/setup/sites.ts';
 import type { Survey } from '../../../src/protocol/Survey.ts';

@@ -130,14 +130,16 @@ test('the worst is found, cut down to what it needs, and tried with cures', asyn
   expect(cures[0]).toMatchObject({ settings: 'appendonly yes' });
   expect(cures[0]?.lost.median).toBeLessThan((findings?.[0]?.lost.median ?? 0) / 4);
   expect(sayAnswer(words(), inquiry)).toEqual([
-    expect.stringMatching(/^The worst found: .* A.* Writes lost: \d+, in the median of 9 runs\.$/),
+    expect.stringMatching(
+      /^The worst found: .* A.* Writes lost: \d+, at risk: 0, in the median of 9 runs\.$/,
+    ),
   ]);
 });
 
 test.each(Object.values(RECORDED_OUTAGES))(
   'the real runs of $file are those that were recorded',
   ({ file, ms }) => {
-    const path = new URL(`../fidelity/recorded/${file}.json`, import.meta.url);
+    const path = new URL(`../../fidelity/recorded/${file}.json`, import.meta.url);
     const recorded = JSON.parse(readFileSync(path, 'utf8')) as RecordedFile;
 
     expect(ms).toEqual(valuesOf(cleanRuns(recorded), 'write_ok'));

@@ -72,7 +72,7 @@ test('a headline names its figure, unit and choices, also of one run that never 
   const inquiry = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
 
   expect(sayAnswer(words(), inquiry)[0]).toMatch(
-    /^Time without a master when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s as it is\.$/,
+    /^Longest outage when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s as it is\.$/,
   );
 });
 
@@ -89,11 +89,13 @@ test.each(['en', 'zh'] as const)(
   'every row that the search prints can be typed: %s',
   (language) => {
     const setup = setupOf('sites 2');
+    const read = (lines: readonly string[]) =>
+      readFaults(lines, setup).map(({ line: _line, ...fault }) => fault);
 
     for (const mishap of singleFaults(setup)) {
       const row = [mishap, { ...mishap, second: 6 }, { ...mishap, second: 7 }];
-      expect(readFaults([`0 ${sayRow(words(language), row)}`], setup)).toEqual(
-        readFaults(faultsOf(row, setup).slice(0, 3), setup),
+      expect(read([`0 ${sayRow(words(language), row)}`])).toEqual(
+        read(faultsOf(row, setup).slice(0, 3)),
       );
     }
   },

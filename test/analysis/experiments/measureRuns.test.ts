@@ -8,6 +8,8 @@ import { planRuns } from '../../../src/analysis/experiments/planRuns.ts';
 import { readFaults } from '../../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { USUAL_CLUSTER, valueOf } from '../../support/manyRuns.ts';
+import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
+import { finish, Sandbox } from '../../../src/analysis/Sandbox.ts';
 
 function planOf(settings: string, lists: readonly string[], seed = 1) {
   const deployment = readSettings(USUAL_CLUSTER, settings);
@@ -37,17 +39,17 @@ test.each([
     const run = new Run(engineApi, whole.setup, whole.inputs);
     while (!run.cursor.advance((figures?.endUs ?? 0) + 30_000_000, 100_000));
     const { world } = run.cursor;
-    const { ledger, failovers } = engineApi.look.summarize(
-      world,
-      run.branch.trace.between(0, world.traceSeq),
-    );
-    const won = failovers.filter(({ outcome }) => outcome === 'won');
+    const summary = engineApi.look.summarize(world, run.branch.trace.between(0, world.traceSeq));
+    const { lost, atRisk, outage } = outcomeOf(summary, plan.faultUs);
 
-    expect(won).toHaveLength(1);
+    expect(summary.failovers.filter(({ outcome }) => outcome === 'won')).toHaveLength(1);
+    // Behind Sentinels, clients reach the old master until they switch to the new one.
+    expect(lengthUs(outage) > 500_000).toBe(settings !== 'mode sentinel');
     expect(figures).toMatchObject({
       isBack: true,
-      lost: ledger.lost,
-      outageUs: (won[0]?.writeOkAtUs ?? 0) - (won[0]?.faultAtUs ?? 0),
+      lost,
+      atRisk,
+      outageUs: lengthUs(outage),
       replaced: faults.includes('kill') ? 0 : 1,
     });
   },
@@ -86,10 +88,36 @@ test('refused writes are not written, while reads go on', () => {
   expect(lost).toBe(0);
 });
 
-test('a cut that is never healed leaves writes that one master alone has', () => {
+test('a partition that never heals leaves writes at risk on the replaced master', () => {
   const { atRisk, lost } = measured('', '0 cut A from all');
 
-  expect(atRisk + lost).toBeGreaterThan(50);
+  expect(atRisk).toBeGreaterThan(50);
+  expect(lost).toBe(0);
+});
+
+test('the outage of a killed master runs from the fault to the first write on its successor', () => {
+  const { plan, whole } = planOf('', ['0 kill A']);
+  const [figures] = valueOf(measureRuns(engineApi, plan));
+  const sandbox = Sandbox.ofSetup(engineApi, whole.setup);
+  sandbox.schedule(whole.inputs);
+  finish(sandbox.runTo(figures?.endUs ?? 0));
+  const [failover] = sandbox.summarize().failovers;
+
+  expect(figures?.outageUs).toBe((failover?.writeOkAtUs ?? 0) - plan.faultUs);
+});
+
+test.each([
+  ['', '0 cut A from all', 'heal'],
+  ['mode sentinel', '0 kill A', 'restart A'],
+  ['', '0 pause A', 'resume A'],
+])('an outage does not depend on when the fault is undone: %s %s', (settings, fault, repair) => {
+  const outages = [20, 60, 200].map(
+    (second) => measured(settings, `${fault}, ${second} ${repair}`).outageUs,
+  );
+
+  expect(outages[0]).toBeGreaterThan(500_000);
+  expect(outages[0]).toBeLessThan(6_000_000);
+  expect(new Set(outages).size).toBe(1);
 });
 
 test('a new master gets its slots, and the run lasts until it has them', () => {
@@ -113,7 +141,7 @@ test('sites are as far apart as was said, for replicas and not for clients', () 
 });
 
 test('an action without effect is named', () => {
-  expect(measured('', '0 resume A').refusal).toBe('node A is not paused');
+  expect(measured('', '0 resume A').refusals).toEqual([{ input: 0, text: 'node A is not paused' }]);
 });
 
 test('a plan is checked like any run', () => {

@@ -46,7 +46,17 @@ function tell(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
     ...facts,
     ...past,
     ...rest,
-    summary: { failovers, faults, causes, clients, ledger, operators, openSlots, mergers },
+    summary: {
+      ...emptySummary,
+      failovers,
+      faults,
+      causes,
+      clients,
+      ledger,
+      operators,
+      openSlots,
+      mergers,
+    },
   });
 }
 

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import {
   anatomyPhases,
   anatomyScaleUs,
-  outageUs,
   promisedTotalUs,
   shownMs,
   summedPhases,
   wholeEndUs,
 } from '../../../src/charts/anatomy/anatomyPhases.ts';
 import { KILLED_AT_US, NO_WAIT, recordedAnatomy } from '../../support/traceFixtures.ts';
+import { recoveryUs } from '../../../src/analysis/outcome.ts';
 
 const later = KILLED_AT_US + 20_000_000;
 
@@ -33,7 +33,7 @@ describe('the phases of a failover', () => {
       'free',
       'within',
     ]);
-    expect(outageUs(recordedAnatomy())).toBe(3_390_000);
+    expect(recoveryUs(recordedAnatomy())).toBe(3_390_000);
   });
 
   test.each([3_390_000, 3_390_499, 3_391_501])('add up to what is shown of the whole, %i', (us) => {
@@ -119,7 +119,7 @@ describe('the phases of a failover', () => {
       'waiting',
     ]);
     expect(phases[2]?.endUs).toBe(KILLED_AT_US + 3_000_000);
-    expect(outageUs(running)).toBe(-1);
+    expect(recoveryUs(running)).toBeNull();
   });
 
   test('a phase beyond its promise is late, also while it runs', () => {

@@ -8,7 +8,7 @@ import {
   changedDirectives,
   compareWith,
   comparisonStore,
-  outcomeOf,
+  comparedOutcome,
   runAgain,
 } from '../../../src/store/story/alternatives.ts';
 import { connectHost } from '../../../src/store/link/link.ts';
@@ -34,7 +34,7 @@ test('the outcome of a run is its writes and its longest outage; one that goes o
   const open = recordedAnatomy({ writeOkAtUs: -1 });
   const summary = { ...emptySummary, failovers: [won, open] };
 
-  expect(outcomeOf(summary)).toEqual({
+  expect(comparedOutcome(summary)).toEqual({
     acked: 0,
     lost: 0,
     refused: 0,

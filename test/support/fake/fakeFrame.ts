@@ -138,6 +138,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     exposed: [],
     handovers: [],
     mergers: [],
+    interruptions: [],
     sentinels: [],
     streams: [],
     operators: [],

@@ -1,0 +1,80 @@
+/** Finds out which slots accept writes now, by sending one write for each group of slots in a sandbox. */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import { NO_WORKLOAD } from '../../protocol/RunSetup.ts';
+import { Sandbox, type Steps } from '../Sandbox.ts';
+
+export interface Service {
+  /** Slots. */
+  readonly unserved: number;
+  /** The first word of the error that most of them get; empty = no reply. */
+  readonly answer: string;
+}
+
+interface Probe {
+  readonly group: number;
+  /** `OK`, the first word of an error, or empty for a broken connection; null = no reply yet. */
+  word: string | null;
+}
+
+/** Longer than a client waits for a redirection and a reply. */
+const PATIENCE_US = 2_500_000;
+const CHECK_US = 20_000;
+/** Probes use consoles from this number on, so that no other reply is taken for theirs. */
+export const FIRST_CONSOLE = 1_000;
+
+/** A copy of a world in which only probes reach the servers. */
+export function withoutWorkload(engine: Engine, world: EngineWorld): Sandbox {
+  const sandbox = Sandbox.ofWorld(engine, world);
+  sandbox.apply({ type: 'workload.set', workload: NO_WORKLOAD });
+  return sandbox;
+}
+
+export function* probeService(engine: Engine, world: EngineWorld): Steps<Service> {
+  const groups = engine.look.slotFates(world);
+  const sandbox = withoutWorkload(engine, world);
+  const probes: Probe[] = [];
+  for (const [group, { key, entries }] of groups.entries())
+    for (const node of entries) {
+      const console = FIRST_CONSOLE + probes.push({ group, word: null }) - 1;
+      sandbox.apply({
+        type: 'console.command',
+        console,
+        node,
+        argv: ['SET', key, 'x'],
+        follow: true,
+      });
+    }
+  const isAnswered = (): boolean => {
+    for (const { console, kind, text } of sandbox.takeReplies()) {
+      const probe = probes[console - FIRST_CONSOLE];
+      if (probe === undefined || kind === 'redirect') continue;
+      probe.word = kind === 'reply' ? 'OK' : kind === 'error' ? firstWord(text) : '';
+    }
+    return probes.every(({ word }) => word !== null);
+  };
+  yield* sandbox.runUntil(isAnswered, CHECK_US, PATIENCE_US);
+  return serviceOf(
+    groups.map(({ slots }) => slots.length),
+    probes,
+  );
+}
+
+/** `(error) CLUSTERDOWN The cluster is down` → `CLUSTERDOWN`. */
+export function firstWord(text: string): string {
+  return text.replace('(error) ', '').split(' ', 1)[0] ?? '';
+}
+
+function serviceOf(groupSizes: readonly number[], probes: readonly Probe[]): Service {
+  const refused = new Map<string, number>();
+  let unserved = groupSizes.length === 0 ? SLOT_COUNT : 0;
+  for (const [group, slots] of groupSizes.entries()) {
+    const own = probes.filter((probe) => probe.group === group);
+    if (own.some(({ word }) => word === 'OK')) continue;
+    const word = own.find((probe) => probe.word !== null)?.word ?? '';
+    refused.set(word, (refused.get(word) ?? 0) + slots);
+    unserved += slots;
+  }
+  const [answer = ''] = [...refused].toSorted((a, b) => b[1] - a[1])[0] ?? [];
+  return { unserved, answer };
+}

@@ -1,0 +1,49 @@
+/** What did not happen in the runs of one choice and case: lines that the servers refused, and a load that never ran. */
+import type { RunMetrics } from '../../protocol/Measuring.ts';
+
+export interface Omission {
+  /**
+   * - `refused`: a line of the case had no effect.
+   * - `partlyRefused`: a line with several actions had an effect, but one of its actions did not.
+   * - `noCommand`: no command succeeded before the first fault.
+   * - `noWrite`: commands succeeded before the first fault, but no write did.
+   */
+  readonly kind: 'refused' | 'partlyRefused' | 'noCommand' | 'noWrite';
+  /** The line as it was written, and the server's error in the run with the lowest seed; empty for the load. */
+  readonly line: string;
+  readonly text: string;
+  /** The number of runs in which it was so. */
+  readonly runs: number;
+}
+
+export class Omissions {
+  runs = 0;
+  private readonly found = new Map<string, Omission & { readonly seed: number }>();
+
+  /** @param linesOfInputs gives the written line of each input of the run's script */
+  add(seed: number, run: RunMetrics, linesOfInputs: () => readonly string[]): void {
+    this.runs++;
+    if (run.ackedBefore === 0) this.count(seed, run.okBefore === 0 ? 'noCommand' : 'noWrite');
+    if (run.refusals.length === 0) return;
+    const lines = linesOfInputs();
+    for (const line of new Set(run.refusals.map(({ input }) => lines[input]))) {
+      const refusals = run.refusals.filter(({ input }) => lines[input] === line);
+      const isWhole = refusals.length === lines.filter((other) => other === line).length;
+      this.count(seed, isWhole ? 'refused' : 'partlyRefused', line, refusals[0]?.text);
+    }
+  }
+
+  /** In an order that does not depend on the order in which the runs ended. */
+  list(): readonly Omission[] {
+    return [...this.found]
+      .toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
+      .map(([, { seed: _seed, ...omission }]) => omission);
+  }
+
+  private count(seed: number, kind: Omission['kind'], line = '', text = ''): void {
+    const key = `${line} ${kind}`;
+    const known = this.found.get(key);
+    const first = known !== undefined && known.seed < seed ? known : { kind, line, text, seed };
+    this.found.set(key, { ...first, runs: (known?.runs ?? 0) + 1 });
+  }
+}

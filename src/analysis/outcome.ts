@@ -1,0 +1,117 @@
+/**
+ * The outcome of a run, defined once for the page, Many runs, `slotscope try`, lessons and the diagnosis: outages,
+ * masters that were replaced unnecessarily, and the writes that are lost or at risk.
+ *
+ * The engine reports the facts in a run's summary. The status of a write is decided where the data is, in
+ * `engine/ledger/WriteClassifier.ts`; the control port and the library list the same writes that are counted here.
+ */
+import type { FailoverAnatomy, Interruption, RunSummary } from '../protocol/Summary.ts';
+import type { WriteLossReason } from '../protocol/Writes.ts';
+
+type Facts = Pick<RunSummary, 'nowUs' | 'failovers' | 'interruptions'>;
+
+/** A period in which the clients of one shard were not served: their commands failed or waited without a reply. */
+export interface Outage {
+  readonly shard: number;
+  readonly fromUs: number;
+  /** If it is not over, the present. */
+  readonly toUs: number;
+  readonly isOver: boolean;
+}
+
+export interface Outcome {
+  /** The longest outage of any shard; null = there was none. */
+  readonly outage: Outage | null;
+  /** Some shard has not been served for a second or more. */
+  readonly isDown: boolean;
+  /** The failovers that replaced a master whose process was still alive, without an operator's command. */
+  readonly unnecessaryFailovers: readonly FailoverAnatomy[];
+  readonly acked: number;
+  readonly atRisk: number;
+  readonly lost: number;
+  /** The most frequent reason of the lost writes. */
+  readonly lossReason: WriteLossReason | null;
+}
+
+/** A reply that was on its way when the fault came can still reach its client this much later. */
+const IN_FLIGHT_US = 100_000;
+const DOWN_US = 1_000_000;
+
+/** @param sinceUs outages that ended and failovers that were won before this time do not count */
+export function outcomeOf(summary: Facts & Pick<RunSummary, 'ledger'>, sinceUs = 0): Outcome {
+  const { acked, atRisk, lost, lostByReason } = summary.ledger;
+  const outages = outagesOf(summary).filter(({ toUs }) => toUs >= sinceUs);
+  const [lossReason = null] = Object.entries(lostByReason).toSorted((a, b) => b[1] - a[1])[0] ?? [];
+  return {
+    outage: longest(outages),
+    isDown: outages.some((outage) => !outage.isOver && lengthUs(outage) >= DOWN_US),
+    unnecessaryFailovers: summary.failovers.filter(
+      (failover) => isUnnecessary(failover) && failover.wonAtUs >= sinceUs,
+    ),
+    acked,
+    atRisk,
+    lost,
+    lossReason: lossReason as WriteLossReason | null,
+  };
+}
+
+export function lengthUs(outage: Outage | null): number {
+  return outage === null ? 0 : outage.toUs - outage.fromUs;
+}
+
+/**
+ * How long the clients of a failover's shard were not served during it. That is less than its `recoveryUs` if the old
+ * master went on serving them, as it can on the minority side of a partition.
+ *
+ * @returns null until the new master has accepted a write or the clients are served again
+ */
+export function outageDuringUs(summary: Facts, failover: FailoverAnatomy): number | null {
+  const { shard, faultAtUs, wonAtUs, writeOkAtUs } = failover;
+  const endUs = Math.max(wonAtUs, writeOkAtUs);
+  const outages = outagesOf(summary).filter(
+    (one) => one.shard === shard && one.toUs > faultAtUs && (endUs < 0 || one.fromUs <= endUs),
+  );
+  if (outages.some(({ isOver }) => !isOver)) return null;
+  return outages.length === 0 && writeOkAtUs < 0 ? null : lengthUs(longest(outages));
+}
+
+/** From the fault to the first write that is acknowledged after it; null = there has been none. */
+export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverAnatomy): number | null {
+  return writeOkAtUs < 0 ? null : writeOkAtUs - faultAtUs;
+}
+
+function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverAnatomy): boolean {
+  return outcome === 'won' && !isForced && !hasMasterEnded;
+}
+
+function outagesOf({ interruptions, failovers, nowUs }: Facts): readonly Outage[] {
+  return interruptions.map((one) => ({
+    shard: one.shard,
+    fromUs: startUs(one, failovers),
+    toUs: one.toUs < 0 ? nowUs : one.toUs,
+    isOver: one.toUs >= 0,
+  }));
+}
+
+/**
+ * A fault that stops a master at once is the start of the outage, even if no client sends a command until later. A master
+ * that served a command after the fault was not stopped by it.
+ */
+function startUs(
+  { shard, lastOkUs, fromUs }: Interruption,
+  failovers: readonly FailoverAnatomy[],
+): number {
+  const cause = failovers.find(
+    (one) => one.shard === shard && distanceUs(one.faultAtUs, lastOkUs, fromUs) <= IN_FLIGHT_US,
+  );
+  return cause?.faultAtUs ?? fromUs;
+}
+
+/** How far a time lies outside a period; 0 = inside. */
+function distanceUs(atUs: number, fromUs: number, toUs: number): number {
+  return Math.max(0, fromUs - atUs, atUs - toUs);
+}
+
+function longest(outages: readonly Outage[]): Outage | null {
+  return outages.reduce<Outage | null>((a, b) => (lengthUs(b) > lengthUs(a) ? b : a), null);
+}

@@ -1,0 +1,94 @@
+/** Runs a sandbox ahead until each of some claims has come true, one after the other, and notes when. */
+import type { Claim } from '../../protocol/claims/Claim.ts';
+import type { ConsoleReply } from '../../protocol/messages.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { couldBe, isLike, isTrue, needsSummary } from '../claims/evaluateClaim.ts';
+import type { Sandbox, Steps } from '../Sandbox.ts';
+
+/** A claim that no event announces is checked this often. */
+const CHECK_US = 50_000;
+
+export class ClaimSearch {
+  /** When each claim came true, as far as they have. */
+  readonly foundUs: number[] = [];
+  readonly replies: ConsoleReply[] = [];
+  private readonly sandbox: Sandbox;
+  private readonly setup: RunSetup;
+  private readonly startUs: number;
+  /** The first event and the first reply that count for the current claim. */
+  private fromSeq: number;
+  private fromReply = 0;
+  /** Events before this one have been checked. */
+  private seenSeq: number;
+  /** Checked events that may be what the current claim counts. */
+  private candidates = 0;
+  private checkedUs = -Infinity;
+
+  constructor(sandbox: Sandbox, setup: RunSetup) {
+    this.sandbox = sandbox;
+    this.setup = setup;
+    this.startUs = sandbox.nowUs;
+    this.fromSeq = this.seenSeq = sandbox.world.traceSeq;
+  }
+
+  /** Without claims it runs until `endUs`. */
+  *run(claims: readonly Claim[], endUs: number): Steps<void> {
+    if (claims.length === 0) yield* this.sandbox.runTo(endUs);
+    for (const claim of claims) if (!(yield* this.find(claim, endUs))) break;
+    this.replies.push(...this.sandbox.takeReplies());
+  }
+
+  /** @returns whether the claim came true in time */
+  private *find(claim: Claim, endUs: number): Steps<boolean> {
+    const { sandbox } = this;
+    for (let isOver = false; !isOver; yield) {
+      const seq = sandbox.world.traceSeq;
+      isOver = sandbox.advance(endUs, 1);
+      const replies = sandbox.takeReplies();
+      this.replies.push(...replies);
+      const hasNews = sandbox.world.traceSeq > seq || replies.length > 0;
+      if (!this.isDue(claim, hasNews) || !this.holds(claim)) continue;
+      // The page moves in whole microseconds.
+      yield* sandbox.runTo(sandbox.nowUs);
+      this.beginNext();
+      return true;
+    }
+    return false;
+  }
+
+  private isDue(claim: Claim, hasNews: boolean): boolean {
+    if (!needsSummary(claim)) return hasNews;
+    const { nowUs } = this.sandbox;
+    if (nowUs - this.checkedUs < CHECK_US) return false;
+    this.checkedUs = nowUs;
+    return true;
+  }
+
+  private holds(claim: Claim): boolean {
+    const { sandbox, setup } = this;
+    const isSingle = 'event' in claim && claim.times === undefined;
+    const fresh = sandbox.eventsFrom(this.seenSeq);
+    this.seenSeq = sandbox.world.traceSeq;
+    // A summary takes longer than a thousand events, and most claims need only the nodes' names from it.
+    if ('event' in claim) {
+      const found = fresh.filter((event) => couldBe(event, claim)).length;
+      this.candidates += found;
+      if (found === 0 || this.candidates < (claim.times ?? 1)) return false;
+    }
+    const events = isSingle ? fresh : sandbox.eventsFrom(this.fromSeq);
+    const replies = this.replies.slice(this.fromReply);
+    if ('reply' in claim && !replies.some(({ text }) => text.includes(claim.like))) return false;
+    const facts = { setup, summary: sandbox.summarize(), sinceUs: this.startUs, events, replies };
+    if (isSingle) return events.some((event) => isLike(event, claim, facts));
+    return isTrue(claim, facts);
+  }
+
+  private beginNext(): void {
+    const { sandbox } = this;
+    this.foundUs.push(sandbox.nowUs);
+    this.fromSeq = this.seenSeq = sandbox.world.traceSeq;
+    this.fromReply = this.replies.length;
+    this.candidates = 0;
+    this.checkedUs = -Infinity;
+  }
+}

@@ -1,0 +1,31 @@
+/** Predicts what `redis-cli --cluster` or a similar program would do if it were started now and nothing else happened. */
+import { ok } from '../../base/Result.ts';
+import type { Answer, Foresight } from '../../protocol/messages.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import type { Sandbox, Steps } from '../Sandbox.ts';
+
+/** A program that takes longer is reported as far as it has come. */
+const WATCHED_US = 60_000_000;
+const EVENTS_PER_STEP = 256;
+
+export function* dryRun(
+  sandbox: Sandbox,
+  command: Extract<WorldInput, { type: 'console.command' }>,
+): Steps<Answer<Foresight>> {
+  const { engine, world, nowUs: startUs } = sandbox;
+  const openSlots = sandbox.summarize().openSlots.map(({ slot }) => slot);
+  const applied = sandbox.apply(command);
+  if (!applied.ok) return applied;
+  let text = '';
+  let isOver = false;
+  for (let isLate = false; ; isLate = sandbox.advance(startUs + WATCHED_US, EVENTS_PER_STEP)) {
+    for (const reply of sandbox.takeReplies()) {
+      text += reply.text;
+      isOver ||= reply.console === command.console && reply.kind === 'ended';
+    }
+    if (isOver || isLate) break;
+    yield;
+  }
+  const result = engine.look.operatorFate(world, command.console, openSlots);
+  return ok({ ...result, text, isOver, lastsUs: sandbox.nowUs - startUs });
+}

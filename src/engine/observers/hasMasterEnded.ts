@@ -1,0 +1,31 @@
+import type { TraceEvent } from '../../protocol/Trace.ts';
+import type { World } from '../kernel/World.ts';
+
+/** Where no fault explains a failover, a restart up to two timeouts and this much before the first suspicion does. */
+const SUSPICION_LAG_MS = 2_000;
+
+/**
+ * Whether a master's process was down at any time between the fault of its failover and the promotion. This goes by the
+ * lives of the process, so it does not matter what ended one.
+ *
+ * @param won null = no replica has been promoted yet
+ */
+export function hasMasterEnded(
+  world: World,
+  master: number,
+  { fault, won }: { readonly fault: TraceEvent; readonly won: TraceEvent | null },
+  timeoutMs: number,
+): boolean {
+  const isSuspicion = /^(?:node\.p?fail|sentinel\.event)$/.test(fault.kind);
+  const fromMs =
+    Math.floor(fault.atUs / 1_000) - (isSuspicion ? 2 * timeoutMs + SUSPICION_LAG_MS : 0);
+  const toMs = Math.floor((won?.atUs ?? world.nowUs) / 1_000);
+  let endedMs = -1;
+  let isDown = false;
+  for (const { process, startMs, endMs, ended } of world.ledger.terms.known.values()) {
+    if (process !== master || startMs > toMs) continue;
+    isDown = ended === 'died' && endMs <= toMs;
+    if (isDown) endedMs = endMs;
+  }
+  return isDown || endedMs >= Math.max(0, fromMs);
+}

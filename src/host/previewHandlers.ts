@@ -1,0 +1,115 @@
+/** The handlers of requests that are answered by a what-if run beside the open one. */
+import { ClaimSearch } from '../analysis/preview/ClaimSearch.ts';
+import { dryRun } from '../analysis/preview/dryRun.ts';
+import { Sandbox, type Steps } from '../analysis/Sandbox.ts';
+import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
+import { fail, ok } from '../base/Result.ts';
+import type { Engine } from '../engine/Engine.ts';
+import { readClaim } from '../formats/lessons/readClaim.ts';
+import { Checker } from '../formats/validation/Checker.ts';
+import { checkHistory, type History } from '../formats/validation/checkHistory.ts';
+import { checkInput } from '../formats/validation/checkInput.ts';
+import type { Claim } from '../protocol/claims/Claim.ts';
+import { isOperatorLine } from '../protocol/isOperatorLine.ts';
+import { RUN_US_MAX } from '../protocol/limits.ts';
+import type { Ahead, Answer, RequestError } from '../protocol/messages.ts';
+import type { RunSummary } from '../protocol/Summary.ts';
+import type { HostContext, Reply } from './HostContext.ts';
+import type { Run } from './Run.ts';
+import { runInSlices } from './runInSlices.ts';
+import type { Session } from './Session.ts';
+import { foldAlike } from './trace/foldAlike.ts';
+
+const SLICE_MS = 8;
+/** No page runs a program of its own in this console. */
+const DRY_RUN_CONSOLE = 15;
+
+const NO_PROGRAM: RequestError = {
+  code: 'noProgram',
+  text: 'Only a program such as redis-cli --cluster check has a dry run.',
+};
+
+/** Computes another run from its start, to its summary at some time. */
+export function onTryRun(context: HostContext, payload: unknown, reply: Reply<'run.try'>): void {
+  const { engine, port } = context;
+  const checked = checkHistory(engine, payload, 'untilUs');
+  if (!checked.ok) return reply(checked);
+  const { setup, momentUs } = checked.value;
+  // A setup of any size can be checked for whether it starts at all.
+  const refusal = momentUs > 0 ? tooLargeToTry(setup.processes.length) : null;
+  if (refusal !== null) return reply(fail(refusal));
+  runInSlices(summarizeRun(engine, checked.value), { port, sliceMs: SLICE_MS }, reply);
+}
+
+function* summarizeRun(engine: Engine, history: History): Steps<Answer<RunSummary>> {
+  const sandbox = Sandbox.ofSetup(engine, history.setup);
+  sandbox.schedule(history.inputs);
+  yield* sandbox.runTo(history.momentUs);
+  return ok(sandbox.summarize());
+}
+
+/** A user who is still choosing what to move asks again and again, and only the last request counts. */
+const latestDryRuns = new WeakMap<HostContext, Sandbox>();
+
+export function onDryRun(
+  { run }: Session,
+  context: HostContext,
+  payload: unknown,
+  reply: Reply<'operator.foresee'>,
+): void {
+  const { node, argv } = new Checker().record(payload, 'payload');
+  const line = { type: 'console.command', console: DRY_RUN_CONSOLE, node, argv, follow: false };
+  const input = checkInput(line, run.nodeCount);
+  if (!input.ok) return reply(input);
+  if (input.value.type !== 'console.command' || !isOperatorLine(input.value.argv))
+    return reply(fail(NO_PROGRAM));
+  const refusal = tooLargeToTry(run.nodeCount);
+  if (refusal !== null) return reply(fail(refusal));
+  const sandbox = Sandbox.ofWorld(context.engine, run.cursor.world);
+  latestDryRuns.set(context, sandbox);
+  const isWanted = (): boolean => latestDryRuns.get(context) === sandbox;
+  const slicing = { port: context.port, sliceMs: SLICE_MS, isWanted };
+  runInSlices(dryRun(sandbox, input.value), slicing, reply);
+}
+
+/** Runs ahead of the open run, with the inputs that its branch has in store, until some claims have come true. */
+export function onLookAhead(
+  { run }: Session,
+  { engine, port }: HostContext,
+  payload: unknown,
+  reply: Reply<'run.ahead'>,
+): void {
+  const check = new Checker();
+  const given = check.record(payload, 'payload');
+  const claims = check.list(given['waits'], 'waits', 0, 32).flatMap((one) => {
+    const claim = readClaim(one);
+    if (typeof claim !== 'string') return claim;
+    check.refuse('badClaim', `Nothing can wait for this: ${claim}.`, { why: claim });
+    return [];
+  });
+  const withinUs = check.whole(given['withinUs'], 'withinUs', 0, RUN_US_MAX);
+  if (check.error !== null) return reply(fail(check.error));
+  runInSlices(lookAhead(engine, run, claims, withinUs), { port, sliceMs: SLICE_MS }, reply);
+}
+
+function* lookAhead(
+  engine: Engine,
+  { cursor, setup }: Run,
+  claims: readonly Claim[],
+  withinUs: number,
+): Steps<Answer<Ahead>> {
+  const { world, moment, branch } = cursor;
+  const { traceSeq: startSeq } = world;
+  const inputs = branch.inputs.slice();
+  const trace = branch.trace.forkBefore(startSeq);
+  const sandbox = Sandbox.ofWorld(engine, world, { trace, handled: moment.events });
+  sandbox.schedule(inputs.slice(moment.inputs));
+  const search = new ClaimSearch(sandbox, setup);
+  yield* search.run(claims, Math.min(RUN_US_MAX, moment.nowUs + withinUs));
+  const { foundUs, replies } = search;
+  const { nowUs, traceSeq } = sandbox.world;
+  const events = trace.isLarge
+    ? foldAlike(trace, startSeq, traceSeq)
+    : sandbox.eventsFrom(startSeq);
+  return ok({ foundUs, nowUs, summary: sandbox.summarize(), events, replies, inputs });
+}

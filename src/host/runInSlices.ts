@@ -1,0 +1,34 @@
+import type { Steps } from '../analysis/Sandbox.ts';
+import { fail } from '../base/Result.ts';
+import type { Answer } from '../protocol/messages.ts';
+import type { HostPort } from './HostPort.ts';
+
+export interface Slicing {
+  readonly port: Pick<HostPort, 'nowMs' | 'schedule'>;
+  /** How long other work on this thread may have to wait. */
+  readonly sliceMs: number;
+  /** False: a newer request has replaced this one. Absent: none ever does. */
+  readonly isWanted?: () => boolean;
+}
+
+/** Computes a what-if run between the turns of the open run. If it throws, only its own request fails. */
+export function runInSlices<T>(
+  steps: Steps<Answer<T>>,
+  slicing: Slicing,
+  reply: (answer: Answer<T>) => void,
+): void {
+  const { port, sliceMs, isWanted } = slicing;
+  if (isWanted?.() === false)
+    return reply(fail({ code: 'replaced', text: 'A newer request has replaced this one.' }));
+  const sliceEndMs = port.nowMs() + sliceMs;
+  try {
+    for (let step = steps.next(); ; step = steps.next()) {
+      if (step.done === true) return reply(step.value);
+      if (port.nowMs() >= sliceEndMs)
+        return port.schedule(0, () => runInSlices(steps, slicing, reply));
+    }
+  } catch (thrown) {
+    const cause = thrown instanceof Error ? thrown.message : String(thrown);
+    reply(fail({ code: 'tryFailed', text: `This run cannot be computed: ${cause}.` }));
+  }
+}

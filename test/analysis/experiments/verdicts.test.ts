@@ -1,0 +1,159 @@
+/** A question passes only if its experiment took place and every acknowledged write is safe. */
+import { describe, expect, test } from 'vitest';
+import { conclusionOf } from '../../../src/analysis/experiments/Experiment.ts';
+import { inquiryRows } from '../../../src/analysis/experiments/runRows.ts';
+import { answerJson, answerText } from '../../../src/cli/try/answerText.ts';
+import type { Question } from '../../../src/formats/questions/Question.ts';
+import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { chinese } from '../../../src/views/runs/chinese.ts';
+import { sayAnswer } from '../../../src/views/runs/sayAnswer.ts';
+import { answered, caseOf } from '../../support/manyRuns.ts';
+
+const NO_LOSS = { figure: 'lost', atMost: 0, percent: 100, case: null } as const;
+const NO_REPLACING = { ...NO_LOSS, figure: 'replaced' } as const;
+
+async function tried(given: string, faults: string, own: Partial<Question> = {}) {
+  const cases = [caseOf(...faults.split(', '))];
+  const experiment = await answered({ given, cases, must: [NO_LOSS], ...own });
+  const conclusion = conclusionOf(experiment, false);
+  const json = JSON.parse(answerJson(experiment, conclusion === 'met'));
+  return { experiment, conclusion, json, metrics: json.choices[0].cases[0] };
+}
+
+describe('writes that are gone', () => {
+  test.each([
+    ['replicas 0; save ""', '0 kill A'],
+    ['save ""', '0 kill A, 0 kill A/1'],
+    ['mode replication; replicas 0; save ""', '0 kill A'],
+    ['mode sentinel; save ""', '0 kill A, 0 kill A/1, 0 kill A/2'],
+  ])('are lost as soon as the last copy dies: %s, %s', async (given, faults) => {
+    const { conclusion, metrics } = await tried(given, faults);
+
+    expect(conclusion).toBe('notMet');
+    expect(metrics.lost.least).toBeGreaterThan(100);
+    expect(metrics.atRisk.most).toBe(0);
+  });
+
+  test.each([
+    ['replicas 0; appendonly yes', '0 kill A'],
+    ['', '0 cut A from all'],
+    ['mode sentinel', '0 cut A from all'],
+    ['replicas 0', '0 pause A'],
+  ])('do not meet a requirement while they are at risk: %s, %s', async (given, faults) => {
+    const { conclusion, metrics, json, experiment } = await tried(given, faults, {
+      must: [{ ...NO_LOSS, atMost: 1e6 }],
+    });
+    const [head, row] = inquiryRows(experiment);
+
+    expect(conclusion).toBe('notMet');
+    expect(metrics.lost.most).toBe(0);
+    expect(metrics.atRisk.least).toBeGreaterThan(0);
+    expect(json.answer.join(' ')).toContain('acknowledged writes are at risk');
+    expect([head?.at(-1), row?.at(-1)]).toEqual(['at_risk', metrics.atRisk.median]);
+  });
+
+  test('are safe again when the node comes back with its AOF', async () => {
+    const { conclusion } = await tried('replicas 0; appendonly yes', '0 kill A, 3 restart A');
+
+    expect(conclusion).toBe('met');
+  });
+});
+
+describe('a line without effect', () => {
+  test.each([
+    ['0 A> CLUSTER FAILOVR', /unknown subcommand/i],
+    ['0 A> CLUSTER FAILOVER', /replica/],
+    ['0 A> DEBUG SLEPT 5', /DEBUG/],
+    ['0 resume A', /not paused/],
+    ['0 kill A/1, 1 A/1> CLUSTER FAILOVER', /connect|not running/i],
+  ])('in every run makes the experiment invalid: %s', async (faults, cause) => {
+    const { conclusion, json } = await tried('', faults, { seeds: 2 });
+
+    expect(conclusion).toBe('invalid');
+    expect(json.answer[0]).toBe('The experiment did not take place, so no demand is met.');
+    expect(json.errors).toHaveLength(1);
+    expect(json.errors[0]).toContain(`“${faults.split(', ').at(-1)}” had no effect in 2 of 2 runs`);
+    expect(json.errors[0]).toMatch(cause);
+    expect(json.choices[0]).toMatchObject({ holds: false, valid: false, must: [{ holds: false }] });
+  });
+
+  test('in some runs is a warning with its count', async () => {
+    const { conclusion, json } = await tried('', '1 pause A/1, 0..2 resume A/1, 3 kill A/1', {
+      seeds: 8,
+    });
+
+    expect(conclusion).toBe('met');
+    expect(json.warnings).toEqual([
+      expect.stringMatching(
+        /^“0..2 resume A\/1” had no effect in [1-7] of 8 runs: node A\/1 is not paused\.$/,
+      ),
+    ]);
+  });
+
+  test('under one choice rules out that choice alone', async () => {
+    const { experiment, json } = await tried('', '0 A/1> CLUSTER FAILOVER', {
+      choices: ['mode replication', ''],
+    });
+
+    expect([conclusionOf(experiment, false), conclusionOf(experiment, true)]).toEqual([
+      'met',
+      'invalid',
+    ]);
+    expect(json.choices).toMatchObject([{ holds: false }, { holds: true }]);
+    expect(json.errors).toEqual([expect.stringMatching(/^With the choice “mode replication”: /)]);
+  });
+
+  test('is reported without its password, in both languages', async () => {
+    const { experiment } = await tried('', '0 A> AUTH hunter2');
+    addWords('zh', { runs: chinese });
+    const said = sayAnswer(wordsIn('zh'), experiment).join(' ');
+
+    expect(said).toMatch(/实验没有真正进行.*AUTH \*\*\*/);
+    expect(said + answerText(experiment) + answerJson(experiment, false)).not.toContain('hunter2');
+  });
+
+  test.each(['0 A/1> SHUTDOWN NOSAVE', '0 A> DEBUG SLEEP 0.5', '0 A> CLIENT KILL TYPE replica'])(
+    'is not a command that does its job: %s',
+    async (faults) => {
+      const { conclusion, json } = await tried('enable-debug-command yes', faults);
+
+      expect([conclusion, json.warnings]).toEqual(['met', []]);
+    },
+  );
+});
+
+describe('a load that never ran', () => {
+  test.each([
+    ['user default on nopass -@all', NO_REPLACING, /^No command succeeded/],
+    ['min-replicas-to-write 5; reads 0', NO_REPLACING, /^No command succeeded/],
+    ['min-replicas-to-write 5', NO_LOSS, /^No write was acknowledged/],
+    ['reads 100', NO_LOSS, /^No write was acknowledged/],
+  ])('makes the experiment invalid: %s', async (given, requirement, cause) => {
+    const { conclusion, json } = await tried(given, '0 kill A', { must: [requirement] });
+
+    expect(conclusion).toBe('invalid');
+    expect(json.errors).toEqual([expect.stringMatching(cause)]);
+  });
+
+  test('is not one that only reads, unless a requirement is about writes', async () => {
+    const { conclusion } = await tried('reads 100', '0 kill A', { must: [NO_REPLACING] });
+
+    expect(conclusion).toBe('met');
+  });
+
+  test('is not caused by a password: the clients log in and lose writes', async () => {
+    const given = 'requirepass hunter2; masterauth hunter2';
+    const { conclusion, metrics } = await tried(given, '0 cut A from all, 10 heal');
+
+    expect(conclusion).toBe('notMet');
+    expect(metrics.lost.least).toBeGreaterThan(50);
+  });
+
+  test('gives the search for the worst nothing to find', async () => {
+    const given = 'mode replication; replicas 1; reads 100; rate 5';
+    const experiment = await answered({ given, cases: [], worst: 1 });
+
+    expect(conclusionOf(experiment, false)).toBe('invalid');
+    expect(answerText(experiment)).toMatch(/^The search found nothing because no write/);
+  });
+});
