@@ -92,12 +92,15 @@ function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
 /** Replays the run as an experiment, and lets the live world run on to the moment at which that was measured. */
 function compareWithTry({ live, clients }: Scene): readonly string[] {
   const plan = { setup: live.setup, before: [], faultUs: WARM_UP_MS * 1_000 };
+  // An experiment ends some time after its last input. This one does nothing, and keeps the end from being in the past.
+  live.give({ type: 'console.interrupt', console: 0 });
   const scripts = [inputsOf(live)];
   const measured = measureRuns(engineApi, { ...plan, noticeUs: TIMEOUT_MS * 1_000, scripts });
   if (!measured.ok) return [`try: ${measured.error.text}`];
   const { endUs, lost, atRisk } = must(measured.value[0], 'a script has a result');
   clients.waitUntil(endUs);
-  return live.nowUs === endUs ? compareCounts('try', live, { lost, atRisk }) : [];
+  if (live.nowUs !== endUs) return [`try ended at ${endUs} µs, the library at ${live.nowUs}`];
+  return compareCounts('try', live, { lost, atRisk });
 }
 
 function compareWithPage(live: LiveWorld): readonly string[] {

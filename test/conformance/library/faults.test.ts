@@ -15,10 +15,13 @@ test('a master that is cut off loses what it took, and lost() names it', async (
   await world.cut(master);
   await redis.set('订单', 'new');
   await world.settled();
+  expect(await world.atRisk()).toMatchObject([{ key: '订单', reason: 'atRisk' }]);
+  expect(await world.lost()).toEqual([]);
   await world.heal();
   await world.settled();
 
   expect(await redis.get('订单')).toBe('old');
+  expect(await world.atRisk()).toEqual([]);
   expect(await world.lost()).toMatchObject([
     { key: '订单', command: ['set', '订单', 'new'], port: master.port, reason: 'minorityMaster' },
   ]);

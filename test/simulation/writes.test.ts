@@ -1,0 +1,33 @@
+/** The quick version of `npm run sim -- --writes`, and proof that the check notices a ledger that is wrong. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { WriteClassifier } from '../../src/engine/ledger/WriteClassifier.ts';
+import type { WriteStatus } from '../../src/protocol/Writes.ts';
+import { checkWrites } from '../../tools/writes/checkWrites.ts';
+
+const SEEDS = Array.from({ length: 24 }, (_, at) => at + 1);
+
+test('the library, the page and `try` agree with a record that is kept outside the ledger', () => {
+  const results = SEEDS.map((seed) => checkWrites(seed));
+
+  expect(results.flatMap(({ disagreements }) => disagreements)).toEqual([]);
+  expect(results.filter(({ broken }) => broken.atRisk > 0).length).toBeGreaterThan(2);
+  expect(results.filter(({ repaired }) => repaired.lost > 0).length).toBeGreaterThan(2);
+});
+
+test.each<[WriteStatus, WriteStatus]>([
+  ['lost', 'safe'],
+  ['lost', 'atRisk'],
+  ['atRisk', 'safe'],
+  ['atRisk', 'lost'],
+  ['safe', 'atRisk'],
+])('the check fails if writes that are %s are reported as %s', (actual, reported) => {
+  const statusOf = Reflect.get(WriteClassifier.prototype, 'statusOf');
+  const spy = vi.spyOn(WriteClassifier.prototype, 'statusOf');
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(function (this: WriteClassifier, serial) {
+    const status = statusOf.call(this, serial);
+    return status === actual ? reported : status;
+  });
+
+  expect(SEEDS.some((seed) => checkWrites(seed).disagreements.length > 0)).toBe(true);
+});
