@@ -16,7 +16,7 @@ import { clusterSetMaster } from './roles.ts';
 import { sendUpdate } from './send.ts';
 import { addSlot, delSlot, isNotClaiming } from './slots.ts';
 import { bitmapOfOwner, EMPTY_SET, spanOf } from './slotSets.ts';
-import { dataListener } from '../server/provenance.ts';
+import { kit } from '../server/kit.ts';
 
 /** The changes of one claim: who lost slots, and which of ours still hold keys. */
 interface ClaimOutcome {
@@ -69,8 +69,8 @@ export function updateSlotsConfigWith(
 function reportLostSlot(world: World, server: ServerState, slot: number): void {
   const hasKeys = countKeysInSlot(server, slot) > 0;
   if (!hasKeys || clusterOf(server).migratingTo.has(slot))
-    dataListener.current.onSlotReleased(world, server, slot);
-  if (hasKeys) dataListener.current.onSlotDropped(world, server, slot);
+    kit.dataListener.onSlotReleased(world, server, slot);
+  if (hasKeys) kit.dataListener.onSlotDropped(world, server, slot);
 }
 
 function rebindClaimed(

@@ -22,7 +22,7 @@ import { broadcastPong } from './send.ts';
 import { addSlot, delNodeSlots, delSlot } from './slots.ts';
 import { optionOf, readInteger } from '../server/table/arguments.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { dataListener } from '../server/provenance.ts';
+import { kit } from '../server/kit.ts';
 import type { World } from '../kernel/World.ts';
 
 const readSlot = (word: string | undefined): number | ErrorReply =>
@@ -210,7 +210,7 @@ function reportRelease(world: World, server: ServerState, slot: number, former: 
   const { myself, importingFrom } = clusterOf(server);
   if (former === NOBODY || (former !== myself && !importingFrom.has(slot))) return;
   const source = world.servers[processOf(world, former)];
-  if (source && !source.isReplica) dataListener.current.onSlotReleased(world, source, slot);
+  if (source && !source.isReplica) kit.dataListener.onSlotReleased(world, source, slot);
 }
 
 export const slotCommands: readonly CommandSpec[] = [

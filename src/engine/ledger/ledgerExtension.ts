@@ -3,7 +3,6 @@ import { observeWrites } from '../clients/writeObserver.ts';
 import { onEveryTick } from '../connections/connections.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import type { ServerExtension } from '../server/Extension.ts';
-import { dataListener } from '../server/provenance.ts';
 import { replyRecorder } from './acknowledgements.ts';
 import { changeRecorder, noteRestoreTarget, recordScript } from './recordChanges.ts';
 import { noteArrival, noteRefusal } from './refusals.ts';
@@ -12,7 +11,6 @@ import { beginTerm, endTerm } from './roleTerms.ts';
 
 /** Called once for all worlds of this thread. */
 export function listenToWrites(): void {
-  dataListener.current = changeRecorder;
   observeWrites(replyRecorder);
   onEveryTick(onLedgerTick);
 }
@@ -28,6 +26,7 @@ function onExecuting(call: Call, spec: CommandSpec): null {
 export const ledgerExtension: ServerExtension = {
   name: 'ledger',
   gates: [{ at: 1000, gate: onExecuting }],
+  dataListener: changeRecorder,
   onRefusal: noteRefusal,
   onCall: recordScript,
   onServed: recordScript,

@@ -44,7 +44,7 @@ import { awaitSocket, goOnWith } from '../server/systemCall.ts';
 import type { Migration } from './MigrateState.ts';
 import { readMigrate } from './readMigrate.ts';
 import { migrateCloseSocket, connectionOf, migrateGetSocket } from './targets.ts';
-import { dataListener } from '../server/provenance.ts';
+import { kit } from '../server/kit.ts';
 
 const IN_TRANSACTION = error('ERR MIGRATE inside a transaction is not simulated');
 
@@ -107,7 +107,7 @@ function send(world: World, server: ServerState, migration: Migration): void {
     const ttl = entry.expireMs === NO_EXPIRE ? 0 : Math.max(1, entry.expireMs - nowMs);
     const payload = dumpPayload(server, entry.value) ?? '';
     const words = [verb, key, String(ttl), payload, ...(migration.isReplacing ? ['REPLACE'] : [])];
-    const stamp = dataListener.current.onKeySent(world, server, migration.fromDb, key);
+    const stamp = kit.dataListener.onKeySent(world, server, migration.fromDb, key);
     queueOn(conn, withStamp(asCommand(words), stamp), 0);
     return true;
   });
@@ -157,7 +157,7 @@ function finish(
 ): void {
   const { moved, fromDb, refusal } = migration;
   server.migrate.current = null;
-  for (const key of moved) dataListener.current.onKeyRemoved(world, server, fromDb, key);
+  for (const key of moved) kit.dataListener.onKeyRemoved(world, server, fromDb, key);
   if (moved.length > 0) propagateNow(world, server, fromDb, ['DEL', ...moved]);
   const client = server.clients.get(migration.client);
   if (client === undefined) return;

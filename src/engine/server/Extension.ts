@@ -11,6 +11,7 @@ import type { Call, CommandSpec } from './CommandSpec.ts';
 import type { ConfigSpec } from './config.ts';
 import type { DebugCommand } from './DebugCommand.ts';
 import type { ErrorReply } from './Reply.ts';
+import type { DataListener } from './provenance.ts';
 import type { ServerState } from './ServerState.ts';
 
 /** Uses of a socket; a number in the network's `role` column. `caller`: we opened it, to speak RESP as clients do. */
@@ -160,6 +161,8 @@ export interface ServerExtension {
   readonly onPlainCommand?: (call: Call, spec: CommandSpec, durationUs: number) => void;
   /** A command that had waited was answered; `durationUs` is its time without the wait. */
   readonly onServed?: (call: Call, spec: CommandSpec, durationUs: number) => void;
+  /** Is told of every change of the data set. Only one extension has it. */
+  readonly dataListener?: DataListener;
   /** A gate has refused a command with this error, or there is no such command. */
   readonly onRefusal?: (call: Call, error: string) => void;
   /** After every top-level command of any client. */

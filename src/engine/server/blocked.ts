@@ -19,7 +19,6 @@ import { kitOf } from './kit.ts';
 import { latencyAddSampleIfNeeded } from './latency.ts';
 import { isError, NULL_ARRAY, type Reply } from './Reply.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
-import { dataListener } from './provenance.ts';
 
 export interface BlockingSlice {
   /** Ids of blocked clients, oldest first. */
@@ -123,7 +122,10 @@ export function noteServedChange(world: World, server: ServerState, client: Clie
   const spec = kitOf(server).commands.get(waited?.name ?? '');
   if (!waited || spec === undefined) return;
   const { argv } = waited;
-  dataListener.current.onChange({ world, server, client, command: asCommand(argv), argv }, spec);
+  kitOf(server).dataListener.onChange(
+    { world, server, client, command: asCommand(argv), argv },
+    spec,
+  );
 }
 
 /** To Redis these clients are not blocked. */

@@ -28,7 +28,6 @@ import {
 } from './tracking/aroundCommand.ts';
 import { trackingRememberKeys } from './tracking/trackers.ts';
 import { discardTransaction, queueMultiCommand } from './transaction.ts';
-import { dataListener } from './provenance.ts';
 
 /** Commands that a transaction runs at once instead of queueing. */
 const NOT_QUEUED: ReadonlySet<string> = new Set([
@@ -266,7 +265,7 @@ export function callCommand(
 }
 
 function recordChange(call: Call, spec: CommandSpec, hasChanged: boolean): void {
-  if (hasChanged && call.client.kind === 'normal') dataListener.current.onChange(call, spec);
+  if (hasChanged && call.client.kind === 'normal') kit.dataListener.onChange(call, spec);
   recordEffects(call, hasChanged);
 }
 

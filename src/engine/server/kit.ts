@@ -18,6 +18,7 @@ import type {
   ServerStep,
 } from './Extension.ts';
 import { fewGates, gateRow, type FewGates, type GateRow } from './gateRow.ts';
+import { NO_DATA_LISTENER, type DataListener } from './provenance.ts';
 import type { ServerState } from './ServerState.ts';
 import {
   fewSteps,
@@ -88,6 +89,7 @@ export interface ServerKit {
   /** The handler of each role's sockets. */
   onSocket: ServerExtension['onSocket'][];
   onParcel: ServerExtension['onParcel'];
+  dataListener: DataListener;
 }
 
 /** The redis-server's. A constant: compiled code knows where it is. */
@@ -125,6 +127,7 @@ function emptyKit(): ServerKit {
     afterReply: [],
     onSocket: [],
     onParcel: undefined,
+    dataListener: NO_DATA_LISTENER,
   };
 }
 
@@ -202,5 +205,6 @@ function addExtension(kit: ServerKit, extension: ServerExtension): void {
   if (extension.onPlainCommand !== undefined) kit.onPlainCommand.push(extension.onPlainCommand);
   if (extension.afterReply !== undefined) kit.afterReply.push(extension.afterReply);
   kit.onParcel ??= extension.onParcel;
+  kit.dataListener = extension.dataListener ?? kit.dataListener;
   for (const role of extension.roles ?? []) kit.onSocket[role] = extension.onSocket;
 }

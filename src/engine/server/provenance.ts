@@ -59,13 +59,10 @@ export interface DataListener {
   readonly onSlotDropped: (world: World, server: ServerState, slot: number) => void;
 }
 
-/** The listener in force. The ledger sets it once, when the engine is assembled. */
-export const dataListener: { current: DataListener } = {
-  current: {
-    onChange: () => undefined,
-    onKeySent: () => 0,
-    onKeyRemoved: () => undefined,
-    onSlotReleased: () => undefined,
-    onSlotDropped: () => undefined,
-  },
+export const NO_DATA_LISTENER: DataListener = {
+  onChange: () => undefined,
+  onKeySent: () => 0,
+  onKeyRemoved: () => undefined,
+  onSlotReleased: () => undefined,
+  onSlotDropped: () => undefined,
 };

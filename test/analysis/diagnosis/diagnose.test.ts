@@ -100,7 +100,8 @@ test('only an empty replica is back: promoting it would serve, and starting the 
   expect(first?.brings).toBeGreaterThan(1_000);
   expect(second?.remedy).toMatchObject({ kind: 'command', line: 'SENTINEL FAILOVER mymaster' });
   expect(second).toMatchObject({ helps: true, brings: 0 });
-  expect(second?.lost).toBeGreaterThan(1_000);
+  expect(second).toMatchObject({ lost: 0 });
+  expect(second?.atRisk).toBeGreaterThan(1_000);
 });
 
 test('a plain master without files is dead: promoting a replica keeps all, and the other one follows it', () => {

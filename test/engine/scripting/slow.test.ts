@@ -196,7 +196,7 @@ test("[LU17] a library's variables are part of the state", () => {
   expect(hashes[0]).not.toBe(hashes[1]);
 });
 
-test('[LU19] the ledger counts the writes that scripts made, slow ones and those of a transaction too', () => {
+test('[LU19] a script that writes is one write, also if it is slow or part of a transaction', () => {
   const c = healthyCluster({ masters: 1, replicasPerMaster: 1 });
   const twice = "redis.call('incr', 'a') redis.call('del', 'none') redis.call('incr', 'a')";
   const lines = [
@@ -211,5 +211,5 @@ test('[LU19] the ledger counts the writes that scripts made, slow ones and those
   for (const argv of lines) c.node('A').ask(...argv);
   c.run(3_000);
 
-  expect(summarize(c.world, c.sink.events).ledger).toMatchObject({ acked: 7, safe: 7, lost: 0 });
+  expect(summarize(c.world, c.sink.events).ledger).toMatchObject({ acked: 4, safe: 4, lost: 0 });
 });

@@ -187,7 +187,7 @@ describe('in a list', () => {
     [[`0 kill A${';'.repeat(3_900)}`], ['0 kill A']],
   ])('%j means %j', (typed, plain) => {
     const timed = (lines: readonly string[]) =>
-      readFaults(lines, SETUP).flatMap(({ inputs, ...times }) =>
+      readFaults(lines, SETUP).flatMap(({ inputs, line: _line, ...times }) =>
         inputs.map((input) => JSON.stringify({ ...times, input })),
       );
 
