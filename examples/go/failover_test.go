@@ -88,4 +88,7 @@ func TestAnOrderOutlivesItsMaster(t *testing.T) {
 	if lost := w.order("LOST").([]any); len(lost) > 0 {
 		t.Errorf("lost: %s", lost)
 	}
+	if atRisk := w.order("ATRISK").([]any); len(atRisk) > 0 {
+		t.Errorf("at risk: %s", atRisk)
+	}
 }

@@ -16,6 +16,7 @@ def test_an_order_outlives_its_master(world):
 
     assert redis.get("order") == b"1"
     assert world.order("LOST") == []
+    assert world.order("ATRISK") == []
 
 
 def test_a_full_server_refuses(world):

@@ -18,6 +18,7 @@ test('an order outlives ten masters', { timeout: 30_000 }, async () => {
     await world.restart(master);
   }
   expect(await world.lost()).toEqual([]);
+  expect(await world.atRisk()).toEqual([]);
 });
 
 test('Sentinels replace a master', async () => {
