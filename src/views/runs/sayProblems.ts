@@ -46,7 +46,7 @@ function sayProblem(t: T, question: Question, problem: Problem): string {
   const passwords = passwordsOf(question);
   const { kind, runs, ofRuns } = problem;
   const said = t(`runs.problem_${kind}`, {
-    line: shorten(redact(problem.line, passwords), LINE_CHARS),
+    line: shorten(redact(redact(problem.line), passwords), LINE_CHARS),
     why: redact(problem.text, passwords).replace(/\.$/, ''),
     runs: t('runs.problemRuns', { runs, count: ofRuns }),
   });
