@@ -35,7 +35,9 @@ test.each([
   ['0 kill A, B for 0.5s', '0 kill A, B', '0.5 restart A, B'],
   ['0 lose site 2 for 5 s', '0 power off site 2', '5 power on site 2'],
 ])('a fault that lasts is undone: %s', (line, ...lines) => {
-  expect(readFaults([line], SETUP)).toEqual(readFaults(lines, SETUP));
+  expect(readFaults([line], SETUP)).toEqual(
+    readFaults(lines, SETUP).map((step) => ({ ...step, line })),
+  );
 });
 
 test('what is typed at a console keeps its words', () => {
