@@ -50,14 +50,18 @@ export class RefusalLog {
     if (command === undefined || kind === 'redirect') return;
     if (kind === 'output') return void (command.output = text);
     this.pending.splice(this.pending.indexOf(command), 1);
-    const isClosing = CLOSING.test(command.name) && !text.startsWith('Could not connect');
-    if (kind === 'error' || (kind === 'connection' && !isClosing)) this.refuse(command, text);
-    else if (hasFailed) this.refuse(command, errorLine(command.output));
+    const mayClose = CLOSING.test(command.name) || WAITING.test(command.name);
+    if (hasFailed) this.refuse(command, isProgram ? errorLine(command.output) : text);
+    else if (kind === 'error' || (kind === 'connection' && !mayClose)) this.refuse(command, text);
   }
 
   list(): readonly Refusal[] {
-    const unanswered = this.pending
-      .filter(({ isProgram, name }) => !isProgram && !WAITING.test(name))
+    const commands = this.pending.filter(({ isProgram }) => !isProgram);
+    // A console sends one command at a time.
+    const wasSent = (command: PendingCommand): boolean =>
+      commands.find(({ console }) => console === command.console) === command;
+    const unanswered = commands
+      .filter((command) => !(WAITING.test(command.name) && wasSent(command)))
       .map(({ input }) => ({ input, text: 'the command got no reply' }));
     return [...this.refusals, ...unanswered].toSorted((a, b) => a.input - b.input);
   }

@@ -17,6 +17,8 @@ function rawBytes(part: string): string {
   return Array.from(part, (char) => String.fromCharCode(char.charCodeAt(0) - RAW_BYTE)).join('');
 }
 
+/** The code that the worker and Node share is compiled without their globals, so it has no TextEncoder. */
 function encode(part: string): string {
-  return Array.from(new TextEncoder().encode(part), (byte) => String.fromCharCode(byte)).join('');
+  const escaped = encodeURIComponent(part.replaceAll(/\p{Surrogate}/gu, '\ufffd'));
+  return escaped.replaceAll(/%(..)/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
 }

@@ -387,6 +387,8 @@ export interface RunSummary {
   /** The streams of masters that are followed, the first forty and those that the page asks for. */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;
+  /** Acknowledged writes that are at risk, or that their master has not passed to a replica for more than a second. */
+  readonly unreplicated: number;
   readonly interruptions: readonly Interruption[];
   readonly clients: ClientsSummary;
   /** Absent outside Cluster. */

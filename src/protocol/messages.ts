@@ -278,7 +278,7 @@ export interface ConsoleReply {
     | 'output'
     /** The program is over. */
     | 'ended';
-  /** Of `ended`: the program failed before it had begun to move any slot. */
+  /** Of `connection`: the command never reached the server. Of `ended`: the program failed before it moved any slot. */
   readonly hasFailed?: true;
 }
 

@@ -42,6 +42,8 @@ test.each([
   [['3 resume A'], /not paused/],
   [['3 A> NOSUCH'], /unknown command/],
   [['3 pause A', '4 A> CLUSTER INFO'], /no reply/],
+  [['3 A> BLPOP b 0', '4 A> BLPOP b 0'], /no reply/],
+  [['3 A> PING', '3.5 kill A', '4 A> SHUTDOWN'], /closed the connection/],
   [['3 A> redis-cli --cluster check 127.0.0.1:1'], /./],
 ])('the last of %j is reported as refused', (lines, cause) => {
   expect(sandboxAt(6, ...lines).refusals()).toEqual([

@@ -16,8 +16,21 @@ const ADDRESSES = JSON.parse(readKept('52e80f5d/lessonAddresses.json')) as reado
 }[];
 
 test.each(FILES)('a lesson file opens whole: $name', (lesson) => {
-  expect(readLesson(JSON.stringify(lesson))).toEqual({ script: [], ...lesson });
+  const text = JSON.stringify(lesson);
+  const migrated = JSON.parse(text.replaceAll('"atRisk"', '"unreplicated"')) as Lesson;
+
+  expect(readLesson(text)).toEqual({ script: [], ...migrated });
   for (const [, setup] of setupsOf(lesson)) expect(setup).not.toHaveProperty('settled');
+});
+
+test('`atRisk` keeps its meaning in a file without a version, and has the present one in version 2', () => {
+  const stored = FILES.find(({ name }) => name === 'cut-off');
+  const betOf = (more: object) =>
+    (readLesson(JSON.stringify({ ...stored, ...more })) as Lesson).steps[0]?.bet;
+
+  expect(betOf({})).toEqual(LESSONS.find(({ name }) => name === 'cut-off')?.steps[0]?.bet);
+  expect(betOf({ version: 2 })).toEqual(stored?.steps[0]?.bet);
+  expect(readLesson(JSON.stringify({ ...stored, version: 3 }))).toMatch(/^version must be 1 or 2/);
 });
 
 test.each(ADDRESSES)('a lesson address leads to its step: $address', ({ address, read }) => {

@@ -132,6 +132,8 @@ export const CLAIM_METRICS = {
   open: { unit: 'count', read: ({ summary }) => summary.openSlots.length },
   /** Since the lesson's opening moment. */
   elapsed: { unit: 'us', read: ({ summary, sinceUs }) => summary.nowUs - sinceUs },
+  /** Writes at risk, and those that their master has not passed to a replica for more than a second. */
+  unreplicated: { unit: 'count', read: ({ summary }) => summary.unreplicated },
   atRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
   lost: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
   acked: { unit: 'count', read: ({ summary }) => summary.ledger.acked },

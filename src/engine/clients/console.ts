@@ -30,6 +30,7 @@ import { writeObserver } from './writeObserver.ts';
 import { connectClient } from './logins.ts';
 
 const SERVER_CLOSED = 'Error: Server closed the connection';
+const NOT_SENT = { hasFailed: true } as const;
 
 /** Commands after which redis-cli only listens. */
 const SUBSCRIBING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe']);
@@ -114,7 +115,7 @@ function beginCommand(world: World, session: ConsoleSession): void {
   session.askedNode = input.node;
   if (!session.isClosedUnseen) return issue(world, session);
   session.isClosedUnseen = false;
-  print(world, session, 'connection', SERVER_CLOSED);
+  print(world, session, 'connection', SERVER_CLOSED, NOT_SENT);
   endCommand(world, session);
 }
 
@@ -211,11 +212,12 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   }
   writeObserver.current.typed(world, session.console, 'unheard');
   const { ip, port } = world.clients.endpoints[conn.endpoint] as { ip: string; port: number };
-  const text =
-    reason === 'closed' || reason === 'timeout'
-      ? SERVER_CLOSED
-      : `Could not connect to Redis at ${ip}:${port}: ${connectError(world, conn)}`;
-  print(world, session, 'connection', text);
+  if (reason === 'closed' || reason === 'timeout')
+    print(world, session, 'connection', SERVER_CLOSED);
+  else {
+    const text = `Could not connect to Redis at ${ip}:${port}: ${connectError(world, conn)}`;
+    print(world, session, 'connection', text, NOT_SENT);
+  }
   endCommand(world, session);
 }
 
@@ -229,9 +231,10 @@ function print(
   session: ConsoleSession,
   kind: ConsoleReply['kind'],
   text: string,
+  more?: typeof NOT_SENT,
 ): void {
   const node = nodeAt(world, session.endpoint);
-  emitReply(world, { console: session.console, node, text: decodeUtf8(text), kind });
+  emitReply(world, { console: session.console, node, text: decodeUtf8(text), kind, ...more });
 }
 
 /** Binary string to text: valid UTF-8 is decoded, any other byte stays a code unit. */

@@ -42,7 +42,7 @@ function remember(key: number): void {
 }
 
 /** By which servers may remember the key `key:<n>`, if it is one of the first. */
-export function numberOfKey(key: number): number | undefined {
+function numberOfKey(key: number): number | undefined {
   return key < REMEMBERED ? key : undefined;
 }
 

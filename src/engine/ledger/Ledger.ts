@@ -8,7 +8,7 @@
  * The ledger never changes what servers or clients do.
  */
 import type { World } from '../kernel/World.ts';
-import { createUnanswered, type Unanswered } from './acknowledgements.ts';
+import { createUnanswered, type Unanswered } from './Unanswered.ts';
 import { LedgerKeys } from './LedgerKeys.ts';
 import { emptyCounts, type LossCounts } from './LossCounts.ts';
 import { createRefusals, type Refusals } from './refusals.ts';

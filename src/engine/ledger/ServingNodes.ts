@@ -11,7 +11,7 @@ import { clusterAt, columnAt, isAlive, masterNodeOf, shardOf } from '../topology
 import { fillStrongestClaims, slotClaims, type SlotClaim } from '../topology/slotOwners.ts';
 import { replacedMasters } from './replacedMasters.ts';
 
-export const NO_OWNER = -1;
+const NO_OWNER = -1;
 
 export class ServingNodes {
   /** The process with the strongest claim to each slot; empty outside a cluster. */

@@ -1,5 +1,4 @@
 /** Matches executed writes with their replies. A write is acknowledged when its client has a reply that is no error. */
-import type { AckedWrite } from '../../protocol/Writes.ts';
 import type { ReplayEnd, WriteObserver } from '../clients/writeObserver.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import type { World } from '../kernel/World.ts';
@@ -8,25 +7,6 @@ import type { Call } from '../server/CommandSpec.ts';
 import { KeyField } from './LedgerKeys.ts';
 import { watchForLateAck } from './reportLosses.ts';
 import { checkRead } from './staleReads.ts';
-
-/** Writes that were executed and have no reply yet, as serials of the write log. */
-export interface Unanswered {
-  /** By the workload's write number. A write that is sent again counts with its last execution. */
-  readonly workload: Map<number, number>;
-  /** By console or recorded connection, each of which has one command under way. */
-  readonly simulated: Map<number, number[]>;
-  /** By the connection of an external client, oldest first. */
-  readonly external: Map<number, ExternalWrite[]>;
-}
-
-interface ExternalWrite extends AckedWrite {
-  /** Bytes that the client gets on this connection before the reply. */
-  readonly replyAt: number;
-}
-
-export function createUnanswered(): Unanswered {
-  return { workload: new Map(), simulated: new Map(), external: new Map() };
-}
 
 /** The key of a client in `Unanswered.external` or `Unanswered.simulated`; null = it will get no reply that counts. */
 export function senderOf({ world: { net, clients }, client }: Call): number | null {

@@ -5,7 +5,7 @@ import type { World } from '../kernel/World.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import { keyPositions } from '../server/commandKeys.ts';
 import { runsScript, type Call, type CommandSpec } from '../server/CommandSpec.ts';
-import type { DataListener } from '../server/provenance.ts';
+import type { DataListener } from '../server/DataListener.ts';
 import { isScriptClient } from '../server/scriptClient.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { awaitReply, senderOf } from './acknowledgements.ts';

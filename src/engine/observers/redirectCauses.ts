@@ -20,6 +20,8 @@ export function redirectCauses(
   world: World,
   known: readonly StandingCause[],
 ): readonly StandingCause[] {
+  // Real programs may reach a live world through DNS or port forwarding, which the simulation cannot see.
+  if (world.shared.setup.live !== undefined) return [];
   const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
   const stride = Math.ceil(members.length / OBSERVERS_MAX);
   const observers = members.filter((_, at) => at % stride === 0);

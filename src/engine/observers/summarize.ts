@@ -29,6 +29,7 @@ import { sentinelViews } from './sentinelViews.ts';
 import { streamViews } from './streamViews.ts';
 import { standingCauses } from './standingCauses.ts';
 import { listInterruptions } from '../clients/interruptions.ts';
+import { countUnreplicated } from '../ledger/countUnreplicated.ts';
 
 /** Older failovers are on the timeline only. A large cluster may lose half of its masters at once. */
 function failoversMax({ servers }: World): number {
@@ -81,6 +82,7 @@ export function summarize(
     sentinels,
     streams: streamViews(world, past, streamsOf),
     ledger: summarizeLedger(world),
+    unreplicated: countUnreplicated(world),
     clients: summarizeClients(world),
     interruptions: listInterruptions(world),
     ...(hasSlots(world.shared.setup) && { bus: busTraffic(world) }),

@@ -11,7 +11,7 @@ import type { Call, CommandSpec } from './CommandSpec.ts';
 import type { ConfigSpec } from './config.ts';
 import type { DebugCommand } from './DebugCommand.ts';
 import type { ErrorReply } from './Reply.ts';
-import type { DataListener } from './provenance.ts';
+import type { DataListener } from './DataListener.ts';
 import type { ServerState } from './ServerState.ts';
 
 /** Uses of a socket; a number in the network's `role` column. `caller`: we opened it, to speak RESP as clients do. */

@@ -18,7 +18,7 @@ import type {
   ServerStep,
 } from './Extension.ts';
 import { fewGates, gateRow, type FewGates, type GateRow } from './gateRow.ts';
-import { NO_DATA_LISTENER, type DataListener } from './provenance.ts';
+import { NO_DATA_LISTENER, type DataListener } from './DataListener.ts';
 import type { ServerState } from './ServerState.ts';
 import {
   fewSteps,

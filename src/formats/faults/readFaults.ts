@@ -63,6 +63,7 @@ export function readScript(
 /** A line without a start time; the times count from the moment when it is applied. @throws InputError */
 export function readAction(line: string, directory: NodeDirectory): readonly TimedInput[] {
   const steps = checkedSteps(line, directory).map(({ afterUs, inputs }) => ({
+    line,
     fromUs: afterUs,
     toUs: afterUs,
     inputs,

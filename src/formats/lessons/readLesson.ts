@@ -16,6 +16,7 @@ import { modeNamed } from '../settings/defaults.ts';
 import { directivesIn, setupOf } from './setupOf.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from './placeholders.ts';
+import { LESSON_VERSION, migrateLesson } from './migrateLesson.ts';
 
 type Given = Readonly<Record<string, unknown>>;
 type Names = readonly string[];
@@ -29,7 +30,7 @@ interface Scope {
 
 /** The fields of each part of a lesson. A name that begins with `_`, `$` or `//` is a note of its author. */
 const FIELDS = {
-  lesson: 'name title world script opensAtS steps knows goal idle',
+  lesson: 'version name title world script opensAtS steps knows goal idle',
   world:
     'kind masters replicas emptyNodes strangers settled sites sentinels config workload network',
   step: 'says orElse waits waitsS quickly joins bet reveals acts task again world look',
@@ -59,7 +60,10 @@ class Objection extends Error {}
 export function readLesson(text: string): Lesson | string {
   try {
     const given = part(
-      parsed('it is not JSON', () => parseRelaxedJson(text)),
+      migrateLesson(
+        text,
+        parsed('it is not JSON', () => parseRelaxedJson(text)),
+      ),
       'the lesson',
       'lesson',
     );
@@ -84,6 +88,11 @@ function parsed<T>(position: string, read: () => T): T {
 }
 
 function readWhole(given: Given): Lesson {
+  const { version = 1 } = given;
+  if (version !== 1 && version !== LESSON_VERSION)
+    throw new Objection(
+      `version must be 1 or ${LESSON_VERSION}; a higher one needs a newer Slotscope`,
+    );
   if (typeof given['name'] !== 'string' || !/^[a-z][a-z-]*$/.test(given['name']))
     throw new Objection('name must be small letters and hyphens, such as "my-lesson"');
   const title = said(given['title'], 'title');

@@ -19,11 +19,11 @@ export const CUT_OFF: Lesson = {
         options: [
           {
             says: { en: 'refused at once', zh: '立即拒绝' },
-            isTrue: { figure: 'atRisk', atMost: 0 },
+            isTrue: { figure: 'unreplicated', atMost: 0 },
           },
           {
             says: { en: 'accepted for a while', zh: '先接受一阵' },
-            isTrue: { figure: 'atRisk', atLeast: 1 },
+            isTrue: { figure: 'unreplicated', atLeast: 1 },
           },
           {
             says: { en: 'passed on to A/1', zh: '转给 A/1' },

@@ -31,6 +31,7 @@ export const CLAIM_METRIC_NAMES = [
   'waited',
   'open',
   'elapsed',
+  'unreplicated',
   'atRisk',
   'lost',
   'acked',

@@ -37,13 +37,17 @@ function helpfulRow(trial: Trial, t: T): TriedRow {
 }
 
 function uselessRow(trial: Trial, t: T): TriedRow {
-  const { remedy, costs, servedAfterUs, refusal } = trial;
+  const { remedy, costs, endangers, servedAfterUs, refusal } = trial;
   const left = t(servedAfterUs < 0 ? 'proof.notServed' : 'proof.noHelp');
+  const harms = [
+    ...(costs > 0 ? [t('proof.lostCount', { count: costs })] : []),
+    ...(endangers > 0 ? [t('proof.atRiskCount', { count: endangers })] : []),
+  ];
   return {
     name: sayRemedy(remedy, nameOf, t),
     future: trial,
-    outcome: costs > 0 ? t('proof.lostCount', { count: costs }) : left,
-    isBad: costs > 0,
+    outcome: harms.join(' · ') || left,
+    isBad: harms.length > 0,
     hint: refusal && t('proof.refusal', { text: refusal }),
   };
 }

@@ -73,6 +73,7 @@ export const chinese: Translated<typeof english> = {
   outcomeOf: '{{remedy}}。{{outcome}}',
   loseYes_other: '照做，丢弃 {{count}} 次写入',
   loseNo: '算了',
+  atRiskCount_other: '{{count}} 条写入有风险',
   lostCount_other: '丢失 {{count}} 次写入',
   provenCosts_other: '已试过：会丢失 {{count}} 次写入',
   provenAtRisk_other: '已试过：之后有 {{count}} 次写入存在丢失风险',

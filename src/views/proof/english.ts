@@ -81,6 +81,8 @@ export const english = {
   loseYes_one: 'Do it, and lose {{count}} write',
   loseYes_other: 'Do it, and lose {{count}} writes',
   loseNo: 'Leave it',
+  atRiskCount_one: '{{count}} write at risk',
+  atRiskCount_other: '{{count}} writes at risk',
   lostCount_one: '{{count}} write lost',
   lostCount_other: '{{count}} writes lost',
   provenCosts_one: 'tried: it costs {{count}} write',

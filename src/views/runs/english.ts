@@ -255,7 +255,7 @@ export const english = {
   error_notInteger: '{{name}} takes a whole number, as in “{{example}}”, not “{{given}}”.',
   error_notDuration:
     '{{name}} takes a whole number of {{unit}}, as in “{{example}}”, not “{{given}}”.',
-  error_openQuote: 'The closing quote is missing in “{{line}}”, or no space follows it.',
+  error_openQuote: 'The closing quote is missing in “{{line}}”, or the space after it is missing.',
   error_cutPassword:
     'The setting after “{{line}}” has no value. A semicolon ends a setting, so put the password in quotes if it contains one.',
   error_latencyWithoutSites:

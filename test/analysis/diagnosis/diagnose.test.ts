@@ -151,7 +151,8 @@ test('a hand-over that times out: why the replica never caught up, and the order
     ({ remedy }) => 'line' in remedy && remedy.line.endsWith('FORCE'),
   );
   expect(forced?.helps).toBe(true);
-  expect(forced?.costs).toBe(98);
+  // The old master cannot sync from its successor across the cut, so it still holds them.
+  expect(forced).toMatchObject({ costs: 0, endangers: 98 });
 });
 
 test('while nothing lasts, undoing a fault is tried, too: healing costs what the cut-off master took', () => {

@@ -35,7 +35,7 @@ function controlled(options: Partial<LiveOptions> = {}) {
 }
 
 describe('LOST', () => {
-  test('names what had not reached the replica, as soon as that is the master', () => {
+  test('names what had not reached the replica, as soon as its master is dead', () => {
     const { bench, order, lost } = controlled(CLUSTER);
     const program = bench.connect(0);
     program.ask('SET b kept\r\n');
@@ -44,15 +44,17 @@ describe('LOST', () => {
     program.ask('MULTI\r\nINCR {b}1\r\nGET b\r\nDEL b\r\nEXEC\r\n');
     order('KILL 7000');
     expect(order('OWNER b')).toBe(7000);
-    expect(lost()).toEqual([]);
-    while (order('OWNER b') === 7000) bench.run(1);
-
     const expected = ['SET b gone', 'INCR {b}1', 'DEL b'].map((one) => [one, 'asyncReplication']);
+    expect(lost()).toEqual(expected);
+
+    while (order('OWNER b') === 7000) bench.run(1);
     expect(lost()).toEqual(expected);
     bench.run(5_000);
     expect(lost()).toEqual(expected);
     expect(order('LOST')).toContainEqual(
-      expect.stringMatching(/^30\.00\d 7000 "SET" "b" "gone": its master was replaced before/),
+      expect.stringMatching(
+        /^30\.00\d 7000 "SET" "b" "gone": its master stopped or was replaced before/,
+      ),
     );
   });
 

@@ -4,6 +4,8 @@ import { writeData } from '../../../src/bridge/control/unsafeWrites.ts';
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
 import type { LiveOptions } from '../../../src/host/live/liveSetup.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
+import { countUnreplicated } from '../../../src/engine/ledger/countUnreplicated.ts';
+import type { World } from '../../../src/engine/index.ts';
 
 /** Masters 0 to 2, replicas 3 to 5. The key `b` and the tag `{b}` belong to master 0. */
 const CLUSTER = { mode: 'cluster', masters: 3, replicas: 1, config: { save: '' } } as const;
@@ -89,6 +91,19 @@ test('a write on a partitioned master is safe, then at risk, then lost', () => {
   bench.give({ type: 'link.heal', fault: 'all' });
   bench.run(FAILOVER_MS);
   expect(bench.listed()).toEqual({ lost: ['SET b 1'], atRisk: [] });
+});
+
+test('a write is unreplicated when no replica has had it for a second, and while it is at risk', () => {
+  const bench = new Bench(CLUSTER);
+  const unreplicated = () => countUnreplicated(bench.world.world as World);
+  bench.ask(0, 'SET b replicated');
+  bench.cut(0, [1, 2, 3, 4, 5]);
+  bench.ask(0, 'SET b 1', 'SET b 2');
+  const counts = [500, 1_000, FAILOVER_MS].map((ms) => (bench.run(ms), unreplicated()));
+  bench.give({ type: 'link.heal', fault: 'all' });
+  bench.run(FAILOVER_MS);
+
+  expect([...counts, unreplicated()]).toEqual([0, 2, 2, 0]);
 });
 
 describe('a write follows its key', () => {

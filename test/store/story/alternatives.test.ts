@@ -31,14 +31,20 @@ test('what differs between two configurations, with the value of the second', ()
 
 test('the outcome of a run is its writes and its longest outage; one that goes on has no end yet', () => {
   const won = recordedAnatomy();
-  const open = recordedAnatomy({ writeOkAtUs: -1 });
-  const summary = { ...emptySummary, failovers: [won, open] };
+  const { shard, faultAtUs, writeOkAtUs } = won;
+  const open = recordedAnatomy({ shard: 2, writeOkAtUs: -1 });
+  const interruptions = [
+    { shard, lastOkUs: faultAtUs, fromUs: faultAtUs, toUs: writeOkAtUs },
+    { shard: 2, lastOkUs: faultAtUs, fromUs: faultAtUs, toUs: -1 },
+  ];
+  const summary = { ...emptySummary, nowUs: 60e6, failovers: [won, open], interruptions };
 
   expect(comparedOutcome(summary)).toEqual({
     acked: 0,
     lost: 0,
+    atRisk: 0,
     refused: 0,
-    longest: won,
+    longest: { failover: won, outageUs: 3_390_000 },
     verdicts: {},
   });
 });

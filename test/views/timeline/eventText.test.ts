@@ -120,7 +120,7 @@ describe('events in words', () => {
     expect(say(denied)).toMatch(/^A does not vote for B\/1: it voted for this master/);
     expect(say(blocked)).toContain('cluster-replica-validity-factor');
     expect(say(lost)).toMatch(
-      /^3 acknowledged writes of shard B are lost: a successor was promoted/,
+      /^3 acknowledged writes of shard B are lost: the master stopped or was replaced/,
     );
   });
 

@@ -140,5 +140,5 @@ test('the ledger counts entries that a master cut off from the others has taken 
   c.run(15_000);
 
   expect(c.node('A').look('XLEN', 'b')).toBe(3);
-  expect(summarizeLedger(c.world)).toMatchObject({ acked: 7, safe: 5, lost: 2 });
+  expect(summarizeLedger(c.world)).toMatchObject({ acked: 8, safe: 6, lost: 2 });
 });

@@ -1,0 +1,48 @@
+/**
+ * Counts the acknowledged writes that depend on a single master: those at risk, and those of a master whose replicas have
+ * not received its writes for more than a second. Lessons use it to show the danger before a failover makes it real.
+ */
+import type { World } from '../kernel/World.ts';
+import { countWrites } from './countWrites.ts';
+import { nowMs } from './roleTerms.ts';
+import { EntryFlag, EntryKind } from './WriteLog.ts';
+
+/** A healthy replica is at most this far behind. */
+const LAG_MS = 1_000;
+/** Only so many of the newest log entries are searched, because every summary pays for it. */
+const ENTRIES_MAX = 65_536;
+
+export function countUnreplicated(world: World): number {
+  const { log, acked } = world.ledger;
+  if (acked === 0) return 0;
+  const { classifier, total } = countWrites(world);
+  const replicated = replicatedUpTo(world);
+  const first = Math.max(Math.min(...replicated.values()) + 1, log.end - ENTRIES_MAX);
+  const lagging = new Set<number>();
+  let count = total.atRisk;
+  for (let serial = first; serial < log.end; serial++) {
+    const history = log.historyOf(serial);
+    if (serial <= (replicated.get(history) ?? Infinity)) continue;
+    if (log.kind(serial) !== EntryKind.write || !log.has(serial, EntryFlag.acked)) continue;
+    if (nowMs(world) - log.detail(serial) > LAG_MS) lagging.add(history);
+    if (lagging.has(history) && classifier.statusOf(serial) === 'safe') count++;
+  }
+  return count;
+}
+
+/** For the current history of each master that has had a replica: the newest entry that another server holds. */
+function replicatedUpTo({ servers, ledger }: World): ReadonlyMap<number, number> {
+  const { log } = ledger;
+  const newest = new Map<number, number>();
+  const running = servers.filter((server) => server !== null);
+  for (const { isReplica, provenance, stats } of running)
+    if (!isReplica && provenance.history !== 0 && stats.syncFull + stats.syncPartialOk > 0)
+      newest.set(provenance.history, 0);
+  for (const { process, provenance } of running) {
+    const history = log.historyOf(provenance.position);
+    const known = newest.get(history);
+    if (known !== undefined && log.history(history).process !== process)
+      newest.set(history, Math.max(known, provenance.position));
+  }
+  return newest;
+}

@@ -1,0 +1,14 @@
+/** Brings a lesson file of an earlier version up to date. */
+
+export const LESSON_VERSION = 2;
+
+/** In version 1, which has no field `version`, the metric `atRisk` meant what is now `unreplicated`. */
+export function migrateLesson(text: string, lesson: unknown): unknown {
+  const version: unknown = Reflect.get(Object(lesson), 'version') ?? 1;
+  if (version !== 1 || !text.includes('atRisk')) return lesson;
+  return JSON.parse(JSON.stringify(lesson), (key, value: unknown) => {
+    if (typeof value !== 'string') return value;
+    if (key === 'figure' && value === 'atRisk') return 'unreplicated';
+    return value.replaceAll('{atRisk}', '{unreplicated}');
+  });
+}
