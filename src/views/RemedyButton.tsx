@@ -12,11 +12,11 @@ interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly trial: Trial;
 }
 
-/** Does what was tried. If that lost writes or put them at risk, it asks again first. */
+/** Does what was tried. If that lost writes or left any at risk, it asks again first. */
 export function RemedyButton({ trial, look, ...rest }: Props) {
   const t = useT();
   const [isAsking, setAsking] = useState(false);
-  const isHarmful = trial.costs + trial.endangers > 0;
+  const isHarmful = trial.costs + trial.atRisk > 0;
   const act = (): void => {
     setAsking(false);
     void doRemedy(trial);

@@ -27,7 +27,7 @@ describe('npm test with arguments', () => {
   it('runs each file where it belongs', () => {
     const files = [
       'test/e2e/kill.test.ts',
-      './test/host/link.test.ts',
+      './test/formats/runs/link.test.ts',
       resolve('test/conformance'),
     ];
 
@@ -40,7 +40,7 @@ describe('npm test with arguments', () => {
 
   it('knows a file by its name without an end, or by any part that no other has', () => {
     expect(chosen('kill')).toEqual({ e2e: ['test/e2e/kill.test.ts'] });
-    expect(chosen('tryR', 'host/link')).toEqual({
+    expect(chosen('tryR', 'runs/link')).toEqual({
       unit: ['test/analysis/preview/tryRun.test.ts', 'test/formats/runs/link.test.ts'],
     });
   });

@@ -6,6 +6,14 @@ import { checkWrites } from '../../tools/writes/checkWrites.ts';
 
 const SEEDS = Array.from({ length: 24 }, (_, at) => at + 1);
 
+test.each([
+  [150, 'a workload write that a manual failover delayed'],
+  [167, 'a migrated key that only the base of an append-only folder still has'],
+  [175, 'a renamed key that was migrated off a replaced master'],
+])('seed %i: %s', (seed) => {
+  expect(checkWrites(seed).disagreements).toEqual([]);
+});
+
 test('the library, the page and `try` agree with a record that is kept outside the ledger', () => {
   const results = SEEDS.map((seed) => checkWrites(seed));
 

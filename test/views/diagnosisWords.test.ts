@@ -95,6 +95,6 @@ test('what comes of it names every write that it costs, brings back or leaves lo
   };
   expect(sayOutcome(trial, t)).toBe('All served after 5 s. No write is lost.');
   expect(sayOutcome({ ...trial, servedAfterUs: 0, lost: 12, costs: 7, brings: 1 }, t)).toBe(
-    'All served at once. It costs 7 acknowledged writes. It brings 1 lost write back. 5 writes stay lost.',
+    'All served at once. It costs 7 acknowledged writes. It makes 1 write safe again. 5 writes stay lost.',
   );
 });

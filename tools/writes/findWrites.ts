@@ -37,7 +37,8 @@ export function allDataSets(
     inIsolation(world, (copy) => {
       // A machine that gets power starts its processes, and their first act may be to rewrite a file.
       for (const host of copy.hosts) host.isUp = true;
-      const directives = `--appendonly ${appendonly}`;
+      // The delay keeps a master on the same machine from replacing what its replica has loaded.
+      const directives = `--appendonly ${appendonly} --repl-diskless-sync yes --repl-diskless-sync-delay 60`;
       for (const node of servers)
         giveInput(copy, { type: 'node.restart', node, files: 'kept', directives });
     }),
@@ -71,7 +72,10 @@ export function answeringMasters(
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
       if (!(reply instanceof Error)) found.get(key)?.push(index);
-      else if (port !== undefined) found.get(key)?.push(live.ports().indexOf(Number(port)));
+      if (port === undefined) continue;
+      const target = live.ports().indexOf(Number(port));
+      if (typeof clients.ask(target, ['ASKING'], ['EXISTS', key])[1] === 'number')
+        found.get(key)?.push(target);
     }
   }
   return found;

@@ -74,7 +74,7 @@ export const JOBS: readonly Job[] = [
   (a, b) => steps(command(`EVAL ${SCRIPT} 2 ${a} ${b}`, [exists(a)], [exists(b)])),
   (a, b) => [{ commands: [set(a), command(`DEL ${a}none`), set(b)], isTransaction: true }],
   (a, b) => [
-    { commands: [set(a)] },
+    { commands: [command(`SET ${a} first NX`, [equals(a, 'first')])] },
     {
       commands: [
         command(`SET ${a} second NX`, [equals(a, 'second')]),

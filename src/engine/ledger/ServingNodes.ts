@@ -52,6 +52,13 @@ export class ServingNodes {
     return this.shardMasters.get(shardOf(world, writer)) ?? null;
   }
 
+  /** Whether a running replica could take over a slot's writes, given the process that executed them. */
+  hasStandby(slot: number, writer: number): boolean {
+    const { world } = this;
+    const isInShard = (node: number): boolean => shardOf(world, node) === shardOf(world, writer);
+    return this.byOwner.has(this.ownerOf(slot)) || this.anySlot.some(isInShard);
+  }
+
   /** Whether no slot waits for a master. */
   get hasAllMasters(): boolean {
     const { world, owners, masters, shardMasters } = this;

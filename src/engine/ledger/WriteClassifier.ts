@@ -57,11 +57,6 @@ export class WriteClassifier {
     return this.moves.routeOf(part)?.stays.reduce((a, b) => (b.since > a.since ? b : a)) ?? null;
   }
 
-  /** Whether a running replica could take over the slot of a write. */
-  hasStandby(serial: number): boolean {
-    return this.copiesServing(this.ownerOf(serial)).length > 0;
-  }
-
   private statusOfKey(serial: number): WriteStatus {
     const route = this.moves.routeOf(serial);
     if (route !== null) return this.statusOfRoute(serial, route);

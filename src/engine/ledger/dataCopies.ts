@@ -9,6 +9,7 @@ import { provenanceOf, type Provenance } from '../server/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Command } from '../server/Command.ts';
 import type { StreamPayload } from '../replication/wire.ts';
+import type { Disk } from '../disk/Disk.ts';
 
 export interface DataCopy extends Provenance {
   /** The process whose memory or folder has it. */
@@ -28,10 +29,37 @@ export function dataCopies(world: World): readonly DataCopy[] {
     add(server.process, 'transfer', server.persistence.loading?.image.shared.dataset.provenance);
     add(server.process, 'transfer', streamInFlight(world, server));
   }
-  for (const { names } of world.disks)
-    for (const [path, inode] of names)
-      if (isOfRedis(path, inode)) add(Number.parseInt(path, 10), 'file', fileProvenance(inode));
+  for (const disk of world.disks)
+    for (const { process, held } of filesOn(world, disk)) add(process, 'file', held);
   return copies;
+}
+
+interface DataFile {
+  readonly process: number;
+  /** The path of its folder. */
+  readonly folder: string;
+  readonly held: Provenance;
+}
+
+/** The files of an append-only folder are loaded together, so one that a later file continues is no copy of its own. */
+function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
+  const files = [...names]
+    .filter(([path, inode]) => isOfRedis(path, inode))
+    .map(([path, inode]) => ({
+      process: Number.parseInt(path, 10),
+      folder: path.slice(0, path.lastIndexOf('/')),
+      held: fileProvenance(inode),
+    }));
+  const isContinued = ({ folder, held: { position } }: DataFile): boolean =>
+    folder.includes('/') &&
+    position !== 0 &&
+    files.some(
+      (later) =>
+        later.folder === folder &&
+        later.held.position > position &&
+        ledger.log.holds(later.held.position, position),
+    );
+  return files.filter((file) => !isContinued(file));
 }
 
 /**

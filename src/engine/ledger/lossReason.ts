@@ -31,7 +31,9 @@ export function explainLoss(
   if (master !== null) return { reason: reasonWithMaster(world, write, master), isFinal: true };
   const restarted = world.servers.find((one) => one && heldAtExit(world, one.process, write));
   if (restarted && !restarted.isLoading) return { reason: restartReason(restarted), isFinal: true };
-  const reason = classifier.hasStandby(serial) ? 'asyncReplication' : 'notPersisted';
+  const reason = classifier.serving.hasStandby(log.slot(serial), writer)
+    ? 'asyncReplication'
+    : 'notPersisted';
   return { reason, isFinal: false };
 }
 

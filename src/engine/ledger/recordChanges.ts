@@ -25,7 +25,7 @@ function onChange(call: Call, spec: CommandSpec): void {
   if (!spec.flags.includes('write') || runsScript(spec)) return;
   const keys = recordKeys(call, spec);
   if (isScriptClient(client)) for (const key of keys) server.provenance.scriptKeys.push(key);
-  else recordWrite(call, keys);
+  else recordWrite(call, keys, call.argv[keyPositions(spec, call.argv)[0] ?? -1] ?? '');
 }
 
 function recordWorkloadWrite({ world, server }: Call, { key, write, slot }: KeyCommand): void {
@@ -41,7 +41,7 @@ export function recordScript(call: Call, spec: CommandSpec): void {
   const { scriptKeys } = server.provenance;
   if (scriptKeys.length === 0 || !runsScript(spec) || client.blocked !== null) return;
   server.provenance.scriptKeys = [];
-  recordWrite(call, scriptKeys);
+  recordWrite(call, scriptKeys, scriptKeys[0]?.[1] ?? '');
 }
 
 /** Stands for the key of a command without any. No database has this number. */
@@ -52,7 +52,7 @@ const MOVING: ReadonlySet<string> = new Set(
   'rename renamenx move lmove blmove rpoplpush brpoplpush smove'.split(' '),
 );
 
-/** Records what a command does to its keys besides writing them. @returns its keys */
+/** Records what a command does to its keys besides writing them. @returns the keys that hold its result */
 function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): DatabaseKey[] {
   const keys = keyPositions(spec, argv).map((at): DatabaseKey => [client.db, argv[at] ?? '']);
   if (spec.name === 'flushall' || (spec.name === 'flushdb' && client.db === 0))
@@ -63,10 +63,11 @@ function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): D
   if (!isMoved) return keys.length === 0 ? [KEYLESS] : keys;
   const target: DatabaseKey = spec.name === 'move' ? [Number(argv[2]), source[1]] : second;
   append(world, server, EntryKind.rename, keySlot(source[1]), keyId(...source), keyId(...target));
-  return [source, target];
+  return [target];
 }
 
-function recordWrite(call: Call, keys: readonly DatabaseKey[]): void {
+/** @param shownKey the key under which the write is listed */
+function recordWrite(call: Call, keys: readonly DatabaseKey[], shownKey: string): void {
   const { world, server } = call;
   const sender = senderOf(call);
   if (sender === null) return;
@@ -81,7 +82,7 @@ function recordWrite(call: Call, keys: readonly DatabaseKey[]): void {
     append(world, server, kind, bits, id, nowMs(world));
     seen.add(id);
   }
-  awaitReply(call, sender, serial, keys[0]?.[1] ?? '');
+  awaitReply(call, sender, serial, shownKey);
 }
 
 /** Whether the RESTORE that passed the gates last found its key there. It has no meaning between events. */

@@ -7,7 +7,7 @@
 import { postponedCommand } from './Client.ts';
 import type { World } from '../kernel/World.ts';
 import { blockClient, blockedClients, unblockClient } from './blocked.ts';
-import { commandBytes, type Command } from './Command.ts';
+import type { Command } from './Command.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
 import { CronOrder, GateOrder, HELD, type Held, type ServerExtension } from './Extension.ts';
 import { serverMs } from './clock.ts';
@@ -96,11 +96,10 @@ function checkPauseEnd(world: World, server: ServerState): void {
 
 /** Connections of replicas and monitors are never paused; our master's is, and its stream waits unexecuted. */
 function pauseGate(call: Call, spec: CommandSpec): Held | null {
-  const { server, client, argv } = call;
+  const { server, client, command } = call;
   if (server.pauseKind === 'none' || client.kind === 'replica' || client.isMonitor) return null;
   const mayWrite = callHasFlag(call, spec, 'write') || callHasFlag(call, spec, 'may_replicate');
   if (server.pauseKind === 'write' && !mayWrite) return null;
-  const command: Command = { argv, bytes: commandBytes(argv) };
   blockClient(server, client, 'postponed', Infinity, { command });
   return HELD;
 }

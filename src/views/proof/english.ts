@@ -76,7 +76,7 @@ export const english = {
   andLose_one: '{{remedy}}, and lose {{count}} write…',
   andLose_other: '{{remedy}}, and lose {{count}} writes…',
   loseTitle: 'This loses data',
-  riskTitle: 'This puts data at risk',
+  riskTitle: 'This leaves data at risk',
   outcomeOf: '{{remedy}}. {{outcome}}',
   loseYes_one: 'Do it, and lose {{count}} write',
   loseYes_other: 'Do it, and lose {{count}} writes',

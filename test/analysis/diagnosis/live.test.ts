@@ -63,7 +63,7 @@ test('a setting is found by changing it in the oldest copy, long after the start
   expect(diagnosed(bench).cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 500 }]);
 });
 
-test('the keys of real programs are counted: promoting an empty replica costs what its dead master has', () => {
+test('the keys of real programs are counted: promoting an empty replica leaves at risk what its dead master has', () => {
   const bench = new LiveBench({ replicas: 1, config: { appendonly: 'yes' } }, { hasHistory: true });
   const program = bench.connect();
   for (const key of ['a', 'b', 'c', 'd', 'e']) program.ask(resp(`SET ${key} v`));
@@ -74,8 +74,8 @@ test('the keys of real programs are counted: promoting an empty replica costs wh
   bench.run(3_000);
   const helping = diagnosed(bench).trials.filter(({ helps }) => helps);
   expect(helping).toMatchObject([
-    { remedy: { kind: 'restart', nodes: [0] }, costs: 0 },
-    { remedy: { kind: 'promote', node: 1 }, costs: 5 },
+    { remedy: { kind: 'restart', nodes: [0] }, costs: 0, atRisk: 0 },
+    { remedy: { kind: 'promote', node: 1 }, costs: 0, atRisk: 5 },
   ]);
 });
 

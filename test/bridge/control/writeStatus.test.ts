@@ -140,6 +140,16 @@ describe('a write follows its key', () => {
   });
 });
 
+test('a write that CLIENT PAUSE delayed on the replica is safe once the replica has executed it', () => {
+  const bench = new Bench(CLUSTER);
+  bench.ask(3, 'CLIENT PAUSE 500 ALL');
+  bench.ask(0, 'SET b 1');
+  bench.run(1_000);
+  bench.give({ type: 'node.kill', node: 0 });
+
+  expect(bench.listed()).toEqual(NONE);
+});
+
 describe('only commands that changed something count', () => {
   const NO_OPS = ['SET b yours NX', 'DEL {b}none', 'SADD {b}set a', 'LPOP {b}none'];
 

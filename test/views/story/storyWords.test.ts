@@ -25,7 +25,7 @@ beforeAll(startWords);
 
 test('a story names who it is about, and how long it took', () => {
   const failover = recordedAnatomy();
-  const story = { ...NO_STORY, code: 'replaced', failover } as const;
+  const story = { ...NO_STORY, code: 'replaced', failover, outageUs: 3_390_000 } as const;
 
   expect(sayStory(story, cast)).toBe('#3 has replaced #2. Its clients had to wait 3.39 s.');
 });
