@@ -48,8 +48,8 @@ export function layoutMiniature(
   // The timeline takes a node that was stopped and started in one moment for one that has just joined.
   for (const { node, role } of model.lanes)
     role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
-  const late = events.filter(({ atUs, kind }) => atUs >= BOOTED_US || kind.startsWith('fault.'));
-  const whole = { fromUs: Math.min(BOOTED_US, late[0]?.atUs ?? BOOTED_US), toUs: summary.nowUs };
+  const late = events.filter(isAfterBoot);
+  const whole = { fromUs: bootEndUs(events), toUs: summary.nowUs };
   const [worst] = model.shards.toSorted((a, b) => failingUs(b, whole) - failingUs(a, whole));
   const window = windowOf(late, summary.nowUs, verdict.isFailing);
   const servedUs = worst ? servedFromUs(worst, summary.clients.shardOk[worst.shard] ?? -1) : NaN;
@@ -132,6 +132,15 @@ function copiesOf(node: number, events: readonly TraceEvent[]): readonly Window[
       ? [{ fromUs: event.atUs, toUs: own[at + 1]?.atUs ?? Infinity }]
       : [],
   );
+}
+
+/** The end of the deployment's start-up, or its first fault if that comes earlier. */
+export function bootEndUs(events: readonly TraceEvent[]): number {
+  return Math.min(BOOTED_US, events.find(isAfterBoot)?.atUs ?? BOOTED_US);
+}
+
+function isAfterBoot({ atUs, kind }: TraceEvent): boolean {
+  return atUs >= BOOTED_US || kind.startsWith('fault.');
 }
 
 function failingUs({ failing }: ShardLane, { fromUs, toUs }: Window): number {

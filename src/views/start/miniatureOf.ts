@@ -1,4 +1,4 @@
-import { layoutMiniature } from '../../charts/timeline/layoutMiniature.ts';
+import { bootEndUs, layoutMiniature } from '../../charts/timeline/layoutMiniature.ts';
 import type { Miniature } from '../../protocol/Miniature.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -12,7 +12,7 @@ export function miniatureOf(
   summary: RunSummary,
   trace: readonly TraceEvent[],
 ): Miniature {
-  const { lost, atRisk, outage, isDown: isFailing } = outcomeOf(summary);
+  const { lost, atRisk, outage, isDown: isFailing } = outcomeOf(summary, bootEndUs(trace));
   const letter = summary.shards[outage?.shard ?? -1]?.letter ?? '';
   const verdict = { lost, atRisk, letter, outageUs: lengthUs(outage), isFailing };
   return layoutMiniature(summary, trace, topologyOf(setup).start === 'strangers', verdict);
