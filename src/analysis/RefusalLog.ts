@@ -10,6 +10,8 @@ export interface Refusal {
   readonly input: number;
   /** In English, or the server's own error. */
   readonly text: string;
+  /** The input had a part of its effect. */
+  readonly isPartial?: true;
 }
 
 interface PendingCommand {
@@ -19,11 +21,21 @@ interface PendingCommand {
   readonly name: string;
   /** It starts `redis-cli --cluster` or a similar program, which runs beside the console's commands. */
   readonly isProgram: boolean;
+  /** Its node was running when it was typed. */
+  readonly isNodeUp: boolean;
   /** What the program printed last. */
   output: string;
+  /** The places of the lines that were typed while the program ran. */
+  readonly typed: number[];
 }
 
+type ConsoleCommand = Extract<WorldInput, { type: 'console.command' }>;
+
 const TEXT_CHARS_MAX = 200;
+const PROMPT = /[?:] $/;
+const AT_PROMPT = 'redis-cli was still waiting for the answer to a prompt';
+const UNREAD =
+  'redis-cli --cluster was still running in the same console, and never read this line';
 /** These commands have done their job if the server closes the connection. */
 const CLOSING = /^(?:shutdown|debug|client|quit|acl)$/;
 /** These have done it if they wait. */
@@ -33,16 +45,24 @@ export class RefusalLog {
   private readonly refusals: Refusal[] = [];
   private pending: PendingCommand[] = [];
   private inputs = 0;
+  private hasFault = false;
 
-  noteInput(input: WorldInput, result: Result<null, RequestError>): void {
+  /** @param isUp tells whether a node is running */
+  noteInput(
+    input: WorldInput,
+    result: Result<null, RequestError>,
+    isUp: (node: number) => boolean,
+  ): void {
     const place = this.inputs++;
+    this.hasFault ||= result.ok && input.type !== 'console.command' && input.type !== 'process.add';
     if (!result.ok) this.refusals.push({ input: place, text: result.error.text });
     else if (input.type === 'console.interrupt' && input.how === undefined)
       this.pending = this.pending.filter(({ console }) => console !== input.console);
-    else if (input.type === 'console.command') this.noteCommand(place, input.console, input.argv);
+    else if (input.type === 'console.command') this.noteCommand(place, input, isUp(input.node));
   }
 
-  noteReply({ console, kind, text, hasFailed }: ConsoleReply): void {
+  noteReply(reply: ConsoleReply): void {
+    const { console, kind, text, hasFailed } = reply;
     const isProgram = kind === 'output' || kind === 'ended';
     const command = this.pending.find(
       (one) => one.console === console && one.isProgram === isProgram,
@@ -50,33 +70,49 @@ export class RefusalLog {
     if (command === undefined || kind === 'redirect') return;
     if (kind === 'output') return void (command.output = text);
     this.pending.splice(this.pending.indexOf(command), 1);
-    const mayClose = CLOSING.test(command.name) || WAITING.test(command.name);
-    if (hasFailed) this.refuse(command, isProgram ? errorLine(command.output) : text);
-    else if (kind === 'error' || (kind === 'connection' && !mayClose)) this.refuse(command, text);
+    if (isProgram) return this.noteEnd(command, reply);
+    const mayClose = command.isNodeUp && (CLOSING.test(command.name) || WAITING.test(command.name));
+    if (hasFailed || kind === 'error' || (kind === 'connection' && !mayClose))
+      this.refusals.push(refusalOf(command.input, text));
   }
 
   list(): readonly Refusal[] {
-    const commands = this.pending.filter(({ isProgram }) => !isProgram);
-    // A console sends one command at a time.
-    const wasSent = (command: PendingCommand): boolean =>
-      commands.find(({ console }) => console === command.console) === command;
-    const unanswered = commands
-      .filter((command) => !(WAITING.test(command.name) && wasSent(command)))
-      .map(({ input }) => ({ input, text: 'the command got no reply' }));
-    return [...this.refusals, ...unanswered].toSorted((a, b) => a.input - b.input);
+    const unfinished = this.pending.flatMap((command) => {
+      if (command.isProgram)
+        return PROMPT.test(command.output) ? [refusalOf(command.input, AT_PROMPT)] : [];
+      // A console sends one command at a time.
+      const first = this.pending.find((one) => one.console === command.console && !one.isProgram);
+      const isAtWork = first === command && command.isNodeUp && WAITING.test(command.name);
+      return isAtWork ? [] : [refusalOf(command.input, 'the command got no reply')];
+    });
+    return [...this.refusals, ...unfinished].toSorted((a, b) => a.input - b.input);
   }
 
-  private noteCommand(input: number, console: number, argv: readonly string[]): void {
-    // A program that is running takes the line as the answer to its prompt.
-    if (this.pending.some((one) => one.console === console && one.isProgram)) return;
+  private noteCommand(input: number, { console, argv }: ConsoleCommand, isNodeUp: boolean): void {
+    // A program that is running takes the line as the answer to its next prompt.
+    const program = this.pending.find((one) => one.console === console && one.isProgram);
+    if (program !== undefined) return void program.typed.push(input);
     const name = argv[0]?.toLowerCase() ?? '';
-    this.pending.push({ input, console, name, isProgram: isOperatorLine(argv), output: '' });
+    const isProgram = isOperatorLine(argv);
+    this.pending.push({ input, console, name, isProgram, isNodeUp, output: '', typed: [] });
   }
 
-  private refuse({ input }: PendingCommand, text: string): void {
-    const line = text.replace(/^\(error\) /, '').trim();
-    this.refusals.push({ input, text: shorten(line, TEXT_CHARS_MAX) });
+  private noteEnd({ input, output, typed }: PendingCommand, reply: ConsoleReply): void {
+    const { hasFailed, isAborted, unreadLines = 0 } = reply;
+    const refusal = refusalOf(input, errorLine(output));
+    // A program that a fault interrupts may be the point of the experiment. One that gives up by itself is not.
+    const wasDisturbed = this.hasFault || this.inputs > input + 1 + typed.length;
+    if (isAborted && wasDisturbed) this.refusals.push({ ...refusal, isPartial: true });
+    else if (isAborted || hasFailed) this.refusals.push(refusal);
+    for (const unread of typed.slice(typed.length - unreadLines))
+      this.refusals.push(refusalOf(unread, UNREAD));
   }
+}
+
+/** The arguments that Redis quotes after an unknown command may be passwords, cut off or without their quotes. */
+function refusalOf(input: number, text: string): Refusal {
+  const line = text.replace(/^\(error\) /, '').replace(/, with args beginning with:.*/s, '');
+  return { input, text: shorten(line.trim(), TEXT_CHARS_MAX) };
 }
 
 function errorLine(output: string): string {

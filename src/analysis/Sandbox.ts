@@ -91,7 +91,9 @@ export class Sandbox {
   /** Applies an input now. */
   apply(input: WorldInput): Result<null, RequestError> {
     const result = this.engine.giveInput(this.world, input);
-    this.refusalLog.noteInput(input, result);
+    const isUp = (node: number): boolean =>
+      this.engine.look.standingOf(this.world).states[node] === 'up';
+    this.refusalLog.noteInput(input, result, isUp);
     this.collect();
     return result;
   }

@@ -5,8 +5,9 @@
  * The engine reports the facts in a run's summary. The status of a write is decided where the data is, in
  * `engine/ledger/WriteClassifier.ts`; the control port and the library list the same writes that are counted here.
  */
-import type { FailoverAnatomy, Interruption, RunSummary } from '../protocol/Summary.ts';
+import type { FailoverAnatomy, RunSummary } from '../protocol/Summary.ts';
 import type { WriteLossReason } from '../protocol/Writes.ts';
+import type { Interruption } from '../protocol/Interruption.ts';
 
 type Facts = Pick<RunSummary, 'nowUs' | 'failovers' | 'interruptions'>;
 

@@ -25,6 +25,9 @@ const RULES = {
   url: /(\brediss?:\/\/(?:[^\s:@]*:)?)(\S+)(?=@)/gi,
   /** ACL rules that add or remove a password or its hash. */
   acl: /( ["']?[<>#!])(\S+?)(?=["']?(?: |$))/g,
+  /** A word among ACL rules that is no rule is most likely a password without its `>`. */
+  aclWord:
+    /( )(?<=(?:^ ?user|setuser) \S+(?: [^,]*)? )(?!(?:on|off|no(?:pass|commands)|(?:reset|all|clear)[a-z]*|[a-z-]*sanitize-payload)(?:[ ,)]|$))([a-z\d]\S*)/gi,
 } as const;
 
 type Span = readonly [from: number, to: number];
@@ -78,7 +81,7 @@ function spansIn(part: string): readonly Span[] {
     isCommand(part) ? RULES.argument : RULES.directive,
     RULES.auth,
     RULES.url,
-    ...(/user|acl/i.test(mask) ? [RULES.acl] : []),
+    ...(/user|acl/i.test(mask) ? [RULES.acl, RULES.aclWord] : []),
   ];
   const spans = rules
     .flatMap((rule) => [...mask.matchAll(rule)])

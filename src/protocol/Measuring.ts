@@ -39,7 +39,11 @@ export interface RunMetrics {
   /** How long the last program that moved slots was at work; 0 = there was none. */
   readonly movingUs: number;
   /** The inputs that had no effect, each by its place in the script, with the cause in English. */
-  readonly refusals: readonly { readonly input: number; readonly text: string }[];
+  readonly refusals: readonly {
+    readonly input: number;
+    readonly text: string;
+    readonly isPartial?: true;
+  }[];
   /** Commands that had succeeded before the first fault, and the writes among them. */
   readonly okBefore: number;
   readonly ackedBefore: number;

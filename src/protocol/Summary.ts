@@ -21,6 +21,7 @@ import type { NodeKind } from './deployment.ts';
 import type { StreamView } from './replication/StreamView.ts';
 import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
+import type { Interruption } from './Interruption.ts';
 
 export interface NodeCard {
   readonly index: NodeIndex;
@@ -241,17 +242,6 @@ export interface ExposedMaster {
   /** The replica's copy; -1 = its age does not matter. */
   readonly keys: number;
   readonly ageUs: number;
-}
-
-/** A period in which the commands of one shard's simulated clients failed or waited. Times are virtual µs. */
-export interface Interruption {
-  readonly shard: number;
-  /** The last success before it. */
-  readonly lastOkUs: number;
-  /** When the first command that failed or waited was sent. */
-  readonly fromUs: number;
-  /** The first success after it; -1 = it goes on. */
-  readonly toUs: number;
 }
 
 /** Every acknowledged write is safe, at risk or lost; `engine/ledger/WriteClassifier.ts` has the definitions. */

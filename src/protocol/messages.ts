@@ -278,8 +278,12 @@ export interface ConsoleReply {
     | 'output'
     /** The program is over. */
     | 'ended';
-  /** Of `connection`: the command never reached the server. Of `ended`: the program failed before it moved any slot. */
+  /** Of `connection`: the command never reached the server. Of `ended`: the program failed or found nothing to do, and moved no slot. */
   readonly hasFailed?: true;
+  /** Of `ended`: the program failed after it had moved some slots. */
+  readonly isAborted?: true;
+  /** Of `ended`: lines that were typed while the program ran, and that it never read. */
+  readonly unreadLines?: number;
 }
 
 export interface CrashReport {

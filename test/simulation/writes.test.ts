@@ -10,6 +10,8 @@ test.each([
   [150, 'a workload write that a manual failover delayed'],
   [167, 'a migrated key that only the base of an append-only folder still has'],
   [175, 'a renamed key that was migrated off a replaced master'],
+  [100_264, 'a key that only waits in the socket of a paused target of MIGRATE'],
+  [101_119, 'a key that stayed behind when its slot was taken'],
 ])('seed %i: %s', (seed) => {
   expect(checkWrites(seed).disagreements).toEqual([]);
 });

@@ -16,6 +16,8 @@ export class Operator {
   private readonly deployment: Deployment;
   /** The remaining steps of the migration in progress. */
   private migration: (() => void)[] = [];
+  /** The keys that MIGRATE has sent to a node while it was paused. */
+  private readonly sentToPaused: (readonly [key: string, target: number])[] = [];
 
   constructor(dice: Dice, live: LiveWorld, clients: ExternalClients, deployment: Deployment) {
     this.dice = dice;
@@ -71,6 +73,15 @@ export class Operator {
     while (this.migration.length > 0) this.migration.shift()?.();
     if (this.deployment.mode === 'standalone') this.followOneMaster();
     clients.wait(RECOVERY_MS);
+  }
+
+  /** Whether a paused node has yet to read this key. Only that will show whether it accepts the key. */
+  isInTransit(key: string): boolean {
+    return this.sentToPaused.some(([sent, target]) => sent === key && this.isPaused(target));
+  }
+
+  private isPaused(node: number): boolean {
+    return this.live.nodes()[node]?.state === 'paused';
   }
 
   private followOneMaster(): void {
@@ -132,6 +143,7 @@ export class Operator {
       ...(chance(this.dice, 30) ? ['REPLACE'] : []),
       ...(password === null ? [] : ['AUTH', password]),
     ];
+    if (this.isPaused(target)) for (const key of keys) this.sentToPaused.push([key, target]);
     if (keys.length > 0)
       this.clients.ask(source, [
         'MIGRATE',

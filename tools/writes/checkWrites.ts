@@ -51,21 +51,16 @@ export function checkWrites(seed: number, tell?: (line: string) => void): Writes
     },
   });
   try {
-    const scene = { live, clients, deployment, writes: application.writes };
-    return { seed, ...play(dice, scene, application, operator) };
+    const scene = { live, clients, deployment, operator, writes: application.writes };
+    return { seed, ...play(dice, scene, application) };
   } finally {
     observeWrites(ledger);
     if (tell !== undefined) tellInputs(live, tell);
   }
 }
 
-function play(
-  dice: Dice,
-  scene: Scene,
-  application: Application,
-  operator: Operator,
-): Omit<WritesResult, 'seed'> {
-  const { live, clients } = scene;
+function play(dice: Dice, scene: Scene, application: Application): Omit<WritesResult, 'seed'> {
+  const { live, clients, operator } = scene;
   const disagreements: string[] = [];
   clients.wait(WARM_UP_MS);
   for (let round = 4 + below(dice, 10); round > 0; round--) {

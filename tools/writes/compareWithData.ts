@@ -13,11 +13,13 @@ import {
   isPresent,
   runningServers,
 } from './findWrites.ts';
+import type { Operator } from './Operator.ts';
 
 export interface Scene {
   readonly live: LiveWorld;
   readonly clients: ExternalClients;
   readonly deployment: Deployment;
+  readonly operator: Operator;
   readonly writes: readonly RecordedWrite[];
 }
 
@@ -80,7 +82,10 @@ function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
     const [key = ''] = keysOf(write);
     // A value shows only the last of two writes of the workload to one key.
     if (workloadKeys.indexOf(key) !== workloadKeys.lastIndexOf(key)) return STATUSES;
-    if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace)))) return ['lost'];
+    if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace))))
+      return keysOf(write).some((one) => scene.operator.isInTransit(one))
+        ? ['atRisk', 'lost']
+        : ['lost'];
     const unsafe: readonly WriteStatus[] = mayBeStray ? ['atRisk', 'lost'] : ['atRisk'];
     if (!isPresent(write, (trace) => running.some((one) => hasTrace(one, trace)))) return unsafe;
     const isAnswered = keysOf(write).every((one) => masters.get(one)?.length);

@@ -33,15 +33,21 @@ export function allDataSets(
   const resumed = inIsolation(world, (copy) => {
     for (const node of servers) giveInput(copy, { type: 'node.resume', node });
   });
-  const loaded = ['yes', 'no'].flatMap((appendonly) =>
-    inIsolation(world, (copy) => {
-      // A machine that gets power starts its processes, and their first act may be to rewrite a file.
-      for (const host of copy.hosts) host.isUp = true;
-      // The delay keeps a master on the same machine from replacing what its replica has loaded.
-      const directives = `--appendonly ${appendonly} --repl-diskless-sync yes --repl-diskless-sync-delay 60`;
-      for (const node of servers)
-        giveInput(copy, { type: 'node.restart', node, files: 'kept', directives });
-    }),
+  // Nodes on one machine cannot be partitioned and would change each other's data, so they are started in turns.
+  const hostOf = (node: number): number | undefined => world.processes[node]?.host;
+  const turnOf = (node: number): number =>
+    servers.filter((other) => other < node && hostOf(other) === hostOf(node)).length;
+  const loaded = [...new Set(servers.map(turnOf))].flatMap((turn) =>
+    ['yes', 'no'].flatMap((appendonly) =>
+      inIsolation(world, (copy) => {
+        // A machine that gets power starts its processes, and their first act may be to rewrite a file.
+        for (const host of copy.hosts) host.isUp = true;
+        for (const node of copy.processes.keys()) giveInput(copy, { type: 'node.kill', node });
+        const directives = `--appendonly ${appendonly}`;
+        for (const node of servers.filter((one) => turnOf(one) === turn))
+          giveInput(copy, { type: 'node.restart', node, files: 'kept', directives });
+      }),
+    ),
   );
   return [...world.servers, ...resumed, ...loaded];
 }
@@ -58,7 +64,7 @@ function inIsolation(world: World, act: (copy: World) => void): readonly (Server
   return copy.servers;
 }
 
-/** For each key, the masters that answer a client's read of it without an error. */
+/** For each key, the masters that answer a client's read of it without an error; of Sentinels, those that they name. */
 export function answeringMasters(
   live: LiveWorld,
   clients: ExternalClients,
@@ -66,8 +72,10 @@ export function answeringMasters(
 ): ReadonlyMap<string, readonly number[]> {
   const found = new Map(keys.map((key) => [key, [] as number[]]));
   const reads = keys.map((key) => ['EXISTS', key]);
+  const named = live.sentinels().map(({ master }) => master);
   for (const { index, role } of live.nodes()) {
     if (role !== 'master' || keys.length === 0) continue;
+    if (named.length > 0 && !named.includes(index)) continue;
     for (const [at, reply] of clients.ask(index, ...reads).entries()) {
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;

@@ -4,7 +4,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Standing } from '../../engine/index.ts';
 import type { Sandbox } from '../Sandbox.ts';
-import { outcomeOf } from '../outcome.ts';
+import { delayedEffectUs } from './delayedEffectUs.ts';
 
 /** A run from its first fault to its end. */
 export interface WatchedRun {
@@ -22,6 +22,8 @@ const LOOKS_AT_REST = 3;
 const PATIENCE_US = 30 * SECOND_US;
 /** A program that moves slots is waited for so long. */
 const PROGRAM_US = 3_600 * SECOND_US;
+/** With this mean, a shard gets no write in one of 20,000 runs. */
+const WRITES_PER_SHARD = 10;
 /** Clients that send fewer commands a second may well be silent for one. */
 const BUSY_PER_SECOND = 10;
 
@@ -30,6 +32,10 @@ export class ConvergenceWatch {
   private readonly first: RunSummary;
   private readonly standing: Standing;
   private readonly noticeUs: number;
+  /** How long a fault that remains may take to have its effect. */
+  private readonly effectUs: number;
+  /** The time in which every shard gets some writes. Before that, quiet says nothing about writes. */
+  private readonly samplingUs: number;
   private readonly lastInputUs: number;
   /** From the earliest input that the nodes may not have noticed at the time of the last one, to that last one. */
   private readonly spanUs: number;
@@ -37,11 +43,16 @@ export class ConvergenceWatch {
   private slowestUs = 0;
   private looksAtRest = 0;
 
-  constructor(sandbox: Sandbox, { faultUs, noticeUs }: RunPlan, script: readonly TimedInput[]) {
+  constructor(sandbox: Sandbox, plan: RunPlan, script: readonly TimedInput[]) {
+    const { setup, faultUs, noticeUs } = plan;
     this.sandbox = sandbox;
     this.first = sandbox.summarize();
     this.standing = sandbox.engine.look.standingOf(sandbox.world);
     this.noticeUs = noticeUs;
+    const writesPerSecond = this.first.clients.okPerSecond * (1 - setup.workload.readPercent / 100);
+    this.effectUs = Math.max(noticeUs, delayedEffectUs(setup, script, writesPerSecond));
+    const samplingUs = (WRITES_PER_SHARD * setup.shards * SECOND_US) / writesPerSecond;
+    this.samplingUs = writesPerSecond > 0 ? Math.min(samplingUs, PATIENCE_US) : 0;
     this.lastInputUs = script.at(-1)?.atUs ?? faultUs;
     const noticedUs = this.lastInputUs - 2 * noticeUs;
     this.spanUs =
@@ -57,7 +68,7 @@ export class ConvergenceWatch {
     this.slowestUs = Math.max(this.slowestUs, latencyP99Us);
     const sinceUs = world.nowUs - this.lastInputUs;
     const isServed = errors === 0 && !isSilent;
-    const isLate = sinceUs >= PATIENCE_US + 3 * this.noticeUs;
+    const isLate = sinceUs >= PATIENCE_US + 2 * this.noticeUs + this.effectUs;
     if (sinceUs <= 0 || (!isServed && !isLate)) {
       this.looksAtRest = 0;
       return null;
@@ -69,7 +80,8 @@ export class ConvergenceWatch {
     this.looksAtRest = isCalm ? this.looksAtRest + 1 : 0;
     const isAtRest = this.looksAtRest >= LOOKS_AT_REST && sinceUs >= this.waitUs(last, standing);
     const goesOn = isAtWork ? sinceUs < PROGRAM_US : isCalm || !isLate;
-    if (!isAtRest && goesOn && sinceUs < PROGRAM_US + 3 * this.noticeUs) return null;
+    if (!isAtRest && goesOn && sinceUs < PROGRAM_US + 2 * this.noticeUs + this.effectUs)
+      return null;
     return { first: this.first, last, isServed, slowestUs: this.slowestUs };
   }
 
@@ -77,7 +89,7 @@ export class ConvergenceWatch {
   private isSettled(summary: RunSummary, { masters, uncopied }: Standing): boolean {
     const { failovers, clients } = summary;
     return (
-      !outcomeOf(summary).isDown &&
+      summary.interruptions.every(({ toUs }) => toUs >= 0) &&
       failovers.every(({ outcome }) => outcome !== 'running') &&
       !clients.shardOk.includes(0) &&
       masters.length <= this.standing.masters.length + this.joining &&
@@ -86,12 +98,12 @@ export class ConvergenceWatch {
   }
 
   /**
-   * How long after the last input somebody may still take a node for failed. What stays broken is noticed after the
-   * time-out. What was mended may go unheard for as long again as it was broken, since TCP doubles its waits.
+   * How long after the last input a fault may still have an effect. A connection may stay silent after a repair for
+   * as long again as it was broken, because TCP doubles its retransmission timeout.
    */
   private waitUs({ faults, nodeFaults }: RunSummary, { states }: Standing): number {
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
-    const lateUs = isWhole ? Math.min(this.spanUs, this.noticeUs) : this.noticeUs;
-    return lateUs + LOOKS_AT_REST * SECOND_US;
+    const lateUs = isWhole ? Math.min(this.spanUs, this.noticeUs) : this.effectUs;
+    return lateUs + Math.max(LOOKS_AT_REST * SECOND_US, this.samplingUs);
   }
 }

@@ -1,10 +1,12 @@
 /** What did not happen in the runs of one choice and case: lines that the servers refused, and a load that never ran. */
 import type { RunMetrics } from '../../protocol/Measuring.ts';
+import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
+import type { WrittenInput } from './planRuns.ts';
 
 export interface Omission {
   /**
    * - `refused`: a line of the case had no effect.
-   * - `partlyRefused`: a line with several actions had an effect, but one of its actions did not.
+   * - `partlyRefused`: a line had only a part of its effect.
    * - `noCommand`: no command succeeded before the first fault.
    * - `noWrite`: commands succeeded before the first fault, but no write did.
    */
@@ -21,15 +23,19 @@ export class Omissions {
   private readonly found = new Map<string, Omission & { readonly seed: number }>();
 
   /** @param linesOfInputs gives the written line of each input of the run's script */
-  add(seed: number, run: RunMetrics, linesOfInputs: () => readonly string[]): void {
+  add(seed: number, run: RunMetrics, linesOfInputs: () => readonly WrittenInput[]): void {
     this.runs++;
     if (run.ackedBefore === 0) this.count(seed, run.okBefore === 0 ? 'noCommand' : 'noWrite');
     if (run.refusals.length === 0) return;
-    const lines = linesOfInputs();
-    for (const line of new Set(run.refusals.map(({ input }) => lines[input]))) {
-      const refusals = run.refusals.filter(({ input }) => lines[input] === line);
-      const isWhole = refusals.length === lines.filter((other) => other === line).length;
-      this.count(seed, isWhole ? 'refused' : 'partlyRefused', line, refusals[0]?.text);
+    const script = linesOfInputs();
+    for (const line of new Set(run.refusals.map(({ input }) => script[input]?.line))) {
+      const refusals = run.refusals.filter(({ input }) => script[input]?.line === line);
+      const whole = refusals.filter(({ isPartial }) => !isPartial);
+      // `add master D` has no effect without its redis-cli, although it starts a server.
+      const isRefused =
+        whole.length === script.filter((one) => one.line === line).length ||
+        whole.some(({ input }) => startsProgram(script[input]));
+      this.count(seed, isRefused ? 'refused' : 'partlyRefused', line, refusals[0]?.text);
     }
   }
 
@@ -46,4 +52,8 @@ export class Omissions {
     const first = known !== undefined && known.seed < seed ? known : { kind, line, text, seed };
     this.found.set(key, { ...first, runs: (known?.runs ?? 0) + 1 });
   }
+}
+
+function startsProgram(written: WrittenInput | undefined): boolean {
+  return written?.input.type === 'console.command' && isOperatorLine(written.input.argv);
 }

@@ -20,6 +20,8 @@ export interface ReadChoice extends Deployment {
   readonly cases: readonly (readonly FaultLine[])[];
 }
 
+export type WrittenInput = TimedInput & Pick<FaultLine, 'line'>;
+
 const SECOND_US = 1_000_000;
 /** A cluster serves after 2 s, Sentinels have met after 4, and the last full second has been measured. */
 const SERVING_US = 5 * SECOND_US;
@@ -75,9 +77,9 @@ export function planRuns(
   return { setup, before, faultUs, noticeUs, scripts };
 }
 
-/** The written line of each input of the script that `planRuns` makes of these lines. */
-export function linesOfInputs(lines: readonly FaultLine[], seed: number): readonly string[] {
-  return timed(lines, 0, seed).map(({ line }) => line);
+/** The script that `planRuns` makes of these lines, with the written line of each input. */
+export function linesOfInputs(lines: readonly FaultLine[], seed: number): readonly WrittenInput[] {
+  return timed(lines, 0, seed);
 }
 
 /** The node timeout, or the Sentinels' down-after; 0 = there is no automatic failover. */
@@ -125,7 +127,7 @@ function timed(
   lines: readonly FaultLine[],
   beginUs: number,
   seed: number,
-): readonly (TimedInput & Pick<FaultLine, 'line'>)[] {
+): readonly WrittenInput[] {
   const draw = drawer(seed, 'faults');
   return lines
     .flatMap(({ fromUs, toUs, inputs, line }) => {

@@ -2,15 +2,22 @@
  * Records when the simulated clients of each shard were not served: their commands failed, or waited without a reply.
  * `analysis/outcome.ts` makes outages of these records.
  */
-import type { Interruption } from '../../protocol/Summary.ts';
+import type { Interruption } from '../../protocol/Interruption.ts';
 import type { World } from '../kernel/World.ts';
 import { keySlotOf } from './keys.ts';
 
+/** By shard. */
+interface LastSuccess {
+  /** µs; -1 = there has been none. */
+  readonly atUs: Float64Array;
+  /** How long that command took, µs. */
+  readonly latencyUs: Float64Array;
+}
+
 export interface Interruptions {
-  /** By shard: when a command last succeeded, µs; -1 = none has yet. */
-  readonly lastOkUs: Float64Array;
-  /** By shard: how long that command took, µs. */
-  readonly lastLatencyUs: Float64Array;
+  /** Of any command, and of writes alone: a master can serve reads while writes wait. */
+  readonly lastOk: LastSuccess;
+  readonly lastWrite: LastSuccess;
   /** By shard. */
   readonly open: Map<number, OpenInterruption>;
   /** Oldest first. */
@@ -33,8 +40,11 @@ const STALL_FACTOR = 4;
 const ENDED_MAX = 256;
 
 export function createInterruptions(shards: number): Interruptions {
-  const lastOkUs = new Float64Array(shards).fill(-1);
-  return { lastOkUs, lastLatencyUs: new Float64Array(shards), open: new Map(), ended: [] };
+  const none = (): LastSuccess => ({
+    atUs: new Float64Array(shards).fill(-1),
+    latencyUs: new Float64Array(shards),
+  });
+  return { lastOk: none(), lastWrite: none(), open: new Map(), ended: [] };
 }
 
 export function noteServed(world: World, shard: number, startedUs: number, isWrite: boolean): void {
@@ -53,16 +63,21 @@ export function noteServed(world: World, shard: number, startedUs: number, isWri
       });
     }
   } else if (nowUs - startedUs >= STALL_US) {
-    const stall = stallOf(interruptions, shard, startedUs, nowUs);
+    const stall = stallOf(interruptions, { shard, startedUs, isWrite }, nowUs);
     if (stall !== null) keep(interruptions, { ...stall, toUs: nowUs });
   }
-  interruptions.lastOkUs[shard] = nowUs;
-  interruptions.lastLatencyUs[shard] = nowUs - startedUs;
+  noteSuccess(interruptions.lastOk, shard, startedUs, nowUs);
+  if (isWrite) noteSuccess(interruptions.lastWrite, shard, startedUs, nowUs);
+}
+
+function noteSuccess(last: LastSuccess, shard: number, startedUs: number, nowUs: number): void {
+  last.atUs[shard] = nowUs;
+  last.latencyUs[shard] = nowUs - startedUs;
 }
 
 export function noteFailed(world: World, shard: number, startedUs: number, isWrite: boolean): void {
   const { interruptions } = world.clients.metrics;
-  const lastOkUs = interruptions.lastOkUs[shard] ?? -1;
+  const lastOkUs = interruptions.lastOk.atUs[shard] ?? -1;
   // A deployment that is still starting has not been interrupted.
   if (lastOkUs < 0) return;
   let open = interruptions.open.get(shard);
@@ -79,18 +94,25 @@ export function noteFailed(world: World, shard: number, startedUs: number, isWri
   open.firstOkUs = -1;
 }
 
+interface Waiting {
+  readonly shard: number;
+  readonly startedUs: number;
+  readonly isWrite: boolean;
+}
+
 function stallOf(
-  { lastOkUs, lastLatencyUs }: Interruptions,
-  shard: number,
-  startedUs: number,
+  { lastOk, lastWrite }: Interruptions,
+  { shard, startedUs, isWrite }: Waiting,
   nowUs: number,
 ): Interruption | null {
-  const lastUs = lastOkUs[shard] ?? -1;
+  const { atUs, latencyUs } = isWrite ? lastWrite : lastOk;
+  const lastUs = atUs[shard] ?? -1;
+  const hasServed = (lastOk.atUs[shard] ?? -1) >= 0;
   const fromUs = Math.max(lastUs, startedUs);
-  const leastUs = Math.max(STALL_US, STALL_FACTOR * (lastLatencyUs[shard] ?? 0));
-  return lastUs < 0 || nowUs - fromUs < leastUs
+  const leastUs = Math.max(STALL_US, STALL_FACTOR * (latencyUs[shard] ?? 0));
+  return !hasServed || nowUs - fromUs < leastUs
     ? null
-    : { shard, lastOkUs: lastUs, fromUs, toUs: -1 };
+    : { shard, lastOkUs: lastUs < 0 ? fromUs : lastUs, fromUs, toUs: -1 };
 }
 
 function keep({ ended }: Interruptions, interruption: Interruption): void {
@@ -108,11 +130,12 @@ export function listInterruptions({ clients, nowUs }: World): readonly Interrupt
   for (const [op, startedUs] of load.startedUs.entries()) {
     if (startedUs < 0 || nowUs - startedUs < STALL_US) continue;
     const shard = slotShard[keySlotOf(load.key[op] as number)] as number;
-    const stall = stallOf(interruptions, shard, startedUs, nowUs);
+    const isWrite = load.isWrite[op] === 1;
+    const stall = stallOf(interruptions, { shard, startedUs, isWrite }, nowUs);
     if (stall !== null && stall.fromUs < (current.get(shard)?.fromUs ?? Infinity))
       current.set(shard, stall);
   }
-  for (const [shard, { lastOkUs, fromUs, firstOkUs }] of interruptions.open)
-    current.set(shard, { shard, lastOkUs, fromUs, toUs: firstOkUs });
+  for (const [shard, { lastOkUs, fromUs }] of interruptions.open)
+    current.set(shard, { shard, lastOkUs, fromUs, toUs: -1 });
   return [...interruptions.ended, ...current.values()];
 }

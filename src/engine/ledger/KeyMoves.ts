@@ -9,6 +9,8 @@ export interface Stay {
   readonly since: number;
   readonly key: number;
   readonly ends: number[];
+  /** The `send` entries of this key that no target has executed. */
+  readonly unrestored: number[];
 }
 
 export interface Route {
@@ -67,7 +69,7 @@ export class KeyMoves {
     if (serial > log.lastMove) return null;
     const [key, slot] = [log.key(serial), log.slot(serial)];
     if (!this.byKey.has(key) && !this.bySlot.has(slot)) return null;
-    const stays: Stay[] = [{ since: serial, key, ends: [] }];
+    const stays: Stay[] = [{ since: serial, key, ends: [], unrestored: [] }];
     let isReleased = false;
     // `follow` appends to the list.
     for (const stay of stays) if (this.follow(stay, slot, stays)) isReleased = true;
@@ -85,9 +87,10 @@ export class KeyMoves {
       if (kind === EntryKind.leftBehind) leftBehind = event;
       else if (kind === EntryKind.release) {
         if (leftBehind < log.detail(event)) return true;
-      } else if (kind === EntryKind.send)
+      } else if (kind === EntryKind.send) {
+        if (!this.arrivals.has(event)) stay.unrestored.push(event);
         for (const since of this.arrivals.get(event) ?? []) addStay(stays, since, log.key(since));
-      else {
+      } else {
         stay.ends.push(event);
         if (kind === EntryKind.rename) addStay(stays, event, log.detail(event));
       }
@@ -109,7 +112,8 @@ export class KeyMoves {
 }
 
 function addStay(stays: Stay[], since: number, key: number): void {
-  if (!stays.some((stay) => stay.since === since)) stays.push({ since, key, ends: [] });
+  if (!stays.some((stay) => stay.since === since))
+    stays.push({ since, key, ends: [], unrestored: [] });
 }
 
 function add(lists: Map<number, number[]>, key: number, serial: number): void {

@@ -10,7 +10,7 @@
  */
 import type { WriteStatus } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
-import { dataCopies, type DataCopy } from './dataCopies.ts';
+import { dataCopies, unreadRestores, type DataCopy } from './dataCopies.ts';
 import { keyMovesOf, type KeyMoves, type Route, type Stay } from './KeyMoves.ts';
 import { ServingNodes } from './ServingNodes.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
@@ -22,7 +22,9 @@ const ANY_OWNER = -2;
 export class WriteClassifier {
   readonly copies: readonly DataCopy[];
   readonly serving: ServingNodes;
+  private readonly world: World;
   private readonly log: WriteLog;
+  private unread: ReadonlySet<number> | null = null;
   private readonly moves: KeyMoves;
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
@@ -31,6 +33,7 @@ export class WriteClassifier {
   private readonly heldLimits = new Map<number, number>();
 
   constructor(world: World) {
+    this.world = world;
     this.log = world.ledger.log;
     this.moves = keyMovesOf(this.log);
     this.copies = dataCopies(world);
@@ -49,12 +52,12 @@ export class WriteClassifier {
     return status;
   }
 
-  /** The last place of a write that is not safe. */
-  lastStayOf(serial: number): Stay | null {
+  /** The places of a write that is not safe; none = it has never moved. */
+  staysOf(serial: number): readonly Stay[] {
     const status = this.statusOf(serial);
     let part = serial;
     while (this.statusOfKey(part) !== status) part++;
-    return this.moves.routeOf(part)?.stays.reduce((a, b) => (b.since > a.since ? b : a)) ?? null;
+    return this.moves.routeOf(part)?.stays ?? [];
   }
 
   private statusOfKey(serial: number): WriteStatus {
@@ -77,7 +80,9 @@ export class WriteClassifier {
     const isHeld = this.copies.some((copy) =>
       stays.some((stay) => canRecover(copy, stay) && this.hasStay(copy, stay)),
     );
-    return isHeld ? 'atRisk' : 'lost';
+    const isUnread = (send: number): boolean =>
+      (this.unread ??= unreadRestores(this.world)).has(send);
+    return isHeld || stays.some(({ unrestored }) => unrestored.some(isUnread)) ? 'atRisk' : 'lost';
   }
 
   private ownerOf(serial: number): number {

@@ -77,16 +77,28 @@ function streamInFlight(world: World, { replication }: ServerState): Provenance 
   const isArriving = !stalls.has(sender) && (isOnTheWire || words[row + Word.heldHead] !== NONE);
   const position = isArriving
     ? world.ledger.terms.exitPositions[words[row + Word.process] as number]
-    : (lastUnreadStamp(world, socket) ?? lastStamp(master.queue));
+    : (lastStamp(unreadCommands(world, socket)) ?? lastStamp(master.queue));
   return { position: position ?? 0, localPositions: [] };
 }
 
-function lastUnreadStamp({ net }: World, socket: number): number | undefined {
-  let stamp: number | undefined;
+/** The stamps of the RESTORE commands that a target of MIGRATE has received and not read, because it is paused or busy. */
+export function unreadRestores(world: World): ReadonlySet<number> {
+  const stamps = new Set<number>();
+  for (let socket = 0; socket * SOCKET_WORDS < world.net.words.length; socket++) {
+    const bits = world.net.words[socket * SOCKET_WORDS + Word.bits] as number;
+    if ((bits & SocketBit.open) === 0) continue;
+    for (const command of unreadCommands(world, socket))
+      if (command.stamp && command.argv[0]?.startsWith('RESTORE')) stamps.add(command.stamp);
+  }
+  return stamps;
+}
+
+function unreadCommands({ net }: World, socket: number): readonly Command[] {
+  const payloads: (Partial<StreamPayload> | null)[] = [];
   const first = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
   for (let segment = first; segment !== NONE; segment = net.segNext[segment] as number)
-    stamp = lastStamp((net.segPayload[segment] as Partial<StreamPayload>).commands ?? []) ?? stamp;
-  return stamp;
+    payloads.push(net.segPayload[segment] as Partial<StreamPayload> | null);
+  return payloads.flatMap((payload) => payload?.commands ?? []);
 }
 
 function lastStamp(commands: readonly Command[]): number | undefined {

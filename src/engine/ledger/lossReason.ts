@@ -6,6 +6,8 @@ import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
 import { isMasterToSentinels, watchedLossReason } from './watchedLossReason.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
+import type { Stay } from './KeyMoves.ts';
+import { masterNodeOf } from '../topology/identity.ts';
 
 export interface LossExplanation {
   readonly reason: WriteLossReason;
@@ -21,10 +23,13 @@ export function explainLoss(
   const { log } = world.ledger;
   const recorded = WRITE_LOSS_REASONS[log.reasonCode(serial) - 1];
   if (recorded !== undefined) return { reason: recorded, isFinal: true };
-  const stay = classifier.lastStayOf(serial);
-  const ends = stay?.ends.map((end) => log.kind(end)) ?? [];
-  if (ends.includes(EntryKind.drop)) return { reason: 'slotSteal', isFinal: true };
-  if (ends.includes(EntryKind.restoreOver)) return { reason: 'overwrittenByOlder', isFinal: true };
+  const stays = classifier.staysOf(serial).toSorted((a, b) => a.since - b.since);
+  const stay = stays.at(-1);
+  const hasEnd = (one: Stay | undefined, kind: number): boolean =>
+    one?.ends.some((end) => log.kind(end) === kind) === true;
+  if (stays.some((one) => hasEnd(one, EntryKind.drop)))
+    return { reason: 'slotSteal', isFinal: true };
+  if (hasEnd(stay, EntryKind.restoreOver)) return { reason: 'overwrittenByOlder', isFinal: true };
   const write = executedWrite(world, serial, stay?.since ?? serial);
   const writer = log.history(log.historyOf(write.serial)).process;
   const master = classifier.serving.masterOf(log.slot(serial), writer);
@@ -103,7 +108,10 @@ function clusterReason(
 ): WriteLossReason {
   if (term.ended === 'no') return 'slotSteal';
   const wasReplaced = successor.startMs <= atMs;
-  if (term.ended === 'demoted' && wasAlwaysMaster(world, successor)) return 'clustersMet';
+  // The slot may also have been migrated to that master, while the demoted one follows its own former replica.
+  const followsOwner = masterNodeOf(world, term.process) === successor.process;
+  if (term.ended === 'demoted' && followsOwner && wasAlwaysMaster(world, successor))
+    return 'clustersMet';
   // A partitioned master that died before it was replaced was never on a minority side.
   if (isCut && (wasReplaced || term.ended !== 'died')) return 'minorityMaster';
   if (term.began === 'boot' && wasReplaced) return 'isolatedRestart';

@@ -30,6 +30,7 @@ import { createOperator, forgetOperator, operatorOf, type Operator } from './Ope
 import type { Answer, Program, Step } from './Program.ts';
 import { slotTransfers } from './slotTransfers.ts';
 import { runRedisCli } from './subcommands.ts';
+import { programResult } from './programResult.ts';
 
 type ConsoleCommand = Extract<WorldInput, { type: 'console.command' }>;
 
@@ -119,14 +120,8 @@ function follow(
   if (text !== '') emitReply(world, { console, node: -1, text: decodeUtf8(text), kind: 'output' });
   if (result.done === true) {
     end(world, operator);
-    const hasFailed = result.value !== 0 && operator.transfers.length === 0;
-    emitReply(world, {
-      console,
-      node: -1,
-      text: '',
-      kind: 'ended',
-      ...(hasFailed && { hasFailed }),
-    });
+    const achieved = programResult(world, operator, result.value);
+    emitReply(world, { console, node: -1, text: '', kind: 'ended', ...achieved });
   }
 }
 

@@ -20,7 +20,7 @@ export function readStartArguments(text: string): Result<Readonly<Record<string,
   let values: string[] | null = null;
   for (const word of words) {
     if (word.startsWith('--')) values = found[word.slice(2).toLowerCase()] ??= [];
-    else if (values === null) return fail(`'${word}' is no directive: they begin with --`);
+    else if (values === null) return fail(`'${word}' is not a directive: they begin with --`);
     else values.push(word);
   }
   const directives = Object.entries(found).map(([name, all]) => [name, all.join(' ')] as const);
@@ -33,7 +33,7 @@ export function readStartArguments(text: string): Result<Readonly<Record<string,
 
 function whyNot(name: string, value: string): string | null {
   const spec = findConfig(kit.configs, name);
-  if (spec === undefined) return `--${name} is no directive of Redis 7.0.15`;
+  if (spec === undefined) return `--${name} is not a directive of Redis 7.0.15`;
   if (FIXED.has(spec.name))
     return `--${name} cannot be changed: it makes this node what it is here`;
   const parsed = parseConfig(spec, value);

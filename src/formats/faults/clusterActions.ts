@@ -22,7 +22,12 @@ export function addServer(name: string, { nodes }: NodeDirectory): ProcessAddInp
 /** Joins the node that was added last to the cluster. */
 export function joinNewest(directory: NodeDirectory): WorldInput {
   const newest = addressOf(directory, directory.nodes.length - 1);
-  return clusterManager(1, `add-node ${newest} ${addressOf(directory, 0)}`);
+  // Consoles 3 to 15 let several nodes join at once.
+  const earlier = directory.nodes.length - directory.setup.processes.length - 1;
+  return clusterManager(
+    earlier === 0 ? 1 : 3 + (earlier % 13),
+    `add-node ${newest} ${addressOf(directory, 0)}`,
+  );
 }
 
 export function rebalance(directory: NodeDirectory): WorldInput {

@@ -82,7 +82,7 @@ export function readQuestionFile(text: string): Result<Question, RequestError> {
   }
   const json = reading(() => parseRelaxedJson(text));
   if (json.ok) return readQuestion(json.value);
-  return fail({ ...json.error, text: `The question is no JSON: ${json.error.text}.` });
+  return fail({ ...json.error, text: `The question is not valid JSON: ${json.error.text}.` });
 }
 
 function readQuestion(json: unknown): Result<Question, RequestError> {

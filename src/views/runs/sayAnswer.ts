@@ -92,10 +92,10 @@ function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): reado
 }
 
 /** Only where the median itself is beyond the bound. */
-function sayMedian(t: T, { figure, spread: { median }, atMost }: Judged): string {
+function sayMedian(t: T, { figure, spread: { median, runs }, atMost }: Judged): string {
   if (METRICS[figure].unit === 'runs' || median <= atMost) return '';
-  if (median === Infinity) return t('runs.brokenNever');
-  return t('runs.brokenMedian', { median: sayWithUnit(t, figure, median) });
+  if (median === Infinity) return t('runs.brokenNever', { count: runs });
+  return t('runs.brokenMedian', { median: sayWithUnit(t, figure, median), count: runs });
 }
 
 function sayBroken(t: T, judged: Judged): string {

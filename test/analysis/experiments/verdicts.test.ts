@@ -59,12 +59,36 @@ describe('writes that are gone', () => {
   });
 });
 
+test.each([
+  ['min-replicas-to-write 1; min-replicas-max-lag 10', '0 pause A/1'],
+  ['mode replication; min-slaves-to-write 1', '0 isolate A'],
+  ['mode replication', '0 A> CONFIG SET min-replicas-to-write 1, 0 isolate A'],
+  ['mode replication; save 20 1', '0 DISK A FULL'],
+  ['rate 20; reads 90', '0 A> CLIENT PAUSE 200000 WRITE'],
+  ['rate 20; reads 90', '0 A> CONFIG SET maxmemory 1'],
+])(
+  'writes that stop for good, late or beside reads, are an endless outage: %s, %s',
+  async (given, faults) => {
+    const { conclusion, metrics } = await tried(given, faults, {
+      must: [{ ...NO_LOSS, figure: 'outage', atMost: 100 }],
+    });
+
+    expect([conclusion, metrics.outage.least]).toEqual(['notMet', null]);
+  },
+);
+
 describe('a line without effect', () => {
   test.each([
     ['0 A> CLUSTER FAILOVR', /unknown subcommand/i],
     ['0 A> CLUSTER FAILOVER', /replica/],
     ['0 A> DEBUG SLEPT 5', /DEBUG/],
     ['0 resume A', /not paused/],
+    ['0 pause A/1, 1 A/1> DEBUG SLEPP 5', /no reply/],
+    ['0 add master D, 1 rebalance', /ERR|\*\*\*/],
+    ['0 add server D, 3 rebalance', /No rebalancing needed/],
+    ['0 kill A, 10 add master D', /refused|connect/i],
+    ['0 A> redis-cli --cluster reshard 10.0.0.1:7000', /prompt/],
+    ['0 A> redis-cli --cluster check 10.0.0.1:7000, 0 A> SHUTDOWN', /never read/],
     ['0 kill A/1, 1 A/1> CLUSTER FAILOVER', /connect|not running/i],
   ])('in every run makes the experiment invalid: %s', async (faults, cause) => {
     const { conclusion, json } = await tried('', faults, { seeds: 2 });
@@ -101,6 +125,31 @@ describe('a line without effect', () => {
     ]);
     expect(json.choices).toMatchObject([{ holds: false }, { holds: true }]);
     expect(json.errors).toEqual([expect.stringMatching(/^With the choice “mode replication”: /)]);
+  });
+
+  test('is not a rebalance that a fault interrupts', async () => {
+    const { conclusion, json } = await tried('', '0 add master D, 5 rebalance, 8 kill D');
+
+    expect(conclusion).toBe('notMet');
+    expect(json.warnings).toEqual([
+      expect.stringMatching(/^A part of “5 rebalance” had no effect/),
+    ]);
+  });
+
+  test('is not one of two masters that join at once', async () => {
+    const { conclusion, json } = await tried('', '0 add master D, 0 add master E');
+
+    expect([conclusion, json.warnings]).toEqual(['met', []]);
+  });
+
+  test.each([
+    `0 A> CONFGI SET masterauth ${'hunter2'.repeat(30)}`,
+    String.raw`0 A> CONFGI SET requirepass "a\"hunter2"`,
+    '0 A> ACL SETUSER app on hunter2 ~* +@all',
+  ])('is reported without the password that the server quotes: %s', async (faults) => {
+    const { experiment } = await tried('', faults);
+
+    expect(answerText(experiment) + answerJson(experiment, false)).not.toContain('hunter2');
   });
 
   test('is reported without its password, in both languages', async () => {

@@ -295,7 +295,7 @@ test('RESTART takes directives for one start', () => {
 
   const refused = (line: string): unknown => control.order(`RESTART 7000 ${line}`);
   expect(refused('--apendonly yes')).toEqual({
-    error: 'ERR --apendonly is no directive of Redis 7.0.15',
+    error: 'ERR --apendonly is not a directive of Redis 7.0.15',
   });
   expect(refused('--appendonly maybe')).toHaveProperty(
     'error',

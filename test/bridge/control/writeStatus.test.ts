@@ -42,7 +42,8 @@ class Bench extends LiveBench {
     const [source, target] = [from, to].map((node) => this.ask(node, 'CLUSTER MYID').slice(5, 45));
     this.ask(to, `CLUSTER SETSLOT ${slot} IMPORTING ${source}`);
     this.ask(from, `CLUSTER SETSLOT ${slot} MIGRATING ${target}`);
-    expect(this.ask(from, `MIGRATE 127.0.0.1 ${7_000 + to} b 0 1000`)).toBe('+OK\r\n');
+    const reply = this.ask(from, `MIGRATE 127.0.0.1 ${7_000 + to} b 0 1000`);
+    if (reply !== '+OK\r\n') throw new Error(reply);
     for (const node of [to, from]) this.ask(node, `CLUSTER SETSLOT ${slot} NODE ${target}`);
     this.run(1_000);
   }

@@ -1,0 +1,55 @@
+/** How long a fault that is never undone may take to stop writes, apart from failure detection. */
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { Directives } from '../../protocol/Directives.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import { currentName } from '../../formats/settings/directives.ts';
+import { INITIAL_VALUES } from '../../formats/settings/initialValues.table.ts';
+
+const SECOND_US = 1_000_000;
+/** Redis's longest default save point. */
+const SAVE_S_MAX = 3_600;
+
+/** @param writesPerSecond of the whole deployment */
+export function delayedEffectUs(
+  setup: RunSetup,
+  script: readonly TimedInput[],
+  writesPerSecond: number,
+): number {
+  const inputs = script.map(({ input }) => input);
+  const changes = inputs.flatMap((one) =>
+    one.type === 'console.command' ? configSet(one.argv) : [],
+  );
+  const hasFullDisk = inputs.some(({ type }) => type === 'disk.fill');
+  const delays = setup.processes
+    .filter((process) => !isSentinel(process))
+    .flatMap(({ config = {} }) => {
+      const lines = [...Object.entries(setup.config), ...Object.entries(config), ...changes];
+      const given = Object.fromEntries(lines.map(([name, value]) => [currentName(name), value]));
+      const all = { ...INITIAL_VALUES, ...given };
+      return [lagLimitS(all), hasFullDisk ? nextSaveS(all, writesPerSecond / setup.shards) : 0];
+    });
+  return Math.max(0, ...delays.filter(Number.isFinite)) * SECOND_US;
+}
+
+function configSet([name, subcommand, ...pairs]: readonly string[]): (readonly [string, string])[] {
+  if (`${name} ${subcommand}`.toLowerCase() !== 'config set') return [];
+  return pairs.flatMap((word, at) =>
+    at % 2 === 0 ? [[word.toLowerCase(), pairs[at + 1] ?? '']] : [],
+  );
+}
+
+/** A silent replica counts as good until its lag exceeds the limit, which the master checks once a second. */
+function lagLimitS(config: Directives): number {
+  const isRequired = Number(config['min-replicas-to-write']) > 0;
+  return isRequired ? Number(config['min-replicas-max-lag']) + 2 : 0;
+}
+
+/** A full disk stops writes when the next snapshot has failed. */
+function nextSaveS(config: Directives, writesPerSecond: number): number {
+  const points = [...(config['save'] ?? '').matchAll(/(\d+)\s+(\d+)/g)];
+  const due = points.map(([, seconds, changes]) =>
+    Math.max(Number(seconds), (2 * Number(changes)) / writesPerSecond),
+  );
+  return due.length === 0 ? 0 : Math.min(SAVE_S_MAX, ...due);
+}

@@ -1,0 +1,26 @@
+/** What an operator's program has achieved when it ends. */
+import type { ConsoleReply } from '../../protocol/messages.ts';
+import type { World } from '../kernel/World.ts';
+import { clusterAt } from '../topology/identity.ts';
+import type { Operator } from './Operator.ts';
+
+export function programResult(
+  world: World,
+  operator: Operator,
+  exitCode: number,
+): Pick<ConsoleReply, 'hasFailed' | 'isAborted' | 'unreadLines'> {
+  const { argv, transfers, typed } = operator;
+  const unread = typed.length > 0 && { unreadLines: typed.length };
+  const isForMoving = argv.some((word) => word === 'rebalance' || word === 'reshard');
+  if (exitCode === 0 && (transfers.length > 0 || !isForMoving)) return { ...unread };
+  return hasMovedSlot(world, operator)
+    ? { ...unread, isAborted: true }
+    : { ...unread, hasFailed: true };
+}
+
+/** If a node of the first transfer has died, a fault has interrupted the program, which had begun its work. */
+function hasMovedSlot(world: World, { transfers: [transfer] }: Operator): boolean {
+  if (transfer === undefined) return false;
+  const [source, target] = [clusterAt(world, transfer.source), clusterAt(world, transfer.target)];
+  return source === null || target === null || target.owner[transfer.first] === target.myself;
+}
