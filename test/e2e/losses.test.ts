@@ -65,7 +65,7 @@ test('other settings are compared with the run as it was, alone and together, an
   const table = page.getByRole('region', { name: 'The same run with other settings' });
   const lostWith = async (name: string): Promise<number> => {
     const cells = table.getByRole('row', { name }).getByRole('cell');
-    await expect(cells).toHaveCount(4);
+    await expect(cells).toHaveCount(5);
     return Number(await cells.first().innerText());
   };
   const before = await lostWith('as it was');

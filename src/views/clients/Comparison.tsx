@@ -33,7 +33,7 @@ export function Comparison() {
             <th scope="col">{t('clients.ledgerAtRisk')}</th>
             <th scope="col">{t('clients.refused')}</th>
             <th scope="col">{t('clients.ledgerAcked')}</th>
-            <th scope="col">{t('clients.longestWait')}</th>
+            <th scope="col">{t('clients.longestOutage')}</th>
           </tr>
         </thead>
         <tbody>

@@ -99,7 +99,7 @@ export const chinese: Translated<typeof english> = {
   computing: '正在计算…',
   notComputed: '无法计算',
   openThis: '打开这次运行',
-  promised: '承诺 {{range}}',
+  promised: '故障转移预计 {{range}}',
   sameSettings: '相同的设置',
   otherSettings: '不同的网络或负载',
   default: '默认值',
@@ -110,7 +110,7 @@ export const chinese: Translated<typeof english> = {
   noWait: '不执行 WAIT',
   usualTimeout: '默认的客户端超时',
   timeoutOf: '客户端 {{ms}} ms 后放弃',
-  longestWait: '等待主节点的最长时间',
+  longestOutage: '最长中断',
   remedy: '怎样才能保住它们？',
   remedyHow:
     '每一项都会在当前运行之外重复这次运行。可选择几项一起尝试。保护写入的设置会拒绝另一些写入：请两者一起比较。',

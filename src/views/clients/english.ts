@@ -103,7 +103,7 @@ export const english = {
   computing: 'being computed …',
   notComputed: 'cannot be computed',
   openThis: 'Open this run',
-  promised: 'promised {{range}}',
+  promised: 'failover expected in {{range}}',
   sameSettings: 'the same settings',
   otherSettings: 'another network or workload',
   default: 'default',
@@ -114,7 +114,7 @@ export const english = {
   noWait: 'no WAIT',
   usualTimeout: 'usual client time-outs',
   timeoutOf: 'clients give up after {{ms}} ms',
-  longestWait: 'longest wait for a master',
+  longestOutage: 'longest outage',
   remedy: 'What would have kept them?',
   remedyHow:
     'Each repeats this run beside the one you see. Choose some to try them together. What keeps writes safe refuses others: compare both.',

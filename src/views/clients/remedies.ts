@@ -79,7 +79,7 @@ function byDisk({ config }: Setup): readonly Change[] {
 
 /**
  * How soon Sentinels act, how many must agree before they do, and how many replicas copy the new master at a time: what
- * these change shows in the longest wait as well.
+ * these change shows in the longest outage as well.
  */
 function bySentinels(
   options: Required<SentinelOptions>,
