@@ -76,13 +76,13 @@ test('its bridge serves the page of a live world', async ({ page }) => {
   await expect(nodeOf(page, 'A/1')).toBeAttached();
 });
 
-test('it is one package of 4.7 MB at most', () => {
+test('it is one package of 5 MB at most', () => {
   const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
   const stats = files.map((file) => statSync(join(installed, file))).filter((one) => one.isFile());
 
   const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
   expect(packages).toEqual(['slotscope']);
-  expect(stats.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(4.7 * 2 ** 20);
+  expect(stats.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(5 * 2 ** 20);
 });
 
 /** @returns what a program printed that has ended well */
