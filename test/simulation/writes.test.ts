@@ -12,6 +12,7 @@ test.each([
   [175, 'a renamed key that was migrated off a replaced master'],
   [100_264, 'a key that only waits in the socket of a paused target of MIGRATE'],
   [101_119, 'a key that stayed behind when its slot was taken'],
+  [201_113, 'a reset discards the stream that a paused replica has not read'],
 ])('seed %i: %s', (seed) => {
   expect(checkWrites(seed).disagreements).toEqual([]);
 });

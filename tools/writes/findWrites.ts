@@ -30,21 +30,27 @@ export function allDataSets(
   world: World,
   { servers }: Deployment,
 ): readonly (ServerState | null)[] {
-  const resumed = inIsolation(world, (copy) => {
-    for (const node of servers) giveInput(copy, { type: 'node.resume', node });
-  });
-  // Nodes on one machine cannot be partitioned and would change each other's data, so they are started in turns.
+  // Nodes on one machine cannot be partitioned and would change each other's data, so they run in turns.
   const hostOf = (node: number): number | undefined => world.processes[node]?.host;
   const turnOf = (node: number): number =>
     servers.filter((other) => other < node && hostOf(other) === hostOf(node)).length;
-  const loaded = [...new Set(servers.map(turnOf))].flatMap((turn) =>
+  const turns = [...new Set(servers.map(turnOf))].map((turn) =>
+    servers.filter((node) => turnOf(node) === turn),
+  );
+  const resumed = turns.flatMap((turn) =>
+    inIsolation(world, (copy) => {
+      for (const node of copy.processes.keys())
+        giveInput(copy, { type: turn.includes(node) ? 'node.resume' : 'node.pause', node });
+    }),
+  );
+  const loaded = turns.flatMap((turn) =>
     ['yes', 'no'].flatMap((appendonly) =>
       inIsolation(world, (copy) => {
         // A machine that gets power starts its processes, and their first act may be to rewrite a file.
         for (const host of copy.hosts) host.isUp = true;
         for (const node of copy.processes.keys()) giveInput(copy, { type: 'node.kill', node });
         const directives = `--appendonly ${appendonly}`;
-        for (const node of servers.filter((one) => turnOf(one) === turn))
+        for (const node of turn)
           giveInput(copy, { type: 'node.restart', node, files: 'kept', directives });
       }),
     ),

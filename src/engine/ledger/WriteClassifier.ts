@@ -22,9 +22,8 @@ const ANY_OWNER = -2;
 export class WriteClassifier {
   readonly copies: readonly DataCopy[];
   readonly serving: ServingNodes;
-  private readonly world: World;
+  readonly unread: ReadonlySet<number>;
   private readonly log: WriteLog;
-  private unread: ReadonlySet<number> | null = null;
   private readonly moves: KeyMoves;
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
@@ -33,7 +32,7 @@ export class WriteClassifier {
   private readonly heldLimits = new Map<number, number>();
 
   constructor(world: World) {
-    this.world = world;
+    this.unread = unreadRestores(world);
     this.log = world.ledger.log;
     this.moves = keyMovesOf(this.log);
     this.copies = dataCopies(world);
@@ -80,8 +79,7 @@ export class WriteClassifier {
     const isHeld = this.copies.some((copy) =>
       stays.some((stay) => canRecover(copy, stay) && this.hasStay(copy, stay)),
     );
-    const isUnread = (send: number): boolean =>
-      (this.unread ??= unreadRestores(this.world)).has(send);
+    const isUnread = (send: number): boolean => this.unread.has(send);
     return isHeld || stays.some(({ unrestored }) => unrestored.some(isUnread)) ? 'atRisk' : 'lost';
   }
 

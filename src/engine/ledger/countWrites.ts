@@ -60,7 +60,7 @@ export function countWrites(world: World): WriteCounts {
 }
 
 /** Everything that statuses and reasons depend on, except the slots' owners and the positions of the copies. */
-function layoutOf(world: World, { copies, serving }: WriteClassifier): string {
+function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): string {
   return JSON.stringify([
     world.ledger.terms.next,
     world.processes.map(({ state, index }) => [state, world.servers[index]?.isLoading]),
@@ -68,6 +68,7 @@ function layoutOf(world: World, { copies, serving }: WriteClassifier): string {
     [...serving.byOwner],
     [...serving.importers],
     serving.anySlot,
+    [...unread],
   ]);
 }
 

@@ -81,9 +81,11 @@ function streamInFlight(world: World, { replication }: ServerState): Provenance 
   return { position: position ?? 0, localPositions: [] };
 }
 
-/** The stamps of the RESTORE commands that a target of MIGRATE has received and not read, because it is paused or busy. */
+/** The stamps of the RESTORE commands that a target of MIGRATE has received while it is paused. */
 export function unreadRestores(world: World): ReadonlySet<number> {
   const stamps = new Set<number>();
+  const hasPaused = world.processes.some(({ state }) => state === 'paused');
+  if (world.ledger.log.lastMove === 0 || !hasPaused) return stamps;
   for (let socket = 0; socket * SOCKET_WORDS < world.net.words.length; socket++) {
     const bits = world.net.words[socket * SOCKET_WORDS + Word.bits] as number;
     if ((bits & SocketBit.open) === 0) continue;
@@ -93,7 +95,9 @@ export function unreadRestores(world: World): ReadonlySet<number> {
   return stamps;
 }
 
+/** A reset discards them. */
 function unreadCommands({ net }: World, socket: number): readonly Command[] {
+  if (((net.words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.reset) !== 0) return [];
   const payloads: (Partial<StreamPayload> | null)[] = [];
   const first = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
   for (let segment = first; segment !== NONE; segment = net.segNext[segment] as number)

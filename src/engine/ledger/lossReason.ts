@@ -110,7 +110,9 @@ function clusterReason(
   const wasReplaced = successor.startMs <= atMs;
   // The slot may also have been migrated to that master, while the demoted one follows its own former replica.
   const followsOwner = masterNodeOf(world, term.process) === successor.process;
-  if (term.ended === 'demoted' && followsOwner && wasAlwaysMaster(world, successor))
+  // A promoted replica can also lose to its old master, in a collision of epochs.
+  const wasStranger = term.began !== 'promoted' && followsOwner;
+  if (term.ended === 'demoted' && wasStranger && wasAlwaysMaster(world, successor))
     return 'clustersMet';
   // A partitioned master that died before it was replaced was never on a minority side.
   if (isCut && (wasReplaced || term.ended !== 'died')) return 'minorityMaster';

@@ -50,7 +50,10 @@ function sayProblem(t: T, question: Question, problem: Problem): string {
     why: redact(problem.text, passwords).replace(/\.$/, ''),
     runs: t('runs.problemRuns', { runs, count: ofRuns }),
   });
-  if (problem.line === '' || question.cases.length === 1) return said;
-  const name = sayCase(t, question.cases[problem.case], question);
+  const one = question.cases[problem.case];
+  // A case without a name is called by its lines, so naming it would repeat a single one.
+  const isNamed = one !== undefined && (one.name !== '' || one.faults.length > 1);
+  if (problem.line === '' || question.cases.length === 1 || !isNamed) return said;
+  const name = sayCase(t, one, question);
   return t('runs.problemInCase', { problem: said, case: name });
 }
