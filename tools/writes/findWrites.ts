@@ -86,6 +86,8 @@ export function answeringMasters(
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
       if (!(reply instanceof Error)) found.get(key)?.push(index);
+      // The master in charge may be the one that cannot answer, and the one that does may belong to another cluster.
+      else if (reply.message === 'CLUSTERDOWN The cluster is down') found.delete(key);
       if (port === undefined) continue;
       const target = live.ports().indexOf(Number(port));
       if (typeof clients.ask(target, ['ASKING'], ['EXISTS', key])[1] === 'number')

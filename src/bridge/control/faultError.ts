@@ -30,7 +30,7 @@ export function faultError(
         : "'clients' can only be in the second group";
     case 'emptySide':
       if (params['a'] === '*') return "'*' (all others) can only be the second group";
-      if (/^(?:\*|all)$/i.test(String(params['b']))) return 'nobody is left on the other side';
+      if (/^(?:\*|all)$/i.test(String(params['b']))) return 'no node is left on the other side';
       return 'a node cannot stand on both sides of a link fault';
     default:
       if (code !== 'badAmount' || argv[0] !== 'LATENCY') return bytesOf(text.replace(/\.$/, ''));

@@ -63,7 +63,7 @@ export const english = {
   whyNot_noPower: 'Its host has no power.',
   whyNot_inForce: 'It is so already.',
   whyNot_notInForce: 'Nothing of the kind is in force there.',
-  whyNot_everyone: 'That is everybody: nobody is left on the other side.',
+  whyNot_everyone: 'That is everybody: no node is left on the other side.',
   whyNot_nothingToHeal: 'No link is cut, slow or lossy.',
 } as const;
 

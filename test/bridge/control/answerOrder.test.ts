@@ -182,7 +182,7 @@ test.each([
     'DISK 7000 TEAR 5',
     'ERR node 7000 is up; only files of a dead node can be damaged, so KILL it first',
   ],
-  ['CUT 7000,7001,7002,7003,7004,7005 *', 'ERR nobody is left on the other side'],
+  ['CUT 7000,7001,7002,7003,7004,7005 *', 'ERR no node is left on the other side'],
   ['LATENCY 5 * 7001', "ERR '*' (all others) can only be the second group"],
   ['INFO server', 'ERR usage: INFO [LOG port [lines]]'],
   ['RESUME 7000', 'ERR node 7000 is up; only a paused node can be resumed'],

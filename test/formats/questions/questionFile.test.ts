@@ -53,7 +53,7 @@ test('a link keeps names in any script; half of one is called damaged, and a lon
 const CASES = '"question": 1, "cases": [{ "faults": [] }]';
 
 test.each([
-  ['{', 'no JSON'],
+  ['{', 'not valid JSON'],
   ['{ "cases": [] }', 'lacks "question"'],
   ['{ "question": 2 }', 'later version'],
   ['{ "question": 1 }', 'cases must be a list of 1 to 12'],
