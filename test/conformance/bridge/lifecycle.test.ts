@@ -46,7 +46,7 @@ test.each([
   [['--port', 'x'], "--port must be a whole number from 0 to 65535, not 'x'"],
   [['--ports', '1'], 'there is no flag --ports'],
   [['--mode', 'raft'], "--mode must be one of cluster, standalone, sentinel, not 'raft'"],
-  [['--config', 'maxmemory=lots'], 'maxmemory: argument must be a memory value'],
+  [['--config', 'maxmemory=lots'], 'maxmemory takes a whole number, as in "maxmemory 100mb"'],
   [['--config', 'nonsense=1'], 'nonsense: '],
   [['--host', 'no.such.host.invalid'], '--host no.such.host.invalid is no address'],
 ])('%j is refused with a reason', async (args, reason) => {

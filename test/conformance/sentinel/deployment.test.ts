@@ -122,7 +122,10 @@ async function beliefOf(side: Deployment, node: number): Promise<string> {
 function named({ firstPort }: Deployment, reply: string): string {
   const ports = Array.from({ length: NODES }, (_, node) => String(firstPort + node));
   const text = reply.replaceAll(/[0-9a-f]{40}/g, 'i'.repeat(40));
-  return ports.reduce((known, port, node) => known.replaceAll(port, `node${node}`), text);
+  // Whole numbers only: port 18000 is also the beginning of the failover timeout 180000.
+  return text.replaceAll(/\d+/g, (number) =>
+    ports.includes(number) ? `node${ports.indexOf(number)}` : number,
+  );
 }
 
 test.each(INCIDENTS)(
