@@ -17,7 +17,10 @@ test('the course builds with all its lessons and its run', async () => {
 
   expect(course).toMatchObject({
     title: { en: 'Databases II', zh: '数据库（二）' },
-    lessons: LESSON_FILES.map((file) => JSON.parse(readKept(`${FOLDER}/${file}`))),
+    // The one migration of lesson files, see `migrateLesson.ts`.
+    lessons: LESSON_FILES.map((file) =>
+      JSON.parse(readKept(`${FOLDER}/${file}`).replaceAll('"atRisk"', '"unreplicated"')),
+    ),
     runs: [{ file: RUN_FILE }],
   });
   expect(playCourse(course)).toMatchObject([

@@ -152,7 +152,7 @@ test('a hand-over that times out: why the replica never caught up, and the order
   );
   expect(forced?.helps).toBe(true);
   // The old master cannot sync from its successor across the cut, so it still holds them.
-  expect(forced).toMatchObject({ costs: 0, endangers: 98 });
+  expect(forced).toMatchObject({ costs: 0, endangers: 105 });
 });
 
 test('while nothing lasts, undoing a fault is tried, too: healing costs what the cut-off master took', () => {
