@@ -13,6 +13,7 @@ test.each([
   [100_264, 'a key that only waits in the socket of a paused target of MIGRATE'],
   [101_119, 'a key that stayed behind when its slot was taken'],
   [201_113, 'a reset discards the stream that a paused replica has not read'],
+  [401_897, 'Sentinels that name different masters with the same epoch'],
 ])('seed %i: %s', (seed) => {
   expect(checkWrites(seed).disagreements).toEqual([]);
 });

@@ -38,10 +38,17 @@ function newestRecords(world: World): Iterable<Master> {
   const newest = new Map<string, Master>();
   const epochOf = (record: Master): number =>
     hasPromoted(world, record) ? record.failoverEpoch : record.configEpoch;
+  // Two failovers can end with the same epoch. Then the record counts whose node really is a master.
+  const namesMaster = (record: Master): boolean =>
+    world.servers[currentMaster(world, record)]?.isReplica === false;
+  const isNewer = (record: Master, known: Master): boolean =>
+    epochOf(record) === epochOf(known)
+      ? namesMaster(record) && !namesMaster(known)
+      : epochOf(record) > epochOf(known);
   for (const server of world.servers)
     for (const record of server?.sentinel?.masters ?? []) {
       const known = newest.get(record.name);
-      if (known === undefined || epochOf(record) > epochOf(known)) newest.set(record.name, record);
+      if (known === undefined || isNewer(record, known)) newest.set(record.name, record);
     }
   return newest.values();
 }
