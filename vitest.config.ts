@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 
 /**
@@ -6,12 +7,23 @@ import { defineConfig } from 'vitest/config';
  */
 const SLOWER = ['e2e', 'sim-long', 'conformance', 'bench'];
 
+const unhandledErrors: unknown[] = [];
+
+/** An error outside any test fails the run, but the JSON report omits it. `scripts/tally.mjs` reads this file to name it. */
+function saveUnhandledError(error: object): void {
+  const path = process.env['SLOTSCOPE_UNHANDLED_ERRORS'];
+  const { message, stack } = error as Error;
+  unhandledErrors.push({ ...error, message, stack });
+  if (path !== undefined) writeFileSync(path, JSON.stringify(unhandledErrors));
+}
+
 export default defineConfig({
   test: {
     // Every core; vitest alone would keep one back.
     maxWorkers: '100%',
     // A module is stripped of its types once for each state of its text, not once a run.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.build/vitest' },
+    onUnhandledError: saveUnhandledError,
     projects: [
       {
         test: {

@@ -5,8 +5,9 @@ import { repeatCommand } from './testPlan.mjs';
 
 /**
  * `file` and, unless the whole file is meant, `name`: words of its groups and its own, as `-t` takes them.
+ * `error`: what went wrong, where no test failed.
  *
- * @typedef {{ file: string, name?: string }} Failure
+ * @typedef {{ file: string, name?: string, error?: string }} Failure
  * @typedef {{ passed: number, failed: number, failures: readonly Failure[] }} Tally
  */
 
@@ -21,6 +22,7 @@ import { repeatCommand } from './testPlan.mjs';
 export const BROKEN = Object.freeze({ passed: 0, failed: 1, failures: [] });
 /** As `nice` counts: half a share, for on a busy machine less would be none. */
 const STEP_BACK = 3;
+const STACK_LINES = 4;
 
 /**
  * Runs one project of vitest.config.ts, or some of its files, and counts.
@@ -32,6 +34,7 @@ const STEP_BACK = 3;
 export async function tallyVitest(project, choice = {}) {
   const { files = [], name } = choice;
   const report = emptyReport(`vitest-${project}.json`);
+  const errors = emptyReport(`vitest-${project}-errors.json`);
   const args = [
     'run',
     `--project=${project}`,
@@ -41,9 +44,25 @@ export async function tallyVitest(project, choice = {}) {
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
     ...files,
   ];
-  const code = await runStage('vitest/vitest.mjs', args, choice);
+  const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors };
+  const code = await runStage('vitest/vitest.mjs', args, choice, env);
   const result = readReport(report);
-  return result ? settle(code, result.numPassedTests, failedUnits(result.testResults)) : BROKEN;
+  if (!result) return BROKEN;
+  const unhandled = unhandledFailures(project, readReport(errors) ?? []);
+  const failures = [...failedUnits(result.testResults), ...unhandled];
+  return settle(project, code, result.numPassedTests, failures);
+}
+
+/**
+ * @param {string} project
+ * @param {readonly { message: string, stack?: string, VITEST_TEST_PATH?: string }[]} errors
+ * @returns {Failure[]}
+ */
+export function unhandledFailures(project, errors) {
+  return errors.map(({ message, stack = message, VITEST_TEST_PATH: path }) => ({
+    file: path === undefined ? project : relative(ROOT, path),
+    error: `unhandled ${stack.split('\n').slice(0, STACK_LINES).join(' ')}`,
+  }));
 }
 
 /**
@@ -85,7 +104,7 @@ export async function tallyPlaywright(chromiumPath, choice = {}) {
   const { expected, flaky } = result.stats;
   // The outermost group is the file.
   const failures = result.suites.flatMap((/** @type {Suite} */ file) => failedJourneys(file, []));
-  return settle(code, expected + flaky, failures);
+  return settle('e2e', code, expected + flaky, failures);
 }
 
 /**
@@ -132,14 +151,16 @@ async function runStage(tool, args, { isAside = false, stepsBack = false }, env 
 }
 
 /**
+ * @param {string} stage
  * @param {number} code exit code of the run; a failure that no test shows is still one
  * @param {number} passed
  * @param {readonly Failure[]} failures
  * @returns {Tally}
  */
-function settle(code, passed, failures) {
-  const failed = code !== 0 && failures.length === 0 ? 1 : failures.length;
-  return { passed, failed, failures };
+function settle(stage, code, passed, failures) {
+  const isUnexplained = code !== 0 && failures.length === 0;
+  const all = isUnexplained ? [{ file: stage, error: `exit code ${code}` }] : failures;
+  return { passed, failed: all.length, failures: all };
 }
 
 /**
@@ -149,8 +170,8 @@ function settle(code, passed, failures) {
  */
 export function printTally(tallies) {
   const [passed, failed] = [sumOf(tallies, 'passed'), sumOf(tallies, 'failed')];
-  for (const { file, name } of tallies.flatMap(({ failures }) => failures)) {
-    console.log(`failed: ${name === undefined ? file : `${file} › ${name}`}`);
+  for (const { file, name, error } of tallies.flatMap(({ failures }) => failures)) {
+    console.log(`failed: ${[file, name, error].filter(Boolean).join(' › ')}`);
     console.log(`  ${repeatCommand(file, name)}`);
   }
   console.log(`${passed} passed, ${failed} failed`);

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failedJourneys, failedUnits } from '../../scripts/tally.mjs';
+import { failedJourneys, failedUnits, unhandledFailures } from '../../scripts/tally.mjs';
 
 const file = (status: string, tests: Record<string, string>) => ({
   name: join(process.cwd(), 'test/a.test.ts'),
@@ -20,6 +20,16 @@ describe('what a run names as failed', () => {
 
   it('is a file that does not load or whose preparation fails', () => {
     expect(failedUnits([file('failed', {}), file('failed', { a: 'skipped' })])).toHaveLength(2);
+  });
+
+  it('is an error that was thrown outside any test, with the file that was running', () => {
+    const VITEST_TEST_PATH = join(process.cwd(), 'test/a.test.ts');
+    const errors = [{ message: 'x', stack: 'Error: x\nat y', VITEST_TEST_PATH }, { message: 'z' }];
+
+    expect(unhandledFailures('unit', errors)).toEqual([
+      { file: 'test/a.test.ts', error: 'unhandled Error: x at y' },
+      { file: 'unit', error: 'unhandled z' },
+    ]);
   });
 
   it('is a journey with the names of its groups', () => {
