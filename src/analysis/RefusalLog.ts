@@ -3,7 +3,7 @@ import type { Result } from '../base/Result.ts';
 import { shorten } from '../base/shorten.ts';
 import { isOperatorLine } from '../protocol/isOperatorLine.ts';
 import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
-import type { WorldInput } from '../protocol/WorldInput.ts';
+import type { ConsoleCommand, WorldInput } from '../protocol/WorldInput.ts';
 
 export interface Refusal {
   /** The place of the input among all that were applied, from 0. */
@@ -28,8 +28,6 @@ interface PendingCommand {
   /** The places of the lines that were typed while the program ran. */
   readonly typed: number[];
 }
-
-type ConsoleCommand = Extract<WorldInput, { type: 'console.command' }>;
 
 const TEXT_CHARS_MAX = 200;
 const PROMPT = /[?:] $/;

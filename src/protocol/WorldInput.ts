@@ -137,3 +137,5 @@ export interface LinkFault {
   readonly amount: number;
   readonly sinceUs: number;
 }
+
+export type ConsoleCommand = Extract<WorldInput, { type: 'console.command' }>;

@@ -14,6 +14,8 @@ test.each([
   [101_119, 'a key that stayed behind when its slot was taken'],
   [201_113, 'a reset discards the stream that a paused replica has not read'],
   [401_897, 'Sentinels that name different masters with the same epoch'],
+  [500_026, 'a promotion that its Sentinel, which is in TILT, has not announced'],
+  [500_657, 'a promotion that its Sentinel has not seen yet'],
 ])('seed %i: %s', (seed) => {
   expect(checkWrites(seed).disagreements).toEqual([]);
 });

@@ -18,7 +18,7 @@ export interface WatchedRun {
 const SECOND_US = 1_000_000;
 /** A run has converged when this many checks in a row find it calm. */
 const LOOKS_AT_REST = 3;
-/** After the last input: a failover, a second election and a full copy fit into this and three time-outs. */
+/** A failover, a second election and a full sync fit into this, two timeouts and the time that a fault takes to act. */
 const PATIENCE_US = 30 * SECOND_US;
 /** A program that moves slots is waited for so long. */
 const PROGRAM_US = 3_600 * SECOND_US;
@@ -34,6 +34,8 @@ export class ConvergenceWatch {
   private readonly noticeUs: number;
   /** How long a fault that remains may take to have its effect. */
   private readonly effectUs: number;
+  /** The same for commands, which may stall a replica while every node stays up. */
+  private readonly commandEffectUs: number;
   /** The time in which every shard gets some writes. Before that, quiet says nothing about writes. */
   private readonly samplingUs: number;
   private readonly lastInputUs: number;
@@ -50,7 +52,10 @@ export class ConvergenceWatch {
     this.standing = sandbox.engine.look.standingOf(sandbox.world);
     this.noticeUs = noticeUs;
     const writesPerSecond = this.first.clients.okPerSecond * (1 - setup.workload.readPercent / 100);
-    this.effectUs = Math.max(noticeUs, delayedEffectUs(setup, script, writesPerSecond));
+    const delayedUs = delayedEffectUs(setup, script, writesPerSecond);
+    this.effectUs = Math.max(noticeUs, delayedUs);
+    const hasCommands = script.some(({ input }) => input.type === 'console.command');
+    this.commandEffectUs = hasCommands ? delayedUs : 0;
     const samplingUs = (WRITES_PER_SHARD * setup.shards * SECOND_US) / writesPerSecond;
     this.samplingUs = writesPerSecond > 0 ? Math.min(samplingUs, PATIENCE_US) : 0;
     this.lastInputUs = script.at(-1)?.atUs ?? faultUs;
@@ -68,7 +73,8 @@ export class ConvergenceWatch {
     this.slowestUs = Math.max(this.slowestUs, latencyP99Us);
     const sinceUs = world.nowUs - this.lastInputUs;
     const isServed = errors === 0 && !isSilent;
-    const isLate = sinceUs >= PATIENCE_US + 2 * this.noticeUs + this.effectUs;
+    const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
+    const isLate = overdueUs >= PATIENCE_US;
     if (sinceUs <= 0 || (!isServed && !isLate)) {
       this.looksAtRest = 0;
       return null;
@@ -80,8 +86,7 @@ export class ConvergenceWatch {
     this.looksAtRest = isCalm ? this.looksAtRest + 1 : 0;
     const isAtRest = this.looksAtRest >= LOOKS_AT_REST && sinceUs >= this.waitUs(last, standing);
     const goesOn = isAtWork ? sinceUs < PROGRAM_US : isCalm || !isLate;
-    if (!isAtRest && goesOn && sinceUs < PROGRAM_US + 2 * this.noticeUs + this.effectUs)
-      return null;
+    if (!isAtRest && goesOn && overdueUs < PROGRAM_US) return null;
     return { first: this.first, last, isServed, slowestUs: this.slowestUs };
   }
 
@@ -103,7 +108,8 @@ export class ConvergenceWatch {
    */
   private waitUs({ faults, nodeFaults }: RunSummary, { states }: Standing): number {
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
-    const lateUs = isWhole ? Math.min(this.spanUs, this.noticeUs) : this.effectUs;
+    const repairedUs = Math.max(this.commandEffectUs, Math.min(this.spanUs, this.noticeUs));
+    const lateUs = isWhole ? repairedUs : this.effectUs;
     return lateUs + Math.max(LOOKS_AT_REST * SECOND_US, this.samplingUs);
   }
 }

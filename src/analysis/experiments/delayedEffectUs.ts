@@ -21,18 +21,17 @@ export function delayedEffectUs(
     one.type === 'console.command' ? configSet(one.argv) : [],
   );
   const hasFullDisk = inputs.some(({ type }) => type === 'disk.fill');
-  const delays = setup.processes
-    .filter((process) => !isSentinel(process))
-    .flatMap(({ config = {} }) => {
-      const lines = [...Object.entries(setup.config), ...Object.entries(config), ...changes];
-      const given = Object.fromEntries(lines.map(([name, value]) => [currentName(name), value]));
-      const all = { ...INITIAL_VALUES, ...given };
-      return [lagLimitS(all), hasFullDisk ? nextSaveS(all, writesPerSecond / setup.shards) : 0];
-    });
+  const servers = setup.processes.filter((process) => !isSentinel(process));
+  const delays = [...new Set(servers.map(({ config }) => config))].flatMap((config = {}) => {
+    const lines = [setup.config, config].flatMap(Object.entries<string>).concat(changes);
+    const given = Object.fromEntries(lines.map(([name, value]) => [currentName(name), value]));
+    const all = { ...INITIAL_VALUES, ...given };
+    return [lagLimitS(all), hasFullDisk ? nextSaveS(all, writesPerSecond / setup.shards) : 0];
+  });
   return Math.max(0, ...delays.filter(Number.isFinite)) * SECOND_US;
 }
 
-function configSet([name, subcommand, ...pairs]: readonly string[]): (readonly [string, string])[] {
+function configSet([name, subcommand, ...pairs]: readonly string[]): [string, string][] {
   if (`${name} ${subcommand}`.toLowerCase() !== 'config set') return [];
   return pairs.flatMap((word, at) =>
     at % 2 === 0 ? [[word.toLowerCase(), pairs[at + 1] ?? '']] : [],

@@ -9,7 +9,7 @@
  * Source: redis 7.0.15, redis-cli.c, issueCommandRepeat, cliConnect, cliReadReply.
  */
 import type { ConsoleReply } from '../../protocol/messages.ts';
-import type { WorldInput } from '../../protocol/WorldInput.ts';
+import type { ConsoleCommand, WorldInput } from '../../protocol/WorldInput.ts';
 import { emitReply } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { commandBytes } from '../server/Command.ts';
@@ -35,8 +35,6 @@ const NOT_SENT = { hasFailed: true } as const;
 /** Commands after which redis-cli only listens. */
 const SUBSCRIBING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe']);
 const READING = 'Reading messages... (press Ctrl-C to quit)';
-
-type ConsoleCommand = Extract<WorldInput, { type: 'console.command' }>;
 
 /** One redis-cli. */
 export interface ConsoleSession {

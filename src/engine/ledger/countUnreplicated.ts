@@ -3,7 +3,7 @@
  * not received its writes for more than a second. Lessons use it to show the danger before a failover makes it real.
  */
 import type { World } from '../kernel/World.ts';
-import { countWrites } from './countWrites.ts';
+import { countIfAny } from './countWrites.ts';
 import { nowMs } from './roleTerms.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
@@ -12,10 +12,10 @@ const LAG_MS = 1_000;
 /** Only so many of the newest log entries are searched, because every summary pays for it. */
 const ENTRIES_MAX = 65_536;
 
-export function countUnreplicated(world: World): number {
-  const { log, acked } = world.ledger;
-  if (acked === 0) return 0;
-  const { classifier, total } = countWrites(world);
+export function countUnreplicated(world: World, counts = countIfAny(world)): number {
+  if (counts === null) return 0;
+  const { log } = world.ledger;
+  const { classifier, total } = counts;
   const replicated = replicatedUpTo(world);
   const first = Math.max(Math.min(...replicated.values()) + 1, log.end - ENTRIES_MAX);
   const lagging = new Set<number>();

@@ -31,10 +31,15 @@ interface Cached extends WriteCounts {
 
 const cache = new WeakMap<WriteLog, Cached>();
 
-export function summarizeLedger(world: World): LedgerSummary {
+export function summarizeLedger(world: World, counts = countIfAny(world)): LedgerSummary {
   const { acked, staleReads } = world.ledger;
-  const { atRisk, lost, lostByReason } = acked === 0 ? emptyCounts() : countWrites(world).total;
+  const { atRisk, lost, lostByReason } = counts?.total ?? emptyCounts();
   return { acked, safe: acked - atRisk - lost, atRisk, lost, staleReads, lostByReason };
+}
+
+/** @returns null before the first acknowledged write, which spares an idle cluster the classification */
+export function countIfAny(world: World): WriteCounts | null {
+  return world.ledger.acked === 0 ? null : countWrites(world);
 }
 
 export function countWrites(world: World): WriteCounts {

@@ -1,6 +1,6 @@
 /** Outside a cluster, finds the nodes that must not be taken for the master although they may still act as one. */
 import type { World } from '../kernel/World.ts';
-import { nodeAt } from '../sentinel/addresses.ts';
+import { getCurrentMasterAddress, nodeAt } from '../sentinel/addresses.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { shardOf } from '../topology/identity.ts';
@@ -33,18 +33,19 @@ export function replacedMasters(
   return replaced;
 }
 
-/** For each monitored name, the record with the greatest epoch among all Sentinels; a failover in progress is newer still. */
+/**
+ * For each monitored name, the record with the greatest configuration epoch among all Sentinels. A promotion counts from
+ * the moment at which its leader has seen it and announces it: until then the failover can still be aborted.
+ */
 function newestRecords(world: World): Iterable<Master> {
   const newest = new Map<string, Master>();
-  const epochOf = (record: Master): number =>
-    hasPromoted(world, record) ? record.failoverEpoch : record.configEpoch;
   // Two failovers can end with the same epoch. Then the record counts whose node really is a master.
   const namesMaster = (record: Master): boolean =>
     world.servers[currentMaster(world, record)]?.isReplica === false;
   const isNewer = (record: Master, known: Master): boolean =>
-    epochOf(record) === epochOf(known)
+    record.configEpoch === known.configEpoch
       ? namesMaster(record) && !namesMaster(known)
-      : epochOf(record) > epochOf(known);
+      : record.configEpoch > known.configEpoch;
   for (const server of world.servers)
     for (const record of server?.sentinel?.masters ?? []) {
       const known = newest.get(record.name);
@@ -53,12 +54,8 @@ function newestRecords(world: World): Iterable<Master> {
   return newest.values();
 }
 
-function hasPromoted(world: World, { promoted }: Master): boolean {
-  return promoted !== null && world.servers[nodeAt(world, promoted)]?.isReplica === false;
-}
-
 function currentMaster(world: World, record: Master): number {
-  return nodeAt(world, hasPromoted(world, record) ? (record.promoted ?? record) : record);
+  return nodeAt(world, getCurrentMasterAddress(record));
 }
 
 /** By shard, the running master that was promoted last. */

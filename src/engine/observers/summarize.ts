@@ -5,7 +5,7 @@ import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
-import { summarizeLedger } from '../ledger/countWrites.ts';
+import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
 import { summarizeClients } from '../clients/metrics.ts';
 import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
@@ -65,6 +65,7 @@ export function summarize(
   const sentinels = isWatched ? sentinelViews(world) : [];
   const bySeq: BySeq = (seq) => past.bySeq(seq);
   const roll = new Roll(world);
+  const writes = countIfAny(world);
   return {
     nowUs: world.nowUs,
     nodes: nodeCards(world),
@@ -81,8 +82,8 @@ export function summarize(
     exposed: exposedMasters(roll, sentinels),
     sentinels,
     streams: streamViews(world, past, streamsOf),
-    ledger: summarizeLedger(world),
-    unreplicated: countUnreplicated(world),
+    ledger: summarizeLedger(world, writes),
+    unreplicated: countUnreplicated(world, writes),
     clients: summarizeClients(world),
     interruptions: listInterruptions(world),
     ...(hasSlots(world.shared.setup) && { bus: busTraffic(world) }),

@@ -63,6 +63,10 @@ test.each([
   ['min-replicas-to-write 1; min-replicas-max-lag 10', '0 pause A/1'],
   ['mode replication; min-slaves-to-write 1', '0 isolate A'],
   ['mode replication', '0 A> CONFIG SET min-replicas-to-write 1, 0 isolate A'],
+  [
+    'mode replication; replicas 1; min-replicas-to-write 1; enable-debug-command yes',
+    '0 A/1> DEBUG SLEEP 500',
+  ],
   ['mode replication; save 20 1', '0 DISK A FULL'],
   ['rate 20; reads 90', '0 A> CLIENT PAUSE 200000 WRITE'],
   ['rate 20; reads 90', '0 A> CONFIG SET maxmemory 1'],
