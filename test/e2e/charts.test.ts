@@ -17,7 +17,7 @@ test('the anatomy writes itself and says why', async ({ page }) => {
     /B is FAIL for 2 of 2 masters needed; B\/1 waits \d+ ms more/,
   );
   await expect(anatomy).toContainText(/B\/1 \(rank #0\) waited \d+ ms and won 2 votes/);
-  await expect(anatomy.getByRole('row', { name: /detect/ })).toContainText('as promised');
+  await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText('as promised');
   await expect(anatomy).toContainText(/Writes succeed again after \d\.\d+ s/);
 
   await listEvents(page);
@@ -25,7 +25,7 @@ test('the anatomy writes itself and says why', async ({ page }) => {
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('is killed');
   await page.getByRole('button', { name: /B is killed/ }).click();
   await page.keyboard.press('Enter');
-  await expect(anatomy.getByRole('row', { name: /detect/ })).toContainText('not finished');
+  await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText('not finished');
 });
 
 test('causes lead from the victory back to the kill, and time can be looked back into', async ({
@@ -69,7 +69,7 @@ test('slots, beliefs, replication and clients tell the same story', async ({ pag
   // They disagree for a few hundred milliseconds only: the run stops there, however slow the machine.
   await pause(page);
   await kill(page, 'B');
-  await page.getByRole('tab', { name: 'Beliefs' }).first().click();
+  await page.getByRole('tab', { name: 'Failure detection' }).click();
   await runUntil(page, 'PFAIL');
   await expect(page.getByRole('button', { name: /^B: \d PFAIL/ })).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();

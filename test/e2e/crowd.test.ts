@@ -114,7 +114,7 @@ test('who takes whom for dead is told by camps, which lead to single rows', asyn
   await pause(page);
 
   await column.getByRole('button', { name: '22 nodes say:' }).click();
-  const beliefs = page.getByRole('region', { name: 'Beliefs', exact: true });
+  const beliefs = page.getByRole('region', { name: 'Failure detection', exact: true });
   await expect(beliefs).toContainText('These 22 nodes, one by one');
   await beliefs.getByRole('button', { name: 'C', exact: true }).click();
   await expect(beliefs.getByRole('group', { name: 'PFAIL to C 44' })).toBeVisible();

@@ -59,7 +59,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   await command(page, 'Select AG/1');
   await expect(replication.getByRole('rowheader', { name: /^Shard / })).toHaveText(/^Shard AG/);
   const inspector = regionOf(page, 'Inspector');
-  await inspector.getByRole('tab', { name: 'Beliefs' }).click();
+  await inspector.getByRole('tab', { name: 'Cluster view' }).click();
   await inspector.getByRole('button', { name: '6 fail' }).click();
   await inspector.getByRole('searchbox').fill('B');
   await expect(inspector.getByLabel('CLUSTER NODES').locator('> span')).toHaveCount(2);

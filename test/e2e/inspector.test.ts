@@ -35,7 +35,7 @@ test('the log opens at its newest line', async ({ page }) => {
 test('a dead node’s tabs say that it is dead, and show what its disk keeps', async ({ page }) => {
   await openRunning(page);
   await kill(page, 'C');
-  await page.getByRole('tab', { name: 'Beliefs' }).last().click();
+  await page.getByRole('tab', { name: 'Cluster view' }).click();
   await expect(page.getByText('This is the nodes.conf on its disk.')).toBeVisible();
   await expect(page.getByText(/myself,master/)).toBeVisible();
   for (const name of ['INFO', 'Config']) {

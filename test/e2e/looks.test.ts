@@ -112,7 +112,7 @@ test.describe('on a phone', () => {
     await page.getByRole('tab', { name: 'Failover' }).tap();
     await expect(page.getByText('B was killed.')).toBeVisible();
     await expect(page.getByText(/won 2 votes/)).toBeVisible();
-    await page.getByRole('tab', { name: 'Console' }).tap();
+    await page.getByRole('tab', { name: 'redis-cli' }).tap();
     await expect(page.locator('#console-input')).toBeVisible();
 
     const overflow = await page.evaluate(
@@ -170,7 +170,7 @@ test.describe('on a phone', () => {
     await openRunning(page);
     await clickNode(page, 'B');
     await page.keyboard.press('k');
-    await page.getByRole('tab', { name: 'Timeline' }).tap();
+    await page.getByRole('tab', { name: 'Lanes and events' }).tap();
     await listEvents(page);
     await expectEvent(page, 'schedules', /schedules an election in \d+ ms \(rank/);
 

@@ -108,11 +108,11 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   );
 
   await story.getByRole('button', { name: 'What else?' }).click();
-  const safety = page.getByRole('region', { name: 'Is it safe?' });
+  const safety = page.getByRole('region', { name: 'Resilience check' });
   const rowWith = (text: string) => safety.getByRole('listitem').filter({ hasText: text });
   await expect(rowWith('Lose 10.0.0.23')).toContainText(/Writes succeed again after \d+ s/);
   await expect(rowWith('Lose 10.0.0.24')).toContainText('all served');
-  await expectAccessible(page, 'Is it safe?');
+  await expectAccessible(page, 'Resilience check');
 
   await story.getByRole('button', { name: 'Lose 10.0.0.22' }).click();
   await expect(story).toContainText('too few masters are left for a majority');

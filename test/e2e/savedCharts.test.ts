@@ -71,13 +71,13 @@ const CHARTS: readonly Chart[] = [
   {
     title: 'Failover',
     shown: (page) => region(page, 'Failover').getByRole('table').first().locator('..'),
-    text: '>detect<',
+    text: '>Detection<',
     rows: /\r\ndetect,done,[\d.]+,[\d.]+,\d+,\d+\r\n/,
   },
   {
-    title: 'Beliefs',
-    tab: 'Beliefs',
-    shown: (page) => region(page, 'Beliefs'),
+    title: 'Failure detection',
+    tab: 'Failure detection',
+    shown: (page) => region(page, 'Failure detection'),
     text: '>B/1<',
     rows: /\r\nA,B,fail,0\r\n/,
   },

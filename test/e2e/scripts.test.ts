@@ -24,7 +24,7 @@ test('Lua is fetched with the first script, whose effects the inspector shows', 
 
   await expect(replies(page)).toContainText('ERR value is not an integer');
   expect(luaFiles()).toBe(1);
-  await page.getByRole('tab', { name: 'Replication' }).last().click();
+  await page.getByRole('tab', { name: 'Sync' }).click();
   const steps = page.getByRole('region', { name: 'Scripts' }).getByRole('listitem');
   await expect(steps).toHaveText([/^append lock <b>\s*wrote$/, /^incr lock\s*failed$/]);
 });

@@ -51,7 +51,7 @@ test('in the middle of a failover one sees who finds the master down and whom a 
   const questions = page.getByRole('table').filter({ hasText: 'Is A down?' });
   await expect(questions.getByRole('row', { name: /^S2 ODOWN .* for itself$/ })).toBeVisible();
   await expect(questions).toContainText('of 3 known');
-  await page.getByRole('tab', { name: 'Beliefs' }).last().click();
+  await page.getByRole('tab', { name: 'Cluster view' }).click();
   await expect(page.getByText('Who could be promoted?')).toBeVisible();
   await expect(page.getByText('could be promoted', { exact: true }).first()).toBeVisible();
 });

@@ -38,10 +38,10 @@ export const chinese: Translated<typeof english> = {
   'error.commandBytes': '一条命令最多 64 KiB，这条有 {{given}} 字节。',
   confTooLong: '该文件有 {{given}} 条配置指令。最多可读取 {{max}} 条，因此全部未采用。',
   fileTooLarge: '{{name}} 有 {{size}} MB。要重放的命令和配置最多 {{max}} MB。',
-  file_redis: '{{names}}：Redis 服务器的数据文件。请在“磁盘”面板中交给一个节点。',
+  file_redis: '{{names}}：Redis 服务器的数据文件。请在“持久化”面板中交给一个节点。',
   file_packed:
-    '{{names}}：压缩文件。如果其中是 dump，请在“磁盘”面板中原样交给一个节点；其他内容请先解压。',
-  file_zip: '{{names}}：压缩文件，请先解压。其中的 dump 可在“磁盘”面板中交给一个节点。',
+    '{{names}}：压缩文件。如果其中是 dump，请在“持久化”面板中原样交给一个节点；其他内容请先解压。',
+  file_zip: '{{names}}：压缩文件，请先解压。其中的 dump 可在“持久化”面板中交给一个节点。',
   file_document: '{{names}}：图片或文档。请复制其中的文字并粘贴到这里。',
   file_binary: '{{names}}：不是文本，没有可以在这里打开的内容。',
   file_unreadable: '{{names}}：无法读取。它是文件夹，或在选择之后已被更改。',

@@ -42,10 +42,11 @@ export const english = {
     'This file has {{given}} directives. At most {{max}} can be read, so none of them was taken.',
   fileTooLarge:
     '{{name}} has {{size}} MB. Commands to replay and settings can have at most {{max}} MB.',
-  file_redis: '{{names}}: files of a Redis server. Give them to a node in the Disk panel.',
+  file_redis: '{{names}}: files of a Redis server. Give them to a node in the Persistence tab.',
   file_packed:
-    '{{names}}: packed. If there is a dump inside, give the file to a node in the Disk panel as it is; unpack anything else first.',
-  file_zip: '{{names}}: packed. Unpack it first. A dump then goes to a node in the Disk panel.',
+    '{{names}}: packed. If there is a dump inside, give the file to a node in the Persistence tab as it is; unpack anything else first.',
+  file_zip:
+    '{{names}}: packed. Unpack it first. A dump then goes to a node in the Persistence tab.',
   file_document: '{{names}}: a picture or a document. Copy the text out of it and paste it here.',
   file_binary: '{{names}}: no text, so there is nothing in it that could be opened here.',
   file_unreadable: '{{names}}: cannot be read. It is a folder, or has changed since it was chosen.',

@@ -87,8 +87,8 @@ const POWER_CUT = [
 export const POWER_AND_FSYNC = scenario(
   'powerAndFsync',
   {
-    en: 'A writes every change to its append-only file. At 12.5 s its power fails, at 14 s it is back. What of the writes that got an OK is in that file? The Disk panel shows it beforehand.',
-    zh: 'A 把每次修改写入 AOF 文件。第 12.5 秒断电，第 14 秒恢复。得到 OK 的写入有多少在文件里？“磁盘”面板事先就能看到。',
+    en: 'A writes every change to its append-only file. At 12.5 s its power fails, at 14 s it is back. What of the writes that got an OK is in that file? The Persistence tab shows it beforehand.',
+    zh: 'A 把每次修改写入 AOF 文件。第 12.5 秒断电，第 14 秒恢复。得到 OK 的写入有多少在文件里？“持久化”面板事先就能看到。',
   },
   { en: 'appendfsync', zh: 'appendfsync' },
   (['no', 'everysec', 'always'] as const).map((policy) => [

@@ -1,12 +1,10 @@
 import { useT } from '../../i18n/useT.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { runStore, useRun } from '../../store/run.ts';
-import { showSafety } from '../../store/story/showSafety.ts';
-import { Button } from '../../ui/Button.tsx';
 import styles from './Anatomy.module.css';
 import { exposedSentence } from './exposedSentence.ts';
 
-/** Masters that nobody could replace if they failed now, said while there is time to change that. */
+/** Masters that no replica could replace if they failed now, said while there is time to change that. */
 export function Exposed() {
   const t = useT();
   // Ages grow all the time: it renders when somebody else, or something else, is concerned.
@@ -21,9 +19,6 @@ export function Exposed() {
           {exposedSentence(one, nameOf, t)}
         </p>
       ))}
-      <Button className={styles.ask} title={t('safety.how')} onClick={showSafety}>
-        {t('safety.ask')}
-      </Button>
     </>
   );
 }

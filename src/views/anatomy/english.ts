@@ -27,12 +27,12 @@ export const english = {
   total: 'total',
   hintTotal:
     'fault → first write that succeeds: the sum of these phases; promised for a node-timeout of {{timeout}}',
-  phaseDetect: 'detect',
-  phaseAgree: 'agree',
-  phaseDelay: 'delay',
-  phaseVote: 'vote',
-  phaseWrite: 'first write',
-  phaseSpread: 'spread',
+  phaseDetect: 'Detection',
+  phaseAgree: 'Agreement',
+  phaseDelay: 'Election delay',
+  phaseVote: 'Vote',
+  phaseWrite: 'Client recovery',
+  phaseSpread: 'Propagation',
   hintDetect: 'fault → first PFAIL; 1 to 1.5 × node-timeout',
   hintAgree:
     'first PFAIL → FAIL; a majority of masters must report it, within 2 × node-timeout of the fault',
@@ -42,11 +42,11 @@ export const english = {
   hintWrite: 'won → the first write that succeeds: clients have to find the new master',
   hintSpread:
     'meanwhile, and no part of the total: won → the last live node accepts the new owner; one message, else gossip; a node out of reach learns it once that is healed',
-  phaseElect: 'elect',
-  phaseChoose: 'choose',
-  phasePromote: 'promote',
-  phaseReconfigure: 'reconfigure',
-  phaseSwitch: 'switch',
+  phaseElect: 'Leader election',
+  phaseChoose: 'Replica selection',
+  phasePromote: 'Promotion',
+  phaseReconfigure: 'Reconfiguration',
+  phaseSwitch: 'Address switch',
   hintSentinelTotal:
     'fault → first write that succeeds: the sum of these phases; promised for down-after-milliseconds {{downAfter}}',
   hintSdown:

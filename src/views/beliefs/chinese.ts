@@ -2,8 +2,8 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '认知',
-  title: '各节点的看法',
+  tab: '故障检测',
+  title: '故障检测',
   waiting: '各节点的看法会随下一帧到达。如果运行已停止，请按播放。',
   matrix: '每个节点（行）对其他节点（列）的看法；用方向键逐格移动',
   help: '方向键逐格移动；Enter 打开产生该看法的事件。',

@@ -1,6 +1,6 @@
 export const english = {
-  tab: 'Beliefs',
-  title: 'Beliefs',
+  tab: 'Failure detection',
+  title: 'Failure detection',
   waiting: 'The beliefs come with the next frame. Press play if the run is stopped.',
   matrix:
     'What each node (row) believes of each other node (column); arrow keys move from cell to cell',

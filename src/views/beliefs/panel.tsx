@@ -5,7 +5,7 @@ const Beliefs = later(() => import('./Beliefs.tsx').then((part) => part.Beliefs)
 
 export const panel: Panel = {
   name: 'beliefs',
-  tab: 'Beliefs',
+  tab: 'Failure detection',
   place: { at: 'centre', key: '4' },
   render: () => <Beliefs />,
   wants: { beliefs: true },

@@ -2,7 +2,7 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '控制台',
+  tab: 'redis-cli',
   input: '发往 {{endpoint}} 的命令',
   follow: '像 redis-cli -c 一样跟随 MOVED 与 ASK',
   clear: '清屏',

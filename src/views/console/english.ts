@@ -1,5 +1,5 @@
 export const english = {
-  tab: 'Console',
+  tab: 'redis-cli',
   input: 'Command for {{endpoint}}',
   follow: 'Follow MOVED and ASK, as redis-cli -c',
   clear: 'Clear',

@@ -5,7 +5,7 @@ const ConsoleView = later(() => import('./ConsoleView.tsx').then((part) => part.
 
 export const panel: Panel = {
   name: 'console',
-  tab: 'Console',
+  tab: 'redis-cli',
   place: {
     at: 'right',
     size: { defaultSize: '38%', minSize: 72, collapsible: true },

@@ -2,7 +2,7 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '磁盘',
+  tab: '持久化',
   title: '每次写入到了哪一层',
   empty: '请选择一个正在运行的主节点或副本：这里显示它的写入在哪里。',
   span: '最近 {{span}} 秒',

@@ -1,5 +1,5 @@
 export const english = {
-  tab: 'Disk',
+  tab: 'Persistence',
   title: 'How deep each write lies',
   empty: 'Select a master or a replica that runs: this shows where its writes are.',
   span: 'last {{span}} s',

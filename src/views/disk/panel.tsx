@@ -5,7 +5,7 @@ const Disk = later(() => import('./Disk.tsx').then((part) => part.Disk));
 
 export const panel: Panel = {
   name: 'disk',
-  tab: 'Disk',
+  tab: 'Persistence',
   place: { at: 'centre', key: '8' },
   isTall: true,
   render: () => <Disk />,

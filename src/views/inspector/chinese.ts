@@ -3,10 +3,10 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   tab: '检视器',
-  tab_overview: '概览',
+  tab_overview: '摘要',
   tab_keys: '键',
-  tab_beliefs: '认知',
-  tab_replication: '复制',
+  tab_beliefs: '节点视图',
+  tab_replication: '同步',
   tab_streams: 'Stream',
   tab_info: 'INFO',
   tab_config: '配置',

@@ -1,9 +1,9 @@
 export const english = {
   tab: 'Inspector',
-  tab_overview: 'Overview',
+  tab_overview: 'Summary',
   tab_keys: 'Keys',
-  tab_beliefs: 'Beliefs',
-  tab_replication: 'Replication',
+  tab_beliefs: 'Cluster view',
+  tab_replication: 'Sync',
   tab_streams: 'Streams',
   tab_info: 'INFO',
   tab_config: 'Config',

@@ -2,9 +2,9 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '安全吗？',
-  ask: '失去一部分会怎样？',
-  how: '在这次运行的副本中，把每个节点、每台机器、每个机房各失去一次',
+  tab: '容灾检查',
+  ask: '容灾检查',
+  how: '在假设模拟中，让每个节点、每台机器、每个机房各发生一次故障',
   all: '还有哪些？',
   trying: '正在运行的副本中逐个失去节点、机器和机房。',
   failing: '现在写入就已经失败：没有再试任何损失。',

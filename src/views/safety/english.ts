@@ -1,8 +1,8 @@
 /** Words for a survey: what would come of losing each node, machine and site. */
 export const english = {
-  tab: 'Is it safe?',
-  ask: 'What if something is lost?',
-  how: 'Loses each node, machine and site once, in a copy of this run',
+  tab: 'Resilience check',
+  ask: 'Resilience check',
+  how: 'Fails each node, machine and site once, in a what-if simulation',
   all: 'What else?',
   trying: 'Each node, machine and site is being lost in a copy.',
   failing: 'Writes fail as it is: no loss was tried.',

@@ -5,7 +5,7 @@ const Safety = later(() => import('./Safety.tsx').then((part) => part.Safety));
 
 export const panel: Panel = {
   name: 'safety',
-  tab: 'Is it safe?',
+  tab: 'Resilience check',
   place: { at: 'cover' },
   isFor: ({ survey }) => survey !== null,
   hasControls: true,

@@ -92,7 +92,7 @@ export const chinese: Translated<typeof english> = {
   problem_notMonitor: '与首行不同，不是 MONITOR 的输出行',
   problem_notCommand: '与其他行不同，不是 redis-cli 调用',
   problem_noCommand: '没有这样开头的命令',
-  problem_serverFile: '这是 dump 或 AOF 文件：请在“磁盘”面板中交给一个节点',
+  problem_serverFile: '这是 dump 或 AOF 文件：请在“持久化”面板中交给一个节点',
   problem_notText: '不是 UTF-8 文本：请将文件另存为 UTF-8',
   problem_shell: '只有 shell 才知道这一行会发送什么',
   problem_tooLong: '一条命令最多 64 KiB、1024 个词',

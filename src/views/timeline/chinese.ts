@@ -4,7 +4,7 @@ import { toldChinese } from './toldChinese.ts';
 
 export const chinese: Translated<typeof english> = {
   ...toldChinese,
-  tab: '时间线',
+  tab: '泳道与事件',
   title: '时间线',
   scrubber: '全页面共用的时间游标',
   scrubberHelp:

@@ -2,7 +2,7 @@ import { toldEnglish } from './toldEnglish.ts';
 
 export const english = {
   ...toldEnglish,
-  tab: 'Timeline',
+  tab: 'Lanes and events',
   title: 'Timeline',
   scrubber: 'Time cursor of the whole page',
   scrubberHelp:

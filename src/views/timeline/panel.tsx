@@ -5,7 +5,7 @@ const Timeline = later(() => import('./Timeline.tsx').then((part) => part.Timeli
 
 export const panel: Panel = {
   name: 'timeline',
-  tab: 'Timeline',
+  tab: 'Lanes and events',
   place: { at: 'bottom', size: { minSize: 320 } },
   render: () => <Timeline />,
   keys: (t) => ({

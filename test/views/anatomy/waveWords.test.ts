@@ -18,13 +18,13 @@ function rowsAt(seconds: number, waiting: number): readonly string[] {
 
 test('a phase is a count until all are through it, then the time from the quickest to the slowest', () => {
   expect(rowsAt(15.5, 10)).toEqual([
-    'detect | 10 of 11 | 15–22.5 s',
-    'agree | 0 of 11 | 16 of 30 masters',
+    'Detection | 10 of 11 | 15–22.5 s',
+    'Agreement | 0 of 11 | 16 of 30 masters',
     'replace | 0 of 11 | 10 waiting',
   ]);
   expect(rowsAt(20.5, 7)).toEqual([
-    'detect | 5.0–6.0 s | 15–22.5 s',
-    'agree | 1.0–2.0 s | 16 of 30 masters',
+    'Detection | 5.0–6.0 s | 15–22.5 s',
+    'Agreement | 1.0–2.0 s | 16 of 30 masters',
     'replace | 3 of 11 | 1.0 a second, 7 to go',
   ]);
   expect(rowsAt(40, 0).at(-1)).toBe('replace | 10 of 11 | the last after 17.0 s');
