@@ -40,7 +40,7 @@ export const COURSES: readonly Course[] = [
   },
   {
     name: 'replication',
-    title: { en: 'Replication', zh: '复制' },
+    title: { en: 'Replication', zh: '主从复制' },
     lessons: [PLAIN, NEWCOMER, RETURNER, LAST_WRITES],
   },
   { name: 'sentinel', title: { en: 'Sentinel', zh: '哨兵' }, lessons: [WITNESS, QUORUM] },
@@ -57,12 +57,12 @@ export const COURSES: readonly Course[] = [
   },
   {
     name: 'operating',
-    title: { en: 'Operating, and clients', zh: '运维与客户端' },
+    title: { en: 'Operations and clients', zh: '运维与客户端' },
     lessons: [SWITCH_OVER, ADDRESS],
   },
   {
     name: 'stories',
-    title: { en: 'Stories', zh: '故事' },
+    title: { en: 'Case studies', zh: '案例' },
     lessons: [TICKETS, PAYMENT, ONE_KEY, LIBRARY],
   },
   { name: 'myths', title: { en: 'Myths', zh: '误解' }, lessons: [MYTHS_LESSON] },

@@ -1,4 +1,4 @@
-/** *Always so?* by many runs: the learner's own way through a lesson, gone again with other seeds where nobody watches. */
+/** The *Other seeds* button: replays the learner's steps through a lesson in the background, with other seeds. */
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import type { LessonHost } from './LessonHost.ts';

@@ -63,21 +63,21 @@ function cutOffAndKill(label: Said, master: number): Run {
 const THOUSAND: Scenario = {
   name: 'thousand',
   about: {
-    en: 'At 10 s site 3 is cut off, and a master on this side is killed. Some 25 s later the copies of site 3’s 166 masters stand for election; many collide, and try again a minute later. Only a person can help the shard whose copy is behind the wall: look for red.',
-    zh: '第 10 秒机房 3 被切断，这一侧的一个主节点被杀死。约 25 秒后，机房 3 的 166 个主节点的副本参加选举；许多撞在一起，一分钟后再试。副本在墙那边的那个分片只能靠人：请找红色。',
+    en: 'At 10 s, site 3 is partitioned and a master on the majority side is killed. About 25 s later, the replicas of site 3’s 166 masters start elections; many collide and retry a minute later. A shard whose only replica is in site 3 needs manual action: look for red.',
+    zh: '第 10 秒机房 3 因网络分区被隔离，多数派一侧的一个主节点被终止。约 25 秒后，机房 3 的 166 个主节点的副本发起选举；许多选举互相冲突，一分钟后才重试。唯一的副本在机房 3 的分片需要人工处理：请留意红色标记。',
   },
-  setting: { en: 'The killed master’s copy is', zh: '被杀死的主节点的副本' },
+  setting: { en: 'The killed master’s replica is', zh: '被终止的主节点的副本' },
   choices: choicesOf('thousand', 500, 3, [
-    cutOffAndKill({ en: 'behind the wall', zh: '在墙那边' }, IQ),
-    cutOffAndKill({ en: 'on this side', zh: '在这一侧' }, IP),
+    cutOffAndKill({ en: 'on the minority side', zh: '在少数派一侧' }, IQ),
+    cutOffAndKill({ en: 'on the majority side', zh: '在多数派一侧' }, IP),
   ]),
 };
 
 const RACK_LOST: Scenario = {
   name: 'rackLost',
   about: {
-    en: 'Five racks, drawn as sites. At 10 s the fifth loses power, with 40 masters. Their copies ask for votes at once; those that collide wait four timeouts, a minute. With full coverage required, all clients wait with them.',
-    zh: '五个机架，画作机房。第 10 秒第五个机架断电，上面有 40 个主节点。它们的副本同时请求投票；撞在一起的要等四个超时，也就是一分钟。如果要求全覆盖，所有客户端都跟着等。',
+    en: 'At 10 s, one of five racks (drawn as sites) loses power and takes down 40 masters. Their replicas request votes at once; any that lose wait four node timeouts, a minute, to retry. If full coverage is required, the whole cluster is down until then.',
+    zh: '第 10 秒，五个机架（显示为机房）中的一个断电，40 个主节点宕机。它们的副本同时请求投票；落选的要等四倍节点超时，即一分钟后才能重试。如果要求槽全覆盖，整个集群在此期间都不可用。',
   },
   setting: { en: 'cluster-require-full-coverage', zh: 'cluster-require-full-coverage' },
   choices: choicesOf(
@@ -99,8 +99,8 @@ const RACK_LOST: Scenario = {
 const DROWNED: Scenario = {
   name: 'drowned',
   about: {
-    en: '1000 nodes; A is killed at 10 s. A short timeout replaces it sooner, and is paid for all day: compare the messages a second, at the head of the list of nodes. At 5000 the run may fall behind your clock.',
-    zh: '1000 个节点；A 在第 10 秒被杀死。超时越短，换得越快，但代价整天都在付：请比较节点列表顶部的每秒消息数。设为 5000 时，运行可能跟不上你的时钟。',
+    en: 'In a cluster of 1000 nodes, A is killed at 10 s. A short timeout speeds up the failover but adds constant heartbeat traffic: compare the messages per second. At 5000, the simulation may run slower than real time.',
+    zh: '在 1000 个节点的集群中，A 在第 10 秒被终止。超时越短，故障转移越快，但平时的心跳流量也越大：请比较每秒消息数。设为 5000 时，模拟可能慢于真实时间。',
   },
   setting: { en: 'cluster-node-timeout', zh: 'cluster-node-timeout' },
   choices: choicesOf(

@@ -27,13 +27,13 @@ const BOB_AGAIN = at(16, take(B1, 'bob'));
 export const LOCK_TWICE: Scenario = operation(
   'lockTwice',
   {
-    en: 'A script gives ann a lock for a minute, and refuses bob. B dies at 10 s, and at 16 s bob asks B/1. If B was cut off, B/1 never heard of ann: both hold the lock. Watch the console; the inspector has each script under Replication.',
-    zh: '一个脚本把锁交给 ann 一分钟，并拒绝了 bob。B 在第 10 秒死亡，第 16 秒 bob 去问 B/1。如果 B 之前已被切断，B/1 从未听说过 ann：两人同时持有这把锁。请看控制台；检视器的“复制”页列出了每个脚本。',
+    en: 'A script grants ann a lock for a minute and rejects bob. B crashes at 10 s, and bob asks B/1 at 16 s. If B was partitioned, B/1 never received ann’s lock, so both hold it. Watch redis-cli; the inspector lists each script under Sync.',
+    zh: '一个脚本把锁授予 ann 一分钟，并拒绝了 bob。B 在第 10 秒宕机，第 16 秒 bob 向 B/1 申请锁。如果 B 之前已被隔离，B/1 就没有收到 ann 的锁，于是两人同时持有它。请看 redis-cli；检视器的“同步”页列出了每个脚本。',
   },
   { en: 'In its last second B is', zh: '最后一秒里 B' },
   [
     [
-      { en: 'cut off', zh: '被切断' },
+      { en: 'partitioned', zh: '被隔离' },
       {},
       [...at(9, cut([B], OTHERS)), ...ANN, ...at(11, HEAL), ...BOB_AGAIN],
     ],

@@ -37,20 +37,20 @@ test.describe('on a projector', () => {
   test('a teacher leads through the first lesson by a clicker', async ({ page }) => {
     const bar = await openLesson(page, 'takeover');
     await page.keyboard.press('z');
-    await expect(bar.getByRole('button', { name: 'Hands up!' })).toBeVisible();
+    await expect(bar.getByRole('button', { name: 'Show of hands' })).toBeVisible();
     await expectAccessible(page);
 
     await pressUntil(page, 'PageDown', () =>
       expect(bar).toContainText('A/1 asks every master for its vote', { timeout: 600 }),
     );
     await expect(page).toHaveURL(/#takeover\/5$/);
-    await expect(page.getByText(/slow motion: 1 s here = \d+ µs/)).toBeVisible();
+    await expect(page.getByText(/Slow motion: 1 s on screen = \d+ µs/)).toBeVisible();
     // Some clickers send Escape to end a show: the lesson stays.
     await page.keyboard.press('Escape');
     await page.keyboard.press('PageUp');
     await expect(bar).toContainText('a majority agrees that A has failed');
     await pressUntil(page, 'PageDown', () =>
-      expect(bar).toContainText('copies A/1 from now on', { timeout: 4_000 }),
+      expect(bar).toContainText('now replicates from A/1', { timeout: 4_000 }),
     );
     await expect(bar.getByRole('button', { name: 'Next lesson' })).toBeVisible();
     await page.keyboard.press('PageDown');
@@ -65,23 +65,23 @@ test.describe('on a phone', () => {
     const bar = await openLesson(page, 'cut-off?lang=zh');
     await bar.getByRole('button', { name: '立即拒绝' }).tap();
     // It is about to turn from filled to plain: a fill that faded would hide its letters meanwhile.
-    await expect(bar.getByRole('button', { name: '切断 A' })).toHaveCSS(
+    await expect(bar.getByRole('button', { name: '隔离 A' })).toHaveCSS(
       'transition-property',
       'border-color',
     );
-    await bar.getByRole('button', { name: '切断 A' }).tap();
-    await expect(bar).toContainText('对每次写入都答 OK');
+    await bar.getByRole('button', { name: '隔离 A' }).tap();
+    await expect(bar).toContainText('对每次写入都返回 OK');
     await expectAccessible(page);
     await expect(async () => {
       await bar.getByRole('button', { name: /^(跳过|下一步)/ }).tap({ timeout: 600 });
-      await expect(bar).toContainText('你说的是：立即拒绝。实际是：先接受一阵。', { timeout: 600 });
+      await expect(bar).toContainText('你的预测：立即拒绝。结果：先接受一阵。', { timeout: 600 });
     }).toPass();
 
-    await bar.getByRole('button', { name: '总是这样吗？' }).tap();
-    await expect(bar).toContainText(/还是：先接受一阵。 用时 [\d.]+ s，第一次 [\d.]+ s。/);
+    await bar.getByRole('button', { name: '换个种子' }).tap();
+    await expect(bar).toContainText(/结果相同：先接受一阵。 用时 [\d.]+ s，第一次 [\d.]+ s。/);
     await expectAccessible(page);
     await bar.getByRole('button', { name: '回到第一次运行' }).tap();
-    await expect(bar).toContainText(/你说的是：立即拒绝。.*其他运行 [\d.]+ s。/);
+    await expect(bar).toContainText(/你的预测：立即拒绝。.*其他运行 [\d.]+ s。/);
   });
 });
 
@@ -91,6 +91,10 @@ test('a newcomer types at one server until the goal ticks, and is told at the en
   const bar = await openLesson(page, 'one-server');
   const line = bar.getByRole('textbox', { name: 'A command for A' });
   await expect(line).toBeFocused();
+  await expect(bar).toContainText('Type:');
+  await expect(line).toHaveAttribute('placeholder', 'SET name Ada');
+  await page.keyboard.type('type SET name Ada\n');
+  await expect(bar).toContainText('Leave out “type”. Enter: SET name Ada');
   await page.keyboard.type('kill me\n');
   await expect(bar).toContainText("unknown command 'kill'");
   await expect(bar).toContainText('Goal: A answers OK');
@@ -101,10 +105,12 @@ test('a newcomer types at one server until the goal ticks, and is told at the en
   await expect(bar).toContainText('“Oslo”');
 
   await openLesson(page, 'one-server/5');
-  await bar.getByRole('button', { name: 'yes, by itself' }).click();
-  const card = page.getByRole('complementary', { name: 'Now you know' });
+  await bar.getByRole('button', { name: 'yes, automatically' }).click();
+  const card = page.getByRole('complementary', { name: 'What you learned' });
   await pressUntil(page, 'PageDown', () => expect(card).toBeVisible({ timeout: 2_000 }));
-  await expect(card).toContainText(/Before, you said.*yes, by itself It was: no\..*A copy keeps/);
+  await expect(card).toContainText(
+    /Your predictions.*yes, automatically Result: no\..*A replica keeps/,
+  );
   await expectAccessible(page);
 });
 
@@ -112,11 +118,11 @@ test('a slider shows what a wait costs both ways, and leads to the same in many 
   page,
 }) => {
   await openLesson(page, 'patience/3');
-  const card = page.getByRole('complementary', { name: 'What a wait costs' });
+  const card = page.getByRole('complementary', { name: 'Timeout trade-off' });
   await card.getByRole('slider').press('Home');
-  await expect(card).toContainText(/0\.1 s.*replaced in ([2-9]|\d\d) of \1/);
+  await expect(card).toContainText(/0\.1 s.*failover in ([2-9]|\d\d) of \1/);
   await card.getByRole('slider').press('End');
-  await expect(card).toContainText(/15 s.*fail for [12]\d\.\d s.*replaced in 0 of/);
+  await expect(card).toContainText(/15 s.*fail for [12]\d\.\d s.*failover in 0 of/);
   await expectAccessible(page);
   await card.getByRole('button', { name: 'Many runs…' }).click();
   await expect(page.getByRole('button', { name: 'Back to the run' })).toBeVisible();
@@ -126,13 +132,13 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   page,
 }) => {
   const bar = await openLesson(page, 'takeover/6');
-  await expect(bar).toContainText('2 of 3 masters agreed');
+  await expect(bar).toContainText('2 of 3 masters voted for it');
   await page.keyboard.press('a');
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText(/Again: the other masters. It took [\d.]+ s/, { timeout: 600 }),
+    expect(bar).toContainText(/Same result: the other masters. It took [\d.]+ s/, { timeout: 600 }),
   );
   await expect(page).toHaveURL(/#takeover\/6$/);
-  const others = page.getByRole('complementary', { name: 'The same with other seeds' });
+  const others = page.getByRole('complementary', { name: 'Results with other seeds' });
   await expect(others).toContainText('the other masters: 20 of 20', { timeout: 90_000 });
   await others.getByRole('button', { name: 'Seed 50: the other masters' }).click();
   await expect(others.getByRole('button', { name: 'Seed 50' })).toHaveAttribute(
@@ -140,28 +146,28 @@ test('by keys: the same vote with another seed, and the failover at real speed',
     'true',
   );
   await page.keyboard.press('PageUp');
-  await expect(bar).toContainText(/It was: the other masters. It took [\d.]+ s, in other runs/);
+  await expect(bar).toContainText(/Result: the other masters. It took [\d.]+ s; other runs took/);
 
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText('Writes work again after', { timeout: 600 }),
+    expect(bar).toContainText('Writes resumed after', { timeout: 600 }),
   );
   await page.keyboard.press('r');
-  await expect(page.getByText('real speed: 1 s here = 1 s')).toBeVisible();
-  await expect(bar.getByRole('button', { name: 'Start A again' })).toBeVisible();
-  await expect(bar).toContainText('Writes work again after');
+  await expect(page.getByText('Real speed', { exact: true })).toBeVisible();
+  await expect(bar.getByRole('button', { name: 'Restart A' })).toBeVisible();
+  await expect(bar).toContainText('Writes resumed after');
 });
 
 test('without a mouse: an answer, a puzzle, and the page is everybody’s again', async ({
   page,
 }) => {
   const bar = await openLesson(page, 'how-many/5');
-  await expect(bar).toContainText('What saves you?');
+  await expect(bar).toContainText('What would help?');
   await page.keyboard.press('1');
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText('two copies each: missed the goal', { timeout: 4_000 }),
+    expect(bar).toContainText('two replicas each: missed the goal', { timeout: 4_000 }),
   );
   await bar.getByRole('button', { name: 'Try again' }).press('Enter');
-  await expect(bar).toContainText('What saves you?');
+  await expect(bar).toContainText('What would help?');
   await page.keyboard.press('2');
   await pressUntil(page, 'PageDown', () =>
     expect(bar).toContainText('five masters: that worked', { timeout: 4_000 }),
@@ -172,7 +178,7 @@ test('without a mouse: an answer, a puzzle, and the page is everybody’s again'
   await expect(page).toHaveURL(/#s\d\./);
 
   await page.getByRole('button', { name: 'Back to the lesson' }).press('Enter');
-  await expect(bar).toContainText('How many masters may die?');
+  await expect(bar).toContainText('How many masters can fail?');
   await expect(page).toHaveURL(/#how-many\/6$/);
 });
 

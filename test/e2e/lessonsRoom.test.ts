@@ -37,7 +37,7 @@ test('where nobody else can open the page, or the lesson, the wall says so', asy
   await expect(page.getByRole('figure')).toBeHidden();
   const lesson = { name: 'mine', title: 'Mine', opensAtS: 5, steps: [{ says: 'My own.' }] };
   await dropFile(page, JSON.stringify({ ...lesson, goal: { event: 'node.pfail' } }));
-  await expect(page.getByText('This lesson is a file of yours')).toBeVisible();
+  await expect(page.getByText('This lesson comes from your own file')).toBeVisible();
   // It has no address; the entry in the browser's history holds it.
   await expect(page).toHaveURL(/slotscope\/$/);
   await page.reload();
@@ -47,7 +47,7 @@ test('where nobody else can open the page, or the lesson, the wall says so', asy
 test('hands rise while the question stands', async ({ page }) => {
   await present(page, './#takeover');
   const answers = page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('group');
-  await page.getByRole('button', { name: 'Hands up!' }).click();
+  await page.getByRole('button', { name: 'Show of hands' }).click();
   await expect(page.getByRole('button', { name: 'Kill A' })).toBeVisible();
   await expect(answers).toBeVisible();
   await page.keyboard.press('PageDown');

@@ -25,7 +25,7 @@ test('a scenario is told in a line, and its switch begins the run with the other
 }) => {
   await openRunning(page);
   await chooseRun(page, 'Two Sentinels');
-  await expect(page.getByText('Two machines, a Sentinel on each')).toBeVisible();
+  await expect(page.getByText('Two machines run one Sentinel each')).toBeVisible();
   const sentinels = page.locator('[data-node]').filter({ hasText: /^S\d/ });
   await expect(sentinels).toHaveCount(2);
 

@@ -33,20 +33,20 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await page.keyboard.press('g');
   await sheet.getByRole('searchbox').fill('lost writes');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('What becomes of new writes at A?')).toBeVisible();
+  await expect(page.getByText('What happens to new writes at A?')).toBeVisible();
   await page.keyboard.press('1');
-  await page.getByRole('button', { name: 'Cut A off' }).press('PageDown');
+  await page.getByRole('button', { name: 'Partition A' }).press('PageDown');
   await expect(page).toHaveURL(/#cut-off\/2$/);
 
   await openPage(page, 'slots/99');
   await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
   await openPage(page, 'cut-off/2');
-  await expect(page.getByText('Until A notices')).toBeVisible();
+  await expect(page.getByText('Until A detects')).toBeVisible();
   await page.goto('./');
   await openSheet(page);
   await expect(sheet).toContainText(/1 of \d+ lessons done/);
-  await sheet.getByRole('button', { name: 'Go on: What does a cut-off master do?' }).click();
-  await expect(page.getByText('Until A notices')).toBeVisible();
+  await sheet.getByRole('button', { name: 'Go on: What does a partitioned master do?' }).click();
+  await expect(page.getByText('Until A detects')).toBeVisible();
 });
 
 test('a redis.conf is pasted into its field or into the search, a link opens, and so does a chosen file', async ({
@@ -76,7 +76,7 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
 
   await openSheet(page);
   await pasteInto(page.getByPlaceholder('Paste here'), 'https://example.org/slotscope/#slots');
-  await expect(page.getByRole('heading', { name: 'Where does a key live?' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Which node stores a key?' })).toBeVisible();
   await expect(sheet).toBeHidden();
 });
 

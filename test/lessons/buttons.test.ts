@@ -23,7 +23,7 @@ function commandsIn(label: string): readonly string[] {
   const typed =
     /(?:[A-Z]{3,}(?: [A-Z]+)*(?= [\w{])(?: [\w{}:.]+)*|[a-z]+(?:-[a-z]+)+ (?:\d\w*|yes|no)|--[\w-]+)/g;
   return (inBytes(label).match(typed) ?? []).map((text) =>
-    text.replace(/ (?:at|with|then)\b.*$/, ''),
+    text.replace(/ (?:on|with|then)\b.*$/, ''),
   );
 }
 

@@ -27,8 +27,12 @@ test('`atRisk` keeps its meaning in a file without a version, and has the presen
   const stored = FILES.find(({ name }) => name === 'cut-off');
   const betOf = (more: object) =>
     (readLesson(JSON.stringify({ ...stored, ...more })) as Lesson).steps[0]?.bet;
+  // The built-in lesson has been reworded since that release, so only its claims are compared.
+  const options = LESSONS.find(({ name }) => name === 'cut-off')?.steps[0]?.bet?.options;
 
-  expect(betOf({})).toEqual(LESSONS.find(({ name }) => name === 'cut-off')?.steps[0]?.bet);
+  expect(betOf({})?.options.map(({ isTrue }) => isTrue)).toEqual(
+    options?.map(({ isTrue }) => isTrue),
+  );
   expect(betOf({ version: 2 })).toEqual(stored?.steps[0]?.bet);
   expect(readLesson(JSON.stringify({ ...stored, version: 3 }))).toMatch(/^version must be 1 or 2/);
 });

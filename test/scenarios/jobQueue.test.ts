@@ -9,7 +9,7 @@ function mailed({ replies }: PlayedScenario): string[] {
 
 test.each([
   ['connected', ['kim', 'lee', 'max', 'max', 'noa'], 4],
-  ['cut off', ['kim', 'lee', 'max', 'lee', 'max'], 3],
+  ['partitioned', ['kim', 'lee', 'max', 'lee', 'max'], 3],
 ])('with B %s the workers are handed %j', (label, handedOut, jobs) => {
   const played = new PlayedScenario(JOB_QUEUE, label, 25);
 

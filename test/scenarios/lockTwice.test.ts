@@ -3,7 +3,7 @@ import { LOCK_TWICE } from '../../src/scenarios/lockTwice.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
 test.each([
-  ['cut off', ['ann', 'ann', 'bob']],
+  ['partitioned', ['ann', 'ann', 'bob']],
   ['connected', ['ann', 'ann', 'ann']],
 ])('with B %s the lock is said to be with %j', (label, holders) => {
   const played = new PlayedScenario(LOCK_TWICE, label, 20);

@@ -33,7 +33,7 @@ const NEWCOMERS = [D, E, F];
 const SERVED = 290;
 
 test('scenarios know the IDs that their nodes have', () => {
-  const { summary } = new PlayedScenario(HAND_OVER, 'nothing is done', 1);
+  const { summary } = new PlayedScenario(HAND_OVER, 'do nothing', 1);
 
   expect(summary.nodes.map(({ id }) => id)).toEqual([0, 1, 2, 3, 4, 5].map(idOf));
 });
@@ -109,7 +109,7 @@ describe('members', () => {
       return after - before;
     };
 
-    expect(failed('nothing is done')).toBeGreaterThan(0);
+    expect(failed('do nothing')).toBeGreaterThan(0);
     expect(failed('CLUSTER FAILOVER')).toBe(0);
   });
 
@@ -137,16 +137,16 @@ describe('members', () => {
         .slice(-2)
         .map((text) => text.trim().split('\n').length);
 
-    expect(views('A alone')).toEqual([6, 6]);
+    expect(views('A only')).toEqual([6, 6]);
     // It knows them all, and none of them knows it.
-    expect(views('everybody')).toEqual([5, 6]);
+    expect(views('all nodes')).toEqual([5, 6]);
   });
 
   test('wrong addresses show when clients ask for a new map', () => {
-    const before = new PlayedScenario(NEW_ADDRESSES, 'of the container', 11.9);
-    const during = new PlayedScenario(NEW_ADDRESSES, 'of the container', 23);
-    const after = new PlayedScenario(NEW_ADDRESSES, 'of the container', 30);
-    const right = new PlayedScenario(NEW_ADDRESSES, 'of the machine', 23);
+    const before = new PlayedScenario(NEW_ADDRESSES, 'container’s IP', 11.9);
+    const during = new PlayedScenario(NEW_ADDRESSES, 'container’s IP', 23);
+    const after = new PlayedScenario(NEW_ADDRESSES, 'container’s IP', 30);
+    const right = new PlayedScenario(NEW_ADDRESSES, 'host’s IP', 23);
 
     expect(before.summary.clients.okPerSecond).toBeGreaterThan(SERVED);
     expect(during.summary.clients.okPerSecond).toBe(0);
@@ -159,7 +159,7 @@ describe('members', () => {
 test.each([
   ['one by one', true, 0],
   ['all at once', false, 3],
-  ['all at once, then meet', true, 0],
+  ['all at once, then MEET', true, 0],
 ])('containers that start %s: the cluster serves again: %s', (label, serves, shardsAway) => {
   const { summary, ledger } = new PlayedScenario(NEW_PODS, label, 60);
 
@@ -172,7 +172,7 @@ test.each([
 });
 
 test('[AD10] a replica that heard of its master by gossip looks for it where it was', () => {
-  const { causes } = new PlayedScenario(NEW_PODS, 'all at once, then meet', 100).summary;
+  const { causes } = new PlayedScenario(NEW_PODS, 'all at once, then MEET', 100).summary;
 
   expect(causes).toEqual([expect.objectContaining({ id: 'nobodyThere', nodes: [5], master: C })]);
 });

@@ -37,8 +37,8 @@ describe('full copies', () => {
   });
 
   test('a cut is continued while the backlog reaches back', () => {
-    const long = new PlayedScenario(CUT_AND_BACKLOG, 'longer than the backlog reaches', 36);
-    const short = new PlayedScenario(CUT_AND_BACKLOG, 'shorter', 20);
+    const long = new PlayedScenario(CUT_AND_BACKLOG, 'outlasts the backlog', 36);
+    const short = new PlayedScenario(CUT_AND_BACKLOG, 'fits in the backlog', 20);
 
     expect(eventsOf(long, 'repl.fullresync', 1)[0]?.facts['reason']).toBe('beforeBacklog');
     expect(eventsOf(long, 'repl.continue', 1)).toEqual([]);
@@ -47,7 +47,7 @@ describe('full copies', () => {
   });
 
   test('a larger backlog, as the page suggests it, spares the same cut the full copy', () => {
-    const long = new PlayedScenario(CUT_AND_BACKLOG, 'longer than the backlog reaches', 36);
+    const long = new PlayedScenario(CUT_AND_BACKLOG, 'outlasts the backlog', 36);
     const verdict = comparedOutcome(long.summary).verdicts[1];
     const bytes = verdict === undefined ? null : enoughBacklog(verdict);
     const config = { 'repl-backlog-size': String(bytes) };
@@ -55,11 +55,7 @@ describe('full copies', () => {
       ...choice,
       setup: { ...choice.setup, config: { ...choice.setup.config, ...config } },
     }));
-    const again = new PlayedScenario(
-      { ...CUT_AND_BACKLOG, choices },
-      'longer than the backlog reaches',
-      36,
-    );
+    const again = new PlayedScenario({ ...CUT_AND_BACKLOG, choices }, 'outlasts the backlog', 36);
 
     expect(verdict?.fullReason).toBe('beforeBacklog');
     expect(comparedOutcome(again.summary).verdicts[1]?.fullReason).toBe(null);
@@ -72,7 +68,7 @@ describe('full copies', () => {
 
   test('a small output buffer lets a copy begin anew for ever', () => {
     const small = new PlayedScenario(ENDLESS_SYNC, '300 kB', 30);
-    const large = new PlayedScenario(ENDLESS_SYNC, '256 MB, as by default', 20);
+    const large = new PlayedScenario(ENDLESS_SYNC, '256 MB (default)', 20);
 
     expect(eventsOf(small, 'repl.fullresync', 1).length).toBeGreaterThan(2);
     expect(small.unsynced).toContain('A/1');
@@ -108,8 +104,8 @@ describe('masters', () => {
   });
 
   test('an empty master empties everybody, one with its file nobody', () => {
-    const empty = new PlayedScenario(WATCHDOG_WIPE, 'nothing on its disk', 20);
-    const kept = new PlayedScenario(WATCHDOG_WIPE, 'an append-only file', 20);
+    const empty = new PlayedScenario(WATCHDOG_WIPE, 'none', 20);
+    const kept = new PlayedScenario(WATCHDOG_WIPE, 'append-only file', 20);
 
     expect(Object.keys(empty.ledger.lostByReason)).toEqual(['emptyRestart']);
     expect(empty.ledger.lost).toBeGreaterThan(500);

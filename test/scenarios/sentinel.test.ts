@@ -6,7 +6,7 @@ import { CLOCK_JUMP, QUORUM, SENTINELS_GONE } from '../../src/scenarios/sentinel
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
 describe('a master that is gone', () => {
-  test.each(['killed', 'frozen', 'without power'])(
+  test.each(['killed', 'frozen', 'powered off'])(
     'A is %s: it is replaced, returns as a master, and is made a replica 10 s later',
     (how) => {
       const early = new PlayedScenario(MASTER_GONE, how, 26);
@@ -33,8 +33,8 @@ describe('a master that is gone', () => {
   });
 
   test('SENTINEL FAILOVER answers OK before it knows whether there is anybody', () => {
-    const ready = new PlayedScenario(BY_HAND, 'may take over', 15);
-    const forbidden = new PlayedScenario(BY_HAND, 'were forbidden to, a moment ago', 15);
+    const ready = new PlayedScenario(BY_HAND, 'can be promoted', 15);
+    const forbidden = new PlayedScenario(BY_HAND, 'were just made ineligible', 15);
 
     expect([ready.replies.at(-1), forbidden.replies.at(-1)]).toEqual(['OK', 'OK']);
     expect(ready.told('+switch-master')).toHaveLength(3);
@@ -64,7 +64,7 @@ describe('who must agree, and who must live', () => {
   test('one witness says that the master is down; two of three must live to replace it', () => {
     const one = new PlayedScenario(SENTINELS_GONE, 'one Sentinel', 40);
     const two = new PlayedScenario(SENTINELS_GONE, 'two Sentinels', 40);
-    const apart = new PlayedScenario(SENTINELS_GONE, 'two, on the side of A', 40);
+    const apart = new PlayedScenario(SENTINELS_GONE, 'two, on A’s side', 40);
 
     expect(one.first('+switch-master')).toBeLessThan(15);
     for (const played of [two, apart]) {
@@ -90,9 +90,9 @@ describe('who must agree, and who must live', () => {
 
 describe('replicas', () => {
   test.each([
-    ['is preferred', 'A/2', true],
-    ['is equal', 'A/1', false],
-    ['has missed nothing', 'A/1', false],
+    ['has a better priority', 'A/2', true],
+    ['has equal priority', 'A/1', false],
+    ['is in sync', 'A/1', false],
   ])('A/2 %s: %s is chosen, and writes are lost: %s', (how, chosen, isLossy) => {
     const played = new PlayedScenario(CHOSEN, how, 30);
 
@@ -101,7 +101,7 @@ describe('replicas', () => {
   });
 
   test('of equal replicas the one with the lower run ID is chosen', () => {
-    const { world } = new PlayedScenario(CHOSEN, 'has missed nothing', 9);
+    const { world } = new PlayedScenario(CHOSEN, 'is in sync', 9);
     const [, first = '', second = ''] = world.servers.map((server) => server?.runId);
 
     expect(first < second).toBe(true);

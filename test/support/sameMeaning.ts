@@ -137,13 +137,14 @@ function knowsWord(en: string, word: string): boolean {
 /** Values of settings deny nothing. */
 const VALUES =
   /\b[a-z]+(?:-[a-z]+)+ (?:is )?(?:yes|no)\b|OF NO ONE|\bto no\b|appendfsync no|\bor not\b/g;
-const DENIES_EN = /\b(?:not|no|never|nobody|none|nothing|cannot|refuses?|refused)\b/i;
+const DENIES_EN =
+  /\b(?:not|no|never|nobody|none|nothing|cannot|refuses?|refused|rejects?|rejected)\b/i;
 /** What a denial may become in the other language. */
 const LACKS_ZH = /[不没无别未拒非断失丢只]|取消|隔离|切勿|正常|暂停/;
 const DENIES_ZH = /不(?!同|一致|完整|互相|过)|没|无法|未|拒|别(?!的|处|人)/;
 const LACKS_EN = new RegExp(
   `\\b(?:${[
-    'not|no|never|nobody|none|nothing|nowhere|cannot|nor|without|neither|refus\\w+|denied|un\\w+|im\\w+|fail\\w*|los\\w+|lacks?',
+    'not|no|never|nobody|none|nothing|nowhere|cannot|nor|without|neither|refus\\w+|reject\\w*|denied|un\\w+|im\\w+|fail\\w*|los\\w+|lacks?',
     'gone|miss\\w*|left|leaves?|aside|silent|silence|down|behind|slower|stale|empty|free|off|stops?|stays?|open|spare',
     'too|only|just|yet|before|later|past|less|few\\w*|except|other\\w*|instead|strangers?|differ|distinct|wrong|kept',
     'more than|outgrows|all must|any|wherever|whatever|goes on|sent on',

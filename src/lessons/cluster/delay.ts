@@ -3,16 +3,16 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 export const DELAY: Lesson = {
   name: 'delay',
   title: {
-    en: 'Why does a copy wait before it asks for votes?',
-    zh: '副本为什么要先等一等，再请求投票？',
+    en: 'Why does a replica delay its election?',
+    zh: '副本为什么要等一会儿才发起选举？',
   },
   world: { replicas: 2 },
   opensAtS: 8,
   steps: [
     {
       says: {
-        en: 'A has two copies with the same data. A will die, and they will hear that it has failed.',
-        zh: 'A 有两个数据相同的副本。A 将死去，它们会听说 A 已失效。',
+        en: 'A has two replicas with the same data. A will crash, and both will learn that it failed.',
+        zh: 'A 有两个数据相同的副本。A 即将宕机，它们都会收到故障通知。',
       },
       bet: {
         asks: { en: 'When do they ask for votes?', zh: '它们何时请求投票？' },
@@ -24,47 +24,47 @@ export const DELAY: Lesson = {
           },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '杀死 A' }, does: ['kill A'], solves: true }],
+      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'node.fail' },
       quickly: true,
       says: {
-        en: 'The news sets out. A master that has not heard it yet would refuse its vote.',
-        zh: '消息刚刚发出。还没听到消息的主节点会拒绝投票。',
+        en: 'The FAIL message is sent. A master that has not received it would not vote.',
+        zh: 'FAIL 消息刚刚发出。还没收到它的主节点不会投票。',
       },
     },
     {
       waits: { event: 'failover.scheduled', times: 2 },
       reveals: true,
       says: {
-        en: 'So a copy waits 500 ms for the news to arrive, and up to 500 ms more by chance: {delay}.',
-        zh: '所以副本等 500 毫秒让消息传开，再随机多等至多 500 毫秒：{delay}。',
+        en: 'The election delay is 500 ms for FAIL to spread, plus up to 500 ms at random: {delay}.',
+        zh: '所以副本先等 500 毫秒，再随机多等至多 500 毫秒，共 {delay}。',
       },
     },
     {
       waits: { event: 'failover.won' },
       says: {
-        en: 'Chance lets one ask first. Two at once might split the votes, and neither would win.',
-        zh: '随机让一个先开口。两个同时请求可能分走选票，谁也赢不了。',
+        en: 'The random part lets one replica ask first. Two asking at once could split the vote.',
+        zh: '随机等待让一个副本先请求。两个同时请求，可能分散选票。',
       },
     },
     {
       waits: { event: 'failover.denied' },
       waitsS: 2,
       says: {
-        en: 'The other copy asks a moment later, and gets no vote: the masters have given theirs.',
-        zh: '另一个副本晚了一步，没有得到选票：主节点已经投过了。',
+        en: 'The other replica asks a moment later and gets no votes: the masters have already voted.',
+        zh: '另一个副本晚了一步，没有得到选票：主节点已经投过票了。',
       },
       orElse: {
-        en: 'The other copy hears who has won, and never asks.',
-        zh: '另一个副本听说已有胜者，就不再请求。',
+        en: 'The other replica learns the result and never asks for votes.',
+        zh: '另一个副本得知选举结果，就不再请求投票。',
       },
     },
   ],
   knows: {
-    en: 'The fixed wait lets every master hear of the failure; the random one keeps copies from splitting the vote.',
-    zh: '固定的等待让每个主节点都听到失效的消息；随机的等待避免副本分走选票。',
+    en: 'The fixed delay lets every master learn of the failure. The random delay keeps replicas from splitting the vote.',
+    zh: '固定的等待让每个主节点都收到故障消息；随机的等待避免多个副本分散选票。',
   },
   goal: { event: 'failover.won' },
   idle: { not: { event: 'failover.won' } },

@@ -14,7 +14,7 @@ const REBALANCE: Act = {
 
 export const MOVING: Lesson = {
   name: 'moving',
-  title: { en: 'Can data move while everybody works?', zh: '能边营业边搬家吗？' },
+  title: { en: 'Can slots migrate without downtime?', zh: '能不停服迁移槽吗？' },
   world: { replicas: 0, emptyNodes: 1 },
   script: ['6 A> redis-cli --cluster add-node 10.0.0.4:7003 10.0.0.1:7000'],
   opensAtS: 12,
@@ -22,17 +22,17 @@ export const MOVING: Lesson = {
     {
       look: 'slots',
       says: {
-        en: 'D has joined and owns nothing. Redis moves nothing by itself.',
-        zh: 'D 加入了，却一无所有。Redis 不会自己搬数据。',
+        en: 'D has joined but owns no slots. Redis does not rebalance by itself.',
+        zh: 'D 已加入集群，但还没有槽。Redis 不会自动迁移数据。',
       },
       bet: {
         asks: {
-          en: 'Slots move. Do commands of clients fail?',
-          zh: '搬槽时，客户端的命令会失败吗？',
+          en: 'Do commands fail while slots migrate?',
+          zh: '迁移槽时，客户端的命令会失败吗？',
         },
         options: [
-          { says: { en: 'some', zh: '一些' }, isTrue: { event: 'client.failing' } },
-          { says: { en: 'none', zh: '一个也没有' }, isTrue: { not: { event: 'client.failing' } } },
+          { says: { en: 'some', zh: '部分失败' }, isTrue: { event: 'client.failing' } },
+          { says: { en: 'none', zh: '都不会失败' }, isTrue: { not: { event: 'client.failing' } } },
         ],
       },
       acts: [REBALANCE],
@@ -41,28 +41,28 @@ export const MOVING: Lesson = {
       waits: { event: 'slot.migrating' },
       look: 'slots',
       says: {
-        en: 'redis-cli moves one slot after the other, and key by key within a slot.',
-        zh: 'redis-cli 一个槽接一个槽地搬，槽里的键逐个移动。',
+        en: 'redis-cli migrates one slot at a time, and each slot key by key.',
+        zh: 'redis-cli 逐个迁移槽，槽里的键也逐个迁移。',
       },
     },
     {
       waits: { event: 'client.redirected', facts: { kind: 'moved' } },
       look: 'slots',
       says: {
-        en: 'One client was told MOVED: this slot is at D already. From now on it asks D.',
-        zh: '有客户端收到 MOVED：这个槽已经到了 D，以后它就去问 D。',
+        en: 'A client got a MOVED redirect: D now owns this slot, so the client asks D from now on.',
+        zh: '有客户端收到 MOVED 重定向：这个槽已属于 D，以后直接访问 D。',
       },
     },
     {
       waits: { event: 'slot.migrating', facts: { slot: HALF_WAY } },
       look: 'slots',
       says: {
-        en: 'Half-way: {left} slots are left, and the one of user:50 has just been opened.',
-        zh: '到了一半：还剩 {left} 个槽，user:50 的槽刚刚打开。',
+        en: 'Halfway there: {left} slots remain. The slot of user:50 has just started migrating.',
+        zh: '已完成一半，还剩 {left} 个槽。user:50 所在的槽刚开始迁移。',
       },
       acts: [
         {
-          says: { en: 'Now redis-cli dies', zh: '这时 redis-cli 死了' },
+          says: { en: 'Kill redis-cli', zh: '终止 redis-cli' },
           does: ['stop redis-cli'],
           solves: true,
         },
@@ -72,8 +72,8 @@ export const MOVING: Lesson = {
       waits: { figure: 'programs', atMost: 0 },
       look: 'slots',
       says: {
-        en: 'That slot stays open, and nobody goes on. Ask C, who had it, for user:50.',
-        zh: '这个槽一直开着，没人接着搬。向原来的主人 C 要 user:50。',
+        en: 'That slot is stuck in migration. Ask C, the source node, for user:50.',
+        zh: '这个槽卡在迁移中。向源节点 C 读取 user:50。',
       },
       acts: [
         { says: { en: 'GET user:50', zh: 'GET user:50' }, does: ['C> GET user:50'], solves: true },
@@ -83,8 +83,8 @@ export const MOVING: Lesson = {
       waits: { reply: 'C', like: 'ASK' },
       look: 'slots',
       says: {
-        en: '{reply}: C has sent this key to D already. Ask there, just this once. Now mend it.',
-        zh: '{reply}：C 已把这个键交给 D，这一次去 D 问。现在修好它。',
+        en: '{reply}: this key is already on D. Ask D just this once. Now repair the slot.',
+        zh: '{reply}：这个键已迁到 D，仅本次改问 D。现在修复这个槽。',
       },
       acts: [
         {
@@ -98,8 +98,8 @@ export const MOVING: Lesson = {
       waits: { figure: 'open', atMost: 0 },
       look: 'slots',
       says: {
-        en: 'The slot is whole again. The others stay where they are until somebody goes on.',
-        zh: '这个槽又完整了。其余的槽留在原处，等人接着搬。',
+        en: 'That slot is repaired. The other slots stay where they are until you rebalance.',
+        zh: '这个槽已修复。其余的槽要再次 rebalance 才迁移。',
       },
       acts: [{ ...REBALANCE, says: { en: 'Rebalance again', zh: '再次 rebalance' } }],
     },
@@ -108,14 +108,14 @@ export const MOVING: Lesson = {
       reveals: true,
       look: 'slots',
       says: {
-        en: 'All is moved. {moved} commands were sent on to the new owner, and answered there.',
-        zh: '全部搬完。{moved} 条命令被指到新主人那里，并得到了答复。',
+        en: 'The migration is done. {moved} commands were redirected to the new owner and succeeded.',
+        zh: '迁移完成。{moved} 条命令被重定向到新节点，都执行成功。',
       },
     },
   ],
   knows: {
-    en: 'Slots move while clients work: redirections lead them to wherever a key is.',
-    zh: '槽可以在客户端工作时迁移：重定向会把它们带到键所在之处。',
+    en: 'Slots migrate while clients keep working: redirects send them to the node that has the key.',
+    zh: '迁移槽时客户端可以照常工作：重定向会把它们引到键所在的节点。',
   },
   goal: {
     all: [

@@ -2,19 +2,25 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const SLOTS: Lesson = {
   name: 'slots',
-  title: { en: 'Where does a key live?', zh: '键住在哪里？' },
+  title: { en: 'Which node stores a key?', zh: '键存放在哪个节点？' },
   world: {},
   opensAtS: 5,
   steps: [
     {
       look: 'console',
-      says: { en: 'Ask A for user:1. It belongs to B.', zh: '向 A 要 user:1。它归 B 管。' },
+      says: {
+        en: 'Ask A for user:1, a key that B stores.',
+        zh: '向 A 读取 user:1。这个键存放在 B 上。',
+      },
       bet: {
         asks: { en: 'What does A do?', zh: 'A 会怎么做？' },
         options: [
-          { says: { en: 'fetch it', zh: '替你去取' }, isTrue: { reply: 'A', like: '"' } },
-          { says: { en: 'name B', zh: '告诉你找 B' }, isTrue: { reply: 'A', like: 'MOVED' } },
-          { says: { en: 'say nil', zh: '回答 nil' }, isTrue: { reply: 'A', like: 'nil' } },
+          { says: { en: 'fetch it', zh: '代为读取' }, isTrue: { reply: 'A', like: '"' } },
+          {
+            says: { en: 'redirect to B', zh: '重定向到 B' },
+            isTrue: { reply: 'A', like: 'MOVED' },
+          },
+          { says: { en: 'return nil', zh: '返回 nil' }, isTrue: { reply: 'A', like: 'nil' } },
         ],
       },
       acts: [
@@ -26,15 +32,15 @@ export const SLOTS: Lesson = {
       reveals: true,
       look: 'console',
       says: {
-        en: '{reply}: A names the owner and does nothing else.',
-        zh: '{reply}：A 只说出主人是谁，别的什么也不做。',
+        en: '{reply}: A only redirects the client to the key’s owner.',
+        zh: '{reply}：A 只把客户端重定向到键所在的节点。',
       },
     },
     {
       look: 'slots',
       says: {
-        en: 'The slot of a key is the CRC16 of its name, modulo 16384. Each master has some {share}.',
-        zh: '键名的 CRC16 模 16384 就是槽。每个主节点约有 {share} 个。',
+        en: 'A key’s slot is the CRC16 of its name, modulo 16384. Each master owns about {share}.',
+        zh: '键名的 CRC16 模 16384，就是槽号。各主节点约有 {share} 个槽。',
       },
       acts: [
         {
@@ -48,8 +54,8 @@ export const SLOTS: Lesson = {
       waits: { reply: 'A', like: 'CROSSSLOT' },
       look: 'console',
       says: {
-        en: 'CROSSSLOT: one command cannot use two slots. Still, store two keys by one command.',
-        zh: 'CROSSSLOT：一条命令不能用两个槽。试试用一条命令存两个键。',
+        en: 'CROSSSLOT: one command cannot span two slots. Find a way to set two keys at once.',
+        zh: 'CROSSSLOT：一条命令不能跨两个槽。怎样用一条命令写两个键？',
       },
       acts: [
         {
@@ -68,18 +74,18 @@ export const SLOTS: Lesson = {
       waitsS: 1,
       look: 'console',
       says: {
-        en: 'OK: only what stands between the braces is hashed, so both are in one slot.',
-        zh: 'OK：只对花括号里的部分取哈希，所以两个键在同一个槽。',
+        en: 'OK: only the hash tag, the part in braces, is hashed, so both keys share a slot.',
+        zh: 'OK：只有花括号里的哈希标签参与计算，所以两个键在同一个槽。',
       },
       orElse: {
-        en: 'CROSSSLOT again: still two names, and two slots.',
-        zh: '又是 CROSSSLOT：还是两个名字，两个槽。',
+        en: 'CROSSSLOT again: the two keys are still in different slots.',
+        zh: '又是 CROSSSLOT：两个键仍在不同的槽。',
       },
     },
   ],
   knows: {
-    en: 'The name of a key decides its slot, and the slot its master. Clients go there themselves.',
-    zh: '键名决定槽，槽决定主节点。客户端要自己去找它。',
+    en: 'A key’s name determines its slot, and the slot determines its master. Clients connect to that master directly.',
+    zh: '键名决定槽，槽决定主节点。客户端要自己连接那个主节点。',
   },
   goal: { reply: '*', like: 'OK' },
   idle: { not: { reply: '*', like: 'OK' } },

@@ -11,7 +11,7 @@ const MET: Claim = {
 
 export const STRANGERS: Lesson = {
   name: 'strangers',
-  title: { en: 'How do six strangers become a cluster?', zh: '六个陌生人怎样组成集群？' },
+  title: { en: 'How do six nodes form a cluster?', zh: '六个节点怎样组成集群？' },
   world: { strangers: true, workload: { clients: 0 } },
   script: [
     '3 A> CLUSTER SET-CONFIG-EPOCH 1',
@@ -25,13 +25,13 @@ export const STRANGERS: Lesson = {
   steps: [
     {
       says: {
-        en: 'Six nodes, each knows only itself. Introduce five of them to A.',
-        zh: '六个节点，各自只认识自己。把五个介绍给 A。',
+        en: 'Each of six nodes knows only itself. Tell five of them to meet A.',
+        zh: '六个节点，各自只知道自己。让其中五个与 A 握手。',
       },
       bet: {
         asks: {
-          en: 'B and C were never introduced. Will they meet?',
-          zh: '没人介绍 B 和 C。它们会认识吗？',
+          en: 'Will B and C discover each other?',
+          zh: 'B 和 C 会发现彼此吗？',
         },
         options: [
           {
@@ -61,16 +61,16 @@ export const STRANGERS: Lesson = {
     {
       waits: { event: 'node.met' },
       says: {
-        en: 'A tells each of them about a few others. That is gossip.',
-        zh: 'A 向每个节点提起另外几个。这就是 gossip。',
+        en: 'A tells each node about a few other nodes. This is called gossip.',
+        zh: 'A 向每个节点通告另外几个节点。这就是 gossip 协议。',
       },
     },
     {
       waits: MET,
       reveals: true,
       says: {
-        en: 'After {elapsed} B and C have met, though nobody introduced them.',
-        zh: '{elapsed} 后 B 和 C 认识了，并没有人介绍它们。',
+        en: 'After {elapsed}, B and C have discovered each other through gossip.',
+        zh: '{elapsed} 后，B 和 C 通过 gossip 发现了彼此。',
       },
       acts: [
         { says: { en: 'Write: SET a 1', zh: '写入：SET a 1' }, does: ['A> SET a 1'], solves: true },
@@ -79,12 +79,12 @@ export const STRANGERS: Lesson = {
     {
       waits: { reply: 'A', like: 'CLUSTERDOWN' },
       says: {
-        en: 'CLUSTERDOWN: the nodes know each other, but no node has any slots for keys yet.',
-        zh: 'CLUSTERDOWN：节点互相认识了，却还没有一个节点分到放键的槽。',
+        en: 'CLUSTERDOWN: the nodes know each other, but no slots are assigned yet.',
+        zh: 'CLUSTERDOWN：节点已互相发现，但还没有分配槽。',
       },
       acts: [
         {
-          says: { en: 'Share out the slots', zh: '分配槽' },
+          says: { en: 'Assign the slots', zh: '分配槽' },
           does: [
             'A> CLUSTER ADDSLOTSRANGE 0 5460',
             'B> CLUSTER ADDSLOTSRANGE 5461 10922',
@@ -97,14 +97,14 @@ export const STRANGERS: Lesson = {
     {
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: 6 },
       says: {
-        en: 'Each slot has a master, and all six nodes know it: the cluster takes commands.',
-        zh: '每个槽都有了主节点，六个节点都知道：集群可以接受命令了。',
+        en: 'Every slot has a master, and all six nodes know it. The cluster accepts commands.',
+        zh: '每个槽都有了主节点，六个节点都已获知：集群可以接受命令了。',
       },
     },
   ],
   knows: {
-    en: 'Each node needs to meet only one other: gossip introduces the rest.',
-    zh: '每个节点只需认识另一个：其余的由 gossip 介绍。',
+    en: 'Each node needs to meet only one other node. It discovers the rest by gossip.',
+    zh: '每个节点只需与一个节点握手，其余节点靠 gossip 发现。',
   },
   goal: { event: 'cluster.state', facts: { state: 'ok' } },
   idle: { not: { event: 'node.met' } },

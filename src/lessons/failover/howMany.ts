@@ -4,18 +4,18 @@ const BOTH = ['kill A', 'kill B'] as const;
 
 export const HOW_MANY: Lesson = {
   name: 'how-many',
-  title: { en: 'How many masters may die?', zh: '最多能死几个主节点？' },
+  title: { en: 'How many masters can fail?', zh: '最多能容忍几个主节点宕机？' },
   world: {},
   opensAtS: 8,
   steps: [
     {
       says: {
-        en: 'Two of three masters are about to die at once. Each has a copy.',
-        zh: '三个主节点将同时死两个，它们各有一个副本。',
+        en: 'Two of three masters are about to crash at once. Each has a replica.',
+        zh: '三个主节点中的两个将同时宕机，它们各有一个副本。',
       },
       bet: {
         asks: {
-          en: 'How much of the data can be used then?',
+          en: 'How much data stays available?',
           zh: '之后还有多少数据可用？',
         },
         options: [
@@ -24,42 +24,42 @@ export const HOW_MANY: Lesson = {
             says: { en: 'a third', zh: '三分之一' },
             isTrue: { figure: 'served', atLeast: 1, atMost: 1 },
           },
-          { says: { en: 'none', zh: '一点也没有' }, isTrue: { figure: 'served', atMost: 0 } },
+          { says: { en: 'none', zh: '全都不可用' }, isTrue: { figure: 'served', atMost: 0 } },
         ],
       },
-      acts: [{ says: { en: 'Kill A and B', zh: '杀死 A 和 B' }, does: BOTH, solves: true }],
+      acts: [{ says: { en: 'Kill A and B', zh: '终止 A 和 B' }, does: BOTH, solves: true }],
     },
     {
       waits: { event: 'node.pfail', times: 8 },
       says: {
-        en: 'Four nodes suspect them, but only masters count: one of three. No election.',
-        zh: '四个节点都怀疑它们，但只有主节点算数：三个中剩一个，无法选举。',
+        en: 'Four nodes suspect them, but only masters count. One of three cannot hold an election.',
+        zh: '四个节点都怀疑它们，但只有主节点算数：三个只剩一个，无法选举。',
       },
     },
     {
       waits: { figure: 'served', atMost: 0 },
       reveals: true,
       says: {
-        en: 'C sees no majority either, and refuses its own keys.',
-        zh: 'C 也看不到多数，连自己的键也拒绝服务。',
+        en: 'Without a majority, C rejects commands for its own keys too.',
+        zh: '联系不上多数主节点，C 拒绝命令，包括自己的键。',
       },
     },
     {
       again: ['8 kill A, A/1'],
       says: {
-        en: 'Now A and A/1 are dead instead: a majority lives, but no copy of A is left to elect.',
-        zh: '这次换成 A 和 A/1 都死了：多数还在，A 却没有副本可选了。',
+        en: 'This time A and A/1 are down. A majority of masters is up, but A has no replica to elect.',
+        zh: '这次 A 和 A/1 都已宕机：多数主节点还在，A 却没有副本可选。',
       },
     },
     {
       again: [],
       says: {
-        en: 'A and B will die again. What saves you?',
-        zh: 'A 和 B 又要死了。什么能救你？',
+        en: 'A and B will crash again. What would help?',
+        zh: 'A 和 B 将再次宕机。怎样才能保持可用？',
       },
       acts: [
         {
-          says: { en: 'two copies each', zh: '每个两个副本' },
+          says: { en: 'two replicas each', zh: '各配两个副本' },
           world: { replicas: 2 },
           does: BOTH,
         },
@@ -70,7 +70,7 @@ export const HOW_MANY: Lesson = {
           solves: true,
         },
         {
-          says: { en: '5 s between the deaths', zh: '两次死亡相隔 5 秒' },
+          says: { en: '5 s between the crashes', zh: '两次宕机相隔 5 秒' },
           world: {},
           does: ['kill A'],
           script: ['13 kill B'],
@@ -86,18 +86,18 @@ export const HOW_MANY: Lesson = {
       },
       waitsS: 20,
       says: {
-        en: 'Each time a majority of the masters was left, and replaced the dead: all data is served.',
-        zh: '每次都还剩多数主节点，它们选出了接替者：全部数据可用。',
+        en: 'Each time, a majority of masters remained and elected a replica: all data is available.',
+        zh: '每次都还有多数主节点在线，能选出新的主节点：全部数据可用。',
       },
       orElse: {
-        en: 'More copies, but no more masters: one of three is no majority.',
-        zh: '副本多了，主节点却没多：三个中的一个不是多数。',
+        en: 'Replicas do not vote, and one master of three is not a majority.',
+        zh: '副本不参与投票，而三个主节点只剩一个，不构成多数。',
       },
     },
   ],
   knows: {
-    en: 'A majority of the masters must be left, and a copy of each dead one. More copies make no majority.',
-    zh: '须剩下多数主节点，且每个死者都有副本。副本再多也凑不成多数。',
+    en: 'A failover needs a majority of masters and a replica of each failed master. Replicas do not count toward the majority.',
+    zh: '故障转移需要多数主节点在线，且每个宕机的主节点都有副本。副本不计入多数。',
   },
   goal: {
     all: [

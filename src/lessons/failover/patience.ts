@@ -23,31 +23,31 @@ const BOTH: Claim = {
 
 export const PATIENCE: Lesson = {
   name: 'patience',
-  title: { en: 'How long should one wait?', zh: '该等多久？' },
+  title: { en: 'How long should the timeout be?', zh: '超时该设多长？' },
   world: { config: HASTY },
   opensAtS: 8,
   steps: [
     {
       says: {
-        en: 'These nodes wait only 0.5 s for an answer. A will freeze for 1.5 s.',
-        zh: '这些节点只等 0.5 秒。A 将卡住 1.5 秒。',
+        en: 'These nodes wait only 0.5 s for a reply: their timeout. A will freeze for 1.5 s.',
+        zh: '节点等待回复的超时只有 0.5 秒。A 将卡顿 1.5 秒。',
       },
       bet: {
-        asks: { en: 'What becomes of A?', zh: 'A 会怎样？' },
+        asks: { en: 'What happens to A?', zh: 'A 会怎样？' },
         options: [
           {
-            says: { en: 'it goes on as master', zh: '继续当主节点' },
+            says: { en: 'it stays master', zh: '仍是主节点' },
             isTrue: { figure: 'replaced', atMost: 0 },
           },
           {
-            says: { en: 'it is replaced', zh: '被换掉' },
+            says: { en: 'it is replaced', zh: '被副本接替' },
             isTrue: { figure: 'replaced', atLeast: 1 },
           },
         ],
       },
       acts: [
         {
-          says: { en: 'Freeze A', zh: '让 A 卡住' },
+          says: { en: 'Freeze A', zh: '让 A 卡顿' },
           does: ['pause A'],
           script: ['9.5 resume A'],
           solves: true,
@@ -63,8 +63,8 @@ export const PATIENCE: Lesson = {
       },
       reveals: true,
       says: {
-        en: 'A is well, and only a copy now. Too short a wait replaces a healthy master.',
-        zh: 'A 好好的，却成了副本。等得太短，健康的主节点也会被换掉。',
+        en: 'A is healthy, but it is now a replica. A short timeout causes unnecessary failovers.',
+        zh: 'A 是健康的，却变成了副本。超时太短，会引发误切换。',
       },
     },
     {
@@ -72,60 +72,60 @@ export const PATIENCE: Lesson = {
       world: { config: { 'cluster-node-timeout': '15000' } },
       look: 'timeout',
       says: {
-        en: 'Choose a wait: if A dies, writes work again within 4 s; if it freezes, it stays master.',
-        zh: '选等待时间：A 死后 4 秒内恢复写入；A 只是卡住，就不换主。',
+        en: 'Choose a timeout. Writes must resume within 4 s of a crash; a frozen A must stay master.',
+        zh: '选择超时：宕机后，写入要在 4 秒内恢复；卡顿则不应触发故障转移。',
       },
       acts: [
         wait('0.5', false),
         wait('1', false),
         wait('2', true),
         wait('5', false),
-        wait('15', false, { en: '15 s, as by default', zh: '15 秒（默认）' }),
+        wait('15', false, { en: '15 s (default)', zh: '15 秒（默认）' }),
       ],
     },
     {
       waits: { figure: 'outage', atLeast: 0 },
       quickly: true,
       says: {
-        en: 'Writes failed for {outage}: {silence} of waiting, then {rest} to agree and vote.',
-        zh: '写入中断 {outage}：等待 {silence}，商定和投票 {rest}。',
+        en: 'Writes failed for {outage}: {silence} to detect the crash, then {rest} to agree and vote.',
+        zh: '写入中断 {outage}：检测用了 {silence}，确认和选举 {rest}。',
       },
     },
     {
       again: ['8 pause A', '9.5 resume A'],
       says: {
-        en: 'The same wait, but A only freezes for 1.5 s, as before.',
-        zh: '等待时间不变，但这次 A 又只是卡住 1.5 秒。',
+        en: 'The timeout is the same, but now A only freezes for 1.5 s.',
+        zh: '超时不变，但这次 A 只是卡顿 1.5 秒。',
       },
     },
     {
       waits: { event: 'failover.won' },
       waitsS: 10,
       says: {
-        en: 'Still too short: a healthy master is replaced again.',
-        zh: '还是太短：健康的主节点又被换掉了。',
+        en: 'The timeout is still too short: a healthy master was replaced.',
+        zh: '超时还是太短：又发生了误切换。',
       },
       orElse: {
-        en: 'The wait was longer than the freeze: nobody was replaced.',
-        zh: '等待时间比卡住的时间长：没有换主。',
+        en: 'The timeout was longer than the freeze, so there was no failover.',
+        zh: '超时比卡顿时间长，没有发生故障转移。',
       },
     },
     {
       waits: BOTH,
       waitsS: 0,
       says: {
-        en: 'Solved: {timeout} is short enough for a death, and long enough for a freeze.',
-        zh: '成功：{timeout} 对死亡来说够短，对卡住来说够长。',
+        en: 'Solved. A timeout of {timeout} detects a crash quickly and still tolerates a short freeze.',
+        zh: '成功：{timeout} 的超时能及时发现宕机，也能容忍短暂卡顿。',
       },
       orElse: {
-        en: 'But it has to pass both tests: with {timeout} it fails one.',
-        zh: '但两项都要通过：等 {timeout}，有一项不合格。',
+        en: 'The timeout must pass both tests, and {timeout} fails one of them.',
+        zh: '两项测试都要通过，而 {timeout} 的超时有一项不合格。',
       },
     },
   ],
   knows: {
-    en: 'A short wait replaces healthy masters; a long one prolongs every outage. Choose it longer than your longest freeze.',
-    zh: '等得短，会换掉健康的主节点；等得长，每次中断都更久。应比最长的卡顿更长。',
+    en: 'A short timeout causes unnecessary failovers; a long one prolongs every outage. Set it longer than your longest freeze.',
+    zh: '超时太短会引发误切换，太长会延长每次中断。它应当大于最长的卡顿时间。',
   },
   goal: BOTH,
   idle: { figure: 'replaced', atMost: 0 },

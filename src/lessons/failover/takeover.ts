@@ -2,17 +2,17 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const TAKEOVER: Lesson = {
   name: 'takeover',
-  title: { en: 'Who takes over from a dead master?', zh: '主节点死了，谁来接班？' },
+  title: { en: 'Who takes over from a failed master?', zh: '主节点宕机后，谁来接替？' },
   world: {},
   opensAtS: 8,
   steps: [
     {
       says: {
-        en: 'Three masters share all keys, sorted into 16384 slots. Each has a copy beside it.',
-        zh: '三个主节点分管所有键，键分在 16384 个槽里。旁边各有一个副本。',
+        en: 'Three masters split the keys, grouped into 16384 slots. Each master has a replica.',
+        zh: '所有键分在 16384 个槽里，由三个主节点分管。它们各有一个副本。',
       },
       bet: {
-        asks: { en: 'If A dies, who makes A/1 the master?', zh: 'A 死后，谁让 A/1 成为主节点？' },
+        asks: { en: 'If A crashes, who promotes A/1?', zh: 'A 宕机后，谁把 A/1 提升为主节点？' },
         options: [
           { says: { en: 'A/1 itself', zh: 'A/1 自己' }, isTrue: { figure: 'votes', atMost: 0 } },
           { says: { en: 'its clients', zh: '客户端' }, isTrue: { event: 'failover.ordered' } },
@@ -24,7 +24,7 @@ export const TAKEOVER: Lesson = {
       },
       acts: [
         {
-          says: { en: 'Kill A', zh: '杀死 A' },
+          says: { en: 'Kill A', zh: '终止 A' },
           does: ['kill A'],
           solves: true,
         },
@@ -32,48 +32,46 @@ export const TAKEOVER: Lesson = {
     },
     {
       says: {
-        en: 'A is dead. Nobody is told: each node finds out after {timeout} without an answer.',
-        zh: 'A 已死，没人通知别人：各节点等 {timeout} 没有回答，才自己发现。',
+        en: 'A is down. No node is notified: each finds out after a timeout of {timeout} with no reply.',
+        zh: 'A 已宕机。各节点收不到通知，要等 {timeout} 超时后才能发现。',
       },
     },
     {
       waits: { event: 'node.pfail' },
       says: {
-        en: 'Amber marks who suspects A. One is not enough: a majority of the masters must agree.',
-        zh: '橙色表示怀疑 A。一个节点怀疑还不够，要多数主节点都同意。',
+        en: 'Amber marks nodes that suspect A (PFAIL). A majority of masters must agree that it failed.',
+        zh: '橙色表示怀疑 A（PFAIL）。判定故障，还要多数主节点同意。',
       },
     },
     {
       waits: { event: 'node.fail' },
       says: {
-        en: 'Red: a majority agrees that A has failed. Once all have heard it, A/1 asks for votes.',
-        zh: '红色：多数主节点认定 A 失效。等大家都听说了，A/1 就请求投票。',
+        en: 'Red: a majority agrees that A has failed (FAIL). A/1 waits for all nodes to hear it.',
+        zh: '红色：多数主节点认定 A 故障（FAIL）。A/1 等消息传开。',
       },
     },
     {
       waits: { event: 'failover.started' },
       says: {
-        en: 'A/1 asks every master for its vote. Until it has won, all masters refuse commands.',
-        zh: 'A/1 请每个主节点投票。在它当选之前，所有主节点都拒绝命令。',
+        en: 'A/1 asks every master for its vote. Until it wins, all masters reject commands.',
+        zh: 'A/1 向每个主节点请求投票。选举结束之前，所有主节点都拒绝命令。',
       },
     },
     {
       waits: { event: 'failover.won' },
       reveals: true,
       says: {
-        en: '{votes} of 3 masters agreed, within {vote}: A/1 is elected.',
-        zh: '三个主节点中 {votes} 个同意，用时 {vote}：A/1 当选。',
+        en: '{votes} of 3 masters voted for it within {vote}: A/1 is elected.',
+        zh: '三个主节点中 {votes} 个投了票，用时 {vote}：A/1 当选。',
       },
     },
     {
       waits: { figure: 'outage', atLeast: 0 },
       says: {
-        en: 'Writes work again after {outage}. Nearly all of it was waiting.',
+        en: 'Writes resumed after {outage}. Nearly all of that time was spent waiting.',
         zh: '{outage} 后写入恢复，几乎全部时间都在等待。',
       },
-      acts: [
-        { says: { en: 'Start A again', zh: '重新启动 A' }, does: ['restart A'], solves: true },
-      ],
+      acts: [{ says: { en: 'Restart A', zh: '重启 A' }, does: ['restart A'], solves: true }],
     },
     {
       waits: {
@@ -83,14 +81,14 @@ export const TAKEOVER: Lesson = {
         ],
       },
       says: {
-        en: 'A is back, hears that it was replaced, and copies A/1 from now on.',
-        zh: 'A 回来了，得知自己已被接替，从此复制 A/1。',
+        en: 'A is back. It learns that it was replaced, and now replicates from A/1.',
+        zh: 'A 重启后得知自己已被接替，改为从 A/1 复制数据。',
       },
     },
   ],
   knows: {
-    en: 'Nobody is in charge: a majority of the masters finds a master dead, and elects its copy.',
-    zh: '没有谁说了算：多数主节点认定某个主节点已死，再选出它的副本。',
+    en: 'There is no coordinator. A majority of masters agree that a master has failed, then elect its replica.',
+    zh: '集群没有协调者：多数主节点认定某个主节点故障，再选举它的副本接替。',
   },
   goal: {
     all: [

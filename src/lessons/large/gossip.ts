@@ -8,14 +8,14 @@ const [TWICE, FOURFOLD] = [70_000, 140_000];
 
 export const GOSSIP: Lesson = {
   name: 'gossip',
-  title: { en: 'What do 1000 nodes talk about?', zh: '1000 个节点在聊什么？' },
+  title: { en: 'How much do 1000 nodes gossip?', zh: '1000 个节点的 gossip 开销有多大？' },
   world: { masters: NODES / 2, sites: 3, settled: true, config: PATIENT, workload: { clients: 0 } },
   opensAtS: 2,
   steps: [
     {
       says: {
-        en: 'Node timeout 15 s. No client, yet {heartbeats} heartbeats a second, of {heartbeat} each.',
-        zh: '节点超时 15 秒。没有客户端，每秒 {heartbeats} 次心跳，各 {heartbeat}。',
+        en: 'With a 15 s timeout, idle nodes send {heartbeats} heartbeats a second, {heartbeat} each.',
+        zh: '超时 15 秒，集群空闲时每秒也有 {heartbeats} 次心跳，各 {heartbeat}。',
       },
       bet: {
         asks: {
@@ -50,33 +50,33 @@ export const GOSSIP: Lesson = {
       quickly: true,
       reveals: true,
       says: {
-        en: 'Now {heartbeats} on average. Each node sends {gossip} a second before any client asks.',
-        zh: '平均 {heartbeats} 次。客户端还没开口，每个节点每秒已发出 {gossip}。',
+        en: 'The average is now {heartbeats}. Each node sends {gossip} a second with no client traffic.',
+        zh: '现在平均 {heartbeats} 次。没有客户端，每个节点每秒也发送 {gossip}。',
       },
     },
     {
       says: {
-        en: 'A node pings whom it has not heard of for half the timeout, directly or by gossip.',
-        zh: '半个超时没有谁的消息（直接的或 gossip 捎来的），节点就 PING 谁。',
+        en: 'A node pings any peer it has had no news of, directly or by gossip, for half the timeout.',
+        zh: '半个超时内没有某节点的消息（含 gossip），就向它发 PING。',
       },
     },
     {
       says: {
-        en: 'Gossip takes seconds to go round: within 7.5 s it spares most pings, within 2.5 s fewer.',
-        zh: 'gossip 几秒才传遍：7.5 秒内能省下多数 PING，2.5 秒内省得少。',
+        en: 'Gossip takes seconds to spread. In 7.5 s it replaces most pings; in 2.5 s, far fewer.',
+        zh: 'gossip 几秒才传遍：7.5 秒能省去多数 PING，2.5 秒则少得多。',
       },
     },
     {
       again: [],
       world: { config: PATIENT },
       says: {
-        en: 'Back to 15 s. A master will die, and 999 nodes have to learn of it.',
-        zh: '回到 15 秒。一个主节点将死去，999 个节点都得知道。',
+        en: 'The timeout is 15 s again. A master will crash, and 999 nodes must find out.',
+        zh: '超时改回 15 秒。一个主节点即将宕机，999 个节点都需要得知。',
       },
       bet: {
         asks: {
-          en: 'One calls it FAIL. When do all?',
-          zh: '第一个节点判定 FAIL 之后，多久才全都判定？',
+          en: 'How fast does FAIL reach all nodes?',
+          zh: 'FAIL 多久能传遍所有节点？',
         },
         options: [
           {
@@ -93,21 +93,21 @@ export const GOSSIP: Lesson = {
           },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '杀死 A' }, does: ['kill A'], solves: true }],
+      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'node.pfail' },
       quickly: true,
       says: {
-        en: 'After {silence} the first node suspects A. Suspicions travel with the heartbeats.',
-        zh: '{silence} 后，第一个节点怀疑 A。怀疑随心跳传开。',
+        en: 'After {silence}, the first node suspects A (PFAIL). Heartbeats spread that report.',
+        zh: '{silence} 后，首个节点怀疑 A（PFAIL），并通过心跳传播。',
       },
     },
     {
       waits: { event: 'node.fail' },
       says: {
-        en: 'After {elapsed} one node knows of {quorum} masters that suspect A: that makes it FAIL.',
-        zh: '{elapsed} 后，一个节点得知 {quorum} 个主节点怀疑 A：判定 FAIL。',
+        en: 'After {elapsed}, one node has reports from {quorum} masters, a majority, and marks A as FAIL.',
+        zh: '{elapsed} 后，某节点收齐 {quorum} 个主节点的报告，判定 FAIL。',
       },
     },
     {
@@ -115,14 +115,14 @@ export const GOSSIP: Lesson = {
       waits: { event: 'node.fail', times: NODES - 2 },
       reveals: true,
       says: {
-        en: 'FAIL is sent straight to every node: {sinceFail} later all know it, and stop serving (pale).',
-        zh: 'FAIL 直接发给每个节点：{sinceFail} 后全都知道，并停止服务（变淡）。',
+        en: 'FAIL is broadcast: {sinceFail} later, every node has it and stops serving (drawn pale).',
+        zh: 'FAIL 直接广播：{sinceFail} 后各节点都已收到，停止服务（变淡）。',
       },
     },
     {
       says: {
-        en: 'The copy A/1 has heard it, too. It waits a moment, then asks 499 masters for their votes.',
-        zh: '副本 A/1 也听到了。它稍等片刻，再向 499 个主节点请求投票。',
+        en: 'The replica A/1 has received it too. It waits briefly, then asks 499 masters for votes.',
+        zh: '副本 A/1 也收到了。它稍等片刻，再向 499 个主节点请求投票。',
       },
     },
     {
@@ -130,14 +130,14 @@ export const GOSSIP: Lesson = {
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
       says: {
-        en: 'After {elapsed} A/1 is elected and all serve again. Agreeing was slow, telling all quick.',
-        zh: '{elapsed} 后 A/1 当选，全部恢复服务。商定很慢，通知大家很快。',
+        en: 'After {elapsed}, A/1 is elected and the cluster is up. Agreement was slow, broadcast fast.',
+        zh: '{elapsed} 后 A/1 当选，集群恢复服务。达成一致很慢，广播很快。',
       },
     },
   ],
   knows: {
-    en: 'In a large cluster a third of the timeout costs far more than three times the heartbeats. Bad news is slow to be agreed on, and quick to spread.',
-    zh: '在大集群里，超时缩到三分之一，心跳远远超过三倍。坏消息商定得慢，传开得快。',
+    en: 'In a large cluster, a third of the timeout means far more than three times the heartbeats. Agreeing on a failure is slow; broadcasting it is fast.',
+    zh: '在大集群里，超时缩短到三分之一，心跳会远超三倍。对故障达成一致很慢，广播结果很快。',
   },
   goal: { event: 'failover.won' },
   idle: { not: { event: 'node.pfail' } },

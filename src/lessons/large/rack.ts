@@ -7,19 +7,19 @@ const SERVES: Claim = { all: [REPLACED, { figure: 'rate', atLeast: 1 }] };
 
 export const RACK: Lesson = {
   name: 'rack',
-  title: { en: 'What if 40 masters die at once?', zh: '40 个主节点同时死去会怎样？' },
+  title: { en: 'What if 40 masters fail at once?', zh: '40 个主节点同时宕机会怎样？' },
   world: { masters: 120, sites: 3, settled: true, config: { 'cluster-node-timeout': '15000' } },
   opensAtS: 4,
   steps: [
     {
       says: {
-        en: '240 nodes in three racks, drawn as sites. Each master has its copy in the next rack.',
-        zh: '240 个节点分在三个机架，画作机房。每个主节点的副本在下一个机架。',
+        en: '240 nodes run in three racks, drawn as sites. Each master’s replica is in the next rack.',
+        zh: '240 个节点分在三个机架（显示为机房）。副本都在主节点的下一个机架。',
       },
       bet: {
         asks: {
-          en: 'A rack with 40 masters loses power. When are all replaced?',
-          zh: '有 40 个主节点的机架断电。多久才全部被换掉？',
+          en: 'A rack of 40 masters loses power. When are all replaced?',
+          zh: '有 40 个主节点的机架断电，多久能全部恢复？',
         },
         options: [
           {
@@ -34,7 +34,7 @@ export const RACK: Lesson = {
       },
       acts: [
         {
-          says: { en: 'Cut the power of site 3', zh: '让机房 3 断电' },
+          says: { en: 'Power off site 3', zh: '让机房 3 断电' },
           does: ['power off site 3'],
           solves: true,
         },
@@ -45,16 +45,16 @@ export const RACK: Lesson = {
       waits: { event: 'failover.scheduled', times: 30 },
       quickly: true,
       says: {
-        en: 'After {elapsed} most of the 40 are FAIL. The masters of the other two racks are a majority.',
-        zh: '{elapsed} 后，40 个大多已被判定 FAIL。另两个机架的主节点构成多数。',
+        en: 'After {elapsed}, most of the 40 are marked FAIL. The other two racks hold a majority.',
+        zh: '{elapsed} 后，40 个大多已标记为 FAIL。另两个机架构成多数。',
       },
     },
     {
       waits: { event: 'failover.started' },
       quickly: true,
       says: {
-        en: 'Their copies ask for votes, most in the same moments. A master has one vote in each epoch.',
-        zh: '它们的副本大多同时请求投票。主节点每个纪元只有一票。',
+        en: 'Their replicas ask for votes almost at once. A master votes once per epoch, or round.',
+        zh: '它们的副本几乎同时请求投票。每个纪元（即每轮），主节点只有一票。',
       },
     },
     {
@@ -62,24 +62,24 @@ export const RACK: Lesson = {
       waitsS: 5,
       quickly: true,
       says: {
-        en: 'This time they were lucky: all {replaced} have won, one after the other.',
-        zh: '这次很走运：{replaced} 个一个接一个全都赢了。',
+        en: 'This time no elections collided: all {replaced} replicas won, one after another.',
+        zh: '这次选举没有冲突：{replaced} 个副本先后当选。',
       },
       orElse: {
-        en: '{replaced} have won. {waiting} asked at the same moment as another, and got too few votes.',
-        zh: '{replaced} 个赢了。{waiting} 个和别人同时请求，票数太少。',
+        en: '{replaced} replicas won. {waiting} asked at the same time as another and got too few votes.',
+        zh: '{replaced} 个副本当选。{waiting} 个与其他副本同时请求，票数不足。',
       },
     },
     {
       says: {
-        en: 'While a single shard has no master, the whole cluster refuses: all masters are pale.',
-        zh: '只要一个分片没有主节点，整个集群就拒绝服务：主节点全都变淡。',
+        en: 'While any shard has no master, the whole cluster rejects commands (masters drawn pale).',
+        zh: '只要有一个分片没有主节点，整个集群就拒绝命令（主节点变淡）。',
       },
     },
     {
       says: {
-        en: 'A loser may ask again only after four node timeouts. At the default of 15 s, a minute.',
-        zh: '落选者要过四个节点超时才能再请求。默认 15 秒，也就是一分钟。',
+        en: 'A replica that loses must wait four node timeouts to retry: a minute at the default 15 s.',
+        zh: '落选的副本要等四倍节点超时，才能重试。默认 15 秒，即等一分钟。',
       },
     },
     {
@@ -88,18 +88,18 @@ export const RACK: Lesson = {
       quickly: true,
       reveals: true,
       says: {
-        en: 'After {elapsed} all 40 are replaced, and clients are served again. Nobody had to help.',
-        zh: '{elapsed} 后，40 个全部换掉，客户端又得到服务。无需人帮忙。',
+        en: 'After {elapsed}, all 40 have failed over and the cluster is up, with no manual action.',
+        zh: '{elapsed} 后，40 个全部完成故障转移，服务恢复，无需人工干预。',
       },
       orElse: {
-        en: 'After {elapsed} only {replaced} are replaced. The other copies are too old: that takes a person.',
-        zh: '{elapsed} 后只换掉 {replaced} 个。其余副本数据太旧，得靠人了。',
+        en: 'After {elapsed}, only {replaced} failed over. The rest are too stale and need a manual failover.',
+        zh: '{elapsed} 后只恢复了 {replaced} 个。其余副本数据太旧，需人工处理。',
       },
     },
   ],
   knows: {
-    en: 'Elections at the same moment spoil each other, and losers wait four timeouts. With cluster-require-full-coverage no, only their shards wait with them.',
-    zh: '同时进行的选举互相干扰，落选者要等四个超时。设为 cluster-require-full-coverage no，就只有它们的分片跟着等。',
+    en: 'Simultaneous elections split the vote, and the losers wait four timeouts. With cluster-require-full-coverage no, only their shards stay down.',
+    zh: '同时进行的选举会分散选票，落选的副本要等四倍超时。设置 cluster-require-full-coverage no 后，只有这些分片不可用。',
   },
   goal: REPLACED,
   idle: { not: { event: 'node.pfail' } },

@@ -21,32 +21,35 @@ interface Myth {
 
 const MYTHS: readonly Myth[] = [
   {
-    said: { en: '“Nodes pass requests on to the owner.”', zh: '“节点会把请求转给主人。”' },
+    said: {
+      en: '“Nodes forward requests to the key’s owner.”',
+      zh: '“节点会把请求转发给键所在的节点。”',
+    },
     does: ['A> GET user:1'],
     waits: { reply: 'A', like: ' ' },
     waitsS: 1,
     isTrue: { not: { reply: 'A', like: 'MOVED' } },
     look: 'console',
     after: {
-      en: 'A only names the owner, and you ask there yourself: {reply}.',
-      zh: 'A 只说归谁管，要你自己去问：{reply}。',
+      en: 'A only redirects, and the client must ask the owner: {reply}.',
+      zh: 'A 只返回重定向，客户端要自己去访问：{reply}。',
     },
   },
   {
-    said: { en: '“A node has some 800 slots.”', zh: '“每个节点大约有 800 个槽。”' },
+    said: { en: '“A node has about 800 slots.”', zh: '“每个节点大约有 800 个槽。”' },
     waits: { figure: 'share', atLeast: 1 },
     waitsS: 1,
     isTrue: { figure: 'share', atLeast: 700, atMost: 900 },
     look: 'slots',
     after: {
-      en: 'The masters share 16384 slots: here {share} each. With 20 masters it would be some 800.',
+      en: 'The masters split 16384 slots, here {share} each. Only with 20 masters is it about 800.',
       zh: '共 16384 个槽，这里各 {share} 个；20 个主节点才约 800 个。',
     },
   },
   {
     said: {
-      en: '“A replica takes writes when its master cannot.”',
-      zh: '“主节点不行时，副本会接受写入。”',
+      en: '“A replica accepts writes when its master cannot.”',
+      zh: '“主节点不可用时，副本会接受写入。”',
     },
     world: { kind: 'plain' },
     does: ['kill A', 'A/1> SET user:1 x'],
@@ -55,48 +58,51 @@ const MYTHS: readonly Myth[] = [
     isTrue: { reply: 'A/1', like: 'OK' },
     look: 'console',
     after: {
-      en: 'A is dead, and A/1 refuses the write all the same: READONLY.',
-      zh: 'A 已死，A/1 照样拒绝写入：READONLY。',
+      en: 'A is down, and A/1 still rejects the write: READONLY.',
+      zh: 'A 已宕机，A/1 仍然拒绝写入：READONLY。',
     },
   },
   {
-    said: { en: '“Plain replication elects a new master.”', zh: '“普通复制会选出新的主节点。”' },
+    said: {
+      en: '“Plain replication elects a new master.”',
+      zh: '“普通的主从复制会选出新的主节点。”',
+    },
     world: { kind: 'plain' },
     does: ['kill A'],
     waits: { event: 'role.master' },
     waitsS: 20,
     isTrue: { event: 'role.master' },
     after: {
-      en: 'A is dead for 20 s already, and nobody replaces it: somebody has to do it by hand.',
-      zh: 'A 已死 20 秒，没有谁来接替：必须有人动手。',
+      en: 'A has been down for 20 s, and no replica has taken over. An operator must promote one.',
+      zh: 'A 已宕机 20 秒，没有副本接替：必须手动提升。',
     },
   },
   {
-    said: { en: '“Replicas copy everything now and then.”', zh: '“副本会定期全量复制。”' },
+    said: { en: '“Replicas run a full sync periodically.”', zh: '“副本会定期全量同步。”' },
     world: { kind: 'plain' },
     waits: { event: 'repl.fullresync' },
     waitsS: 40,
     isTrue: { event: 'repl.fullresync' },
     look: 'replication',
     after: {
-      en: 'Not once in 40 s. They copied everything when they started, and since then each write.',
-      zh: '40 秒里一次也没有。它们启动时全量复制一次，之后只收每次写入。',
+      en: 'There was none in 40 s. Replicas run a full sync at startup, then receive each write.',
+      zh: '40 秒内一次也没有。副本启动时全量同步，之后只接收新写入。',
     },
   },
   {
-    said: { en: '“Cluster elects by priority.”', zh: '“Cluster 按优先级选主。”' },
+    said: { en: '“Cluster elects by priority.”', zh: '“集群按优先级选举主节点。”' },
     world: { replicas: 2 },
     script: ['7 A/2> CONFIG SET replica-priority 1', '8 cut A from A/2', '9.5 kill A'],
     waits: { event: 'failover.won' },
     waitsS: 20,
     isTrue: { event: 'failover.won', node: 'A/2' },
     after: {
-      en: 'A/1 is elected, for its newer data. The better priority of A/2 does not count.',
-      zh: 'A/1 当选，因为它的数据更新。A/2 的优先级更高，却不算数。',
+      en: 'A/1 is elected because its data is newer. The better priority of A/2 does not count.',
+      zh: 'A/1 当选，因为它的数据更新。A/2 的优先级更高，但不起作用。',
     },
   },
   {
-    said: { en: '“One Sentinel is enough to replace a master.”', zh: '“一个哨兵就能换掉主节点。”' },
+    said: { en: '“One Sentinel is enough for a failover.”', zh: '“一个哨兵就能完成故障转移。”' },
     world: { kind: 'watched' },
     does: ['cut S1 from A'],
     waits: { event: 'sentinel.event', facts: { event: '+switch-master' } },
@@ -104,13 +110,13 @@ const MYTHS: readonly Myth[] = [
     isTrue: { event: 'sentinel.event', facts: { event: '+switch-master' } },
     look: 'sentinels',
     after: {
-      en: 'S1 alone finds A down, and nothing follows: here two Sentinels have to agree.',
-      zh: '只有 S1 认为 A 下线，什么也没发生：这里要两个哨兵同意。',
+      en: 'Only S1 marks A as down, so no failover starts. Here, two Sentinels must agree.',
+      zh: '只有 S1 判定 A 下线，没有故障转移：这里需要两个哨兵同意。',
     },
   },
   {
     said: {
-      en: '“Sentinels run Raft: whatever they decide, a majority has agreed to.”',
+      en: '“Sentinels run Raft: a majority approves every decision.”',
       zh: '“哨兵运行 Raft：每个决定都经多数同意。”',
     },
     world: { kind: 'watched' },
@@ -118,12 +124,12 @@ const MYTHS: readonly Myth[] = [
     first: {
       waits: { event: 'sentinel.event', facts: { event: '+elected-leader' } },
       says: {
-        en: 'The Sentinels have voted for one to lead. What if they lose each other now?',
-        zh: '哨兵们投票选出了一个领导者。如果它们这时彼此断开呢？',
+        en: 'The Sentinels have elected a leader. What if they cannot reach each other now?',
+        zh: '哨兵选出了一个领导者。如果这时它们彼此连不上呢？',
       },
       acts: [
         {
-          says: { en: 'Cut them apart', zh: '切断它们' },
+          says: { en: 'Partition them', zh: '隔离各哨兵' },
           does: ['cut S1 from S2, S3', 'cut S2 from S3'],
           solves: true,
         },
@@ -133,12 +139,12 @@ const MYTHS: readonly Myth[] = [
     waitsS: 10,
     isTrue: { not: { event: 'sentinel.event', facts: { event: '+switch-master' } } },
     after: {
-      en: 'The leader replaced A all alone: the others voted for it, not for what it does.',
-      zh: '领导者独自换掉了 A：其他哨兵只投票选它，不表决它做什么。',
+      en: 'The leader finished the failover alone. The others vote for a leader, not on its actions.',
+      zh: '领导者独自完成了故障转移：其他哨兵只选举它，不表决它的操作。',
     },
   },
   {
-    said: { en: '“With a replica no write gets lost.”', zh: '“有副本就不会丢写入。”' },
+    said: { en: '“With a replica, no write is ever lost.”', zh: '“有副本就不会丢写入。”' },
     world: { replicas: 1 },
     script: ['7 lose 60 % from A to A/1'],
     does: ['kill A'],
@@ -146,13 +152,13 @@ const MYTHS: readonly Myth[] = [
     waitsS: 10,
     isTrue: { figure: 'lost', atMost: 0 },
     after: {
-      en: '{lost} writes are gone: A had said OK before its copy got them.',
-      zh: '{lost} 次写入没了：副本收到之前，A 就答了 OK。',
+      en: '{lost} writes are lost: A replied OK before its replica received them.',
+      zh: '{lost} 次写入丢失：副本收到之前，A 就返回了 OK。',
     },
   },
   {
     said: {
-      en: '“A master that restarts too soon can empty its copy.”',
+      en: '“A master that restarts too soon can wipe its replica.”',
       zh: '“主节点重启太快，会清空副本。”',
     },
     script: ['8 kill A', '8.5 restart A'],
@@ -160,12 +166,15 @@ const MYTHS: readonly Myth[] = [
     waitsS: 5,
     isTrue: { figure: 'lost', atLeast: 100 },
     after: {
-      en: 'So it is: A came back empty, and A/1 copies A. {lost} writes are gone.',
-      zh: '确实：A 回来时是空的，而 A/1 复制 A。{lost} 次写入没了。',
+      en: 'True. A came back empty, and A/1 replicates from A: {lost} writes are lost.',
+      zh: '确实：A 重启后是空的，A/1 又从 A 复制。{lost} 次写入丢失。',
     },
   },
   {
-    said: { en: '“A full Redis may refuse to write.”', zh: '“内存满了，Redis 可能拒绝写入。”' },
+    said: {
+      en: '“Redis may reject writes when memory is full.”',
+      zh: '“内存满了，Redis 可能拒绝写入。”',
+    },
     world: {
       masters: 1,
       replicas: 0,
@@ -176,20 +185,20 @@ const MYTHS: readonly Myth[] = [
     waitsS: 20,
     isTrue: { event: 'client.failing', facts: { error: 'OOM' } },
     after: {
-      en: 'So it is: by default it refuses writes, and deletes nothing.',
-      zh: '确实：它默认拒绝写入，什么也不删。',
+      en: 'True. By default, Redis rejects writes and evicts nothing.',
+      zh: '确实：Redis 默认拒绝写入，不淘汰任何键。',
     },
   },
   {
-    said: { en: '“A client may ask any node.”', zh: '“客户端可以问任何节点。”' },
+    said: { en: '“A client may ask any node.”', zh: '“客户端可以访问任意节点。”' },
     does: ['A> -c SET user:1 x'],
     waits: { reply: '*', like: 'OK' },
     waitsS: 1,
     isTrue: { reply: '*', like: 'OK' },
     look: 'console',
     after: {
-      en: 'So it is: whichever node it asks tells it where to go.',
-      zh: '确实：问到哪个节点，哪个节点就告诉它该去哪里。',
+      en: 'True. Any node redirects the client to the key’s owner.',
+      zh: '确实：任意节点都会把客户端重定向到键所在的节点。',
     },
   },
 ];
@@ -211,7 +220,7 @@ function stepsOf({
     { says: { en: 'false', zh: '错' }, isTrue: { not: isTrue } },
   ];
   const acts = does && [{ says: { en: 'Try it', zh: '试一试' }, does, solves: true as const }];
-  const asks = { en: 'Is it so?', zh: '是这样吗？' };
+  const asks = { en: 'Is this true?', zh: '是这样吗？' };
   return [
     { again: script, world, says: said, bet: { asks, options }, ...(acts && { acts }) },
     ...(first ? [first] : []),
@@ -221,21 +230,21 @@ function stepsOf({
 
 export const MYTHS_LESSON: Lesson = {
   name: 'myths',
-  title: { en: 'What does everybody know?', zh: '哪些“常识”是错的？' },
+  title: { en: 'Which common beliefs are true?', zh: '哪些“常识”是对的？' },
   world: {},
   opensAtS: 8,
   steps: [
     {
       says: {
-        en: 'Twelve things that people say of Redis. Bet on each; the run strikes out what is false.',
-        zh: '关于 Redis 的十二种说法。逐一下注，由运行结果划掉错的。',
+        en: 'Here are twelve claims about Redis. Predict whether each is true; a run then tests it.',
+        zh: '关于 Redis 的十二种说法。先判断对错，再由模拟运行验证。',
       },
     },
     ...MYTHS.flatMap(stepsOf),
   ],
   knows: {
-    en: 'What everybody says can be tried: a run takes seconds.',
-    zh: '人人都说的话也可以验证：运行只需几秒。',
+    en: 'You can test a common belief: a run takes only seconds.',
+    zh: '常见的说法都可以验证：运行一次只需几秒。',
   },
   goal: { reply: '*', like: 'OK' },
   idle: { figure: 'served', atLeast: 3 },

@@ -2,7 +2,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const ADDRESS: Lesson = {
   name: 'address',
-  title: { en: 'Whom must a client ask?', zh: '客户端该问谁？' },
+  title: { en: 'Which node should a client ask?', zh: '客户端该访问哪个节点？' },
   world: {},
   script: ['8 kill B'],
   opensAtS: 9,
@@ -10,18 +10,18 @@ export const ADDRESS: Lesson = {
     {
       look: 'console',
       says: {
-        en: 'user:1 lives at B, and B has just died. Ask A.',
-        zh: 'user:1 在 B 上，而 B 刚死。问问 A。',
+        en: 'user:1 is on B, and B has just crashed. Ask A for it.',
+        zh: 'user:1 在 B 上，而 B 刚刚宕机了。向 A 读取它。',
       },
       bet: {
-        asks: { en: 'What does A answer?', zh: 'A 会怎么回答？' },
+        asks: { en: 'What does A answer?', zh: 'A 会返回什么？' },
         options: [
           { says: { en: 'the value', zh: '键的值' }, isTrue: { reply: 'A', like: '"' } },
           {
-            says: { en: 'the dead node’s address', zh: '死节点的地址' },
+            says: { en: 'the failed node’s address', zh: '宕机节点的地址' },
             isTrue: { reply: 'A', like: 'MOVED 10778 10.0.0.2' },
           },
-          { says: { en: 'nothing', zh: '不回答' }, isTrue: { not: { reply: 'A', like: ' ' } } },
+          { says: { en: 'nothing', zh: '没有回复' }, isTrue: { not: { reply: 'A', like: ' ' } } },
         ],
       },
       acts: [
@@ -33,16 +33,16 @@ export const ADDRESS: Lesson = {
       look: 'console',
       reveals: true,
       says: {
-        en: 'A names B, though B is dead: MOVED tells who owns the key, not who is alive.',
-        zh: 'B 已死，A 还是说 B：MOVED 只说键归谁管，不说谁还活着。',
+        en: 'A redirects to B, although B is down. MOVED names the slot’s owner, running or not.',
+        zh: 'B 已宕机，A 仍重定向到 B：MOVED 只说明槽的归属，不管是否在线。',
       },
     },
     {
       waits: { event: 'slots.taken', node: 'A' },
       look: 'clients',
       says: {
-        en: 'B/1 is elected, and A has heard of it. Ask A again, and go where it sends you.',
-        zh: 'B/1 当选，A 也听说了。再问 A 一次，并去它指的地方。',
+        en: 'B/1 is elected, and A knows it. Ask A again, and follow the redirect.',
+        zh: 'B/1 当选，A 也已获知。再访问 A 一次，并跟随重定向。',
       },
       acts: [
         {
@@ -56,14 +56,14 @@ export const ADDRESS: Lesson = {
       waits: { reply: '*', like: 'OK' },
       look: 'clients',
       says: {
-        en: 'OK. Clients remember who owns what: of {ok} commands {moved} had to be sent on.',
-        zh: 'OK。客户端会记住谁管什么：{ok} 条命令中，{moved} 条被转去别处。',
+        en: 'OK. Clients cache the slot map: of {ok} commands, {moved} were redirected.',
+        zh: 'OK。客户端会缓存槽位映射：{ok} 条命令中，{moved} 条被重定向。',
       },
     },
   ],
   knows: {
-    en: 'After a failover the master has another address, and clients have to ask for it.',
-    zh: '故障转移之后，主节点的地址变了，客户端必须重新询问。',
+    en: 'After a failover, the master has a different address, and clients must refresh their slot map.',
+    zh: '故障转移之后，主节点的地址变了，客户端必须刷新槽位映射。',
   },
   goal: { reply: '*', like: 'OK' },
   idle: { not: { reply: '*', like: 'OK' } },

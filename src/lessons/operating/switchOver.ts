@@ -2,21 +2,21 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const SWITCH_OVER: Lesson = {
   name: 'switch',
-  title: { en: 'How does one change masters on purpose?', zh: '怎样有计划地换主？' },
+  title: { en: 'How do you run a manual failover?', zh: '怎样手动故障转移？' },
   world: { kind: 'plain' },
   opensAtS: 8,
   steps: [
     {
       says: {
-        en: 'A needs a new disk. A/1 is promoted, and a second later A is told.',
-        zh: 'A 要换磁盘。先提升 A/1，一秒后才通知 A。',
+        en: 'A needs a new disk. You will promote A/1, then demote A a second later.',
+        zh: 'A 要换磁盘。先提升 A/1，一秒后再把 A 降为副本。',
       },
       bet: {
-        asks: { en: 'Nothing breaks. What is lost?', zh: '没有故障。会丢什么？' },
+        asks: { en: 'No node fails. What is lost?', zh: '没有故障，会丢失什么？' },
         options: [
           { says: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
           {
-            says: { en: 'that second', zh: '那一秒的写入' },
+            says: { en: 'that second’s writes', zh: '那一秒的写入' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 400 },
           },
           { says: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atLeast: 401 } },
@@ -33,12 +33,12 @@ export const SWITCH_OVER: Lesson = {
     {
       waitsS: 1,
       says: {
-        en: 'For a second A/1 has been a master, too. The clients still write to A.',
-        zh: 'A/1 当主节点已经一秒了，客户端却还在写 A。',
+        en: 'A/1 has been a master for a second, but clients still write to A.',
+        zh: 'A/1 成为主节点已有一秒，客户端却还在向 A 写入。',
       },
       acts: [
         {
-          says: { en: 'Tell A and A/2 to copy A/1', zh: '让 A 和 A/2 复制 A/1' },
+          says: { en: 'Point A and A/2 at A/1', zh: '让 A 和 A/2 指向 A/1' },
           does: ['A> REPLICAOF 10.0.0.2 7001', 'A/2> REPLICAOF 10.0.0.2 7001'],
           solves: true,
         },
@@ -48,26 +48,29 @@ export const SWITCH_OVER: Lesson = {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
       says: {
-        en: 'A copies A/1 now: the {lost} writes of that second are gone, and nothing was broken.',
-        zh: 'A 现在复制 A/1：那一秒的 {lost} 次写入没了，虽然什么都没坏。',
+        en: 'A now replicates from A/1. No node failed, yet {lost} writes from that second are lost.',
+        zh: 'A 改为从 A/1 复制。没有故障，那一秒的 {lost} 次写入却丢失了。',
       },
     },
     {
       again: [],
-      says: { en: 'Change them again, and lose nothing.', zh: '再换一次，一次写入都别丢。' },
+      says: {
+        en: 'Fail over again, without losing writes.',
+        zh: '再做一次故障转移，这次不要丢失写入。',
+      },
       acts: [
         {
-          says: { en: 'promote, tell A after 0.1 s', zh: '先提升，0.1 秒后通知 A' },
+          says: { en: 'promote, demote A 0.1 s later', zh: '先提升，0.1 秒后降级 A' },
           does: ['A/1> REPLICAOF NO ONE'],
           script: ['8.1 A> REPLICAOF 10.0.0.2 7001', '8.1 A/2> REPLICAOF 10.0.0.2 7001'],
         },
         {
-          says: { en: 'tell A first, then promote', zh: '先通知 A，再提升' },
+          says: { en: 'demote A, then promote', zh: '先降级 A，再提升' },
           does: ['A> REPLICAOF 10.0.0.2 7001'],
           script: ['8.5 A/1> REPLICAOF NO ONE', '8.5 A/2> REPLICAOF 10.0.0.2 7001'],
         },
         {
-          says: { en: 'stop the writes first', zh: '先停住写入' },
+          says: { en: 'pause writes first', zh: '先暂停写入' },
           does: ['A> CLIENT PAUSE 3000 WRITE'],
           script: [
             '8.1 A/1> REPLICAOF NO ONE',
@@ -82,16 +85,16 @@ export const SWITCH_OVER: Lesson = {
     {
       waits: { figure: 'lost', atLeast: 1 },
       waitsS: 12,
-      says: { en: '{lost} writes are gone again.', zh: '又有 {lost} 次写入没了。' },
+      says: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
       orElse: {
-        en: 'Nothing is lost: A refused writes (READONLY) until its clients turned to A/1.',
-        zh: '一次没丢：客户端转向 A/1 之前，A 拒绝了写入（READONLY）。',
+        en: 'No writes are lost: A rejected writes (READONLY) until its clients moved to A/1.',
+        zh: '没有写入丢失：客户端转向 A/1 之前，A 拒绝了写入（READONLY）。',
       },
     },
   ],
   knows: {
-    en: 'Before a planned switch the master has to stop taking writes, so that its copy can catch up.',
-    zh: '有计划地换主之前，主节点要先暂停写入，让副本追上来。',
+    en: 'Before a manual failover, the master must stop accepting writes so that its replica can catch up.',
+    zh: '手动故障转移之前，主节点要先暂停写入，让副本追上来。',
   },
   goal: {
     all: [

@@ -2,7 +2,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const HURRY: Lesson = {
   name: 'hurry',
-  title: { en: 'Should a crashed master start again at once?', zh: '崩溃的主节点该立刻重启吗？' },
+  title: { en: 'Should a crashed master restart at once?', zh: '宕机的主节点该立刻重启吗？' },
   world: {},
   script: ['8 kill A'],
   opensAtS: 8.5,
@@ -10,10 +10,10 @@ export const HURRY: Lesson = {
     {
       says: {
         en: 'A crashed half a second ago. A watchdog could restart it now.',
-        zh: 'A 半秒前崩溃了。守护进程现在就能重启它。',
+        zh: 'A 半秒前宕机了。守护进程现在就能重启它。',
       },
       bet: {
-        asks: { en: 'Restart it now: what is lost?', zh: '现在重启：会丢什么？' },
+        asks: { en: 'If it restarts now, what is lost?', zh: '现在重启，会丢失什么？' },
         options: [
           { says: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
           {
@@ -21,7 +21,7 @@ export const HURRY: Lesson = {
             isTrue: { figure: 'lost', atLeast: 1, atMost: 99 },
           },
           {
-            says: { en: 'all it ever had', zh: '它的全部数据' },
+            says: { en: 'all its data', zh: '它的全部数据' },
             isTrue: { figure: 'lost', atLeast: 100 },
           },
         ],
@@ -30,34 +30,34 @@ export const HURRY: Lesson = {
     },
     {
       says: {
-        en: 'Nobody had missed A: it is still the master, but its memory is empty.',
-        zh: '没人发现 A 离开过：它仍是主节点，内存却是空的。',
+        en: 'No node noticed the crash. A is still the master, but its memory is empty.',
+        zh: '没有节点发现这次宕机。A 仍是主节点，内存却是空的。',
       },
     },
     {
       waits: { event: 'repl.fullresync', node: 'A/1' },
       says: {
-        en: 'A/1 had all the data. But it copies its master, and so it becomes empty, too.',
-        zh: 'A/1 本来有全部数据，可它要复制主节点，于是也变空了。',
+        en: 'A/1 had all the data, but a full sync from its empty master erases it.',
+        zh: 'A/1 本来有全部数据，但与空的主节点全量同步后，也被清空。',
       },
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
       says: {
-        en: '{lost} writes are gone, because A came back before A/1 could replace it.',
-        zh: '{lost} 次写入没了，因为 A 回来得太早，A/1 还没接替它。',
+        en: '{lost} writes are lost, because A came back before A/1 could take over.',
+        zh: '{lost} 次写入丢失：A 重启后，A/1 就没有机会接替了。',
       },
     },
     {
       again: ['8 kill A'],
       says: {
-        en: 'A has crashed again. Have it back and lose nothing.',
-        zh: 'A 又崩溃了。让它回来，一次写入都不丢。',
+        en: 'A has crashed again. Bring it back without losing writes.',
+        zh: 'A 又宕机了。请恢复它，并且不丢失写入。',
       },
       acts: [
         {
-          says: { en: 'restart it, but with an empty disk', zh: '清空磁盘后重启' },
+          says: { en: 'restart it with an empty disk', zh: '清空磁盘后重启' },
           does: ['restart A without files'],
         },
         {
@@ -75,18 +75,18 @@ export const HURRY: Lesson = {
       waits: { event: 'role.replica', node: 'A' },
       waitsS: 15,
       says: {
-        en: 'After the election A copies A/1, not the other way round.',
-        zh: '选举之后，是 A 复制 A/1，而不是反过来。',
+        en: 'After the failover, A replicates from A/1, not the other way around.',
+        zh: '故障转移之后，是 A 从 A/1 复制，而不是反过来。',
       },
       orElse: {
-        en: 'Too soon: nobody had replaced A yet, and it came back without data.',
-        zh: '太早了：还没有节点接替 A，它却已经空着回来。',
+        en: 'That was too soon: A restarted with no data before a failover could happen.',
+        zh: '太早了：故障转移还没发生，A 就以空数据重启了。',
       },
     },
   ],
   knows: {
-    en: 'A master that comes back empty before it is replaced empties its copies, too.',
-    zh: '主节点若在被接替之前空着回来，也会清空它的副本。',
+    en: 'A master that restarts with no data before a failover also wipes its replicas.',
+    zh: '主节点如果在故障转移之前重启，又没有数据，它的副本也会被清空。',
   },
   goal: {
     all: [

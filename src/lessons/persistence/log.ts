@@ -4,7 +4,7 @@ const FAILS = ['11.5 power off A', '12 power on A'] as const;
 
 export const LOG: Lesson = {
   name: 'log',
-  title: { en: 'What does the append-only log save?', zh: 'AOF 能救回什么？' },
+  title: { en: 'What does the append-only file save?', zh: 'AOF 能保住哪些数据？' },
   world: {
     kind: 'plain',
     replicas: 0,
@@ -15,20 +15,20 @@ export const LOG: Lesson = {
     {
       look: 'disk',
       says: {
-        en: 'Each write goes into a log, which is flushed to disk once a second.',
-        zh: '每次写入都记入日志，每秒落盘一次。',
+        en: 'Each write goes to the append-only file (AOF), flushed to disk once a second.',
+        zh: '每次写入都追加到 AOF 文件，每秒刷盘一次。',
       },
       bet: {
         asks: { en: 'Which loses more?', zh: '哪种情况丢得更多？' },
         options: [
           { says: { en: 'kill -9', zh: 'kill -9' }, isTrue: { figure: 'lost', atMost: -1 } },
-          { says: { en: 'a power cut', zh: '断电' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          { says: { en: 'a power failure', zh: '断电' }, isTrue: { figure: 'lost', atLeast: 1 } },
           { says: { en: 'both the same', zh: '一样多' }, isTrue: { figure: 'lost', atMost: 0 } },
         ],
       },
       acts: [
         {
-          says: { en: 'kill -9, then start it again', zh: 'kill -9，再启动' },
+          says: { en: 'kill -9, then restart A', zh: 'kill -9，再重启 A' },
           does: ['kill A'],
           script: ['8.5 restart A'],
           solves: true,
@@ -40,12 +40,12 @@ export const LOG: Lesson = {
       waits: { all: [{ event: 'client.recovered' }, { figure: 'elapsed', atLeast: 3_500_000 }] },
       look: 'disk',
       says: {
-        en: 'Nothing is lost: only the process died, and the kernel kept what it had written.',
-        zh: '一次没丢：只是进程死了，内核还留着它写过的内容。',
+        en: 'No writes are lost: only the process ended, and the kernel still had its writes.',
+        zh: '没有写入丢失：终止的只是进程，数据还在内核缓存里。',
       },
       acts: [
         {
-          says: { en: 'Cut the power, and start it again', zh: '断电，再启动' },
+          says: { en: 'Power A off and on', zh: '断电，再通电' },
           does: ['power off A', 'power on A'],
           solves: true,
         },
@@ -56,16 +56,16 @@ export const LOG: Lesson = {
       reveals: true,
       look: 'disk',
       says: {
-        en: 'Now the kernel lost its memory, too: {lost} writes since the last flush are gone.',
-        zh: '这次内核的内存也没了：最近一次落盘之后的 {lost} 次写入没了。',
+        en: 'This time the kernel’s cache was wiped too: {lost} writes since the last flush are lost.',
+        zh: '这次内核缓存也被清空：上次刷盘之后的 {lost} 次写入丢失。',
       },
     },
     {
       again: FAILS,
       look: 'disk',
       says: {
-        en: 'The power will fail again. Lose nothing, and look at the price.',
-        zh: '又要断电了。什么都不丢，再看看代价。',
+        en: 'The power will fail again. Lose no writes, and see what it costs.',
+        zh: '即将再次断电。请避免丢失写入，并看看代价。',
       },
       acts: [
         {
@@ -83,24 +83,24 @@ export const LOG: Lesson = {
       waitsS: 3,
       look: 'disk',
       says: {
-        en: 'Half of all commands take longer than {latency} now. Next, the power fails.',
-        zh: '现在一半的命令要花 {latency} 以上。接下来断电。',
+        en: 'The median command latency is now {latency}. Next, the power fails.',
+        zh: '现在命令延迟的中位数是 {latency}。接下来断电。',
       },
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       waitsS: 4,
       look: 'disk',
-      says: { en: '{lost} writes are gone.', zh: '{lost} 次写入没了。' },
+      says: { en: '{lost} writes are lost.', zh: '{lost} 次写入丢失。' },
       orElse: {
-        en: 'Nothing is lost: every write waited for the disk before its OK.',
-        zh: '一次没丢：每次写入都先等磁盘，再答 OK。',
+        en: 'No writes are lost: every write was flushed to disk before its OK.',
+        zh: '没有写入丢失：每次写入都先刷盘，再返回 OK。',
       },
     },
   ],
   knows: {
-    en: 'The log outlives a killed process. It outlives a power cut only as far as it was flushed.',
-    zh: '日志能挺过进程被杀；断电时，只有已刷盘的部分能留下。',
+    en: 'The AOF survives a killed process. After a power failure, only the part flushed to disk remains.',
+    zh: '进程被终止时，AOF 完好；断电时，只有已刷盘的部分能保留。',
   },
   goal: { figure: 'lost', atMost: 0 },
   idle: { figure: 'lost', atMost: 0 },

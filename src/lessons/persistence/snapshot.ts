@@ -5,29 +5,29 @@ const LOST_MAX = 170;
 
 export const SNAPSHOT: Lesson = {
   name: 'snapshot',
-  title: { en: 'What is left after a power cut?', zh: '断电之后还剩什么？' },
+  title: { en: 'What survives a power failure?', zh: '断电之后还剩什么？' },
   world: { kind: 'plain', replicas: 0 },
   opensAtS: 11.5,
   steps: [
     {
       says: {
-        en: 'One server, default settings, eleven seconds of writes. The power fails.',
-        zh: '一台服务器，默认设置，写了十一秒。要断电了。',
+        en: 'A server with default settings has taken writes for eleven seconds. Its power will fail.',
+        zh: '一台默认配置的服务器，已经写入了十一秒。它即将断电。',
       },
       bet: {
-        asks: { en: 'What comes back with the power?', zh: '来电后什么会回来？' },
+        asks: { en: 'Which writes survive?', zh: '哪些写入能保留下来？' },
         options: [
           { says: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atMost: 0 } },
           {
             says: { en: 'all but the last second', zh: '除最后一秒外的全部' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 400 },
           },
-          { says: { en: 'nothing', zh: '什么也没有' }, isTrue: { figure: 'lost', atLeast: 401 } },
+          { says: { en: 'nothing', zh: '全都不能' }, isTrue: { figure: 'lost', atLeast: 401 } },
         ],
       },
       acts: [
         {
-          says: { en: 'Cut the power', zh: '断电' },
+          says: { en: 'Power off A', zh: '断电' },
           does: ['power off A'],
           script: ['12 power on A'],
           solves: true,
@@ -38,15 +38,15 @@ export const SNAPSHOT: Lesson = {
       waitsS: 2,
       reveals: true,
       says: {
-        en: '{lost} writes are gone: by default the first snapshot comes after a minute or more.',
-        zh: '{lost} 次写入没了：默认至少一分钟后才有第一份快照。',
+        en: '{lost} writes are lost. By default, the first RDB snapshot comes after a minute or more.',
+        zh: '{lost} 次写入丢失：默认至少一分钟后，才保存第一份快照（RDB）。',
       },
     },
     {
       again: [],
       says: {
-        en: 'The same again. Which setting, made at second 5, would have kept 9 writes out of 10?',
-        zh: '再来一次。在第 5 秒改哪个设置，能留住十分之九的写入？',
+        en: 'Try again. Which setting, changed at 5 s, would have saved 9 out of 10 writes?',
+        zh: '再来一次。在第 5 秒改哪项配置，能保住十分之九的写入？',
       },
       acts: [
         {
@@ -66,18 +66,18 @@ export const SNAPSHOT: Lesson = {
       waits: { figure: 'lost', atLeast: LOST_MAX + 1 },
       waitsS: 2,
       says: {
-        en: 'There was no snapshot yet: {lost} writes are gone again.',
-        zh: '还没有快照：又有 {lost} 次写入没了。',
+        en: 'There was no snapshot yet: {lost} writes are lost again.',
+        zh: '还没有快照：又有 {lost} 次写入丢失。',
       },
       orElse: {
-        en: 'Each second brought a snapshot: only the {lost} writes after the last are gone.',
-        zh: '每秒都有快照：只有最后一份之后的 {lost} 次写入没了。',
+        en: 'A snapshot was saved every second. Only the {lost} writes after the last one are lost.',
+        zh: '每秒都保存快照：只有最后一份之后的 {lost} 次写入丢失。',
       },
     },
   ],
   knows: {
-    en: 'What was written after the last snapshot is lost with the power.',
-    zh: '上一次快照之后写入的内容，会随断电而丢失。',
+    en: 'A power failure loses everything written since the last snapshot.',
+    zh: '断电会丢失上一次快照之后的所有写入。',
   },
   goal: { figure: 'lost', atLeast: 1, atMost: LOST_MAX },
   idle: { figure: 'lost', atMost: 0 },

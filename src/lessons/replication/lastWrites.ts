@@ -4,52 +4,55 @@ const CONGESTED = '7 lose 60 % from A to A/1';
 
 export const LAST_WRITES: Lesson = {
   name: 'last-writes',
-  title: { en: 'Does OK mean "copied"?', zh: 'OK 就代表已复制吗？' },
+  title: { en: 'Does OK mean “replicated”?', zh: '返回 OK 就代表已复制吗？' },
   world: {},
   script: [CONGESTED],
   opensAtS: 8,
   steps: [
     {
       says: {
-        en: 'The line to the copy is congested. A answers as fast as ever.',
-        zh: '通往副本的网络拥塞，A 照样很快答复。',
+        en: 'The link to the replica is congested. A replies as fast as ever.',
+        zh: '通往副本的链路拥塞，A 的响应却和平时一样快。',
       },
       bet: {
         asks: {
-          en: 'Has the copy every write that got an OK?',
-          zh: '得到 OK 的写入，副本都有吗？',
+          en: 'Does the replica have every acknowledged write?',
+          zh: '已确认的写入，副本都有吗？',
         },
         options: [
           { says: { en: 'yes', zh: '都有' }, isTrue: { figure: 'lost', atMost: 0 } },
           { says: { en: 'no', zh: '不都有' }, isTrue: { figure: 'lost', atLeast: 1 } },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '杀死 A' }, does: ['kill A'], solves: true }],
+      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
     },
     {
       says: {
-        en: 'A is dead. It had no time to send again what got lost on the way.',
-        zh: 'A 已死，没来得及重传路上丢掉的部分。',
+        en: 'A is down. Its replica had not caught up yet: this gap is called replication lag.',
+        zh: 'A 已宕机，而副本还没追上它。这个差距叫复制延迟。',
       },
     },
     {
       waits: { event: 'failover.won' },
       says: {
-        en: 'A/1 is elected, with as much data as it had got.',
-        zh: 'A/1 当选，带着它已收到的数据。',
+        en: 'A/1 is elected, with only the data it had received.',
+        zh: 'A/1 当选，但只有已经收到的数据。',
       },
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
       says: {
-        en: '{lost} writes are gone, though A said OK to them: it answers first and copies later.',
-        zh: '{lost} 次写入没了，虽然得到过 OK：A 先答复，后复制。',
+        en: '{lost} acknowledged writes are lost: A replies OK first and replicates afterwards.',
+        zh: '{lost} 次已确认的写入丢失：A 先返回 OK，之后才复制。',
       },
     },
     {
       again: [CONGESTED],
-      says: { en: 'Once more. What would have kept them?', zh: '再来一次。怎样才能留住它们？' },
+      says: {
+        en: 'Try again. What would have saved them?',
+        zh: '再来一次。怎样才能保住这些写入？',
+      },
       acts: [
         {
           says: { en: 'a bigger backlog', zh: '更大的积压缓冲区' },
@@ -57,13 +60,13 @@ export const LAST_WRITES: Lesson = {
           does: ['kill A'],
         },
         {
-          says: { en: 'a second copy', zh: '第二个副本' },
+          says: { en: 'a second replica', zh: '第二个副本' },
           world: { replicas: 2 },
           does: ['kill A'],
           solves: true,
         },
         {
-          says: { en: 'a shorter time-out', zh: '更短的超时' },
+          says: { en: 'a shorter timeout', zh: '更短的超时' },
           world: { config: { 'cluster-node-timeout': '1000' } },
           does: ['kill A'],
         },
@@ -72,16 +75,16 @@ export const LAST_WRITES: Lesson = {
     {
       waits: { figure: 'lost', atLeast: 1 },
       waitsS: 12,
-      says: { en: '{lost} writes are gone again.', zh: '又有 {lost} 次写入没了。' },
+      says: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
       orElse: {
-        en: 'Nothing is lost: the copy that has more is elected.',
-        zh: '一次没丢：数据更全的副本当选。',
+        en: 'No writes are lost: the replica with more data is elected.',
+        zh: '没有写入丢失：数据更全的副本当选。',
       },
     },
   ],
   knows: {
-    en: 'OK means that the master has it. It answers first and copies later.',
-    zh: 'OK 只代表主节点有了。它先回答，后复制。',
+    en: 'OK means only that the master has the write. Replication is asynchronous.',
+    zh: 'OK 只代表主节点已执行写入。主从复制是异步的。',
   },
   goal: {
     all: [

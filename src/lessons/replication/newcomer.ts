@@ -2,7 +2,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const NEWCOMER: Lesson = {
   name: 'newcomer',
-  title: { en: 'What does a new copy cost?', zh: '新副本的代价是什么？' },
+  title: { en: 'What does a new replica cost?', zh: '新增副本有什么代价？' },
   world: {
     kind: 'plain',
     replicas: 1,
@@ -14,16 +14,19 @@ export const NEWCOMER: Lesson = {
   steps: [
     {
       says: {
-        en: 'A holds 300,000 keys. A/1 will start with an empty disk.',
-        zh: 'A 有 30 万个键。A/1 将从空磁盘启动。',
+        en: 'A holds 300,000 keys. Its replica A/1 will start with no data.',
+        zh: 'A 有 30 万个键。副本 A/1 启动时将没有任何数据。',
       },
       bet: {
-        asks: { en: 'What do A’s clients notice?', zh: 'A 的客户端会感觉到什么？' },
+        asks: { en: 'What do A’s clients notice?', zh: 'A 的客户端会受什么影响？' },
         options: [
-          { says: { en: 'nothing', zh: '没有感觉' }, isTrue: { figure: 'rate', atLeast: 250 } },
-          { says: { en: 'slowness', zh: '变慢' }, isTrue: { figure: 'rate', atMost: 249 } },
+          { says: { en: 'nothing', zh: '没有影响' }, isTrue: { figure: 'rate', atLeast: 250 } },
           {
-            says: { en: 'refusals', zh: '被拒绝' },
+            says: { en: 'slower replies', zh: '响应变慢' },
+            isTrue: { figure: 'rate', atMost: 249 },
+          },
+          {
+            says: { en: 'errors', zh: '命令报错' },
             isTrue: { event: 'client.failing', facts: { error: 'LOADING' } },
           },
         ],
@@ -39,36 +42,36 @@ export const NEWCOMER: Lesson = {
     {
       waits: { event: 'repl.psyncSent' },
       says: {
-        en: 'A/1 asks A for everything: PSYNC ? -1 means “I have nothing”.',
-        zh: 'A/1 向 A 要全部数据：PSYNC ? -1 的意思是“我什么都没有”。',
+        en: 'A/1 asks A for all its data, a full sync. PSYNC ? -1 means “I have nothing”.',
+        zh: 'A/1 请求全量同步。PSYNC ? -1 表示“我没有任何数据”。',
       },
     },
     {
       waits: { event: 'repl.saveStarted' },
       says: {
-        en: 'A has started a child process, which sends a snapshot of this moment.',
-        zh: 'A 启动了一个子进程，把这一刻的快照发过去。',
+        en: 'A has forked a child process, which sends a snapshot of the current data.',
+        zh: 'A fork 出一个子进程，由它发送当前数据的快照。',
       },
     },
     {
       waits: { event: 'repl.saveEnded' },
       reveals: true,
       says: {
-        en: 'The snapshot filled the line: clients got {rate} answers a second.',
-        zh: '快照占满了网络：客户端每秒只得到 {rate} 个答复。',
+        en: 'The snapshot saturated the network: clients got {rate} replies a second.',
+        zh: '快照占满了带宽：客户端每秒只收到 {rate} 个回复。',
       },
     },
     {
       waits: { event: 'repl.loaded' },
       says: {
-        en: 'A/1 copies A now. It also gets what was written meanwhile, then each new write.',
-        zh: 'A/1 现在复制 A，还会补上期间的写入，之后收到每次新写入。',
+        en: 'A/1 now replicates from A. It gets the writes made during the sync, then each new write.',
+        zh: 'A/1 开始从 A 复制：先补上同步期间的写入，再接收新写入。',
       },
     },
   ],
   knows: {
-    en: 'A new copy begins with all of the data, and its master pays for sending it.',
-    zh: '新副本从全部数据开始，发送的代价由主节点承担。',
+    en: 'A new replica starts with a full sync, and sending all the data puts load on the master.',
+    zh: '新副本要先做全量同步，发送全部数据的开销由主节点承担。',
   },
   goal: { event: 'repl.loaded', node: 'A/1' },
   idle: { not: { event: 'repl.loaded' } },

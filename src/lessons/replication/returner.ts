@@ -2,7 +2,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const RETURNER: Lesson = {
   name: 'returner',
-  title: { en: 'What is sent again after a cut?', zh: '断线之后要重传什么？' },
+  title: { en: 'What is resent after a partition?', zh: '网络分区之后要重传什么？' },
   world: {
     kind: 'plain',
     replicas: 1,
@@ -11,17 +11,23 @@ export const RETURNER: Lesson = {
   opensAtS: 6,
   steps: [
     {
-      says: { en: 'A/1 will lose its master for five seconds.', zh: 'A/1 将与主节点断开五秒。' },
+      says: {
+        en: 'A/1 will be partitioned from A for five seconds.',
+        zh: '网络分区将使 A/1 与主节点断开五秒。',
+      },
       bet: {
-        asks: { en: 'What is sent to it afterwards?', zh: '之后要传给它什么？' },
+        asks: { en: 'What does A send afterwards?', zh: '恢复后 A 会发送什么？' },
         options: [
-          { says: { en: 'everything', zh: '全部' }, isTrue: { event: 'repl.fullresync' } },
-          { says: { en: 'what it missed', zh: '错过的部分' }, isTrue: { event: 'repl.continue' } },
+          { says: { en: 'all the data', zh: '全部数据' }, isTrue: { event: 'repl.fullresync' } },
+          {
+            says: { en: 'the missed writes', zh: '缺失的写入' },
+            isTrue: { event: 'repl.continue' },
+          },
         ],
       },
       acts: [
         {
-          says: { en: 'Cut the line', zh: '切断线路' },
+          says: { en: 'Partition the network', zh: '制造网络分区' },
           does: ['cut A from A/1'],
           script: ['11 heal'],
           solves: true,
@@ -31,24 +37,24 @@ export const RETURNER: Lesson = {
     {
       waits: { event: 'repl.lost' },
       says: {
-        en: 'A keeps the last {backlog} of its stream in memory: the backlog.',
-        zh: 'A 在内存里留着最近 {backlog} 的命令流：复制积压缓冲区。',
+        en: 'A keeps the last {backlog} of writes in memory: the replication backlog.',
+        zh: 'A 把最近 {backlog} 的写入留在内存里，这就是复制积压缓冲区。',
       },
     },
     {
       waits: { event: 'repl.fullresync' },
       reveals: true,
       says: {
-        en: 'A/1 asks for byte {offset}, but the backlog begins later: A sends everything.',
-        zh: 'A/1 要从第 {offset} 字节继续，缓冲区里却已没有：A 全部重传。',
+        en: 'A/1 asks for offset {offset}, which is no longer in the backlog. A starts a full sync.',
+        zh: 'A/1 请求的偏移量 {offset}，已不在积压缓冲区里：只能全量同步。',
       },
     },
     {
       again: ['6 cut A from A/1', '11 heal'],
       look: 'console',
       says: {
-        en: 'The same cut has just begun. Change one setting at A.',
-        zh: '同样的断线刚刚开始。在 A 上改一个设置。',
+        en: 'The same partition has just begun. Change one setting on A.',
+        zh: '同样的网络分区刚刚开始。请在 A 上改一项配置。',
       },
       acts: [
         {
@@ -70,15 +76,18 @@ export const RETURNER: Lesson = {
       waits: { event: 'repl.continue' },
       waitsS: 15,
       says: {
-        en: '+CONTINUE: A sends only the {bytes} that A/1 missed.',
-        zh: '+CONTINUE：A 只补发 A/1 错过的 {bytes}。',
+        en: 'Partial resync (+CONTINUE): A sends only the missed {bytes}.',
+        zh: '部分重同步（+CONTINUE）：只补发缺失的 {bytes}。',
       },
-      orElse: { en: 'No: everything was sent once more.', zh: '不行：又全部重传了一次。' },
+      orElse: {
+        en: 'That did not help: A ran another full sync.',
+        zh: '没有用：又做了一次全量同步。',
+      },
     },
   ],
   knows: {
-    en: 'A copy gets only what it missed, as long as that still fits into the backlog. Else it gets everything.',
-    zh: '只要错过的内容还在积压缓冲区里，副本就只补这部分；否则全部重传。',
+    en: 'A replica gets a partial resync if the writes it missed are still in the backlog. Otherwise it needs a full sync.',
+    zh: '缺失的写入还在复制积压缓冲区里，副本就只需部分重同步；否则要全量同步。',
   },
   goal: { event: 'repl.continue' },
   idle: { not: { event: 'repl.fullresync' } },

@@ -21,18 +21,18 @@ export const LIBRARY: Lesson = {
   steps: [
     {
       says: {
-        en: '2,000 films, 3 kB each, and one machine with 4 MB.',
-        zh: '两千部影片资料，每份 3 kB，一台 4 MB 的机器。',
+        en: 'You have 2,000 film records of 3 kB each and one 4 MB server.',
+        zh: '两千条影片记录，每条 3 kB，服务器只有 4 MB 内存。',
       },
       bet: {
         asks: { en: 'What happens when memory is full?', zh: '内存满了会怎样？' },
         options: [
           {
-            says: { en: 'old films go', zh: '旧影片被删' },
+            says: { en: 'keys are evicted', zh: '淘汰旧键' },
             isTrue: { not: { event: 'client.failing' } },
           },
           {
-            says: { en: 'writes are refused', zh: '拒绝写入' },
+            says: { en: 'writes are rejected', zh: '拒绝写入' },
             isTrue: { event: 'client.failing', facts: { error: 'OOM' } },
           },
           { says: { en: 'it crashes', zh: '崩溃' }, isTrue: { event: 'node.exited' } },
@@ -43,31 +43,31 @@ export const LIBRARY: Lesson = {
       waits: { event: 'client.failing' },
       reveals: true,
       says: {
-        en: 'OOM: by default a full Redis refuses writes, and deletes nothing.',
-        zh: 'OOM：内存满了，Redis 默认拒绝写入，但什么也不删。',
+        en: 'OOM (out of memory): by default, Redis rejects writes and evicts nothing.',
+        zh: 'OOM（内存不足）：Redis 默认拒绝写入，不淘汰任何键。',
       },
     },
     {
       again: [],
       says: {
-        en: 'From the start once more. How many machines does it take?',
-        zh: '从头再来。需要几台机器？',
+        en: 'Start over. How many servers do you need?',
+        zh: '从头再来。需要几台服务器？',
       },
       acts: [machines(2, false), machines(3, true)],
     },
     {
       waits: { event: 'client.failing' },
       waitsS: 20,
-      says: { en: 'OOM again: not enough.', zh: '又是 OOM：还不够。' },
+      says: { en: 'OOM again: that is not enough.', zh: '又是 OOM：还不够。' },
       orElse: {
-        en: 'Enough: each machine has {share} slots, and with them its share of the films.',
-        zh: '够了：每台机器有 {share} 个槽，也就分到一份影片。',
+        en: 'That is enough: each server owns {share} slots and stores only the films in them.',
+        zh: '够了：每台服务器有 {share} 个槽，只保存其中的影片。',
       },
     },
   ],
   knows: {
-    en: 'A full server refuses writes, or drops keys. Copies add no room.',
-    zh: '内存满了，服务器要么拒绝写入，要么丢弃键。副本不会增加容量。',
+    en: 'A full server rejects writes or evicts keys. Replicas do not add capacity.',
+    zh: '内存满了，服务器要么拒绝写入，要么淘汰键。副本不会增加容量。',
   },
   goal: { not: { event: 'client.failing' } },
   idle: { event: 'client.failing' },

@@ -10,8 +10,8 @@ export const PAYMENT: Lesson = {
     {
       look: 'console',
       says: {
-        en: 'Somebody has paid while A is cut off. Redis said OK.',
-        zh: 'A 失联时有人付款，Redis 答了 OK。',
+        en: 'A customer pays while A is partitioned. Redis replies OK.',
+        zh: 'A 被隔离时，一位顾客付了款，Redis 返回 OK。',
       },
       bet: {
         asks: { en: 'What do you tell the customer?', zh: '你怎么告诉顾客？' },
@@ -31,8 +31,8 @@ export const PAYMENT: Lesson = {
       waits: { reply: 'A', like: '0' },
       look: 'console',
       says: {
-        en: 'WAIT says {reply}: no copy has what this console wrote last, the payment.',
-        zh: 'WAIT 答 {reply}：这个控制台最后写的是付款，没有副本收到它。',
+        en: 'WAIT returns {reply}: no replica has this client’s last write, the payment.',
+        zh: 'WAIT 返回 {reply}：没有副本收到这笔付款。',
       },
     },
     {
@@ -40,21 +40,21 @@ export const PAYMENT: Lesson = {
       joins: true,
       look: 'console',
       says: {
-        en: 'A/1 is elected, and has not heard of the payment.',
-        zh: 'A/1 当选，它没听说过这笔付款。',
+        en: 'A/1 is elected, but it never received the payment.',
+        zh: 'A/1 当选，但它没有收到这笔付款。',
       },
-      acts: [{ says: { en: 'Heal the cut', zh: '修复网络' }, does: ['heal'], solves: true }],
+      acts: [{ says: { en: 'Heal the network', zh: '恢复网络' }, does: ['heal'], solves: true }],
     },
     {
       waits: { event: 'role.replica', node: 'A' },
       look: 'console',
       says: {
-        en: 'The cut has healed, and A copies A/1. What does A/1 know of the payment?',
-        zh: '网络恢复了，A 复制 A/1。A/1 知道这笔付款吗？',
+        en: 'The partition has healed, and A replicates from A/1. Does A/1 have the payment?',
+        zh: '网络已恢复，A 改为从 A/1 复制。A/1 上有这笔付款吗？',
       },
       acts: [
         {
-          says: { en: 'GET pay at A/1', zh: '在 A/1 上 GET pay' },
+          says: { en: 'GET pay on A/1', zh: '在 A/1 上 GET pay' },
           does: ['A/1> GET pay'],
           solves: true,
         },
@@ -65,8 +65,8 @@ export const PAYMENT: Lesson = {
       look: 'console',
       reveals: true,
       says: {
-        en: 'It says “{reply}”: the payment is gone. Pay again, and ask for proof.',
-        zh: '它答“{reply}”：付款没了。重新付款，并要一份证明。',
+        en: 'The value is “{reply}”: the payment is lost. Pay again, and confirm it.',
+        zh: '返回“{reply}”：付款记录丢失了。请重新付款，并确认已复制。',
       },
       acts: [
         {
@@ -80,14 +80,14 @@ export const PAYMENT: Lesson = {
       waits: { reply: 'A/1', like: '(integer) 1' },
       look: 'console',
       says: {
-        en: 'WAIT says {reply}: a copy has the payment. WAIT tells you so, but saves nothing itself.',
-        zh: 'WAIT 答 {reply}：有副本收到了付款。WAIT 只告诉你，不救数据。',
+        en: 'WAIT returns {reply}: a replica has the payment. WAIT only reports; it saves nothing.',
+        zh: 'WAIT 返回 {reply}：副本收到了付款。它只报告结果，不能挽回数据。',
       },
     },
   ],
   knows: {
-    en: 'A write that is not confirmed may have happened, or not. Only looking again tells.',
-    zh: '未确认的写入可能生效了，也可能没有。只有再查才知道。',
+    en: 'A write that no replica has confirmed may or may not survive. Read it again to find out.',
+    zh: '未经副本确认的写入，可能保留，也可能丢失。只有再读一次才知道。',
   },
   goal: { reply: 'A/1', like: '(integer) 1' },
   idle: { not: { reply: 'A/1', like: '(integer) 1' } },

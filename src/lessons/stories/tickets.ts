@@ -21,8 +21,8 @@ export const TICKETS: Lesson = {
     {
       look: 'console',
       says: {
-        en: 'Flash sale, five tickets left, and A is cut off from the cluster.',
-        zh: '抢购中，还剩五张票，A 与集群失联。',
+        en: 'A flash sale has five tickets left. A is partitioned from the cluster.',
+        zh: '抢购还剩五张票，这时发生网络分区，A 被隔离。',
       },
       bet: {
         asks: { en: 'Can both sides sell ticket 5?', zh: '两边能都卖出第 5 张票吗？' },
@@ -50,15 +50,19 @@ export const TICKETS: Lesson = {
         ],
       },
       acts: [
-        { says: { en: 'Sell one at A', zh: '在 A 卖一张' }, does: ['A> DECR stock'], solves: true },
+        {
+          says: { en: 'Sell one on A', zh: '在 A 上卖一张' },
+          does: ['A> DECR stock'],
+          solves: true,
+        },
       ],
     },
     {
       waits: { reply: 'A', like: '4' },
       look: 'console',
       says: {
-        en: 'A has sold ticket 5: {reply} left. The others miss A, and replace it.',
-        zh: 'A 卖出第 5 张票：剩 {reply} 张。其他节点找不到 A，换掉了它。',
+        en: 'A sold ticket 5, leaving {reply}. The other nodes cannot reach A and fail over.',
+        zh: 'A 卖出第 5 张票，剩 {reply} 张。其他节点连不上 A，开始故障转移。',
       },
     },
     {
@@ -66,25 +70,25 @@ export const TICKETS: Lesson = {
       look: 'console',
       reveals: true,
       says: {
-        en: 'A/1 is elected, and has sold ticket 5, too: {reply} left.',
-        zh: 'A/1 当选，也卖出了第 5 张票：剩 {reply} 张。',
+        en: 'A/1 is elected and also sells ticket 5, leaving {reply}: split brain.',
+        zh: 'A/1 当选，也卖出了第 5 张票，剩 {reply} 张。这就是脑裂。',
       },
-      acts: [{ says: { en: 'Heal the cut', zh: '修复网络' }, does: ['heal'], solves: true }],
+      acts: [{ says: { en: 'Heal the network', zh: '恢复网络' }, does: ['heal'], solves: true }],
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       look: 'console',
       says: {
-        en: 'Two buyers have one ticket. A copies A/1 now, which knows nothing of the first.',
-        zh: '两个买家，一张票。A 现在复制 A/1，而 A/1 不知道第一个买家。',
+        en: 'Two buyers hold one ticket. A now replicates from A/1, which never saw the first sale.',
+        zh: '两个买家，同一张票。A 改为从 A/1 复制，而 A/1 没有第一笔交易。',
       },
     },
     {
       again: SALE,
       look: 'console',
       says: {
-        en: 'A is cut off again. Set something there, so that no ticket is sold twice.',
-        zh: 'A 又失联了。趁买家还没来，在 A 上改个设置：一张票都别卖两次。',
+        en: 'A is partitioned again. Change a setting on A so that no ticket is sold twice.',
+        zh: 'A 又被隔离了。请在 A 上改一项配置，别让一张票卖两次。',
       },
       acts: [
         {
@@ -103,18 +107,18 @@ export const TICKETS: Lesson = {
       waitsS: 5,
       look: 'console',
       says: {
-        en: 'A had no copies and refused its buyer (NOREPLICAS): ticket 5 is sold once, by A/1.',
-        zh: 'A 没副本，拒绝了买家（NOREPLICAS）。第 5 张票只由 A/1 卖出。',
+        en: 'A lacked replicas and rejected the sale (NOREPLICAS). Ticket 5 is sold once, by A/1.',
+        zh: '副本不足，A 拒绝了写入（NOREPLICAS）。票 5 只由 A/1 卖出。',
       },
       orElse: {
-        en: 'Ticket 5 is sold twice again: A wrote the sale to its disk, but told nobody.',
-        zh: '第 5 张票又卖了两次：A 把交易写进了自己的磁盘，却没告诉别人。',
+        en: 'Ticket 5 is sold twice again: A wrote the sale to disk, but no replica received it.',
+        zh: '第 5 张票又卖了两次：A 把交易写入了磁盘，但副本没有收到。',
       },
     },
   ],
   knows: {
-    en: 'A failover can forget a write that was confirmed, and so the same thing can be sold again.',
-    zh: '故障转移可能忘掉已确认的写入，于是同一样东西可以再卖出去。',
+    en: 'A failover can lose an acknowledged write, so the same item can be sold again.',
+    zh: '故障转移可能丢失已确认的写入，同一件商品因此可能被重复卖出。',
   },
   goal: ONCE,
   idle: { not: { reply: 'A', like: '4' } },

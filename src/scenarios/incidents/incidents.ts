@@ -21,10 +21,10 @@ import {
 export const TWO_SENTINELS = scenario(
   'twoSentinels',
   {
-    en: 'Two machines, a Sentinel on each, quorum 1. At 8 s the machine with the master dies; at 30 s its Sentinel is back.',
-    zh: '两台机器各有一个 Sentinel，法定人数为 1。第 8 秒主节点所在的机器死亡；第 30 秒它的 Sentinel 回来。',
+    en: 'Two machines run one Sentinel each, with quorum 1. The master’s machine fails at 8 s; its Sentinel is back at 30 s.',
+    zh: '两台机器各运行一个哨兵，法定人数为 1。第 8 秒主节点所在的机器宕机；第 30 秒这台机器上的哨兵恢复。',
   },
-  { en: 'Sentinels', zh: 'Sentinel 数' },
+  { en: 'Sentinels', zh: '哨兵数' },
   [2, 3].map((count) => [
     String(count),
     { sentinels: { count, quorum: 1, failoverTimeoutMs: 5_000 } },
@@ -35,8 +35,8 @@ export const TWO_SENTINELS = scenario(
 export const PRIORITY_ZERO = scenario(
   'priorityZero',
   {
-    en: 'A dies at 8 s. The elected Sentinel finds nobody whom it may promote. A/2 is allowed at 14 s, and still everybody waits.',
-    zh: 'A 在第 8 秒死亡。当选的 Sentinel 找不到可以提升的副本。第 14 秒 A/2 获准，但仍要等待。',
+    en: 'A crashes at 8 s. The Sentinel leader finds no replica that it may promote. A/2 becomes eligible at 14 s, but the retry comes later.',
+    zh: 'A 在第 8 秒宕机。哨兵领导者找不到可以提升的副本。第 14 秒 A/2 具备了资格，但仍要等到下一次重试。',
   },
   { en: 'replica-priority', zh: 'replica-priority' },
   ['0', '100'].map((priority) => [
@@ -52,10 +52,10 @@ export const PRIORITY_ZERO = scenario(
 export const RESTARTS_EMPTY = scenario(
   'restartsEmpty',
   {
-    en: 'A keeps nothing on disk. It crashes at 10 s, and a supervisor starts it again: no Sentinel says a word.',
-    zh: 'A 不落盘。第 10 秒它崩溃，守护进程把它重新启动：没有 Sentinel 出声。',
+    en: 'A has no persistence. It crashes at 10 s, and a supervisor restarts it before any Sentinel notices.',
+    zh: 'A 没有开启持久化。它在第 10 秒宕机，哨兵还没发现，守护进程就重启了它。',
   },
-  { en: 'Restarted after', zh: '重启于' },
+  { en: 'Restarted after', zh: '重启间隔' },
   [0.5, 5].map((seconds) => [
     `${seconds} s`,
     { config: { save: '' } },
@@ -66,8 +66,8 @@ export const RESTARTS_EMPTY = scenario(
 export const SHORT_FREEZE = scenario(
   'shortFreeze',
   {
-    en: 'A is well, but busy for two and a half seconds: a slow command, a fork, a disk. Does it lose its job?',
-    zh: 'A 是健康的，只是忙了两秒半：慢命令、fork 或磁盘。它会丢掉工作吗？',
+    en: 'A is healthy but blocked for 2.5 s, as by a slow command, a fork or a slow disk. Does that trigger a failover?',
+    zh: 'A 是健康的，只是因慢命令、fork 或慢磁盘阻塞了 2.5 秒。这会触发故障转移吗？',
   },
   { en: 'down-after-milliseconds', zh: 'down-after-milliseconds' },
   [700, 5_000].map((downAfterMs) => [
@@ -80,10 +80,10 @@ export const SHORT_FREEZE = scenario(
 export const FROZEN_SENTINELS = scenario(
   'frozenSentinels',
   {
-    en: 'A snapshot freezes the Sentinels at 8 s. They wake up, all looks well, and half a second later A dies.',
-    zh: '第 8 秒，一次快照冻结了所有 Sentinel。它们醒来，一切正常；半秒后 A 死亡。',
+    en: 'A snapshot freezes the Sentinels at 8 s. They resume and look healthy. Half a second later, A crashes.',
+    zh: '第 8 秒，一次快照使所有哨兵卡顿。它们恢复后看起来一切正常；半秒后 A 宕机。',
   },
-  { en: 'Frozen for', zh: '冻结了' },
+  { en: 'Frozen for', zh: '卡顿时长' },
   [3, 1].map((seconds) => [
     `${seconds} s`,
     // Shorter, and after 30 s of TILT no replica would be fit to be promoted.
@@ -99,8 +99,8 @@ export const FROZEN_SENTINELS = scenario(
 export const OLD_MASTER = scenario(
   'oldMaster',
   {
-    en: 'A dies at 8 s and is back at 20 s, for ten seconds as a master. Whoever has its address written down is told OK.',
-    zh: 'A 在第 8 秒死亡，第 20 秒回来，有十秒钟仍是主节点。写死地址的客户端会得到 OK。',
+    en: 'A crashes at 8 s, returns at 20 s and acts as a master for ten seconds. Clients with a hard-coded address still get OK from it.',
+    zh: 'A 在第 8 秒宕机，第 20 秒恢复，之后十秒仍以主节点身份运行。使用固定地址的客户端仍会收到 OK。',
   },
   { en: 'Clients', zh: '客户端' },
   [
@@ -110,7 +110,7 @@ export const OLD_MASTER = scenario(
       [...at(8, ...kill(A)), ...at(20, ...restart(A))],
     ],
     [
-      { en: 'ask a Sentinel', zh: '询问 Sentinel' },
+      { en: 'ask a Sentinel', zh: '询问哨兵' },
       {},
       [...at(8, ...kill(A)), ...at(20, ...restart(A))],
     ],
@@ -132,10 +132,10 @@ const KEY = { masteruser: 'copier', masterauth: 'secret' } as const;
 export const MASTERAUTH_MISSING = scenario(
   'masterauthMissing',
   {
-    en: 'A is replaced at 8 s, and all looks well. But A was born a master: nobody gave it the password by which replicas copy. Somebody does at 35 s.',
-    zh: '第 8 秒 A 被更换，看上去一切正常。但 A 生来就是主节点，没人给过它副本复制所需的密码。第 35 秒有人补上。',
+    en: 'A fails over at 8 s, and everything looks fine. But A has no masterauth, so it cannot rejoin as a replica. An operator sets it at 35 s.',
+    zh: '第 8 秒 A 发生故障转移，看起来一切正常。但 A 没有配置 masterauth，无法作为副本重新加入。第 35 秒运维人员补上了配置。',
   },
-  { en: 'masterauth on', zh: '设置了 masterauth 的' },
+  { en: 'masterauth on', zh: '配置了 masterauth 的节点' },
   [
     [
       { en: 'the replicas', zh: '只有副本' },
@@ -149,8 +149,8 @@ export const MASTERAUTH_MISSING = scenario(
 export const CONFIG_FORBIDDEN = scenario(
   'configForbidden',
   {
-    en: 'A dies at 8 s. A replica is chosen and ordered to take over, in one transaction with CONFIG REWRITE. Allowed or not? At 20 s it is.',
-    zh: 'A 在第 8 秒死亡。选中的副本接到接任命令，与 CONFIG REWRITE 同在一个事务里。允许吗？第 20 秒起允许。',
+    en: 'A crashes at 8 s. A Sentinel promotes a replica in one transaction with CONFIG REWRITE, which fails if CONFIG is forbidden. It is allowed from 20 s on.',
+    zh: 'A 在第 8 秒宕机。哨兵提升副本的命令与 CONFIG REWRITE 在同一个事务里；如果禁用了 CONFIG，事务就会失败。第 20 秒起解除禁用。',
   },
   { en: 'CONFIG is', zh: 'CONFIG' },
   [

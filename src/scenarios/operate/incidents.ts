@@ -18,8 +18,8 @@ const FIX = cli(`fix ${addressOf(B)}`, B);
 export const SOURCE_DIES = operation(
   'sourceDies',
   {
-    en: 'Half of a slot has moved from C to A when C dies at 10 s. C/1 takes over and knows of no move: the moved keys seem lost. A ignores the new owner, and thinks the slot has none. fix at 30 s.',
-    zh: '一个槽从 C 向 A 迁移到一半时，C 在第 10 秒死亡。C/1 接任，却不知道有迁移：已迁走的键像是丢了。A 不理会新主人，以为该槽无主。第 30 秒执行 fix。',
+    en: 'C crashes at 10 s, halfway through migrating a slot to A. C/1 takes over but does not know about the migration, so the moved keys seem lost. A ignores the new owner and treats the slot as unassigned. An operator runs fix at 30 s.',
+    zh: '一个槽从 C 向 A 迁移到一半时，C 在第 10 秒宕机。C/1 接替后并不知道这次迁移，已迁走的键看起来丢失了。A 不认可新的归属，认为该槽未分配。第 30 秒运维人员执行 fix。',
   },
   { en: 'cluster-require-full-coverage', zh: 'cluster-require-full-coverage' },
   ['yes', 'no'].map((coverage) => [
@@ -45,13 +45,13 @@ const STOP: WorldInput = { type: 'console.interrupt', console: VISITOR };
 export const TARGET_DIES = operation(
   'targetDies',
   {
-    en: 'Some keys of a slot have moved from C to A when A dies at 10 s. At 22 s A is back as a replica. Who asks C for a moved key is sent to A, and by A back to C.',
-    zh: '一个槽的部分键已从 C 迁到 A，这时 A 在第 10 秒死亡，第 22 秒作为副本回来。向 C 询问已迁走的键，会被指向 A，又被 A 指回 C。',
+    en: 'A crashes at 10 s, while a slot is migrating from C to A. At 22 s, A returns as a replica. A client that asks for a migrated key is redirected from C to A and back again.',
+    zh: '一个槽的部分键已从 C 迁到 A，这时 A 在第 10 秒宕机，第 22 秒作为副本恢复。客户端向 C 读取已迁走的键，会被重定向到 A，又被重定向回 C。',
   },
-  { en: 'The open slot is', zh: '未关闭的槽' },
+  { en: 'The open slot is', zh: '卡在迁移中的槽' },
   [
-    { label: { en: 'left open', zh: '无人处理' }, repair: [] },
-    { label: { en: 'closed by fix', zh: '由 fix 关闭' }, repair: at(30, FIX) },
+    { label: { en: 'left open', zh: '保持原状' }, repair: [] },
+    { label: { en: 'closed by fix', zh: '由 fix 修复' }, repair: at(30, FIX) },
   ].map(({ label, repair }) => [
     label,
     {},
@@ -91,10 +91,10 @@ function slowly(timeoutMs: number, backS: number) {
 export const SLOW_MIGRATE = operation(
   'slowMigrate',
   {
-    en: 'A stands still at 8 s, while E moves a key to it. With a short time-out E gives up, but the key is on both sides: so does fix at 24 s, until it may replace one. With a long one E stands still, too. Is it replaced?',
-    zh: '第 8 秒 A 停住，这时 E 正把一个键迁给它。超时短，E 会放弃，但键已在两边：第 24 秒 fix 也放弃，直到允许它替换。超时长，E 也会停住：它会被换掉吗？',
+    en: 'A freezes at 8 s, while E migrates a key to it. With a short timeout, E gives up and the key ends up on both nodes; fix fails at 24 s, until it is allowed to replace the key. With a long timeout, E blocks too. Does that trigger a failover?',
+    zh: '第 8 秒 A 卡顿，这时 E 正向它迁移一个键。超时较短时，E 会放弃，键却同时留在两个节点上；第 24 秒 fix 也会失败，直到允许它覆盖该键。超时较长时，E 也会阻塞。这会触发故障转移吗？',
   },
-  { en: 'Time-out of MIGRATE', zh: 'MIGRATE 的超时' },
+  { en: 'MIGRATE timeout', zh: 'MIGRATE 的超时' },
   [
     ['300 ms', { topology: { masters: 5 } }, slowly(300, 9)],
     ['60000 ms', { topology: { masters: 5 } }, slowly(60_000, 16)],
@@ -104,8 +104,8 @@ export const SLOW_MIGRATE = operation(
 export const MAJORITY_LOST = operation(
   'majorityLost',
   {
-    en: 'A and B die at 8 s. Of three masters one is left. A/1 is told to take over: FAILOVER refuses at 14 s, FORCE says OK at 16 s and nothing happens, TAKEOVER works at 22 s, and B/1 follows by itself.',
-    zh: 'A 和 B 在第 8 秒死亡，三个主节点只剩一个。命令 A/1 接任：第 14 秒 FAILOVER 被拒绝，第 16 秒 FORCE 回答 OK 却毫无动静，第 22 秒 TAKEOVER 生效，随后 B/1 自行接任。',
+    en: 'A and B crash at 8 s, leaving one of three masters. An operator tries a manual failover on A/1. FAILOVER is rejected at 14 s; FORCE returns OK at 16 s but does nothing; TAKEOVER works at 22 s. B/1 is then elected automatically.',
+    zh: 'A 和 B 在第 8 秒宕机，三个主节点只剩一个。运维人员在 A/1 上手动故障转移：第 14 秒 FAILOVER 被拒绝；第 16 秒 FORCE 返回 OK，但没有效果；第 22 秒 TAKEOVER 生效。随后 B/1 自动当选。',
   },
   { en: 'Masters', zh: '主节点数' },
   [
@@ -127,8 +127,8 @@ export const MAJORITY_LOST = operation(
 export const BARRIER = operation(
   'barrier',
   {
-    en: 'A has two replicas, B one, C never had any. B loses its replica at 8 s. One of A moves over only if A keeps enough. C is passed over: nobody looks after a master that never had a replica.',
-    zh: 'A 有两个副本，B 有一个，C 从未有过。第 8 秒 B 失去副本。只有 A 留下的足够，才会有一个搬过去。C 被忽略：从未有过副本的主节点无人照顾。',
+    en: 'A has two replicas, B has one, and C never had any. B loses its replica at 8 s. A replica migrates to B only if A keeps at least cluster-migration-barrier replicas. C gets none, because it never had one.',
+    zh: 'A 有两个副本，B 有一个，C 从未有过。第 8 秒 B 失去副本。只有 A 剩余的副本数不少于 cluster-migration-barrier，才会有副本迁移到 B。C 从未有过副本，因此不参与副本迁移。',
   },
   { en: 'cluster-migration-barrier', zh: 'cluster-migration-barrier' },
   ['2', '1'].map((barrier) => [

@@ -10,12 +10,12 @@ const ALL = [0, 1, 2, 3, 4, 5];
 export const HAND_OVER = operation(
   'handOver',
   {
-    en: 'The machine of A needs a restart at 10 s, and is back at 16 s. A/1 can take over before, without a lost write and with hardly a pause.',
-    zh: 'A 所在的机器要在第 10 秒重启，第 16 秒回来。A/1 可以事先接任，不丢写入，几乎没有停顿。',
+    en: 'A’s machine reboots at 10 s and is back at 16 s. A manual failover to A/1 beforehand loses no writes and causes almost no downtime.',
+    zh: 'A 所在的机器在第 10 秒重启，第 16 秒恢复。事先手动故障转移到 A/1，就不会丢失写入，也几乎没有中断。',
   },
-  { en: 'Before that', zh: '在此之前' },
+  { en: 'Before the reboot', zh: '重启之前' },
   [
-    { label: { en: 'nothing is done', zh: '什么也不做' }, before: [] },
+    { label: { en: 'do nothing', zh: '不做处理' }, before: [] },
     { label: 'CLUSTER FAILOVER', before: at(8, typed(A1, 'CLUSTER FAILOVER')) },
   ].map(({ label, before }) => [
     label,
@@ -27,8 +27,8 @@ export const HAND_OVER = operation(
 export const ORPHAN = operation(
   'orphan',
   {
-    en: 'A has two replicas, B has one and loses it at 8 s. One of A may move over. At 20 s B dies, too: who takes its slots?',
-    zh: 'A 有两个副本，B 只有一个，第 8 秒失去了它。A 的一个副本可以搬过去。第 20 秒 B 也死亡：谁来接管它的槽？',
+    en: 'A has two replicas. B has one and loses it at 8 s. One of A’s replicas may migrate to B. At 20 s, B crashes too. Which node takes over its slots?',
+    zh: 'A 有两个副本。B 只有一个，并在第 8 秒失去了它。A 的一个副本可以迁移到 B。第 20 秒 B 也宕机：哪个节点来接管它的槽？',
   },
   { en: 'cluster-allow-replica-migration', zh: 'cluster-allow-replica-migration' },
   ['no', 'yes'].map((isAllowed) => [
@@ -41,10 +41,10 @@ export const ORPHAN = operation(
 export const TAKEOVERS = operation(
   'takeovers',
   {
-    en: 'A dies at 8 s, and two people act at once: each tells another replica to TAKEOVER, which asks nobody. Two masters claim the same slots. Who wins, and what becomes of writes?',
-    zh: 'A 在第 8 秒死亡，两个人同时行动：各让一个副本执行 TAKEOVER，它不征求任何人同意。两个主节点声称拥有同样的槽。谁赢？写入会怎样？',
+    en: 'A crashes at 8 s. Two operators each run TAKEOVER, which needs no votes, on a different replica. Split brain: two masters claim the same slots. Which one wins, and what happens to the writes?',
+    zh: 'A 在第 8 秒宕机。两名运维人员分别在不同的副本上执行 TAKEOVER，它不需要投票。于是出现脑裂：两个主节点声称拥有相同的槽。哪个胜出？写入会怎样？',
   },
-  { en: 'The second one acts', zh: '第二个人行动' },
+  { en: 'The second operator acts', zh: '第二名运维人员执行' },
   [
     { label: { en: 'at the same time', zh: '在同一时刻' }, seconds: 8.5 },
     { label: { en: '1 s later', zh: '晚 1 秒' }, seconds: 9.5 },
@@ -62,13 +62,13 @@ export const TAKEOVERS = operation(
 export const FORGOTTEN = operation(
   'forgotten',
   {
-    en: 'C/1 is taken away at 8 s, and forgotten at 10 s. That holds for a minute: whoever still knows it tells the others. At 20 s somebody starts it again, and it remembers everybody.',
-    zh: 'C/1 在第 8 秒被撤走，第 10 秒被其他节点忘掉。这只管一分钟：仍认识它的节点会告诉别人。第 20 秒有人又启动了它，而它记得所有人。',
+    en: 'C/1 is stopped at 8 s and removed with CLUSTER FORGET at 10 s. After a minute, any node that still knows it adds it back by gossip. At 20 s, C/1 is restarted and still knows every node.',
+    zh: 'C/1 在第 8 秒停止，第 10 秒被 CLUSTER FORGET 移除。一分钟后，仍记得它的节点会通过 gossip 把它加回来。第 20 秒 C/1 重启，它仍记得所有节点。',
   },
-  { en: 'Forgotten by', zh: '忘记它的' },
+  { en: 'CLUSTER FORGET on', zh: '执行 CLUSTER FORGET 的节点' },
   [
-    { label: { en: 'A alone', zh: '只有 A' }, nodes: [A] },
-    { label: { en: 'everybody', zh: '所有节点' }, nodes: ALL.filter((node) => node !== C1) },
+    { label: { en: 'A only', zh: '只有 A' }, nodes: [A] },
+    { label: { en: 'all nodes', zh: '所有节点' }, nodes: ALL.filter((node) => node !== C1) },
   ].map(({ label, nodes }) => [
     label,
     {},
@@ -93,13 +93,13 @@ function containerIp(node: number): string {
 export const NEW_ADDRESSES = operation(
   'newAddresses',
   {
-    en: 'At 8 s all nodes announce new addresses. For four seconds clients notice nothing, because their connections stay open. Then A dies, clients ask for a new map, and are sent wherever the nodes say they are. Corrected at 24 s.',
-    zh: '第 8 秒所有节点都宣告了新地址。已有连接不受影响，所以前四秒客户端一切正常。然后 A 死亡，客户端要一张新的槽表，被指向节点自称所在的地方。第 24 秒改正。',
+    en: 'At 8 s, all nodes announce new addresses. For four seconds clients notice nothing, because their connections stay open. Then A crashes, and clients refresh the slot map and get the announced addresses. An operator corrects them at 24 s.',
+    zh: '第 8 秒所有节点都宣告了新地址。已有连接不受影响，所以前四秒一切正常。随后 A 宕机，客户端刷新槽位映射，拿到的是节点宣告的新地址。第 24 秒运维人员改正地址。',
   },
   { en: 'cluster-announce-ip', zh: 'cluster-announce-ip' },
   [
-    { label: { en: 'of the container', zh: '容器内的地址' }, ipOf: containerIp },
-    { label: { en: 'of the machine', zh: '机器的地址' }, ipOf: hostIp },
+    { label: { en: 'container’s IP', zh: '容器的地址' }, ipOf: containerIp },
+    { label: { en: 'host’s IP', zh: '宿主机的地址' }, ipOf: hostIp },
   ].map(({ label, ipOf }) => [
     label,
     {},
@@ -125,10 +125,10 @@ const ALL_AT_ONCE = at(8, ...kill(...ALL), ...ALL.map(moved));
 export const NEW_PODS = operation(
   'newPods',
   {
-    en: 'Each node is a container, and gets another IP whenever it starts: from 8 s on, all do. Whoever comes back tells those whom it finds where its nodes.conf says. If all have moved, it finds nobody.',
-    zh: '每个节点都是一个容器，每次启动都会换一个 IP：从第 8 秒起全部重启。回来的节点按 nodes.conf 里的地址去找别人，并告诉它们自己的新地址。如果大家都搬了，它谁也找不到。',
+    en: 'Each node is a container that gets a new IP on every start. From 8 s on, all of them restart. A restarted node contacts its peers at the addresses in its nodes.conf. If all addresses have changed, it reaches no peer.',
+    zh: '每个节点都是容器，每次启动都会换一个 IP。从第 8 秒起，它们全部重启。重启后的节点按 nodes.conf 里的地址联系其他节点。如果所有地址都变了，它就联系不上任何节点。',
   },
-  { en: 'They start', zh: '重启方式' },
+  { en: 'Nodes restart', zh: '重启方式' },
   [
     [
       { en: 'one by one', zh: '逐个' },
@@ -136,7 +136,7 @@ export const NEW_PODS = operation(
     ],
     [{ en: 'all at once', zh: '同时' }, ALL_AT_ONCE],
     [
-      { en: 'all at once, then meet', zh: '同时，然后 MEET' },
+      { en: 'all at once, then MEET', zh: '同时，然后 MEET' },
       [
         ...ALL_AT_ONCE,
         ...at(

@@ -14,8 +14,8 @@ const JOIN = NEWCOMERS.flatMap((node, place) =>
 export const GROW = operation(
   'grow',
   {
-    en: 'Three empty nodes join under load from 6 s on. At 16 s somebody rebalances the slots, and believes it is done. Or is it?',
-    zh: '从第 6 秒起，三个空节点在负载下加入。第 16 秒有人重新平衡槽，以为大功告成。真的吗？',
+    en: 'From 6 s on, three empty nodes join under load. At 16 s, an operator runs rebalance. Do the new nodes get any slots?',
+    zh: '从第 6 秒起，三个空节点在有负载时加入集群。第 16 秒运维人员执行 rebalance。新节点能分到槽吗？',
   },
   { en: 'redis-cli --cluster', zh: 'redis-cli --cluster' },
   ['rebalance', 'rebalance --cluster-use-empty-masters'].map((order) => [
@@ -36,8 +36,8 @@ function remove(seconds: number, nodes: readonly number[]): ReturnType<typeof at
 export const SHRINK = operation(
   'shrink',
   {
-    en: 'Of six masters D, E and F shall go. del-node refuses while they have slots, so they give them away from 10 s on. But a master that has lost its last slot may turn into a replica, and that stops redis-cli half-way.',
-    zh: '六个主节点中 D、E、F 要离开。它们仍有槽时 del-node 会拒绝，所以第 10 秒起先交出槽。但失去最后一个槽的主节点可能变成副本，redis-cli 会因此中途停下。',
+    en: 'D, E and F are to be removed from six masters. del-node fails while they own slots, so the slots are migrated from 10 s on. But a master that loses its last slot may become a replica, which stops redis-cli halfway.',
+    zh: '要从六个主节点中移除 D、E、F。节点还有槽时 del-node 会失败，所以从第 10 秒起先迁走槽。但失去最后一个槽的主节点可能变成副本，导致 redis-cli 中途退出。',
   },
   { en: 'cluster-allow-replica-migration', zh: 'cluster-allow-replica-migration' },
   ['yes', 'no'].map((isAllowed) => [
@@ -63,18 +63,18 @@ const CTRL_C: WorldInput = { type: 'console.interrupt', console: OPERATOR };
 export const CRASH_MIDWAY = operation(
   'crashMidway',
   {
-    en: 'A thousand slots move from A to B. At 10 s something crashes, and a slot is left open. At 20 s a dead node is back, at 26 s fix brings everything to an end.',
-    zh: '一千个槽从 A 迁往 B。第 10 秒发生崩溃，留下一个未关闭的槽。第 20 秒死亡的节点回来，第 26 秒 fix 收拾一切。',
+    en: '1000 slots migrate from A to B. A crash at 10 s leaves one slot stuck in migration. A crashed node restarts at 20 s, and fix repairs the slot at 26 s.',
+    zh: '1000 个槽从 A 迁往 B。第 10 秒发生崩溃，一个槽卡在迁移中。宕机的节点在第 20 秒重启，第 26 秒 fix 修复这个槽。',
   },
-  { en: 'Who crashes', zh: '崩溃的是' },
+  { en: 'Process that crashes', zh: '崩溃的进程' },
   [
     { label: { en: 'redis-cli', zh: 'redis-cli' }, crash: at(10, CTRL_C) },
     {
-      label: { en: 'the source', zh: '来源' },
+      label: { en: 'the source', zh: '源节点' },
       crash: [...at(10, ...kill(A)), ...at(20, ...restart(A))],
     },
     {
-      label: { en: 'the target', zh: '目标' },
+      label: { en: 'the target', zh: '目标节点' },
       crash: [...at(10, ...kill(B)), ...at(20, ...restart(B))],
     },
   ].map(({ label, crash }) => [
@@ -90,8 +90,8 @@ const HOT = slotOf('key:0');
 export const HOT_SLOT = operation(
   'hotSlot',
   {
-    en: 'Two thousand writes a second. If all are to one key, one master does all the work, and more masters would not help: at 12 s its slot moves to another one, and the load with it.',
-    zh: '每秒两千次写入。如果都写同一个键，一个主节点就得做全部工作，再多主节点也没用：第 12 秒它的槽迁到另一个主节点，负载也跟着走。',
+    en: 'Clients send 2000 writes a second. If all go to one hot key, one master does all the work, and more masters would not help. At 12 s, the slot migrates to another master, and the load moves with it.',
+    zh: '客户端每秒写入 2000 次。如果都写同一个热点键，全部负载就落在一个主节点上，增加主节点也没用。第 12 秒这个槽迁到另一个主节点，负载也随之转移。',
   },
   { en: 'Keys', zh: '键' },
   [
@@ -117,8 +117,8 @@ const SPLIT = [
 export const SEVERAL_KEYS = operation(
   'severalKeys',
   {
-    en: 'One command, two keys. They must share a slot, which a hash tag sees to. While that slot moves, one key may be here and one there: TRYAGAIN, until it has settled.',
-    zh: '一条命令，两个键。它们必须同槽，哈希标签可以做到。该槽迁移时，两个键可能一边一个：TRYAGAIN，直到迁移结束。',
+    en: 'The two keys of one command must share a slot, which a hash tag ensures. While that slot migrates, the keys may be on different nodes, and the command gets TRYAGAIN until the migration ends.',
+    zh: '一条命令的两个键必须在同一个槽，哈希标签可以保证这一点。该槽迁移期间，两个键可能分处不同节点，命令会收到 TRYAGAIN，直到迁移结束。',
   },
   { en: 'Keys', zh: '键' },
   [

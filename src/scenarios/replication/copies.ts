@@ -13,10 +13,10 @@ const EMPTY_RETURN = [
 export const SLOW_LINK = scenario(
   'slowLink',
   {
-    en: 'A/1 loses its files and gets all data anew, 10 MB. How long is it no copy, and what else goes through the same link?',
-    zh: 'A/1 丢失了文件，需要重新获取全部 10 MB 数据。它有多久不是副本？同一条链路上还有什么？',
+    en: 'A/1 loses its files and needs a full sync of 10 MB. How long is it out of sync, and what other traffic shares the link?',
+    zh: 'A/1 丢失了文件，需要全量同步 10 MB 数据。它多久才能完成同步？同一条链路上还有哪些流量？',
   },
-  { en: 'The link carries', zh: '链路带宽' },
+  { en: 'Link bandwidth', zh: '链路带宽' },
   [
     [
       { en: '20 Mbit/s', zh: '20 Mbit/s' },
@@ -37,18 +37,18 @@ const CUT_CONFIG = { 'repl-timeout': '2', 'repl-backlog-size': '131072' };
 export const CUT_AND_BACKLOG = scenario(
   'cutAndBacklog',
   {
-    en: 'A/1 is cut off at 8 s and comes back. The Replication panel shows what it asks for, and what A still has.',
-    zh: 'A/1 在第 8 秒被隔离，随后恢复。“复制”面板显示它请求什么，以及 A 还保有什么。',
+    en: 'A/1 is partitioned at 8 s and later reconnects. The Replication tab shows the offset it requests and what A’s backlog holds.',
+    zh: 'A/1 在第 8 秒因网络分区被隔离，随后重连。“复制”页显示它请求的偏移量，以及 A 的复制积压缓冲区里还有什么。',
   },
-  { en: 'The cut lasts', zh: '隔离持续' },
+  { en: 'The partition', zh: '网络分区的时长' },
   [
     [
-      { en: 'longer than the backlog reaches', zh: '超过 backlog 的范围' },
+      { en: 'outlasts the backlog', zh: '超出积压缓冲区' },
       { config: CUT_CONFIG },
       [...at(8, cut([A], [A1])), ...at(28, HEAL)],
     ],
     [
-      { en: 'shorter', zh: '更短' },
+      { en: 'fits in the backlog', zh: '在积压缓冲区之内' },
       { config: CUT_CONFIG },
       [...at(8, cut([A], [A1])), ...at(13, HEAL)],
     ],
@@ -60,8 +60,8 @@ const SLOW_DISK = at(3, { type: 'disk.slow', node: A, addedUs: 3_000_000 });
 export const DISKLESS = scenario(
   'diskless',
   {
-    en: 'The disk of A has become slow, and A/1 needs everything. Does the copy have to go through that disk?',
-    zh: 'A 的磁盘变慢了，而 A/1 需要全部数据。副本必须经过这块磁盘吗？',
+    en: 'A’s disk has become slow, and A/1 needs a full sync. Does the snapshot have to go through that disk?',
+    zh: 'A 的磁盘变慢了，而 A/1 需要全量同步。快照必须经过这块磁盘吗？',
   },
   { en: 'repl-diskless-sync', zh: 'repl-diskless-sync' },
   [
@@ -84,8 +84,8 @@ const LINK = { bandwidthBps: 40_000_000 };
 export const ENDLESS_SYNC = scenario(
   'endlessSync',
   {
-    en: 'While A/1 gets its copy, A keeps the new writes for it. When they exceed a limit, A hangs up, and all begins anew.',
-    zh: 'A/1 获取数据期间，A 为它保留新的写入。超过上限时 A 会断开连接，一切重新开始。',
+    en: 'During A/1’s full sync, A buffers new writes for it. If the buffer exceeds its limit, A disconnects A/1 and the sync restarts.',
+    zh: 'A/1 全量同步期间，A 把新的写入暂存在输出缓冲区。一旦超过上限，A 就断开连接，同步重新开始。',
   },
   { en: 'client-output-buffer-limit replica', zh: 'client-output-buffer-limit replica' },
   [
@@ -104,7 +104,7 @@ export const ENDLESS_SYNC = scenario(
       [...MUCH_DATA, ...EMPTY_RETURN],
     ],
     [
-      { en: '256 MB, as by default', zh: '256 MB（默认）' },
+      { en: '256 MB (default)', zh: '256 MB（默认）' },
       { config: DATA_CONFIG, network: LINK, workload: BUSY },
       [...MUCH_DATA, ...EMPTY_RETURN],
     ],

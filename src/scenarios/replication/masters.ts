@@ -7,18 +7,18 @@ const FOLLOW_A1 = [A, A2].map((node) => type(node, `REPLICAOF ${addressOf(A1)}`,
 export const SWITCH_OVER = scenario(
   'switchOver',
   {
-    en: 'At 8 s A/1 is to become the master, and nothing is wrong with A. What happens to the writes of these seconds?',
-    zh: '第 8 秒要让 A/1 成为主节点，而 A 一切正常。这几秒的写入会怎样？',
+    en: 'At 8 s, an operator starts a manual failover from the healthy A to A/1. What happens to the writes made meanwhile?',
+    zh: '第 8 秒，运维人员从健康的 A 手动故障转移到 A/1。这期间的写入会怎样？',
   },
-  { en: 'The order is', zh: '所用命令' },
+  { en: 'Command', zh: '所用命令' },
   [
     [
-      { en: 'REPLICAOF, one server after the other', zh: '逐台执行 REPLICAOF' },
+      { en: 'REPLICAOF on each server', zh: '逐台执行 REPLICAOF' },
       {},
       [...at(8, type(A1, 'REPLICAOF NO ONE', 1)), ...at(10, ...FOLLOW_A1)],
     ],
     [
-      { en: 'the same after CLIENT PAUSE', zh: '先执行 CLIENT PAUSE 再做同样的事' },
+      { en: 'CLIENT PAUSE, then REPLICAOF', zh: '先 CLIENT PAUSE，再 REPLICAOF' },
       {},
       [
         ...at(8, type(A, 'CLIENT PAUSE 10000 WRITE')),
@@ -44,18 +44,22 @@ const ALONE_AND_DEAD = [
 export const ASK_THE_COPIES = scenario(
   'askTheCopies',
   {
-    en: 'From 8 s on A reaches no replica, at 12 s it dies, and A/1 takes over. How many writes that got an OK are lost?',
-    zh: '从第 8 秒起 A 联系不到任何副本，第 12 秒它死亡，由 A/1 接替。多少得到 OK 的写入会丢失？',
+    en: 'From 8 s on, A cannot reach any replica. It crashes at 12 s, and A/1 takes over. How many acknowledged writes are lost?',
+    zh: '从第 8 秒起，A 连不上任何副本。它在第 12 秒宕机，由 A/1 接替。有多少已确认的写入会丢失？',
   },
   { en: 'Clients', zh: '客户端' },
   [
     [{ en: 'trust the OK', zh: '相信 OK' }, {}, ALONE_AND_DEAD],
     [
-      { en: 'are refused without a replica heard of in 1 s', zh: '1 秒内没有副本应答就被拒绝' },
+      { en: 'are rejected after 1 s of replication lag', zh: '复制延迟超过 1 秒即被拒绝' },
       { config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
       ALONE_AND_DEAD,
     ],
-    [{ en: 'ask by WAIT 1', zh: '用 WAIT 1 确认' }, { workload: { waitMs: 200 } }, ALONE_AND_DEAD],
+    [
+      { en: 'confirm with WAIT 1', zh: '用 WAIT 1 确认' },
+      { workload: { waitMs: 200 } },
+      ALONE_AND_DEAD,
+    ],
   ],
 );
 
@@ -64,14 +68,14 @@ const WATCHDOG = [...at(8, ...kill(A)), ...at(8.5, ...restart(A))];
 export const WATCHDOG_WIPE = scenario(
   'watchdogWipe',
   {
-    en: 'A dies at 8 s, and half a second later a watchdog has started it again. Two replicas have all the data: is it safe?',
-    zh: 'A 在第 8 秒死亡，半秒后看门狗把它重新启动。两个副本都有全部数据：安全吗？',
+    en: 'A crashes at 8 s, and a watchdog restarts it half a second later. Two replicas have all the data. Is the data safe?',
+    zh: 'A 在第 8 秒宕机，半秒后被守护进程重启。两个副本都有全部数据，这些数据安全吗？',
   },
-  { en: 'A keeps', zh: 'A 保存' },
+  { en: 'A’s persistence', zh: 'A 的持久化' },
   [
-    [{ en: 'nothing on its disk', zh: '磁盘上什么都不留' }, { config: { save: '' } }, WATCHDOG],
+    [{ en: 'none', zh: '无' }, { config: { save: '' } }, WATCHDOG],
     [
-      { en: 'an append-only file', zh: 'AOF 文件' },
+      { en: 'append-only file', zh: 'AOF 文件' },
       { config: { save: '', appendonly: 'yes' } },
       WATCHDOG,
     ],
@@ -87,8 +91,8 @@ const POWER_CUT = [
 export const POWER_AND_FSYNC = scenario(
   'powerAndFsync',
   {
-    en: 'A writes every change to its append-only file. At 12.5 s its power fails, at 14 s it is back. What of the writes that got an OK is in that file? The Persistence tab shows it beforehand.',
-    zh: 'A 把每次修改写入 AOF 文件。第 12.5 秒断电，第 14 秒恢复。得到 OK 的写入有多少在文件里？“持久化”面板事先就能看到。',
+    en: 'A writes every change to its append-only file. It loses power at 12.5 s and is back at 14 s. Which acknowledged writes reached the disk? The Persistence tab shows this beforehand.',
+    zh: 'A 把每次修改写入 AOF 文件。它在第 12.5 秒断电，第 14 秒恢复。已确认的写入有多少已经刷盘？在“持久化”页可以提前看到。',
   },
   { en: 'appendfsync', zh: 'appendfsync' },
   (['no', 'everysec', 'always'] as const).map((policy) => [
@@ -103,10 +107,10 @@ const MIDDLE_DIES = at(10, ...kill(A1));
 export const CHAIN = scenario(
   'chain',
   {
-    en: 'A/1 dies at 10 s. It is one replica of two; what about the other one?',
-    zh: 'A/1 在第 10 秒死亡。它是两个副本之一，另一个怎么样？',
+    en: 'A/1, one of two replicas, crashes at 10 s. What happens to the other one?',
+    zh: '两个副本中的 A/1 在第 10 秒宕机。另一个副本会怎样？',
   },
-  { en: 'A/2 follows', zh: 'A/2 跟随' },
+  { en: 'A/2 replicates from', zh: 'A/2 的复制源' },
   [
     [
       { en: 'A/1', zh: 'A/1' },

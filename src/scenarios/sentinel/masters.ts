@@ -18,15 +18,15 @@ import {
 export const MASTER_GONE = scenario(
   'masterGone',
   {
-    en: 'A is gone at 8 s and back at 24 s. Who notices, who acts, and what does A think when it returns?',
-    zh: 'A 在第 8 秒消失，第 24 秒回来。谁会察觉，谁来处理？A 回来时怎样看待自己？',
+    en: 'A fails at 8 s and is back at 24 s. Which nodes detect it, which one runs the failover, and what role does A return in?',
+    zh: 'A 在第 8 秒故障，第 24 秒恢复。哪些节点发现故障？由谁执行故障转移？A 恢复后是什么角色？',
   },
   { en: 'A is', zh: 'A' },
   [
-    [{ en: 'killed', zh: '被杀死' }, {}, [...at(8, ...kill(A)), ...at(24, ...restart(A))]],
-    [{ en: 'frozen', zh: '被冻结' }, {}, [...at(8, ...pause(A)), ...at(24, ...resume(A))]],
+    [{ en: 'killed', zh: '被终止' }, {}, [...at(8, ...kill(A)), ...at(24, ...restart(A))]],
+    [{ en: 'frozen', zh: '卡顿' }, {}, [...at(8, ...pause(A)), ...at(24, ...resume(A))]],
     [
-      { en: 'without power', zh: '断电' },
+      { en: 'powered off', zh: '断电' },
       {},
       [...at(8, { type: 'host.powerCut', node: A }), ...at(24, { type: 'host.powerOn', node: A })],
     ],
@@ -43,10 +43,10 @@ const MISSED = [
 export const NEWER_DATA = scenario(
   'newerData',
   {
-    en: 'For three seconds only A has the new writes; then it dies, with them on its disk. Do they come back with it?',
-    zh: '有三秒钟，新的写入只在 A 上；随后它死了，数据在它的磁盘上。它们会随它回来吗？',
+    en: 'For three seconds, only A has the new writes. It saves them to disk and crashes. Do they survive its restart?',
+    zh: '有三秒钟，新的写入只在 A 上。A 把它们存盘后宕机。重启后，这些写入还在吗？',
   },
-  { en: 'A starts again after', zh: 'A 重新启动于' },
+  { en: 'A restarts after', zh: 'A 的重启间隔' },
   [
     ['10 s', {}, [...MISSED, ...at(21.5, ...restart(A))]],
     ['1 s', {}, [...MISSED, ...at(12.5, ...restart(A))]],
@@ -58,14 +58,14 @@ const ORDER = at(8, type(S1, 'SENTINEL FAILOVER mymaster'));
 export const BY_HAND = scenario(
   'byHand',
   {
-    en: 'Nobody is dead: at 8 s somebody types SENTINEL FAILOVER. The answer is OK both times.',
-    zh: '没有节点死亡：第 8 秒有人输入 SENTINEL FAILOVER。两次的回答都是 OK。',
+    en: 'No node has failed. At 8 s, an operator runs SENTINEL FAILOVER. The reply is OK in both cases.',
+    zh: '没有节点故障。第 8 秒运维人员执行 SENTINEL FAILOVER。两种情况下都返回 OK。',
   },
   { en: 'The replicas', zh: '副本' },
   [
-    [{ en: 'may take over', zh: '可以接替' }, {}, ORDER],
+    [{ en: 'can be promoted', zh: '可以被提升' }, {}, ORDER],
     [
-      { en: 'were forbidden to, a moment ago', zh: '刚刚被禁止接替' },
+      { en: 'were just made ineligible', zh: '刚刚被禁止提升' },
       {},
       [
         ...at(7.9, ...[A1, A2].map((node) => type(node, 'CONFIG SET replica-priority 0', node))),

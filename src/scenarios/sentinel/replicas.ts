@@ -6,14 +6,18 @@ const BEHIND = [...at(8, cut([A], [A2])), ...at(10, ...kill(A)), ...at(20, HEAL)
 export const CHOSEN = scenario(
   'chosen',
   {
-    en: 'A/2 misses the last two seconds of A. Then A dies: priority counts first, data second, and chance (the run ID) last.',
-    zh: 'A/2 错过了 A 最后两秒的写入，然后 A 死亡。先看优先级，再看数据，最后看运气（run ID）。',
+    en: 'A/2 misses the last two seconds of writes, then A crashes. Sentinel ranks replicas by priority, then offset, then run ID.',
+    zh: 'A/2 缺失最后两秒的写入，随后 A 宕机。哨兵挑选副本时，先看优先级，再看复制偏移量，最后看 run ID。',
   },
   { en: 'A/2', zh: 'A/2' },
   [
-    [{ en: 'is preferred', zh: '优先' }, { own: { [A2]: { 'replica-priority': '10' } } }, BEHIND],
-    [{ en: 'is equal', zh: '平等' }, {}, BEHIND],
-    [{ en: 'has missed nothing', zh: '什么也没错过' }, {}, at(10, ...kill(A))],
+    [
+      { en: 'has a better priority', zh: '优先级更高' },
+      { own: { [A2]: { 'replica-priority': '10' } } },
+      BEHIND,
+    ],
+    [{ en: 'has equal priority', zh: '优先级相同' }, {}, BEHIND],
+    [{ en: 'is in sync', zh: '已同步' }, {}, at(10, ...kill(A))],
   ],
 );
 
@@ -23,8 +27,8 @@ const FIVE = { replicas: 5, config: { 'repl-backlog-size': '16384' } } as const;
 export const PARALLEL_SYNCS = scenario(
   'parallelSyncs',
   {
-    en: 'A dies, and four replicas turn to the new master: one by one, so that some always answer, or all at once.',
-    zh: 'A 死亡，四个副本转向新的主节点：逐个进行，总有副本能应答；或者同时进行。',
+    en: 'A crashes, and four replicas resync with the new master: one by one, so that some can always serve reads, or all at once.',
+    zh: 'A 宕机，四个副本要与新的主节点同步：可以逐个进行，这样总有副本可读；也可以同时进行。',
   },
   { en: 'parallel-syncs', zh: 'parallel-syncs' },
   [
@@ -45,8 +49,8 @@ const STUBBORN = { workload: { fixedAddress: true } } as const;
 export const SPLIT_WRITERS = scenario(
   'splitWriters',
   {
-    en: 'A is cut off from all but its clients at 8 s. They go on writing to it. At 16 s seat 7 is sold to Ann there, and to Bob at the new master; at 20 s the cut heals.',
-    zh: '第 8 秒 A 与除客户端外的一切隔离。它们继续写它。第 16 秒，座位 7 在那里卖给 Ann，在新主节点卖给 Bob；第 20 秒恢复。',
+    en: 'At 8 s, A is partitioned from everything but its clients, which keep writing. At 16 s, A sells seat 7 to Ann and the new master sells it to Bob: split brain. The partition heals at 20 s.',
+    zh: '第 8 秒发生网络分区，只有客户端还能连上 A，并继续写入。第 16 秒，A 把座位 7 卖给 Ann，新主节点又把它卖给 Bob：这就是脑裂。第 20 秒网络恢复。',
   },
   { en: 'min-replicas-to-write', zh: 'min-replicas-to-write' },
   [

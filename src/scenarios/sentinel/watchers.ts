@@ -28,8 +28,8 @@ function quorumOf(quorum: number, count: number): Run {
 export const QUORUM = scenario(
   'quorum',
   {
-    en: 'At 8 s S1 alone loses sight of A, which is well. At 20 s S3 dies, and then A. Too few witnesses replace a healthy master, too many none at all.',
-    zh: '第 8 秒只有 S1 看不到健康的 A；第 20 秒 S3 死亡，接着 A 死亡。证人太少会换掉健康的主节点，太多则谁也换不了。',
+    en: 'At 8 s, only S1 cannot reach A, which is healthy. At 20 s, S3 crashes, and then A does. Too low a quorum fails over a healthy master; too high a quorum blocks any failover.',
+    zh: '第 8 秒只有 S1 连不上健康的 A。第 20 秒 S3 宕机，接着 A 宕机。法定人数太小会引发误切换，太大则无法故障转移。',
   },
   { en: 'Quorum', zh: '法定人数' },
   [quorumOf(1, 3), quorumOf(2, 3), quorumOf(3, 3), quorumOf(1, 5), quorumOf(2, 5), quorumOf(3, 5)],
@@ -41,23 +41,23 @@ const ONE_WITNESS = { sentinels: { quorum: 1, failoverTimeoutMs: 5_000 } } as co
 export const SENTINELS_GONE = scenario(
   'sentinelsGone',
   {
-    en: 'At 10 s the master is out of reach. One Sentinel is enough to say so; it takes two of three to act. Later some are back.',
-    zh: '第 10 秒主节点失联。一个 Sentinel 就能认定它下线，但三个中要有两个才能行动。之后有些会恢复。',
+    en: 'At 10 s, the master becomes unreachable. One Sentinel can mark it as down, but a failover needs two of three. Some Sentinels return later.',
+    zh: '第 10 秒起主节点无法访问。一个哨兵就能判定它下线，但故障转移需要三个中的两个。部分哨兵稍后会恢复。',
   },
-  { en: 'Out of reach before', zh: '在此之前失联的' },
+  { en: 'Also unreachable', zh: '同样无法访问的' },
   [
     [
-      { en: 'two Sentinels', zh: '两个 Sentinel' },
+      { en: 'two Sentinels', zh: '两个哨兵' },
       ONE_WITNESS,
       [...at(8, ...kill(S1, S2)), ...at(10, ...kill(A)), ...at(24, ...restart(S1))],
     ],
     [
-      { en: 'one Sentinel', zh: '一个 Sentinel' },
+      { en: 'one Sentinel', zh: '一个哨兵' },
       ONE_WITNESS,
       [...at(8, ...kill(S1)), ...at(10, ...kill(A)), ...at(24, ...restart(S1))],
     ],
     [
-      { en: 'two, on the side of A', zh: '两个，与 A 同侧' },
+      { en: 'two, on A’s side', zh: '两个，与 A 同侧' },
       ONE_WITNESS,
       [...at(10, cut([A, S1, S2], [A1, A2, S3], true)), ...at(20, HEAL)],
     ],
@@ -77,12 +77,12 @@ function clocksOf(...sentinels: readonly number[]) {
 export const CLOCK_JUMP = scenario(
   'clockJump',
   {
-    en: 'Clocks jump an hour ahead at 8 s, and A dies at 10 s. A Sentinel that cannot trust its clock judges nobody for 30 s (TILT).',
-    zh: '第 8 秒时钟向前跳一小时，第 10 秒 A 死亡。不能相信自己时钟的 Sentinel 30 秒内不作判断（TILT）。',
+    en: 'Clocks jump an hour ahead at 8 s, and A crashes at 10 s. A Sentinel that detects a clock jump takes no action for 30 s (TILT mode).',
+    zh: '第 8 秒时钟向前跳一小时，第 10 秒 A 宕机。发现时钟跳变的哨兵在 30 秒内不采取任何行动（TILT 模式）。',
   },
-  { en: 'The clock of', zh: '跳变的时钟' },
+  { en: 'The clock jumps on', zh: '时钟跳变的节点' },
   [
-    [{ en: 'all Sentinels', zh: '全部 Sentinel' }, PATIENT, clocksOf(S1, S2, S3)],
-    [{ en: 'one Sentinel', zh: '一个 Sentinel' }, PATIENT, clocksOf(S1)],
+    [{ en: 'all Sentinels', zh: '全部哨兵' }, PATIENT, clocksOf(S1, S2, S3)],
+    [{ en: 'one Sentinel', zh: '一个哨兵' }, PATIENT, clocksOf(S1)],
   ],
 );

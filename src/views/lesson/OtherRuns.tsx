@@ -9,7 +9,7 @@ import { repeatStep } from '../../store/lesson/playLesson.ts';
 import { sayFigure, useSaid } from '../useSaid.ts';
 import styles from './OtherRuns.module.css';
 
-/** *Always so?* in twenty dots: filled where a run came out like the first one. A click plays that run. */
+/** One dot for each of twenty other seeds, filled if its run had the same result as the first. A click plays that run. */
 export function OtherRuns() {
   const t = useT();
   const say = useSaid();

@@ -10,6 +10,7 @@ import { typeAt } from '../../store/console/openConsoleLine.ts';
 import { layoutStore } from '../../store/layout.ts';
 import { goBack, goOn } from '../../store/lesson/playLesson.ts';
 import { useSaid } from '../useSaid.ts';
+import { commandAfterType } from './commandAfterType.ts';
 import styles from './LessonBar.module.css';
 
 /** A clicker goes on working while the field has the keys. */
@@ -25,6 +26,7 @@ export function Task({ state, goal }: { readonly state: LessonState; readonly go
   const say = useSaid();
   const [line, setLine] = useState('');
   const [hasTried, setTried] = useState(false);
+  const [intended, setIntended] = useState<string | null>(null);
   const answer = useConsole(({ entries }) => entries.at(-1));
   const solution = state.lesson.steps[state.at]?.acts?.[0]?.does?.[0] ?? '';
   const { target = 'A', command: example = '' } = splitCommandLine(solution) ?? {};
@@ -36,9 +38,11 @@ export function Task({ state, goal }: { readonly state: LessonState; readonly go
       className={styles.asked}
       onSubmit={(event) => {
         event.preventDefault();
-        setTried(true);
+        const command = commandAfterType(line, example);
+        setIntended(command);
+        setTried(command === null);
         setLine('');
-        void typeAt(node, line);
+        if (command === null) void typeAt(node, line);
       }}
     >
       <Reached state={state} />
@@ -47,11 +51,12 @@ export function Task({ state, goal }: { readonly state: LessonState; readonly go
         {t('lesson.goal', { goal: say(goal) })}
       </span>
       <label className={styles.typed}>
+        <span className={styles.typeLabel}>{t('lesson.typeLabel')}</span>
         {name}&gt;
         <input
           ref={takeKeys}
           value={line}
-          placeholder={t('lesson.typeIt', { example })}
+          placeholder={example}
           aria-label={t('lesson.typeAt', { name })}
           autoCapitalize="none"
           autoComplete="off"
@@ -62,6 +67,7 @@ export function Task({ state, goal }: { readonly state: LessonState; readonly go
         />
       </label>
       <output className={styles.answer}>
+        {intended !== null && t('lesson.typeHint', { command: intended })}
         {hasTried && answer?.kind !== 'prompt' && answer?.text}
       </output>
     </form>

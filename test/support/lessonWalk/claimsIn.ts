@@ -10,7 +10,7 @@ type Kind =
   | 'dead'
   | 'back'
   | 'master'
-  | 'copies'
+  | 'replicates'
   | 'cutOff'
   | 'healed'
   | 'refuses'
@@ -20,7 +20,7 @@ type Kind =
 
 interface Told {
   readonly is: Kind;
-  /** Names of nodes; of `copies` the master last. */
+  /** Names of nodes; of `replicates` the master last. */
   readonly who: readonly string[];
   readonly count: number;
 }
@@ -29,7 +29,7 @@ interface Form {
   readonly is: Kind;
   readonly en: RegExp;
   readonly zh: RegExp;
-  /** The first node of the sentence is meant, too: "A is back, …, and copies A/1". */
+  /** The first node of the sentence is meant, too: "A is back, …, and replicates from A/1". */
   readonly hasSubject?: true;
 }
 
@@ -45,40 +45,34 @@ function form(is: Kind, en: string, zh: string, more: Partial<Form> = {}): Form 
 const FORMS: readonly Form[] = [
   form(
     'dead',
-    `${EACH} (?:(?:is|are) dead|(?:has |have )?(?:just )?(?:died|crashed)|has crashed)`,
-    `${EACH}${SPACE}(?:又|都|半秒前|刚)*(?:已死|死了|死(?=。)|崩溃了)`,
+    `${EACH} (?:(?:is|are|has been) down|(?:has |have )?(?:just )?crashed)`,
+    `${EACH}${SPACE}(?:又|都|半秒前|刚刚)*(?:已宕机|宕机了)`,
   ),
-  form('back', `${EACH} (?:is back|is well|came back)`, `${EACH}${SPACE}(?:回来|好好的)`),
+  form('back', `${EACH} (?:is back|is healthy|came back)`, `${EACH}${SPACE}(?:重启后|是健康的)`),
   form(
     'master',
-    `${EACH} (?:is elected|is the master|has been a master)`,
-    `${EACH}${SPACE}(?:当选|当主节点)`,
+    `${EACH} (?:is elected|is (?:still )?the master|has been a master)`,
+    `${EACH}${SPACE}(?:当选|成为主节点|仍?是主节点)`,
   ),
-  form('copies', `copies ${EACH}`, `复制${SPACE}${EACH}`, { hasSubject: true }),
-  form('cutOff', `${EACH} is cut off`, `${EACH}${SPACE}(?:与集群|又)?失联`),
-  form('healed', 'The cut has healed', '网络恢复了'),
-  form(
-    'served',
-    'Writes work again|all data is served|write again',
-    '写入恢复|全部数据可用|又能写了',
-  ),
-  form(
-    'refuses',
-    `${EACH} (?:sees no majority either, and )?refuses`,
-    `${EACH}${SPACE}(?:也看不到多数，连自己的键也|照样)?拒绝(?!了)`,
-  ),
-  form('suspected', `agrees? that ${EACH} has failed`, `认定${SPACE}${EACH}${SPACE}失效`),
+  form('replicates', `replicates from ${EACH}`, `从${SPACE}${EACH}${SPACE}复制`, {
+    hasSubject: true,
+  }),
+  form('cutOff', `${EACH} is partitioned`, `${EACH}${SPACE}又?被隔离`),
+  form('healed', 'The partition has healed', '网络已恢复'),
+  form('served', 'Writes resumed|all data is available|can write again', '写入恢复|全部数据可用'),
+  form('refuses', `${EACH} (?:still )?rejects`, `${EACH}${SPACE}(?:仍然)?拒绝(?!了)`),
+  form('suspected', `agrees? that ${EACH} has failed`, `认定${SPACE}${EACH}${SPACE}故障`),
   form(
     'lost',
-    `${COUNT} (?:confirmed )?writes [^:.]*(?:is|are) gone|(?:^|: )(?<none>Nothing is lost)`,
-    `${COUNT}${SPACE}次(?:已确认的)?写入没了|(?:^|：)(?<none>一次没丢)`,
+    `${COUNT} (?:acknowledged )?writes [^:.]*are lost|^(?<none>No writes are lost)`,
+    `${COUNT}${SPACE}次(?:已确认的)?写入却?丢失|^(?<none>没有写入丢失)`,
   ),
 ];
 
-/** Words that tell of a node how it is: whoever uses one has to be understood. */
+/** Words that state a node's condition. A sentence that uses one must match one of the forms. */
 const TELLING = {
-  en: /\b(?:dead|died|elected|cut off|gone|lost|refuses|is back)\b/,
-  zh: /已死|(?<!要)死了|当选|失联|没了|没丢|拒绝(?!了)|回来了/,
+  en: /\b(?:(?:is|are|been) down|dead|crashed|elected|partitioned|lost|rejects|is back)\b/,
+  zh: /已宕机|宕机了|当选|被隔离|写入却?丢失|拒绝(?!了)|重启后/,
 } as const;
 /** What was, will be, may be or holds in general is not on the wall now. */
 const ELSEWHERE = {
@@ -139,12 +133,12 @@ export function refute({ is, who, count }: Told, { frame, run }: Wall): string |
       return clients.shardOk.includes(0) ? 'some keys are not served' : null;
     case 'suspected':
       return all(who, isHeldForFailed, 'is held for failed by nobody');
-    case 'copies': {
+    case 'replicates': {
       const [replica = '', master] = who;
       const isSo = read(replica, NodeField.role) === NodeRole.replica;
       return isSo && read(replica, NodeField.master) === indexOf(master)
         ? null
-        : `${replica} does not copy ${master}`;
+        : `${replica} does not replicate from ${master}`;
     }
     case 'lost':
       return count === ledger.lost ? null : `${ledger.lost} writes are lost, not ${count}`;
