@@ -5,6 +5,7 @@
 import type { ProgramGroup } from './Programs.ts';
 import type { ClientLibrary } from './RunSetup.ts';
 import type { LinkFault, NodeFault, NodeIndex } from './WorldInput.ts';
+import type { UnsafeGroup } from './Writes.ts';
 import type {
   FailoverCause,
   ForeseenCause,
@@ -86,6 +87,8 @@ export interface ClusterFailover extends Failover {
   readonly spreadAtUs: number;
   readonly reports: number;
   readonly reportsNeeded: number;
+  /** Masters that own slots, including the failed one. `reportsNeeded` is a majority of them. */
+  readonly votingMasters: number;
   /** The reason why it is waiting now, or cannot happen; null once won. */
   readonly waitingFor: FailoverWait | null;
 }
@@ -377,6 +380,8 @@ export interface RunSummary {
   /** The streams of masters that are followed, the first forty and those that the page asks for. */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;
+  /** The largest groups of lost writes, then of writes at risk. */
+  readonly unsafeGroups: readonly UnsafeGroup[];
   /** Acknowledged writes that are at risk, or that their master has not passed to a replica for more than a second. */
   readonly unreplicated: number;
   readonly interruptions: readonly Interruption[];

@@ -43,3 +43,22 @@ export interface UnsafeWrite {
   /** Null = it is at risk, not lost. */
   readonly reason: WriteLossReason | null;
 }
+
+/** Writes that one node acknowledged in one role, and that are all at risk or all lost for the same reason. */
+export interface UnsafeGroup {
+  readonly node: NodeIndex;
+  /** As in the trace event `write.lost`. */
+  readonly shard: number;
+  /** Null = they are at risk, not lost. */
+  readonly reason: WriteLossReason | null;
+  readonly writes: number;
+  /** When the first and the last were executed, virtual ms. */
+  readonly firstMs: number;
+  readonly lastMs: number;
+  /** How and when the node left that role; null = it still has it. */
+  readonly roleEnd: { readonly how: 'died' | 'demoted' | 'promoted'; readonly atMs: number } | null;
+  /** The running master for their keys; -1 = there is none. */
+  readonly master: NodeIndex;
+  /** One node that still has all of them; null = they are lost, in transit, or their keys have migrated. */
+  readonly holder: { readonly node: NodeIndex; readonly medium: 'memory' | 'file' } | null;
+}

@@ -3,7 +3,7 @@ import { selectEvent } from './selection.ts';
 import { traceStore } from './trace.ts';
 
 /**
- * The ledger says why in words; the newest loss is chosen, so that the timeline draws its causes.
+ * Opens the Clients tab, whose first sentence explains the loss, and selects the newest loss so that the timeline draws its causes.
  *
  * @param reason only losses of this kind
  */
@@ -16,9 +16,8 @@ export function showLoss(reason?: string): void {
     );
   if (lost) selectEvent(lost.seq);
   showCentreTab('clients');
-  // The answer, with its remedies under it, stands below the counts: out of sight on a small screen. The panel may be
-  // rendered only now.
+  // The tab may already be open and scrolled down, or may be rendered only in the next frame.
   requestAnimationFrame(() =>
-    document.getElementById('losses')?.scrollIntoView({ block: 'start' }),
+    document.getElementById('losses')?.scrollIntoView({ block: 'nearest' }),
   );
 }

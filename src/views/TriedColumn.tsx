@@ -12,7 +12,7 @@ interface ColumnProps {
   readonly children: ReactNode;
 }
 
-/** A column over the panels on the right that tells what was tried in copies of the run. */
+/** A column over the panels on the right that shows the results of what-if simulations. */
 export function TriedColumn({ title, sentence, children }: ColumnProps) {
   const t = useT();
   return (

@@ -6,7 +6,7 @@ import { sayProgress } from './diagnosisWords.ts';
 import styles from './Tried.module.css';
 import { TriedNote, TriedTitle } from './TriedColumn.tsx';
 
-/** One thing that was tried in a copy. */
+/** One what-if simulation. */
 export interface TriedRow {
   readonly name: string;
   readonly future: Future;
@@ -29,7 +29,7 @@ interface TriedRowsProps {
   readonly progress: Pick<Diagnosis, 'atUs' | 'isComplete' | 'toTry' | 'untried'>;
 }
 
-/** All that was tried so far, in two lists. The timeline shows what became of one row's copy: at first of the first. */
+/** All that was tried so far, in two lists. The timeline shows the what-if simulation of one row, initially the first. */
 export function TriedRows({ rows, noRows, rest, restTitle, watchedUs, progress }: TriedRowsProps) {
   const t = useT();
   const { atUs, isComplete, toTry, untried } = progress;
@@ -44,6 +44,13 @@ export function TriedRows({ rows, noRows, rest, restTitle, watchedUs, progress }
   return (
     <>
       <TriedTitle aside={aside}>{t('proof.tried')}</TriedTitle>
+      {!isComplete && (
+        <progress
+          className={styles.progress}
+          aria-label={aside}
+          {...(toTry > 0 && { max: toTry, value: all.length })}
+        />
+      )}
       {rows.length > 0 && <Scale watchedUs={watchedUs} />}
       <List rows={rows} {...common} />
       {isComplete && rows.length === 0 && noRows !== undefined && <TriedNote>{noRows}</TriedNote>}
@@ -132,7 +139,7 @@ function Scale({ watchedUs }: Pick<Props, 'watchedUs'>) {
   );
 }
 
-/** The timeline shows what became of this row's copy for as long as the component is there. */
+/** The timeline shows this row's what-if simulation for as long as the component is there. */
 function useFutureOf(row: TriedRow | undefined, atUs: number, forUs: number): void {
   const t = useT();
   const events = row?.future.events;

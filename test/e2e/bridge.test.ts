@@ -134,7 +134,7 @@ test.describe('without Cluster', () => {
     await expect(page.getByText('nobody replaces a master. Kill it and see.')).toBeVisible();
     await expect(nodeOf(page, 'A')).toHaveText('A, master, up');
     await expect(page.getByText('0 keys').first()).toBeVisible();
-    await expect(page.getByText(/No failover: without Cluster/)).toBeVisible();
+    await expect(page.getByText(/has no automatic failover/)).toBeVisible();
     await page.getByRole('tab', { name: 'Slots' }).click();
     await expect(page.getByText('there are no slots')).toBeVisible();
     await page.getByRole('tab', { name: 'Replication' }).first().click();

@@ -11,14 +11,16 @@ test('the anatomy writes itself and says why', async ({ page }) => {
   await kill(page, 'B');
   const anatomy = page.getByRole('region', { name: 'Failover' }).last();
 
-  await expect(anatomy).toContainText('B was killed. Nobody holds PFAIL yet');
+  await expect(anatomy).toContainText('B was killed. No node has marked it PFAIL yet');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(anatomy).toContainText(
-    /B is FAIL for 2 of 2 masters needed; B\/1 waits \d+ ms more/,
+    /2 of 3 masters agreed that B has failed \(FAIL\)\. B\/1 waits \d+ ms more/,
   );
   await expect(anatomy).toContainText(/B\/1 \(rank #0\) waited \d+ ms and won 2 votes/);
-  await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText('as promised');
-  await expect(anatomy).toContainText(/Writes succeed again after \d\.\d+ s/);
+  await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText(
+    'within the expected range',
+  );
+  await expect(anatomy).toContainText(/Writes resumed after \d\.\d+ s/);
 
   await listEvents(page);
   await expect(page.getByRole('button', { name: /are served again/ }).last()).toBeInViewport();
@@ -88,7 +90,7 @@ test('slots, beliefs, replication and clients tell the same story', async ({ pag
   await expect(map).toHaveAttribute('aria-valuetext', /^slot 10779/);
 
   await page.getByRole('tab', { name: 'Replication' }).first().click();
-  await expect(page.getByRole('row', { name: /^A\/1 A connected/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^A\/1 .* connected A / })).toBeVisible();
   await page.getByRole('tab', { name: 'Clients' }).click();
   await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();
 });

@@ -62,7 +62,7 @@ test('a command given while time stands says that it waits, and is answered afte
   await openRunning(page);
   await pause(page);
   await type(page, 'PING');
-  const note = page.getByText('Time stands still: the reply comes when the run goes on.');
+  const note = page.getByText('The run is paused. The reply arrives when it continues.');
   await expect(note).toBeVisible();
   await note.getByRole('button', { name: 'Play' }).click();
   await expect(replies(page)).toContainText('PONG');
@@ -72,7 +72,7 @@ test('a command given while time stands says that it waits, and is answered afte
 test('what waits for ever can be stopped, by key or button', async ({ page }) => {
   await openRunning(page);
   await type(page, 'BLPOP nothing 0');
-  await expect(page.getByText('No answer yet')).toBeVisible();
+  await expect(page.getByText('No reply yet')).toBeVisible();
   await consoleLine(page).press('Control+c');
   await expect(replies(page)).toContainText('^C');
   await type(page, 'PING');

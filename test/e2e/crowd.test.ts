@@ -107,18 +107,21 @@ test('who takes whom for dead is told by camps, which lead to single rows', asyn
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await page.keyboard.press('x');
   await page.keyboard.press('Escape');
-  const column = page.getByRole('region', { name: 'Who takes whom for dead' });
-  await expect(column).toHaveText(/44 nodes say:Site 3 is FAIL22 nodes say:the rest is PFAIL$/, {
-    timeout: 90_000,
-  });
+  const column = page.getByRole('region', { name: 'Failure flags by observer' });
+  await expect(column).toHaveText(
+    /44 nodes report:Site 3 is FAIL22 nodes report:the rest is PFAIL$/,
+    {
+      timeout: 90_000,
+    },
+  );
   await pause(page);
 
-  await column.getByRole('button', { name: '22 nodes say:' }).click();
+  await column.getByRole('button', { name: '22 nodes report:' }).click();
   const beliefs = page.getByRole('region', { name: 'Failure detection', exact: true });
   await expect(beliefs).toContainText('These 22 nodes, one by one');
   await beliefs.getByRole('button', { name: 'C', exact: true }).click();
-  await expect(beliefs.getByRole('group', { name: 'PFAIL to C 44' })).toBeVisible();
-  await expect(beliefs.getByRole('group', { name: 'To these, C is FAIL 44' })).toBeVisible();
+  await expect(beliefs.getByRole('group', { name: 'Marked PFAIL by C 44' })).toBeVisible();
+  await expect(beliefs.getByRole('group', { name: 'These nodes see C as FAIL 44' })).toBeVisible();
   const axe = new AxeBuilder({ page }).include('main');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 });

@@ -34,7 +34,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   await page.goto(`./#${linkToTrouble()}`);
   const failover = regionOf(page, 'Failover');
   await expect(failover).toContainText('4 masters');
-  await expect(failover).toContainText('B cannot be replaced: no replica runs');
+  await expect(failover).toContainText('B cannot be replaced: no replica is running');
   await expect(regionOf(page, 'Cluster')).toContainText('497 nobody can serve');
   await expect(regionOf(page, 'Cluster')).toContainText('2000 ms');
 
@@ -53,7 +53,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   await page.getByRole('tab', { name: 'Replication' }).first().click();
   const replication = regionOf(page, 'Replication');
   await expect(replication.getByRole('rowheader', { name: /^Shard / })).toHaveText(/^Shard B/);
-  const alone = replication.getByRole('group', { name: 'Masters without a live copy' });
+  const alone = replication.getByRole('group', { name: 'Masters without a running replica' });
   await expect(alone.getByRole('button', { name: 'C', exact: true })).toBeVisible();
 
   await command(page, 'Select AG/1');

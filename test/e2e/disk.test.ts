@@ -8,12 +8,12 @@ test('the Persistence tab switches the append-only file on, hands out files and 
 }) => {
   await openRunning(page);
   await page.keyboard.press('8');
-  const panel = page.getByRole('region', { name: 'How deep each write lies' });
-  await expect(panel.getByText('Only dumps: appendonly is off')).toBeVisible();
-  await panel.getByRole('button', { name: 'Switch on appendonly' }).click();
+  const panel = page.getByRole('region', { name: 'Durability of recent writes' });
+  await expect(panel.getByText('RDB snapshots only: appendonly is off')).toBeVisible();
+  await panel.getByRole('button', { name: 'Turn on appendonly' }).click();
   await expect(panel.getByRole('radio', { name: 'everysec' })).toBeChecked();
   await expect(
-    panel.getByText(/^A said OK to \d+ writes? that (is|are) not on its disk/),
+    panel.getByText(/^A has acknowledged \d+ writes? that (is|are) not on its disk/),
   ).toBeVisible();
 
   const folder = page.waitForEvent('download');
@@ -29,7 +29,7 @@ test('the Persistence tab switches the append-only file on, hands out files and 
 
   const give = async (name: string, buffer: Buffer): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
-    await panel.getByRole('button', { name: 'Give a file to this node' }).click();
+    await panel.getByRole('button', { name: 'Load a file into this node' }).click();
     await (await chooser).setFiles({ name, mimeType: 'application/octet-stream', buffer });
   };
   await give('torn.rdb', bytes.subarray(0, -20));

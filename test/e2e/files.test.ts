@@ -51,7 +51,7 @@ test('a redis.conf becomes the settings of a new cluster', async ({ page }) => {
 
   await expect(form(page).getByText(/3 directives taken:.*maxmemory 104857600/)).toBeVisible();
   await expect(form(page).getByText(/^Line 5: hz: /)).toBeVisible();
-  const timeout = form(page).getByLabel('Silence after which a node is suspected (ms)');
+  const timeout = form(page).getByLabel('Node timeout (ms)');
   await expect(timeout).toHaveValue('15000');
   await form(page).getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form(page)).toBeHidden();

@@ -40,7 +40,7 @@ test('a dead node’s tabs say that it is dead, and show what its disk keeps', a
   await expect(page.getByText(/myself,master/)).toBeVisible();
   for (const name of ['INFO', 'Config']) {
     await page.getByRole('tab', { name }).last().click();
-    await expect(page.getByText('The process is not running')).toBeVisible();
+    await expect(page.getByText('This node is down')).toBeVisible();
   }
 });
 

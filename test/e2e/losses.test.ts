@@ -26,6 +26,7 @@ test('a master parted from the others but not from its clients loses acknowledge
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
 
   await whyOf(page).click();
+  await expect(page.getByTestId('loss-answer')).toContainText(/^B acknowledged \d+ writes from/);
   await expect(page.getByText(/since cut/)).toBeVisible();
   await expect(page.getByTestId('lost')).toHaveText(/^[1-9]/);
   await page.getByTestId('ledger').click();
@@ -68,7 +69,7 @@ test('other settings are compared with the run as it was, alone and together, an
     await expect(cells).toHaveCount(5);
     return Number(await cells.first().innerText());
   };
-  const before = await lostWith('as it was');
+  const before = await lostWith('original settings');
   expect(before).toBeGreaterThan(0);
   await expect(table.getByRole('columnheader', { name: 'lost' })).toBeInViewport({ ratio: 1 });
   expect(await lostWith('min-replicas-to-write 1')).toBeLessThan(before);
@@ -84,9 +85,9 @@ test('other settings are compared with the run as it was, alone and together, an
   await table.getByRole('button', { name: 'cluster-node-timeout 1000', exact: true }).click();
   // The failover that is shown is measured by what this run promises.
   await expect(page.getByText('1500–3199 ms').last()).toBeVisible();
-  await table.getByRole('button', { name: 'as it was' }).click();
+  await table.getByRole('button', { name: 'original settings' }).click();
   await expect(page.getByText('2500–5199 ms').last()).toBeVisible();
-  expect(await lostWith('as it was')).toBe(before);
+  expect(await lostWith('original settings')).toBe(before);
 
   // It tells of a run to which nothing more was done.
   await page.getByRole('button', { name: /^Kill/ }).click();

@@ -26,7 +26,7 @@ const CUT_OFF = {
   seeds: 3,
   must: [{ figure: 'lost', atMost: 0 }],
 };
-const VERDICT = 'WAIT 1 500 meets every demand, in 3 runs of each case.';
+const VERDICT = 'WAIT 1 500 meets every requirement, in 3 runs of each case.';
 const LINK = `ask.${Buffer.from(JSON.stringify(CUT_OFF)).toString('base64url')}`;
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: /Many runs|多次运行/ });
@@ -66,7 +66,7 @@ test('a usual question is asked, stopped and taken up again; its workers end wit
   await openRunning(page);
   const workers = page.workers().length;
   await page.getByRole('button', { name: 'Many runs' }).click();
-  await buttonOf(page, /^Which time-out/).click();
+  await buttonOf(page, /^Which timeout/).click();
   await expect(page.getByTestId('verdict')).toContainText('So far');
   await expect(sheetOf(page).getByText('real 7.0.15')).toHaveCount(3);
 
@@ -74,7 +74,7 @@ test('a usual question is asked, stopped and taken up again; its workers end wit
   await expect.poll(() => page.workers().length).toBe(workers);
   const done = (): Promise<number> => runsDone(page);
   const before = await done();
-  await buttonOf(page, 'Go on').click();
+  await buttonOf(page, 'Continue').click();
 
   expect(await done()).toBeGreaterThanOrEqual(before);
   await expect.poll(done).toBeGreaterThan(before);
@@ -92,7 +92,7 @@ test('the worst run is opened by keys before its fault, and loses what its dot s
   expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
     [],
   );
-  const runs = page.getByRole('slider', { name: /^Runs of as it is, Acknowledged writes lost/ });
+  const runs = page.getByRole('slider', { name: /^Runs of unchanged, Acknowledged writes lost/ });
   await runs.press('End');
   const said = (await runs.getAttribute('aria-valuetext')) ?? '';
   const [, seed, lost] =
@@ -132,7 +132,7 @@ test('link, file and command line give the same runs; a picture holds the answer
 
   expect(rows.trim().split('\r\n')).toHaveLength(7);
   const picture = await savedAs(page, 'SVG');
-  expect(picture).toContain('meets every demand');
+  expect(picture).toContain('meets every requirement');
   expect(picture).toContain('cluster-node-timeout 2000');
   expect(await tryQuestion(file, '--csv')).toMatchObject({ status: 0, stdout: rows });
   const each = await tryQuestion('--json', '--each', link);

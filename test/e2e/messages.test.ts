@@ -28,7 +28,7 @@ test('while time stands, what is on the wire is listed, the next to arrive first
   await expect(page.getByText('Too fast to be read one by one')).toBeVisible();
   await pause(page);
   await page.keyboard.press('m');
-  const flying = page.getByRole('list', { name: 'On their way now' });
+  const flying = page.getByRole('list', { name: 'In flight now' });
   await expect(flying.getByRole('button').first()).toHaveAccessibleName(/^next .* of the way/);
   const next = flying.getByRole('button').first();
   const [, ...ends] = /(\S+) → (\S+)/.exec(await next.innerText()) ?? [];

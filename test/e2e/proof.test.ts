@@ -31,16 +31,16 @@ test('a setting that keeps clients from writing is found, and taken back by the 
   await openRunning(page);
   await type(page, 'CONFIG SET maxmemory 1mb');
   const story = page.getByRole('region', { name: 'What is going on' });
-  await expect(story).toContainText('Some writes fail: CONFIG SET maxmemory 1mb was typed at A.');
+  await expect(story).toContainText('Some writes fail: CONFIG SET maxmemory 1mb was run on A.');
   const cure = story.getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(cure).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Shards' })).toContainText('no writes');
 
   await story.getByRole('button', { name: 'Why?' }).click();
   const proof = page.getByRole('region', { name: 'Why', exact: true });
-  await expect(proof).toContainText('Clients are answered OOM.');
+  await expect(proof).toContainText('Clients receive OOM.');
   await expect(proof).toContainText(
-    /Set maxmemory to 0.*All served (at once|after 1 s)\. No write is lost\./s,
+    /Set maxmemory to 0.*Service recovers (at once|after 1 s)\. No write is lost\./s,
   );
   await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText('not served');
 
@@ -48,12 +48,12 @@ test('a setting that keeps clients from writing is found, and taken back by the 
 
   await test.step('the timeline shows the copy of the row that arrows lead to', async () => {
     const drawn = await listenToCanvases(page);
-    await expect.poll(drawn).toContain('a copy: Set maxmemory to 0');
+    await expect.poll(drawn).toContain('what-if: Set maxmemory to 0');
     await proof.locator('[data-tried]').first().focus();
     await page.keyboard.press('ArrowDown');
     const second = proof.locator('[data-tried]').nth(1);
     await expect(second).toBeFocused();
-    await expect.poll(drawn).toContain(`a copy: ${await second.textContent()}`);
+    await expect.poll(drawn).toContain(`what-if: ${await second.textContent()}`);
   });
 
   await story.focus();
@@ -72,13 +72,15 @@ test('the obvious cure would lose every key: the other one is offered, and the l
   await expect(rowOf(page, 'A/1')).toContainText('behind');
   await kill(page, 'A');
   await expect(storyOf(page).getByRole('button', { name: 'Promote A/1' })).toBeVisible();
-  await expect(storyOf(page).getByRole('button', { name: 'Start A again' })).toBeHidden();
+  await expect(
+    storyOf(page).getByRole('button', { name: /^(Restart A|Start A again)/ }),
+  ).toBeHidden();
 
   await storyOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
-  const restart = page.getByRole('listitem').filter({ hasText: 'Start A again' });
+  const restart = page.getByRole('listitem').filter({ hasText: 'Restart A' });
   await restart.getByRole('button', { name: /^Lose \d+ writes…/ }).click();
   const asking = page.getByRole('dialog', { name: 'This loses data' });
-  await asking.getByRole('button', { name: 'Leave it' }).click();
+  await asking.getByRole('button', { name: 'Cancel' }).click();
   await expect(rowOf(page, 'A')).toContainText('killed');
 
   await restart.getByRole('button', { name: /^Lose/ }).click();
@@ -104,14 +106,14 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   );
   const story = storyOf(page);
   await expect(story).toContainText(
-    '2 of 3 masters stand on 10.0.0.22; lose it, and nobody writes.',
+    '2 of 3 masters run on 10.0.0.22. If it fails, no write succeeds.',
   );
 
-  await story.getByRole('button', { name: 'What else?' }).click();
+  await story.getByRole('button', { name: 'Show all risks' }).click();
   const safety = page.getByRole('region', { name: 'Resilience check' });
   const rowWith = (text: string) => safety.getByRole('listitem').filter({ hasText: text });
-  await expect(rowWith('Lose 10.0.0.23')).toContainText(/Writes succeed again after \d+ s/);
-  await expect(rowWith('Lose 10.0.0.24')).toContainText('all served');
+  await expect(rowWith('Lose 10.0.0.23')).toContainText(/Writes resume after \d+ s/);
+  await expect(rowWith('Lose 10.0.0.24')).toContainText('no impact');
   await expectAccessible(page, 'Resilience check');
 
   await story.getByRole('button', { name: 'Lose 10.0.0.22' }).click();

@@ -52,7 +52,7 @@ test('in the middle of a failover one sees who finds the master down and whom a 
   await expect(questions.getByRole('row', { name: /^S2 ODOWN .* for itself$/ })).toBeVisible();
   await expect(questions).toContainText('of 3 known');
   await page.getByRole('tab', { name: 'Cluster view' }).click();
-  await expect(page.getByText('Who could be promoted?')).toBeVisible();
+  await expect(page.getByText('Promotion candidates')).toBeVisible();
   await expect(page.getByText('could be promoted', { exact: true }).first()).toBeVisible();
 });
 
@@ -60,13 +60,13 @@ test('the feed reads as redis-cli prints it, explains its events and leads to th
   page,
 }) => {
   await openPage(page, linkAfter(8));
-  await expect(sentinelRow(page, 'S1')).toContainText('A/1: fine');
+  await expect(sentinelRow(page, 'S1')).toContainText('A/1: healthy');
   await page.keyboard.press('7');
-  const verdicts = page.getByRole('row', { name: 'S2 A/1: fine – A/1 1' });
+  const verdicts = page.getByRole('row', { name: 'S2 A/1: healthy – A/1 1' });
   await expect(verdicts).toBeVisible();
-  const feed = page.getByRole('list', { name: 'What they tell' });
+  const feed = page.getByRole('list', { name: 'Sentinel events' });
   await expect(feed).toContainText('Reading messages... (press Ctrl-C to quit)');
-  await page.getByRole('combobox', { name: 'Whose messages' }).selectOption('S2');
+  await page.getByRole('combobox', { name: 'Event source' }).selectOption('S2');
 
   const odown = feed.getByRole('button', { name: /"\+odown"/ }).first();
   await expect(odown).toContainText('4) "master mymaster 10.0.0.1 7000 #quorum 2/2"');
@@ -100,7 +100,7 @@ test.describe('a student on a phone, in Chinese', () => {
     await page.getByRole('button', { name: '播放' }).first().tap();
     await killByTap(page, 'A');
     await page.getByRole('tab', { name: 'Sentinel', exact: true }).tap();
-    const feed = page.getByRole('list', { name: '它们发布的消息' });
+    const feed = page.getByRole('list', { name: 'Sentinel 事件' });
 
     for (const event of ['+sdown', '+odown', '+vote-for-leader', '+switch-master'])
       await expect(feed.getByRole('button', { name: `"${event}"` }).first()).toBeAttached();

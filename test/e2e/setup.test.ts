@@ -32,8 +32,8 @@ test('numbers out of range are named, kept as typed, and start nothing', async (
     await expect(masters).toHaveValue(wrong);
   }
   await masters.fill('2');
-  await expect(form.getByText('With two masters no majority is left')).toBeVisible();
-  await form.getByLabel('Silence after which a node is suspected (ms)').fill('-1');
+  await expect(form.getByText('With two masters, no majority is left')).toBeVisible();
+  await form.getByLabel('Node timeout (ms)').fill('-1');
   await expect(form.getByText(/suspected \(ms\): a whole number from 0 to/)).toBeVisible();
 
   await page.keyboard.press('Escape');
@@ -52,10 +52,8 @@ test('a large cluster is told its limit, what a cold start costs, and a timeout 
 
   await form.getByLabel('Masters', { exact: true }).fill('500');
   await form.getByRole('button', { name: 'Use Redis’s 15000 ms' }).click();
-  await expect(form.getByLabel('Silence after which a node is suspected (ms)')).toHaveValue(
-    '15000',
-  );
-  await expect(form.getByText('drown in heartbeats')).toHaveCount(0);
+  await expect(form.getByLabel('Node timeout (ms)')).toHaveValue('15000');
+  await expect(form.getByText('overloaded by heartbeats')).toHaveCount(0);
 
   await form.getByText('Seed and start').click();
   await form.getByLabel('Cold start').check();
@@ -71,7 +69,7 @@ test('a form that is right starts that cluster, and Back returns to the former r
   const former = await entries();
   const form = await openForm(page);
   await form.getByLabel('Masters', { exact: true }).fill('2');
-  await form.getByLabel('Replicas of each').fill('2');
+  await form.getByLabel('Replicas per master').fill('2');
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form).toBeHidden();
   await expect(rowOf(page, 'B/2')).toContainText('replica');

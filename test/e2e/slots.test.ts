@@ -29,7 +29,7 @@ test('slots chosen by a drag move to another master, after a look at the price',
   await expect(plan).toBeHidden();
   const owner = page.getByRole('row', { name: new RegExp(`^C ${after} `) });
   await expect(owner).toContainText('0-');
-  await expect(page.getByRole('button', { name: 'Even out all 3' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Rebalance all 3 masters' })).toBeVisible();
 });
 
 test('a program killed half-way leaves a slot open, which fix closes as it said', async ({

@@ -68,7 +68,7 @@ async function openForm(page: Page): Promise<Locator> {
 
 collect('ownCluster', async (page) => {
   const form = await openForm(page);
-  for (const part of ['Further settings', 'Network', 'Workload', 'Seed and start'])
+  for (const part of ['More settings', 'Network', 'Workload', 'Seed and start'])
     await form.locator('summary').filter({ hasText: part }).click();
   await form
     .getByRole('textbox', { name: /^Paste your redis.conf/ })
@@ -78,19 +78,19 @@ collect('ownCluster', async (page) => {
     );
   const numbers = {
     Masters: '4',
-    'Replicas of each': '2',
+    'Replicas per master': '2',
     'Latency between nodes, one way (ms)': '1.5',
     'Jitter (ms)': '0.4',
-    'Lost packets (%)': '0.5',
+    'Packet loss (%)': '0.5',
     'Latency to clients, one way (ms)': '3',
     Clients: '20',
     'Commands per second, all clients (0 = no limit)': '900',
     'Distinct keys': '500',
     'Reads (%)': '30',
-    'Bytes of a value': '400',
+    'Value size (bytes)': '400',
     Pipeline: '3',
     Seed: '2026',
-    'Further empty nodes': '1',
+    'Extra empty nodes': '1',
   };
   for (const [label, value] of Object.entries(numbers))
     await form.getByLabel(label, { exact: true }).fill(value);
@@ -118,7 +118,7 @@ collect('settledStart', async (page) => {
 /** Directives that this release keeps without effect: later ones may simulate them, or be stricter. */
 collect('idleDirectives', async (page) => {
   const form = await openForm(page);
-  await form.locator('summary').filter({ hasText: 'Further settings' }).click();
+  await form.locator('summary').filter({ hasText: 'More settings' }).click();
   await form
     .getByRole('textbox', { name: /^Paste your redis.conf/ })
     .fill(

@@ -41,10 +41,10 @@ test('savedRun', async ({ page }) => {
 });
 
 const QUESTIONS = {
-  timeout: /^Which time-out/,
+  timeout: /^Which timeout/,
   replicas: /^Is a second replica/,
   safety: /^min-replicas-to-write/,
-  sentinels: /^Where does the third Sentinel/,
+  sentinels: /^Where should the third Sentinel/,
   grow: /^How long does a new master/,
   fsync: /^appendfsync/,
   incident: /^Our incident/,

@@ -8,6 +8,7 @@ export const emptySummary: RunSummary = {
   faults: [],
   nodeFaults: [],
   failovers: [],
+  unsafeGroups: [],
   unreplicated: 0,
   interruptions: [],
   ledger: { acked: 0, safe: 0, lost: 0, atRisk: 0, staleReads: 0, lostByReason: {} },

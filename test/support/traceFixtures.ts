@@ -154,6 +154,7 @@ export function recordedAnatomy(change: Partial<ClusterFailover> = {}): ClusterF
     votesNeeded: 2,
     reports: 2,
     reportsNeeded: 2,
+    votingMasters: 3,
     waitingFor: null,
     chain: [0, 4, 9, 14, 15, 20],
     ...change,

@@ -43,14 +43,14 @@ describe('an element of a cause', () => {
   test.each<readonly [Element, string]>([
     [
       { ...impatience, answerMs: 300 },
-      'answers take 300 ms, longer than cluster-node-timeout (250)',
+      'replies take 300 ms, longer than cluster-node-timeout (250)',
     ],
-    [{ ...impatience, answerMs: 200 }, 'answers take 200 ms, and cluster-node-timeout is only 250'],
-    [{ kind: 'withoutFiles', atUs: 0, nodes: [0, 2] }, 'A, C started again without files'],
+    [{ ...impatience, answerMs: 200 }, 'replies take 200 ms, and cluster-node-timeout is only 250'],
+    [{ kind: 'withoutFiles', atUs: 0, nodes: [0, 2] }, 'A, C restarted with no persisted data'],
     [{ kind: 'setting', name: 'save', value: '' }, 'save is empty'],
     [
       given({ ...typed, node: 1, argv: ['CLIENT', 'PAUSE', '9000'] }),
-      'CLIENT PAUSE 9000 was typed at B',
+      'CLIENT PAUSE 9000 was run on B',
     ],
     [given({ type: 'disk.fill', node: 0 }), 'the disk of A is full'],
     [
@@ -62,18 +62,18 @@ describe('an element of a cause', () => {
       'the disk of C becomes slow (8.00 s for each fsync)',
     ],
     [given({ type: 'network.latency', latencyUs: 300_000 }), 'the network takes 300 ms each way'],
-    [given({ type: 'workload.set' }), 'what was changed at 00:05.000'],
+    [given({ type: 'workload.set' }), 'the change made at 00:05.000'],
   ])('%j', (element, said) => {
     expect(sayElement(element, nameOf, t)).toBe(said);
   });
 });
 
 test.each<readonly [Remedy, string]>([
-  [{ kind: 'restart', nodes: [0, 1] }, 'Start A, B again'],
+  [{ kind: 'restart', nodes: [0, 1] }, 'Restart A, B'],
   [{ kind: 'undo', input: { type: 'node.resume', node: 1 } }, 'Resume: B'],
   [{ kind: 'set', name: 'maxmemory', value: '0' }, 'Set maxmemory to 0'],
   [{ kind: 'set', name: 'requirepass', value: '' }, 'Remove requirepass'],
-  [{ kind: 'command', line: 'CLUSTER FAILOVER', nodes: [2] }, 'CLUSTER FAILOVER at C'],
+  [{ kind: 'command', line: 'CLUSTER FAILOVER', nodes: [2] }, 'CLUSTER FAILOVER on C'],
 ])('a remedy: %j', (remedy, said) => {
   expect(sayRemedy(remedy, nameOf, t)).toBe(said);
 });
@@ -93,8 +93,8 @@ test('what comes of it names every write that it costs, brings back or leaves lo
     brings: 0,
     refusal: '',
   };
-  expect(sayOutcome(trial, t)).toBe('All served after 5 s. No write is lost.');
+  expect(sayOutcome(trial, t)).toBe('Service recovers after 5 s. No write is lost.');
   expect(sayOutcome({ ...trial, servedAfterUs: 0, lost: 12, costs: 7, brings: 1 }, t)).toBe(
-    'All served at once. It costs 7 acknowledged writes. It makes 1 write safe again. 5 writes stay lost.',
+    'Service recovers at once. It loses 7 acknowledged writes. It makes 1 write safe again. 5 writes stay lost.',
   );
 });

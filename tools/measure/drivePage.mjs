@@ -44,7 +44,7 @@ export async function fillSetup(page, masters, replicas) {
   await page.getByRole('button', { name: 'Your own setup…' }).click();
   const form = page.getByRole('dialog', { name: 'Your own setup' });
   await form.getByLabel('Masters', { exact: true }).fill(String(masters));
-  await form.getByLabel('Replicas of each').fill(String(replicas));
+  await form.getByLabel('Replicas per master').fill(String(replicas));
   return form;
 }
 

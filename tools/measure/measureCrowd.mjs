@@ -26,7 +26,7 @@ const say = (figures) => console.log(JSON.stringify(figures));
 
 async function open() {
   const form = await fillSetup(page, masters, 1);
-  await form.getByLabel('Silence after which a node is suspected').fill('15000');
+  await form.getByLabel('Node timeout (ms)').fill('15000');
   await form.locator('summary', { hasText: 'Network' }).click();
   await form.getByLabel('Sites (data centres)').fill('3');
   const start = form.getByRole('button', { name: 'Start', exact: true });

@@ -10,6 +10,7 @@ import { addCounts, countLost, emptyCounts, type LossCounts } from './LossCounts
 import { explainLoss } from './lossReason.ts';
 import { WriteClassifier } from './WriteClassifier.ts';
 import { CHUNK_ENTRIES, EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
+import { addSpan, type WriteSpan } from './WriteSpan.ts';
 
 export interface ChunkCounts extends LossCounts {
   /** Serial of the chunk's first entry. */
@@ -17,6 +18,7 @@ export interface ChunkCounts extends LossCounts {
   readonly version: number;
   /** Lost writes whose reason is final and has not been recorded yet. */
   unrecorded: number;
+  readonly spans: readonly WriteSpan[];
 }
 
 export interface WriteCounts {
@@ -96,8 +98,17 @@ function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier
 
 function countChunk(world: World, classifier: WriteClassifier, start: number): ChunkCounts {
   const { log } = world.ledger;
-  const counts = { ...emptyCounts(), start, version: log.versionAt(start), unrecorded: 0 };
+  const spans: WriteSpan[] = [];
+  const counts = { ...emptyCounts(), start, version: log.versionAt(start), unrecorded: 0, spans };
   forEachUnsafe(world, classifier, start, (serial, loss) => {
+    addSpan(spans, {
+      history: log.historyOf(serial),
+      shard: world.clients.slotShard[log.slot(serial)] as number,
+      reason: loss?.reason ?? null,
+      first: serial,
+      last: serial,
+      writes: 1,
+    });
     if (loss === null) return void counts.atRisk++;
     countLost(counts, loss.reason, 1);
     if (loss.isFinal && log.reasonCode(serial) === 0) counts.unrecorded++;

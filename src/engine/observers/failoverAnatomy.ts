@@ -48,6 +48,7 @@ export function failoverAnatomy(roll: Roll, one: FailoverCase, bySeq: BySeq): Cl
     spreadAtUs: one.spread?.atUs ?? -1,
     writeOkAtUs: one.recovered?.atUs ?? -1,
     ...countsOf(roll, one, attempt),
+    votingMasters: votingMastersOf(roll, one),
     waitingFor,
     chain: chainOf(one.fault, milestonesOf(one, attempt), bySeq),
   };
@@ -65,6 +66,15 @@ function countsOf(
       one.fail === null ? mostReports(roll, one.suspecting, one.master) : num(one.fail, 'reports'),
     reportsNeeded: one.fail === null ? 0 : num(one.fail, 'needed'),
   };
+}
+
+/** The cluster may have been resized since the FAIL, so only a size that has the majority of that time is used. */
+function votingMastersOf({ world }: Roll, { fail }: FailoverCase): number {
+  const needed = fail === null ? 0 : num(fail, 'needed');
+  const fits = (size: number): boolean =>
+    size > 0 && (needed === 0 || Math.floor(size / 2) + 1 === needed);
+  const witness = world.servers.find((server) => fits(server?.cluster?.size ?? 0));
+  return witness?.cluster?.size ?? Math.max(0, 2 * needed - 1);
 }
 
 /** The winner's last attempt, or of those still running the one that is furthest. */

@@ -6,6 +6,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
+import { unsafeGroups } from '../ledger/unsafeGroups.ts';
 import { summarizeClients } from '../clients/metrics.ts';
 import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
@@ -83,6 +84,7 @@ export function summarize(
     sentinels,
     streams: streamViews(world, past, streamsOf),
     ledger: summarizeLedger(world, writes),
+    unsafeGroups: unsafeGroups(world, writes),
     unreplicated: countUnreplicated(world, writes),
     clients: summarizeClients(world),
     interruptions: listInterruptions(world),

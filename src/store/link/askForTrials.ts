@@ -9,7 +9,7 @@ import { askHost } from './link.ts';
 
 const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
 
-/** Whether the open run is small enough for trials. @param isTold else a notice says that it is not */
+/** Whether the open run is small enough for trials. @param isTold the user asked for one, so a notice explains a refusal */
 export function canBeTried(isTold = false): boolean {
   const refusal = tooLargeToTry(runStore.getState().setup?.processes.length ?? 0);
   if (refusal !== null && isTold)

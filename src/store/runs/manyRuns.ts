@@ -25,6 +25,8 @@ export interface ManyRunsState {
   readonly isUntouched: boolean;
   /** Seeds that somebody chose: they stay when another usual question is taken. */
   readonly ownSeeds: OwnSeeds;
+  /** The number of seeds that the built-in question has on the command line; 0 = the question is not built in. */
+  readonly fullSeeds: number;
   /** The question that was asked last; the form may have changed since. */
   readonly inquiry: Experiment | null;
   /** Counts up when the inquiry has more figures. */
@@ -41,6 +43,8 @@ export interface ManyRunsState {
 
 /** The answer is drawn anew no more often than this. */
 const REDRAW_MS = 300;
+/** A built-in question starts with at most this many seeds, so that one click does not start minutes of work. */
+const FIRST_SEEDS = 20;
 /** A run opens so long before its fault. */
 const LEAD_US = 1_500_000;
 
@@ -49,6 +53,7 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   topic: null,
   isUntouched: false,
   ownSeeds: {},
+  fullSeeds: 0,
   inquiry: null,
   version: 0,
   isPlaying: false,
@@ -77,8 +82,18 @@ export function chooseTopic(topic: Topic): void {
   const isOfAnswer = generation === openedGeneration && topic !== 'incident';
   const setup = isOfAnswer ? (former?.setup ?? open) : open;
   if (setup === null) return;
-  const question = { ...builtInQuestion(topic, setup, inputsOfBranch()), ...ownSeeds };
-  manyRunsStore.setState({ question, topic, isUntouched: true, error: null });
+  const full = builtInQuestion(topic, setup, inputsOfBranch());
+  const question = { ...full, seeds: Math.min(FIRST_SEEDS, full.seeds), ...ownSeeds };
+  const fullSeeds = full.seeds;
+  manyRunsStore.setState({ question, topic, fullSeeds, isUntouched: true, error: null });
+}
+
+/** Runs the form's question again with the full number of seeds. */
+export function playFullSeeds(): void {
+  const { question, fullSeeds } = manyRunsStore.getState();
+  if (question === null) return;
+  manyRunsStore.setState({ question: { ...question, seeds: fullSeeds } });
+  void playQuestion();
 }
 
 export function editQuestion(question: Question): void {
@@ -93,7 +108,7 @@ export function chooseSeeds(chosen: OwnSeeds): void {
 
 /** Somebody else's question takes the page, and is computed again. */
 export function openQuestion(question: Question): void {
-  manyRunsStore.setState({ question, topic: null, isUntouched: false });
+  manyRunsStore.setState({ question, topic: null, fullSeeds: 0, isUntouched: false });
   openDialog('runs');
   void playQuestion();
 }

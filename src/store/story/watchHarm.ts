@@ -28,9 +28,6 @@ let asked: (Asked & { readonly signs: string }) | null = null;
 /** Since when clients have suffered without a break; null = they do not. */
 let suffering: Asked | null = null;
 
-/** The run of the last question: one that is too large for trials says so once. */
-let askedIn = -1;
-
 /** @returns ends it */
 export function watchHarm(): () => void {
   return runStore.subscribe((run, former) => {
@@ -66,13 +63,13 @@ function consider(run: RunState): void {
   if (suffering?.deeds !== deeds || suffering.atUs > nowUs) suffering = { deeds, atUs: nowUs };
   if (nowUs - suffering.atUs < LASTING_US) return;
   asked = { deeds, atUs: nowUs, signs };
-  const isFirst = askedIn !== run.generation;
-  askedIn = run.generation;
-  if (!canBeTried(isFirst)) return;
+  if (!canBeTried()) return;
   const own = asked;
   const hear = (known: Diagnosis): void => {
-    // Until something better is known, what was found before stands.
-    const isWorse = runStore.getState().diagnosis !== null && !known.isComplete;
+    // Partial results are shown as they arrive, unless an earlier search has already found more.
+    const former = runStore.getState().diagnosis;
+    const isWorse =
+      former !== null && !known.isComplete && (former.isComplete || former.toTry > known.toTry);
     if (asked === own && !isWorse) runStore.setState({ diagnosis: known });
   };
   void askForTrials('diagnosis', hear);

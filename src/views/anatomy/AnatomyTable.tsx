@@ -1,4 +1,10 @@
-import { promisedTotalUs, shownMs, wholeEndUs } from '../../charts/anatomy/anatomyPhases.ts';
+import {
+  promisedTotalUs,
+  shownMs,
+  summedPhases,
+  wholeEndUs,
+} from '../../charts/anatomy/anatomyPhases.ts';
+import type { AnatomyPhase } from '../../charts/anatomy/phase.ts';
 import { formatRange, groupDigits } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
@@ -10,22 +16,35 @@ import { drawTotal } from './drawPhases.ts';
 import { keyOf, livePhases } from './livePhases.ts';
 import { PhaseRow } from './PhaseRow.tsx';
 
-/** A row for each phase on one common axis, and all of them in one bar on top. */
+/** The total, then its phases on the same axis. Phases that run in parallel can be far longer, so they get no bar. */
 export function AnatomyTable({ failover }: { readonly failover: FailoverAnatomy }) {
   const t = useT();
   const id = keyOf(failover);
   const live = () => livePhases(id);
   const { phases } = live();
+  const summed = summedPhases(phases);
+  const rowOf = (phase: AnatomyPhase) => (
+    <PhaseRow
+      key={phase.name}
+      failover={failover}
+      phase={phase}
+      live={live}
+      place={phases.indexOf(phase)}
+      hasBar={summed.includes(phase)}
+    />
+  );
   const [promisedMinUs, promisedMaxUs] = promisedTotalUs(failover);
   return (
     <table className={styles.table}>
-      <thead className="visually-hidden">
+      <thead>
         <tr>
           <th scope="col" colSpan={2}>
             {t('anatomy.columnPhase')}
           </th>
-          <th scope="col">{t('anatomy.columnTook')}</th>
-          <th scope="col" colSpan={2}>
+          <th scope="col" className={styles.number}>
+            {t('anatomy.columnTook')}
+          </th>
+          <th scope="col" colSpan={2} className={styles.promise}>
             {t('anatomy.columnPromise')}
           </th>
         </tr>
@@ -55,12 +74,29 @@ export function AnatomyTable({ failover }: { readonly failover: FailoverAnatomy 
             {formatRange(promisedMinUs, promisedMaxUs)}
           </td>
         </tr>
-        {phases.map((phase, place) => (
-          <PhaseRow key={phase.name} failover={failover} phase={phase} live={live} place={place} />
-        ))}
+        <NoteRow text={timeoutText(failover, t)} />
+        {summed.map(rowOf)}
+        {summed.length < phases.length && <NoteRow text={t('anatomy.inParallel')} />}
+        {phases.filter((phase) => !summed.includes(phase)).map(rowOf)}
       </tbody>
     </table>
   );
+}
+
+function NoteRow({ text }: { readonly text: string }) {
+  return (
+    <tr>
+      <td colSpan={5} className={styles.note}>
+        {text}
+      </td>
+    </tr>
+  );
+}
+
+function timeoutText(failover: FailoverAnatomy, t: ReturnType<typeof useT>): string {
+  return failover.by === 'cluster'
+    ? t('anatomy.nodeTimeout', { ms: String(failover.nodeTimeoutMs) })
+    : t('anatomy.downAfter', { ms: String(failover.downAfterMs) });
 }
 
 function totalHint(failover: FailoverAnatomy, t: ReturnType<typeof useT>): string {

@@ -20,9 +20,10 @@ interface PhaseRowProps {
   readonly phase: AnatomyPhase;
   readonly live: () => LivePhases;
   readonly place: number;
+  readonly hasBar: boolean;
 }
 
-export function PhaseRow({ failover, phase, live, place }: PhaseRowProps) {
+export function PhaseRow({ failover, phase, live, place, hasBar }: PhaseRowProps) {
   const t = useT();
   const now = (): AnatomyPhase => live().phases[place] ?? phase;
   // Time alone makes a phase late, and a rewind makes it early days again: no render tells of either.
@@ -36,12 +37,14 @@ export function PhaseRow({ failover, phase, live, place }: PhaseRowProps) {
     <tr title={phaseHint(failover, phase.name, t)}>
       <th scope="row">{t(PHASE_WORDS[phase.name])}</th>
       <td className={styles.bar}>
-        <LiveCanvas
-          className={styles.canvas}
-          subscribe={onFrame}
-          stamp={stamp}
-          draw={(surface) => drawPhase(surface, now(), live().axis)}
-        />
+        {hasBar && (
+          <LiveCanvas
+            className={styles.canvas}
+            subscribe={onFrame}
+            stamp={stamp}
+            draw={(surface) => drawPhase(surface, now(), live().axis)}
+          />
+        )}
       </td>
       <td className={styles.number}>
         <LiveText subscribe={onTick} read={() => tookText(now(), live().axis.fromUs, t)} />

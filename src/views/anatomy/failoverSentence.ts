@@ -124,7 +124,7 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
     votes: failover.votes,
     votesNeeded: failover.votesNeeded,
     reports: failover.reports,
-    reportsNeeded: failover.reportsNeeded,
+    masters: failover.votingMasters,
     fail: formatDuration(Math.max(0, failover.failAtUs - failover.faultAtUs)),
     timeout: `${failover.nodeTimeoutMs} ms`,
   };

@@ -3,6 +3,7 @@ import {
   anatomyPhases,
   anatomyScaleUs,
   promisedTotalUs,
+  summedPhases,
 } from '../../charts/anatomy/anatomyPhases.ts';
 import type { AnatomyPhase } from '../../charts/anatomy/phase.ts';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
@@ -29,7 +30,7 @@ export function livePhases(id: string): LivePhases {
   if (failover === undefined) return { phases: [], axis: { fromUs: 0, scaleUs: 1 } };
   const hasClients = (runStore.getState().summary?.clients.clients ?? 0) > 0;
   const phases = anatomyPhases(failover, runClock().nowUs, hasClients);
-  const scaleUs = anatomyScaleUs(phases, promisedTotalUs(failover)[1]);
+  const scaleUs = anatomyScaleUs(summedPhases(phases), promisedTotalUs(failover)[1]);
   const axis = { fromUs: failover.faultAtUs, scaleUs };
   return { phases, axis };
 }

@@ -5,7 +5,7 @@ import { useSelection } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { SaveChart } from '../SaveChart.tsx';
 import { differingRows } from './beliefRows.ts';
-import { CampArea } from '../crowd/beliefs/CampArea.tsx';
+import { LabelledArea } from '../crowd/beliefs/LabelledArea.tsx';
 import styles from '../crowd/beliefs/CrowdBeliefs.module.css';
 import { useDisagreement } from '../crowd/beliefs/disagreement.ts';
 import { openCamp, useOpenCamp } from '../crowd/beliefs/openCamp.ts';
@@ -35,7 +35,7 @@ export function CrowdBeliefs() {
         />
       </header>
       <div ref={chart} className={styles.chart}>
-        <CampArea now={now} className={styles.area} />
+        <LabelledArea now={now} />
         <div className={styles.camps}>
           {camps.map((camp, place) => (
             <Statements

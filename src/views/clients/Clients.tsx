@@ -13,6 +13,7 @@ import { Comparison } from './Comparison.tsx';
 import { Conduct } from './Conduct.tsx';
 import { Counters } from './Counters.tsx';
 import { Ledger } from './Ledger.tsx';
+import { LossAnswer } from './LossAnswer.tsx';
 import { Programs } from './Programs.tsx';
 
 /** How the workload fares: rates, latency, redirects, and the ledger of acknowledged writes. */
@@ -30,6 +31,7 @@ export function Clients() {
     // The panel scrolls and holds no control: the keyboard needs a way in.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section className={styles.clients} aria-label={t('clients.title')} tabIndex={0}>
+      <LossAnswer />
       <Comparison />
       <div className={styles.charts}>
         <Programs />

@@ -48,9 +48,7 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
   const t = useT();
   return (
     <>
-      <h2 id="losses" className={styles.title}>
-        {t('clients.lostWhy')}
-      </h2>
+      <h2 className={styles.title}>{t('clients.lostWhy')}</h2>
       <ul className={styles.reasons}>
         {Object.entries(byReason).map(([reason, count]) => (
           <li key={reason} className={styles.reason}>

@@ -4,43 +4,44 @@ export const english = {
   empty:
     'No clients are running. Give the workload at least one client, and their successes, errors and losses appear here.',
   emptyLive:
-    'No simulated clients run in this world: real programs are its clients. As soon as one has written something, what became of it appears here.',
-  live: 'Real programs are the clients of this world. What a node serves them is in its Overview and in INFO.',
-  programs: 'Programs that wait, listen or are refused',
+    'This run has no simulated clients; its clients are real applications. Once one of them has written something, the status of its writes appears here.',
+  live: 'The clients of this run are real applications. Each node’s Summary and INFO show its traffic.',
+  programs: 'Applications that are blocked, subscribed or refused',
   connections_one: '{{count}} connection',
   connections_other: '{{count}} connections',
   callers: '{{connections}} ({{names}})',
-  program_refused: 'A program was answered {{about}} {{times}} times, and asks again as before.',
+  program_refused:
+    'An application has received {{about}} {{times}} times and keeps sending the same request.',
   program_replaced:
-    'Still at this master, which has been replaced: {{who}}. What it takes will be lost.',
+    'Still connected to this master, which has been replaced: {{who}}. Writes that it accepts will be lost.',
   program_behind:
-    '{{about}} of {{caller}} took {{lasted}}. Nobody else was answered meanwhile: {{who}}.',
-  program_paused: 'Held back until a pause of the node ends: {{who}}.',
+    '{{about}} from {{caller}} took {{lasted}}. No other client was served meanwhile: {{who}}.',
+  program_paused: 'Blocked until the node’s pause ends: {{who}}.',
   program_blocked: 'Waiting in {{about}}: {{who}}.',
-  program_subscribed: 'Listening to {{about}}: {{who}}.',
+  program_subscribed: 'Subscribed to {{about}}: {{who}}.',
   change_replaced:
-    'Give the program a time-out, and a client that asks the Cluster or the Sentinels for the master.',
+    'Give the application a timeout, and a client library that looks up the current master.',
   change_behind:
-    'Go through keys with SCAN, delete large ones with UNLINK, and keep scripts short.',
+    'Iterate over keys with SCAN, delete large keys with UNLINK, and keep scripts short.',
   running_one: '{{count}} client',
   running_other: '{{count}} clients',
   conductOurs:
-    'They are clients of our own: they give up after 1 s, learn the slot map anew and never repeat a write. Most libraries wait longer; choose one in the setup.',
+    'These are built-in clients: they time out after 1 s, refresh the slot map and never retry a write. Most libraries wait longer; choose one in the setup.',
   conductOf: 'They behave like {{name}}.',
   conduct_ioredis:
-    'It waits for an answer without end: a frozen master stops it for as long as it is frozen. What a broken connection took along is sent again, so a write can be done twice.',
+    'It has no command timeout, so a frozen master blocks it for as long as the master is frozen. It resends unanswered commands after a disconnect, so a write can be applied twice.',
   'conduct_node-redis':
-    'It waits for an answer without end: a frozen master stops it for as long as it is frozen. After a master was killed it asks for the new one 5 to 6 s later.',
+    'It has no command timeout, so a frozen master blocks it for as long as the master is frozen. After a master is killed, it looks up the new one 5 to 6 s later.',
   'conduct_redis-py-4':
-    'It waits for an answer without end: a frozen master stops it for as long as it is frozen. A refused connection is tried five times before it asks for another master.',
+    'It has no command timeout, so a frozen master blocks it for as long as the master is frozen. It tries a refused connection five times before it looks up another master.',
   'conduct_redis-py-8':
-    'It waits 5 s for an answer and then asks for another master. What was not answered is sent again, so a write can be done twice.',
+    'It waits 5 s for a reply and then looks up another master. It resends commands that got no reply, so a write can be applied twice.',
   'conduct_go-redis':
-    'It waits 5 s for an answer and tries the same node again: it learns of a new master within a minute only. A write can be done twice.',
+    'It waits 5 s for a reply and retries the same node, so it can take up to a minute to discover a new master. A write can be applied twice.',
   watchedOurs:
-    'They are clients of our own: they ask Sentinels where the master is, listen for another one, leave a silent one after 1 s and never repeat a write. Choose a library in the setup to see what that one does.',
+    'These are built-in clients: they ask the Sentinels for the master, subscribe to master changes, time out after 1 s without a reply and never retry a write. Choose a library in the setup to see how it behaves.',
   watched_ioredis:
-    'It asks a Sentinel only when it has to connect. While its connection lives it stays: a frozen master stops it, and one that has been replaced is written to.',
+    'It asks a Sentinel only when it has to connect. It does not leave an open connection, so a frozen master blocks it and it keeps writing to a replaced one.',
   'watched_node-redis':
     'It listens to a Sentinel and follows within seconds. While it looks for the master all commands wait; none fails.',
   'watched_redis-py-4':
@@ -48,15 +49,15 @@ export const english = {
   'watched_redis-py-8':
     'It asks a Sentinel only when it has to connect, and fails at once while there is no master. It leaves a frozen one after 5 s, a replaced one when that closes the connection.',
   'watched_go-redis':
-    'It leaves the old master as soon as a Sentinel tells of another. What was not answered is sent again, so a write can be done twice.',
+    'It leaves the old master as soon as a Sentinel announces a new one. It resends commands that got no reply, so a write can be applied twice.',
   fixed:
-    'They have one address written down and never ask for another: after a failover they go on dialling the old master, and write to it when it is back.',
+    'They use a fixed address and never look up another. After a failover they keep connecting to the old master, and write to it when it is back.',
   pathTold: '{{sentinel}} told them to write to {{node}}.',
   pathFixed: 'They write to {{node}}.',
   pathSearched: 'They are looking for the master.',
   pathSought: 'They are looking for {{names}}.',
-  letNotAsk: 'Let them never ask',
-  letAsk: 'Let them ask Sentinels',
+  letNotAsk: 'Use a fixed address',
+  letAsk: 'Use Sentinel discovery',
   chartOps: 'operations per second',
   chartRedirects: 'redirects per second',
   chartLatency: 'latency',
@@ -72,7 +73,7 @@ export const english = {
   counters: 'Since the start of the run',
   countOk: 'operations answered',
   countErrors: 'errors',
-  countTimeouts: 'of them time-outs',
+  countTimeouts: 'of which timeouts',
   countMoved: 'MOVED followed',
   countAsk: 'ASK followed',
   shards: 'Shards, last operation',
@@ -85,7 +86,7 @@ export const english = {
   ledgerLost: 'lost',
   ledgerAtRisk: 'at risk',
   ledgerStale: 'stale reads',
-  hintAcked: 'the client was told +OK',
+  hintAcked: 'the client received +OK',
   hintSafe: 'the current master has it or, while that master is down, a running replica',
   hintLost: 'no process and no file has it',
   hintAtRisk: 'only a file, or a node that is down, paused or replaced, has it',
@@ -95,9 +96,9 @@ export const english = {
   seeOnTimeline: 'Show on the timeline',
   again: 'The same run with other settings',
   judgedAt:
-    'Everything done to it happens at the same moments. Judged at {{at}}; click a line to open that run.',
+    'Every action happens at the same time in each run. The results are measured at {{at}}; select a row to open that run.',
   settings: 'settings',
-  asItWas: 'as it was',
+  asItWas: 'original settings',
   fewer: '{{number}} fewer',
   refused: 'refused',
   computing: 'being computed …',
@@ -107,49 +108,94 @@ export const english = {
   sameSettings: 'the same settings',
   otherSettings: 'another network or workload',
   default: 'default',
-  ownClients: 'clients of our own',
+  ownClients: 'built-in clients',
   neverAsking: 'clients that never ask for the master',
   asking: 'clients that ask for the master',
   waitOf: 'WAIT 1 {{ms}} after each write',
   noWait: 'no WAIT',
-  usualTimeout: 'usual client time-outs',
-  timeoutOf: 'clients give up after {{ms}} ms',
+  usualTimeout: 'default client timeouts',
+  timeoutOf: 'client timeout of {{ms}} ms',
   longestOutage: 'longest outage',
-  remedy: 'What would have kept them?',
+  remedy: 'Which settings would have prevented this?',
   remedyHow:
-    'Each repeats this run beside the one you see. Choose some to try them together. What keeps writes safe refuses others: compare both.',
+    'Each option repeats this run in a what-if simulation. Select several to test them together. Settings that protect writes also refuse some, so compare both counts.',
   compareEach: 'Compare each alone',
   compareChosen: 'Compare these together',
   lossAsyncReplication: 'the master stopped or was replaced before they reached a replica',
   lossPromotedByHand:
-    'the old master still took them after a copy had been promoted by hand: first let its clients wait (CLIENT PAUSE)',
+    'the old master still accepted them after a replica had been promoted manually; pause its clients first (CLIENT PAUSE)',
   lossMinorityMaster: 'accepted on the losing side of a partition',
   lossReplacedMaster:
     'accepted by the old master after Sentinels had promoted another, before they made it a replica',
-  lossResumedMaster: 'accepted by a master that woke up already replaced',
+  lossResumedMaster: 'accepted by a paused master that resumed after it had been replaced',
   lossIsolatedRestart: 'accepted by a restarted master that had been replaced meanwhile',
   lossEmptyRestart: 'the master came back without its data',
-  lossNotOnDisk: 'the master ended before they were on its disk',
+  lossNotOnDisk: 'the master stopped before they were on its disk',
   lossNotPersisted: 'the last node that held them is down, and no file has them',
   lossReplicaWrite: 'a writable replica accepted them, and did not propagate them',
   lossStaleVote: 'a replica with older data won the election',
-  lossNeverSynced: 'a replica that had never got its master’s data took over',
-  lossBehindCopy: 'a copy that had been down while they were written became the master',
+  lossNeverSynced: 'a replica that had never received its master’s data took over',
+  lossBehindCopy: 'a replica that had been down while they were written became the master',
   lossSlotSteal: 'the slot was taken by a node with a newer epoch',
   lossClustersMet: 'their master met another cluster, which took its slots',
   lossOverwrittenByOlder: 'MIGRATE replaced their key by a value that lacks them',
-  howAsyncReplication: 'A master answers OK at once and its replicas get the write a moment later.',
+  howAsyncReplication:
+    'Replication is asynchronous: a master replies OK at once, and its replicas receive the write a moment later.',
   howMinorityMaster:
-    'Cut off from the majority, a master goes on: in a cluster until it notices, behind Sentinels until it is back. It becomes a replica, and drops what only it has.',
+    'A master keeps accepting writes for a time after a network partition cuts it off. When it rejoins as a replica, a full sync discards the writes that only it has.',
   howReplacedMaster:
-    'Sentinels give a master that answers about 10 s before they make it a replica. Clients that do not listen to them write there all that time.',
+    'Sentinels wait about 10 s before they turn a reachable old master into a replica. Clients that do not subscribe to their events keep writing to it during that time.',
   howResumedMaster:
-    'A master that was paused does not know that time has passed: it goes on until it hears of its successor, and then drops what only it has.',
+    'A paused master does not know that time has passed. It accepts writes until it learns of its successor, and then discards the writes that only it has.',
   howClustersMet:
     'Both owned the slots. The newer epochs win, and the master that loses its last slot becomes a replica: it drops its keys for those of the winner. Ask an address for CLUSTER MYID before CLUSTER MEET.',
   lossUnexplained: 'no known cause: please report this run',
   failedAt: 'The last command failed at',
-  alikeAt: 'Likewise at',
+  alikeAt: 'The same applies to',
+  accepted_one: '{{node}} acknowledged {{writes}} write {{span}}',
+  accepted_other: '{{node}} acknowledged {{writes}} writes {{span}}',
+  spanAt: 'at {{from}}',
+  spanFromTo: 'from {{from}} to {{to}}',
+  then_died: '{{accepted}} and stopped at {{at}}',
+  then_demoted: '{{accepted}} and became a replica at {{at}}',
+  then_promoted: '{{accepted}} and became a master at {{at}}',
+  answerLost_one: '{{accepted}}; it was lost because {{why}}.',
+  answerLost_other: '{{accepted}}; they were lost because {{why}}.',
+  answerLostBy_one: '{{accepted}}; it was discarded by {{at}} because {{why}}.',
+  answerLostBy_other: '{{accepted}}; they were discarded by {{at}} because {{why}}.',
+  answerAtRisk_one: '{{accepted}}; it is at risk because {{why}}.',
+  answerAtRisk_other: '{{accepted}}; they are at risk because {{why}}.',
+  answerRest: 'Other writes that are lost or at risk: {{writes}}.',
+  riskMaster: 'the current master, {{master}}, does not have that data',
+  riskNoMaster: 'no running node that can serve the keys has that data',
+  riskHeld_memory: '{{why}} (it remains in the memory of {{node}})',
+  riskHeld_file: '{{why}} (it remains in the files of {{node}})',
+  because_asyncReplication:
+    'the master stopped or was replaced before it had replicated that data to its successor',
+  because_minorityMaster:
+    'the master was cut off from other nodes, and its successor never received that data',
+  because_promotedByHand:
+    'another node had already been promoted manually and never received that data',
+  because_replacedMaster:
+    'the Sentinels had already promoted another node, which never received that data',
+  because_resumedMaster:
+    'the master resumed after a pause and was replaced by a node that never received that data',
+  because_isolatedRestart:
+    'the master had already been replaced after its restart, and its successor never received that data',
+  because_emptyRestart: 'the master restarted without that data',
+  because_notOnDisk:
+    'the master restarted from an append-only file that did not contain that data yet',
+  because_notPersisted: 'the last node that had that data is down, and no file contains it',
+  because_staleVote:
+    'a replica won an election with votes from an earlier one, and the current master never received that data',
+  because_neverSynced: 'a replica that had never completed a sync became the master',
+  because_behindCopy: 'a node that had been down and did not have that data became the master',
+  because_slotSteal: 'another master took over the slot without its keys',
+  because_clustersMet: 'the master met another cluster, which took over its slots',
+  because_overwrittenByOlder:
+    'MIGRATE replaced the key with a value that did not include that data',
+  because_replicaWrite: 'a writable replica does not send its own writes to other nodes',
+  because_unexplained: 'of a cause that the simulator could not identify; please report this run',
 } as const;
 
 declare module '../../i18n/translate.ts' {

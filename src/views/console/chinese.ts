@@ -21,6 +21,6 @@ export const chinese: Translated<typeof english> = {
   listening: '收到什么就打印什么。',
   working: '它正在工作，或在等待回答。现在停止，事情就会做到一半。',
   interrupt: '停止',
-  still: '时间静止：继续运行后才会收到回复。',
+  still: '运行已暂停。继续运行后才会收到回复。',
   past: '你正在回看：下一条命令会产生分支。',
 };

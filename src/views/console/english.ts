@@ -14,12 +14,13 @@ export const english = {
   tooManyRepeats: 'At most 100 repetitions.',
   log: 'Replies',
   dropped: 'Older lines were dropped.',
-  unanswered: 'No answer yet: it may wait for something.',
-  listening: 'It prints whatever comes.',
-  working: 'It works, or waits for an answer. Stopped now, it leaves everything half done.',
+  unanswered: 'No reply yet. The command may be blocked.',
+  listening: 'Incoming messages are printed as they arrive.',
+  working:
+    'The command is running or waiting for input. Stopping it now leaves its work unfinished.',
   interrupt: 'Stop',
-  still: 'Time stands still: the reply comes when the run goes on.',
-  past: 'You are looking back: the next command makes a branch.',
+  still: 'The run is paused. The reply arrives when it continues.',
+  past: 'You are viewing the past. The next command starts a new branch.',
 } as const;
 
 declare module '../../i18n/translate.ts' {

@@ -1,6 +1,8 @@
 import { Unplug } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import type { T } from '../../i18n/useT.ts';
+import { ENDED } from '../../protocol/Frame.ts';
+import { useFactsOf } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { runFault } from '../../store/runFault.ts';
 import { useSelection } from '../../store/selection.ts';
@@ -11,14 +13,18 @@ import styles from './Disk.module.css';
 import { FileButtons } from './FileButtons.tsx';
 import { NodeDepth } from './NodeDepth.tsx';
 import { Policies } from './Policies.tsx';
+import { SavedFiles } from './SavedFiles.tsx';
 import { useDepths } from './useDepths.ts';
 
-/** A master's stream of writes on one axis: how far each copy has it, in memory, in the page cache and on the medium. */
+/** A master's stream of writes on one axis: how much of it each node has in memory, in the page cache and on disk. */
 export function Disk() {
   const t = useT();
   const selected = useSelection((selection) => selection.node);
   const depths = useDepths(selected);
   const nameOf = useNameOf();
+  const facts = useFactsOf(selected ?? -1);
+  if (selected !== null && facts?.isSentinel === false && ENDED.includes(facts.state))
+    return <SavedFiles node={selected} name={nameOf(selected)} />;
   const [master] = depths;
   if (master === undefined || selected === null) return <EmptyState>{t('disk.empty')}</EmptyState>;
   const nowUs = Math.max(...depths.map(({ executedUs }) => executedUs));
@@ -34,13 +40,7 @@ export function Disk() {
       </header>
       <Axis spanS={spanS} />
       {depths.map((depth) => (
-        <NodeDepth
-          key={depth.node}
-          depth={depth}
-          isMaster={depth === master}
-          nowUs={nowUs}
-          spanS={spanS}
-        />
+        <NodeDepth key={depth.node} depth={depth} nowUs={nowUs} spanS={spanS} />
       ))}
       <Outlook depths={depths} nameOf={nameOf} />
       <FileButtons node={shown} name={nameOf(shown)} />

@@ -10,13 +10,12 @@ import styles from './Disk.module.css';
 
 interface NodeDepthProps {
   readonly depth: Depth;
-  readonly isMaster: boolean;
   readonly nowUs: number;
   readonly spanS: number;
 }
 
 /** One copy of the data: three bars, each as long as what has come so deep, and what each end would leave. */
-export function NodeDepth({ depth, isMaster, nowUs, spanS }: NodeDepthProps) {
+export function NodeDepth({ depth, nowUs, spanS }: NodeDepthProps) {
   const t = useT();
   const card = useRun((run) => run.summary?.nodes[depth.node]);
   const facts = useFactsOf(depth.node);
@@ -35,7 +34,7 @@ export function NodeDepth({ depth, isMaster, nowUs, spanS }: NodeDepthProps) {
     >
       <button type="button" className={styles.name} onClick={() => selectNode(depth.node)}>
         <ShardSwatch hue={hue} pattern={pattern} shape={shapeOf(facts)} />
-        <strong>{card.name}</strong> {t(isMaster ? 'disk.master' : 'disk.copy')}
+        <strong>{card.name}</strong> {t(facts?.isMaster ? 'disk.master' : 'disk.copy')}
       </button>
       <Layer name={t('disk.process')} kind="process" end={executed} upTo={executed} />
       <Left

@@ -9,8 +9,9 @@ import { Patience } from './Patience.tsx';
 import { Program } from './Program.tsx';
 import styles from './Proof.module.css';
 import { Remedies } from './Remedies.tsx';
+import { SearchProgress } from './SearchProgress.tsx';
 
-/** Why clients suffer, what it took, and everything that was tried against it. */
+/** The problem that clients have, its root cause, and the remedies that were tested. */
 export function Proof() {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
@@ -26,6 +27,7 @@ export function Proof() {
       )}
       {named?.kind === 'impatience' && <Patience {...named} />}
       {cause !== null && <Chain cause={cause} />}
+      {!diagnosis.isComplete && <SearchProgress diagnosis={diagnosis} />}
       {named?.kind === 'program' ? (
         <Program {...named} asked={asked} />
       ) : (

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { copyCost } from '../../charts/replication/copyCost.ts';
 import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
-import { formatDuration } from '../../charts/time/formatTime.ts';
+import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import type {
   FollowerView,
@@ -21,7 +21,7 @@ interface FullSyncBarProps {
   readonly master: string;
 }
 
-/** A replica's full copy in phases, and on the same clock what clients met with meanwhile. */
+/** The phases of a replica's full sync, with client throughput and latency on the same time axis. */
 export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBarProps) {
   const t = useT();
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
@@ -39,7 +39,11 @@ export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBa
     before === undefined ? worst : t('replication.costBeside', { worst, before });
   return (
     <div className={styles.sync}>
-      <h2>{t('replication.copyFor', { name })}</h2>
+      <h2>
+        {sync.onlineAtUs < 0
+          ? t('replication.syncRunning', { name, at: formatClock(sync.askedAtUs) })
+          : t('replication.syncFinished', { name, at: formatClock(sync.onlineAtUs) })}
+      </h2>
       <ol className={styles.phases}>
         {phases.map(({ name: phase, lastsUs, isRunning }) => (
           <li key={phase} data-phase={phase} data-running={isRunning || undefined}>

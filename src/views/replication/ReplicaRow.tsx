@@ -19,7 +19,7 @@ import styles from './Replication.module.css';
 
 interface ReplicaRowProps {
   readonly node: number;
-  /** The chart takes a row of its own. */
+  /** The chart takes a row of its own, and the master and the offset are left out. */
   readonly isNarrow: boolean;
 }
 
@@ -43,24 +43,28 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
             {card.name}
           </button>
         </th>
-        <td>{master ?? '–'}</td>
-        <td>
-          <LinkState link={facts.replLink} isDead={isDead} />
-        </td>
-        <td className={styles.number}>
-          <LiveText subscribe={onTick} read={() => formatWhole(read(NodeField.replOffset))} />
-        </td>
         <td className={styles.number}>
           <LiveText subscribe={onTick} read={() => formatBytes(read(NodeField.lagBytes))} />
         </td>
         <td className={styles.number}>
           <LiveText subscribe={onTick} read={() => formatDuration(read(NodeField.lagUs))} />
         </td>
-        {!isNarrow && <td className={styles.chart}>{chart}</td>}
+        <td>
+          <LinkState link={facts.replLink} isDead={isDead} />
+        </td>
+        {!isNarrow && (
+          <>
+            <td>{master ?? '–'}</td>
+            <td className={styles.number}>
+              <LiveText subscribe={onTick} read={() => formatWhole(read(NodeField.replOffset))} />
+            </td>
+            <td className={styles.chart}>{chart}</td>
+          </>
+        )}
       </tr>
       {isNarrow && (
         <tr>
-          <td className={styles.chart} colSpan={6}>
+          <td className={styles.chart} colSpan={4}>
             {chart}
           </td>
         </tr>

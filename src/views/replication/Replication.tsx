@@ -26,8 +26,8 @@ import { StreamSection } from './StreamSection.tsx';
 const CrowdReplicas = later(() => import('./CrowdReplicas.tsx').then((part) => part.CrowdReplicas));
 
 /**
- * Every replica beside its master: offset, how far behind in bytes and in time, and the last minute. A crowd has that for
- * the selected shard, and counts for the rest.
+ * The replication lag of every replica, followed by the details of one master's replication stream. A large run shows
+ * both for the selected shard, and counts for the rest.
  */
 export function Replication() {
   const t = useT();
@@ -42,12 +42,13 @@ export function Replication() {
   const shown = isCrowd ? shards.filter(({ nodes }) => nodes.includes(selected)) : shards;
   return (
     <section className={styles.replication} aria-label={t('replication.title')}>
-      {isCrowd ? <CrowdReplicas /> : <StreamSection />}
+      {isCrowd && <CrowdReplicas />}
       {shown.length === 0 ? (
         <p className={styles.hint}>{t('replication.chooseShard')}</p>
       ) : (
         <ShardTable groups={shown.map((shard) => groupReplicas(shard, facts, isCluster))} />
       )}
+      {!isCrowd && <StreamSection />}
       {isCrowd && shown[0] !== undefined && <StreamSection shard={shown[0]} />}
     </section>
   );
@@ -70,21 +71,23 @@ function ShardTable({ groups }: { readonly groups: readonly ReplicaGroup[] }) {
         <thead>
           <tr>
             <th scope="col">{t('replication.columnReplica')}</th>
-            <th scope="col">{t('replication.columnFollows')}</th>
-            <th scope="col">{t('replication.columnLink')}</th>
-            <th scope="col" className={styles.number}>
-              {t('replication.columnOffset')}
-            </th>
             <th scope="col" className={styles.number} title={t('replication.hintBytes')}>
               {t('replication.columnBytes')}
             </th>
             <th scope="col" className={styles.number} title={t('replication.hintTime')}>
               {t('replication.columnTime')}
             </th>
+            <th scope="col">{t('replication.columnLink')}</th>
             {!isNarrow && (
-              <th scope="col" className={styles.chartHead}>
-                {t('replication.columnChart', { span })}
-              </th>
+              <>
+                <th scope="col">{t('replication.columnFollows')}</th>
+                <th scope="col" className={styles.number}>
+                  {t('replication.columnOffset')}
+                </th>
+                <th scope="col" className={styles.chartHead}>
+                  {t('replication.columnChart', { span })}
+                </th>
+              </>
             )}
           </tr>
         </thead>
@@ -120,7 +123,7 @@ function ShardRows({ group, isNarrow }: ShardRowsProps) {
   return (
     <tbody>
       <tr className={styles.shard}>
-        <th scope="rowgroup" colSpan={isNarrow ? 6 : 7}>
+        <th scope="rowgroup" colSpan={isNarrow ? 4 : 7}>
           <ShardSwatch hue={hue} pattern={pattern} />
           <strong>{t('replication.shard', { letter: shard.letter })}</strong>
           <span className={styles.master}>
@@ -137,7 +140,7 @@ function ShardRows({ group, isNarrow }: ShardRowsProps) {
       ))}
       {replicas.length === 0 && (
         <tr>
-          <td className={styles.none} colSpan={isNarrow ? 6 : 7}>
+          <td className={styles.none} colSpan={isNarrow ? 4 : 7}>
             {t('replication.noReplica')}
           </td>
         </tr>

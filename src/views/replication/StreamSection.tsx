@@ -21,7 +21,7 @@ interface StreamSectionProps {
   readonly shard?: ShardCard;
 }
 
-/** One master's stream: its backlog with everybody's place, and what became of those who asked to go on. */
+/** One master's replication stream: its backlog with each replica's offset, and the result of each replica's last PSYNC. */
 export function StreamSection({ shard }: StreamSectionProps) {
   const t = useT();
   const streams = useRun((run) => run.summary?.streams);
@@ -58,8 +58,8 @@ export function StreamSection({ shard }: StreamSectionProps) {
           )}
         </p>
         <ul className={styles.verdicts}>
-          {judged.map(({ node, verdict }) => (
-            <li key={node} data-full={verdict?.fullReason !== null || undefined}>
+          {judged.map(({ node, verdict, sync }) => (
+            <li key={node} data-running={(sync !== null && sync.onlineAtUs < 0) || undefined}>
               {verdict !== null && verdictWords(verdict, nameOf(node), master, t)}
             </li>
           ))}
@@ -77,7 +77,7 @@ export function StreamSection({ shard }: StreamSectionProps) {
           />
         ))}
       </div>
-      {latestCopies(stream.replicas).map(
+      {latestSyncs(stream.replicas).map(
         (follower) =>
           follower.sync !== null &&
           isTold(follower.sync, nowUs) && (
@@ -96,13 +96,13 @@ export function StreamSection({ shard }: StreamSectionProps) {
 }
 
 /** The latest first; earlier ones as long as they go on. */
-function latestCopies(replicas: readonly FollowerView[]): readonly FollowerView[] {
+function latestSyncs(replicas: readonly FollowerView[]): readonly FollowerView[] {
   return replicas
     .toSorted((a, b) => (b.sync?.askedAtUs ?? 0) - (a.sync?.askedAtUs ?? 0))
     .filter(({ sync }, at) => at === 0 || (sync !== null && sync.onlineAtUs < 0));
 }
 
-/** The cost of a copy is told while it matters. */
+/** A finished full sync stays on screen for this long. */
 const TOLD_US = 20_000_000;
 
 function isTold({ onlineAtUs }: FullSyncView, nowUs: number): boolean {

@@ -1,5 +1,6 @@
-/** Tells which numbers were compared when a replica asked to go on, in a sentence. */
+/** Says when a replica sent PSYNC, and why it got a partial resync or a full sync. */
 import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatClock } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
 
@@ -8,6 +9,7 @@ const ID_LENGTH = 8;
 export function verdictWords(verdict: SyncVerdict, replica: string, master: string, t: T): string {
   const { askedByte, firstByte, newestByte, secondOffset } = verdict;
   const about = {
+    at: formatClock(verdict.atUs),
     replica,
     master,
     asked: formatWhole(askedByte),

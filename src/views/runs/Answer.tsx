@@ -8,6 +8,7 @@ import { useManyRuns } from '../../store/runs/manyRuns.ts';
 import styles from './Answer.module.css';
 import { FigureChart } from './FigureChart.tsx';
 import { FigureTable } from './FigureTable.tsx';
+import { MoreSeeds } from './MoreSeeds.tsx';
 import { sayAnswer, sayWarnings } from './sayAnswer.ts';
 import { sayBasis, sayUnwritten } from './sayBasis.ts';
 import { captionOf } from './sayQuestion.ts';
@@ -48,6 +49,7 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
       {verdict === undefined && !isPlaying && runs > 0 && (
         <p className={styles.sentence}>{t('runs.stoppedEarly')}</p>
       )}
+      <MoreSeeds inquiry={inquiry} />
       <p className={styles.basis} data-testid="basis">
         {sayBasis(t, many.question).join(' ')}
       </p>

@@ -68,6 +68,7 @@ export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
         />
       </figcaption>
       <div className={styles.rows}>
+        <Headings figure={figure} />
         {rows.map(({ runs, values, real }, choice) => (
           <div key={choice} className={styles.row} style={{ color: colourOf(choice) }}>
             <span className={styles.name}>
@@ -131,6 +132,19 @@ interface FiguresProps {
   readonly figure: MetricName;
   readonly values: readonly number[];
   readonly isQuiet?: boolean;
+}
+
+function Headings({ figure }: Pick<FiguresProps, 'figure'>) {
+  const t = useT();
+  const isShare = METRICS[figure].unit === 'runs';
+  return (
+    <>
+      <span className={styles.firstHeading}>
+        {t(isShare ? 'runs.columnAffected' : 'runs.columnMedian')}
+      </span>
+      <span className={styles.heading}>{t(isShare ? 'runs.columnAll' : 'runs.columnRange')}</span>
+    </>
+  );
 }
 
 function Figures({ figure, values, isQuiet = false }: FiguresProps) {

@@ -38,7 +38,9 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
   const t = useT();
   const id = useId();
   const isChosen = form.mode === mode;
-  const seconds = secondsUntilWrites(form, mode);
+  const timeoutMs = detectionTimeoutMs(form, mode);
+  // The election and the promotion add about a second.
+  const seconds = Math.round(timeoutMs / 1_000) + 1;
   const isUnsure = mode === 'sentinel' && form.file !== null && hasNames(form.file);
   return (
     <label className={styles.mode} data-chosen={isChosen || undefined}>
@@ -64,6 +66,7 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
             <span className={styles.term}>{t(`setup.fact_${fact}`)} </span>
             {t(isUnsure && fact === 'writes' ? 'setup.writes_named' : `setup.${fact}_${mode}`, {
               seconds,
+              timeout: String(timeoutMs / 1_000),
             })}
           </span>
         ))}
@@ -72,9 +75,8 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
   );
 }
 
-/** The silence that is waited for, and about a second in which somebody is chosen. */
-function secondsUntilWrites({ numbers, config }: SetupForm, mode: Mode): number {
-  const silenceMs = mode === 'cluster' ? config['cluster-node-timeout'] : numbers.downAfter;
-  const seconds = Math.round(Number(silenceMs) / 1_000) + 1;
-  return Number.isFinite(seconds) ? seconds : 0;
+/** 0 while the field holds no number. */
+function detectionTimeoutMs({ numbers, config }: SetupForm, mode: Mode): number {
+  const timeoutMs = Number(mode === 'cluster' ? config['cluster-node-timeout'] : numbers.downAfter);
+  return Number.isFinite(timeoutMs) ? timeoutMs : 0;
 }

@@ -29,6 +29,7 @@ export function CrowdOwners() {
           return [masters, formatWhole(served), formatShare(served / SLOT_COUNT)];
         }}
       />
+      <p>{t('slots.stripes')}</p>
       <SlotLegend crowd={crowd} shards={shards} />
       <NameList title={t('many.stuck')} nodes={mastersThat('stuck', shards)} isBad />
       <NameList title={t('many.waits')} nodes={mastersThat('waits', shards)} />

@@ -47,7 +47,7 @@ export function SlotMap({ plan, moves }: SlotMapProps) {
     hover.current = slot;
     setHovered(slot);
   });
-  const { cellText } = useOwnerWords();
+  const { cellText, nameOf } = useOwnerWords();
   return (
     <div className={styles.map}>
       <Readout slot={hovered ?? chosen} />
@@ -66,8 +66,8 @@ export function SlotMap({ plan, moves }: SlotMapProps) {
           <LiveCanvas
             className={styles.layer}
             subscribe={onFrame}
-            stamp={() => `${version}/${crowdStamp()}`}
-            draw={drawTable}
+            stamp={() => `${version}/${crowdStamp()}/${nameOf(-1)}`}
+            draw={(surface) => drawTable(surface, nameOf)}
           />
           <LiveCanvas
             className={styles.wide}
@@ -126,7 +126,7 @@ function onKey({ key, shiftKey }: KeyboardEvent, plan: Plan | null): boolean {
   return true;
 }
 
-function drawTable(surface: Surface): void {
+function drawTable(surface: Surface, nameOf: (owner: number) => string): void {
   const { now, differences } = slotTableStore.getState();
   const nodes = runStore.getState().summary?.nodes ?? [];
   const shardOf = (node: number): number => nodes[node]?.shard ?? -1;
@@ -137,6 +137,7 @@ function drawTable(surface: Surface): void {
     runs: now.runs,
     differences,
     shardOf,
+    nameOf,
     paintOf: crowd && standing ? crowdPaint(surface, crowd, standing) : undefined,
     marked: chosen?.nodes ?? (standing ? outlinedOwners(standing) : []),
   });

@@ -7,6 +7,7 @@ import { shardMark } from '../../charts/shardMark.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { patternFill } from '../../ui/patternFill.ts';
 import { withAlpha } from '../../ui/withAlpha.ts';
+import { drawOwnerLabels } from './drawOwnerLabels.ts';
 
 /** Room left of the map for slot numbers. */
 const LABELS_PX = 44;
@@ -18,6 +19,8 @@ export interface SlotMapFacts {
   readonly runs: readonly SlotRun[];
   readonly differences: readonly SlotRun[];
   readonly shardOf: (node: number) => number;
+  /** Absent = the areas get no labels. */
+  readonly nameOf?: (owner: number) => string;
   /** In a crowd shards have no colours of their own. */
   readonly paintOf?: ((owner: number) => CanvasPattern | string) | undefined;
   /** Owners whose slots are outlined. */
@@ -51,12 +54,15 @@ export function drawSlots(surface: Surface, facts: SlotMapFacts): void {
   };
   const marked = facts.runs.filter(({ owner }) => facts.marked?.includes(owner));
   facts.runs.filter((run) => !marked.includes(run)).forEach(paintRun);
+  if (facts.paintOf) drawBorders(surface, facts.runs, box.cellPx);
   for (const run of marked) ringRun(surface, run, box);
   marked.forEach(paintRun);
   for (const run of facts.differences) drawDifference(surface, run, box.cellPx);
   c.strokeStyle = palette.colour['line-2'];
   c.lineWidth = 1;
   c.strokeRect(-0.5, -0.5, GRID_SIDE * box.cellPx + 1, GRID_SIDE * box.cellPx + 1);
+  const { runs, nameOf } = facts;
+  if (nameOf) drawOwnerLabels(surface, { runs, nameOf, marked: facts.marked ?? [] }, box.cellPx);
   c.restore();
 }
 
@@ -92,6 +98,20 @@ function drawRowNumbers({ context: c, palette }: Surface, { xPx, yPx, cellPx }: 
   c.textBaseline = 'top';
   for (let row = 0; row < GRID_SIDE; row += LABEL_ROWS) {
     c.fillText(String(row * GRID_SIDE), xPx - 6, yPx + row * cellPx);
+  }
+}
+
+/** In a large run neighbouring masters share a colour, so only these lines separate their ranges. */
+function drawBorders(
+  { context: c, palette }: Surface,
+  runs: readonly SlotRun[],
+  cellPx: number,
+): void {
+  c.strokeStyle = palette.colour.paper;
+  c.lineWidth = Math.min(1, cellPx / 4);
+  for (const run of runs) {
+    outlinePath(c, run, cellPx);
+    c.stroke();
   }
 }
 

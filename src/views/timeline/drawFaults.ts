@@ -5,21 +5,24 @@ import type { Row } from '../../charts/timeline/layoutRows.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { withAlpha } from '../../ui/withAlpha.ts';
 import { drawFaultWedge } from './drawGlyphs.ts';
+import { faultLabels, type FaultMark } from './faultLabels.ts';
 
 export interface FaultRow extends Row {
+  /** Every fault in view; the shapes have only one wedge for faults that share a pixel. */
+  readonly marks: readonly FaultMark[];
   readonly labelOf: (seq: number) => string;
   readonly selectedSeq: number | null;
 }
 
+const INDENT_PX = 7;
 const LABEL_GAP_PX = 8;
 
 export function drawFaults(surface: Surface, shapes: ShapeList, row: FaultRow): void {
-  const { context: c, palette, height } = surface;
+  const { context: c, palette } = surface;
   const { colour } = palette;
   c.font = `11px ${palette.sans}`;
   c.textBaseline = 'middle';
   c.textAlign = 'left';
-  let freeFrom = Number.NEGATIVE_INFINITY;
   for (let at = 0; at < shapes.count; at++) {
     const kind = shapes.kinds[at];
     const x0 = shapes.boxes[at * 4] ?? 0;
@@ -30,16 +33,23 @@ export function drawFaults(surface: Surface, shapes: ShapeList, row: FaultRow): 
       c.fillStyle = colour.ink;
       c.fillRect(x0, shapes.boxes[at * 4 + 1] ?? 0, x1 - x0, 1);
     }
-    if (kind !== ShapeKind.fault) continue;
-    const x = (x0 + x1) / 2;
-    drawFaultWedge(surface, x, row.yPx + row.heightPx, isSelected);
-    // If faults crowd, only those with words keep their line, else lines would hide the lanes.
-    if (x < freeFrom && !isSelected) continue;
+    if (kind === ShapeKind.fault)
+      drawFaultWedge(surface, (x0 + x1) / 2, row.yPx + row.heightPx, isSelected);
+  }
+  drawLabels(surface, row);
+}
+
+/** Only a labelled fault gets a line through the lanes, because many lines would hide them. */
+function drawLabels({ context: c, palette: { colour }, height }: Surface, row: FaultRow): void {
+  const widthOf = (text: string): number => INDENT_PX + c.measureText(text).width + LABEL_GAP_PX;
+  const selected = row.marks.find(({ seq }) => seq === row.selectedSeq);
+  const bottom = row.yPx + row.heightPx;
+  for (const { xPx, text, firstSeq, lastSeq } of faultLabels(row.marks, row.labelOf, widthOf)) {
+    const isSelected =
+      selected !== undefined && selected.seq >= firstSeq && selected.seq <= lastSeq;
     c.fillStyle = isSelected ? colour.selected : withAlpha(colour.ink, 0.3);
-    c.fillRect(x - 0.5, row.yPx + row.heightPx, 1, height - row.yPx - row.heightPx);
-    const label = row.labelOf(seq);
+    c.fillRect((isSelected ? selected.xPx : xPx) - 0.5, bottom, 1, height - bottom);
     c.fillStyle = isSelected ? colour.selected : colour.ink;
-    c.fillText(label, x + 7, row.yPx + 7.5);
-    freeFrom = x + 7 + c.measureText(label).width + LABEL_GAP_PX;
+    c.fillText(text, xPx + INDENT_PX, row.yPx + 7.5);
   }
 }

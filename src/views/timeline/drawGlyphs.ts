@@ -28,7 +28,7 @@ export function drawCross(
   y: number,
   isBroken: boolean,
 ): void {
-  c.strokeStyle = palette.colour['ink-2'];
+  c.strokeStyle = isBroken ? palette.colour['ink-2'] : palette.colour.failed;
   c.lineWidth = 1.5;
   c.beginPath();
   if (isBroken) {

@@ -1,5 +1,5 @@
 /** Words inside bands that are wide enough: why a node is hollow, how long a delay is, how many hold what. */
-import { formatDuration } from '../../charts/time/formatTime.ts';
+import { laneRow, type TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
@@ -14,16 +14,22 @@ export interface LaneWords {
   readonly others: number;
   readonly sentinels: number;
   readonly leads: string;
-  /** Announced delay of the election that `seq` scheduled, µs. */
-  readonly delayOf: (seq: number) => number;
+  /** The timer that the event `seq` set. The election delay phase is longer, because it includes waits for cron ticks. */
+  readonly timerOf: (seq: number) => string;
 }
 
 /** Less height than this has no room for letters of 10 px, ascenders apart. */
 const BAND_MIN_PX = 9;
 const PAD_PX = 5;
+const PLATE_PX = 12;
 const WORD_MIN_PX = 28;
 
-export function drawLaneWords(surface: Surface, shapes: ShapeList, words: LaneWords): void {
+export function drawLaneWords(
+  surface: Surface,
+  shapes: ShapeList,
+  words: LaneWords,
+  rows: TimelineRows,
+): void {
   const { context: c, palette } = surface;
   c.textBaseline = 'middle';
   c.textAlign = 'left';
@@ -33,7 +39,7 @@ export function drawLaneWords(surface: Surface, shapes: ShapeList, words: LaneWo
     const text = beliefWord(shapes, at, words);
     const isFail = [ShapeKind.fail, ShapeKind.odown].some((kind) => shapes.kinds[at] === kind);
     const colour = isFail ? palette.colour.failed : palette.colour.suspect;
-    if (text !== '') drawBelow(surface, shapes, at, { text, colour, taken });
+    if (text !== '') drawBelow(surface, shapes, at, { text, colour, taken, rows });
   }
   for (const at of wideShapes(shapes)) {
     const kind = shapes.kinds[at];
@@ -47,7 +53,7 @@ export function drawLaneWords(surface: Surface, shapes: ShapeList, words: LaneWo
       drawInside(surface, shapes, at, word);
     }
     if (kind === ShapeKind.electionDelay) {
-      const text = formatDuration(words.delayOf(shapes.refs[at] ?? -1));
+      const text = words.timerOf(shapes.refs[at] ?? -1);
       const word = { text, indentPx: PAD_PX, plateInk: palette.colour.ink, taken };
       drawInside(surface, shapes, at, word);
     }
@@ -115,12 +121,19 @@ function drawInside(
   c.fillText(text, x, y);
 }
 
+interface BeliefWord {
+  readonly text: string;
+  readonly colour: string;
+  readonly taken: Taken[];
+  readonly rows: TimelineRows;
+}
+
 /** Under a belief's strip, on what the node itself is: PFAIL and FAIL named, with how many hold it. */
 function drawBelow(
   surface: Surface,
   shapes: ShapeList,
   at: number,
-  { text, colour, taken }: { text: string; colour: string; taken: Taken[] },
+  { text, colour, taken, rows }: BeliefWord,
 ): void {
   const { context: c, palette, width } = surface;
   const [x0, y0, x1, y1] = boxOf(shapes, at);
@@ -130,12 +143,15 @@ function drawBelow(
   const size = c.measureText(text).width;
   const x = Math.max(0, x0) + 2;
   if (x + size + PAD_PX > Math.min(width, x1)) return;
-  const y = y1 + (y1 - y0) * 0.8 + 0.5;
+  const lane = laneRow(rows, shapes.rows[at] ?? 0);
+  const bottom = lane.yPx + lane.heightPx;
+  // In a low lane the plate covers the edges of the band, so that no line crosses the letters.
+  const top = Math.min(Math.round((y1 + bottom - PLATE_PX) / 2), bottom - PLATE_PX);
   taken.push({ row: shapes.rows[at] ?? -1, x0: x - 2, x1: x + size + 2 });
   c.fillStyle = palette.colour.paper;
-  c.fillRect(x - 2, y - 5, size + 4, 9);
+  c.fillRect(x - 2, top, size + 4, PLATE_PX);
   c.fillStyle = colour;
-  c.fillText(text, x, y);
+  c.fillText(text, x, top + PLATE_PX / 2 + 0.5);
 }
 
 function boxOf(shapes: ShapeList, at: number): readonly [number, number, number, number] {

@@ -16,6 +16,7 @@ import { drawFuture } from './drawFuture.ts';
 import { drawGutter } from './drawGutter.ts';
 import { drawLaneWords } from './drawLaneWords.ts';
 import type { LaneWords } from './drawLaneWords.ts';
+import { faultMarks } from './faultLabels.ts';
 import { gutterPx, timelineRows } from './timelineSpace.ts';
 import { traceModel } from './traceModel.ts';
 
@@ -57,11 +58,12 @@ export function drawTimeline(surface: Surface, words: TimelineWords): void {
   crowd?.drawBands(plot, space);
   clipLanes(plot, rows.lanes.yPx, rows.lanes.heightPx, () => {
     drawBands(plot, drawnShapes, facts, 'lanes');
-    drawLaneWords(plot, drawnShapes, words);
+    drawLaneWords(plot, drawnShapes, words, rows);
   });
   drawBands(plot, drawnShapes, facts, 'clients');
   drawFaults(plot, drawnShapes, {
     ...rows.faults,
+    marks: faultMarks(model.faults, view, plot.width),
     labelOf: words.faultLabel,
     selectedSeq: event,
   });

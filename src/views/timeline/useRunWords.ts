@@ -53,7 +53,7 @@ export function useRunWords(): RunWords {
         others: Math.max(1, nodes - sentinels - 1),
         sentinels,
         leads: t('timeline.leads'),
-        delayOf: (seq) => Number(bySeq(seq)?.facts['delayMs'] ?? 0) * 1_000,
+        timerOf: (seq) => t('timeline.timer', { ms: String(bySeq(seq)?.facts['delayMs'] ?? 0) }),
         faultLabel: (seq) => {
           const event = bySeq(seq);
           return event === undefined ? '' : (deedsOf?.(event) ?? faultLabel(event, nameOf, t));

@@ -53,7 +53,7 @@ test('the time-out between two sites is decided, and each other value has its re
   const inquiry = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
 
   expect(sayAnswer(words(), inquiry)).toEqual([
-    'cluster-node-timeout 5000 meets every demand, in 4 runs of each case.',
+    'cluster-node-timeout 5000 meets every requirement, in 4 runs of each case.',
     expect.stringMatching(
       /^cluster-node-timeout 2000: a healthy master is replaced in [1-4] of 4 runs when sites cannot talk for 3 s\.$/,
     ),

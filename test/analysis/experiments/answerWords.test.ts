@@ -72,12 +72,12 @@ test('a headline names its figure, unit and choices, also of one run that never 
   const inquiry = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
 
   expect(sayAnswer(words(), inquiry)[0]).toMatch(
-    /^Longest outage when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s as it is\.$/,
+    /^Longest outage when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s with the current settings\.$/,
   );
 });
 
 test.each([
-  ['safety', 'WAIT 1 500', /^Every demand is met.* Writes not written when .*: [1-9]/],
+  ['safety', 'WAIT 1 500', /^Every requirement is met.* Failed or blocked writes when .*: [1-9]/],
   ['grow', 'keys 100', /^Time to move slots when .*: [\d.]+ s\.$/],
 ] as const)('the headline of %s has its figure', async (topic, choice, headline) => {
   const question = { ...builtInQuestion(topic, USUAL_CLUSTER, []), choices: [choice], seeds: 1 };

@@ -35,7 +35,12 @@ describe('a failover that succeeds', () => {
 
   test('counts reports and votes and names the epoch', () => {
     expect(failover.reports).toBeGreaterThanOrEqual(failover.reportsNeeded);
-    expect(failover).toMatchObject({ reportsNeeded: 2, votesNeeded: 2, waitingFor: null });
+    expect(failover).toMatchObject({
+      reportsNeeded: 2,
+      votingMasters: 3,
+      votesNeeded: 2,
+      waitingFor: null,
+    });
     expect(failover.votes).toBeGreaterThanOrEqual(2);
     expect(failover.epoch).toBe(7);
   });

@@ -129,3 +129,12 @@ test('before the moment that it speaks of, a diagnosis is not known', () => {
   passTo(12);
   expect(runStore.getState().diagnosis).toBeNull();
 });
+
+test('each partial result of the first search is shown as it arrives', () => {
+  open([KILLED]);
+  passTo(12);
+  passTo(13);
+  tell({ toTry: 0 });
+  tell({ toTry: 3 });
+  expect(runStore.getState().diagnosis).toMatchObject({ toTry: 3, isComplete: false });
+});

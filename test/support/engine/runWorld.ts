@@ -4,6 +4,7 @@ import {
   createWorld,
   giveInput,
   runEvents,
+  type TraceSink,
   type World,
 } from '../../../src/engine/index.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
@@ -22,6 +23,7 @@ export interface Wanted {
 
 export interface RunningWorld {
   readonly world: World;
+  readonly sink: TraceSink;
   readonly setup: CountedSetup;
   run: (seconds: number) => void;
   give: (input: WorldInput) => void;
@@ -37,7 +39,8 @@ export function runWorld(wanted: Wanted = {}): RunningWorld {
     config: { ...DEFAULT_SETUP.config, save: '', ...wanted.config },
     workload: cleanWorkload({ clients: 5, ratePerSecond: 500, keySpace: 1000, ...wanted.workload }),
   };
-  const world = createWorld(expandSetup(setup), createTraceSink());
+  const sink = createTraceSink();
+  const world = createWorld(expandSetup(setup), sink);
   const run = (seconds: number): void => {
     runEvents(world, world.nowUs + Math.round(seconds * 1_000_000), Infinity);
   };
@@ -49,5 +52,5 @@ export function runWorld(wanted: Wanted = {}): RunningWorld {
     give({ type: 'workload.set', workload: { ...setup.workload, clients: 0 } });
     run(35);
   };
-  return { world, setup, run, give, quiet };
+  return { world, sink, setup, run, give, quiet };
 }

@@ -138,6 +138,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     exposed: [],
     handovers: [],
     mergers: [],
+    unsafeGroups: [],
     unreplicated: 0,
     interruptions: [],
     sentinels: [],

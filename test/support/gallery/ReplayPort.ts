@@ -173,6 +173,7 @@ export class ReplayPort implements WallPort {
       mergers: [],
       sentinels: [],
       streams: [],
+      unsafeGroups: [],
       unreplicated: 0,
       interruptions: [],
       operators: [],

@@ -33,13 +33,15 @@ function waiting(wait: Partial<FailoverWait>): Partial<ClusterFailover> {
 describe('the sentence of a failover', () => {
   test('tells why it happened', () => {
     expect(tell({})).toBe(
-      'B was killed. 2 of 2 masters needed agreed on FAIL after 2.33 s; B/1 (rank #0) waited 1044 ms and won 2 votes (2 needed). Writes succeed again after 3.39 s.',
+      'B was killed. 2 of 3 masters agreed on FAIL after 2.33 s. B/1 (rank #0) waited 1044 ms and won 2 votes (2 needed). Writes resumed after 3.39 s.',
     );
   });
 
   test('behind a cut the old master may go on: what is timed is the first write of the new one', () => {
     const told = tell({ faultKind: 'fault.cut' });
-    expect(told).toMatch(/^B was cut off\. .* It took its first write 3\.39 s after the cut\.$/);
+    expect(told).toMatch(
+      /^B was cut off\. .* It accepted its first write 3\.39 s after the partition began\.$/,
+    );
   });
 
   test('speaks of writes only where somebody writes', () => {
@@ -49,24 +51,27 @@ describe('the sentence of a failover', () => {
 
   test('counts down what it waits for', () => {
     expect(tell(waiting({ kind: 'delay', untilUs: KILLED_AT_US + 3_377_000 }))).toBe(
-      'B is FAIL for 2 of 2 masters needed; B/1 waits 310 ms more before it asks for votes (rank #0).',
+      '2 of 3 masters agreed that B has failed (FAIL). B/1 waits 310 ms more before it asks for votes (rank #0).',
     );
   });
 
   test.each([
-    [{ kind: 'pfail', untilUs: KILLED_AT_US + 3_567_000 }, /node-timeout \(2000 ms\).*500 ms more/],
-    [{ kind: 'agreement', have: 1, need: 2 }, /B is PFAIL for 1 of 2 masters needed/],
+    [{ kind: 'pfail', untilUs: KILLED_AT_US + 3_567_000 }, /node timeout \(2000 ms\).*500 ms more/],
+    [
+      { kind: 'agreement', have: 1, need: 2 },
+      /B is marked PFAIL by 1 of 3 masters, and FAIL needs 2/,
+    ],
     [{ kind: 'noMajority', have: 1, need: 2 }, /2 masters must agree and vote.*and 1 can\./],
     [
       { kind: 'apart', have: 0, need: 2 },
       /keeps B\/1 from the other masters: it reaches 0 of the 2 that must vote/,
     ],
     [{ kind: 'noReplica' }, /no replica to promote/],
-    [{ kind: 'alone' }, /nobody notices/],
+    [{ kind: 'alone' }, /No other node is running/],
     [{ kind: 'delay', untilUs: KILLED_AT_US }, /B\/1 has waited long enough.*next cron tick/],
     [{ kind: 'schedule' }, /next cron tick/],
     [{ kind: 'votes', have: 1, need: 2 }, /B\/1 asked for votes in epoch 4 and has 1 of 2/],
-    [{ kind: 'blocked', block: 'dataTooOld' }, /B\/1 cannot stand.*validity-factor/],
+    [{ kind: 'blocked', block: 'dataTooOld' }, /B\/1 cannot start an election.*validity-factor/],
     [{ kind: 'blocked', block: 'noReplicaFailover' }, /cluster-replica-no-failover/],
   ] as const)('names the blocker %j', (wait, pattern) => {
     expect(tell(waiting(wait))).toMatch(pattern);
@@ -75,7 +80,7 @@ describe('the sentence of a failover', () => {
   test('knows no candidate yet, and a master that came back', () => {
     expect(tell(waiting({ kind: 'votes', candidate: -1 }))).toMatch(/^a replica asked/);
     expect(tell({ outcome: 'returned', waitingFor: null })).toMatch(/came back/);
-    expect(tell({ outcome: 'noFailover', waitingFor: null })).toMatch(/Nobody replaced/);
+    expect(tell({ outcome: 'noFailover', waitingFor: null })).toMatch(/No replica was promoted/);
   });
 
   test.each(['en', 'zh-CN'])('leaves no parameter open in %s', (language) => {

@@ -31,9 +31,9 @@ function waiting(wait: Partial<SentinelWait>): Partial<SentinelFailover> {
 describe('the sentence of a failover by Sentinels', () => {
   test('tells why it happened', () => {
     expect(tell({})).toBe(
-      'A was killed. After 5.16 s 2 Sentinels agreed that it is down (2 needed); S1 won 3 votes (2 needed) and promoted A/1. Writes succeed again after 6.28 s.',
+      'A was killed. After 5.16 s 2 Sentinels agreed that it is down (2 needed); S1 won 3 votes (2 needed) and promoted A/1. Writes resumed after 6.28 s.',
     );
-    expect(tell({ isForced: true })).toMatch(/^S1 was told to replace A \(SENTINEL FAILOVER\)/);
+    expect(tell({ isForced: true })).toMatch(/^S1 was told to fail over A \(SENTINEL FAILOVER\)/);
   });
 
   test('says how the other replicas get on until all are done', () => {

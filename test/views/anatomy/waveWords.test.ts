@@ -20,14 +20,14 @@ test('a phase is a count until all are through it, then the time from the quicke
   expect(rowsAt(15.5, 10)).toEqual([
     'Detection | 10 of 11 | 15–22.5 s',
     'Agreement | 0 of 11 | 16 of 30 masters',
-    'replace | 0 of 11 | 10 waiting',
+    'Promotion | 0 of 11 | 10 waiting',
   ]);
   expect(rowsAt(20.5, 7)).toEqual([
     'Detection | 5.0–6.0 s | 15–22.5 s',
     'Agreement | 1.0–2.0 s | 16 of 30 masters',
-    'replace | 3 of 11 | 1.0 a second, 7 to go',
+    'Promotion | 3 of 11 | 1.0 a second, 7 to go',
   ]);
-  expect(rowsAt(40, 0).at(-1)).toBe('replace | 10 of 11 | the last after 17.0 s');
+  expect(rowsAt(40, 0).at(-1)).toBe('Promotion | 10 of 11 | the last after 17.0 s');
 });
 
 test('those who stay are named, a sentence for each reason', () => {
@@ -40,8 +40,8 @@ test('those who stay are named, a sentence for each reason', () => {
   const told = stayWords(made.standing, nameOf, wordsIn('en'));
 
   expect(told.map((one) => one.names)).toEqual(['A', 'B, E, H, K and 1 more']);
-  expect(told[0]?.why).toContain('no replica runs');
-  expect(told[1]?.why).toContain('heal the cut');
+  expect(told[0]?.why).toContain('no replica is running');
+  expect(told[1]?.why).toContain('heal the partition');
 });
 
 test('replicas that split the votes stand again four node-timeouts after they asked', () => {
@@ -56,6 +56,6 @@ test('replicas that split the votes stand again four node-timeouts after they as
   const at = (seconds: number): string => retryWords(failovers, seconds * S, wordsIn('en'));
 
   expect(at(22)).toBe('');
-  expect(at(30)).toBe('2 replicas got too few votes; the first stands again in 51 s.');
-  expect(at(85)).toBe('1 replica got too few votes, and stands again in 4 s.');
+  expect(at(30)).toBe('2 replicas got too few votes; the first retries in 51 s.');
+  expect(at(85)).toBe('1 replica got too few votes, and retries in 4 s.');
 });

@@ -18,16 +18,16 @@ test('a Sentinel that waits for an answer says for how long already', () => {
     'waits for A: 1.7 of 2 s',
   ]);
   // A PING that was just sent is no silence.
-  expect(said(watchedScene({ sentinels, nowUs: 1_000_400 }), S1)).toEqual(['A: fine']);
+  expect(said(watchedScene({ sentinels, nowUs: 1_000_400 }), S1)).toEqual(['A: healthy']);
 });
 
 test('the master is told what most Sentinels say, and whether they may be wrong', () => {
   const sentinels = [sentinelView({ isSdown: true, isOdown: true, agreed: 2 })];
   expect(said(watchedScene({ sentinels, killed: [MASTER] }), MASTER)).toEqual([
     'A is down (ODOWN)',
-    '2 of 3 Sentinels say so',
+    '2 of 3 Sentinels agree',
   ]);
-  expect(said(watchedScene({ sentinels }), MASTER)[0]).toBe('A is held for down (ODOWN)');
+  expect(said(watchedScene({ sentinels }), MASTER)[0]).toBe('A is marked as down (ODOWN)');
 });
 
 test('who asks for votes that the dead would have to give may not act', () => {
@@ -35,10 +35,10 @@ test('who asks for votes that the dead would have to give may not act', () => {
   const own = { ...asks, votedFor: S1, voteEpoch: 1, peers: [peerView(S2), peerView(S3)] };
   const sentinels = [sentinelView(own)];
   expect(said(watchedScene({ sentinels, killed: [MASTER] }), S1)).toEqual([
-    'wants to act: 1 of 2 votes',
+    'candidate: 1 of 2 votes',
   ]);
   expect(said(watchedScene({ sentinels, killed: [MASTER, S2, S3] }), S1)).toEqual([
-    'may not act: 1 of 2 votes',
+    'no majority: 1 of 2 votes',
   ]);
 });
 
@@ -49,8 +49,8 @@ test('replicas are told whether they could be promoted while their master is dow
   ] as const;
   const sentinels = [sentinelView({ isSdown: true, isOdown: true, replicas })];
   const scene = watchedScene({ sentinels, killed: [MASTER] });
-  expect(said(scene, 1)[0]).toMatch(/^byte 118\s402 · priority 100$/);
-  expect(said(scene, 2)).toEqual(['no choice: priority 0']);
+  expect(said(scene, 1)[0]).toMatch(/^offset 118\s402 · priority 100$/);
+  expect(said(scene, 2)).toEqual(['not eligible: priority 0']);
 
   const promoting = sentinelView({ ...sentinels[0], step: 'wait_promotion', promoted: 1 });
   const next = watchedScene({ sentinels: [promoting], killed: [MASTER] });

@@ -71,7 +71,7 @@ describe('the list of events', () => {
       .add(9 * S, 'repl.failed', 'A/1', { reason: 'x' });
 
     expect(rowsOf(lost)).toEqual([
-      'repl.failed; 1 more alike, within 1.00 s',
+      'repl.failed; 1 more like it, within 1.00 s',
       'repl.failed',
       'repl.failed',
     ]);
@@ -84,8 +84,8 @@ test('each band tells its count, and what is out of the ordinary', () => {
   expect([0, 1, 2, 3].map((band) => describeBand(moment, band))).toEqual([
     ['Site 1, shards served: 13', '+3 from Site 3'],
     ['Site 2, shards served: 9', '1 down'],
-    ['Site 3, shards served: 0', '10 refusing, as a minority'],
-    ['shards without a master: 8', '7 waiting', 'nobody can replace B: 546 slots'],
+    ['Site 3, shards served: 0', '10 refusing commands on the minority side'],
+    ['shards without a master: 8', '7 waiting', 'no replica can replace B: 546 slots'],
   ]);
   expect(describeBand({ ...moment, atUs: 25.5 * S }, 3)[1]).toBe('AA, AD waiting');
 });

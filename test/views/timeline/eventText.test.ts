@@ -109,7 +109,7 @@ describe('events in words', () => {
   test('name the command that keeps a node silent, and for how long', () => {
     const busy = event('node.busy', NODES.B, { command: 'KEYS *', lastsUs: 2_500_000 });
 
-    expect(say(busy)).toBe('B begins KEYS *, and answers nobody for 2.50 s');
+    expect(say(busy)).toBe('B starts KEYS * and does not respond for 2.50 s');
   });
 
   test('turn codes into reasons', () => {

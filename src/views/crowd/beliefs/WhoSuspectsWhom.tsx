@@ -1,12 +1,12 @@
 import { useT } from '../../../i18n/useT.ts';
 import { showCentreTab, showSheetTab } from '../../../store/layout.ts';
-import { CampArea } from './CampArea.tsx';
 import styles from './CrowdBeliefs.module.css';
 import { useDisagreement } from './disagreement.ts';
+import { LabelledArea } from './LabelledArea.tsx';
 import { openCamp } from './openCamp.ts';
 import { Statements } from './Statements.tsx';
 
-/** A crowd's disagreement in little room, with its title. It asks for beliefs itself, and leads to the panel Beliefs. */
+/** A crowd's disagreement in little room, with its title. It asks for beliefs itself, and leads to the Failure detection tab. */
 export function WhoSuspectsWhom() {
   const t = useT();
   const now = useDisagreement();
@@ -19,7 +19,7 @@ export function WhoSuspectsWhom() {
   return (
     <section className={styles.compact} aria-label={t('beliefs.whoWhom')}>
       <h3 title={t('beliefs.areaHint')}>{t('beliefs.whoWhom')}</h3>
-      <CampArea now={now} className={styles.area} />
+      <LabelledArea now={now} />
       <div className={styles.camps}>
         {now.camps.map((camp, place) => (
           <Statements

@@ -1,0 +1,23 @@
+import type { WriteLossReason } from '../../protocol/Writes.ts';
+
+/** Unsafe writes of one history and shard with the same status and reason, from serial `first` to serial `last`. */
+export interface WriteSpan {
+  readonly history: number;
+  readonly shard: number;
+  /** Null = at risk. */
+  readonly reason: WriteLossReason | null;
+  readonly first: number;
+  last: number;
+  writes: number;
+}
+
+/** Extends the matching span, or appends a copy of `later`. Spans must be added in the order of their serials. */
+export function addSpan(spans: WriteSpan[], later: WriteSpan): void {
+  const { history, shard, reason } = later;
+  const known = spans.findLast(
+    (span) => span.history === history && span.shard === shard && span.reason === reason,
+  );
+  if (known === undefined) return void spans.push({ ...later });
+  known.last = later.last;
+  known.writes += later.writes;
+}

@@ -1,0 +1,54 @@
+/** Groups the writes that are lost or at risk by the node that acknowledged them, so that the page can explain them. */
+import type { UnsafeGroup } from '../../protocol/Writes.ts';
+import type { World } from '../kernel/World.ts';
+import type { WriteCounts } from './countWrites.ts';
+import type { WriteClassifier } from './WriteClassifier.ts';
+import { addSpan, type WriteSpan } from './WriteSpan.ts';
+
+/** Every summary carries this many groups of each status at most. */
+const GROUPS_MAX = 3;
+
+/** The largest groups of lost writes, then those of writes at risk. Writes that have left the log are in no group. */
+export function unsafeGroups(world: World, counts: WriteCounts | null): readonly UnsafeGroup[] {
+  if (counts === null) return [];
+  const spans: WriteSpan[] = [];
+  for (const chunk of counts.chunks) for (const span of chunk.spans) addSpan(spans, span);
+  spans.sort((a, b) => b.writes - a.writes);
+  return [
+    ...spans.filter(({ reason }) => reason !== null).slice(0, GROUPS_MAX),
+    ...spans.filter(({ reason }) => reason === null).slice(0, GROUPS_MAX),
+  ].map((span) => groupOf(world, counts.classifier, span));
+}
+
+function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): UnsafeGroup {
+  const { log, terms } = world.ledger;
+  const { shard, reason, writes, first, last } = span;
+  const history = log.history(span.history);
+  const term = terms.known.get(history.term);
+  return {
+    node: history.process,
+    shard,
+    reason,
+    writes,
+    firstMs: log.detail(first),
+    lastMs: log.detail(last),
+    roleEnd:
+      term === undefined || term.ended === 'no' ? null : { how: term.ended, atMs: term.endMs },
+    master: classifier.serving.masterOf(log.slot(last), history.process)?.process ?? -1,
+    holder: reason === null ? holderOf(world, classifier, span) : null,
+  };
+}
+
+/** A data set that holds the last write of a history also holds the earlier ones. */
+function holderOf(
+  { ledger: { log } }: World,
+  classifier: WriteClassifier,
+  { first, last }: WriteSpan,
+): UnsafeGroup['holder'] {
+  if ([first, last].some((serial) => classifier.staysOf(serial).length > 0)) return null;
+  for (const { process, medium, position, localPositions } of classifier.copies) {
+    const hasAll = [position, ...localPositions].some((at) => log.holds(at, last));
+    if (hasAll && medium !== 'transfer') return { node: process, medium };
+  }
+  return null;
+}

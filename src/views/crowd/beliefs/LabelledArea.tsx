@@ -1,0 +1,19 @@
+import { useT } from '../../../i18n/useT.ts';
+import { CampArea } from './CampArea.tsx';
+import styles from './CrowdBeliefs.module.css';
+import type { Disagreement } from './disagreement.ts';
+
+/** The matrix of a large run, with a label on each axis and a key for its background. */
+export function LabelledArea({ now }: { readonly now: Disagreement }) {
+  const t = useT();
+  return (
+    <div className={styles.labelled}>
+      <span className={styles.rowAxis}>{t('beliefs.axisObservers')}</span>
+      <CampArea now={now} className={styles.area} />
+      <span>{t('beliefs.axisObserved')}</span>
+      <span>
+        <i /> {t('beliefs.keyHealthy')}
+      </span>
+    </div>
+  );
+}

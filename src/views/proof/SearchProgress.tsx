@@ -1,0 +1,33 @@
+import { formatClock } from '../../charts/time/formatTime.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { Diagnosis } from '../../protocol/Diagnosis.ts';
+import { ENDED, ProcessState } from '../../protocol/Frame.ts';
+import { useNodeFacts } from '../../store/nodeFacts.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { useRun } from '../../store/run.ts';
+import { sayNodes } from '../diagnosisWords.ts';
+import { TriedNote, TriedTitle } from '../TriedColumn.tsx';
+
+/** What is known while the what-if simulations are still running, and which step they have reached. */
+export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis }) {
+  const t = useT();
+  const facts = useNodeFacts();
+  const faults = useRun((run) => run.summary?.faults.length ?? 0);
+  const namesIn = (states: readonly unknown[]): string =>
+    sayNodes(
+      facts.flatMap(({ state }, node) => (states.includes(state) ? [node] : [])),
+      nameOf,
+      t,
+    );
+  const [down, paused] = [namesIn(ENDED), namesIn([ProcessState.paused])];
+  return (
+    <>
+      <TriedTitle>{t('proof.known')}</TriedTitle>
+      <p>{t('proof.knownLasting', { at: formatClock(diagnosis.atUs, 100_000) })}</p>
+      {down !== '' && <p>{t('proof.knownDown', { nodes: down })}</p>}
+      {paused !== '' && <p>{t('proof.knownPaused', { nodes: paused })}</p>}
+      {faults > 0 && <p>{t('proof.knownFaults', { faults })}</p>}
+      <TriedNote>{t(diagnosis.toTry === 0 ? 'proof.stepCause' : 'proof.stepRemedies')}</TriedNote>
+    </>
+  );
+}

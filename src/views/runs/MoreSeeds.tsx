@@ -1,0 +1,27 @@
+import { isAnswered, type Experiment } from '../../analysis/experiments/Experiment.ts';
+import { formatWhole } from '../../charts/formatQuantity.ts';
+import { runCount } from '../../formats/questions/Question.ts';
+import { useT } from '../../i18n/useT.ts';
+import { playFullSeeds, useManyRuns } from '../../store/runs/manyRuns.ts';
+import { Button } from '../../ui/Button.tsx';
+import styles from './Answer.module.css';
+
+/** Longer estimates are given in minutes. */
+const SECONDS_MAX = 90;
+
+/** Offers a built-in question's full number of seeds, with a time estimate based on the runs just finished. */
+export function MoreSeeds({ inquiry }: { readonly inquiry: Experiment }) {
+  const t = useT();
+  const { question, fullSeeds, elapsedMs } = useManyRuns((state) => state);
+  if (question !== inquiry.many.question || !isAnswered(inquiry)) return null;
+  const runs = runCount({ ...question, seeds: fullSeeds });
+  if (runs <= runCount(question)) return null;
+  const seconds = Math.ceil((elapsedMs * fullSeeds) / question.seeds / 1_000);
+  const time = seconds > SECONDS_MAX ? `${Math.round(seconds / 60)} min` : `${seconds} s`;
+  return (
+    <p className={styles.more} data-no-picture>
+      <Button onClick={playFullSeeds}>{t('runs.moreSeeds', { seeds: fullSeeds })}</Button>
+      {t('runs.moreSeedsCost', { runs: formatWhole(runs), time })}
+    </p>
+  );
+}

@@ -1,0 +1,52 @@
+/** Labels for the fault row. A fault that lies under the label of an earlier one is added to that label. */
+import { timeToPx, type TimeView } from '../../charts/time/TimeView.ts';
+import type { MarkTrack } from '../../charts/timeline/MarkTrack.ts';
+
+export interface FaultMark {
+  readonly xPx: number;
+  readonly seq: number;
+}
+
+export interface FaultLabel {
+  readonly xPx: number;
+  readonly text: string;
+  /** The first and the last fault that it stands for. */
+  readonly firstSeq: number;
+  readonly lastSeq: number;
+}
+
+/** Further faults under one label are shown as an ellipsis. */
+const NAMES_MAX = 3;
+
+export function faultMarks(track: MarkTrack, view: TimeView, widthPx: number): FaultMark[] {
+  const marks: FaultMark[] = [];
+  for (let at = track.firstFrom(view.fromUs); at < track.count; at++) {
+    const atUs = track.times[at] ?? 0;
+    if (atUs > view.toUs) break;
+    marks.push({ xPx: timeToPx(view, atUs, widthPx), seq: track.refs[at] ?? -1 });
+  }
+  return marks;
+}
+
+/** @param widthOf the room that a label needs, including its margins */
+export function faultLabels(
+  marks: readonly FaultMark[],
+  labelOf: (seq: number) => string,
+  widthOf: (text: string) => number,
+): readonly FaultLabel[] {
+  const labels: FaultLabel[] = [];
+  let names = new Set<string>();
+  let freeFromPx = -Infinity;
+  for (const { xPx, seq } of marks) {
+    const shared = xPx < freeFromPx ? labels.pop() : undefined;
+    if (shared === undefined) names = new Set();
+    const label = { xPx, firstSeq: seq, text: '', ...shared, lastSeq: seq };
+    if (names.size <= NAMES_MAX) {
+      names.add(labelOf(seq));
+      label.text = [...names].map((name, at) => (at < NAMES_MAX ? name : '…')).join(', ');
+      freeFromPx = label.xPx + widthOf(label.text);
+    }
+    labels.push(label);
+  }
+  return labels;
+}

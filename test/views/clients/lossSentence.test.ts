@@ -1,0 +1,81 @@
+import { beforeAll, expect, test, vi } from 'vitest';
+import { summarize, unsafeWrites } from '../../../src/engine/index.ts';
+import { wordsIn } from '../../../src/i18n/translate.ts';
+import { WRITE_LOSS_REASONS, type UnsafeGroup } from '../../../src/protocol/Writes.ts';
+import { lossSentence } from '../../../src/views/clients/lossSentence.ts';
+import { runWorld, type RunningWorld } from '../../support/engine/runWorld.ts';
+import { startWords } from '../../support/startWords.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+beforeAll(startWords);
+
+/** Also checks the groups against the ledger's list of single writes. */
+function sentencesOf({ world, sink }: RunningWorld): readonly string[] {
+  const { unsafeGroups } = summarize(world, sink.events);
+  const all = unsafeWrites(world);
+  for (const { node, reason, writes, firstMs, lastMs } of unsafeGroups) {
+    const own = all.filter((write) => write.node === node && write.reason === reason);
+    expect([writes, firstMs, lastMs]).toEqual([own.length, own[0]?.atMs, own.at(-1)?.atMs]);
+  }
+  const losses = sink.events.filter(({ kind }) => kind === 'write.lost');
+  const nameOf = (node: number): string => world.processes[node]?.name ?? '';
+  return unsafeGroups.map((group) => lossSentence(group, losses, nameOf, wordsIn('en')));
+}
+
+test('the writes of a partitioned master are at risk after the failover, and lost after the heal', () => {
+  const run = runWorld({ seed: 4 });
+  run.run(4);
+  expect(sentencesOf(run)).toEqual([]);
+  run.give({ type: 'link.cut', from: [1], to: [0, 2, 3, 4, 5], ways: 'both', clients: false });
+  run.run(8);
+  expect(sentencesOf(run)).toEqual([
+    expect.stringMatching(
+      /^B acknowledged \d+ writes from 00:04\.\d+ to 00:0[67]\.\d+; they are at risk because the current master, B\/1, does not have that data \(it remains in the memory of B\)\.$/,
+    ),
+  ]);
+  run.give({ type: 'link.heal', fault: 'all' });
+  run.run(8);
+  expect(sentencesOf(run)).toEqual([
+    expect.stringMatching(
+      /^B acknowledged \d+ writes from 00:04\.\d+ to 00:0[67]\.\d+ and became a replica at 00:1[23]\.\d+; they were discarded by 00:1\d\.\d+ because the master was cut off/,
+    ),
+  ]);
+});
+
+test('a loss is explained before the shard has a new master, and gets its time afterwards', () => {
+  const run = runWorld({ seed: 1, workload: { ratePerSecond: 1000 } });
+  run.run(4);
+  run.give({ type: 'link.cut', from: [0], to: [3], ways: 'both', clients: false });
+  run.run(0.5);
+  run.give({ type: 'host.powerCut', node: 0 });
+  run.run(1);
+  expect(sentencesOf(run).join()).toMatch(/and stopped at 00:04\.500; they were lost because/);
+  run.run(7);
+  expect(sentencesOf(run).join()).toMatch(/at 00:04\.500; they were discarded by 00:0[789]\./);
+});
+
+test('a master that restarts without its data', () => {
+  const run = runWorld({ seed: 7 });
+  run.run(5);
+  run.give({ type: 'node.restart', node: 0, files: 'lost' });
+  run.run(8);
+  expect(sentencesOf(run)[0]).toMatch(/^A acknowledged .* and stopped at 00:05\.000; /);
+});
+
+test.each(['en', 'zh-CN'])('only the reason that needs Sentinels names them, in %s', (language) => {
+  const group: Omit<UnsafeGroup, 'reason'> = {
+    node: 0,
+    shard: 0,
+    writes: 1,
+    firstMs: 1_000,
+    lastMs: 1_000,
+    roleEnd: null,
+    master: -1,
+    holder: null,
+  };
+  for (const reason of [...WRITE_LOSS_REASONS, null]) {
+    const sentence = lossSentence({ ...group, reason }, [], () => 'A', wordsIn(language));
+    expect(sentence).not.toMatch(/\{\{|clients\./);
+    expect(sentence.includes('Sentinel')).toBe(reason === 'replacedMaster');
+  }
+});
