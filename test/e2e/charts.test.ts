@@ -75,7 +75,7 @@ test('slots, beliefs, replication and clients tell the same story', async ({ pag
   await runUntil(page, 'PFAIL');
   await expect(page.getByRole('button', { name: /^B: \d PFAIL/ })).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.getByText('All nodes agree: B has failed (FAIL).')).toBeVisible();
+  await expect(page.getByText('All nodes have marked B as FAIL.')).toBeVisible();
 
   await page.getByRole('tab', { name: 'Slots' }).click();
   const key = page.getByRole('textbox', { name: 'key', exact: true });

@@ -17,7 +17,7 @@ export const chinese: Translated<typeof english> = {
   noLink: '无连接',
   gone: '未运行',
   agree: '没有节点怀疑其他节点。',
-  agreeFailed: '所有节点一致认为：{{names}} 已失效（FAIL）。',
+  agreeFailed: '所有节点都已将 {{names}} 标记为 FAIL。',
   disagree_other: '对 {{count}} 个节点还没有一致的看法：',
   verdict: '{{subject}}：{{list}}',
   countOf: '{{count}} 个认为{{belief}}',

@@ -13,7 +13,7 @@ import type { MatrixSpace } from './matrixSpace.ts';
 const DOTS_MIN_PX = 14;
 /** Names have no descenders: at 11 px type their lines may stand this close. */
 const LABEL_LINE_PX = 11;
-const LABEL_WIDTH_PX = 30;
+const LABEL_GAP_PX = 2;
 
 export interface MatrixFacts {
   readonly table: BeliefTable;
@@ -114,8 +114,9 @@ function drawLabels(
   const { left, top, cellPx, count } = space;
   const ranks = facts.table.order.map((node, at) => rankLabel(facts, node, at));
   const rows = labelledPlaces(ranks, Math.ceil(LABEL_LINE_PX / cellPx));
-  const columns = labelledPlaces(ranks, Math.ceil(LABEL_WIDTH_PX / cellPx));
   c.font = `11px ${palette.sans}`;
+  const widestPx = Math.max(...ranks.map((_, at) => c.measureText(facts.labelOf(at)).width));
+  const columns = labelledPlaces(ranks, Math.ceil((widestPx + LABEL_GAP_PX) / cellPx));
   c.textBaseline = 'middle';
   for (let at = 0; at < count; at++) {
     const label = facts.labelOf(at);

@@ -15,7 +15,7 @@ export const english = {
   noLink: 'no link',
   gone: 'not running',
   agree: 'No node suspects another.',
-  agreeFailed: 'All nodes agree: {{names}} has failed (FAIL).',
+  agreeFailed: 'All nodes have marked {{names}} as FAIL.',
   disagree_one: 'No agreement yet about {{count}} node:',
   disagree_other: 'No agreement yet about {{count}} nodes:',
   verdict: '{{subject}}: {{list}}',

@@ -11,6 +11,7 @@ import { useWindowedRows } from '../../ui/useWindowedRows.ts';
 import { isListed, type Message } from './Message.ts';
 import { useMessageFilter, type MessageFilter } from './messageFilter.ts';
 import { MessageRow } from './MessageRow.tsx';
+import rowStyles from './MessageRow.module.css';
 import { usePicked } from '../usePicked.ts';
 import styles from './Messages.module.css';
 import { tracedMessage } from './tracedMessage.ts';
@@ -35,25 +36,33 @@ export function ArrivedMessages({ words }: { readonly words: MessageWords }) {
   useFollowedRow(box, newestAt, rowPx, epoch);
   const isFiltered = filter.group !== 'all' || filter.node !== null;
   return (
-    <div ref={box} className={styles.arrived}>
-      {messages.length === 0 && (
-        <p className={styles.note}>{t(isFiltered ? 'messages.noneMatches' : 'messages.none')}</p>
-      )}
-      <ul style={{ height: messages.length * rowPx }} aria-label={t('messages.arrived')}>
-        {messages.slice(rows.first, rows.last).map((message, at) => (
-          <MessageRow
-            key={message.event.seq}
-            message={message}
-            words={words}
-            isChosen={message.event.seq === chosen}
-            isAhead={rows.first + at > newestAt}
-            isReachable={at === 0}
-            place={{ at: rows.first + at, of: messages.length }}
-            style={{ transform: `translateY(${rows.first * rowPx}px)` }}
-          />
-        ))}
-      </ul>
-    </div>
+    <>
+      <div className={rowStyles.headings} aria-hidden>
+        <span>{t('messages.columnTime')}</span>
+        <span>{t('messages.columnWay')}</span>
+        <span>{t('messages.columnMessage')}</span>
+        <span>{t('messages.columnResult')}</span>
+      </div>
+      <div ref={box} className={styles.arrived}>
+        {messages.length === 0 && (
+          <p className={styles.note}>{t(isFiltered ? 'messages.noneMatches' : 'messages.none')}</p>
+        )}
+        <ul style={{ height: messages.length * rowPx }} aria-label={t('messages.arrived')}>
+          {messages.slice(rows.first, rows.last).map((message, at) => (
+            <MessageRow
+              key={message.event.seq}
+              message={message}
+              words={words}
+              isChosen={message.event.seq === chosen}
+              isAhead={rows.first + at > newestAt}
+              isReachable={at === 0}
+              place={{ at: rows.first + at, of: messages.length }}
+              style={{ transform: `translateY(${rows.first * rowPx}px)` }}
+            />
+          ))}
+        </ul>
+      </div>
+    </>
   );
 }
 

@@ -38,4 +38,8 @@ export const chinese: Translated<typeof english> = {
   key_walk: '上一条消息、下一条消息',
   key_go: '选中发送者与接收者，并跳到那一刻',
   kept: '不带消息的心跳不保留；重定向每秒只保留第一条。',
+  columnTime: '时间',
+  columnWay: '发送方 → 接收方',
+  columnMessage: '消息',
+  columnResult: '结果',
 };

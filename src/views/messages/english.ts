@@ -37,6 +37,10 @@ export const english = {
   key_walk: 'Previous or next message',
   key_go: 'Select its sender and receiver, and go to its time',
   kept: 'Heartbeats that change nothing are not kept. Only the first redirect of each second is kept.',
+  columnTime: 'Time',
+  columnWay: 'From → to',
+  columnMessage: 'Message',
+  columnResult: 'Result',
 } as const;
 
 declare module '../../i18n/translate.ts' {

@@ -2,7 +2,7 @@ import { CircleX, Link2, Link2Off, LoaderCircle } from 'lucide-react';
 import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import { NodeField, ProcessState, ReplLink } from '../../protocol/Frame.ts';
+import { ENDED, NodeField, ProcessState, ReplLink } from '../../protocol/Frame.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { shapeOf, useFactsOf } from '../../store/nodeFacts.ts';
@@ -33,6 +33,9 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
   if (card === undefined || facts === null) return null;
   const isDead = facts.state !== ProcessState.up;
   const read = (field: number): number => frames.latest?.nodes[node * NodeField.size + field] ?? 0;
+  // A process that has ended has no offset, and a lag of 0 would look healthy.
+  const say = (field: number, format: (value: number) => string): string =>
+    ENDED.includes(facts.state) ? '–' : format(read(field));
   const chart = <LagChart node={node} hue={hue} isDead={isDead} />;
   return (
     <>
@@ -44,10 +47,10 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
           </button>
         </th>
         <td className={styles.number}>
-          <LiveText subscribe={onTick} read={() => formatBytes(read(NodeField.lagBytes))} />
+          <LiveText subscribe={onTick} read={() => say(NodeField.lagBytes, formatBytes)} />
         </td>
         <td className={styles.number}>
-          <LiveText subscribe={onTick} read={() => formatDuration(read(NodeField.lagUs))} />
+          <LiveText subscribe={onTick} read={() => say(NodeField.lagUs, formatDuration)} />
         </td>
         <td>
           <LinkState link={facts.replLink} isDead={isDead} />
@@ -56,7 +59,7 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
           <>
             <td>{master ?? '–'}</td>
             <td className={styles.number}>
-              <LiveText subscribe={onTick} read={() => formatWhole(read(NodeField.replOffset))} />
+              <LiveText subscribe={onTick} read={() => say(NodeField.replOffset, formatWhole)} />
             </td>
             <td className={styles.chart}>{chart}</td>
           </>

@@ -55,7 +55,7 @@ test('the time-out between two sites is decided, and each other value has its re
   expect(sayAnswer(words(), inquiry)).toEqual([
     'cluster-node-timeout 5000 meets every requirement, in 4 runs of each case.',
     expect.stringMatching(
-      /^cluster-node-timeout 2000: a healthy master is replaced in [1-4] of 4 runs when sites cannot talk for 3 s\.$/,
+      /^cluster-node-timeout 2000: a healthy master is replaced in [1-4] of 4 runs when the sites are partitioned for 3 s\.$/,
     ),
     expect.stringMatching(
       /^cluster-node-timeout 15000: .* more than 10 s in 4 of 4 runs when a master is killed \(median \d\d\.\d s\)\.$/,

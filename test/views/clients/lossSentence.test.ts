@@ -2,15 +2,17 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, unsafeWrites } from '../../../src/engine/index.ts';
 import { wordsIn } from '../../../src/i18n/translate.ts';
 import { WRITE_LOSS_REASONS, type UnsafeGroup } from '../../../src/protocol/Writes.ts';
+import { OFFERED } from '../../../src/scenarios/offered.ts';
 import { lossSentence } from '../../../src/views/clients/lossSentence.ts';
 import { runWorld, type RunningWorld } from '../../support/engine/runWorld.ts';
+import { PlayedScenario } from '../../support/PlayedScenario.ts';
 import { startWords } from '../../support/startWords.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 beforeAll(startWords);
 
 /** Also checks the groups against the ledger's list of single writes. */
-function sentencesOf({ world, sink }: RunningWorld): readonly string[] {
+function sentencesOf({ world, sink }: Pick<RunningWorld, 'world' | 'sink'>): readonly string[] {
   const { unsafeGroups } = summarize(world, sink.events);
   const all = unsafeWrites(world);
   for (const { node, reason, writes, firstMs, lastMs } of unsafeGroups) {
@@ -60,6 +62,15 @@ test('a master that restarts without its data', () => {
   run.give({ type: 'node.restart', node: 0, files: 'lost' });
   run.run(8);
   expect(sentencesOf(run)[0]).toMatch(/^A acknowledged .* and stopped at 00:05\.000; /);
+});
+
+test('with Sentinels, the writes of a replaced master that keeps running are at risk', () => {
+  const played = OFFERED.flatMap(({ scenarios }) => scenarios)
+    .filter(({ name }) => name === 'splitWriters')
+    .map((scenario) => new PlayedScenario(scenario, scenario.choices[0]?.label?.en ?? '', 13));
+  expect(played.flatMap(sentencesOf)).toEqual([
+    expect.stringMatching(/^A acknowledged .* at risk because the current master, A\/1, does not/),
+  ]);
 });
 
 test.each(['en', 'zh-CN'])('only the reason that needs Sentinels names them, in %s', (language) => {
