@@ -156,7 +156,7 @@ export const english = {
   handoverVote: 'Vote',
   handoverSwitch: 'Role switch',
   handoverWaited: 'Clients of {{master}} waited {{time}} for their writes.',
-  exposed: 'If {{master}} failed now, no replica could replace it: {{reason}}.',
+  exposed: 'If {{master}} failed now, it could not be replaced: {{reason}}.',
   exposedReplica: 'If {{master}} failed now, {{node}} could not replace it: {{reason}}.',
   causeSync: '{{node}} is not in sync with {{master}}: {{reason}}.',
   causeWrite: '{{node}} does not accept writes: {{reason}}.',

@@ -158,6 +158,6 @@ test('masters with the same trouble share a sentence', () => {
   const run = cluster({ topology: { replicasPerMaster: 0 } });
 
   expect(toldByPage(run).warnings).toEqual([
-    'If A failed now, nobody could replace it: it has no replica. So it is with B, C, too. Start its replica again, or add a server as one.',
+    'If A failed now, it could not be replaced: it has no replica. The same applies to B, C. Start its replica again, or add a server as one.',
   ]);
 });

@@ -29,5 +29,5 @@ test('clients that ask the Sentinels', () => {
   const run = replacedBehindCut({});
 
   expect(run.sentinelFailover.writeOkAtUs).toBeGreaterThan(0);
-  expect(toldByPage(run).panel).toContain('It took its first write');
+  expect(toldByPage(run).panel).toContain('It accepted its first write');
 });
