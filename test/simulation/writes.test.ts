@@ -16,6 +16,7 @@ test.each([
   [401_897, 'Sentinels that name different masters with the same epoch'],
   [500_026, 'a promotion that its Sentinel, which is in TILT, has not announced'],
   [500_657, 'a promotion that its Sentinel has not seen yet'],
+  [600_757, 'a promotion that is announced while the check reads the keys'],
 ])('seed %i: %s', (seed) => {
   expect(checkWrites(seed).disagreements).toEqual([]);
 });

@@ -78,10 +78,8 @@ export function answeringMasters(
 ): ReadonlyMap<string, readonly number[]> {
   const found = new Map(keys.map((key) => [key, [] as number[]]));
   const reads = keys.map((key) => ['EXISTS', key]);
-  const named = live.sentinels().map(({ master }) => master);
   for (const { index, role } of live.nodes()) {
     if (role !== 'master' || keys.length === 0) continue;
-    if (named.length > 0 && !named.includes(index)) continue;
     for (const [at, reply] of clients.ask(index, ...reads).entries()) {
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
@@ -94,5 +92,10 @@ export function answeringMasters(
         found.get(key)?.push(target);
     }
   }
-  return found;
+  // The reads take time, in which a Sentinel may announce a promotion. The others will adopt the greatest epoch.
+  const views = live.sentinels();
+  const epoch = Math.max(...views.map(({ configEpoch }) => configEpoch));
+  const named = views.filter((one) => one.configEpoch === epoch).map(({ address }) => address);
+  const isNamed = (node: number): boolean => named.length === 0 || named.includes(node);
+  return new Map([...found].map(([key, nodes]) => [key, nodes.filter(isNamed)]));
 }
