@@ -3,10 +3,8 @@ import { defineConfig } from 'vite';
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.mjs';
 import { CONSTANTS, constantFunctions } from './scripts/constantFunctions.mjs';
 import { mergeLicenses } from './scripts/mergeLicenses.mjs';
-import { firstStyles } from './scripts/firstStyles.mjs';
 import { foldConstants } from './scripts/foldConstants.mjs';
 import { lessonPages } from './scripts/lessonPages.mjs';
-import { luaOnDemand } from './scripts/luaOnDemand.mjs';
 import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
 import { openingFile } from './scripts/openingFile.mjs';
 import { loadCourse } from './scripts/ownCourse.mjs';
@@ -31,12 +29,11 @@ export default defineConfig({
     course.plugin,
     lessonPages([...course.lessons, ...LESSONS]),
     teachingPage(),
-    firstStyles(),
     offlineFiles(),
   ],
   worker: {
     format: 'es',
-    plugins: () => [luaOnDemand(), foldConstants(), constantFunctions()],
+    plugins: () => [foldConstants(), constantFunctions()],
     rolldownOptions: {
       ...CONSTANTS,
       checks: { pluginTimings: false },
@@ -55,8 +52,6 @@ export default defineConfig({
     target: 'es2023',
     sourcemap: true,
     license: { fileName: 'licenses.md' },
-    // Rules of panels that are fetched later keep their place among the others.
-    cssCodeSplit: false,
     // No advice to who only wants to start it; test/e2e/firstLoad.test.ts holds the sizes.
     chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
@@ -69,7 +64,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             // Each panel has its strings beside it; a browser that asks for Chinese gets them in one piece.
-            { name: 'chinese', test: /\/chinese(\.table)?\.ts$/ },
+            { name: 'chinese', test: /[\\/]chinese(\.table)?\.ts$/ },
             // What the first picture needs, in one piece too, also where later parts need it as well.
             { name: 'page', tags: ['$initial'], test: (id) => !id.endsWith('/serviceWorker.ts') },
           ],

@@ -29,6 +29,7 @@ import {
 } from './benchmarks/benchReal.ts';
 import { measureScripts } from './benchmarks/benchScripts.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.ts';
+import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   json: { kind: 'flag' },

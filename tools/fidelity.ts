@@ -46,6 +46,7 @@ import {
 } from './fidelity/fidelity.ts';
 import type { Agreement, ComparedExperiment } from '../src/protocol/Comparison.ts';
 import { readOptions, type Options, type OptionSpec } from '../src/cli/arguments.ts';
+import '../src/engine/lua.ts';
 
 const RECORDED = 'test/fidelity/recorded';
 const CROWDS = 'test/fidelity/large.jsonl';

@@ -26,6 +26,7 @@ import { checkWords, drawSpoken, type WordsResult } from './sentences/checkWords
 import { WordsTally } from './sentences/WordsTally.ts';
 import { checkWrites, type WritesResult } from './writes/checkWrites.ts';
 import { WritesTally } from './writes/WritesTally.ts';
+import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   seeds: { kind: 'number', min: 1, max: 1e6 },

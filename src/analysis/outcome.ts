@@ -81,11 +81,16 @@ export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverAnatomy): number 
   return writeOkAtUs < 0 ? null : writeOkAtUs - faultAtUs;
 }
 
+/** The first successful write after the fault, of simulated clients or else of real ones; -1 = there has been none. */
+export function firstWriteAtUs({ writeOkAtUs, externalWriteAtUs = -1 }: FailoverAnatomy): number {
+  return writeOkAtUs < 0 ? externalWriteAtUs : writeOkAtUs;
+}
+
 function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverAnatomy): boolean {
   return outcome === 'won' && !isForced && !hasMasterEnded;
 }
 
-function outagesOf({ interruptions, failovers, nowUs }: Facts): readonly Outage[] {
+export function outagesOf({ interruptions, failovers, nowUs }: Facts): readonly Outage[] {
   return interruptions.map((one) => ({
     shard: one.shard,
     fromUs: startUs(one, failovers),

@@ -5,7 +5,7 @@ import { EMBEDDING } from '../store/embedding.ts';
 import { isLessonOpen, useLesson } from '../store/lesson/lesson.ts';
 import { useRun } from '../store/run.ts';
 import { fetchLaterParts, later } from '../ui/later.tsx';
-import { useMedia } from '../ui/useMedia.ts';
+import { useIsNarrow } from '../ui/useMedia.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
 import { Boundary, OverlayBoundary } from './Boundary.tsx';
@@ -33,7 +33,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   const t = useT();
   const phase = useRun((run) => run.phase);
   const isInLesson = useLesson(isLessonOpen);
-  const isNarrow = useMedia('(max-width: 900px)');
+  const isNarrow = useIsNarrow();
   useEffect(() => listenForKeys(), []);
   useEffect(() => listenForDrops(), []);
   // Its first picture needs some of them, and there is time while its run is computed.

@@ -1,41 +1,50 @@
+import type { ReactNode } from 'react';
 import { useT } from '../i18n/useT.ts';
 import { showCentreTab, useLayout } from '../store/layout.ts';
 import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
-import { Boundary, OverlayBoundary } from './Boundary.tsx';
+import { Boundary } from './Boundary.tsx';
+import styles from './DesktopLayout.module.css';
+import { DockButtons } from './DockButtons.tsx';
+import { Columns } from './Docks.tsx';
 import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
-import { SeenBy } from './SeenBy.tsx';
 import { useIsShown } from './shownPanels.ts';
 
-/** The large view in the middle, one of several, between the story and the fault palette. */
+/** The tabs, the headline, and the chosen view between the docks that are open. */
 export function Centre() {
   const t = useT();
-  const tab = useLayout((layout) => layout.centreTab);
+  const wanted = useLayout((layout) => layout.centreTab);
   const isThere = useIsShown();
   const panes = CENTRE_PANELS.flatMap(({ panel }) => (isThere(panel) ? [asTab(panel, t)] : []));
+  const tab = panes.find((pane) => pane.name === wanted)?.name ?? 'overview';
+  const around = (pane: ReactNode): ReactNode => (
+    <Columns>
+      {pane}
+      {/* The Overview has the faults below its topology. */}
+      {tab !== 'overview' && (
+        <div className={styles.faults}>
+          <Boundary>
+            <FaultPalette />
+          </Boundary>
+        </div>
+      )}
+    </Columns>
+  );
   return (
     <TabPanes
       label={t('app.centre')}
-      value={panes.find((pane) => pane.name === tab)?.name ?? 'stage'}
+      value={tab}
       onChange={showCentreTab}
       panes={panes}
-      extra={
-        <OverlayBoundary>
-          <SeenBy />
-        </OverlayBoundary>
-      }
+      extra={<DockButtons />}
       top={
         <Boundary>
           <StoryLine />
         </Boundary>
       }
-      foot={
-        <Boundary>
-          <FaultPalette />
-        </Boundary>
-      }
+      around={around}
     />
   );
 }

@@ -1,122 +1,79 @@
-import { Fragment } from 'react';
+import { ChevronLeft } from 'lucide-react';
+import { useEffect } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
+import { useStore } from 'zustand';
 import { useT } from '../i18n/useT.ts';
-import { useLayout } from '../store/layout.ts';
-import { later } from '../ui/later.tsx';
-import { panel as shards } from '../views/shards/panel.tsx';
+import { setDockOpen, useLayout } from '../store/layout.ts';
+import { onNodeClick } from '../store/selection.ts';
+import { futureStore } from '../store/time/future.ts';
+import { Button } from '../ui/Button.tsx';
+import { FailoverTimeline } from '../views/overview/charts.ts';
 import { Boundary } from './Boundary.tsx';
 import { Centre } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
-import { PanelPane } from './PanelPane.tsx';
-import { PANELS } from './panels.ts';
+import { Dock } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
-import { useIsShown } from './shownPanels.ts';
 
-const PhaseStrip = later(() =>
-  import('../views/lesson/PhaseStrip.tsx').then((part) => part.PhaseStrip),
-);
-
-/**
- * Shards | centre | inspector over console, above timeline | anatomy. Sizes are remembered; double-click
- * resets. A room sees the centre only, and the failover's phases.
- */
+/** The chosen view above the failover timeline. A double-click on a separator resets its size. */
 export function DesktopLayout() {
   const t = useT();
-  const rows = useDefaultLayout({ id: 'rows', storage: panelStorage });
+  const rows = useDefaultLayout({
+    id: 'rows',
+    storage: panelStorage,
+    onlySaveAfterUserInteractions: true,
+  });
   const isPresenting = useLayout((layout) => layout.isPresenting);
+  useEffect(
+    () => (isPresenting ? undefined : onNodeClick(() => setDockOpen('nodes', true))),
+    [isPresenting],
+  );
   if (isPresenting)
     return (
       <div className={styles.room} data-room>
-        <div className={styles.roomCentre}>
-          <Centre />
-        </div>
+        <Centre />
         <Boundary>
-          <PhaseStrip />
+          <FailoverTimeline />
         </Boundary>
       </div>
     );
   return (
     <Group {...rows} orientation="vertical" className={styles.group}>
       <Panel id="upper" minSize={240}>
-        <Upper />
-      </Panel>
-      <Separator className={styles.level} aria-label={t('app.resizeTimeline')} />
-      <Panel id="lower" defaultSize={232} minSize={96} collapsible {...FIXED}>
-        <Dock at="bottom" id="lower" orientation="horizontal" />
-      </Panel>
-    </Group>
-  );
-}
-
-function Upper() {
-  const t = useT();
-  const columns = useDefaultLayout({ id: 'columns', storage: panelStorage });
-  return (
-    <Group {...columns} className={styles.group}>
-      <Panel id="shards" defaultSize={208} minSize={150} maxSize={360} collapsible {...FIXED}>
-        <nav className={styles.panel} aria-label={t('app.shards')}>
-          <PanelPane panel={shards} />
-        </nav>
-      </Panel>
-      <Separator className={styles.upright} aria-label={t('app.resizeShards')} />
-      <Panel id="centre" minSize={320}>
         <Centre />
       </Panel>
-      <Separator className={styles.upright} aria-label={t('app.resizeInspector')} />
-      <Panel id="side" defaultSize={344} minSize={260} maxSize={620} collapsible {...FIXED}>
-        <Side />
+      <Separator className={styles.level} aria-label={t('app.resizeTimeline')} />
+      <Panel id="lower" defaultSize="35%" minSize={224} collapsible>
+        <Lower />
       </Panel>
     </Group>
   );
 }
 
-/** A panel that covers it stays as long as the run has something to show there. */
-function Side() {
-  const wanted = useLayout((layout) => layout.cover);
-  const isThere = useIsShown();
-  const cover = PANELS.find(({ name, place }) => place.at === 'cover' && name === wanted);
-  if (cover === undefined || !isThere(cover))
-    return <Dock at="right" id="side" orientation="vertical" />;
-  return (
-    <div className={styles.panel}>
-      <PanelPane panel={cover} />
-    </div>
-  );
-}
-
-const FIXED = { groupResizeBehavior: 'preserve-pixel-size' } as const;
-
-interface DockProps {
-  readonly at: 'right' | 'bottom';
-  /** The browser remembers its panels' sizes by it. */
-  readonly id: string;
-  readonly orientation: 'horizontal' | 'vertical';
-}
-
-/** The panels of one side, with something to drag between them. */
-function Dock({ at, id, orientation }: DockProps) {
+/** The future of a what-if simulation is drawn on the lanes, so they show for as long as it does. */
+function Lower() {
   const t = useT();
-  const sizes = useDefaultLayout({ id, storage: panelStorage });
-  const docked = PANELS.flatMap((panel) =>
-    panel.place.at === at ? [{ panel, ...panel.place }] : [],
-  );
+  const isOpen = useLayout((layout) => layout.openDocks.includes('lanes'));
+  const hasFuture = useStore(futureStore, ({ shown }) => shown !== null);
+  if (!isOpen && !hasFuture)
+    return (
+      <Boundary>
+        <FailoverTimeline />
+      </Boundary>
+    );
   return (
-    <Group {...sizes} orientation={orientation} className={styles.group}>
-      {docked.map(({ panel, size, resize }) => (
-        <Fragment key={panel.name}>
-          {resize && (
-            <Separator
-              className={orientation === 'vertical' ? styles.level : styles.upright}
-              aria-label={resize(t)}
-            />
-          )}
-          <Panel id={panel.name} {...size}>
-            <div className={styles.panel}>
-              <PanelPane panel={panel} />
-            </div>
-          </Panel>
-        </Fragment>
-      ))}
-    </Group>
+    <div className={styles.lanes}>
+      {isOpen && (
+        <Button
+          look="quiet"
+          className={styles.back}
+          title={t('app.toFailover')}
+          aria-label={t('app.toFailover')}
+          onClick={() => setDockOpen('lanes', false)}
+        >
+          <ChevronLeft size={16} aria-hidden />
+        </Button>
+      )}
+      <Dock id="lower" at="bottom" open={['lanes']} />
+    </div>
   );
 }

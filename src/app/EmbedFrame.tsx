@@ -6,7 +6,8 @@ import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { Button } from '../ui/Button.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
-import { panel as stage } from '../views/stage/panel.tsx';
+import { Topology } from '../views/stage/Topology.tsx';
+import { FailoverTimeline, StateCharts } from '../views/overview/charts.ts';
 import { Boundary } from './Boundary.tsx';
 import styles from './EmbedFrame.module.css';
 import { parentOrigin, talkToParent } from './embedMessages.ts';
@@ -50,18 +51,28 @@ function pauseOutOfView(element: HTMLElement): () => void {
   return () => observer.disconnect();
 }
 
-/** A run in an article: what is going on, the Stage, and the panels that its author chose. */
+/** A run in an article: what is going on, the topology, and the panels that its author chose. `overview` adds the charts. */
 export function EmbeddedRun() {
   const wanted = EMBEDDING?.panels ?? [];
-  const panels = PANELS.filter((panel) => panel !== stage && wanted.includes(panel.name));
+  const panels = PANELS.filter((panel) => panel.name !== 'overview' && wanted.includes(panel.name));
   return (
     <div className={styles.run}>
       <Boundary>
         <StoryLine />
       </Boundary>
       <div className={styles.stage}>
-        <PanelPane panel={stage} />
+        <Boundary>
+          <Topology />
+        </Boundary>
       </div>
+      {wanted.includes('overview') && (
+        <div className={styles.charts}>
+          <Boundary>
+            <StateCharts />
+            <FailoverTimeline />
+          </Boundary>
+        </div>
+      )}
       {panels.map((panel) => (
         <div key={panel.name} className={styles.panel}>
           <PanelPane panel={panel} />

@@ -4,22 +4,24 @@ import { EndCard } from '../views/lesson/EndCard.tsx';
 import { Invitation } from '../views/lesson/Invitation.tsx';
 import { LessonBar } from '../views/lesson/LessonBar.tsx';
 import { OtherRuns } from '../views/lesson/OtherRuns.tsx';
-import { PhaseStrip } from '../views/lesson/PhaseStrip.tsx';
 import { Ruler } from '../views/lesson/Ruler.tsx';
 import { Tally } from '../views/lesson/Tally.tsx';
 import { TimeoutSlider } from '../views/lesson/TimeoutSlider.tsx';
-import { panel as stage } from '../views/stage/panel.tsx';
+import { Topology } from '../views/stage/Topology.tsx';
+import { FailoverTimeline, StateCharts } from '../views/overview/charts.ts';
 import { StoryLine } from '../views/story/StoryLine.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './LessonLayout.module.css';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
+import { useNodeFacts } from '../store/nodeFacts.ts';
 
-/** The Stage has the page, the lesson's bar leads, and at most one panel stands beside them. */
+/** The lesson's bar above the topology. Beside it stand the Overview's charts, or the panel that a step asks for. */
 export function LessonLayout() {
   const isRoom = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);
   const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
+  const hasReplicas = useNodeFacts().some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
   const panel = PANELS.find(({ name }) => name === look);
   return (
     <div className={styles.lesson} data-room={isRoom || undefined}>
@@ -40,7 +42,9 @@ export function LessonLayout() {
       </Boundary>
       <div className={styles.middle}>
         <div className={styles.stage}>
-          <PanelPane panel={stage} />
+          <Boundary>
+            <Topology />
+          </Boundary>
           <Boundary>
             <Invitation />
           </Boundary>
@@ -51,6 +55,13 @@ export function LessonLayout() {
         <Boundary>
           <EndCard />
         </Boundary>
+        {look === undefined && hasReplicas && (
+          <div className={styles.charts}>
+            <Boundary>
+              <StateCharts />
+            </Boundary>
+          </div>
+        )}
         {panel !== undefined && (
           <aside className={styles.side}>
             <PanelPane panel={panel} />
@@ -60,9 +71,11 @@ export function LessonLayout() {
       <Boundary>
         <Tally />
       </Boundary>
-      <Boundary>
-        <PhaseStrip />
-      </Boundary>
+      <div className={styles.timeline}>
+        <Boundary>
+          <FailoverTimeline isInLesson />
+        </Boundary>
+      </div>
       {isDark && <div className={styles.dark} />}
     </div>
   );

@@ -1,63 +1,119 @@
+import { ChevronDown, ChevronLeft } from 'lucide-react';
+import { useState } from 'react';
 import { useT } from '../i18n/useT.ts';
 import { showSheetTab, useLayout } from '../store/layout.ts';
-import { later } from '../ui/later.tsx';
-import { TabPanes } from '../ui/TabPanes.tsx';
+import { showSafety } from '../store/story/showSafety.ts';
+import { Button } from '../ui/Button.tsx';
+import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
+import { FailoverTimeline } from '../views/overview/charts.ts';
+import { panel as overview } from '../views/overview/panel.tsx';
+import type { Panel } from '../views/Panel.ts';
+import { Topology } from '../views/stage/Topology.tsx';
+import { ActionsSlot } from '../views/story/Headline.tsx';
 import { StoryLine } from '../views/story/StoryLine.tsx';
-import { panel as stage } from '../views/stage/panel.tsx';
 import { Boundary } from './Boundary.tsx';
-import styles from './PhoneLayout.module.css';
-import { asTab, PanelPane } from './PanelPane.tsx';
+import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
+import styles from './PhoneLayout.module.css';
 import { useIsShown } from './shownPanels.ts';
 
-const TimelineMinimap = later(() =>
-  import('../views/timeline/TimelineMinimap.tsx').then((part) => part.TimelineMinimap),
-);
-
-/**
- * One column: Stage, the thin timeline, faults, and a sheet with everything else as tabs. A tall panel has the column to
- * itself, and a tab that leads back to the Stage.
- */
+/** One column: the headline, then the Overview's four pictures or another view. All actions are at the bottom. */
 export function PhoneLayout() {
-  const t = useT();
   const wanted = useLayout((layout) => layout.sheetTab);
   const isThere = useIsShown();
-  const panels = PANELS.filter((panel) => panel !== stage && isThere(panel));
-  const shown = panels.find((panel) => panel.name === wanted);
-  const tab = shown?.name ?? 'shards';
-  const isTall = shown?.isTall === true;
+  const [slot, setSlot] = useState<HTMLElement | null>(null);
+  const panels = PANELS.filter(isThere);
+  const shown = panels.find((panel) => panel.name === wanted) ?? overview;
   return (
     <div className={styles.phone}>
-      <Boundary>
-        <StoryLine />
-      </Boundary>
-      {!isTall && (
-        <div className={styles.stage}>
-          <PanelPane panel={stage} />
+      <ActionsSlot value={slot}>
+        <Boundary>
+          <StoryLine />
+        </Boundary>
+      </ActionsSlot>
+      {shown === overview ? (
+        <div className={styles.overview}>
+          <PanelPane panel={overview} />
+          <div className={styles.timeline}>
+            <Boundary>
+              <FailoverTimeline />
+            </Boundary>
+          </div>
         </div>
+      ) : (
+        <OtherView panel={shown} />
       )}
-      {tab !== 'timeline' && (
-        <div className={styles.strip}>
+      <div className={styles.foot}>
+        <div ref={setSlot} className={styles.actions} />
+        <div className={styles.menus}>
           <Boundary>
-            <TimelineMinimap />
+            <FaultPalette />
+          </Boundary>
+          <ViewsMenu panels={panels} shown={shown} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function OtherView({ panel }: { readonly panel: Panel }) {
+  const t = useT();
+  const title = t(`${panel.name}.tab`);
+  return (
+    <div className={styles.other}>
+      {panel.isTall !== true && (
+        <div className={styles.topology}>
+          <Boundary>
+            <Topology />
           </Boundary>
         </div>
       )}
-      {!isTall && (
-        <Boundary>
-          <FaultPalette />
-        </Boundary>
-      )}
-      <div className={styles.sheet}>
-        <TabPanes
-          label={t('app.sheet')}
-          size="touch"
-          value={tab}
-          onChange={showSheetTab}
-          panes={(isTall ? [stage, ...panels] : panels).map((panel) => asTab(panel, t))}
-        />
+      <div className={styles.head}>
+        <Button look="quiet" onClick={() => showSheetTab('overview')}>
+          <ChevronLeft size={16} aria-hidden />
+          {t('overview.tab')}
+        </Button>
+        <h2>{title}</h2>
+      </div>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and hold no control */}
+      <div className={styles.pane} tabIndex={0}>
+        <PanelPane panel={panel} />
       </div>
     </div>
+  );
+}
+
+function ViewsMenu({
+  panels,
+  shown,
+}: {
+  readonly panels: readonly Panel[];
+  readonly shown: Panel;
+}) {
+  const t = useT();
+  const trigger = (
+    <>
+      {t('app.centre')}
+      <ChevronDown size={14} aria-hidden />
+    </>
+  );
+  return (
+    <DropMenu look="plain" className={styles.views} trigger={trigger}>
+      {panels
+        .filter(({ name }) => name !== 'safety')
+        .map((panel) => (
+          <DropItem
+            key={panel.name}
+            isChosen={panel === shown}
+            onSelect={() => showSheetTab(panel.name)}
+          >
+            {t(`${panel.name}.tab`)}
+          </DropItem>
+        ))}
+      <DropItem isChosen={shown.name === 'safety'} onSelect={showSafety}>
+        {t('app.resilience')}
+      </DropItem>
+    </DropMenu>
   );
 }

@@ -13,6 +13,7 @@ import {
   layoutStore,
   lookThrough,
   openDialog,
+  openStart,
   setDrawingWall,
   setPresenting,
   showCentreTab,
@@ -29,6 +30,8 @@ import { setLanguage, setTheme, settingsStore, THEMES } from '../store/settings.
 import type { CommandRow as Command } from '../ui/CommandBox.tsx';
 import { CENTRE_PANELS, PANELS } from './panels.ts';
 import { isShown } from './shownPanels.ts';
+import { SPEEDS } from '../views/topbar/speedScale.ts';
+import { replayFailover } from '../store/time/replayFailover.ts';
 
 export function commands(t: T): readonly Command[] {
   return [...runCommands(t), ...faultCommands(t), ...nodeCommands(t), ...pageCommands(t)];
@@ -43,13 +46,14 @@ function runCommands(t: T): readonly Command[] {
       keys: STEP_KEYS[unit],
       run: () => stepBy(unit),
     })),
+    ...replayCommands(t),
     ...UNTIL.map(([name, kind]) => ({
       name: `${t('topbar.runUntil')} ${t(`topbar.until_${name}`)}`,
       run: () => void runUntilNext(kind),
     })),
     { name: t('topbar.slowDown'), run: () => setSlowing(!isArmed(slowMotionStore.getState())) },
     { name: t('topbar.stepBack'), keys: ',', run: () => step(true) },
-    ...[0.001, 0.01, 0.1, 1, 10, 0].map((speed) => ({
+    ...SPEEDS.map((speed) => ({
       name: `${t('topbar.speed')}: ${speed === 0 ? t('topbar.speedMax') : `${speed}×`}`,
       run: () => setSpeed(speed),
     })),
@@ -58,6 +62,12 @@ function runCommands(t: T): readonly Command[] {
       run: () => first && void openRun(first.setup, first.inputs),
     })),
   ];
+}
+
+function replayCommands(t: T): readonly Command[] {
+  const { summary, isLive } = runStore.getState();
+  const last = summary?.failovers.findLast(({ outcome }) => outcome === 'won');
+  return last && !isLive ? [{ name: t('story.replay'), run: () => void replayFailover(last) }] : [];
 }
 
 function faultCommands(t: T): readonly Command[] {
@@ -82,7 +92,7 @@ function faultCommands(t: T): readonly Command[] {
     ),
     ...joinCommands(t),
     { name: t('faults.wall'), keys: 'D', run: () => setDrawingWall(true) },
-    { name: t('faults.partition'), run: () => openDialog('partition') },
+    { name: `${t('faults.partitionNetwork')}…`, run: () => openDialog('partition') },
   ];
 }
 
@@ -138,7 +148,10 @@ function pageCommands(t: T): readonly Command[] {
       run: () => setPresenting(!layoutStore.getState().isPresenting),
     },
     ...(canOpenStart()
-      ? [{ name: t('topbar.start'), keys: 'G', run: () => openDialog('start') }]
+      ? [
+          { name: t('topbar.scenarios'), keys: 'G', run: () => openStart('scenarios') },
+          { name: t('topbar.lessons'), run: () => openStart('lessons') },
+        ]
       : []),
     { name: t('topbar.custom'), run: () => openDialog('setup') },
     {

@@ -6,21 +6,21 @@ import type { Panel, PanelName } from '../views/Panel.ts';
 
 /** The order of a phone's tabs, and of docks beside each other; a panel that is not named here comes last. */
 const ORDER: readonly PanelName[] = [
-  'stage',
-  'shards',
+  'overview',
   'proof',
   'safety',
+  'slots',
+  'replication',
+  'beliefs',
+  'clients',
+  'messages',
+  'sentinels',
+  'disk',
+  'shards',
   'inspector',
   'console',
   'timeline',
   'anatomy',
-  'slots',
-  'beliefs',
-  'replication',
-  'disk',
-  'clients',
-  'messages',
-  'sentinels',
 ];
 
 const found: Readonly<Record<string, Panel>> = import.meta.glob('../views/*/panel.tsx', {

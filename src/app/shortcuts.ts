@@ -9,6 +9,7 @@ import {
   lookThrough,
   EVERYONE,
   openDialog,
+  openStart,
   setDrawingWall,
   setPresenting,
   showCentreTab,
@@ -23,6 +24,8 @@ import { positionOf, POSITION_MAX, speedAt } from '../views/topbar/speedScale.ts
 import { CENTRE_PANELS } from './panels.ts';
 import { isShown } from './shownPanels.ts';
 import { listenForSpace } from './spaceKey.ts';
+import { showConsole } from '../store/console/openConsole.ts';
+import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 
 /** @returns stops listening */
 export function listenForKeys(): () => void {
@@ -80,6 +83,7 @@ function actionOf(event: KeyboardEvent): (() => void) | null {
 function escape(): void {
   if (layoutStore.getState().isDrawingWall) setDrawingWall(false);
   else if (layoutStore.getState().seenBy !== EVERYONE) lookThrough(EVERYONE);
+  else if (layoutStore.getState().isPresenting) setPresenting(false);
   else selectNode(null);
 }
 
@@ -94,7 +98,8 @@ const FAULT_LETTERS = Object.fromEntries(
 const LETTERS: Readonly<Record<string, () => void>> = {
   ...FAULT_LETTERS,
   d: () => setDrawingWall(!layoutStore.getState().isDrawingWall),
-  g: () => canOpenStart() && openDialog('start'),
+  g: () =>
+    canOpenStart() && openStart(isLessonOpen(lessonStore.getState()) ? 'lessons' : 'scenarios'),
   z: () => setPresenting(!layoutStore.getState().isPresenting),
   '.': () => step(false),
   ',': () => step(true),
@@ -107,7 +112,7 @@ const LETTERS: Readonly<Record<string, () => void>> = {
   '=': () => nudgeSpeed(1),
   '?': () => openDialog('help'),
   'Shift+?': () => openDialog('help'),
-  '/': () => document.getElementById('console-input')?.focus(),
+  '/': showConsole,
 };
 
 function nudgeSpeed(by: number): void {

@@ -3,12 +3,11 @@ import { addWords, knowsLanguage } from '../i18n/translate.ts';
 import { sayAgain, speakIn } from '../i18n/useT.ts';
 import { loadBeforeLaterParts } from '../ui/later.tsx';
 import { firstWords } from './firstWords.ts';
-import { loadLaterStyles } from './laterStyles.ts';
 
 export async function startSpeaking(language: string): Promise<void> {
   addWords('en', firstWords);
   loadBeforeLaterParts(async () => {
-    const [{ english }] = await Promise.all([import('./words.ts'), loadLaterStyles()]);
+    const { english } = await import('./words.ts');
     addWords('en', english);
     sayAgain();
   });

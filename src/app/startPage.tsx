@@ -6,7 +6,7 @@ import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { attachRun, openRun } from '../store/actions.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
 import { connectHost } from '../store/link/link.ts';
-import { sampleNodeFacts } from '../store/nodeFacts.ts';
+import { readOverdueFacts } from '../store/nodeFacts.ts';
 import { runStore } from '../store/run.ts';
 import { settingsStore } from '../store/settings.ts';
 import { sendWants } from '../store/link/wants.ts';
@@ -33,7 +33,7 @@ export async function startPage(makePort: () => WallPort, isLive = false): Promi
       <App onRestart={() => void restart()} />
     </Boundary>,
   );
-  onFrame(sampleNodeFacts);
+  onFrame(readOverdueFacts);
   for (const panel of PANELS) panel.startSampling?.();
   await start(makePort, !isLive);
   if (!isLive) keepAddressBar();

@@ -17,6 +17,7 @@ import { inFreeBlock } from './PortBlock.ts';
 import { protectedModeWarning } from './protectedMode.ts';
 import { monotonicMs } from './realTime.ts';
 import { PageServer } from './ui/PageServer.ts';
+import '../engine/lua.ts';
 
 /** The built page. Bundles lie in a folder of .build/node, in a checkout and in the package alike. */
 const PAGE = '../../../dist';

@@ -22,6 +22,7 @@ import { inquiryRows } from '../analysis/experiments/runRows.ts';
 import { readOptions } from './arguments.ts';
 import { answerJson, answerText, invalidText } from './try/answerText.ts';
 import { servePlans, Threads } from './try/Threads.ts';
+import '../engine/lua.ts';
 
 const HELP = `slotscope try QUESTION [flags]    QUESTION is a file or a link from the page's "Many runs"
 

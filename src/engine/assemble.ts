@@ -43,7 +43,6 @@ import {
   onProcessWake,
   type ProcessDriver,
 } from './kernel/Process.ts';
-import './lua.ts';
 import { migrateExtension } from './migrate/migrateExtension.ts';
 import { SOCKET_WORDS, Word } from './network/Network.ts';
 import { handleNetworkEvents } from './network/handleNetworkEvents.ts';

@@ -1,6 +1,6 @@
 /**
- * The engine's second door: loading this file gives it Lua. `assemble.ts` does so at once; the page's build leaves that
- * out (`scripts/luaOnDemand.mjs`), and its worker fetches the file when the first script comes.
+ * Loading this file gives the engine Lua. Every entry point for Node imports it. The page's worker fetches it when the first
+ * script comes, so that the engine starts sooner.
  */
 import { createLibrary, freeLibrary } from './scripting/running/createLibrary.ts';
 import { loadScript, runCommand } from './scripting/running/evalCommand.ts';

@@ -92,8 +92,11 @@ export class Publisher {
     this.publishBranches();
     // Those of a small run cost nothing worth measuring.
     const clock = (): number => (this.run.branch.trace.isLarge ? this.port.nowMs() : nowMs);
-    if (nowMs >= this.summaries.dueMs) this.publishSummary(clock, transport);
-    if (nowMs >= this.frames.dueMs && this.pool.hasRoom) this.sendFrame(clock, transport);
+    // A summary follows a frame of the same moment, because the page reads the two together.
+    const isSummaryDue = nowMs >= this.summaries.dueMs;
+    const isFrameDue = nowMs >= this.frames.dueMs || (isSummaryDue && this.frames.isWanted);
+    if (isFrameDue && this.pool.hasRoom) this.sendFrame(clock, transport);
+    if (isSummaryDue) this.publishSummary(clock, transport);
   }
 
   /** Ms until something postponed may be told; Infinity when there is nothing. */

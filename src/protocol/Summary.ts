@@ -23,6 +23,7 @@ import type { StreamView } from './replication/StreamView.ts';
 import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
 import type { Interruption } from './Interruption.ts';
+import type { SlotOwnership } from './SlotOwnership.ts';
 
 export interface NodeCard {
   readonly index: NodeIndex;
@@ -67,6 +68,8 @@ interface Failover {
   readonly wonAtUs: number;
   /** First acknowledged client write to the shard after the fault. */
   readonly writeOkAtUs: number;
+  /** In a world with real clients: the first write that the new master acknowledged, to the millisecond. */
+  readonly externalWriteAtUs?: number;
   readonly votes: number;
   readonly votesNeeded: number;
   /** Trace events from the fault to the end, oldest first, following cause links. */
@@ -388,6 +391,9 @@ export interface RunSummary {
   readonly clients: ClientsSummary;
   /** Absent outside Cluster. */
   readonly bus?: BusTraffic;
+  readonly slots?: SlotOwnership;
+  /** Open connections of real clients; absent in a world that has none. */
+  readonly externalConnections?: number;
   /** Programs that are not simply served, the worst off first. */
   readonly programs: readonly ProgramGroup[];
   readonly operators: readonly OperatorView[];

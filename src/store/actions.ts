@@ -32,6 +32,12 @@ const STEERING: ReadonlySet<RequestName> = new Set([
 ]);
 let timesSteered = 0;
 
+/** For work that ends by playing: tells whether the user has played, paused or stepped since this call. */
+export function watchSteering(): () => boolean {
+  const before = timesSteered;
+  return () => timesSteered !== before;
+}
+
 /** Asks and tells the person when it was refused. */
 export async function order<K extends RequestName>(
   name: K,
@@ -138,7 +144,7 @@ export async function openRun(
 ): Promise<boolean> {
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
   const atUs = momentUs ?? settledAtUs(setup);
-  const before = timesSteered;
+  const wasSteered = watchSteering();
   // A crowd takes seconds to start, and more to come to its moment: that way is shown with its own setup.
   const isSlow = setup.processes.length > FEW_NODES_MAX;
   if (isSlow) notify('starting');
@@ -146,8 +152,7 @@ export async function openRun(
   if (!answer.ok) return false;
   becomeOpened(answer.value);
   if (isSlow) await order('transport.seek', { atUs });
-  // Somebody may have said otherwise while it was being opened.
-  if (timesSteered === before) void order('transport.play', null);
+  if (!wasSteered()) void order('transport.play', null);
   return true;
 }
 

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { EMBEDDING } from './embedding.ts';
-import { recallOneOf, recallText, remember } from './remembered.ts';
+import { recall, recallOneOf, recallText, remember } from './remembered.ts';
 import { runStore } from './run.ts';
 
 export const INSPECTOR_TABS = [
@@ -26,6 +26,10 @@ export const DIALOGS = [
   'truth',
   'runs',
 ] as const;
+/** Groups of panels that are closed at first: the node list with the inspector, redis-cli, and all lanes and events. */
+const DOCKS = ['nodes', 'console', 'lanes'] as const;
+export type DockName = (typeof DOCKS)[number];
+export type StartPart = 'scenarios' | 'lessons';
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
 
@@ -33,26 +37,31 @@ export type DialogName = (typeof DIALOGS)[number];
 export const EVERYONE = -1;
 
 export interface LayoutState {
-  /** Name of the panel in the middle; one that this version does not know counts as the Stage. */
+  /** Name of the panel in the middle; one that this version does not know counts as the Overview. */
   readonly centreTab: string;
   readonly inspectorTab: InspectorTab;
-  /** Name of the panel that a phone shows under its Stage. */
+  /** Name of the panel that a phone shows. */
   readonly sheetTab: string;
+  readonly openDocks: readonly DockName[];
+  /** The part that the `start` dialog shows. */
+  readonly startPart: StartPart;
   /** Node through whose beliefs Stage and Slots are drawn; `EVERYONE` for the god view. */
   readonly seenBy: NodeIndex;
   /** Name of the panel that stands over those on the right; null = none does. */
   readonly cover: string | null;
   readonly dialog: DialogName | null;
-  /** For a room: the cluster and its timeline have the whole page. */
+  /** Presentation mode: the current view has the whole page, in large type. */
   readonly isPresenting: boolean;
   /** The mouse draws a wall instead of selecting. */
   readonly isDrawingWall: boolean;
 }
 
 export const layoutStore = createStore<LayoutState>()(() => ({
-  centreTab: recallText('centreTab', 'stage'),
+  centreTab: recallText('centreTab', 'overview'),
   inspectorTab: recallOneOf('inspectorTab', INSPECTOR_TABS, 'overview'),
-  sheetTab: 'shards',
+  sheetTab: 'overview',
+  openDocks: recallDocks(),
+  startPart: 'scenarios',
   seenBy: EVERYONE,
   cover: null,
   dialog: null,
@@ -64,10 +73,26 @@ export function useLayout<T>(select: (state: LayoutState) => T): T {
   return useStore(layoutStore, select);
 }
 
-/** Beside the Stage of a phone it is a sheet like the others. */
 export function showCentreTab(centreTab: string): void {
   remember('centreTab', centreTab);
-  layoutStore.setState(centreTab === 'stage' ? { centreTab } : { centreTab, sheetTab: centreTab });
+  layoutStore.setState({ centreTab, sheetTab: centreTab });
+}
+
+function recallDocks(): readonly DockName[] {
+  const stored = recall('openDocks');
+  return DOCKS.filter((dock) => Array.isArray(stored) && stored.includes(dock));
+}
+
+export function setDockOpen(dock: DockName, isOpen: boolean): void {
+  const { openDocks: former } = layoutStore.getState();
+  if (former.includes(dock) === isOpen) return;
+  const openDocks = DOCKS.filter((one) => (one === dock ? isOpen : former.includes(one)));
+  remember('openDocks', openDocks);
+  layoutStore.setState({ openDocks });
+}
+
+export function openStart(startPart: StartPart): void {
+  layoutStore.setState({ dialog: 'start', startPart });
 }
 
 export function showSheetTab(sheetTab: string): void {
@@ -78,7 +103,7 @@ export function showSheetTab(sheetTab: string): void {
 export function coverSide(cover: string | null): void {
   layoutStore.setState((former) => {
     const isSheet = former.sheetTab === former.cover;
-    return { cover, sheetTab: cover ?? (isSheet ? 'shards' : former.sheetTab) };
+    return { cover, sheetTab: cover ?? (isSheet ? 'overview' : former.sheetTab) };
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * The slow part of each node's numbers (state, role, slots…), copied from frames when it changes and at
- * most ten times a second. Lists, labels and buttons render from this; lag and rates are drawn live.
+ * The slow part of each node's numbers (state, role, slots…), copied from the frame that precedes each summary, so that
+ * both describe one moment. Lists, labels and buttons render from this; lag and rates are drawn live.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -50,7 +50,8 @@ const FIELDS = [
   NodeField.failSeen,
 ] as const;
 
-const PERIOD_MS = 100;
+/** A frame that no summary has followed for this long is read by itself. */
+const OVERDUE_MS = 400;
 
 const nodeFactsStore = createStore<{ readonly facts: readonly NodeFacts[] }>()(() => ({
   facts: [],
@@ -68,14 +69,22 @@ export function useFactsOf(node: number | null): NodeFacts | null {
   return useStore(nodeFactsStore, (state) => (node === null ? null : (state.facts[node] ?? null)));
 }
 
-let lastMs = -Infinity;
+let unreadSinceMs = Infinity;
 let lastSerial = -1;
 let former = new Float64Array(0);
 
-/** Called by the frame loop. Unchanged nodes keep their object, so a row renders only for its own news. */
-export function sampleNodeFacts(frame: FrameView | null, timeMs: number, serial: number): void {
-  if (!frame || serial === lastSerial || timeMs - lastMs < PERIOD_MS) return;
-  lastMs = timeMs;
+/** Called by the frame loop. A frame comes after its summary when the host had no free buffer for it. */
+export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial: number): void {
+  if (serial === lastSerial) return;
+  unreadSinceMs = Math.min(unreadSinceMs, timeMs);
+  const isFirst = factsOfNow().length === 0;
+  if (isFirst || timeMs - unreadSinceMs >= OVERDUE_MS) readNodeFacts(frame, serial);
+}
+
+/** Unchanged nodes keep their object, so a row renders only for its own news. */
+export function readNodeFacts(frame: FrameView | null, serial: number): void {
+  if (!frame || serial === lastSerial) return;
+  unreadSinceMs = Infinity;
   lastSerial = serial;
   const count = Math.floor(frame.nodes.length / NodeField.size);
   if (former.length !== frame.nodes.length) former = new Float64Array(frame.nodes.length).fill(NaN);

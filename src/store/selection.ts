@@ -44,6 +44,20 @@ export function selectNode(node: NodeIndex | null): void {
   selectionStore.setState({ node, group: node === null ? [] : [node], link: null });
 }
 
+const clickListeners = new Set<() => void>();
+
+/** Selects a node that the user clicked in the topology, which asks for its details too. */
+export function selectClickedNode(node: NodeIndex): void {
+  selectNode(node);
+  for (const listener of clickListeners) listener();
+}
+
+/** @returns stops listening */
+export function onNodeClick(listener: () => void): () => void {
+  clickListeners.add(listener);
+  return () => void clickListeners.delete(listener);
+}
+
 export function selectGroup(group: readonly NodeIndex[]): void {
   selectionStore.setState({ group, node: group[0] ?? null, link: null });
 }

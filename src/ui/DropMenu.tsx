@@ -3,10 +3,13 @@ import type { ReactNode } from 'react';
 import { Kbd } from './Kbd.tsx';
 import { giveFocus, leadFocusTo } from './menuFocus.ts';
 import styles from './Menu.module.css';
+import { Button } from './Button.tsx';
 
 interface DropMenuProps {
-  /** The button's purpose, for those who do not see its content. */
-  readonly label: string;
+  /** The button's purpose, where its content does not say it. */
+  readonly label?: string;
+  /** Makes the trigger look like a `Button`. */
+  readonly look?: 'plain' | 'quiet';
   readonly trigger: ReactNode;
   readonly className?: string | undefined;
   readonly align?: 'start' | 'center' | 'end';
@@ -18,6 +21,7 @@ interface DropMenuProps {
 /** A button that opens a menu of `DropItem`s. */
 export function DropMenu({
   label,
+  look,
   trigger,
   className,
   align = 'end',
@@ -26,8 +30,8 @@ export function DropMenu({
 }: DropMenuProps) {
   return (
     <DropdownMenu.Root>
-      <DropdownMenu.Trigger className={className} aria-label={label}>
-        {trigger}
+      <DropdownMenu.Trigger className={className} aria-label={label} asChild={look !== undefined}>
+        {look === undefined ? trigger : <Button look={look}>{trigger}</Button>}
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
@@ -50,6 +54,8 @@ interface DropItemProps {
   readonly children: ReactNode;
   readonly keys?: string;
   readonly note?: string;
+  /** Why it would have no effect: it is then greyed out, with this as its title. */
+  readonly whyNot?: string | null;
   /** Present = one of a choice. */
   readonly isChosen?: boolean;
   /** Id of the element that has the focus afterwards: on the menu's own button Space would open it again. */
@@ -72,7 +78,12 @@ export function DropItem(props: DropItemProps) {
   );
   if (isChosen === undefined)
     return (
-      <DropdownMenu.Item className={styles.item} onSelect={onSelect}>
+      <DropdownMenu.Item
+        className={styles.item}
+        disabled={Boolean(props.whyNot)}
+        title={props.whyNot ?? undefined}
+        onSelect={onSelect}
+      >
         {inner}
       </DropdownMenu.Item>
     );
@@ -83,7 +94,7 @@ export function DropItem(props: DropItemProps) {
   );
 }
 
-function DropHead({ children }: { readonly children: ReactNode }) {
+export function DropHead({ children }: { readonly children: ReactNode }) {
   return <DropdownMenu.Label className={styles.head}>{children}</DropdownMenu.Label>;
 }
 

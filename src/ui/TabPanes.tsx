@@ -16,12 +16,13 @@ interface TabPanesProps<Name extends string> {
   readonly value: Name;
   readonly onChange: (name: Name) => void;
   readonly panes: readonly Pane<Name>[];
-  readonly size?: 'small' | 'normal' | 'touch';
+  readonly size?: 'small' | 'normal';
   /** Stands at the end of the row of tabs. */
   readonly extra?: ReactNode;
-  /** Stand above and below whichever pane shows. */
+  /** Stands above whichever pane shows. */
   readonly top?: ReactNode;
-  readonly foot?: ReactNode;
+  /** Puts the pane that shows among other things. */
+  readonly around?: (pane: ReactNode) => ReactNode;
 }
 
 /** So much of the next tab is seen. */
@@ -29,7 +30,16 @@ const NEXT_TAB_PX = 28;
 
 /** A row of tabs and the pane of the chosen one; the others are not rendered. */
 export function TabPanes<Name extends string>(props: TabPanesProps<Name>) {
-  const { label, value, onChange, panes, size = 'normal', extra, top, foot } = props;
+  const {
+    label,
+    value,
+    onChange,
+    panes,
+    size = 'normal',
+    extra,
+    top,
+    around = (pane) => pane,
+  } = props;
   const list = useRef<HTMLDivElement>(null);
   // Another part of the page may have chosen a tab that is out of sight.
   useEffect(() => {
@@ -56,17 +66,18 @@ export function TabPanes<Name extends string>(props: TabPanesProps<Name>) {
         {extra}
       </div>
       {top}
-      {panes.map((pane) => (
-        <Tabs.Content
-          key={pane.name}
-          value={pane.name}
-          className={styles.content}
-          {...(pane.hasControls ? { tabIndex: -1 } : {})}
-        >
-          {pane.render()}
-        </Tabs.Content>
-      ))}
-      {foot}
+      {around(
+        panes.map((pane) => (
+          <Tabs.Content
+            key={pane.name}
+            value={pane.name}
+            className={styles.content}
+            {...(pane.hasControls ? { tabIndex: -1 } : {})}
+          >
+            {pane.render()}
+          </Tabs.Content>
+        )),
+      )}
     </Tabs.Root>
   );
 }

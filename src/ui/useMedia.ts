@@ -11,3 +11,8 @@ export function useMedia(query: string): boolean {
     () => matchMedia(query).matches,
   );
 }
+
+/** Phones and upright tablets get one column. */
+export function useIsNarrow(): boolean {
+  return useMedia('(max-width: 900px)');
+}

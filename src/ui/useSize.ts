@@ -23,3 +23,14 @@ export function useSize(element: RefObject<HTMLElement | null>): Size {
   }, [element]);
   return size;
 }
+
+/** The element's width in units of its font size; zero until it is measured. */
+export function useWidthEm(element: RefObject<HTMLElement | null>): number {
+  const [widthEm, setWidthEm] = useState(0);
+  const { width } = useSize(element);
+  useLayoutEffect(() => {
+    const target = element.current;
+    if (target) setWidthEm(width / Number.parseFloat(getComputedStyle(target).fontSize));
+  }, [element, width]);
+  return widthEm;
+}

@@ -4,6 +4,7 @@ import type { T } from '../i18n/useT.ts';
 import type { RunState } from '../store/run.ts';
 import type { Want } from '../store/link/wants.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
+import type { DockName } from '../store/layout.ts';
 
 /** Parts of the page that have a tab; their strings say so. */
 export type PanelName = {
@@ -21,7 +22,7 @@ export interface Panel {
   readonly tab: string;
   readonly place: Place;
   readonly render: () => ReactNode;
-  /** On a phone it takes the room of the Stage while it shows. */
+  /** On a phone it has the whole screen; other panels stand below the topology. */
   readonly isTall?: true;
   /** Whether a run has anything to show in it; without this it always has. */
   readonly isFor?: (run: RunState) => boolean;
@@ -37,7 +38,7 @@ export interface Panel {
   readonly keys?: (t: T) => KeyGroup;
 }
 
-/** On a phone every panel but the Stage is a tab of the sheet, in the order of the list. */
+/** On a phone every panel is an item of the Views menu, in the order of the list. */
 export type Place =
   /** One of the large views in the middle; `key` shows it, and tabs stand in the order of their keys. */
   | { readonly at: 'centre'; readonly key: string }
@@ -48,6 +49,8 @@ export type Place =
   /** Below (right) or beside (bottom) the panel listed before it. */
   | {
       readonly at: 'right' | 'bottom';
+      /** It shows while this is open. */
+      readonly dock: DockName;
       readonly size: PanelSize;
       readonly resize?: (t: T) => string;
     };

@@ -8,6 +8,6 @@ export function saveStageCommands(t: T): CommandRow[] {
   return (['svg', 'png'] as const).map((form) => ({
     name: t('picture.saveStage', { form: form.toUpperCase() }),
     whyNot: (chart.current?.clientWidth ?? 0) === 0 ? t('picture.noStage') : null,
-    run: () => void saveChartAs({ name: 'stage', title: t('stage.tab'), chart }, form, t),
+    run: () => void saveChartAs({ name: 'stage', title: t('stage.title'), chart }, form, t),
   }));
 }

@@ -12,6 +12,7 @@ import { startCluster } from '../../src/bridge/library/index.ts';
 import { runProgram } from '../conformance/bridge/runProgram.ts';
 import { freePorts } from '../conformance/cluster/freePorts.ts';
 import { RealNode } from '../conformance/cluster/RealNode.ts';
+import '../../src/engine/lua.ts';
 
 /** As people set real servers for a test. */
 const FASTEST = { 'cluster-node-timeout': '500', 'repl-diskless-sync-delay': '0' };

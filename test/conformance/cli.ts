@@ -4,6 +4,7 @@
  * Sentinel.
  */
 import { readOptions } from '../../src/cli/arguments.ts';
+import '../../src/engine/lua.ts';
 import { compareSeeds } from './cluster/compareSeeds.ts';
 import { describeDifference, differ } from './differ.ts';
 import { FAMILIES, familiesNamed } from './families.ts';

@@ -13,6 +13,7 @@ import { HostBench } from '../support/hostBench.ts';
 import { findFirefox, startFirefox } from './browsers/firefox.ts';
 import type { Visitor } from './browsers/Visitor.ts';
 import { findWebKit, startWebKit } from './browsers/webkit.ts';
+import '../../src/engine/lua.ts';
 
 test('a failover in Firefox', async () => {
   const firefox = findFirefox();

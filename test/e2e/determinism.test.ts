@@ -4,6 +4,7 @@ import type { RequestName, Requests } from '../../src/protocol/messages.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
+import '../../src/engine/lua.ts';
 
 /** A value of each type, saved by the master that dies and read again. */
 const COMMANDS = [

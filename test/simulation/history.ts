@@ -17,6 +17,7 @@ import {
   summarizeLedger,
 } from '../../src/engine/index.ts';
 import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
+import '../../src/engine/lua.ts';
 
 /** Commands of a person who looks around, one every `ASK_EVERY_US`, at one node after the other. */
 const QUESTIONS: readonly (readonly string[])[] = [

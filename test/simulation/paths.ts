@@ -15,6 +15,7 @@ import {
 import { bareState, FAST_PATHS, type FastPath } from '../support/paths/fastPaths.ts';
 import { drawMixedRun } from '../support/paths/mixedRun.ts';
 import { stateDifferences } from '../support/paths/stateDifferences.ts';
+import '../../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   seeds: { kind: 'number', min: 1, max: 1e6 },

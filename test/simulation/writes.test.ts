@@ -17,6 +17,7 @@ test.each([
   [500_026, 'a promotion that its Sentinel, which is in TILT, has not announced'],
   [500_657, 'a promotion that its Sentinel has not seen yet'],
   [600_757, 'a promotion that is announced while the check reads the keys'],
+  [701_873, 'a retransmitted REPLICAOF NO ONE that arrives after the repair'],
 ])('seed %i: %s', (seed) => {
   expect(checkWrites(seed).disagreements).toEqual([]);
 });

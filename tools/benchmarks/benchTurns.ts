@@ -4,6 +4,7 @@
  */
 import { createInterface } from 'node:readline';
 import { STRETCHES } from './stretches.ts';
+import '../../src/engine/lua.ts';
 
 const [name = ''] = process.argv.slice(2);
 const prepare = STRETCHES[name];

@@ -4,6 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { playCourse, type CourseJob } from './playCourse.ts';
+import '../../src/engine/lua.ts';
 
 const [file] = process.argv.slice(2);
 if (file === undefined) throw new Error('name the file to read and write');

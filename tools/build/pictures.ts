@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { picturedRuns } from '../../src/scenarios/picturedRuns.ts';
 import { drawRun } from './drawRun.ts';
+import '../../src/engine/lua.ts';
 
 const [file, ...names] = process.argv.slice(2);
 if (file === undefined) throw new Error('name the file to write');

@@ -71,8 +71,18 @@ export class Operator {
     }
     clients.wait(RECOVERY_MS);
     while (this.migration.length > 0) this.migration.shift()?.();
-    if (this.deployment.mode === 'standalone') this.followOneMaster();
-    clients.wait(RECOVERY_MS);
+    const isStandalone = this.deployment.mode === 'standalone';
+    // TCP can deliver a REPLICAOF NO ONE a minute after it was sent to a node without power.
+    do {
+      if (isStandalone) this.followOneMaster();
+      clients.wait(RECOVERY_MS);
+    } while (isStandalone && this.hasRivalMasters());
+  }
+
+  private hasRivalMasters(): boolean {
+    const { processes } = this.deployment.setup;
+    const masters = this.live.nodes().filter(({ role }) => role === 'master');
+    return new Set(masters.map(({ index }) => processes[index]?.shard)).size < masters.length;
   }
 
   /** Whether a paused node has yet to read this key. Only that will show whether it accepts the key. */

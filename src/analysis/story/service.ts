@@ -33,13 +33,24 @@ export function isServing({ nodes, summary, isCluster }: Service, node: NodeInde
  */
 export function hasUnservedKeys(service: Service): boolean {
   const { nodes, summary, isCluster } = service;
-  const blocked = new Set(summary.causes.filter(failsWrites).flatMap((cause) => cause.nodes));
-  const serving = nodes.filter((_, node) => isServing(service, node) && !blocked.has(node));
+  const blocked = blockedNodes(summary);
+  const isWritable = writableNodes(service);
+  const serving = nodes.filter((_, node) => isWritable(node));
   if (isCluster) return serving.reduce((sum, { slots }) => sum + slots, 0) < SLOT_COUNT;
   // Sentinels send new clients to the successor of a replaced master.
   for (const { outcome, master } of summary.failovers)
     if (outcome === 'won') blocked.delete(master);
   return serving.length === 0 || blocked.size > 0;
+}
+
+/** Tells for a node whether a new client could write to it. */
+export function writableNodes(service: Service): (node: NodeIndex) => boolean {
+  const blocked = blockedNodes(service.summary);
+  return (node) => isServing(service, node) && !blocked.has(node);
+}
+
+function blockedNodes({ causes }: Service['summary']): Set<NodeIndex> {
+  return new Set(causes.filter(failsWrites).flatMap((cause) => cause.nodes));
 }
 
 /** A cause without an error, such as CLIENT PAUSE, only delays writes. */

@@ -20,21 +20,29 @@ export interface HandoverPhase {
   readonly tookUs: number;
 }
 
-export function handoverPhases(handover: Handover): readonly HandoverPhase[] {
+/** Times are -1 until they are reached. */
+export type HandoverSpan = readonly [name: HandoverPhase['name'], fromUs: number, toUs: number];
+
+export function handoverSpans(handover: Handover): readonly HandoverSpan[] {
   const { how, orderedAtUs, pausedAtUs, startedAtUs, wonAtUs, releasedAtUs } = handover;
-  const took = (fromUs: number, toUs: number): number =>
-    fromUs < 0 || toUs < 0 ? -1 : toUs - fromUs;
   if (how === 'plain')
     return [
-      { name: 'offsets', tookUs: took(pausedAtUs, startedAtUs) },
-      { name: 'switch', tookUs: took(startedAtUs, releasedAtUs) },
+      ['offsets', pausedAtUs, startedAtUs],
+      ['switch', startedAtUs, releasedAtUs],
     ];
   return [
-    { name: 'pause', tookUs: took(orderedAtUs, pausedAtUs) },
-    { name: 'offsets', tookUs: took(pausedAtUs, startedAtUs) },
-    { name: 'vote', tookUs: took(startedAtUs, wonAtUs) },
-    { name: 'switch', tookUs: took(wonAtUs, releasedAtUs) },
+    ['pause', orderedAtUs, pausedAtUs],
+    ['offsets', pausedAtUs, startedAtUs],
+    ['vote', startedAtUs, wonAtUs],
+    ['switch', wonAtUs, releasedAtUs],
   ];
+}
+
+export function handoverPhases(handover: Handover): readonly HandoverPhase[] {
+  return handoverSpans(handover).map(([name, fromUs, toUs]) => ({
+    name,
+    tookUs: fromUs < 0 || toUs < 0 ? -1 : toUs - fromUs,
+  }));
 }
 
 /** How long the master's clients had to wait; -1 = they still do, or never had to. */

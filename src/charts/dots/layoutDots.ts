@@ -1,5 +1,6 @@
 /** A dot for each value: along an axis from 0, stacked where they meet. */
 import { nice } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 
 export interface DotsFrame {
   readonly widthPx: number;
@@ -31,7 +32,8 @@ export function axisTop(values: readonly number[]): number {
 
 export function xOfValue(value: number, { widthPx, top, hasBeyond }: DotsFrame): number {
   if (!Number.isFinite(value)) return widthPx - MARGIN_PX;
-  return MARGIN_PX + (value / top) * (widthPx - 2 * MARGIN_PX - (hasBeyond ? BEYOND_PX : 0));
+  const rightPx = widthPx - MARGIN_PX - (hasBeyond ? BEYOND_PX : 0);
+  return scaleLinear([0, top], [MARGIN_PX, rightPx])(value);
 }
 
 function dotRadiusPx(count: number): number {

@@ -1,5 +1,6 @@
 /** The former owners of slots, as the owners themselves told it. */
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { parseRanges } from './slotRanges.ts';
 
 export interface FormerOwner {
   /** -1 = nobody. */
@@ -24,10 +25,6 @@ export function formerOwners(
     .toReversed();
 }
 
-/** @param ranges as `0-5460,7000` */
 function holds(ranges: string, slot: number): boolean {
-  return ranges.split(',').some((range) => {
-    const [from = 0, to = from] = range.split('-').map(Number);
-    return from <= slot && slot <= to;
-  });
+  return parseRanges(ranges).some(([first, last]) => first <= slot && slot <= last);
 }

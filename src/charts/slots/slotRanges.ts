@@ -69,6 +69,14 @@ export function rangeText(run: SlotRun): string {
   return run.from === run.to ? String(run.from) : `${run.from}-${run.to}`;
 }
 
+/** @param ranges as `0-5460,7000` */
+export function parseRanges(ranges: string): readonly (readonly [first: number, last: number])[] {
+  return ranges.split(',').map((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return [first, last];
+  });
+}
+
 function rank(owner: number): number {
   return owner < 0 ? Number.MAX_SAFE_INTEGER : owner;
 }

@@ -16,6 +16,8 @@ export function forRoom(layout: StageLayout, wordScale: number = WORD_SCALES.roo
       layout.labelPx,
       Math.min(LABEL_PX_MAX, Math.round(layout.labelPx * wordScale)),
     ),
+    // Larger words take the room of both lines.
+    labelLines: 1,
     wordScale,
   };
 }

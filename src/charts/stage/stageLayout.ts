@@ -34,23 +34,26 @@ export interface StageLayout {
   readonly arrangement: 'ellipse' | 'grid' | 'row';
   /** Size of the words below the discs, px. */
   readonly labelPx: number;
+  /** Lines of words below each disc; absent = one. */
+  readonly labelLines?: 1 | 2;
   /** Names and messages are so much larger than usual: 1, or more for a room. */
   readonly wordScale: number;
 }
 
 /** Discs of a laptop's page; a hall's screen has larger ones, so that the last row can read them. */
-const RADIUS_MAX = 46;
+const RADIUS_MAX = 38;
 const RADIUS_HALL = 70;
 const RADIUS_MIN = 3;
 /** Words of the usual size, and the room they need. */
 const LABEL_PX = 11;
-const LABEL_HEIGHT = 21;
-const LABEL_WIDTH = 92;
+const LABEL_BOXES = { 1: { width: 62, height: 21 }, 2: { width: 116, height: 35 } } as const;
+/** From this radius on, a node's role and its state have a line each. */
+const TWO_LINES_RADIUS = 22;
 const MARGIN = 14;
 /** A wall around a node in the top row has its cross above it. */
 const WALL_ROOM = 10;
 /** The ellipse is never flatter than this: neighbours must stay recognisable as a ring. */
-const ASPECT_MAX = 2.2;
+const ASPECT_MAX = 3.2;
 const CLIENTS_ROOM = 46;
 /** An ellipse reads better than a grid; it may cost this much of the radius, but not the words. */
 const ELLIPSE_BONUS = 1.3;
@@ -66,12 +69,16 @@ export function radiusMax(width: number, height: number): number {
 
 /** Size of the words below the discs, px. */
 export function labelPx(radius: number): number {
-  return Math.max(LABEL_PX, Math.min(15, Math.round(radius * 0.24)));
+  return Math.max(LABEL_PX, Math.min(15, Math.round(radius * 0.33)));
 }
 
 /** Width of what is drawn around a disc: slot arc and belief ring. */
 export function ringWidth(radius: number): number {
   return Math.max(3, Math.min(20, radius * 0.5));
+}
+
+export function labelLines(radius: number): 1 | 2 {
+  return radius >= TWO_LINES_RADIUS ? 2 : 1;
 }
 
 export function detailOf(radius: number): StageLayout['detail'] {
@@ -114,6 +121,7 @@ export function layoutStage(
     detail: detailOf(chosen.radius),
     arrangement: isEllipse ? 'ellipse' : 'grid',
     labelPx: labelPx(chosen.radius),
+    labelLines: labelLines(chosen.radius),
     wordScale: 1,
   };
 }
@@ -181,10 +189,11 @@ export function halfBox(radius: number) {
   const air = radius < 6 ? 1 : 3;
   const words = labelPx(radius) / LABEL_PX;
   const hasLabel = detailOf(radius) === 'full';
+  const box = LABEL_BOXES[labelLines(radius)];
   return {
-    x: Math.max(reach + air, hasLabel ? (LABEL_WIDTH / 2) * words : 0),
+    x: Math.max(reach + air, hasLabel ? (box.width / 2) * words : 0),
     up: reach + air,
-    down: reach + air + (hasLabel ? LABEL_HEIGHT * words : 0),
+    down: reach + air + (hasLabel ? box.height * words : 0),
   };
 }
 

@@ -67,6 +67,26 @@ export function insideLasso(
   return places.filter((place) => isInside(place, stroke)).map((place) => place.index);
 }
 
+/** A stroke whose path is this much longer than the distance between its ends is a loop, not a line. */
+const LOOP_RATIO = 1.4;
+
+/** The two groups that a drawn stroke separates: those inside and outside a loop, or on either side of a line. */
+export function sidesOfStroke(
+  places: readonly NodePlace[],
+  stroke: readonly Point[],
+): ReturnType<typeof sidesOfLine> {
+  const [first = { x: 0, y: 0 }] = stroke;
+  const last = stroke.at(-1) ?? first;
+  const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+  const length = stroke.reduce(
+    (sum, point, at) => sum + distance(point, stroke[at - 1] ?? point),
+    0,
+  );
+  if (length <= LOOP_RATIO * distance(first, last)) return sidesOfLine(places, first, last);
+  const left = insideLasso(places, stroke);
+  return { left, right: places.map(({ index }) => index).filter((node) => !left.includes(node)) };
+}
+
 function isInside(at: Point, stroke: readonly Point[]): boolean {
   let inside = false;
   let former = stroke[stroke.length - 1];

@@ -5,6 +5,7 @@
 import {
   detailOf,
   halfBox,
+  labelLines,
   labelPx,
   layoutStage,
   radiusMax,
@@ -41,6 +42,12 @@ export function layoutWatched(
   height: number,
 ): StageLayout {
   const [first] = shards;
+  const isOneShard = shards.length === 1 && (first?.nodes.length ?? 0) > 2 && height >= ROW_MIN_PX;
+  if (sentinels.length === 0 && first !== undefined && isOneShard) {
+    const row = layoutOnly(first, width, height);
+    if (row.detail === 'full')
+      return { ...row, places: row.places.toSorted((a, b) => a.index - b.index) };
+  }
   if (sentinels.length === 0 || first === undefined || height < ROW_MIN_PX * 2)
     return layoutStage([...shards, { shard: -1, nodes: sentinels }], width, height);
   const rowPx = Math.max(ROW_MIN_PX, Math.min(ROW_MAX_PX, height * ROW_SHARE));
@@ -104,6 +111,7 @@ function layoutOnly({ shard, nodes }: StageShard, width: number, height: number)
     detail: detailOf(radius),
     arrangement: 'row',
     labelPx: labelPx(radius),
+    labelLines: labelLines(radius * 0.86),
     wordScale: 1,
   };
 }

@@ -9,7 +9,7 @@
  * Source: redis 7.0.15, redis-cli.c, issueCommandRepeat, cliConnect, cliReadReply.
  */
 import type { ConsoleReply } from '../../protocol/messages.ts';
-import type { ConsoleCommand, WorldInput } from '../../protocol/WorldInput.ts';
+import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { emitReply } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { commandBytes } from '../server/Command.ts';

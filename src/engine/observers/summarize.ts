@@ -31,6 +31,8 @@ import { streamViews } from './streamViews.ts';
 import { standingCauses } from './standingCauses.ts';
 import { listInterruptions } from '../clients/interruptions.ts';
 import { countUnreplicated } from '../ledger/countUnreplicated.ts';
+import { slotOwnership } from './slotOwnership.ts';
+import { withExternalWrite } from './externalWrites.ts';
 
 /** Older failovers are on the timeline only. A large cluster may lose half of its masters at once. */
 function failoversMax({ servers }: World): number {
@@ -66,17 +68,20 @@ export function summarize(
   const sentinels = isWatched ? sentinelViews(world) : [];
   const bySeq: BySeq = (seq) => past.bySeq(seq);
   const roll = new Roll(world);
+  const faults = linkFaults(world);
   const writes = countIfAny(world);
   return {
     nowUs: world.nowUs,
     nodes: nodeCards(world),
     shards: shardCards(world),
-    faults: linkFaults(world),
+    faults,
     nodeFaults: world.nodeFaults,
     failovers: [
       ...failoversOf(roll, cases, bySeq),
       ...(isWatched ? sentinelFailovers(world, past, sentinels) : []),
-    ].slice(-failoversMax(world)),
+    ]
+      .slice(-failoversMax(world))
+      .map((one) => withExternalWrite(world, one)),
     causes: standingCauses(world, (node) => cases.commandAt(node, world.nowUs), sentinels),
     handovers: lastHandover(world, past),
     mergers: lastMerger(world, past),
@@ -88,7 +93,11 @@ export function summarize(
     unreplicated: countUnreplicated(world, writes),
     clients: summarizeClients(world),
     interruptions: listInterruptions(world),
-    ...(hasSlots(world.shared.setup) && { bus: busTraffic(world) }),
+    ...(hasSlots(world.shared.setup) && {
+      bus: busTraffic(world),
+      slots: slotOwnership(world, faults),
+    }),
+    ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, sentinels, cases.list.length > 0 || isWatched),
     operators: operatorViews(world),
     openSlots: openSlots(world),

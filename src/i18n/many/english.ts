@@ -6,13 +6,13 @@ export const english = {
   showMore: 'Show more ({{count}} left)',
   nodesOf: '{{count}} nodes of {{site}}',
   andMore: '{{names}} and {{count}} more',
-  slots_stuck: '{{slots}} nobody can serve',
+  slots_stuck: '{{slots}} cannot fail over',
   slots_unowned: '{{slots}} without an owner',
   slots_waits: '{{slots}} wait',
   slots_refused: '{{slots}} refused: the cluster is down',
   slotsServed: '{{slots}} of {{all}} served',
   where: 'Where',
-  stuck: 'Nobody can replace',
+  stuck: 'Cannot fail over',
   waits: 'Waiting for an election',
 } as const;
 

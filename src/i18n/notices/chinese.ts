@@ -7,7 +7,7 @@ export const chinese: Translated<typeof english> = {
   branched: '你改变了过去：现在位于一个新分支，原来的未来仍然保留。',
   copied: '已复制',
   copyFailed: '浏览器不允许复制，请自行复制文字。',
-  wallSeparatesNobody: '所有节点都在这道墙的同一侧。',
+  wallSeparatesNobody: '这条线没有分开任何节点。请画在节点之间，或圈出部分节点。',
   lassoEmpty: '圈内没有节点。',
   liveNoPace: '真实的程序连接着这个世界：它的时间不能暂停、放慢或加快。',
   liveNoOpen: '此页面已连接到一座桥。其他运行请在单独的页面中打开。',

@@ -4,8 +4,9 @@ export const english = {
   branched: 'You changed the past: this is a new branch. The old future is kept.',
   copied: 'Copied',
   copyFailed: 'The browser did not allow copying. Copy the text yourself.',
-  wallSeparatesNobody: 'All nodes are on one side of that wall.',
-  lassoEmpty: 'Nobody is inside.',
+  wallSeparatesNobody:
+    'That line does not separate any nodes. Draw it between them, or as a loop around some.',
+  lassoEmpty: 'No node is inside that loop.',
   problem: 'Something cannot be shown ({{text}}). The run goes on.',
   error: 'Refused: {{text}}',
   liveNoPace:

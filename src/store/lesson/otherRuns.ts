@@ -1,4 +1,4 @@
-/** The runs with other seeds that *Always so?* has begun, for as long as their step stands. */
+/** The runs with other seeds that *Other seeds* has begun, for as long as their step stands. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { LeftLesson } from '../../lessons/LessonPlayer.ts';

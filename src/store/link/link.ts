@@ -12,6 +12,7 @@ import { keepSelected } from '../selection.ts';
 import { shareUnchanged } from '../shareUnchanged.ts';
 import { withCards } from './withCards.ts';
 import { WorkerLink, type EventSink, type WallPort } from './WorkerLink.ts';
+import { readNodeFacts } from '../nodeFacts.ts';
 
 let link: WorkerLink | null = null;
 
@@ -49,6 +50,7 @@ const SINK: EventSink = {
   summary: (told) => {
     const summary = withCards(told);
     const former = runStore.getState().summary;
+    readNodeFacts(frames.latest, frames.serial);
     runStore.setState({ summary: former ? shareUnchanged(former, summary) : summary });
     keepSelected(summary.nodes.length);
   },

@@ -12,6 +12,7 @@ import { runStore, type RunState } from '../run.ts';
 import { isMotionReduced } from '../settings.ts';
 import { goOnFromNow } from './toNow.ts';
 import { traceStore, type TraceState } from '../trace.ts';
+import { watchSteering } from '../actions.ts';
 
 const SLOWING = ['first', 'always', 'never'] as const;
 
@@ -23,15 +24,6 @@ export interface SlowMotionState {
   readonly beats: readonly Beat[];
   /** Moments still to be shown, where movement is not wanted. */
   readonly stills: readonly number[];
-  /** The failover that was shown last, from its fault on: it can be seen again at real speed. */
-  readonly shown: Shown | null;
-}
-
-interface Shown {
-  /** Run and branch. */
-  readonly place: string;
-  readonly fromUs: number;
-  readonly untilUs: number;
 }
 
 export const slowMotionStore = createStore<SlowMotionState>()(() => ({
@@ -39,7 +31,6 @@ export const slowMotionStore = createStore<SlowMotionState>()(() => ({
   wasShown: false,
   beats: [],
   stills: [],
-  shown: null,
 }));
 
 export function useSlowMotion<T>(select: (state: SlowMotionState) => T): T {
@@ -78,10 +69,13 @@ let isPassing = false;
 /** Plays these beats from another moment on. */
 export async function playFrom(atUs: number, legs: readonly Beat[]): Promise<void> {
   slowMotionStore.setState({ beats: legs, stills: [] });
+  const wasSteered = watchSteering();
+  plannedAt = placeOf(runStore.getState());
   isPassing = true;
   try {
     await askHost('transport.seek', { atUs });
-    await askHost('transport.glide', { legs, stops: false });
+    if (wasSteered()) slowMotionStore.setState({ beats: [] });
+    else await askHost('transport.glide', { legs, stops: false });
   } finally {
     isPassing = false;
   }
@@ -99,7 +93,7 @@ export function watchForFailovers(): () => void {
     const fresh = list.events.slice(list.events.findLastIndex(({ seq }) => seq <= seen) + 1);
     seen = list.events.at(-1)?.seq ?? -1;
     const fault = fresh.find(({ kind }) => kind.startsWith('fault.'));
-    if (fault !== undefined && isWatched()) void slowDown(fault.atUs);
+    if (fault !== undefined && isWatched()) void slowDown();
   };
   look(traceStore.getState());
   const stops = [traceStore.subscribe(look), runStore.subscribe(follow)];
@@ -115,14 +109,17 @@ function isWatched(): boolean {
   return !isLive && isFree && isNow && isSmall && isArmed(slowMotionStore.getState());
 }
 
-async function slowDown(faultUs: number): Promise<void> {
+async function slowDown(): Promise<void> {
   const place = placeOf(runStore.getState());
   plannedAt = place;
   const plan = ++lastPlan;
+  const wasSteered = watchSteering();
   const waits = [FAILOVER, { event: 'client.recovered' } as const];
   const ahead = await askHost('run.ahead', { waits, withinUs: WITHIN_US });
   const run = runStore.getState();
   if (placeOf(run) !== place || plan !== lastPlan || !ahead.ok) return;
+  // Slow motion plays the run, which would undo a pause.
+  if (wasSteered()) return;
   const [wonUs, writtenUs] = ahead.value.foundUs;
   if (wonUs === undefined) return endBeats();
   const endUs = writtenUs ?? wonUs + NEWS_US;
@@ -130,7 +127,6 @@ async function slowDown(faultUs: number): Promise<void> {
   const latencyUs = run.setup?.network.latencyUs ?? 0;
   const { events } = ahead.value;
   const beats = planBeats({ fromUs: nowUs, untilUs: endUs, events, latencyUs }, REST_S);
-  slowMotionStore.setState({ shown: { place, fromUs: faultUs, untilUs: endUs } });
   if (isMotionReduced()) return showStills(nowUs, beats);
   slowMotionStore.setState({ beats, stills: [] });
   await askHost('transport.glide', { legs: beats, stops: false });

@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { order } from '../actions.ts';
 import { cursorStore } from './cursor.ts';
 import { recallOneOf, remember } from '../remembered.ts';
+import { runStore } from '../run.ts';
 
 export const STEP_UNITS = ['message', 'tick', 'event'] as const;
 export type StepUnit = (typeof STEP_UNITS)[number];
@@ -11,13 +12,23 @@ export type StepUnit = (typeof STEP_UNITS)[number];
 /** Its key, which also chooses it. */
 export const STEP_KEYS = { message: 'M', tick: 'T', event: 'E' } as const;
 
-const unitStore = createStore<{ readonly unit: StepUnit }>()(() => ({
+const unitStore = createStore<{ readonly unit: StepUnit; readonly isStepping: boolean }>()(() => ({
+  isStepping: false,
   unit: recallOneOf('stepUnit', STEP_UNITS, 'message'),
 }));
 
 export function useStepUnit(): StepUnit {
   return useStore(unitStore, ({ unit }) => unit);
 }
+
+/** True from a step until the run plays again. */
+export function useIsStepping(): boolean {
+  return useStore(unitStore, ({ isStepping }) => isStepping);
+}
+
+runStore.subscribe(({ transport }, former) => {
+  if (transport.playing && !former.transport.playing) unitStore.setState({ isStepping: false });
+});
 
 export function stepBy(unit: StepUnit): void {
   remember('stepUnit', unit);
@@ -28,5 +39,6 @@ export function stepBy(unit: StepUnit): void {
 /** @param isBack right before the last one, so that a step forward repeats it */
 export function step(isBack: boolean): void {
   cursorStore.setState({ atUs: null });
+  unitStore.setState({ isStepping: true });
   void order('transport.step', { by: unitStore.getState().unit, back: isBack });
 }

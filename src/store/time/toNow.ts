@@ -1,4 +1,4 @@
-import { order } from '../actions.ts';
+import { order, watchSteering } from '../actions.ts';
 import { cursorStore } from './cursor.ts';
 import { runStore, type RunState } from '../run.ts';
 import { seek } from './seek.ts';
@@ -21,7 +21,8 @@ export function toNow(): void {
 /** To the newest moment, and on from there. */
 export async function goOnFromNow(): Promise<void> {
   const run = runStore.getState();
+  const wasSteered = watchSteering();
   cursorStore.setState({ atUs: null });
   if (!run.isLive && isPast(run)) await order('transport.seek', { atUs: run.transport.headUs });
-  void order('transport.play', null);
+  if (!wasSteered()) void order('transport.play', null);
 }

@@ -8,6 +8,7 @@ export const panel: Panel = {
   tab: 'Failover',
   place: {
     at: 'bottom',
+    dock: 'lanes',
     size: {
       defaultSize: 344,
       minSize: 220,

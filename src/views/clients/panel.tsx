@@ -8,6 +8,7 @@ export const panel: Panel = {
   name: 'clients',
   tab: 'Clients',
   place: { at: 'centre', key: '5' },
+  isTall: true,
   render: () => <Clients />,
   startSampling: startClientSampling,
 };

@@ -8,6 +8,7 @@ export const panel: Panel = {
   tab: 'redis-cli',
   place: {
     at: 'right',
+    dock: 'console',
     size: { defaultSize: '38%', minSize: 72, collapsible: true },
     resize: (t) => t('app.resizeConsole'),
   },

@@ -15,6 +15,7 @@ import { NodeDepth } from './NodeDepth.tsx';
 import { Policies } from './Policies.tsx';
 import { SavedFiles } from './SavedFiles.tsx';
 import { useDepths } from './useDepths.ts';
+import { TimeAxis } from '../TimeAxis.tsx';
 
 /** A master's stream of writes on one axis: how much of it each node has in memory, in the page cache and on disk. */
 export function Disk() {
@@ -59,21 +60,15 @@ const THIRDS = [3, 2, 1] as const;
 
 function Axis({ spanS }: { readonly spanS: number }) {
   const t = useT();
+  const ago = THIRDS.map((third) => (spanS / 3) * third);
+  const ticks = [
+    { value: 0, label: t('disk.now'), look: 'event' as const },
+    ...ago.map((seconds) => ({ value: -seconds, label: t('disk.ago', { seconds }) })),
+  ];
   return (
     <div className={styles.axis}>
       <span />
-      <span className={styles.ticks} aria-hidden>
-        {THIRDS.map((third) => {
-          const seconds = (spanS / 3) * third;
-          return (
-            <span key={third}>
-              <i>{t('disk.ago', { seconds })}</i>
-              <i>{t('disk.agoShort', { seconds })}</i>
-            </span>
-          );
-        })}
-        <b>{t('disk.now')}</b>
-      </span>
+      <TimeAxis scale={() => ({ domain: [-spanS, 0], ticks })} />
       <span className={styles.leftHead}>
         <span>{t('disk.left')}</span> <i>{t('disk.missing')}</i>
         <i>{t('disk.missingShort')}</i>

@@ -7,7 +7,6 @@ export const chinese: Translated<typeof english> = {
   empty: '选择一个主节点或副本，查看它的哪些写入已经落盘。',
   span: '最近 {{span}} 秒',
   ago: '{{seconds}} 秒前',
-  agoShort: '−{{seconds}} s',
   now: '现在',
   policy: 'appendfsync',
   noAof: '只有快照：appendonly 已关闭',

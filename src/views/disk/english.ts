@@ -4,7 +4,6 @@ export const english = {
   empty: 'Select a master or a replica to see which of its writes are on disk.',
   span: 'last {{span}} s',
   ago: '{{seconds}} s ago',
-  agoShort: '−{{seconds}} s',
   now: 'now',
   policy: 'appendfsync',
   noAof: 'RDB snapshots only: appendonly is off',

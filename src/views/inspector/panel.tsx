@@ -6,6 +6,6 @@ const InspectorView = later(() => import('./InspectorView.tsx').then((part) => p
 export const panel: Panel = {
   name: 'inspector',
   tab: 'Inspector',
-  place: { at: 'right', size: { minSize: 120 } },
+  place: { at: 'right', dock: 'nodes', size: { minSize: 120 } },
   render: () => <InspectorView />,
 };

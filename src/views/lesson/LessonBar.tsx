@@ -5,7 +5,13 @@ import { placeOf } from '../../lessons/courses.ts';
 import type { Said } from '../../formats/lessons/Lesson.ts';
 import { truthOf, type LessonState } from '../../lessons/LessonState.ts';
 import { sayStep } from '../../lessons/sayStep.ts';
-import { canOpenStart, openDialog, setPresenting, useLayout } from '../../store/layout.ts';
+import {
+  canOpenStart,
+  openDialog,
+  openStart,
+  setPresenting,
+  useLayout,
+} from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { goBack, goToStep, leaveLesson } from '../../store/lesson/playLesson.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -98,7 +104,7 @@ function Head({ state }: { readonly state: LessonState }) {
             label={t('topbar.start')}
             keys="G"
             icon={<LayoutGrid size={16} />}
-            onClick={() => openDialog('start')}
+            onClick={() => openStart('lessons')}
           />
         )}
         <IconButton

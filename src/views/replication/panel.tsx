@@ -8,6 +8,7 @@ export const panel: Panel = {
   name: 'replication',
   tab: 'Replication',
   place: { at: 'centre', key: '3' },
+  isTall: true,
   render: () => <Replication />,
   startSampling: startLagSampling,
 };

@@ -18,6 +18,7 @@ import { RecordedDots, RunsPlot } from './RunsPlot.tsx';
 import { sayUnwritten } from './sayBasis.ts';
 import { sayCase, sayChoices, saySpread } from './sayQuestion.ts';
 import { sayRun } from './sayRun.ts';
+import { TimeAxis } from '../TimeAxis.tsx';
 
 interface ChartProps {
   readonly many: ManyRuns;
@@ -161,14 +162,14 @@ function Figures({ figure, values, isQuiet = false }: FiguresProps) {
 function Axis({ frame, isWhole }: { readonly frame: DotsFrame; readonly isWhole: boolean }) {
   const ticks = valueTicks(frame.top, Math.max(1, Math.floor(frame.widthPx / 70)));
   const marks = [
-    ...ticks.filter((tick) => !isWhole || Number.isInteger(tick)),
     ...(frame.hasBeyond ? [Infinity] : []),
-  ];
-  return marks.map((value) => (
-    <span key={value} style={{ left: xOfValue(value, frame) }}>
-      {value === Infinity ? '∞' : value < 10 ? value : formatCount(value)}
-    </span>
-  ));
+    ...ticks.filter((tick) => !isWhole || Number.isInteger(tick)),
+  ].map((value) => ({
+    // In pixels, because the axis has a place for infinity.
+    value: xOfValue(value, frame),
+    label: value === Infinity ? '∞' : value < 10 ? String(value) : formatCount(value),
+  }));
+  return <TimeAxis scale={() => ({ domain: [0, frame.widthPx], ticks: marks })} />;
 }
 
 function PickedRun({ run, whole }: { readonly run: PlayedRun; readonly whole: WholeRun | null }) {

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { formatBytes, formatCount, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatCount, formatWhole } from '../../charts/formatQuantity.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import { useT } from '../../i18n/useT.ts';
 import { FrameHeader, NodeField, NodeRole, ProcessState, ReplLink } from '../../protocol/Frame.ts';
@@ -25,6 +25,8 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { scrollInto } from '../../ui/scrollInto.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import styles from './ShardsView.module.css';
+import { sayBytes } from '../sayBytes.ts';
+import { shownLag } from '../replication/lagSamples.ts';
 
 /** Every shard with every node of it: nobody is hidden for being dead, slotless or a replica. */
 export function ShardsView() {
@@ -259,7 +261,9 @@ export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   const link = read(NodeField.replLink);
   if (link === ReplLink.sync) return t('stage.syncing');
   if (link !== ReplLink.connected) return t('shards.noLink');
-  return t('stage.lag', { bytes: formatBytes(read(NodeField.lagBytes)) });
+  return shownLag(node) === 0
+    ? t('stage.upToDate')
+    : t('shards.lag', { bytes: sayBytes(t, shownLag(node)) });
 }
 
 export function stateText(t: ReturnType<typeof useT>, state: number): string {

@@ -2,7 +2,7 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '分片',
+  tab: '节点',
   sentinels: 'Sentinel',
   slots: '{{count}} 个槽',
   keys_other: '{{count}} 个键',
@@ -22,4 +22,5 @@ export const chinese: Translated<typeof english> = {
   addSentinelWhy: '它会得知其他 Sentinel 监视的主节点，并自行找到它们',
   messages: '{{count}} 条消息/秒',
   ops: '{{count}} 次操作/秒',
+  lag: '延迟 {{bytes}}',
 };

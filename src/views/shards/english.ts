@@ -1,12 +1,12 @@
 export const english = {
-  tab: 'Shards',
+  tab: 'Nodes',
   slots: '{{count}} slots',
   keys_one: '{{count}} key',
   keys_other: '{{count}} keys',
   noMaster: 'not served',
   owners: '{{count}} claim its slots',
   noLink: 'no link',
-  refuses: 'no writes',
+  refuses: 'rejects writes',
   clientsFail: 'clients fail',
   selectShard: 'Select all nodes of shard {{letter}}',
   sentinels: 'Sentinels',
@@ -22,6 +22,7 @@ export const english = {
   addSentinelWhy: 'It is told the masters that the others watch, and finds the others by itself',
   messages: '{{count}} msgs/s',
   ops: '{{count}} ops/s',
+  lag: 'lag {{bytes}}',
 } as const;
 
 declare module '../../i18n/translate.ts' {

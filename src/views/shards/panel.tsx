@@ -7,7 +7,7 @@ const CrowdList = later(() => import('./CrowdList.tsx').then((part) => part.Crow
 
 export const panel: Panel = {
   name: 'shards',
-  tab: 'Shards',
+  tab: 'Nodes',
   place: { at: 'left' },
   render: () => <BySize few={<ShardsView />} crowd={<CrowdList />} />,
 };

@@ -83,6 +83,6 @@ const NODES_ALONE: ReadonlySet<BeatName | null> = new Set([
 
 /** Opacity of the clients: where they are not part of what is shown they are as faint as their lines. 0 = nobody. */
 export function clientsAlpha({ summary, beat }: Pick<Scene, 'summary' | 'beat'>): number {
-  if (summary.clients.clients === 0) return 0;
+  if (summary.clients.clients === 0 && summary.externalConnections === undefined) return 0;
   return NODES_ALONE.has(beat) ? 0.35 : 1;
 }

@@ -46,14 +46,22 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
   if (failed.length + suspects.length === 0) return [];
   if (failed.length > 0)
     return [
-      { text: words.say('stage.saysFailed', { names: namesOf(scene, failed) }), tone: 'failed' },
+      {
+        text: words.say('stage.saysFailed', { names: namesOf(scene, failed) }),
+        short: words.say('stage.seesFail'),
+        tone: 'failed',
+      },
     ];
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
   // It sees no majority: that matters more than whom it misses.
   if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
-    return [{ text: words.clusterDown, short: words.say('lesson.refuses'), tone: 'failed' }];
+    return [{ text: words.clusterDown, short: words.say('stage.rejects'), tone: 'failed' }];
   return [
-    { text: words.say('stage.suspects', { names: namesOf(scene, suspects) }), tone: 'suspect' },
+    {
+      text: words.say('stage.suspects', { names: namesOf(scene, suspects) }),
+      short: words.say('stage.seesPfail'),
+      tone: 'suspect',
+    },
   ];
 }
 

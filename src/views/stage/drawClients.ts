@@ -21,7 +21,7 @@ export function drawClients(scene: Scene): void {
   c.font = `600 11px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
-  c.fillText(String(clients), x, y + 0.5);
+  c.fillText(String(clients + (summary.externalConnections ?? 0)), x, y + 0.5);
   const each = (Math.PI * 2) / Math.max(1, shardOk.length);
   shardOk.forEach((ok, shard) => {
     const from = -Math.PI / 2 + shard * each;

@@ -1,10 +1,10 @@
-/** Names in the discs and one line of facts below them. The layout keeps the room free. */
-import { formatBytes } from '../../charts/formatQuantity.ts';
+/** Names in the discs, and each node's role and state below them. The layout keeps the room free. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
 import {
   Belief,
   ElectionPhase,
+  ENDED,
   FrameHeader,
   NodeField,
   NodeRole,
@@ -16,6 +16,10 @@ import { drawWords } from './drawWords.ts';
 import { beliefOf, dimming, isSeenByOther } from './eyes.ts';
 import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
+import { shownLag } from '../replication/lagSamples.ts';
+import { sayBytes } from '../sayBytes.ts';
+import { saySlots } from '../slotWords.ts';
+import { withRole } from './withRole.ts';
 
 export function drawLabels(scene: Scene): void {
   const { layout } = scene;
@@ -24,7 +28,7 @@ export function drawLabels(scene: Scene): void {
     const isAsked = scene.selected.has(place.index) || scene.hovered === place.index;
     if (layout.detail !== 'marks' || isAsked) drawName(scene, place);
     if (layout.detail === 'full')
-      drawFacts(scene, place, told?.get(place.index) ?? [usualLabel(scene, place.index)]);
+      drawFacts(scene, place, told?.get(place.index) ?? [factsOf(scene, place.index)]);
   }
   drawClientsLabel(scene);
   scene.context.globalAlpha = 1;
@@ -87,20 +91,17 @@ function drawFlag(scene: Scene, name: string, x: number, y: number): void {
 function drawFacts(scene: Scene, place: NodePlace, labels: readonly Label[]): void {
   const { index, y, radius } = place;
   const isNamed = isCovered(scene, index) && !isSeenByOther(scene, index);
-  const prefix = isNamed ? `${nameAt(scene.summary.nodes, index)} · ` : '';
+  const name = nameAt(scene.summary.nodes, index);
+  const prefix = isNamed ? `${name} · ` : '';
   const { layout } = scene;
   scene.context.globalAlpha =
     (scene.motion.appear[index] ?? 1) * Math.max(0.9, dimming(scene, index));
-  let top = y + radius + ringWidth(radius) + 8;
-  for (const [at, label] of labels.entries()) {
-    drawWords(scene, place, top, at === 0 ? { ...label, text: prefix + label.text } : label);
-    top += layout.labelPx + 6;
+  let top = y + radius + ringWidth(radius) + 6;
+  for (const [at, label] of withRole(scene, index, labels).entries()) {
+    const named = { ...label, text: prefix + label.text, ...(isNamed && { short: name }) };
+    drawWords(scene, place, top, at === 0 ? named : label);
+    top += layout.labelPx + 4;
   }
-}
-
-function usualLabel(scene: Scene, index: number): Label {
-  const fact = factsOf(scene, index);
-  return laterMarks.now()?.withRole(scene, index, fact) ?? fact;
 }
 
 /** The one thing worth saying about a node now. */
@@ -128,17 +129,32 @@ function factsOf(scene: Scene, index: number): Label {
   if (read(NodeField.role) === 0 && !scene.isCluster)
     return { text: words.keys(read(NodeField.keys)), tone: 'ink-2' };
   if (read(NodeField.role) === 0) {
+    const owned = scene.summary.slots?.ranges.filter((one) =>
+      [one.owner, one.rival].includes(index),
+    );
     const slots = read(NodeField.slots);
-    const text = slots > 0 ? words.slots(slots) : words.noSlots;
+    const text = owned?.length
+      ? saySlots(words.say, owned)
+      : slots > 0
+        ? words.slots(slots)
+        : words.noSlots;
     return read(NodeField.clusterOk) === 1
       ? { text, tone: 'ink-2' }
-      : { text: words.clusterDown, tone: 'failed' };
+      : { text: words.clusterDown, short: words.say('stage.rejects'), tone: 'failed' };
   }
+  const master = read(NodeField.master);
+  if (master >= 0 && ENDED.includes(field(scene, master, NodeField.state)))
+    return {
+      text: words.say('stage.masterDown'),
+      short: words.say('shards.noLink'),
+      tone: 'suspect',
+    };
   const link = read(NodeField.replLink);
   if (link === ReplLink.sync) return { text: words.syncing, tone: 'suspect' };
-  if (link !== ReplLink.connected) return { text: words.noLink, tone: 'suspect' };
-  const lag = Math.round(scene.motion.lag[index] ?? 0);
-  return { text: lag === 0 ? words.upToDate : words.lag(formatBytes(lag)), tone: 'ink-2' };
+  if (link !== ReplLink.connected)
+    return { text: words.noLink, short: words.say('shards.noLink'), tone: 'suspect' };
+  const lag = shownLag(index);
+  return { text: lag === 0 ? words.upToDate : words.lag(sayBytes(words.say, lag)), tone: 'ink-2' };
 }
 
 /** Through another node's eyes there are no facts, only what it believes. */
@@ -164,18 +180,23 @@ function drawClientsLabel(scene: Scene): void {
   const { context: c, palette, layout, words } = scene;
   // Below Sentinels they are told where to go: `drawDirections` says it all.
   c.globalAlpha = clientsAlpha(scene);
-  if (c.globalAlpha === 0 || layout.arrangement === 'row') return;
+  if (
+    c.globalAlpha === 0 ||
+    (scene.summary.clients.masters.length > 0 && layout.arrangement === 'row')
+  )
+    return;
   c.font = `${layout.labelPx}px ${palette.sans}`;
   c.fillStyle = palette.colour['ink-2'];
-  const isBelow = layout.arrangement === 'ellipse' && layout.clients.y < layout.height - 40;
+  const isBelow = layout.arrangement !== 'grid' && layout.clients.y < layout.height - 40;
   c.textAlign = isBelow ? 'center' : 'left';
   c.textBaseline = 'middle';
   const x = layout.clients.x + (isBelow ? 0 : 26);
   const y = layout.clients.y + (isBelow ? 30 : 0);
-  const width = c.measureText(words.clients).width;
+  const text = scene.summary.clients.clients > 0 ? words.clients : words.say('stage.realClients');
+  const width = c.measureText(text).width;
   scene.written.push({ x: isBelow ? x : x + width / 2, y, halfX: width / 2, halfY: 8 });
   c.fillStyle = palette.colour.paper;
   c.fillRect(isBelow ? x - width / 2 - 2 : x - 2, y - 7, width + 4, 14);
   c.fillStyle = palette.colour['ink-2'];
-  c.fillText(words.clients, x, y);
+  c.fillText(text, x, y);
 }

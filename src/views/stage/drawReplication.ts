@@ -6,6 +6,7 @@ import { placeOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../protocol/Frame.ts';
 import { dimming } from './eyes.ts';
 import { field, type Scene } from './Scene.ts';
+import { shownLag } from '../replication/lagSamples.ts';
 
 /** Lag that fills the gap to the end, on a log scale: a megabyte. */
 const LAG_FULL_BYTES = 1_048_576;
@@ -47,7 +48,7 @@ function drawTie(scene: Scene, replica: number, master: number): void {
     c.setLineDash([]);
   } else {
     stroke(from, to, 1);
-    const lag = scene.motion.lag[replica] ?? 0;
+    const lag = shownLag(replica);
     const share = Math.min(1, Math.log2(1 + lag) / Math.log2(1 + LAG_FULL_BYTES));
     if (share > 0.01) stroke(from, from + (to - from) * share, 4);
   }

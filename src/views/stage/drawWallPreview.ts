@@ -2,7 +2,7 @@
  * Previews a wall that is being drawn: the side that the chosen node loses fades, and each side says how
  * many masters it has. Only a majority of them can replace a lost one.
  */
-import { sidesOfLine, type Point } from '../../charts/stage/stagePick.ts';
+import { sidesOfStroke, type Point } from '../../charts/stage/stagePick.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import { field, type Scene } from './Scene.ts';
@@ -17,7 +17,7 @@ export function lostBehindWall(
 ): ReadonlySet<number> {
   const ends = endsOf(stroke);
   if (ends === null) return NOBODY;
-  const { left, right } = sidesOfLine(layout.places, ...ends);
+  const { left, right } = sidesOfStroke(layout.places, stroke?.points ?? []);
   const isLeft = left.some((node) => selected.has(node));
   const isRight = right.some((node) => selected.has(node));
   if (isLeft !== isRight) return new Set(isLeft ? right : left);
@@ -28,7 +28,7 @@ export function drawWallPreview(scene: Scene): void {
   const ends = endsOf(scene.stroke);
   if (ends === null) return;
   const [a, b] = ends;
-  const { left, right } = sidesOfLine(scene.layout.places, a, b);
+  const { left, right } = sidesOfStroke(scene.layout.places, scene.stroke?.points ?? []);
   const length = Math.hypot(b.x - a.x, b.y - a.y);
   // A quarter turn from the stroke: towards `left`, which lies at negative sides of the line.
   const out = { x: (b.y - a.y) / length, y: -(b.x - a.x) / length };

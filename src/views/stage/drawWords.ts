@@ -1,4 +1,4 @@
-import type { StageLayout } from '../../charts/stage/stageLayout.ts';
+import { ringWidth, type StageLayout } from '../../charts/stage/stageLayout.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
 import type { Label, Scene } from './Scene.ts';
 
@@ -28,7 +28,8 @@ export function drawWords(
   c.font = `${label.isStrong ? '600 ' : ''}${size}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'top';
-  const isLong = label.short !== undefined && c.measureText(label.text).width > roomAt(layout, at);
+  const isLong =
+    label.short !== undefined && c.measureText(label.text).width > roomAt(layout, at, top);
   const text = isLong ? (label.short ?? '') : label.text;
   if (text === '') return false;
   const half = c.measureText(text).width / 2 + 3;
@@ -41,10 +42,14 @@ export function drawWords(
   return true;
 }
 
-/** Width up to the next place on the same level, or to the edge. */
-function roomAt(layout: StageLayout, at: Point): number {
-  const steps = layout.places
-    .filter(({ x, y }) => Math.abs(y - at.y) < LINE_PX && x !== at.x)
-    .map(({ x }) => Math.abs(x - at.x));
-  return Math.min(...steps, at.x * 2, (layout.width - at.x) * 2) - AIR_PX;
+/** Width up to the words of the next place on the same level, to a disc in the way, or to the edge. */
+function roomAt(layout: StageLayout, at: Point, top: number): number {
+  const widths = layout.places.flatMap(({ x, y, radius }) => {
+    if (x === at.x) return [];
+    const distance = Math.abs(x - at.x);
+    if (Math.abs(y - at.y) < LINE_PX) return distance;
+    const reach = radius + ringWidth(radius);
+    return Math.abs(y - top - layout.labelPx / 2) < reach ? 2 * (distance - reach) : [];
+  });
+  return Math.min(...widths, at.x * 2, (layout.width - at.x) * 2) - AIR_PX;
 }

@@ -22,7 +22,6 @@ import type { DrawnWall, Scene } from './Scene.ts';
 import { voteLabels } from './voteLabels.ts';
 import { watchLabels, type Labels } from './watchLabels.ts';
 
-export { withRole } from './withRole.ts';
 export { lostBehindWall } from './drawWallPreview.ts';
 export { drawMessages, isSwinging };
 

@@ -1,7 +1,8 @@
 /** "As seen by": how one node's beliefs change the look of the others. */
 import { beliefAt } from '../../base/Beliefs.ts';
-import { Belief, BELIEF_MASK } from '../../protocol/Frame.ts';
-import type { Scene } from './Scene.ts';
+import { Belief, BELIEF_MASK, FEW_NODES_MAX, NodeField } from '../../protocol/Frame.ts';
+import { field, shardOf, type Scene } from './Scene.ts';
+import { isOut } from '../../analysis/story/storyNodes.ts';
 
 /** The chosen observer's belief about a node; `fine` in the god view and for itself. */
 export function beliefOf(scene: Scene, subject: number): number {
@@ -33,6 +34,26 @@ export function dimming(scene: Scene, subject: number): number {
     case Belief.unknown:
       return 0.14;
     default:
-      return 1;
+      return recedes(scene, subject) ? 0.35 : 1;
   }
 }
+
+/** Among more nodes than this, a failure is hard to find. */
+const FEW_NODES = 12;
+
+/** The nodes of healthy shards recede while another shard has a node down or a failover under way. */
+function recedes(scene: Scene, node: number): boolean {
+  const { summary, nodeCount, seenBy, frame } = scene;
+  if (nodeCount <= FEW_NODES || nodeCount > FEW_NODES_MAX || seenBy >= 0) return false;
+  if (troubled.frame !== frame) {
+    const out = summary.nodes.filter(({ index }) => isOut(field(scene, index, NodeField.state)));
+    const failing = summary.failovers.filter(({ waitingFor }) => waitingFor !== null);
+    troubled = { frame, shards: new Set([...out, ...failing].map(({ shard }) => shard)) };
+  }
+  return troubled.shards.size > 0 && !troubled.shards.has(shardOf(scene, node));
+}
+
+let troubled: { readonly frame: unknown; readonly shards: ReadonlySet<number> } = {
+  frame: null,
+  shards: new Set(),
+};

@@ -91,11 +91,7 @@ export function useStageCanvas(
 
 /** @returns whether something still moves */
 function ease(scene: Scene): boolean {
-  const { timeMs } = scene;
-  motion.holdLag(timeMs, !scene.hasSinglePackets, scene.nodeCount, (node) =>
-    field(scene, node, NodeField.lagBytes),
-  );
-  return motion.step(timeMs, scene.isMotionReduced, scene.nodeCount, (node) =>
+  return motion.step(scene.timeMs, scene.isMotionReduced, scene.nodeCount, (node) =>
     targetOf(scene, node),
   );
 }

@@ -1,7 +1,13 @@
 import { useCallback, useMemo, useRef, useState, type PointerEvent, type MouseEvent } from 'react';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import { pickLink, type Link } from '../../charts/stage/pickLink.ts';
-import { insideLasso, pickNode, sidesOfLine, type Point } from '../../charts/stage/stagePick.ts';
+import {
+  insideLasso,
+  pickNode,
+  sidesOfLine,
+  sidesOfStroke,
+  type Point,
+} from '../../charts/stage/stagePick.ts';
 import { PacketField } from '../../protocol/Frame.ts';
 import { giveInput, giveTogether } from '../../store/actions.ts';
 import { linkFault } from '../../store/faultActions.ts';
@@ -9,6 +15,7 @@ import { layoutStore, setDrawingWall } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
 import {
   hoverNode,
+  selectClickedNode,
   selectGroup,
   selectionStore,
   selectLink,
@@ -171,7 +178,7 @@ export function endDrag(
   pen.draw(null);
   if (drag.fault !== null) return endOnWall(pen, layout, drag.fault, stroke);
   if (!stroke) return click(drag.node ?? pickLink(layout, at), isAdding);
-  if (stroke.kind === 'wall') return raiseWall(layout, drag.start, at);
+  if (stroke.kind === 'wall') return raiseWall(layout, stroke.points);
   const inside = insideLasso(layout.places, stroke.points);
   if (inside.length > 0) selectGroup(inside);
   else notify('lassoEmpty');
@@ -186,13 +193,13 @@ function click(target: number | Link | null, isAdding: boolean): void {
 function selectClicked(node: number, isAdding: boolean): void {
   // The keyboard goes on where the pointer was.
   document.querySelector<HTMLElement>(`[data-node="${node}"]`)?.focus({ preventScroll: true });
-  if (!isAdding) return selectNode(node);
+  if (!isAdding) return selectClickedNode(node);
   const { group } = selectionStore.getState();
   selectGroup(group.includes(node) ? group.filter((one) => one !== node) : [...group, node]);
 }
 
-function raiseWall(layout: StageLayout, a: Point, b: Point): void {
-  const { left, right } = sidesOfLine(layout.places, a, b);
+function raiseWall(layout: StageLayout, stroke: readonly Point[]): void {
+  const { left, right } = sidesOfStroke(layout.places, stroke);
   if (left.length === 0 || right.length === 0) return notify('wallSeparatesNobody');
   setDrawingWall(false);
   const [from, to] = left.length <= right.length ? [left, right] : [right, left];

@@ -51,7 +51,7 @@ function labelOf(scene: Scene, node: number, voters: ReadonlySet<number>): Label
   if (!isMaster || field(scene, node, NodeField.slots) === 0)
     return { text: say('stage.vote_none'), tone: 'ink-2' };
   if (ENDED.includes(field(scene, node, NodeField.state)))
-    return { text: say('stage.vote_dead'), tone: 'failed' };
+    return { text: say('stage.vote_dead'), short: say('stage.state_down'), tone: 'failed' };
   if (voters.has(node)) return { text: say('stage.vote_yes'), tone: 'vote', isStrong: true };
   return { text: say('stage.vote_asked'), tone: 'ink' };
 }

@@ -1,23 +1,50 @@
-import { NodeField, NodeRole, ProcessState } from '../../protocol/Frame.ts';
+/** Puts a node's role before the label that tells its state. */
 import { nameAt } from '../../protocol/deployment.ts';
-import { lessonStore } from '../../store/lesson/lesson.ts';
+import { ENDED, NodeField, NodeRole } from '../../protocol/Frame.ts';
 import { isSeenByOther } from './eyes.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 
-/**
- * Who is led through a lesson does not know yet that a disc is a master and a ring its copy: there a node's usual fact
- * says it in words. Where there is no room for both, trouble is told, else the role.
- */
-export function withRole(scene: Scene, node: number, fact: Label): Label {
-  const read = (which: number): number => field(scene, node, which);
-  const isPlain = read(NodeField.state) === ProcessState.up && !isSeenByOther(scene, node);
-  const isServer = read(NodeField.role) !== NodeRole.sentinel;
-  if (lessonStore.getState().state === null || !isPlain || !isServer) return fact;
+/** With one line for both, and no room on it for both, trouble is told, or else the role. */
+export function withRole(scene: Scene, node: number, labels: readonly Label[]): readonly Label[] {
+  const [state] = labels;
+  const isServer = field(scene, node, NodeField.role) !== NodeRole.sentinel;
+  if (state === undefined || labels.length > 1 || !isServer || isSeenByOther(scene, node))
+    return labels;
+  const role = roleLabel(scene, node);
+  if (scene.layout.labelLines === 2) return [role, state];
+  const short = state.tone === 'ink-2' ? (role.short ?? role.text) : (state.short ?? state.text);
+  return [{ ...state, text: `${role.text} · ${state.text}`, short }];
+}
+
+function roleLabel(scene: Scene, node: number): Label {
   const { say } = scene.words;
-  const role =
-    read(NodeField.role) === NodeRole.master
-      ? say('stage.master')
-      : say('lesson.copyOf', { name: nameAt(scene.summary.nodes, read(NodeField.master), '?') });
-  const text = say('lesson.roleAndFact', { role, fact: fact.text });
-  return { ...fact, text, short: fact.tone === 'ink-2' ? role : fact.text };
+  const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
+  if (ENDED.includes(field(scene, node, NodeField.state)))
+    return { text: say(isMaster ? 'stage.role_wasMaster' : 'stage.role_replica'), tone: 'ink' };
+  if (!isMaster) {
+    const name = nameAt(scene.summary.nodes, field(scene, node, NodeField.master), '?');
+    const short = say('stage.role_replica');
+    return { text: say('stage.role_replicaOf', { name }), short, tone: 'ink' };
+  }
+  const short = say('stage.role_master');
+  const last = scene.summary.failovers.findLast(
+    ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),
+  );
+  if (last?.winner === node)
+    return { text: say('stage.role_newMaster'), short, tone: 'ink', isStrong: true };
+  const isStale = last !== undefined && isReplaced(scene, node);
+  return { text: isStale ? say('stage.role_oldMaster') : short, short, tone: 'ink' };
+}
+
+/** A master that was replaced once may have been made master again by hand since. */
+function isReplaced({ summary }: Scene, node: number): boolean {
+  if (summary.slots !== undefined) return summary.slots.ranges.every(({ owner }) => owner !== node);
+  return summary.sentinels.some(
+    ({ address, name }) => address !== node && name === nameOf(summary, node),
+  );
+}
+
+function nameOf({ failovers }: Scene['summary'], master: number): string | undefined {
+  const last = failovers.findLast((one) => one.master === master);
+  return last?.by === 'sentinels' ? last.name : undefined;
 }

@@ -32,7 +32,6 @@ export function Bring({ isFound }: { readonly isFound: boolean }) {
         <Button onClick={() => chooseFiles('', (files) => void take(files))}>
           {t('start.chooseFiles')}
         </Button>
-        <Button onClick={() => openDialog('setup')}>{t('topbar.custom')}</Button>
       </div>
       <p className={styles.small}>{t('start.private')}</p>
     </section>

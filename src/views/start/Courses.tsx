@@ -1,5 +1,4 @@
-import { Check, ChevronDown, ChevronUp, Play } from 'lucide-react';
-import { useState } from 'react';
+import { Check, Play } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES, LESSONS } from '../../lessons/courses.ts';
 import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
@@ -25,16 +24,14 @@ function nextOf(lessons: readonly Lesson[], { done, begun }: LessonProgress): Le
   );
 }
 
-/** Each course with its progress and the lesson that comes next in it; unfolded, with all of its lessons. */
-export function Courses({ isNarrow }: { readonly isNarrow: boolean }) {
+/** Each course with its progress and its lessons. */
+export function Courses() {
   const t = useT();
   const say = useSaid();
-  const [isUnfolded, setUnfolded] = useState(false);
   const progress = lessonProgress();
   const next = nextOf(LESSONS, progress);
   const done = LESSONS.filter(({ name }) => progress.done.includes(name)).length;
   const isNew = done === 0 && progress.begun === null;
-  const Chevron = isUnfolded ? ChevronUp : ChevronDown;
   return (
     <section aria-label={t('start.learn')}>
       <header className={styles.heading}>
@@ -51,33 +48,15 @@ export function Courses({ isNarrow }: { readonly isNarrow: boolean }) {
             {t(isNew ? 'start.begin' : 'start.goOn', { title: say(next.title) })}
           </Button>
         )}
-        {!isNarrow && (
-          <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
-            {t('start.plans')}
-          </a>
-        )}
-        <Button
-          look="quiet"
-          className={styles.unfold}
-          aria-expanded={isUnfolded}
-          onClick={() => setUnfolded(!isUnfolded)}
-        >
-          {t('start.allLessons')}
-          <Chevron size={14} aria-hidden />
-        </Button>
+        <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
+          {t('start.plans')}
+        </a>
       </header>
-      {(isUnfolded || !isNarrow) && (
-        <ul className={styles.courses}>
-          {COURSES.map((course) => (
-            <CourseCard
-              key={course.name}
-              course={course}
-              progress={progress}
-              isUnfolded={isUnfolded}
-            />
-          ))}
-        </ul>
-      )}
+      <ul className={styles.courses}>
+        {COURSES.map((course) => (
+          <CourseCard key={course.name} course={course} progress={progress} />
+        ))}
+      </ul>
     </section>
   );
 }
@@ -85,17 +64,14 @@ export function Courses({ isNarrow }: { readonly isNarrow: boolean }) {
 interface CourseCardProps {
   readonly course: Course;
   readonly progress: LessonProgress;
-  readonly isUnfolded: boolean;
 }
 
-function CourseCard({ course: { title, lessons }, progress, isUnfolded }: CourseCardProps) {
+function CourseCard({ course: { title, lessons }, progress }: CourseCardProps) {
   const t = useT();
   const say = useSaid();
   const isDone = ({ name }: Lesson): boolean => progress.done.includes(name);
-  const next = nextOf(lessons, progress) ?? lessons[0];
-  const shown = lessons.filter((lesson) => isUnfolded || lesson === next);
   return (
-    <li className={styles.course} data-folded={!isUnfolded || undefined}>
+    <li className={styles.course}>
       <div className={styles.courseName}>
         <b>{say(title)}</b>
         <span className={styles.small}>
@@ -111,7 +87,7 @@ function CourseCard({ course: { title, lessons }, progress, isUnfolded }: Course
           />
         ))}
       </div>
-      {shown.map((lesson) => (
+      {lessons.map((lesson) => (
         <button
           key={lesson.name}
           type="button"

@@ -7,6 +7,7 @@ import { RUN_KINDS, type OfferedRun, type RunKind } from './OfferedRun.ts';
 import { Outcome } from './Outcome.tsx';
 import { Legend, NodesPicture, TimePicture } from './Pictures.tsx';
 import styles from './StartSheet.module.css';
+import { openDialog } from '../../store/layout.ts';
 
 interface RunsProps {
   readonly runs: readonly OfferedRun[];
@@ -22,9 +23,14 @@ export function Runs({ runs, isSearching }: RunsProps) {
   const kinds = (['all', ...RUN_KINDS] as const).filter((kind) => ofKind(kind).length > 0);
   if (runs.length === 0) return null;
   return (
-    <section aria-label={t('start.runs')}>
+    <section aria-label={t('start.scenarios')}>
       <header className={styles.heading}>
-        <h3>{t('start.runs')}</h3>
+        <h3 className={isSearching ? undefined : 'visually-hidden'}>{t('start.scenarios')}</h3>
+        {!isSearching && (
+          <Button look="strong" data-walk onClick={() => openDialog('setup')}>
+            {t('topbar.custom')}
+          </Button>
+        )}
         {!isSearching && (
           <div className={styles.kinds}>
             {kinds.map((kind) => (

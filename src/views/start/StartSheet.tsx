@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES } from '../../lessons/courses.ts';
 import { changeKept, followOtherTabs } from '../../store/kept/keptRuns.ts';
-import { layoutStore, openDialog } from '../../store/layout.ts';
+import { layoutStore, openDialog, openStart, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { runStore } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -27,7 +27,8 @@ interface StartSheetProps {
   readonly isNarrow: boolean;
 }
 
-const PARTS = ['offered', 'yours', 'bring'] as const;
+/** On a wide screen the last two stand beside the scenarios. */
+const PARTS = ['scenarios', 'lessons', 'yours', 'bring'] as const;
 type Part = (typeof PARTS)[number];
 
 const close = (): void => openDialog(null);
@@ -36,14 +37,27 @@ const close = (): void => openDialog(null);
 export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   const t = useT();
   const [query, setQuery] = useState('');
-  const [part, setPart] = useState<Part>('offered');
+  const main = useLayout((layout) => layout.startPart);
+  const [side, setSide] = useState<Part | null>(null);
+  const part = (isNarrow ? side : null) ?? main;
+  const setPart = (next: Part): void => {
+    const isMain = next === 'scenarios' || next === 'lessons';
+    setSide(isMain ? null : next);
+    if (isMain) openStart(next);
+  };
+  const hasSide = !isNarrow && (part === 'scenarios' || query.trim() !== '');
   const [isTall, setTall] = useState(false);
   const isInLesson = useLesson(isLessonOpen);
   const found = useFound(query, offered);
   useVisit();
   const isSearching = query.trim() !== '';
   const shows = (one: Part, isFound: boolean): boolean => (isSearching ? isFound : part === one);
-  const looks = [styles.sheet, isTall && styles.tall, isInLesson && styles.overLesson];
+  const looks = [
+    styles.sheet,
+    isTall && styles.tall,
+    isInLesson && styles.overLesson,
+    !hasSide && styles.whole,
+  ];
   return (
     <Sheet
       label={t('topbar.start')}
@@ -74,24 +88,26 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
           {!isNarrow && <Kbd keys="Esc" />}
         </Button>
       </div>
-      {isNarrow && !isSearching && <Parts part={part} onChoose={setPart} />}
+      {!isSearching && (
+        <Parts parts={PARTS.slice(0, isNarrow ? undefined : 2)} part={part} onChoose={setPart} />
+      )}
       <div className={styles.body}>
         <div className={styles.offered}>
           {isSearching && <Counts found={found} />}
           {isSearching && <FoundLessons found={found.lessons} />}
-          {!isSearching && (!isNarrow || part === 'offered') && <Courses isNarrow={isNarrow} />}
-          {(isSearching || !isNarrow || part === 'offered') && (
+          {!isSearching && part === 'lessons' && <Courses />}
+          {(isSearching || part === 'scenarios') && (
             <Runs runs={found.runs} isSearching={isSearching} />
           )}
         </div>
         <div className={styles.own}>
-          {(!isNarrow || shows('yours', found.yours.length > 0)) && (
+          {(hasSide || shows('yours', found.yours.length > 0)) && (
             <Yours runs={found.yours} isSearching={isSearching} isWhole={isNarrow} />
           )}
-          {(!isNarrow || shows('bring', found.isBring)) && (
+          {(hasSide || shows('bring', found.isBring)) && (
             <Bring isFound={isSearching && found.isBring} />
           )}
-          {(!isNarrow || shows('offered', found.isDecide)) && (
+          {(hasSide || shows('scenarios', found.isDecide)) && (
             <Decide isFound={isSearching && found.isDecide} />
           )}
         </div>
@@ -153,18 +169,19 @@ function Counts({ found }: { readonly found: ReturnType<typeof useFound> }) {
   );
 }
 
-/** A phone shows one part at a time. */
 function Parts({
+  parts,
   part,
   onChoose,
 }: {
+  readonly parts: readonly Part[];
   readonly part: Part;
   readonly onChoose: (part: Part) => void;
 }) {
   const t = useT();
   return (
     <div className={styles.parts}>
-      {PARTS.map((one) => (
+      {parts.map((one) => (
         <button key={one} type="button" aria-pressed={one === part} onClick={() => onChoose(one)}>
           {t(`start.${one}`)}
         </button>

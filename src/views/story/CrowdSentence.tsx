@@ -3,7 +3,6 @@ import { tellCrowd, type CrowdDeed } from '../../charts/crowd/crowdStory.ts';
 import { useT } from '../../i18n/useT.ts';
 import { frames } from '../../store/link/link.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
-import { nameOf } from '../../store/nodeNames.ts';
 import { isClusterRun, useRun, type RunState } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { needsRemedy } from '../../analysis/story/findings.ts';
@@ -15,8 +14,8 @@ import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
 import { sayCrowdDeed, sayCrowdStory } from '../crowd/sayCrowdStory.ts';
 import { OfferButton, useAim } from './OfferButton.tsx';
 import { Proven } from './Proven.tsx';
-import styles from './StoryLine.module.css';
 import { faultsGiven } from './useStory.ts';
+import { Headline } from './Headline.tsx';
 
 /** When many nodes fail at once: one sentence of counts, and one button. Whatever concerns a few is told as ever. */
 export function CrowdSentence({ children }: { readonly children: ReactNode }) {
@@ -85,29 +84,21 @@ interface ToldProps {
 function Told({ text, turn, deed: wanted, label }: ToldProps) {
   const spoken = useSpoken(text, turn);
   const isCured = useRun(hasCure);
-  const isLost = useRun(({ summary }) => (summary?.ledger.lost ?? 0) > 0);
   // A script or a link has more in store: nothing is suggested that could spoil it.
   const deed = useRun((run) => faultsGiven(run).hasMore) || isCured ? null : wanted;
-  const offers: Offer[] = isLost ? [{ deed: 'why', node: -1 }] : [];
+  const offers: Offer[] = [];
   const isOfMany = deed !== null && deed.nodes.length > 1;
   if (deed !== null && !isOfMany) offers.push({ deed: deed.action, node: deed.nodes[0] ?? -1 });
   useAim(offers);
-  const buttons = offers.map((offer) => (
-    <OfferButton key={offer.deed} offer={offer} cast={{ nameOf }} />
-  ));
-  if (isCured) return <Proven told={text}>{buttons}</Proven>;
+  if (isCured) return <Proven told={text} offers={offers} />;
   return (
-    <>
-      <p className={styles.text} data-long>
-        {text}
-      </p>
-      <p className="visually-hidden" aria-live="polite">
-        {spoken}
-      </p>
-      {buttons}
+    <Headline text={text} spoken={spoken}>
+      {offers.map((offer) => (
+        <OfferButton key={offer.deed} offer={offer} />
+      ))}
       {isOfMany && (
         <Button
-          className={styles.offer}
+          look="strong"
           onClick={({ currentTarget }) => {
             currentTarget.closest('section')?.focus();
             void runFault(deed.action, deed.nodes);
@@ -116,6 +107,6 @@ function Told({ text, turn, deed: wanted, label }: ToldProps) {
           {label}
         </Button>
       )}
-    </>
+    </Headline>
   );
 }

@@ -2,17 +2,13 @@ import { useT } from '../../i18n/useT.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { openLesson, returnToLesson } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
-import styles from './StoryLine.module.css';
 
 /** For who would rather be led, or led on. */
 export function LearnOffer() {
   const t = useT();
   const hasLeft = useLesson(({ left }) => left !== null);
   return (
-    <Button
-      className={styles.offer}
-      onClick={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}
-    >
+    <Button onClick={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}>
       {t(hasLeft ? 'lesson.toLesson' : 'lesson.learn')}
     </Button>
   );

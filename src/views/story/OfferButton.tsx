@@ -11,8 +11,8 @@ import { formCluster } from '../../store/story/formCluster.ts';
 import type { Offer } from '../../analysis/story/offers.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
-import styles from './StoryLine.module.css';
-import { sayOffer, type Cast } from './storyWords.ts';
+import { sayOffer } from './storyWords.ts';
+import { nameOf } from '../../store/nodeNames.ts';
 
 /** While nothing is selected, the key of the first button that has one does what the button says. */
 export function useAim(offers: readonly Offer[]): void {
@@ -31,7 +31,13 @@ function isFormStep(deed: Offer['deed']): deed is FormStep {
 
 const KEYS: Partial<Record<Offer['deed'], string>> = { kill: 'K', restart: 'R', heal: 'H' };
 
-export function OfferButton({ offer, cast }: { readonly offer: Offer; readonly cast: Cast }) {
+interface OfferProps {
+  readonly offer: Offer;
+  /** Another button is the main one. */
+  readonly isSecondary?: boolean;
+}
+
+export function OfferButton({ offer, isSecondary = false }: OfferProps) {
   const t = useT();
   const { deed, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
@@ -50,16 +56,14 @@ export function OfferButton({ offer, cast }: { readonly offer: Offer; readonly c
   };
   return (
     <Button
-      className={styles.offer}
-      look={deed === 'kill' ? 'danger' : 'plain'}
-      data-lost={deed === 'why' || undefined}
+      look={deed === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
       onClick={({ currentTarget }) => {
         // The button may be gone in a moment: who works by keyboard must not start from the top again.
         currentTarget.closest('section')?.focus();
         act();
       }}
     >
-      {sayOffer(offer, lost, cast, t)}
+      {sayOffer(offer, lost, { nameOf }, t)}
       {keys !== undefined && <Kbd keys={keys} />}
     </Button>
   );

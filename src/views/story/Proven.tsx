@@ -11,30 +11,64 @@ import { Kbd } from '../../ui/Kbd.tsx';
 import { sayDiagnosis, sayProgress, sayRemedy } from '../diagnosisWords.ts';
 import { RemedyButton } from '../RemedyButton.tsx';
 import styles from './StoryLine.module.css';
+import { Headline } from './Headline.tsx';
+import { OfferButton, useAim } from './OfferButton.tsx';
+import { sayOffer } from './storyWords.ts';
 
 interface ProvenProps {
   /** The story's own sentence, where that says why; null = that of the trials. */
   readonly told: string | null;
-  readonly children: ReactNode;
+  readonly offers: readonly Offer[];
+  readonly children?: ReactNode;
 }
 
-/** Why clients suffer, and the one thing to do about it that was tried. */
-export function Proven({ told, children }: ProvenProps) {
+/** Offers that undo a fault, or show where to repair it. */
+const REPAIRS: ReadonlySet<Offer['deed']> = new Set([
+  'restart',
+  'resume',
+  'powerOn',
+  'heal',
+  'openSlot',
+]);
+
+/**
+ * Why clients fail, and the remedy that was tested. The obvious repair stays beside it, and during the search for it.
+ * If a test shows that the repair loses writes, its button says so and asks first.
+ */
+export function Proven({ told, offers, children }: ProvenProps) {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
+  const repairs = offers.filter(({ deed }) => REPAIRS.has(deed));
+  const harmOf = (offer: Offer): Trial | undefined => {
+    const trial = diagnosis === null ? undefined : trialOf(offer, diagnosis);
+    return trial !== undefined && trial.costs > 0 ? trial : undefined;
+  };
+  useAim(repairs.filter((offer) => harmOf(offer) === undefined));
   if (diagnosis === null) return null;
   const [best] = diagnosis.trials;
   const isCure = diagnosis.isComplete && best?.helps === true && best.remedy.kind !== 'wait';
+  const others = repairs.filter((offer) => !isCure || trialOf(offer, diagnosis) !== best);
+  const isObvious = others.length < repairs.length;
   return (
-    <>
-      <p className={styles.text} aria-live="polite" data-long>
-        {told ?? sayDiagnosis(diagnosis, nameOf, t)}
-      </p>
+    <Headline
+      text={told ?? sayDiagnosis(diagnosis, nameOf, t)}
+      note={<span>{sayProof(diagnosis, t)}</span>}
+    >
       {children}
-      {isCure && <Cure trial={best} />}
-      <span className={styles.proof}>{sayProof(diagnosis, t)}</span>
-      <Why />
-    </>
+      {isCure && !isObvious && <Cure trial={best} />}
+      <Button onClick={() => coverSide('proof')}>{t('proof.why')}</Button>
+      {others.map((offer) => {
+        const [key, harm] = [`${offer.deed}/${offer.node}`, harmOf(offer)];
+        return harm === undefined ? (
+          <OfferButton key={key} offer={offer} isSecondary={isCure} />
+        ) : (
+          <RemedyButton key={key} trial={harm}>
+            {t('proof.andLose', { remedy: sayOffer(offer, 0, { nameOf }, t), count: harm.costs })}
+          </RemedyButton>
+        );
+      })}
+      {isCure && isObvious && <Cure trial={best} />}
+    </Headline>
   );
 }
 
@@ -55,47 +89,42 @@ function Cure({ trial }: { readonly trial: Trial }) {
   }, []);
   const remedy = sayRemedy(trial.remedy, nameOf, t);
   return (
-    <RemedyButton ref={button} className={styles.offer} look="strong" trial={trial}>
+    <RemedyButton ref={button} look="strong" trial={trial}>
       {trial.costs > 0 ? t('proof.andLose', { remedy, count: trial.costs }) : remedy}
       <Kbd keys="↵" />
     </RemedyButton>
   );
 }
 
-function Why() {
+/** Leads to the cause of a lasting harm. Lost writes have their own link, in the status. */
+export function Why() {
   const t = useT();
-  return (
-    <Button className={styles.offer} onClick={() => coverSide('proof')}>
-      {t('proof.why')}
-    </Button>
+  const isExplained = useRun(
+    ({ diagnosis, summary }) =>
+      isLasting(diagnosis) && diagnosis?.cause !== null && summary?.ledger.lost === 0,
   );
+  return isExplained && <Button onClick={() => coverSide('proof')}>{t('proof.why')}</Button>;
 }
 
-/** Behind the story's own offers: what came of the last of them in a copy, and the way to a harm's cause. */
-export function Aside({ offers }: { readonly offers: readonly Offer[] }) {
+/** Warns if the main offer did harm, or did not help, in a what-if simulation. */
+export function Price({ offers }: { readonly offers: readonly Offer[] }) {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
-  if (diagnosis === null) return null;
-  const last = offers.at(-1);
-  const trial = last && trialOf(last, diagnosis);
-  // Lost writes have a button of their own.
-  const isExplained = isLasting(diagnosis) && diagnosis.cause !== null && offers[0]?.deed !== 'why';
+  const offer = offers.at(-1);
+  const trial = offer && diagnosis && trialOf(offer, diagnosis);
+  const result = trial && sayPrice(trial, t);
+  if (!result) return null;
   return (
-    <>
-      {trial !== undefined && (
-        <span className={styles.proof} data-lost={trial.costs + trial.atRisk > 0 || undefined}>
-          {sayPrice(trial, t)}
-        </span>
-      )}
-      {isExplained && <Why />}
-    </>
+    <span className={styles.proof} data-lost={trial.costs + trial.atRisk > 0 || undefined}>
+      {t('story.price', { action: sayOffer(offer, 0, { nameOf }, t), result })}
+    </span>
   );
 }
 
-function sayPrice({ costs, atRisk, servedAfterUs }: Trial, t: T): string {
+function sayPrice({ costs, atRisk, servedAfterUs }: Trial, t: T): string | null {
   if (costs > 0) return t('proof.provenCosts', { count: costs });
   if (servedAfterUs < 0) return t('proof.provenUseless');
-  return atRisk > 0 ? t('proof.provenAtRisk', { count: atRisk }) : t('proof.provenFree');
+  return atRisk > 0 ? t('proof.provenAtRisk', { count: atRisk }) : null;
 }
 
 function sayProof({ isComplete, trials, toTry, harm }: Diagnosis, t: T): string {

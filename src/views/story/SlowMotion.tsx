@@ -1,4 +1,3 @@
-import { FastForward } from 'lucide-react';
 import { useEffect } from 'react';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -10,48 +9,30 @@ import {
   useSlowMotion,
   watchForFailovers,
 } from '../../store/time/slowMotion.ts';
-import { canReplay, replayShown } from '../../store/time/realSpeed.ts';
 import { Button } from '../../ui/Button.tsx';
-import { IconButton } from '../../ui/IconButton.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './SlowMotion.module.css';
 
-/** While what matters is shown slower than it is, or faster: how much, and how to go on. */
+/** Slows down the failovers that the user has asked to see slowly. It shows nothing. */
+export function SlowMotionWatch() {
+  useEffect(() => watchForFailovers(), []);
+  return null;
+}
+
+/** While a failover is shown slower or faster than it is: by how much, and how to go on. */
 export function SlowMotion() {
   const t = useT();
-  const isShown = useSlowMotion(({ beats }) => beats.length > 0);
-  useEffect(() => watchForFailovers(), []);
-  useEffect(() => (isShown ? listenForNext() : undefined), [isShown]);
+  useEffect(() => listenForNext(), []);
   const isReal = useSlowMotion(isReplaying);
-  if (!isShown) return <AtRealSpeed />;
   return (
-    <span className={styles.slow}>
+    <>
       <Ruler />
+      {!isReal && <Button onClick={() => void endBeats()}>{t('story.realSpeed')}</Button>}
       <Button look="strong" onClick={() => void nextBeat()}>
         {t('story.next')}
         <Kbd keys="PgDn" />
       </Button>
-      {!isReal && (
-        <IconButton
-          label={t('story.realSpeed')}
-          icon={<FastForward size={16} />}
-          onClick={() => void endBeats()}
-        />
-      )}
-    </span>
-  );
-}
-
-/** Offers real speed: only there can one feel what took long and what did not. */
-function AtRealSpeed() {
-  const t = useT();
-  const slowMotion = useSlowMotion((state) => state);
-  const isOffered = useRun((run) => canReplay(slowMotion, run));
-  if (!isOffered) return null;
-  return (
-    <span className={styles.slow}>
-      <Button onClick={() => void replayShown()}>{t('story.atRealSpeed')}</Button>
-    </span>
+    </>
   );
 }
 
@@ -62,7 +43,7 @@ function Ruler() {
   const isReal = useSlowMotion(isReplaying);
   const left = useSlowMotion(({ stills }) => stills.length);
   if (left > 0) return <span className={styles.ruler}>{t('story.stills', { count: left })}</span>;
-  if (speed === 0) return null;
+  if (speed === 0 || (!isReal && Math.abs(speed - 1) < 0.05)) return null;
   const time = formatDuration(Number((speed * 1_000_000).toPrecision(2)));
   return (
     <span className={styles.ruler}>

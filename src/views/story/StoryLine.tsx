@@ -1,7 +1,8 @@
+import { Play } from 'lucide-react';
 import { sayCode, useT } from '../../i18n/useT.ts';
-import { nameOf, useNameOf } from '../../store/nodeNames.ts';
+import { useNameOf } from '../../store/nodeNames.ts';
 import { togglePlaying } from '../../store/actions.ts';
-import { EVERYONE, lookThrough, useLayout } from '../../store/layout.ts';
+import { EVERYONE, lookThrough, setDrawingWall, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { isToldByTrials, needsRemedy, warningOf } from '../../analysis/story/findings.ts';
@@ -11,24 +12,28 @@ import { useMedia } from '../../ui/useMedia.ts';
 import { later } from '../../ui/later.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
-import { useSettled } from '../../ui/useSettled.ts';
 import { BySize } from '../BySize.tsx';
 import { OfferButton, useAim } from './OfferButton.tsx';
 import styles from './StoryLine.module.css';
-import { sayStory, type Cast } from './storyWords.ts';
+import { sayStory } from './storyWords.ts';
 import { useStory, type PageStory } from './useStory.ts';
+import { Headline } from './Headline.tsx';
+import { replayFailover } from '../../store/time/replayFailover.ts';
+import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import { CAST } from './cast.ts';
 
 const LearnOffer = later(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
 const Proven = later(() => import('./Proven.tsx').then((part) => part.Proven));
-const Aside = later(() => import('./Proven.tsx').then((part) => part.Aside));
+const Why = later(() => import('./Proven.tsx').then((part) => part.Why));
+const Price = later(() => import('./Proven.tsx').then((part) => part.Price));
 const Warning = later(() => import('./Warning.tsx').then((part) => part.Warning));
 const CrowdSentence = later(() => import('./CrowdSentence.tsx').then((part) => part.CrowdSentence));
 const SlowMotion = later(() => import('./SlowMotion.tsx').then((part) => part.SlowMotion));
+const SlowMotionWatch = later(() =>
+  import('./SlowMotion.tsx').then((part) => part.SlowMotionWatch),
+);
 
-/**
- * One line above the Stage: what is going on, for somebody who has never seen a cluster, and what to do
- * next. Also what the pointer does now, or whose eyes these are.
- */
+/** The headline: what is going on, and what to do next. Also what the pointer does now, or whose view the page shows. */
 export function StoryLine() {
   const t = useT();
   const isTouched = useMedia('(pointer: coarse)');
@@ -37,9 +42,9 @@ export function StoryLine() {
   return (
     <section className={styles.line} aria-label={t('story.label')} tabIndex={-1}>
       {isDrawingWall && (
-        <p className={styles.text}>
-          {t('stage.drawHint')} {!isTouched && t('stage.drawEnd')}
-        </p>
+        <Headline text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
+          <Button onClick={() => setDrawingWall(false)}>{t('story.cancel')}</Button>
+        </Headline>
       )}
       {!isDrawingWall && seenBy !== EVERYONE && <Eyes node={seenBy} />}
       {!isDrawingWall && seenBy === EVERYONE && (
@@ -52,7 +57,7 @@ export function StoryLine() {
           }
         />
       )}
-      <SlowMotion />
+      <SlowMotionWatch />
     </section>
   );
 }
@@ -61,64 +66,57 @@ function Eyes({ node }: { readonly node: number }) {
   const t = useT();
   const name = useNameOf()(node);
   return (
-    <>
-      <p className={styles.text} data-strong>
-        {t('stage.seenBy', { name })}
-      </p>
-      <Button className={styles.offer} onClick={() => lookThrough(EVERYONE)}>
-        {t('inspector.lookNormally')}
-      </Button>
-    </>
+    <Headline text={t('stage.seenBy', { name })}>
+      <Button onClick={() => lookThrough(EVERYONE)}>{t('inspector.lookNormally')}</Button>
+    </Headline>
   );
 }
 
-/** Phases of a failover, and what is known of a fault, can follow each other faster than anybody reads. */
-const READ_MS = 150;
-
 function StorySentence() {
-  const t = useT();
   const story = useStory();
   const isSlow = useSlowMotion(({ beats }) => beats.length > 0);
   const isFirst =
     useRun((run) => run.setup?.scenario === 'three') && story.isUntouched && story.code === null;
   const isLeft = useLeftLesson();
-  const cast: Cast = { nameOf };
   const intro = useIntro(story);
-  const text = intro ?? sayStory(story, cast);
-  // One string is the same as long as it reads the same.
-  const told = useSettled(JSON.stringify({ text, offers: story.offers }), READ_MS);
-  const { text: shown, offers } = JSON.parse(told) as Pick<PageStory, 'offers'> & { text: string };
+  const text = intro ?? sayStory(story, CAST);
+  const offers = isSlow ? [] : story.offers.filter(({ deed }) => deed !== 'why');
   const isProven = useRun(({ diagnosis }) => isToldByTrials(diagnosis, story.code));
   const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
   const isWarned = useRun(({ survey }) => warningOf(survey) !== null) && intro !== null;
-  useAim(isSlow || isProven || isWarned ? [] : offers);
+  useAim(isWarned || isAcute ? [] : offers);
   if (isWarned) return <Warning />;
-  const why = offers.filter(({ deed }) => deed === 'why' || deed === 'openSlot');
   if (isAcute)
     return (
-      <Proven told={isProven ? null : shown}>
-        {why.map((offer) => (
-          <OfferButton key={offer.deed} offer={offer} cast={cast} />
-        ))}
+      <Proven told={isProven ? null : text} offers={offers}>
         {isLeft && <LearnOffer />}
       </Proven>
     );
   return (
-    <>
-      {/* Spoken as it goes on: what others see on the Stage. */}
-      <p className={styles.text} aria-live="polite" data-long={isLong(shown, offers.length)}>
-        {shown}
-        {offers.some(({ deed }) => deed === 'why') && (
-          <span className="visually-hidden"> {t('story.lost')}</span>
-        )}
-      </p>
-      {(isSlow ? [] : offers).map((offer) => (
-        <OfferButton key={`${offer.deed}/${offer.node}`} offer={offer} cast={cast} />
-      ))}
-      {!isSlow && <Aside offers={offers} />}
-      {offers.length === 0 && !isSlow && <GoOn />}
+    <Headline text={text} note={!isSlow && <Price offers={offers} />}>
+      {!isSlow && <Why />}
       {(isFirst || isLeft) && <LearnOffer />}
-    </>
+      {!isSlow && story.failover?.outcome === 'won' && <Replay failover={story.failover} />}
+      {offers.map((offer) => (
+        <OfferButton key={`${offer.deed}/${offer.node}`} offer={offer} />
+      ))}
+      {offers.length === 0 && !isSlow && <GoOn />}
+      {isSlow && <SlowMotion />}
+    </Headline>
+  );
+}
+
+/** Only at real speed can one feel which phase took long. */
+function Replay({ failover }: { readonly failover: FailoverAnatomy }) {
+  const t = useT();
+  const isLive = useRun((run) => run.isLive);
+  const isInLesson = useLesson(isLessonOpen);
+  if (isLive || isInLesson) return null;
+  return (
+    <Button className={styles.replay} onClick={() => void replayFailover(failover)}>
+      <Play size={14} aria-hidden />
+      {t('story.replay')}
+    </Button>
   );
 }
 
@@ -132,12 +130,6 @@ function useLeftLesson(): boolean {
   return !isInLesson && (isOfLesson || isHalfWay);
 }
 
-/** A Chinese character is as wide as two letters, a button as twenty. */
-function isLong(text: string, buttons: number): true | undefined {
-  const letters = text.length + (text.match(/[\u2e80-\uffff]/g)?.length ?? 0);
-  return letters + buttons * 20 > 100 || undefined;
-}
-
 /** A run stands still for a moment when it is opened, and while it is stepped through. */
 const STILL_MS = 400;
 
@@ -147,7 +139,7 @@ function GoOn() {
   const isStill = useRun(({ isLive, transport }) => !isLive && !transport.playing);
   if (!useLasts(isStill, STILL_MS)) return null;
   return (
-    <Button className={styles.offer} onClick={togglePlaying}>
+    <Button onClick={togglePlaying}>
       {t('topbar.play')}
       <Kbd keys="Space" />
     </Button>
@@ -160,7 +152,9 @@ function useIntro({ isUntouched, code }: PageStory): string | null {
   const isCluster = useRun(isClusterRun);
   const isWatched = useRun(({ summary }) => (summary?.sentinels.length ?? 0) > 0);
   const scenario = useRun((run) => run.setup?.scenario ?? '');
+  const isLive = useRun((run) => run.isLive);
   if (!isUntouched || code !== null) return null;
+  if (isLive) return t('story.introLive');
   const alone = isWatched ? 'story.introWatched' : 'story.introAlone';
   return sayCode(`story.intro_${scenario}`, {}, t(isCluster ? 'story.intro' : alone));
 }

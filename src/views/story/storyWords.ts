@@ -3,6 +3,7 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { sayCode, type T } from '../../i18n/useT.ts';
 import type {
   ClusterFailover,
+  FailoverAnatomy,
   FailoverWait,
   SentinelFailover,
   SentinelWait,
@@ -13,10 +14,20 @@ import type { Offer } from '../../analysis/story/offers.ts';
 import type { Story } from '../../analysis/story/story.ts';
 import { factsOfCause } from '../factsOfCause.ts';
 import { factsOfUnrest, factsOfWait } from '../factsOfWait.ts';
+import type { SlotRange } from '../../protocol/SlotOwnership.ts';
+import { saySlots } from '../slotWords.ts';
+import { firstWriteAtUs } from '../../analysis/outcome.ts';
 
 export interface Cast {
   readonly nameOf: (node: number) => string;
+  /** The slots that a node owns; absent = they are not known. */
+  readonly slotsOf?: (node: number) => readonly SlotRange[];
+  /** Another running master of a node's shard; -1 = there is none. */
+  readonly successorOf?: (node: number) => number;
 }
+
+/** Stories of a master that is down in plain replication, where only an operator can replace it. */
+const UNREPLACED: ReadonlySet<Story['code']> = new Set(['serverDown', 'copiedDown', 'emptyHeir']);
 
 export function sayStory(story: Story, cast: Cast): string {
   const told = sayTopic(story, cast);
@@ -24,7 +35,7 @@ export function sayStory(story: Story, cast: Cast): string {
   return story.isPartlyUnserved ? told + sayCode('story.meanwhileUnserved', {}, '') : told;
 }
 
-function sayTopic(story: Story, { nameOf }: Cast): string {
+function sayTopic(story: Story, { nameOf, slotsOf, successorOf }: Cast): string {
   const { code, failover, node, fault, cause, move, merger } = story;
   if (code === null) return '';
   if (cause !== null && failover === null) return sayStanding(cause, nameOf, `story.${code}`);
@@ -36,6 +47,13 @@ function sayTopic(story: Story, { nameOf }: Cast): string {
     const sides = { from: sayGroup(merger.losers, nameOf), to: sayGroup(merger.winners, nameOf) };
     return sayCode(`story.${code}`, sides, '');
   }
+  const successor = UNREPLACED.has(code) ? (successorOf?.(node) ?? -1) : -1;
+  if (successor >= 0)
+    return sayCode(
+      'story.promotedManually',
+      { master: nameOf(node), winner: nameOf(successor) },
+      '',
+    );
   if (failover === null) {
     const sides = { from: sayGroup(fault?.from, nameOf), to: sayGroup(fault?.to, nameOf) };
     return sayCode(`story.${code}`, { master: nameOf(node), ...sides }, '');
@@ -49,7 +67,25 @@ function sayTopic(story: Story, { nameOf }: Cast): string {
     ...(failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf)),
     ...(cause === null ? {} : { reason: sayWhy(say, cause.id, factsOfCause(cause, nameOf)) }),
   };
-  return sayCode(`story.${code}`, params, '');
+  const slots = slotsOf?.(winner) ?? [];
+  const key = variantOf(story, slots.length > 0) ?? code;
+  const t: T = (word, given = {}) => sayCode(word, given, '');
+  const first = formatDuration(firstWriteAtUs(failover) - failover.faultAtUs);
+  return sayCode(`story.${key}`, { ...params, first, slots: saySlots(t, slots) }, '');
+}
+
+/** A more exact form of a story's sentence, where more is known. */
+function variantOf({ code, outageUs, failover }: Story, hasSlots: boolean): string | null {
+  if (code === 'won' && failover?.externalWriteAtUs !== undefined) return 'replacedLive';
+  if (code !== 'replaced') return null;
+  if (outageUs === 0) return 'replacedUnnoticed';
+  return hasSlots ? 'replacedSlots' : null;
+}
+
+/** Why a failover gets no further, as the end of a sentence; '' = nothing stands in its way. */
+export function sayObstacle(failover: FailoverAnatomy, nameOf: Cast['nameOf']): string {
+  return (failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf))
+    .reason;
 }
 
 function clusterWords(failover: ClusterFailover, nameOf: Cast['nameOf']) {
@@ -81,7 +117,7 @@ function sayUnrest(failover: SentinelFailover, nameOf: Cast['nameOf']): string {
   return unrest === null ? '' : sayWhy(say, unrest, factsOfUnrest(failover, nameOf));
 }
 
-function sayTimeout(ms: number): string {
+export function sayTimeout(ms: number): string {
   return `${Number((ms / 1_000).toPrecision(3))} s`;
 }
 

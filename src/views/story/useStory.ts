@@ -10,7 +10,7 @@ import { useSelection } from '../../store/selection.ts';
 import { areClientsFailing } from '../../analysis/story/service.ts';
 import { NO_STORY, tellStory, type Story, type StoryFacts } from '../../analysis/story/story.ts';
 import { isBreaking, troubleIn } from '../../analysis/story/troubleIn.ts';
-import { outageDuringUs } from '../../analysis/outcome.ts';
+import { firstWriteAtUs, outageDuringUs } from '../../analysis/outcome.ts';
 
 export interface PageStory extends Story {
   /** Nobody has broken anything yet. */
@@ -63,9 +63,9 @@ function stageOf(run: RunState): string {
   if (summary === null) return '';
   const { given, hasMore } = faultsGiven(run);
   const failovers = summary.failovers.map((failover) => {
-    const { id, outcome, writeOkAtUs, waitingFor } = failover;
+    const { id, outcome, waitingFor } = failover;
     const outageUs = outageDuringUs(summary, failover);
-    return [id, outcome, writeOkAtUs, outageUs, waitStage(waitingFor)].join();
+    return [id, outcome, firstWriteAtUs(failover), outageUs, waitStage(waitingFor)].join();
   });
   const causes = summary.causes.map((cause) => Object.values(cause).join());
   const move = tellMove(summary.operators, summary.openSlots);

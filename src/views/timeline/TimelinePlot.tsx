@@ -16,7 +16,6 @@ import { cameraStore, clampScroll, currentView, revealChain } from './camera.ts'
 import { crowdPart, fetchCrowdPart } from './crowdPart.ts';
 import { drawCursor } from './drawCursor.ts';
 import { drawTimeline } from './drawTimeline.ts';
-import { chosenChain, originMoment } from './origin.ts';
 import styles from './TimelinePlot.module.css';
 import { TimelineTip } from './TimelineTip.tsx';
 import { gutterPx, timelineRows } from './timelineSpace.ts';
@@ -25,6 +24,9 @@ import { traceModel, traceStamp } from './traceModel.ts';
 import { useSpokenCursor } from './useSpokenCursor.ts';
 import { plotPoint, useTimelineGestures } from './useTimelineGestures.ts';
 import type { RunWords } from './useRunWords.ts';
+import { LanesAxis } from './LanesAxis.tsx';
+import { useSize } from '../../ui/useSize.ts';
+import { chosenChain } from './origin.ts';
 
 interface PlotProps {
   readonly words: RunWords;
@@ -44,6 +46,7 @@ export function TimelinePlot({ words, box }: PlotProps) {
     if (isCrowd) void fetchCrowdPart();
   }, [isCrowd]);
   useRevealedLane(box);
+  const { width } = useSize(box);
   return (
     <DrawnSlider
       className={styles.plot}
@@ -82,6 +85,7 @@ export function TimelinePlot({ words, box }: PlotProps) {
           stamp={() => `${overlayStamp()}/${words.drawn.clients}`}
           draw={(surface) => drawOverlay(surface, t)}
         />
+        <LanesAxis widthPx={width} />
         <TimelineTip words={words} box={box} />
       </div>
     </DrawnSlider>
@@ -156,7 +160,6 @@ function drawOverlay(surface: Surface, t: T): void {
     axis: rows.axis,
     cursorUs,
     hoverUs: cursorStore.getState().hoverAtUs,
-    originUs: originMoment(),
     isPast: cursorUs < headUs,
     chain: chosenChain().map(({ atUs, node }) => {
       const lane = model.laneOfNode[node];

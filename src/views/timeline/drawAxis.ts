@@ -1,4 +1,4 @@
-/** Ticks and their hairlines, the stretch that is not computed yet, and the one that lies ahead of a look back. */
+/** The hairlines of the ticks, the stretch that is not computed yet, and the one that lies ahead of a look back. */
 import { timeToPx } from '../../charts/time/TimeView.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
 import { timeTicks } from '../../charts/time/timeTicks.ts';
@@ -22,20 +22,12 @@ export function drawAxis(surface: Surface, { view, rows, clock, originUs }: Axis
   c.fillStyle = colour['paper-2'];
   if (headPx < width) c.fillRect(headPx, rows.axis.heightPx, width - headPx, height);
   if (startPx > 0) c.fillRect(0, rows.axis.heightPx, startPx, height);
-  c.font = `11px ${palette.sans}`;
-  c.textBaseline = 'middle';
-  c.textAlign = 'left';
-  for (const { atUs, label } of axisTicks(view, width, originUs)) {
+  for (const { atUs } of axisTicks(view, width, originUs)) {
     const x = Math.round(timeToPx(view, atUs, width)) + 0.5;
     c.fillStyle = atUs === originUs ? colour['line-3'] : colour.line;
-    c.fillRect(x - 0.5, 0, 1, height);
-    c.fillStyle = colour['ink-3'];
-    c.fillText(label, x - 0.5 + TICK_WORD_PX, rows.axis.heightPx / 2 + 0.5);
+    c.fillRect(x - 0.5, rows.axis.heightPx, 1, height);
   }
 }
-
-/** Distance of a tick's words from its hairline, on the right. */
-export const TICK_WORD_PX = 4;
 
 /** @param originUs they count from here; null = the virtual clock */
 export function axisTicks(view: TimeView, widthPx: number, originUs: number | null) {

@@ -6,7 +6,7 @@ const Timeline = later(() => import('./Timeline.tsx').then((part) => part.Timeli
 export const panel: Panel = {
   name: 'timeline',
   tab: 'Lanes and events',
-  place: { at: 'bottom', size: { minSize: 320 } },
+  place: { at: 'bottom', dock: 'lanes', size: { minSize: 320 } },
   render: () => <Timeline />,
   keys: (t) => ({
     title: t('help.timelineKeys'),

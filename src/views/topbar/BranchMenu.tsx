@@ -1,52 +1,53 @@
 import { GitBranch } from 'lucide-react';
 import { formatClock } from '../../charts/time/formatTime.ts';
-import { useT } from '../../i18n/useT.ts';
+import { useT, type T } from '../../i18n/useT.ts';
 import { switchBranch } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
-import { Button } from '../../ui/Button.tsx';
-import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
-import styles from './BranchMenu.module.css';
+import { DropHead, DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 
-/** The histories of this run: the main one and every change that was made in its past. */
+function nameOf(t: T, id: number): string {
+  return id === 0 ? t('topbar.main') : t('topbar.branchName', { id });
+}
+
+/** The histories of this run, once a change in its past has made a second one. */
 export function BranchMenu() {
+  const t = useT();
+  const name = nameOf(
+    t,
+    useRun((run) => run.transport.branch),
+  );
+  if (!useRun((run) => run.branches.length > 1)) return null;
+  const trigger = (
+    <>
+      <GitBranch size={16} aria-hidden />
+      {name}
+    </>
+  );
+  return (
+    <DropMenu look="quiet" label={`${t('topbar.branch')}: ${name}`} trigger={trigger}>
+      <BranchItems />
+    </DropMenu>
+  );
+}
+
+export function BranchItems() {
   const t = useT();
   const current = useRun((run) => run.transport.branch);
   const branches = useRun((run) => run.branches);
-  const isLive = useRun((run) => run.isLive);
-  const nameOf = (id: number) => (id === 0 ? t('topbar.main') : t('topbar.branchName', { id }));
-  if (isLive)
-    return (
-      <Button look="quiet" whyNot={t('live.noBranch')}>
-        <GitBranch size={16} aria-hidden />
-        <span className={styles.name}>{nameOf(current)}</span>
-      </Button>
-    );
   return (
-    <DropMenu
-      className={[styles.trigger, styles.whole].join(' ')}
-      label={`${t('topbar.branch')}: ${nameOf(current)}`}
-      head={t('topbar.branchWhy')}
-      trigger={
-        <>
-          <GitBranch size={16} aria-hidden />
-          <span className={styles.name}>{nameOf(current)}</span>
-        </>
-      }
-    >
-      {branches.map((branch) => (
+    <>
+      <DropHead>{t('topbar.branchWhy')}</DropHead>
+      {branches.map(({ id, forkedAtUs, inputs }) => (
         <DropItem
-          key={branch.id}
-          isChosen={branch.id === current}
+          key={id}
+          isChosen={id === current}
           leadsTo="main"
-          onSelect={() => switchBranch(branch.id)}
-          note={t('topbar.branchFrom', {
-            at: formatClock(branch.forkedAtUs),
-            count: branch.inputs.length,
-          })}
+          onSelect={() => switchBranch(id)}
+          note={t('topbar.branchFrom', { at: formatClock(forkedAtUs), count: inputs.length })}
         >
-          {nameOf(branch.id)}
+          {nameOf(t, id)}
         </DropItem>
       ))}
-    </DropMenu>
+    </>
   );
 }

@@ -7,21 +7,23 @@ import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import styles from './Clock.module.css';
+import { useIsStepping } from '../../store/time/step.ts';
 
-/** The virtual clock, to the microsecond when time is slow enough to read it. */
+/** The virtual clock, in tenths of a second; in milliseconds when they can be read, and in microseconds while stepping. */
 export function Clock() {
   const t = useT();
   const isBack = useRun(isPast);
   const isFine = useRun(
     ({ transport }) => !transport.playing || (transport.speed > 0 && transport.speed < 0.1),
   );
+  const stepUs = useIsStepping() ? 1 : isFine ? 1_000 : 100_000;
   return (
     <span className={styles.clock} role="timer" aria-label={t('topbar.clock')} data-testid="clock">
       <LiveText
         className={styles.time}
         subscribe={onTick}
         everyMs={50}
-        read={() => formatClock(frames.latest?.header[FrameHeader.nowUs] ?? 0, isFine ? 1 : 1_000)}
+        read={() => formatClock(frames.latest?.header[FrameHeader.nowUs] ?? 0, stepUs)}
       />
       {isBack && <span className={styles.past}>{t('topbar.lookingBack')}</span>}
     </span>

@@ -1,12 +1,14 @@
 import type { ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
+import { setPresenting, useLayout } from '../../store/layout.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Kbd } from '../../ui/Kbd.tsx';
 import { BranchMenu } from './BranchMenu.tsx';
 import { Clock } from './Clock.tsx';
-import { LedgerCount } from './LedgerCount.tsx';
+import { MoreMenu } from './MoreMenu.tsx';
 import { PageButtons } from './PageButtons.tsx';
-import { SeedButton } from './SeedButton.tsx';
-import { SpeedSlider } from './SpeedSlider.tsx';
-import { StartButton } from './StartButton.tsx';
+import { SpeedMenu } from './SpeedMenu.tsx';
+import { StartButtons } from './StartButtons.tsx';
 import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 
@@ -18,42 +20,41 @@ interface TopBarProps {
   readonly isNarrow: boolean;
 }
 
-/** Names the run, its time, speed and branch; and has the page's own switches. */
+/** The scenario on the left, playback at a fixed place in the middle, and the page's own switches on the right. */
 export function TopBar({ line, manyRuns, isNarrow }: TopBarProps) {
   const t = useT();
+  const isPresenting = useLayout((layout) => layout.isPresenting) && !isNarrow;
+  const isFull = !isPresenting && !isNarrow;
   return (
     <header
       className={styles.bar}
-      data-narrow={isNarrow || undefined}
       aria-label={t('topbar.label')}
+      data-room={isPresenting || undefined}
     >
       <div className={styles.line}>
-        <h1 className={styles.brand}>Slotscope</h1>
-        <StartButton />
-        {!isNarrow && <TimeControls />}
-        <span className={styles.space} />
-        {!isNarrow && manyRuns}
-        {!isNarrow && <LedgerCount />}
-        {!isNarrow && <SeedButton />}
-        <BranchMenu />
-        <PageButtons isNarrow={isNarrow} />
-      </div>
-      {isNarrow && (
-        <div className={styles.line}>
-          <TimeControls />
+        <div className={styles.side}>
+          <h1 className={styles.brand}>Slotscope</h1>
+          {isFull && <StartButtons />}
         </div>
-      )}
+        <div className={styles.playback}>
+          <Transport isNarrow={isNarrow} />
+          <Clock />
+          <SpeedMenu />
+        </div>
+        <div className={styles.side} data-end>
+          {isFull && <BranchMenu />}
+          {isFull && manyRuns}
+          {isFull && <PageButtons />}
+          {isPresenting ? (
+            <Button look="quiet" onClick={() => setPresenting(false)}>
+              {t('topbar.presentEnd')} <Kbd keys="Esc" />
+            </Button>
+          ) : (
+            <MoreMenu isNarrow={isNarrow} />
+          )}
+        </div>
+      </div>
       {line}
     </header>
-  );
-}
-
-function TimeControls() {
-  return (
-    <>
-      <Transport />
-      <SpeedSlider />
-      <Clock />
-    </>
   );
 }

@@ -1,4 +1,4 @@
-import { ChevronDown, ChevronsRight, Pause, Play, StepBack, StepForward } from 'lucide-react';
+import { ChevronDown, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { togglePlaying } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
@@ -11,19 +11,26 @@ import {
   SLOWED_NODES_MAX,
   useSlowMotion,
 } from '../../store/time/slowMotion.ts';
-import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
+import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import styles from './Transport.module.css';
 
 /** Back, play or pause, forward; the unit of a step is chosen in the menu beside it. */
-export function Transport() {
+export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
   const t = useT();
   const isPlaying = useRun((run) => run.transport.playing);
-  const isLive = useRun((run) => run.isLive);
-  const isBack = useRun(isPast);
+  const isAtLiveEnd = useRun((run) => run.isLive && !isPast(run));
   const unit = useStepUnit();
-  const isSlowing = useSlowMotion(isArmed);
-  const isTooLarge = useRun((run) => (run.setup?.processes.length ?? 0) > SLOWED_NODES_MAX);
+  const play = (
+    <IconButton
+      label={t(isPlaying ? 'topbar.pause' : 'topbar.play')}
+      keys="Space"
+      icon={isPlaying ? <Pause size={16} /> : <Play size={16} />}
+      whyNot={isAtLiveEnd ? t('live.noPace') : null}
+      onClick={togglePlaying}
+    />
+  );
+  if (isNarrow) return play;
   return (
     <div className={styles.transport}>
       <IconButton
@@ -32,46 +39,57 @@ export function Transport() {
         icon={<StepBack size={16} />}
         onClick={() => step(true)}
       />
-      <IconButton
-        label={t(isPlaying ? 'topbar.pause' : 'topbar.play')}
-        keys="Space"
-        icon={isPlaying ? <Pause size={16} /> : <Play size={16} />}
-        whyNot={isLive && !isBack ? t('live.noPace') : null}
-        onClick={togglePlaying}
-      />
+      {play}
       <IconButton
         label={`${t('topbar.step')} (${t(`topbar.by_${unit}`)})`}
         keys="."
         icon={<StepForward size={16} />}
-        whyNot={isLive && !isBack ? t('live.noFuture') : null}
+        whyNot={isAtLiveEnd ? t('live.noFuture') : null}
         onClick={() => step(false)}
       />
       <DropMenu
         className={styles.unit}
         label={t('topbar.stepBy')}
-        head={t('topbar.stepBy')}
         trigger={<ChevronDown size={12} aria-hidden />}
       >
-        {STEP_UNITS.map((name) => (
-          <DropItem
-            key={name}
-            isChosen={name === unit}
-            keys={STEP_KEYS[name]}
-            leadsTo="main"
-            onSelect={() => stepBy(name)}
-          >
-            {t(`topbar.by_${name}`)}
-          </DropItem>
-        ))}
-        {!isLive && <DropRule />}
-        {!isLive &&
-          UNTIL.map(([name, kind]) => (
+        <StepItems />
+      </DropMenu>
+    </div>
+  );
+}
+
+/** @param hasBack for phones, whose bar has no buttons to step with */
+export function StepItems({ hasBack = false }: { readonly hasBack?: boolean }) {
+  const t = useT();
+  const isLive = useRun((run) => run.isLive);
+  const unit = useStepUnit();
+  const isSlowing = useSlowMotion(isArmed);
+  const isTooLarge = useRun((run) => (run.setup?.processes.length ?? 0) > SLOWED_NODES_MAX);
+  return (
+    <>
+      {hasBack && <DropItem onSelect={() => step(true)}>{t('topbar.stepBack')}</DropItem>}
+      {hasBack && <DropItem onSelect={() => void goOnFromNow()}>{t('topbar.toNow')}</DropItem>}
+      <DropHead>{t('topbar.stepBy')}</DropHead>
+      {STEP_UNITS.map((name) => (
+        <DropItem
+          key={name}
+          isChosen={name === unit}
+          keys={STEP_KEYS[name]}
+          leadsTo="main"
+          onSelect={() => stepBy(name)}
+        >
+          {t(`topbar.by_${name}`)}
+        </DropItem>
+      ))}
+      {!isLive && (
+        <>
+          <DropRule />
+          {UNTIL.map(([name, kind]) => (
             <DropItem key={name} leadsTo="main" onSelect={() => void runUntilNext(kind)}>
               {t('topbar.runUntil')} {t(`topbar.until_${name}`)}
             </DropItem>
           ))}
-        {!isLive && <DropRule />}
-        {!isLive && (
+          <DropRule />
           <DropItem
             isChosen={isSlowing}
             {...(isTooLarge && { note: t('notices.slowedUpTo', { max: SLOWED_NODES_MAX }) })}
@@ -79,17 +97,8 @@ export function Transport() {
           >
             {t('topbar.slowDown')}
           </DropItem>
-        )}
-      </DropMenu>
-      {/* The timeline's "Follow now", for phones, which show the timeline as one sheet among others. */}
-      <span className={styles.follow}>
-        <IconButton
-          label={t('topbar.toNow')}
-          icon={<ChevronsRight size={16} />}
-          pressed={!isBack}
-          onClick={() => void goOnFromNow()}
-        />
-      </span>
-    </div>
+        </>
+      )}
+    </>
   );
 }

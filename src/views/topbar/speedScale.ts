@@ -1,8 +1,11 @@
-/** The slider's log scale: whole steps, three a decade, from 1/1000 to 1000, then "as fast as possible". */
+/** The log scale of speeds: whole steps, three a decade, from 1/1000 to 1000, then "as fast as possible". */
 const STEPS = [1, 2, 5] as const;
 const DECADES = 6;
 
-/** Slider position of the fastest, unlimited speed. */
+/** The speeds that menus offer; the keys reach those between. 0 = as fast as possible. */
+export const SPEEDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 10, 100, 0] as const;
+
+/** Position of the fastest, unlimited speed. */
 export const POSITION_MAX = DECADES * STEPS.length + 1;
 
 /** @returns virtual seconds per wall second; 0 = as fast as possible */

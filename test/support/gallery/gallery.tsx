@@ -10,7 +10,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { openRun } from '../../../src/store/actions.ts';
 import { onFrame } from '../../../src/store/link/frameLoop.ts';
 import { connectHost } from '../../../src/store/link/link.ts';
-import { sampleNodeFacts } from '../../../src/store/nodeFacts.ts';
+import { readOverdueFacts } from '../../../src/store/nodeFacts.ts';
 import { NO_WAIT, longTrace, recordedAnatomy, recordedFailover } from '../traceFixtures.ts';
 import { ReplayPort } from './ReplayPort.ts';
 
@@ -84,7 +84,7 @@ async function show(): Promise<void> {
   await openRun(setup);
   port.advance(number('at', 12_000_000));
   if (asked.has('paused')) port.postMessage({ id: 0, name: 'transport.pause', payload: null });
-  onFrame(sampleNodeFacts);
+  onFrame(readOverdueFacts);
   for (const one of PANELS) one.startSampling?.();
   const panel = PANELS.find((one) => one.name === (asked.get('view') ?? 'timeline'));
   const height = asked.get('height') ?? '100vh';

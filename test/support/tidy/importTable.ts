@@ -41,7 +41,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     packages: ['zustand'],
   },
   files: { folders: ['base', 'protocol', 'formats', 'lessons', 'store'], packages: ['zustand'] },
-  charts: { folders: ['base'], vocabulary: ['protocol'], packages: ['d3-array', 'd3-polygon'] },
+  charts: { folders: ['base'], vocabulary: ['protocol'], packages: ['d3-array', 'd3-polygon', 'd3-scale', 'd3-shape'] },
   ui: {
     folders: ['base'],
     packages: [
@@ -57,7 +57,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   views: {
     folders: ['base', 'formats', 'analysis', 'lessons', 'store', 'files', 'charts', 'ui', 'i18n'],
     vocabulary: ['protocol'],
-    packages: ['react', 'react-dom', 'lucide-react', 'zustand', 'uqr'],
+    packages: ['react', 'react-dom', 'lucide-react', 'zustand', 'uqr', 'd3-scale', 'd3-selection'],
   },
   i18n: { folders: ['base'], vocabulary: ['protocol'], packages: ['react'] },
   app: {

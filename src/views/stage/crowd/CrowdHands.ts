@@ -4,7 +4,12 @@ import type { CrowdLayout } from '../../../charts/crowd/crowdLayout.ts';
 import { nearestNode, tappedNode } from '../../../charts/crowd/exceptions.ts';
 import type { Point } from '../../../charts/stage/stagePick.ts';
 import { layoutStore } from '../../../store/layout.ts';
-import { hoverNode, selectionStore, selectNode } from '../../../store/selection.ts';
+import {
+  hoverNode,
+  selectClickedNode,
+  selectionStore,
+  selectNode,
+} from '../../../store/selection.ts';
 import { standingNow } from '../../crowd/crowdNow.ts';
 import type { MenuTarget } from '../StageMenu.tsx';
 import type { StagePen } from '../StagePen.ts';
@@ -82,6 +87,7 @@ export class CrowdHands {
     const isTap = event.pointerType === 'touch' && !view.isNear && standing !== null;
     const node = isTap ? tappedNode(view.places, standing, at) : nodeAt(view, at);
     chooseNode(node, event.shiftKey);
+    if (node !== null && !event.shiftKey) selectClickedNode(node);
   }
 
   onLeave({ pen, showTip }: Ground, event: Pointer): void {

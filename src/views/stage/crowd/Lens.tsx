@@ -13,14 +13,17 @@ import { chooseNode } from './chooseNode.ts';
 import styles from './CrowdStage.module.css';
 import { lensPainter } from './lensPainter.ts';
 import { sayGroup, sayShard } from './lensWords.ts';
+import { useRun } from '../../../store/run.ts';
+import { currentFailover } from '../../../analysis/story/currentFailover.ts';
 
-/** The shard of the selected node with the Stage's usual marks, and in words how it stands. */
+/** The shard of the selected node, or else of the latest failover, with the Stage's usual marks, and in words how it stands. */
 export function Lens({ crowd }: { readonly crowd: Crowd }) {
   const t = useT();
   const standing = useStanding();
   const group = useSelection((selection) => selection.group);
   const isGod = useLayout(({ seenBy }) => seenBy < 0);
-  const [selected] = group;
+  const failed = useRun(({ summary }) => currentFailover(summary?.failovers ?? [])?.master);
+  const [selected = failed] = group;
   if (standing === null || selected === undefined)
     return <p className={styles.hint}>{t('crowd.hint')}</p>;
   const members = membersOf(crowd, standing, selected);

@@ -1,6 +1,6 @@
 /** A dot for each node. Dots that look alike are one path, so that a thousand cost a dozen strokes. */
 import { tintOf } from '../../../charts/crowd/groupCrowd.ts';
-import { NodeMark } from '../../../charts/crowd/Standing.ts';
+import { NodeMark, type Standing } from '../../../charts/crowd/Standing.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
 import type { NodePlace } from '../../../charts/stage/stageLayout.ts';
 import { Belief, NodeField, ProcessState } from '../../../protocol/Frame.ts';
@@ -28,10 +28,11 @@ const LOOKS = {
   idle: { shape: 'ring', colour: 'ink-3' },
   unknown: { shape: 'ring', colour: 'line-2' },
   sentinel: { shape: 'square', colour: 'ink-2' },
-  out: { shape: 'cross', colour: 'ink-3' },
+  out: { shape: 'cross', colour: 'ink' },
   pfail: { shape: 'dashes', colour: 'suspect-mark' },
   fail: { shape: 'cross', colour: 'ink' },
   candidate: { shape: 'ring', colour: 'vote', isLoud: true },
+  down: { shape: 'cross', colour: 'failed' },
   stuck: { shape: 'cross', colour: 'failed', isLoud: true },
 } as const satisfies Readonly<Record<string, Look>>;
 
@@ -59,12 +60,13 @@ const BY_BELIEF: Readonly<Record<number, LookName>> = {
 };
 
 export const PALE = 0.34;
-const DIMMED = 0.45;
+/** While some nodes are in trouble, the others are this faint. */
+const RECEDED = 0.26;
 
 interface Batch {
   readonly look: Look;
   readonly hue: number;
-  readonly isDimmed: boolean;
+  readonly isFaint: boolean;
   readonly places: NodePlace[];
 }
 
@@ -76,7 +78,7 @@ const NAMES = Object.keys(LOOKS);
 
 /** Another number whenever a node's dot looks otherwise. */
 export function lookNumber(scene: CrowdScene, node: number): number {
-  const dimmed = Number(scene.lost.has(node));
+  const dimmed = Number(isDimmed(scene, node));
   return (
     looksOf(scene, node).reduce((sum, name) => sum * 32 + NAMES.indexOf(name) * 2 + 2, 0) + dimmed
   );
@@ -90,15 +92,35 @@ export function drawDots(scene: CrowdScene, places = scene.layout.inView): void 
   const batches = new Map<number, Batch>();
   for (const place of places) {
     const hue = shardMark(tintOf(scene.crowd, place.index)).hue;
-    const isDimmed = scene.lost.has(place.index);
+    const isFaint = isDimmed(scene, place.index);
     for (const name of looksOf(scene, place.index)) {
-      const key = (NAMES.indexOf(name) * 8 + hue) * 2 + Number(isDimmed);
+      const key = (NAMES.indexOf(name) * 8 + hue) * 2 + Number(isFaint);
       if (batches.get(key)?.places.push(place) === undefined)
-        batches.set(key, { look: LOOKS[name], hue, isDimmed, places: [place] });
+        batches.set(key, { look: LOOKS[name], hue, isFaint, places: [place] });
     }
   }
   for (const [, batch] of [...batches].toSorted(([a], [b]) => a - b)) drawBatch(scene, batch);
   scene.context.globalAlpha = 1;
+}
+
+const HEALTHY: readonly (number | undefined)[] = [
+  NodeMark.serves,
+  NodeMark.refuses,
+  NodeMark.copy,
+  NodeMark.idle,
+  NodeMark.sentinel,
+];
+const troubledShards = new WeakMap<Standing, ReadonlySet<number | undefined>>();
+
+/** Nodes recede beyond a partition that is being drawn, and while other shards than theirs are in trouble. */
+function isDimmed({ lost, standing, crowd, seenBy }: CrowdScene, node: number): boolean {
+  if (lost.size > 0 || seenBy >= 0) return lost.has(node);
+  let troubled = troubledShards.get(standing);
+  if (troubled === undefined) {
+    const nodes = crowd.cards.filter(({ index }) => !HEALTHY.includes(standing.marks[index]));
+    troubledShards.set(standing, (troubled = new Set(nodes.map(({ shard }) => shard))));
+  }
+  return troubled.size > 0 && !troubled.has(crowd.cards[node]?.shard);
 }
 
 function looksOf(scene: CrowdScene, node: number): readonly LookName[] {
@@ -110,10 +132,10 @@ function looksOf(scene: CrowdScene, node: number): readonly LookName[] {
   // Through its own eyes a master knows of no heir and no cut.
   if (scene.seenBy >= 0) return [field(scene, node, NodeField.slots) > 0 ? 'serves' : 'copy'];
   const isGone = mark === NodeMark.waits && field(scene, node, NodeField.state) !== ProcessState.up;
-  return isGone ? ['pale', 'out'] : [BY_MARK[mark] ?? 'copy'];
+  return isGone ? ['pale', 'down'] : [BY_MARK[mark] ?? 'copy'];
 }
 
-function drawBatch(scene: CrowdScene, { look, hue, isDimmed, places }: Batch): void {
+function drawBatch(scene: CrowdScene, { look, hue, isFaint, places }: Batch): void {
   const { context: c, palette } = scene;
   const { shape, isLoud: isLarge = false } = look;
   const radius = dotRadius(scene);
@@ -132,7 +154,7 @@ function drawBatch(scene: CrowdScene, { look, hue, isDimmed, places }: Batch): v
   }
   const colour = look.colour === undefined ? palette.shard[hue] : palette.colour[look.colour];
   c.fillStyle = c.strokeStyle = colour ?? palette.colour.ink;
-  c.globalAlpha = look.isPale ? PALE : isDimmed && !isLarge ? DIMMED : 1;
+  c.globalAlpha = isFaint && !isLarge ? RECEDED : look.isPale ? PALE : 1;
   c.lineWidth = width;
   c.setLineDash(shape === 'dashes' ? [(Math.PI * r) / 5, (Math.PI * r) / 7.5] : []);
   if (shape === 'disc') c.fill();

@@ -80,12 +80,12 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
     ...asking,
     ...named(few(candidates), 'vote'),
     ...named([...few([...selected]), ...(seenBy < 0 ? [] : [seenBy])], 'ink'),
-    ...named(few(marked(NodeMark.waits)), 'ink-2'),
+    ...named(few(marked(NodeMark.waits)), 'failed'),
   ];
   return flags.filter(({ node }, at) => flags.findIndex((one) => one.node === node) === at);
 }
 
-/** Above the node, else below or beside it. */
+/** Above the node, else beside or below it. */
 function freeBox(
   { layout }: CrowdScene,
   { x, y }: NodePlace,
@@ -95,11 +95,12 @@ function freeBox(
   if (x < 0 || y < 0 || x > layout.width || y > layout.height) return undefined;
   const away = layout.pitch / 2 + 2;
   const middle = Math.max(halfX, Math.min(layout.width - halfX, x));
+  // A shard's replicas stand below its master, so that place comes last.
   return [
     { x: middle, y: y - away - halfY },
-    { x: middle, y: y + away + halfY },
     { x: x + away + halfX, y },
     { x: x - away - halfX, y },
+    { x: middle, y: y + away + halfY },
   ]
     .map((spot) => ({ ...spot, halfX, halfY }))
     .filter((box) => box.x >= halfX && box.x <= layout.width - halfX)

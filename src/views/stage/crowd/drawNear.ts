@@ -29,7 +29,7 @@ export function withoutRed(scene: Scene): Scene {
 /** The words below the discs; in a crowd neighbours stand closer than among a few. */
 export function drawShortLabels(scene: Scene): void {
   const { words } = scene;
-  const short = { noLink: words.say('shards.noLink'), clusterDown: words.say('lesson.refuses') };
+  const short = { noLink: words.say('shards.noLink'), clusterDown: words.say('stage.rejects') };
   drawLabels({ ...scene, words: { ...words, ...short } });
 }
 

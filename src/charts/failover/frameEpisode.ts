@@ -1,0 +1,43 @@
+/** Chooses the episode that the failover timeline shows, and the stretch of time around it. */
+import type { TimeView } from '../time/TimeView.ts';
+import type { Episode } from './Episode.ts';
+
+/** Shares of the episode's length that are shown before and after it. */
+const BEFORE = 0.1;
+const AFTER = 0.26;
+/** An overdue episode widens its frame in steps, so that its bars do not shrink all the time. */
+const GROWTH = 1.5;
+const SPAN_MIN_US = 1_000;
+
+export function frameEpisode(episode: Episode, nowUs: number): TimeView {
+  const { startUs, endUs } = episode;
+  const spanUs = endUs < 0 ? openSpanUs(episode, nowUs) : Math.max(SPAN_MIN_US, endUs - startUs);
+  const after = endUs < 0 ? BEFORE : AFTER;
+  return { fromUs: startUs - spanUs * BEFORE, toUs: startUs + spanUs * (1 + after) };
+}
+
+/** A wait that may never end must not shrink the finished phases to slivers, so the frame does not follow it. */
+function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs: number): number {
+  const reachedUs = Math.max(startUs, ...phases.flatMap((one) => [one.startUs, one.endUs]));
+  const mayNeverEnd = isReplaced || phases.some(({ state }) => state === 'blocked');
+  const neededUs = (mayNeverEnd ? reachedUs : nowUs) - startUs;
+  let spanUs = Math.max(SPAN_MIN_US, expectedUs);
+  while (spanUs < neededUs) spanUs *= GROWTH;
+  return spanUs;
+}
+
+/**
+ * The episode that matters most at a moment: of those that began with the latest fault, one that is blocked, else one that
+ * goes on, else the one that ended last.
+ */
+export function leadingEpisode(episodes: readonly Episode[], atUs: number): Episode | undefined {
+  const begun = episodes.filter(({ startUs }) => startUs <= atUs);
+  const latestUs = Math.max(...begun.map(({ startUs }) => startUs));
+  const weight = ({ endUs, phases }: Episode): number => {
+    if (endUs >= 0) return endUs;
+    return phases.some(({ state }) => state === 'blocked') ? Infinity : Number.MAX_VALUE;
+  };
+  return begun
+    .filter(({ startUs }) => startUs === latestUs)
+    .reduce<Episode | undefined>((a, b) => (a && weight(a) >= weight(b) ? a : b), undefined);
+}

@@ -1,0 +1,39 @@
+/** A failover by CLUSTER FAILOVER or FAILOVER as an episode. */
+import type { Handover } from '../../protocol/Summary.ts';
+import { handoverSpans, type HandoverSpan } from '../anatomy/handoverPhases.ts';
+import { phaseBetween, type Episode } from './Episode.ts';
+
+/** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
+const TIMEOUT_US = 5_000_000;
+/** Between healthy nodes it takes a few round trips and at most a cron tick. */
+const EXPECTED_US = 200_000;
+
+export function manualEpisode(handover: Handover, nowUs: number): Episode {
+  const { master, replica, how, orderedAtUs, wonAtUs } = handover;
+  const endUs = endOf(handover, nowUs);
+  const spans: readonly HandoverSpan[] = asksMaster(handover)
+    ? handoverSpans(handover)
+    : [[how === 'force' ? 'vote' : 'switch', orderedAtUs, wonAtUs]];
+  return {
+    source: { kind: 'manual', handover },
+    master,
+    successor: replica,
+    isReplaced: wonAtUs >= 0,
+    startUs: orderedAtUs,
+    endUs,
+    expectedUs: EXPECTED_US,
+    phases: spans.map(([name, ...times]) => phaseBetween(name, times, endUs)),
+  };
+}
+
+function asksMaster({ how }: Handover): boolean {
+  return how === 'default' || how === 'plain';
+}
+
+function endOf(handover: Handover, nowUs: number): number {
+  const { how, orderedAtUs, wonAtUs, releasedAtUs } = handover;
+  const hasTimedOut = how !== 'plain' && wonAtUs < 0 && nowUs > orderedAtUs + TIMEOUT_US;
+  if (hasTimedOut) return orderedAtUs + TIMEOUT_US;
+  if (!asksMaster(handover)) return wonAtUs;
+  return releasedAtUs < 0 ? -1 : Math.max(wonAtUs, releasedAtUs);
+}

@@ -1,0 +1,73 @@
+/** Without Cluster and Sentinel, each loss of a master is an episode that waits for an operator. */
+import { ProcessState } from '../../protocol/Frame.ts';
+import { readRole, type NodeLane } from '../timeline/TimelineModel.ts';
+import { phaseBetween, type Episode } from './Episode.ts';
+
+export interface ClientOutage {
+  readonly shard: number;
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly isOver: boolean;
+}
+
+/** The width of the frame while the operator has not acted. */
+const EXPECTED_US = 10_000_000;
+const FAULT_KINDS: Readonly<Record<number, string>> = {
+  [ProcessState.killed]: 'fault.kill',
+  [ProcessState.paused]: 'fault.pause',
+  [ProcessState.powerCut]: 'fault.powerCut',
+};
+
+/** @param nowUs the lanes may reach further, after a rewind */
+export function unmonitoredEpisodes(
+  lanes: readonly NodeLane[],
+  outages: readonly ClientOutage[],
+  nowUs: number,
+): readonly Episode[] {
+  return lanes.flatMap((lane) =>
+    [...lane.process.starts.subarray(0, lane.process.count)].flatMap((startUs, at) => {
+      const role = readRole(lane.role.values[lane.role.indexAt(startUs)] ?? 0);
+      if (!role.isMaster || startUs > nowUs) return [];
+      const backUs = lane.process.ends[at] ?? Infinity;
+      const [promotedUs, successor] = firstPromotion(lanes, lane, startUs);
+      const actedUs = Math.min(backUs, promotedUs) <= nowUs ? Math.min(backUs, promotedUs) : -1;
+      const outage = outages.find(
+        (one) => one.shard === role.shard && one.fromUs <= actedUs && one.toUs > actedUs,
+      );
+      const endUs = outage === undefined ? actedUs : outage.isOver ? outage.toUs : -1;
+      const isReplaced = actedUs === promotedUs;
+      const faultKind = FAULT_KINDS[lane.process.values[at] ?? 0] ?? '';
+      const operator = phaseBetween('operator', [startUs, actedUs], -1);
+      return {
+        source: { kind: 'unmonitored', faultKind },
+        master: lane.node,
+        successor: isReplaced ? successor : -1,
+        isReplaced,
+        startUs,
+        endUs,
+        expectedUs: EXPECTED_US,
+        phases: [
+          actedUs < 0 ? { ...operator, state: 'blocked' } : operator,
+          ...(outage === undefined ? [] : [phaseBetween('write', [actedUs, endUs], -1)]),
+        ],
+      } satisfies Episode;
+    }),
+  );
+}
+
+function firstPromotion(
+  lanes: readonly NodeLane[],
+  master: NodeLane,
+  afterUs: number,
+): readonly [atUs: number, node: number] {
+  let first: readonly [number, number] = [Infinity, -1];
+  for (const { node, shard, role } of lanes) {
+    if (node === master.node || shard !== master.shard) continue;
+    for (let at = role.firstEndingAfter(afterUs); at < role.count; at++) {
+      const atUs = role.starts[at] ?? 0;
+      const isPromotion = atUs >= afterUs && readRole(role.values[at] ?? 0).isMaster;
+      if (isPromotion && atUs < first[0]) first = [atUs, node];
+    }
+  }
+  return first;
+}

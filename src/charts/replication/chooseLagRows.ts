@@ -1,0 +1,45 @@
+/** Decides which replicas the lag chart lists: all of a few, or else the worst replica of each of the worst shards. */
+
+/** From the healthiest to the worst. */
+const LINK_STATES = [
+  'connected',
+  'noReplica',
+  'fullSync',
+  'replicaDown',
+  'linkDown',
+  'masterDown',
+] as const;
+export type LinkState = (typeof LINK_STATES)[number];
+
+export interface LagRow {
+  readonly shard: number;
+  /** -1 = the shard has no replica. */
+  readonly replica: number;
+  readonly master: number;
+  readonly state: LinkState;
+  /** The age of the oldest write that the replica has not applied. */
+  readonly lagUs: number;
+}
+
+const ROWS_MAX = 4;
+/** Lag below this comes and goes with every write, and must not reorder the rows. */
+const NOTABLE_US = 500_000;
+
+/** @param all a row for each replica, and one for each shard without any, in the order of the shards */
+export function chooseLagRows(all: readonly LagRow[]): readonly LagRow[] {
+  if (all.length <= ROWS_MAX) return all;
+  const worstFirst = all.toSorted((a, b) => severity(b) - severity(a));
+  const shards = new Set(all.map(({ shard }) => shard));
+  if (shards.size === 1) return worstFirst.slice(0, ROWS_MAX);
+  const worst = new Map<number, LagRow>();
+  for (const row of worstFirst) if (!worst.has(row.shard)) worst.set(row.shard, row);
+  const rows = [...worst.values()].slice(0, ROWS_MAX);
+  return shards.size <= ROWS_MAX ? rows.toSorted((a, b) => a.shard - b.shard) : rows;
+}
+
+/** A connected replica that lags notably ranks between a missing replica and a full sync. */
+function severity({ state, lagUs }: LagRow): number {
+  if (state !== 'connected' || lagUs < NOTABLE_US) return LINK_STATES.indexOf(state);
+  const doublings = Math.floor(Math.log2(lagUs / NOTABLE_US));
+  return LINK_STATES.indexOf('fullSync') - 1 / (2 + doublings);
+}

@@ -1,0 +1,55 @@
+/** A replica's lag over time as SVG paths. A period in which the lag is unknown is a gap, never a zero. */
+import { scaleLinear } from 'd3-scale';
+import { area, line } from 'd3-shape';
+
+export interface LagSample {
+  readonly atUs: number;
+  /** NaN = the replica or its master was down, or the node was no replica. */
+  readonly bytes: number;
+  readonly isFullSync: boolean;
+}
+
+export interface LagPlot {
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly bytesMax: number;
+  readonly widthPx: number;
+  readonly heightPx: number;
+}
+
+export interface LagPaths {
+  readonly line: string;
+  readonly area: string;
+  /** The baseline where the lag is unknown. */
+  readonly gap: string;
+  /** A cross where a gap begins. */
+  readonly breaks: string;
+  /** A band over each full sync. */
+  readonly fullSync: string;
+}
+
+/** Keeps strokes and crosses within the plot. */
+const INSET_PX = 4;
+
+export function lagPaths(samples: readonly LagSample[], plot: LagPlot): LagPaths {
+  const baseline = plot.heightPx - INSET_PX;
+  const x = scaleLinear([plot.fromUs, plot.toUs], [0, plot.widthPx]);
+  const y = scaleLinear([0, plot.bytesMax], [baseline, INSET_PX]).clamp(true);
+  const xOf = ({ atUs }: LagSample): number => x(atUs);
+  const yOf = ({ bytes }: LagSample): number => y(bytes);
+  const isKnown = ({ bytes }: LagSample): boolean => !Number.isNaN(bytes);
+  const starts = samples.filter((one, at) => !isKnown(one) && isKnown(samples[at - 1] ?? one));
+  const shapes = {
+    line: line(xOf, yOf).defined(isKnown),
+    area: area(xOf, baseline, yOf).defined(isKnown),
+    gap: line(xOf, baseline).defined((one) => !isKnown(one)),
+    fullSync: area(xOf, baseline, 0).defined(({ isFullSync }) => isFullSync),
+  };
+  return {
+    line: shapes.line.digits(1)(samples) ?? '',
+    area: shapes.area.digits(1)(samples) ?? '',
+    gap: shapes.gap.digits(1)(samples) ?? '',
+    fullSync: shapes.fullSync.digits(1)(samples) ?? '',
+    breaks: starts.map((one) => `M${xOf(one).toFixed(1)} ${baseline}m-3-3l6 6m0-6l-6 6`).join(''),
+  };
+}

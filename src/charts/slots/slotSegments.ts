@@ -1,0 +1,96 @@
+/** The segments of the slot ownership bar: ranges of slots that have the same owner, state and history. */
+import { scaleLinear } from 'd3-scale';
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import type { ClaimedRange, SlotRange } from '../../protocol/SlotOwnership.ts';
+
+/** In the order in which they are reported: the worst first. */
+export const SLOT_STATES = ['down', 'unassigned', 'contested', 'rejected', 'served'] as const;
+export type SlotState = (typeof SLOT_STATES)[number];
+
+export interface SlotSegment extends ClaimedRange {
+  readonly state: SlotState;
+  /** The previous owner; -1 = the owner has not changed. */
+  readonly previous: number;
+}
+
+export interface OwnerFacts {
+  readonly isRunning: (node: number) => boolean;
+  readonly isWritable: (node: number) => boolean;
+  readonly previousOwners: ArrayLike<number>;
+}
+
+type Slots = Pick<SlotRange, 'first' | 'last'>;
+
+const percent = scaleLinear([0, SLOT_COUNT], [0, 100]);
+
+export function slotSegments(
+  ranges: readonly ClaimedRange[],
+  facts: OwnerFacts,
+): readonly SlotSegment[] {
+  const { previousOwners } = facts;
+  return ranges.flatMap((range) => {
+    const segments: SlotSegment[] = [];
+    const state = stateOf(range, facts);
+    const previousAt = (slot: number): number =>
+      previousOwners[slot] === range.owner ? -1 : (previousOwners[slot] ?? -1);
+    for (let first = range.first, last = first; first <= range.last; first = ++last) {
+      const previous = previousAt(first);
+      while (last < range.last && previousAt(last + 1) === previous) last++;
+      segments.push({ ...range, first, last, state, previous });
+    }
+    return segments;
+  });
+}
+
+function stateOf({ owner, rival }: ClaimedRange, { isRunning, isWritable }: OwnerFacts): SlotState {
+  if (owner < 0) return 'unassigned';
+  if (rival >= 0) return 'contested';
+  if (!isRunning(owner)) return 'down';
+  return isWritable(owner) ? 'served' : 'rejected';
+}
+
+/** Joins neighbours that belong together into the first of them. */
+export function joinRanges<T extends Slots>(
+  ranges: readonly T[],
+  belongTogether: (left: T, right: T) => boolean,
+): readonly T[] {
+  const joined: T[] = [];
+  for (const range of ranges) {
+    const left = joined.at(-1);
+    const isNext = left !== undefined && left.last + 1 === range.first;
+    if (isNext && belongTogether(left, range))
+      joined[joined.length - 1] = { ...left, last: range.last };
+    else joined.push(range);
+  }
+  return joined;
+}
+
+export function countSlots(ranges: readonly Slots[]): number {
+  return ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+}
+
+/** In per cent of the bar. */
+export function extentOf({ first, last }: Slots): {
+  readonly left: number;
+  readonly width: number;
+} {
+  return { left: percent(first), width: percent(last + 1) - percent(first) };
+}
+
+/** `0–5460`, or `7` for one slot. */
+export function formatSlots({ first, last }: Slots): string {
+  return first === last ? String(first) : `${first}–${last}`;
+}
+
+/** The slots of a migration that have not moved yet, given how many have. */
+export function remainingTransfers<T extends Slots>(
+  transfers: readonly T[],
+  done: number,
+): readonly T[] {
+  let skipped = done;
+  return transfers.flatMap((transfer) => {
+    const first = transfer.first + skipped;
+    skipped = Math.max(0, skipped - countSlots([transfer]));
+    return first > transfer.last ? [] : [{ ...transfer, first }];
+  });
+}

@@ -1,0 +1,45 @@
+/** Places the labels of an axis so that none overlaps another or leaves the axis. */
+import { scaleLinear } from 'd3-scale';
+import { textEm } from '../textEm.ts';
+
+export interface AxisTick {
+  readonly value: number;
+  readonly label: string;
+  /** `event` marks a moment such as a fault, `now` the page's cursor; absent = a regular tick. */
+  readonly look?: 'event' | 'now';
+}
+
+export interface AxisScale {
+  /** The values at the left and the right edge. */
+  readonly domain: readonly [number, number];
+  /** Where labels collide, the one that comes first is kept. */
+  readonly ticks: readonly AxisTick[];
+}
+
+export interface PlacedTick extends AxisTick {
+  readonly xPx: number;
+  /** A label is centred on its tick, unless it then leaves the axis; null = there is no room for it. */
+  readonly anchor: 'start' | 'middle' | 'end' | null;
+}
+
+/** Around each label, and within the box of `now`. */
+const PADDING_EM = 0.4;
+
+export function placeTicks(
+  { domain, ticks }: AxisScale,
+  widthPx: number,
+  fontPx: number,
+): readonly PlacedTick[] {
+  const x = scaleLinear(domain, [0, widthPx]);
+  const taken: (readonly [number, number])[] = [];
+  return ticks.flatMap((tick) => {
+    const xPx = x(tick.value);
+    if (xPx < 0 || xPx > widthPx + 0.5) return [];
+    const labelPx = (textEm(tick.label, tick.look !== undefined) + 2 * PADDING_EM) * fontPx;
+    const anchor = xPx < labelPx / 2 ? 'start' : xPx > widthPx - labelPx / 2 ? 'end' : 'middle';
+    const left = Math.max(0, Math.min(widthPx - labelPx, xPx - labelPx / 2));
+    const isFree = taken.every(([from, to]) => left >= to || left + labelPx <= from);
+    if (isFree) taken.push([left, left + labelPx]);
+    return [{ ...tick, xPx, anchor: isFree ? anchor : null }];
+  });
+}

@@ -1,0 +1,103 @@
+import { useCallback, useLayoutEffect, useRef, type RefObject } from 'react';
+import type { AxisScale, AxisTick } from '../../charts/time/placeTicks.ts';
+import { timeTicks } from '../../charts/time/timeTicks.ts';
+import { useT, type T } from '../../i18n/useT.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
+import { runClock } from '../../store/time/runClock.ts';
+import { Chart } from '../overview/Chart.tsx';
+import { TimeAxis } from '../TimeAxis.tsx';
+import styles from './FailoverTimeline.module.css';
+import { viewAt, type TimelineData } from './readTimeline.ts';
+import { Lane, Phase } from './Rows.tsx';
+import { Scrubber } from './Scrubber.tsx';
+import { TimelineControls } from './TimelineControls.tsx';
+import { knownUs, useTimeline } from './useTimeline.ts';
+
+/** The least distance between two regular ticks. */
+const TICK_EM = 7;
+const SECOND_US = 1_000_000;
+
+/**
+ * Follows the present until a fault, then frames the failover from the fault to the first successful write.
+ *
+ * @param isInLesson it then shows only the phases and the clients' side of a failover, and has no controls
+ */
+export function FailoverTimeline({ isInLesson = false }: { readonly isInLesson?: boolean }) {
+  const t = useT();
+  const data = useTimeline(isInLesson);
+  if (data === null || (isInLesson && data.framed === null)) return null;
+  const blocked = data.phases.find(({ state }) => state === 'blocked');
+  return (
+    <Chart
+      testId="failover-timeline"
+      title={t('failover.title')}
+      note={data.note}
+      controls={!isInLesson && <TimelineControls data={data} />}
+    >
+      {blocked && (
+        <p className={styles.blocked} aria-hidden>
+          {blocked.explanation}
+        </p>
+      )}
+      <Plot data={data} isInLesson={isInLesson} />
+    </Chart>
+  );
+}
+
+function Plot({ data, isInLesson }: { readonly data: TimelineData; readonly isInLesson: boolean }) {
+  const t = useT();
+  const plot = useRef<HTMLDivElement>(null);
+  useMovingView(plot, data);
+  const scale = useCallback((widthEm: number) => scaleOf(t, data, widthEm), [t, data]);
+  const { framed, phases, nodes, requests } = data;
+  const groups = isInLesson ? [requests.slice(0, 1)] : [nodes, requests];
+  return (
+    <div ref={plot} className={styles.plot}>
+      <TimeAxis className={styles.axis} scale={scale} isLive hasGrid />
+      <ul className={styles.rows}>
+        {phases.map((row) => (
+          <Phase key={row.name} row={row} originUs={framed?.startUs ?? 0} />
+        ))}
+        {groups.flatMap((rows) =>
+          rows.map((row, at) => <Lane key={row.title} row={row} isFirst={at === 0} />),
+        )}
+      </ul>
+      {!isInLesson && <Scrubber data={data} />}
+    </div>
+  );
+}
+
+/** Writes the view and the run's time, in seconds, to the CSS properties by which the rows place their bars. */
+function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData): void {
+  useLayoutEffect(() => {
+    let written = '';
+    const write = (): void => {
+      const { cursorUs } = runClock();
+      const { fromUs, toUs } = viewAt(data, cursorUs, knownUs());
+      const [known, cursor] = [Math.min(knownUs(), toUs), Math.min(cursorUs, toUs)];
+      const times = { from: fromUs, span: toUs - fromUs, known, cursor };
+      const text = Object.entries(times)
+        .map(([name, us]) => `--${name}:${us / SECOND_US}`)
+        .join(';');
+      if (text !== written && plot.current) plot.current.style.cssText = text;
+      written = text;
+    };
+    write();
+    return onTick(write);
+  }, [plot, data]);
+}
+
+function scaleOf(t: T, data: TimelineData, widthEm: number): AxisScale {
+  const { cursorUs } = runClock();
+  const view = viewAt(data, cursorUs, knownUs());
+  const originUs = data.framed?.startUs ?? 0;
+  const options = { originUs, isRelative: data.framed !== null, gapPx: TICK_EM };
+  const regular = timeTicks(view, widthEm, options).map(({ atUs, label }) => ({
+    value: atUs,
+    label,
+  }));
+  const isLater = cursorUs > view.toUs;
+  const label = t(isLater ? 'failover.nowLater' : 'failover.now');
+  const now: AxisTick = { value: Math.min(cursorUs, view.toUs), label, look: 'now' };
+  return { domain: [view.fromUs, view.toUs], ticks: [...data.marks, now, ...regular] };
+}

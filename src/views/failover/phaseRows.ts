@@ -1,0 +1,113 @@
+/** The rows and axis marks of a framed episode. */
+import { shownMs } from '../../charts/anatomy/anatomyPhases.ts';
+import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
+import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
+import type { AxisTick } from '../../charts/time/placeTicks.ts';
+import type { TimeView } from '../../charts/time/TimeView.ts';
+import type { T } from '../../i18n/useT.ts';
+import { explainPhase, phaseName } from './phaseWords.ts';
+
+type NameOf = (node: number) => string;
+
+export interface PhaseRow extends EpisodePhase {
+  readonly title: string;
+  readonly explanation: string;
+  /** Where the explanation has most room. */
+  readonly side: 'before' | 'over' | 'after';
+  readonly isLongest: boolean;
+}
+
+const FAULT_WORDS = {
+  'fault.kill': 'killed',
+  'fault.pause': 'paused',
+  'fault.powerCut': 'powerCut',
+  'fault.cut': 'partitioned',
+  'node.crashed': 'crashed',
+  'node.exited': 'crashed',
+} as const;
+const NAMES_MAX = 2;
+/** From this length on, milliseconds are no longer read easily. */
+const LONG_US = 100_000_000;
+
+export function phaseRows(
+  t: T,
+  episode: Episode,
+  { view, nowUs }: { readonly view: TimeView; readonly nowUs: number },
+  nameOf: NameOf,
+): readonly PhaseRow[] {
+  const shareOf = (atUs: number): number => (atUs - view.fromUs) / (view.toUs - view.fromUs);
+  const lengths = episode.phases.map(({ name, startUs, endUs }) =>
+    endUs < 0 || name === 'reconfigure' ? 0 : endUs - startUs,
+  );
+  const longest = episode.endUs < 0 ? -1 : lengths.indexOf(Math.max(...lengths));
+  return episode.phases.map((phase, at) => {
+    const before = shareOf(phase.startUs);
+    const after = Math.max(0, 1 - shareOf(phase.endUs < 0 ? nowUs : phase.endUs));
+    return {
+      ...phase,
+      title: phaseName(t, phase, episode),
+      explanation: explainPhase(t, phase, episode, nameOf),
+      side: phase.state === 'blocked' ? (before > 0.55 ? 'before' : 'over') : sideOf(before, after),
+      isLongest: at === longest,
+    };
+  });
+}
+
+/** @param before and `after` are the shares of the row that are free on either side of the bar */
+function sideOf(before: number, after: number): PhaseRow['side'] {
+  if (before < 0.42 && after < 0.52) return 'over';
+  return before >= after ? 'before' : 'after';
+}
+
+/** Whole milliseconds from the episode's start, so that the phases add up to the total. */
+export function sayLength(
+  phase: Pick<EpisodePhase, 'startUs' | 'endUs'>,
+  originUs: number,
+): string {
+  if (phase.endUs - phase.startUs >= LONG_US) return formatDuration(phase.endUs - phase.startUs);
+  const ms = shownMs(phase, originUs);
+  return ms < 1 ? '< 1 ms' : `${groupDigits(ms)} ms`;
+}
+
+/** `A killed`, for all the episodes that began together with this one. */
+export function startMark(
+  t: T,
+  episode: Episode,
+  all: readonly Episode[],
+  nameOf: NameOf,
+): AxisTick {
+  const { source, startUs } = episode;
+  const masters = all.filter((one) => one.startUs === startUs).map(({ master }) => master);
+  const names =
+    masters.length > NAMES_MAX
+      ? t('failover.masters', { count: masters.length })
+      : masters.map(nameOf).join(', ');
+  return {
+    value: startUs,
+    label: t(`failover.start_${startWord(source)}`, { names }),
+    look: 'event',
+  };
+}
+
+function startWord(source: Episode['source']) {
+  if (source.kind === 'manual') return 'manual';
+  const { faultKind } = source.kind === 'automatic' ? source.failover : source;
+  const isOrdered = source.kind === 'automatic' && source.failover.isForced;
+  const words: Partial<Record<string, (typeof FAULT_WORDS)[keyof typeof FAULT_WORDS]>> =
+    FAULT_WORDS;
+  return words[faultKind] ?? (isOrdered ? 'manual' : 'silent');
+}
+
+/**
+ * @param outageUs how long the shard's clients were not served. After a partition that is shorter than the episode, whose
+ * end then has another name.
+ */
+export function endMark(t: T, episode: Episode, outageUs: number | null, nameOf: NameOf): AxisTick {
+  const { startUs, endUs, isReplaced, successor, phases } = episode;
+  const after = formatDuration(endUs - startUs);
+  const hasWrite = phases.some(({ name, state }) => name === 'write' && state === 'done');
+  const isResumed = outageUs !== null && formatDuration(outageUs) === after;
+  const how = isResumed ? 'resumed' : !isReplaced ? 'ended' : hasWrite ? 'firstWrite' : 'promoted';
+  const label = t(`failover.end_${how}`, { after, name: nameOf(successor) });
+  return { value: endUs, label, look: 'event' };
+}

@@ -1,0 +1,109 @@
+/** The name of each phase of an episode, and the sentence that explains it on the chart. */
+import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
+import type { T } from '../../i18n/useT.ts';
+import type { ClusterFailover, FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';
+import { PHASE_WORDS } from '../phaseWords.ts';
+import { sayObstacle, sayTimeout } from '../story/storyWords.ts';
+
+type NameOf = (node: number) => string;
+
+/** The defaults of redis.conf and sentinel.conf. */
+const DEFAULT_TIMEOUTS_MS = { cluster: 15_000, sentinels: 30_000 } as const;
+const SETTINGS = { cluster: 'cluster-node-timeout', sentinels: 'down-after-milliseconds' } as const;
+/** A replica schedules its election within a cron tick of FAIL, unless something held it back. */
+const PROMPT_US = 1_000_000;
+
+export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): string {
+  if (name === 'operator' || name === 'pause' || name === 'offsets')
+    return t(`failover.name_${name}`);
+  return source.kind === 'manual' && name === 'switch'
+    ? t('failover.name_release')
+    : t(PHASE_WORDS[name]);
+}
+
+export function timeoutOf(failover: FailoverAnatomy) {
+  const { by } = failover;
+  const timeout = sayTimeout(by === 'cluster' ? failover.nodeTimeoutMs : failover.downAfterMs);
+  return { setting: SETTINGS[by], timeout, usual: sayTimeout(DEFAULT_TIMEOUTS_MS[by]) };
+}
+
+/** @returns '' for a phase that has not begun, so that the chart never tells what will happen */
+export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf: NameOf): string {
+  const { name, state } = phase;
+  const { source, master, successor, isReplaced } = episode;
+  const names = {
+    master: nameOf(master),
+    replica: successor < 0 ? t('failover.aReplica') : nameOf(successor),
+  };
+  if (state === 'waiting' || state === 'skipped') return '';
+  if (name === 'operator') {
+    const how = state === 'blocked' ? 'waiting' : isReplaced ? 'promoted' : 'returned';
+    return t(`failover.operator_${how}`, names);
+  }
+  if (state === 'abandoned') return t(`failover.${whyAbandoned(episode)}`, names);
+  if (name === 'write')
+    return t(isReplaced ? `failover.write_${tense(phase)}` : 'failover.reconnect', names);
+  if (source.kind !== 'automatic') return t(`failover.manual_${name as 'vote'}`, names);
+  const { failover } = source;
+  if (state === 'blocked') return t('failover.blocked', { reason: sayBlock(t, failover, nameOf) });
+  const about = { ...names, ...timeoutOf(failover) };
+  return failover.by === 'cluster'
+    ? explainCluster(t, phase, failover, about)
+    : explainSentinels(t, phase, failover, { ...about, leader: nameOf(failover.leader) });
+}
+
+type About = Readonly<Record<string, string>>;
+
+function tense({ state }: EpisodePhase): 'running' | 'done' {
+  return state === 'running' ? 'running' : 'done';
+}
+
+function whyAbandoned({ source, isReplaced }: Episode): 'timedOut' | 'overtaken' | 'returned' {
+  if (isReplaced) return 'overtaken';
+  return source.kind === 'manual' ? 'timedOut' : 'returned';
+}
+
+function explainCluster(
+  t: T,
+  phase: EpisodePhase,
+  failover: ClusterFailover,
+  about: About,
+): string {
+  const { waitingFor, failAtUs, scheduledAtUs } = failover;
+  const { have = failover.votes, need = failover.votesNeeded } = waitingFor ?? {};
+  if (phase.name === 'delay')
+    return t(scheduledAtUs - failAtUs > PROMPT_US ? 'failover.retry' : 'failover.delay', about);
+  const name = phase.name as 'detect' | 'agree' | 'vote';
+  return t(`failover.${name}_${tense(phase)}`, { ...about, have, need });
+}
+
+function explainSentinels(
+  t: T,
+  phase: EpisodePhase,
+  failover: SentinelFailover,
+  about: About,
+): string {
+  const { waitingFor, quorum, isForced, aborts } = failover;
+  const { have = failover.votes, need = failover.votesNeeded } = waitingFor ?? {};
+  switch (phase.name) {
+    case 'detect':
+      return t(phase.state === 'running' ? 'failover.detect_running' : 'failover.sdown', about);
+    case 'agree':
+      return t(`failover.odown_${tense(phase)}`, { ...about, have, quorum });
+    case 'elect':
+      if (isForced) return t('failover.ordered', about);
+      if (aborts > 0 && phase.state === 'done') return t('failover.electedLate', about);
+      return t(`failover.elect_${tense(phase)}`, { ...about, have, need });
+    default:
+      return t(`failover.${phase.name as 'choose' | 'promote' | 'reconfigure'}`, about);
+  }
+}
+
+function sayBlock(t: T, failover: FailoverAnatomy, nameOf: NameOf): string {
+  const { waitingFor } = failover;
+  const about = { master: nameOf(failover.master), have: waitingFor?.have, need: waitingFor?.need };
+  const kind = waitingFor?.kind;
+  const isPlain =
+    kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
+  return isPlain ? t(`failover.block_${kind}`, about) : sayObstacle(failover, nameOf);
+}

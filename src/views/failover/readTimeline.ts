@@ -1,0 +1,144 @@
+/** Gathers everything that the failover timeline shows. */
+import { outageDuringUs } from '../../analysis/outcome.ts';
+import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { episodeKey, type Episode } from '../../charts/failover/Episode.ts';
+import { frameEpisode, leadingEpisode } from '../../charts/failover/frameEpisode.ts';
+import type { AxisTick } from '../../charts/time/placeTicks.ts';
+import { FOLLOWED_SPAN_US, followView, type TimeView } from '../../charts/time/TimeView.ts';
+import type { T } from '../../i18n/useT.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { traceStore } from '../../store/trace.ts';
+import { FollowedModel } from '../timeline/traceModel.ts';
+import { networkRows, nodeRows, requestRows, type LaneRow } from './laneRows.ts';
+import { listEpisodes } from './listEpisodes.ts';
+import { endMark, phaseRows, startMark, type PhaseRow } from './phaseRows.ts';
+import { timeoutOf } from './phaseWords.ts';
+import { AUTOMATIC, type TimelineChoice, type TimelineMode } from './timelineChoice.ts';
+
+export interface Framed {
+  readonly key: string;
+  /** Its place among all episodes, from 0. */
+  readonly place: number;
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly view: TimeView;
+}
+
+export interface TimelineData {
+  readonly mode: TimelineMode;
+  readonly framed: Framed | null;
+  /** The key of every episode, in the order of time. */
+  readonly episodes: readonly string[];
+  readonly newestUs: number;
+  readonly note: string;
+  readonly marks: readonly AxisTick[];
+  readonly phases: readonly PhaseRow[];
+  readonly nodes: readonly LaneRow[];
+  readonly requests: readonly LaneRow[];
+}
+
+export interface TimelineWishes {
+  readonly t: T;
+  readonly choice: TimelineChoice;
+  readonly isNarrow: boolean;
+  /** The time of the page's cursor. The summary is a later one after a rewind. */
+  readonly cursorUs: number;
+}
+
+const MARKS_MAX = 12;
+const followed = new FollowedModel();
+
+export function readTimeline(summary: RunSummary, wishes: TimelineWishes): TimelineData | null {
+  const { t, isNarrow, cursorUs } = wishes;
+  const episodes = listEpisodes({
+    summary,
+    lanes: () => (isCrowd(summary.nodes.length) ? [] : (followed.read(0)?.lanes ?? [])),
+    eventAt: (seq) => traceStore.getState().list.bySeq(seq),
+  });
+  const newestUs = episodes.at(-1)?.startUs ?? -1;
+  const isOutdated = wishes.choice.mode !== 'whole' && newestUs > wishes.choice.newestUs;
+  const choice = isOutdated ? AUTOMATIC : wishes.choice;
+  const leading = leadingEpisode(episodes, cursorUs);
+  const chosen = episodes.find((one) => episodeKey(one) === choice.episode) ?? leading;
+  const episode = (choice.mode === 'failover' ? chosen : undefined) ?? null;
+  const mode = episode === null && choice.mode === 'failover' ? 'live' : choice.mode;
+  const model = followed.read(chosen?.master ?? 0);
+  if (model === null) return null;
+  const view = episode === null ? viewOfRows(mode, cursorUs) : frameEpisode(episode, summary.nowUs);
+  const facts = { t, summary, model, view, episode, isNarrow };
+  return {
+    mode,
+    framed: episode && framedOf(episode, episodes, view),
+    episodes: episodes.map(episodeKey),
+    newestUs,
+    note: episode === null ? idleNote(t, episodes.length) : noteOf(t, episode, summary),
+    marks: episode === null ? faultMarks(t, episodes) : episodeMarks(t, episode, episodes, summary),
+    phases: episode === null ? [] : phaseRows(t, episode, { view, nowUs: summary.nowUs }, nameOf),
+    nodes: [...nodeRows(facts), ...networkRows(facts)],
+    requests: requestRows(facts),
+  };
+}
+
+function framedOf(episode: Episode, all: readonly Episode[], view: TimeView): Framed {
+  const { startUs, endUs } = episode;
+  return { key: episodeKey(episode), place: all.indexOf(episode), startUs, endUs, view };
+}
+
+/** The stretch of time that is on screen in this very frame. */
+export function viewAt(
+  { mode, framed }: TimelineData,
+  cursorUs: number,
+  knownUs: number,
+): TimeView {
+  if (framed !== null) return framed.view;
+  const usual = { fromUs: 0, toUs: FOLLOWED_SPAN_US };
+  if (mode === 'whole') return { fromUs: 0, toUs: Math.max(usual.toUs, knownUs * 1.04) };
+  // The view stays while the cursor is dragged back within it.
+  const newest = followView(usual, knownUs, { startUs: 0, headUs: knownUs });
+  return cursorUs >= newest.fromUs
+    ? newest
+    : followView(usual, cursorUs, { startUs: 0, headUs: knownUs });
+}
+
+/** More than a moving view shows, in steps, so that the rows change seldom. */
+function viewOfRows(mode: TimelineMode, cursorUs: number): TimeView {
+  const steps = mode === 'whole' ? 0 : Math.floor(cursorUs / FOLLOWED_SPAN_US) - 1;
+  return { fromUs: steps * FOLLOWED_SPAN_US, toUs: Infinity };
+}
+
+function idleNote(t: T, count: number): string {
+  return t('failover.count', { count });
+}
+
+function noteOf(t: T, { source, master }: Episode, { nodes, shards }: RunSummary): string {
+  if (source.kind !== 'automatic') return t(`failover.note_${source.kind}`);
+  const { letter = '' } = shards[nodes[master]?.shard ?? -1] ?? {};
+  const about = timeoutOf(source.failover);
+  const note = t(
+    about.timeout === about.usual ? 'failover.note_default' : 'failover.note_timeout',
+    about,
+  );
+  return shards.length > 1 ? t('failover.note_shard', { letter, note }) : note;
+}
+
+function faultMarks(t: T, episodes: readonly Episode[]): readonly AxisTick[] {
+  const distinct = [...new Map(episodes.map((one) => [one.startUs, one])).values()];
+  return distinct
+    .slice(-MARKS_MAX)
+    .toReversed()
+    .map((one) => startMark(t, one, episodes, nameOf));
+}
+
+function episodeMarks(
+  t: T,
+  episode: Episode,
+  all: readonly Episode[],
+  summary: RunSummary,
+): readonly AxisTick[] {
+  const { source, endUs } = episode;
+  const start = startMark(t, episode, all, nameOf);
+  if (endUs < 0) return [start];
+  const outageUs = source.kind === 'automatic' ? outageDuringUs(summary, source.failover) : null;
+  return [endMark(t, episode, outageUs, nameOf), start];
+}

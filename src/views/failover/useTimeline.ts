@@ -1,0 +1,40 @@
+import { useCallback } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { runStore } from '../../store/run.ts';
+import { runClock } from '../../store/time/runClock.ts';
+import { placeOf } from '../../store/time/slowMotion.ts';
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import { useSummarized } from '../useSummarized.ts';
+import { readTimeline, type TimelineData } from './readTimeline.ts';
+import { AUTOMATIC, useTimelineChoice } from './timelineChoice.ts';
+
+/** The summary of the latest moment that this branch has shown. With it, a rewind moves only the cursor of the chart. */
+let latest: { readonly place: string; readonly summary: RunSummary } | null = null;
+
+/** The time up to which the chart is drawn. */
+export function knownUs(): number {
+  return Math.max(runClock().nowUs, latest?.summary.nowUs ?? 0);
+}
+
+/** @param isInLesson the chart then never shows what lies ahead, which a lesson may be about to ask for */
+export function useTimeline(isInLesson: boolean): TimelineData | null {
+  const [t, isNarrow, chosen] = [useT(), useIsNarrow(), useTimelineChoice()];
+  const choice = isInLesson ? AUTOMATIC : chosen;
+  return useSummarized(
+    useCallback(
+      (summary: RunSummary) => {
+        const wishes = { t, choice, isNarrow, cursorUs: summary.nowUs };
+        return readTimeline(latestSummary(summary, isInLesson), wishes);
+      },
+      [t, choice, isNarrow, isInLesson],
+    ),
+  );
+}
+
+function latestSummary(summary: RunSummary, forgetsFuture: boolean): RunSummary {
+  const place = placeOf(runStore.getState());
+  if (forgetsFuture || latest?.place !== place || summary.nowUs >= latest.summary.nowUs)
+    latest = { place, summary };
+  return latest.summary;
+}

@@ -1,0 +1,126 @@
+/** The items of the fault menus. They render only while their menu is open. */
+import { byShard } from '../../charts/byShard.ts';
+import { useT, type T } from '../../i18n/useT.ts';
+import type { FaultAction } from '../../protocol/faults/faults.table.ts';
+import { decideFault, FAULT_ACTIONS, isWorthShowing, OFFERS } from '../../store/faultActions.ts';
+import { openDialog, setDrawingWall, showCentreTab } from '../../store/layout.ts';
+import { roleOf, useNodeFacts } from '../../store/nodeFacts.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { useRun } from '../../store/run.ts';
+import { faultContext, planFault, runFault } from '../../store/runFault.ts';
+import { selectNode, useSelection } from '../../store/selection.ts';
+import { DropHead, DropItem, DropRule } from '../../ui/DropMenu.tsx';
+import { later } from '../../ui/later.tsx';
+import { FAULT_ICONS } from './faultIcons.tsx';
+
+const SiteItems = later(() => import('./SiteItems.tsx').then((part) => part.SiteItems));
+
+/** A longer list would be a search; other nodes are selected in the topology. */
+const LISTED_MAX = 9;
+const LISTED_OF_MANY = 4;
+const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate', 'heal']);
+
+/** The selection, and the other running nodes. */
+export function KillItems() {
+  const t = useT();
+  const facts = useNodeFacts();
+  const cards = useRun((run) => run.summary?.nodes) ?? [];
+  const group = useSelection((selection) => selection.group);
+  const context = faultContext();
+  const alive = byShard(cards)
+    .map(({ index }) => index)
+    .filter((node) => decideFault('kill', { ...context, group: [node] }).canAct);
+  const isMany = alive.length > LISTED_MAX;
+  const masters = alive.filter((node) => facts[node]?.isMaster).slice(0, LISTED_OF_MANY);
+  const selected = group.length === 1 ? alive.filter((node) => group.includes(node)) : [];
+  const listed = isMany ? [...new Set([...selected, ...masters])] : alive;
+  return (
+    <>
+      {(group.length > 1 || listed.length === 0) && (
+        <FaultItem action="kill" title={t('faults.killNamed', { name: sayGroup(t, group) })} />
+      )}
+      {listed.map((node) => (
+        <DropItem
+          key={node}
+          leadsTo="main"
+          note={t(`stage.${roleOf(facts[node] ?? null)}`)}
+          {...(selected.includes(node) && { keys: OFFERS.kill.keys })}
+          onSelect={() => {
+            selectNode(node);
+            void runFault('kill', [node]);
+          }}
+        >
+          {t('faults.killNamed', { name: nameOf(node) })}
+        </DropItem>
+      ))}
+      {isMany && <DropHead>{t('faults.selectOthers')}</DropHead>}
+    </>
+  );
+}
+
+/** Three ways to one partition. */
+export function PartitionItems() {
+  const t = useT();
+  const group = useSelection((selection) => selection.group);
+  const draw = (): void => {
+    showCentreTab('overview');
+    setDrawingWall(true);
+  };
+  return (
+    <>
+      <FaultItem action="isolate" title={t('faults.isolateNamed', { name: sayGroup(t, group) })} />
+      <DropItem keys="D" leadsTo="main" onSelect={draw}>
+        {t('faults.wall')}
+      </DropItem>
+      <DropItem onSelect={() => openDialog('partition')}>{t('faults.partition')}</DropItem>
+      {planFault('heal').canAct && <DropRule />}
+      {planFault('heal').canAct && <FaultItem action="heal" title={t('story.offerHeal')} />}
+    </>
+  );
+}
+
+/** Every other fault for the selection, and those of whole sites. */
+export function MoreItems() {
+  const t = useT();
+  const group = useSelection((selection) => selection.group);
+  const hasSites = useRun((run) => run.setup?.network.sites !== undefined);
+  useNodeFacts();
+  const context = faultContext();
+  return (
+    <>
+      {hasSites && <SiteItems />}
+      <DropHead>{t('faults.on', { name: sayGroup(t, group) })}</DropHead>
+      {FAULT_ACTIONS.filter(
+        (action) => !OWN_MENUS.has(action) && isWorthShowing(action, context),
+      ).map((action) => (
+        <FaultItem key={action} action={action} title={t(`fault.name_${action}`)} />
+      ))}
+    </>
+  );
+}
+
+function sayGroup(t: T, group: readonly number[]): string {
+  const [only] = group;
+  if (only === undefined) return t('faults.selection');
+  return group.length === 1 ? nameOf(only) : t('stage.manyNodes', { count: group.length });
+}
+
+function FaultItem({ action, title }: { readonly action: FaultAction; readonly title: string }) {
+  const t = useT();
+  const group = useSelection((selection) => selection.group);
+  const plan = planFault(action, group);
+  const Icon = FAULT_ICONS[OFFERS[action].icon];
+  return (
+    <DropItem
+      keys={OFFERS[action].keys}
+      leadsTo="main"
+      whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
+      onSelect={() => void runFault(action, group)}
+    >
+      <span title={plan.canAct ? t(`fault.signal_${action}`) : undefined}>
+        <Icon size={14} aria-hidden style={{ verticalAlign: -2, marginRight: 8 }} />
+        {title}
+      </span>
+    </DropItem>
+  );
+}

@@ -1,0 +1,27 @@
+import type { ReactNode } from 'react';
+import styles from './Chart.module.css';
+
+interface ChartProps {
+  readonly testId: 'slot-ownership' | 'replication-lag' | 'failover-timeline';
+  readonly title: string;
+  /** The chart's conclusion, or what it measures. */
+  readonly note: ReactNode;
+  readonly isAlarming?: boolean;
+  readonly controls?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The frame of each chart of the Overview. */
+export function Chart({ testId, title, note, isAlarming, controls, children }: ChartProps) {
+  return (
+    <section className={styles.chart} data-testid={testId} aria-label={title}>
+      <header className={styles.head}>
+        <div className={styles.words}>
+          <h2>{title}</h2> <p data-alarming={isAlarming || undefined}>{note}</p>
+        </div>
+        {controls}
+      </header>
+      {children}
+    </section>
+  );
+}

@@ -1,0 +1,28 @@
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import { FaultPalette } from '../faults/FaultPalette.tsx';
+import { Topology } from '../stage/Topology.tsx';
+import { TopologyKey } from '../stage/TopologyKey.tsx';
+import { useIsCrowd } from '../useIsCrowd.ts';
+import { StateCharts } from './charts.ts';
+import styles from './Overview.module.css';
+
+/** The default view: the topology with its faults and its key, beside slot ownership and replication lag. */
+export function Overview() {
+  const [isNarrow, isCrowd] = [useIsNarrow(), useIsCrowd()];
+  return (
+    <div className={styles.overview}>
+      <div className={styles.left}>
+        <div className={styles.topology} data-crowd={isCrowd || undefined}>
+          <Topology />
+        </div>
+        <div className={styles.foot}>
+          {!isNarrow && <FaultPalette />}
+          {!isCrowd && <TopologyKey />}
+        </div>
+      </div>
+      <div className={styles.charts}>
+        <StateCharts />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+import { useT, type T } from '../../i18n/useT.ts';
+import { useNameOf } from '../../store/nodeNames.ts';
+import { useSummarized } from '../useSummarized.ts';
+import { Chart } from './Chart.tsx';
+import { readOpinions, type Opinion, type OpinionState } from './readOpinions.ts';
+import { RoleCards, type RoleCard } from './RoleCards.tsx';
+
+type NameOf = (node: number) => string;
+
+const LOOKS: Readonly<Record<OpinionState, RoleCard['look']>> = {
+  absent: 'empty',
+  up: 'master',
+  reconfiguring: 'master',
+  silent: 'replica',
+  tilt: 'doubted',
+  sdown: 'doubted',
+  odown: 'down',
+  electing: 'down',
+  promoting: 'down',
+};
+
+/** By the number of masters that are named. */
+const NOTES = ['overview.noneNamed', 'overview.agreed'] as const;
+
+/** Who is master according to each Sentinel. */
+export function SentinelMasters() {
+  const [t, nameOf] = [useT(), useNameOf()];
+  const opinions = useSummarized(readOpinions);
+  const all = opinions?.all ?? [];
+  const named = [...new Set(all.flatMap(({ master }) => (master < 0 ? [] : master)))];
+  const about = { name: opinions?.name, master: nameOf(named[0] ?? -1) };
+  return (
+    <Chart
+      testId="slot-ownership"
+      title={t('overview.sentinels')}
+      note={opinions && t(NOTES[named.length] ?? 'overview.disputed', about)}
+      isAlarming={named.length !== 1}
+    >
+      <RoleCards cards={all.map((opinion) => cardOf(t, opinion, nameOf))} />
+    </Chart>
+  );
+}
+
+function titleOf(count: number, state: OpinionState) {
+  if (count > 1) return 'overview.manySay';
+  if (state === 'electing') return 'overview.candidateSays';
+  return state === 'promoting' || state === 'reconfiguring'
+    ? 'overview.leaderSays'
+    : 'overview.says';
+}
+
+function cardOf(t: T, { sentinels, master, state, isOutdated }: Opinion, nameOf: NameOf): RoleCard {
+  const isStale = isOutdated && LOOKS[state] === 'master';
+  return {
+    title: t(titleOf(sentinels.length, state), {
+      count: sentinels.length,
+      name: nameOf(sentinels[0] ?? -1),
+    }),
+    node: master,
+    name: master < 0 ? '–' : nameOf(master),
+    look: isStale ? 'doubted' : LOOKS[state],
+    caption: t(
+      `overview.opinion_${isStale ? 'outdated' : state === 'electing' || state === 'promoting' ? 'odown' : state}`,
+    ),
+  };
+}

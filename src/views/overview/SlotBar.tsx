@@ -1,0 +1,48 @@
+import { extentOf, formatSlots, type SlotState } from '../../charts/slots/slotSegments.ts';
+import { textEm } from '../../charts/textEm.ts';
+import type { SlotRange } from '../../protocol/SlotOwnership.ts';
+import { useNameOf } from '../../store/nodeNames.ts';
+import { hueOfNode } from './hueOf.ts';
+import styles from './SlotOwnership.module.css';
+
+export interface BarSegment extends SlotRange {
+  /** `pale` recedes in its shard's colour, `healthy` stands for many masters, `pending` has yet to migrate to its owner. */
+  readonly look: SlotState | 'pale' | 'healthy' | 'pending';
+  readonly rival?: number;
+}
+
+interface SlotBarProps {
+  readonly segments: readonly BarSegment[];
+  readonly widthEm: number;
+  readonly isMain?: boolean;
+}
+
+/** All 16384 slots from left to right, with the owner's name on each segment that has room for it. */
+export function SlotBar({ segments, widthEm, isMain = false }: SlotBarProps) {
+  const nameOf = useNameOf();
+  return (
+    <div className={styles.bar} data-main={isMain || undefined}>
+      {segments.map((segment) => {
+        const { first, owner, rival = -1, look } = segment;
+        const { left, width } = extentOf(segment);
+        const roomEm = (width * widthEm) / 100;
+        const owners = look === 'healthy' || owner < 0 ? [] : rival < 0 ? [owner] : [owner, rival];
+        const names = owners.map(nameOf);
+        return (
+          <div
+            key={first}
+            className={styles.segment}
+            data-look={look}
+            data-thin={roomEm < 0.6 || undefined}
+            title={[formatSlots(segment), ...names].join(' ')}
+            style={{ left: `${left}%`, width: `${width}%`, ...hueOfNode(owner) }}
+          >
+            {names.map((name) => (
+              <b key={name}>{textEm(name, true) + 0.4 < roomEm && <span>{name}</span>}</b>
+            ))}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,20 @@
+import { isSentinel } from '../../protocol/deployment.ts';
+import { isClusterRun, useRun } from '../../store/run.ts';
+import styles from './Chart.module.css';
+import { CurrentMaster } from './CurrentMaster.tsx';
+import { ReplicationLag } from './ReplicationLag.tsx';
+import { SentinelMasters } from './SentinelMasters.tsx';
+import { SlotOwnership } from './SlotOwnership.tsx';
+
+/** Who is in charge of the keys, as the kind of deployment decides it, and how far the replicas lag. */
+export function StateCharts() {
+  const isCluster = useRun(isClusterRun);
+  const hasSentinels = useRun(({ summary }) => summary?.nodes.some(isSentinel) ?? false);
+  const Ownership = isCluster ? SlotOwnership : hasSentinels ? SentinelMasters : CurrentMaster;
+  return (
+    <div className={styles.column}>
+      <Ownership />
+      <ReplicationLag />
+    </div>
+  );
+}

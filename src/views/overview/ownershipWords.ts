@@ -1,0 +1,63 @@
+/** The words of the slot ownership chart. */
+import {
+  countSlots,
+  SLOT_STATES,
+  type SlotSegment,
+  type SlotState,
+} from '../../charts/slots/slotSegments.ts';
+import type { T } from '../../i18n/useT.ts';
+import { firstNames } from '../crowd/firstNames.ts';
+import { saySlots } from '../slotWords.ts';
+
+type NameOf = (node: number) => string;
+
+export interface Finding {
+  readonly text: string;
+  readonly tone: Exclude<SlotState, 'served'> | 'moved' | 'plain';
+}
+
+/** One segment's state, for the space below it. */
+export function captionOf(t: T, segment: SlotSegment, nameOf: NameOf): Finding {
+  const { state, previous } = segment;
+  if (state !== 'served') return { text: t(`overview.caption_${state}`), tone: state };
+  return previous < 0
+    ? { text: t('overview.caption_served'), tone: 'plain' }
+    : { text: t('overview.caption_moved', { name: nameOf(previous) }), tone: 'moved' };
+}
+
+/** Where the segments are too narrow for captions: one line for each kind of exception, the worst first. */
+export function findingsOf(
+  t: T,
+  segments: readonly SlotSegment[],
+  nameOf: NameOf,
+): readonly Finding[] {
+  const troubles = SLOT_STATES.flatMap((tone) => {
+    const group = segments.filter(({ state }) => state === tone);
+    if (tone === 'served' || group.length === 0) return [];
+    const nodes = new Set(
+      group.flatMap(({ owner, rival }) => (rival < 0 ? owner : [rival, owner])),
+    );
+    const about = { slots: saySlots(t, group), names: firstNames(t, [...nodes], nameOf) };
+    return [{ tone, text: t(`overview.finding_${tone}`, about) }];
+  });
+  const found = [...troubles, ...sayMoved(t, segments, nameOf)];
+  return found.length > 0 ? found : [sayShares(t, segments)];
+}
+
+function sayMoved(t: T, segments: readonly SlotSegment[], nameOf: NameOf): readonly Finding[] {
+  const moved = segments.filter(({ previous, owner }) => previous >= 0 && owner >= 0);
+  if (moved.length === 0) return [];
+  const namesOf = (side: 'previous' | 'owner'): string =>
+    firstNames(t, [...new Set(moved.map((one) => one[side]))], nameOf);
+  const about = { slots: saySlots(t, moved), from: namesOf('previous'), to: namesOf('owner') };
+  return [{ tone: 'moved', text: t('overview.finding_moved', about) }];
+}
+
+function sayShares(t: T, segments: readonly SlotSegment[]): Finding {
+  const shares = new Map<number, number>();
+  for (const one of segments)
+    shares.set(one.owner, (shares.get(one.owner) ?? 0) + countSlots([one]));
+  const [least, most] = [Math.min(...shares.values()), Math.max(...shares.values())];
+  const each = least === most ? String(least) : `${least}–${most}`;
+  return { tone: 'plain', text: t('overview.shares', { count: shares.size, each }) };
+}

@@ -1,0 +1,17 @@
+import type { Panel } from '../Panel.ts';
+import { Overview } from './Overview.tsx';
+
+export const panel: Panel = {
+  name: 'overview',
+  tab: 'Overview',
+  place: { at: 'centre', key: '1' },
+  render: () => <Overview />,
+  keys: (t) => ({
+    title: t('crowd.keys'),
+    rows: [
+      ['← →', t('crowd.keyNext')],
+      ['Shift →', t('crowd.keyNeighbour')],
+    ],
+  }),
+  hasControls: true,
+};

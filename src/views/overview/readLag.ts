@@ -1,0 +1,89 @@
+/** Gathers the rows of the replication lag chart, and the samples behind each. */
+import { isOut } from '../../analysis/story/storyNodes.ts';
+import {
+  chooseLagRows,
+  type LagRow,
+  type LinkState,
+} from '../../charts/replication/chooseLagRows.ts';
+import type { LagSample } from '../../charts/replication/lagPaths.ts';
+import { bucketRange } from '../../charts/series/layoutSeries.ts';
+import { NodeField, ReplLink } from '../../protocol/Frame.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { frames } from '../../store/link/link.ts';
+import type { NodeFacts } from '../../store/nodeFacts.ts';
+import { LagField, lagSeries } from '../replication/lagSamples.ts';
+
+export interface ShownRow extends Omit<LagRow, 'lagUs'> {
+  readonly letter: string;
+  /** The nodes whose samples it draws: a shard without a replica keeps the history of those that it had. */
+  readonly nodes: readonly number[];
+}
+
+export interface LagRows {
+  readonly rows: readonly ShownRow[];
+  /** The shards that have no row. */
+  readonly omitted: number;
+}
+
+export const LAG_SPAN_US = 10_000_000;
+
+export function readLag(summary: RunSummary, nodes: readonly NodeFacts[]): LagRows {
+  const all = allRows(summary, nodes);
+  const rows = chooseLagRows(all).map(({ lagUs: _lagUs, ...row }) => {
+    const { letter = '', nodes: members = [] } = summary.shards[row.shard] ?? {};
+    return { ...row, letter, nodes: row.replica < 0 ? members : [row.replica] };
+  });
+  const shardsOf = (some: readonly Pick<LagRow, 'shard'>[]): number =>
+    new Set(some.map(({ shard }) => shard)).size;
+  return { rows, omitted: shardsOf(all) - shardsOf(rows) };
+}
+
+function allRows(summary: RunSummary, nodes: readonly NodeFacts[]): readonly LagRow[] {
+  const replicas = nodes.flatMap(({ isMaster, isSentinel, master }, replica): LagRow[] => {
+    if (isMaster || isSentinel) return [];
+    // A replica can migrate to another shard's master.
+    const shard = summary.nodes[master < 0 ? replica : master]?.shard ?? -1;
+    const lagUs = frames.latest?.nodes[replica * NodeField.size + NodeField.lagUs] ?? 0;
+    return [{ shard, replica, master, lagUs, state: stateOf(nodes, replica) }];
+  });
+  const replicated = new Set(replicas.map(({ shard }) => shard));
+  const hasData = (node: number): boolean =>
+    nodes[node]?.isMaster === true && (summary.slots === undefined || nodes[node].slots > 0);
+  const alone = summary.shards
+    .filter((shard) => !replicated.has(shard.index) && shard.nodes.some(hasData))
+    .map(({ index }): LagRow => ({
+      shard: index,
+      replica: -1,
+      master: -1,
+      lagUs: 0,
+      state: 'noReplica',
+    }));
+  return [...replicas, ...alone].toSorted((a, b) => a.shard - b.shard);
+}
+
+function stateOf(nodes: readonly NodeFacts[], replica: number): LinkState {
+  const { state, master, replLink } = nodes[replica] as NodeFacts;
+  if (isOut(state)) return 'replicaDown';
+  if (isOut(nodes[master]?.state ?? 0)) return 'masterDown';
+  if (replLink === ReplLink.sync) return 'fullSync';
+  return replLink === ReplLink.connected ? 'connected' : 'linkDown';
+}
+
+/** The greatest lag of some nodes at each sampled moment of the chart's span. */
+export function lagSamplesOf(nodes: readonly number[], nowUs: number): readonly LagSample[] {
+  const all = nodes.flatMap((node) => lagSeries(node) ?? []);
+  const [any] = all;
+  if (any === undefined) return [];
+  const [first, last] = bucketRange(any, { nowUs, spanUs: LAG_SPAN_US });
+  const samples: LagSample[] = [];
+  for (let bucket = first + 1; bucket <= last; bucket++) {
+    if (Number.isNaN(any.at(bucket, LagField.isFullSync))) continue;
+    const known = all.map((one) => one.at(bucket, LagField.bytes)).filter((one) => one >= 0);
+    samples.push({
+      atUs: bucket * any.stepUs,
+      bytes: known.length === 0 ? Number.NaN : Math.max(...known),
+      isFullSync: all.some((one) => one.at(bucket, LagField.isFullSync) === 1),
+    });
+  }
+  return samples;
+}

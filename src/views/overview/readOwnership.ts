@@ -1,0 +1,68 @@
+/** Gathers everything that the slot ownership chart shows. */
+import { writableNodes } from '../../analysis/story/service.ts';
+import { isOut } from '../../analysis/story/storyNodes.ts';
+import { PreviousOwners } from '../../charts/slots/PreviousOwners.ts';
+import {
+  countSlots,
+  remainingTransfers,
+  slotSegments,
+  type SlotSegment,
+} from '../../charts/slots/slotSegments.ts';
+import type { SideView } from '../../protocol/SlotOwnership.ts';
+import type { RunSummary, SlotTransfer } from '../../protocol/Summary.ts';
+import type { NodeFacts } from '../../store/nodeFacts.ts';
+import { runStore } from '../../store/run.ts';
+import { traceStore } from '../../store/trace.ts';
+
+export interface Migration {
+  readonly remaining: readonly SlotTransfer[];
+  readonly done: number;
+  readonly total: number;
+}
+
+export interface Ownership {
+  readonly segments: readonly SlotSegment[];
+  /** Slots to which a new client could not write. */
+  readonly unwritable: number;
+  readonly sides: readonly SideView[];
+  readonly migration: Migration | null;
+  /** Slots that are open for migration although no program is moving them. */
+  readonly openSlots: readonly number[];
+}
+
+const previous = new PreviousOwners();
+let readFor = '';
+
+export function readOwnership(summary: RunSummary, nodes: readonly NodeFacts[]): Ownership {
+  const { ranges = [], sides = [] } = summary.slots ?? {};
+  const isWritable = writableNodes({ summary, nodes, isCluster: true });
+  const segments = slotSegments(ranges, {
+    isRunning: (node) => !isOut(nodes[node]?.state ?? 0),
+    isWritable,
+    previousOwners: previousOwners(summary.nowUs),
+  });
+  const migration = migrationOf(summary);
+  return {
+    segments,
+    unwritable: countSlots(ranges.filter(({ owner, rival }) => ![owner, rival].some(isWritable))),
+    sides,
+    migration,
+    openSlots: migration === null ? summary.openSlots.map(({ slot }) => slot) : [],
+  };
+}
+
+function previousOwners(nowUs: number): ArrayLike<number> {
+  const { list, epoch } = traceStore.getState();
+  const wanted = `${runStore.getState().generation}/${epoch}`;
+  if (wanted !== readFor) previous.reset();
+  readFor = wanted;
+  previous.readUntil(list.events, nowUs);
+  return previous.owners;
+}
+
+function migrationOf({ operators }: RunSummary): Migration | null {
+  const operator = operators.findLast(({ state }) => state !== 'ended');
+  if (operator === undefined || operator.transfers.length === 0) return null;
+  const { transfers, done } = operator;
+  return { remaining: remainingTransfers(transfers, done), done, total: countSlots(transfers) };
+}

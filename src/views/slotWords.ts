@@ -1,0 +1,12 @@
+import { countSlots, formatSlots, joinRanges } from '../charts/slots/slotSegments.ts';
+import type { T } from '../i18n/useT.ts';
+import type { SlotRange } from '../protocol/SlotOwnership.ts';
+
+/** `slots 0–5460` if the ranges are one piece, else `5461 slots`. */
+export function saySlots(t: T, ranges: readonly SlotRange[]): string {
+  const [only, ...others] = joinRanges(ranges, () => true);
+  const count = countSlots(ranges);
+  return only === undefined || others.length > 0
+    ? t('stage.slots', { count })
+    : t('stage.slotRange', { count, range: formatSlots(only) });
+}

@@ -1,0 +1,18 @@
+import { isMasterUp } from '../../analysis/story/storyNodes.ts';
+import { factsOfNow } from '../../store/nodeFacts.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { runStore } from '../../store/run.ts';
+import type { Cast } from './storyWords.ts';
+
+/** The nodes of the open run, as the headline speaks of them. */
+export const CAST: Cast = {
+  nameOf,
+  slotsOf: (node) =>
+    runStore.getState().summary?.slots?.ranges.filter(({ owner }) => owner === node) ?? [],
+  successorOf: (node) => {
+    const cards = runStore.getState().summary?.nodes ?? [];
+    return factsOfNow().findIndex(
+      (one, at) => isMasterUp(one) && cards[at]?.shard === cards[node]?.shard,
+    );
+  },
+};

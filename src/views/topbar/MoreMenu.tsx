@@ -1,0 +1,93 @@
+import { Ellipsis } from 'lucide-react';
+import { useT } from '../../i18n/useT.ts';
+import { openRun } from '../../store/actions.ts';
+import { openDialog, openStart } from '../../store/layout.ts';
+import { useRun } from '../../store/run.ts';
+import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
+import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
+import { BranchItems } from './BranchMenu.tsx';
+
+/** The seed, branches, commands, help, language and theme; on a phone also what the bar has no room for. */
+export function MoreMenu({ isNarrow }: { readonly isNarrow: boolean }) {
+  const t = useT();
+  return (
+    <DropMenu look="quiet" label={t('topbar.more')} trigger={<Ellipsis size={16} aria-hidden />}>
+      <RunItems isNarrow={isNarrow} />
+      <DropItem keys="Ctrl K" onSelect={() => openDialog('palette')}>
+        {t('topbar.palette')}
+      </DropItem>
+      <DropItem keys="?" onSelect={() => openDialog('help')}>
+        {t('topbar.help')}
+      </DropItem>
+      <SettingItems />
+    </DropMenu>
+  );
+}
+
+function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
+  const t = useT();
+  const setup = useRun((run) => run.setup);
+  const isLive = useRun((run) => run.isLive);
+  const hasBranches = useRun((run) => run.branches.length > 1);
+  const seed = t('topbar.seed', { seed: setup?.seed });
+  if (isLive)
+    return (
+      <>
+        <DropHead>{seed}</DropHead>
+        <DropItem onSelect={downloadWorkload}>{t('live.save')}</DropItem>
+      </>
+    );
+  return (
+    <>
+      {isNarrow && (
+        <>
+          <DropItem onSelect={() => openStart('scenarios')}>{t('topbar.scenarios')}</DropItem>
+          <DropItem onSelect={() => openStart('lessons')}>{t('topbar.lessons')}</DropItem>
+          <DropItem onSelect={() => openDialog('runs')}>{t('runs.title')}</DropItem>
+          <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
+          {hasBranches && <BranchItems />}
+        </>
+      )}
+      <DropItem
+        note={seed}
+        leadsTo="main"
+        onSelect={() => setup && void openRun({ ...setup, seed: drawSeed() })}
+      >
+        <span title={t('topbar.seedWhy')}>{t('topbar.newSeed')}</span>
+      </DropItem>
+    </>
+  );
+}
+
+function SettingItems() {
+  const t = useT();
+  const { theme, language } = useSettings((settings) => settings);
+  const other = language === 'en' ? 'zh-CN' : 'en';
+  return (
+    <>
+      <DropItem onSelect={() => setLanguage(other)}>
+        <span lang={other}>{t('topbar.language')}</span>
+      </DropItem>
+      <DropRule />
+      <DropHead>{t('topbar.theme')}</DropHead>
+      {THEMES.map((one) => (
+        <DropItem key={one} isChosen={one === theme} onSelect={() => setTheme(one)}>
+          {t(`topbar.theme_${one}`)}
+        </DropItem>
+      ))}
+    </>
+  );
+}
+
+/** Short enough to be said aloud; the engine takes any 32-bit number. */
+function drawSeed(): number {
+  return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
+}
+
+/** The bridge offers the file beside the page. */
+function downloadWorkload(): void {
+  const anchor = document.createElement('a');
+  anchor.href = `workload.txt${location.search}`;
+  anchor.download = 'workload.txt';
+  anchor.click();
+}

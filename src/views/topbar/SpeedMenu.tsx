@@ -1,0 +1,59 @@
+import { ChevronDown } from 'lucide-react';
+import { useT, type T } from '../../i18n/useT.ts';
+import { setSpeed } from '../../store/actions.ts';
+import { useRun } from '../../store/run.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import { SPEEDS, speedText } from './speedScale.ts';
+import styles from './TopBar.module.css';
+import { StepItems } from './Transport.tsx';
+
+/** How much virtual time passes per real second, or the lower speed that this machine reaches. */
+export function SpeedMenu() {
+  const t = useT();
+  const isNarrow = useIsNarrow();
+  const isLive = useRun((run) => run.isLive);
+  // Slow motion changes the speed all the time, and the headline tells it.
+  const speed = useRun(({ transport }) => (transport.legsLeft > 0 ? null : transport.speed));
+  const pace = useRun(({ transport: { behind, playing, pace: reached } }) =>
+    behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,
+  );
+  if (isLive && !isNarrow)
+    return (
+      <Button look="quiet" className={styles.speed} whyNot={t('live.noPace')}>
+        1×
+      </Button>
+    );
+  const wanted = speed === null ? t('topbar.auto') : saySpeed(t, speed);
+  const behind = pace === null ? undefined : t('topbar.behindWhy', { pace });
+  const trigger = (
+    <>
+      <span title={behind} data-behind={behind && ''}>
+        {pace === null ? wanted : speedText(pace)}
+      </span>
+      <ChevronDown size={14} aria-hidden />
+    </>
+  );
+  return (
+    <DropMenu
+      look="quiet"
+      className={styles.speed}
+      label={`${t('topbar.speed')}: ${wanted}`}
+      trigger={trigger}
+    >
+      <DropHead>{behind ?? t('topbar.speedKeys')}</DropHead>
+      {(isLive ? [] : SPEEDS).map((one) => (
+        <DropItem key={one} isChosen={one === speed} leadsTo="main" onSelect={() => setSpeed(one)}>
+          {one === 0 ? t('topbar.speedMax') : speedText(one)}
+        </DropItem>
+      ))}
+      {isNarrow && <DropRule />}
+      {isNarrow && <StepItems hasBack />}
+    </DropMenu>
+  );
+}
+
+function saySpeed(t: T, speed: number): string {
+  return speed === 0 ? t('topbar.max') : speedText(speed);
+}

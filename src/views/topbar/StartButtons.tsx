@@ -1,0 +1,45 @@
+import { BookOpen, ChevronDown } from 'lucide-react';
+import { useT } from '../../i18n/useT.ts';
+import { openDialog, openStart, useLayout, type StartPart } from '../../store/layout.ts';
+import { useRun } from '../../store/run.ts';
+import { Button } from '../../ui/Button.tsx';
+import { sayScenario } from '../sayScenario.ts';
+import styles from './TopBar.module.css';
+
+/** The name of the open scenario, which leads to all others, and the way to the lessons. */
+export function StartButtons() {
+  const t = useT();
+  const name = sayScenario(useRun((run) => run.setup?.scenario ?? ''));
+  const isLive = useRun((run) => run.isLive);
+  const shown = useLayout(({ dialog, startPart }) => (dialog === 'start' ? startPart : null));
+  const toggles = (part: StartPart) => ({
+    'aria-haspopup': 'dialog' as const,
+    'aria-expanded': shown === part,
+    'data-toggles-sheet': true,
+    onClick: () => (shown === part ? openDialog(null) : openStart(part)),
+  });
+  if (isLive)
+    return (
+      <Button look="quiet" whyNot={t('live.noOpen')}>
+        {t('live.name')}
+      </Button>
+    );
+  return (
+    <>
+      <Button
+        className={styles.scenario}
+        aria-label={`${t('topbar.scenarios')}: ${name}`}
+        aria-keyshortcuts="G"
+        title={name}
+        {...toggles('scenarios')}
+      >
+        <span data-testid="run-name">{name}</span>
+        <ChevronDown size={14} aria-hidden />
+      </Button>
+      <Button look="quiet" {...toggles('lessons')}>
+        <BookOpen size={16} aria-hidden />
+        <span className={styles.word}>{t('topbar.lessons')}</span>
+      </Button>
+    </>
+  );
+}

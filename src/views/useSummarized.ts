@@ -1,0 +1,32 @@
+import { useMemo } from 'react';
+import type { RunSummary } from '../protocol/Summary.ts';
+import { factsOfNow, useNodeFacts, type NodeFacts } from '../store/nodeFacts.ts';
+import { useRun, type RunState } from '../store/run.ts';
+import { shareUnchanged } from '../store/shareUnchanged.ts';
+import { keeper } from './crowd/crowdNow.ts';
+
+type Derive<T> = (summary: RunSummary, nodes: readonly NodeFacts[]) => T;
+
+/**
+ * Derives plain data from each summary and the node facts of its moment, and renders only when that data has changed.
+ *
+ * @param derive must keep its identity between renders
+ * @returns null until both are known
+ */
+export function useSummarized<T>(derive: Derive<T>): T | null {
+  useNodeFacts();
+  return useRun(useMemo(() => selectorOf(derive), [derive]));
+}
+
+function selectorOf<T>(derive: Derive<T>): (run: RunState) => T | null {
+  const keep = keeper<T | null>();
+  let former: T | null = null;
+  return ({ summary }) => {
+    const nodes = factsOfNow();
+    return keep([summary, nodes], () => {
+      // Between two runs, or while a node joins, the facts belong to other nodes.
+      if (summary?.nodes.length !== nodes.length) return former;
+      return (former = shareUnchanged(former, derive(summary, nodes)));
+    });
+  };
+}
