@@ -33,7 +33,11 @@ export default defineConfig({
           // Files share modules that are loaded and compiled already: half of the time of a fresh module
           // graph for every file. What modules keep is emptied between them.
           isolate: false,
-          setupFiles: ['src/engine/lua.ts', 'test/support/emptyTables.ts', 'test/support/freshStores.ts'],
+          setupFiles: [
+            'src/engine/lua.ts',
+            'test/support/emptyTables.ts',
+            'test/support/freshStores.ts',
+          ],
           pool: 'threads',
           // A test waits for virtual time only; this is for machines that are busy with other things.
           testTimeout: 180_000,

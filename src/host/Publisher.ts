@@ -92,19 +92,30 @@ export class Publisher {
     this.publishBranches();
     // Those of a small run cost nothing worth measuring.
     const clock = (): number => (this.run.branch.trace.isLarge ? this.port.nowMs() : nowMs);
-    // A summary follows a frame of the same moment, because the page reads the two together.
-    const isSummaryDue = nowMs >= this.summaries.dueMs;
-    const isFrameDue = nowMs >= this.frames.dueMs || (isSummaryDue && this.frames.isWanted);
-    if (isFrameDue && this.pool.hasRoom) this.sendFrame(clock, transport);
-    if (isSummaryDue) this.publishSummary(clock, transport);
+    const isSummaryDue = nowMs >= this.summaryDueMs;
+    try {
+      if (nowMs >= this.frameDueMs) this.sendFrame(clock, transport);
+    } finally {
+      // An observer that throws in every frame must not stop the summaries too.
+      if (isSummaryDue) this.publishSummary(clock, transport);
+    }
+  }
+
+  private get frameDueMs(): number {
+    return this.pool.hasRoom ? this.frames.dueMs : Infinity;
+  }
+
+  /** A summary waits for a frame of the same moment, if one is coming, because the page reads the two together. */
+  private get summaryDueMs(): number {
+    const { frameDueMs, summaries } = this;
+    return frameDueMs === Infinity ? summaries.dueMs : Math.max(summaries.dueMs, frameDueMs);
   }
 
   /** Ms until something postponed may be told; Infinity when there is nothing. */
   waitMs(nowMs: number): number {
-    const frame = this.pool.hasRoom ? this.frames.dueMs : Infinity;
     const trace = this.feed?.dueMs ?? Infinity;
     const clock = this.isClockDue ? this.clockMs + CLOCK_MS : Infinity;
-    return Math.max(1, Math.min(frame, trace, this.summaries.dueMs, clock) - nowMs);
+    return Math.max(1, Math.min(this.frameDueMs, trace, this.summaryDueMs, clock) - nowMs);
   }
 
   summarize(): RunSummary {

@@ -27,10 +27,14 @@ export function useSize(element: RefObject<HTMLElement | null>): Size {
 /** The element's width in units of its font size; zero until it is measured. */
 export function useWidthEm(element: RefObject<HTMLElement | null>): number {
   const [widthEm, setWidthEm] = useState(0);
-  const { width } = useSize(element);
   useLayoutEffect(() => {
     const target = element.current;
-    if (target) setWidthEm(width / Number.parseFloat(getComputedStyle(target).fontSize));
-  }, [element, width]);
+    if (!target) return undefined;
+    const observer = new ResizeObserver(() =>
+      setWidthEm(target.clientWidth / Number.parseFloat(getComputedStyle(target).fontSize)),
+    );
+    observer.observe(target);
+    return () => observer.disconnect();
+  }, [element]);
   return widthEm;
 }

@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 test('faults of the palette name what they act on, so that no two commands are called alike', () => {
-  runStore.setState({ summary: { ...fakeRun(3, 1), faults: [] } as never });
+  runStore.setState({ summary: { ...fakeRun(3, 1), faults: [], failovers: [] } as never });
   selectNode(2);
   expect(names()).toContain('Kill: B');
   expect(names()).toContain('Pause: B');
@@ -31,7 +31,7 @@ test('faults of the palette name what they act on, so that no two commands are c
 
 test('a view of Sentinels, and one more, are offered in runs that have some', () => {
   const { nodes, ...run } = fakeRun(1, 1);
-  const summary = { ...run, nodes, faults: [] };
+  const summary = { ...run, nodes, faults: [], failovers: [] };
   runStore.setState({ summary: summary as never });
   expect(names()).not.toContain('Show Sentinels');
   expect(names()).not.toContain('Add a Sentinel');

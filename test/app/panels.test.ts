@@ -13,8 +13,10 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
+// `stage` was renamed, and a name that is not known opens the first view.
 test('what earlier versions kept as the chosen view names a panel of today', () => {
-  const kept = ['stage', 'slots', 'replication', 'beliefs', 'clients'];
+  expect(CENTRE_PANELS[0]?.panel.name).toBe('overview');
+  const kept = ['slots', 'replication', 'beliefs', 'clients'];
   expect(CENTRE_PANELS.map(({ panel }) => panel.name)).toEqual(expect.arrayContaining(kept));
 });
 

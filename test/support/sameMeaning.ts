@@ -41,7 +41,8 @@ export function sharedBy(pairs: readonly Pair[]): readonly string[] {
     // Single words may well have the same translation.
     if ((withoutParameters(zh).match(/\p{Script=Han}/gu) ?? []).length < SENTENCE_MIN) continue;
     const same = english.get(zh) ?? new Set();
-    english.set(zh, same.add(en));
+    // A heading and a caption may differ in their first letter, which Chinese cannot show.
+    english.set(zh, same.add(en.charAt(0).toLowerCase() + en.slice(1)));
   }
   return [...english].flatMap(([zh, same]) =>
     same.size > 1 ? [`${zh}: ${[...same].join(' | ')}`] : [],

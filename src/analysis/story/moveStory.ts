@@ -1,5 +1,5 @@
 /** The story while slots change hands, or after a program left one half-way. */
-import type { OpenSlot, OperatorView } from '../../protocol/Summary.ts';
+import type { OpenSlot, OperatorView } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export interface SlotMove {

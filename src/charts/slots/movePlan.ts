@@ -1,5 +1,5 @@
 /** Plans a move of chosen slots to a master: which slots change hands, and how many everybody has afterwards. */
-import type { SlotTransfer } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { SlotOwner, SlotRun } from './slotRanges.ts';
 import { joinSpans, type SlotSpan } from './slotSpans.ts';
 

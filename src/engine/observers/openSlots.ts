@@ -1,5 +1,5 @@
 /** Slots that somebody holds for migrating or importing, with what every master has of them. Changes nothing. */
-import type { OpenSlot, SlotSide } from '../../protocol/Summary.ts';
+import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 import { processOf } from '../cluster/BusTable.ts';
 import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import type { World } from '../kernel/World.ts';

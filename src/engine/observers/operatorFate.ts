@@ -1,6 +1,6 @@
 /** The outcome of an operator's program, in a copy of the world that only it was run in. */
 import type { Foresight } from '../../protocol/messages.ts';
-import type { SlotTransfer } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { dumpPayload } from '../commands/dump/dump.ts';
 import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import { database } from '../database/keyspaceSlice.ts';

@@ -1,4 +1,4 @@
-import type { OperatorView, SlotTransfer } from '../../protocol/Summary.ts';
+import type { OperatorView, SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { World } from '../kernel/World.ts';
 import { answersSince } from '../operator/Operator.ts';
 import { clusterAt } from '../topology/identity.ts';

@@ -1,5 +1,5 @@
 /** A program at work on a console, as plain data: what it has heard, and what those who watch are told of it. */
-import type { AnswerCounts, SlotTransfer } from '../../protocol/Summary.ts';
+import type { AnswerCounts, SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { World } from '../kernel/World.ts';
 import type { Answer } from './Program.ts';
 

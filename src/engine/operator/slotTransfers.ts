@@ -1,4 +1,4 @@
-import type { SlotTransfer } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { endpointAt, nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import type { Member } from './Member.ts';

@@ -2,7 +2,7 @@
  * Operators' programs that the page starts: like a shell's jobs with `&` they run beside the console, which shows what
  * they print and stays free for commands. One at a time.
  */
-import type { OperatorView } from '../../protocol/Summary.ts';
+import type { OperatorView } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { giveInput } from '../actions.ts';
 import { appendEntry } from './consoleLog.ts';

@@ -1,6 +1,7 @@
 /** Lines of `redis-cli --cluster` and of its like, as one would type them. */
 import { MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
-import type { NodeCard, SlotTransfer } from '../../protocol/Summary.ts';
+import type { NodeCard } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 
 type Place = Pick<NodeCard, 'ip' | 'port'>;
 

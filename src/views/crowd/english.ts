@@ -115,9 +115,12 @@ export const english = {
   backUnaware_one: 'All nodes are up again. One master has yet to hear that it was replaced.',
   backUnaware_other:
     'All nodes are up again. {{count}} masters have yet to hear that they were replaced.',
-  deed_restart: 'Restart {{count}} nodes',
-  deed_powerOn: 'Power on {{count}} nodes',
-  deed_resume: 'Resume {{count}} nodes',
+  deed_restart_one: 'Restart {{count}} node',
+  deed_restart_other: 'Restart {{count}} nodes',
+  deed_powerOn_one: 'Power on {{count}} node',
+  deed_powerOn_other: 'Power on {{count}} nodes',
+  deed_resume_one: 'Resume {{count}} node',
+  deed_resume_other: 'Resume {{count}} nodes',
   deed_site: 'Bring {{site}} back',
 } as const;
 

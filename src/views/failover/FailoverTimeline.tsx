@@ -4,7 +4,7 @@ import { timeTicks } from '../../charts/time/timeTicks.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { runClock } from '../../store/time/runClock.ts';
-import { Chart } from '../overview/Chart.tsx';
+import { Chart } from '../Chart.tsx';
 import { TimeAxis } from '../TimeAxis.tsx';
 import styles from './FailoverTimeline.module.css';
 import { viewAt, type TimelineData } from './readTimeline.ts';
@@ -79,12 +79,16 @@ function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData):
       const text = Object.entries(times)
         .map(([name, us]) => `--${name}:${us / SECOND_US}`)
         .join(';');
-      if (text !== written && plot.current) plot.current.style.cssText = text;
+      if (text !== written) setStyle(plot.current, text);
       written = text;
     };
     write();
     return onTick(write);
   }, [plot, data]);
+}
+
+function setStyle(element: HTMLElement | null, cssText: string): void {
+  if (element !== null) element.style.cssText = cssText;
 }
 
 function scaleOf(t: T, data: TimelineData, widthEm: number): AxisScale {

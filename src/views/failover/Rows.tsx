@@ -4,7 +4,7 @@ import { textEm } from '../../charts/textEm.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
-import { hueOfShard } from '../overview/hueOf.ts';
+import { hueOfShard } from '../hueOf.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
 import { sayLength, type PhaseRow } from './phaseRows.ts';
 import styles from './Rows.module.css';

@@ -30,7 +30,7 @@ export const english = {
   end_ended: 'Ended, +{{after}}',
   name_operator: 'Manual action',
   name_pause: 'Write pause',
-  name_offsets: 'Catch-up',
+  name_offsets: 'Offset catch-up',
   name_release: 'Role switch',
   isBlocked: 'blocked',
   longest: '(the longest phase)',

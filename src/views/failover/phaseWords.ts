@@ -3,7 +3,7 @@ import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';
 import { PHASE_WORDS } from '../phaseWords.ts';
-import { sayObstacle, sayTimeout } from '../story/storyWords.ts';
+import { sayObstacle, sayTimeout } from '../failoverWords.ts';
 
 type NameOf = (node: number) => string;
 

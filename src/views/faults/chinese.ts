@@ -4,7 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   toolbar: '故障',
   wall: '画出分区边界',
-  partition: '选择分区两侧…',
+  partition: '选择分区各侧的节点…',
   linkTo: '到…的连接',
   killNamed: '终止 {{name}}',
   on: '对 {{name}} 注入故障',

@@ -5,7 +5,7 @@ import { useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Chart } from './Chart.tsx';
+import { Chart } from '../Chart.tsx';
 import styles from './CurrentMaster.module.css';
 import { RoleCards, type RoleCard } from './RoleCards.tsx';
 

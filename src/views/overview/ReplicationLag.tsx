@@ -7,12 +7,12 @@ import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { useSize } from '../../ui/useSize.ts';
-import { shownLag } from '../replication/lagSamples.ts';
+import { shownLag } from '../lagSamples.ts';
 import { sayBytes } from '../sayBytes.ts';
 import { TimeAxis } from '../TimeAxis.tsx';
 import { useSummarized } from '../useSummarized.ts';
-import { Chart } from './Chart.tsx';
-import { hueOfShard } from './hueOf.ts';
+import { Chart } from '../Chart.tsx';
+import { hueOfShard } from '../hueOf.ts';
 import { LAG_SPAN_US, lagSamplesOf, readLag, type ShownRow } from './readLag.ts';
 import styles from './ReplicationLag.module.css';
 
@@ -25,7 +25,8 @@ const NO_ROWS: readonly ShownRow[] = [];
 
 /** How many bytes each replica is behind its master, on one scale, over the last ten seconds. */
 export function ReplicationLag() {
-  const [t, nameOf] = [useT(), useNameOf()];
+  const t = useT();
+  const nameOf = useNameOf();
   const { rows = NO_ROWS, omitted = 0 } = useSummarized(readLag) ?? {};
   const grid = useRef<HTMLDivElement>(null);
   const peak = usePlots(grid, rows);

@@ -1,7 +1,7 @@
 import { useT, type T } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useSummarized } from '../useSummarized.ts';
-import { Chart } from './Chart.tsx';
+import { Chart } from '../Chart.tsx';
 import { readOpinions, type Opinion, type OpinionState } from './readOpinions.ts';
 import { RoleCards, type RoleCard } from './RoleCards.tsx';
 

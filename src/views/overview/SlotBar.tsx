@@ -2,7 +2,7 @@ import { extentOf, formatSlots, type SlotState } from '../../charts/slots/slotSe
 import { textEm } from '../../charts/textEm.ts';
 import type { SlotRange } from '../../protocol/SlotOwnership.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { hueOfNode } from './hueOf.ts';
+import { hueOfNode } from '../hueOf.ts';
 import styles from './SlotOwnership.module.css';
 
 export interface BarSegment extends SlotRange {

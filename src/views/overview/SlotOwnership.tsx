@@ -12,7 +12,7 @@ import { useNameOf } from '../../store/nodeNames.ts';
 import { useWidthEm } from '../../ui/useSize.ts';
 import { firstNames } from '../crowd/firstNames.ts';
 import { useSummarized } from '../useSummarized.ts';
-import { Chart } from './Chart.tsx';
+import { Chart } from '../Chart.tsx';
 import { captionOf, findingsOf } from './ownershipWords.ts';
 import { readOwnership, type Migration, type Ownership } from './readOwnership.ts';
 import { SlotBar, type BarSegment } from './SlotBar.tsx';

@@ -30,7 +30,7 @@ export const chinese: Translated<typeof english> = {
   sentinels: '当前主节点',
   noneNamed: '没有运行中的哨兵给出主节点',
   agreed: '哨兵认定 {{name}} 的主节点是 {{master}}',
-  disputed: '哨兵对 {{name}} 的主节点意见不一',
+  disputed: '哨兵对 {{name}} 的主节点存在分歧',
   says: '{{name}} 认为',
   manySay: '{{count}} 个哨兵认为',
   opinion_absent: '未运行',

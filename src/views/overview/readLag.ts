@@ -11,7 +11,7 @@ import { NodeField, ReplLink } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { frames } from '../../store/link/link.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
-import { LagField, lagSeries } from '../replication/lagSamples.ts';
+import { LagField, lagSeries } from '../lagSamples.ts';
 
 export interface ShownRow extends Omit<LagRow, 'lagUs'> {
   readonly letter: string;

@@ -9,7 +9,8 @@ import {
   type SlotSegment,
 } from '../../charts/slots/slotSegments.ts';
 import type { SideView } from '../../protocol/SlotOwnership.ts';
-import type { RunSummary, SlotTransfer } from '../../protocol/Summary.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
 import { runStore } from '../../store/run.ts';
 import { traceStore } from '../../store/trace.ts';

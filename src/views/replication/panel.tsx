@@ -1,6 +1,6 @@
 import { later } from '../../ui/later.tsx';
 import type { Panel } from '../Panel.ts';
-import { startLagSampling } from './lagSamples.ts';
+import { startLagSampling } from '../lagSamples.ts';
 
 const Replication = later(() => import('./Replication.tsx').then((part) => part.Replication));
 

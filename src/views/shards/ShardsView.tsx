@@ -26,7 +26,7 @@ import { scrollInto } from '../../ui/scrollInto.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import styles from './ShardsView.module.css';
 import { sayBytes } from '../sayBytes.ts';
-import { shownLag } from '../replication/lagSamples.ts';
+import { shownLag } from '../lagSamples.ts';
 
 /** Every shard with every node of it: nobody is hidden for being dead, slotless or a replica. */
 export function ShardsView() {

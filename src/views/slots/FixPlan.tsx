@@ -1,6 +1,6 @@
 import { Wrench } from 'lucide-react';
 import { useT, type T } from '../../i18n/useT.ts';
-import type { OpenSlot } from '../../protocol/Summary.ts';
+import type { OpenSlot } from '../../protocol/SlotMigration.ts';
 import { startJob } from '../../store/console/backgroundJob.ts';
 import { fixLine } from '../../store/console/operatorLines.ts';
 import { isRunningMaster, useNodeFacts } from '../../store/nodeFacts.ts';

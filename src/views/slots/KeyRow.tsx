@@ -1,4 +1,4 @@
-import type { SlotSide } from '../../protocol/Summary.ts';
+import type { SlotSide } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';

@@ -3,7 +3,7 @@ import { countTransfers } from '../../charts/slots/movePlan.ts';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT, type T } from '../../i18n/useT.ts';
-import type { OperatorView } from '../../protocol/Summary.ts';
+import type { OperatorView } from '../../protocol/SlotMigration.ts';
 import {
   answerProgram,
   continueProgram,

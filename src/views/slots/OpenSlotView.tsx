@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import type { OpenSlot } from '../../protocol/Summary.ts';
+import type { OpenSlot } from '../../protocol/SlotMigration.ts';
 import { FixPlan } from './FixPlan.tsx';
 import styles from './OpenSlotView.module.css';
 import { SlotSides } from './SlotSides.tsx';

@@ -1,6 +1,6 @@
 import { isolate } from '../../base/isolate.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { OpenSlot, SlotSide } from '../../protocol/Summary.ts';
+import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';

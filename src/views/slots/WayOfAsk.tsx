@@ -1,6 +1,6 @@
 import { isolate } from '../../base/isolate.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { OpenSlot } from '../../protocol/Summary.ts';
+import type { OpenSlot } from '../../protocol/SlotMigration.ts';
 import { moveOf } from '../../analysis/story/moveStory.ts';
 import { useRun } from '../../store/run.ts';
 import { AskPicture } from './AskPicture.tsx';

@@ -3,7 +3,7 @@
  * prints when it is tried, and off who has the slot then.
  */
 import type { Foresight } from '../../protocol/messages.ts';
-import type { OpenSlot, SlotSide } from '../../protocol/Summary.ts';
+import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 
 export type FixStep =
   /** Whoever has most of its keys becomes the owner, whatever was intended. */

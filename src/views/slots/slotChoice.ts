@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { joinSpans, type SlotSpan } from '../../charts/slots/slotSpans.ts';
-import type { SlotTransfer } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export interface SlotChoice {

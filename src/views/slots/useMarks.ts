@@ -2,7 +2,7 @@ import { transfersAfter } from '../../charts/slots/movePlan.ts';
 import { countSlots, joinSpans, type SlotSpan } from '../../charts/slots/slotSpans.ts';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { SlotTransfer } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { MoveMarks } from './drawMoves.ts';
 import { useSlotChoice } from './slotChoice.ts';
 import type { Moves } from './useMoves.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { OpenSlot, OperatorView } from '../../protocol/Summary.ts';
+import type { OpenSlot, OperatorView } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 

@@ -1,6 +1,7 @@
 import { areLowest, countTransfers, planTransfers } from '../../charts/slots/movePlan.ts';
 import type { Foresight } from '../../protocol/messages.ts';
-import type { NodeCard, SlotTransfer } from '../../protocol/Summary.ts';
+import type { NodeCard } from '../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { isRunningMaster, useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { moveSlotsLine, rebalanceLine, reshardLine } from '../../store/console/operatorLines.ts';
 import { useRun } from '../../store/run.ts';

@@ -16,7 +16,7 @@ import { drawWords } from './drawWords.ts';
 import { beliefOf, dimming, isSeenByOther } from './eyes.ts';
 import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
-import { shownLag } from '../replication/lagSamples.ts';
+import { shownLag } from '../lagSamples.ts';
 import { sayBytes } from '../sayBytes.ts';
 import { saySlots } from '../slotWords.ts';
 import { withRole } from './withRole.ts';

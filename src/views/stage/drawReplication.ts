@@ -6,7 +6,7 @@ import { placeOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../protocol/Frame.ts';
 import { dimming } from './eyes.ts';
 import { field, type Scene } from './Scene.ts';
-import { shownLag } from '../replication/lagSamples.ts';
+import { shownLag } from '../lagSamples.ts';
 
 /** Lag that fills the gap to the end, on a log scale: a megabyte. */
 const LAG_FULL_BYTES = 1_048_576;

@@ -37,14 +37,7 @@ const close = (): void => openDialog(null);
 export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   const t = useT();
   const [query, setQuery] = useState('');
-  const main = useLayout((layout) => layout.startPart);
-  const [side, setSide] = useState<Part | null>(null);
-  const part = (isNarrow ? side : null) ?? main;
-  const setPart = (next: Part): void => {
-    const isMain = next === 'scenarios' || next === 'lessons';
-    setSide(isMain ? null : next);
-    if (isMain) openStart(next);
-  };
+  const [part, setPart] = usePart(isNarrow);
   const hasSide = !isNarrow && (part === 'scenarios' || query.trim() !== '');
   const [isTall, setTall] = useState(false);
   const isInLesson = useLesson(isLessonOpen);
@@ -114,6 +107,19 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
       </div>
     </Sheet>
   );
+}
+
+/** The part that is shown. Only a phone shows the last two on their own. */
+function usePart(isNarrow: boolean): readonly [Part, (part: Part) => void] {
+  const main = useLayout((layout) => layout.startPart);
+  const [side, setSide] = useState<Part | null>(null);
+  const part = (isNarrow ? side : null) ?? main;
+  const setPart = (next: Part): void => {
+    const isMain = next === 'scenarios' || next === 'lessons';
+    setSide(isMain ? null : next);
+    if (isMain) openStart(next);
+  };
+  return [part, setPart];
 }
 
 /** The list of kept runs is brought up to date; a run that comes by a file or a link takes the sheet away. */

@@ -1,19 +1,12 @@
 /** Puts a story into words. Codes and numbers in, a sentence and the verbs of its buttons out. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { sayCode, type T } from '../../i18n/useT.ts';
-import type {
-  ClusterFailover,
-  FailoverAnatomy,
-  FailoverWait,
-  SentinelFailover,
-  SentinelWait,
-  StandingCause,
-} from '../../protocol/Summary.ts';
+import type { StandingCause } from '../../protocol/Summary.ts';
 import { sayWhy, type SayKey } from '../sayWhy.ts';
 import type { Offer } from '../../analysis/story/offers.ts';
 import type { Story } from '../../analysis/story/story.ts';
 import { factsOfCause } from '../factsOfCause.ts';
-import { factsOfUnrest, factsOfWait } from '../factsOfWait.ts';
+import { clusterWords, watchWords } from '../failoverWords.ts';
 import type { SlotRange } from '../../protocol/SlotOwnership.ts';
 import { saySlots } from '../slotWords.ts';
 import { firstWriteAtUs } from '../../analysis/outcome.ts';
@@ -82,81 +75,12 @@ function variantOf({ code, outageUs, failover }: Story, hasSlots: boolean): stri
   return hasSlots ? 'replacedSlots' : null;
 }
 
-/** Why a failover gets no further, as the end of a sentence; '' = nothing stands in its way. */
-export function sayObstacle(failover: FailoverAnatomy, nameOf: Cast['nameOf']): string {
-  return (failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf))
-    .reason;
-}
-
-function clusterWords(failover: ClusterFailover, nameOf: Cast['nameOf']) {
-  const { waitingFor, nodeTimeoutMs, master } = failover;
-  return {
-    candidate: nameOf(waitingFor?.candidate ?? -1),
-    timeout: sayTimeout(nodeTimeoutMs),
-    denier: nameOf(waitingFor?.denier ?? -1),
-    reason: waitingFor === null ? '' : sayReason(waitingFor, nameOf(master), nameOf),
-  };
-}
-
-function watchWords(failover: SentinelFailover, nameOf: Cast['nameOf']) {
-  const { waitingFor, downAfterMs, quorum, leader } = failover;
-  const { have = 0, need = quorum, candidate = -1, sentinel = leader } = waitingFor ?? {};
-  return {
-    candidate: nameOf(candidate),
-    timeout: sayTimeout(downAfterMs),
-    sentinel: nameOf(sentinel),
-    have,
-    need,
-    reason:
-      waitingFor === null ? sayUnrest(failover, nameOf) : sayBarrier(waitingFor, failover, nameOf),
-  };
-}
-
-function sayUnrest(failover: SentinelFailover, nameOf: Cast['nameOf']): string {
-  const { unrest } = failover;
-  return unrest === null ? '' : sayWhy(say, unrest, factsOfUnrest(failover, nameOf));
-}
-
-export function sayTimeout(ms: number): string {
-  return `${Number((ms / 1_000).toPrecision(3))} s`;
-}
-
-/** If no replica is good, one of them stands for all: the panel has every reason. */
-function sayBarrier(
-  wait: SentinelWait,
-  failover: SentinelFailover,
-  nameOf: Cast['nameOf'],
-): string {
-  const { block, unfit } = wait;
-  const about = factsOfWait(wait, failover, nameOf);
-  const [first] = unfit;
-  if (first !== undefined) {
-    const node = nameOf(first.node);
-    return sayCode(
-      'story.unfit',
-      { node, reason: sayWhy(say, first.reason, { ...about, node }) },
-      '',
-    );
-  }
-  return block === 'none' ? '' : sayWhy(say, block, about);
-}
-
 const say: SayKey = (key, params) => sayCode(key, params, '');
 
 function sayStanding(cause: StandingCause, nameOf: Cast['nameOf'], key: string): string {
   const about = factsOfCause(cause, nameOf);
   const reason = sayWhy(say, cause.id, about);
   return sayCode(key, { ...about, count: cause.nodes.length, reason }, '');
-}
-
-/** Why the candidate gets no further; that it never had a copy has itself a reason, which says more. */
-function sayReason(wait: FailoverWait, master: string, nameOf: Cast['nameOf']): string {
-  const { candidate, keys, ageUs, block, denial, trouble } = wait;
-  const age = formatDuration(Math.max(0, ageUs));
-  const about = { node: nameOf(candidate), master, keys, age };
-  if (denial !== null) return sayWhy(say, denial, about);
-  if (block === 'none') return '';
-  return sayWhy(say, trouble ?? block, about);
 }
 
 /** A few names, else how many there are. */

@@ -15,7 +15,7 @@ import { centreOn, currentView } from './camera.ts';
 import { drawMinimap } from './drawMinimap.ts';
 import { pointedUs, steppedUs } from './overviewTime.ts';
 import styles from './TimelineMinimap.module.css';
-import { useSpokenCursor } from './useSpokenCursor.ts';
+import { useSpokenCursor } from '../useSpokenCursor.ts';
 
 /**
  * The whole run in one thin strip: where things happened, and which part the timeline shows. Pressed, dragged or walked

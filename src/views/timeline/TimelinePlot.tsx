@@ -21,7 +21,7 @@ import { TimelineTip } from './TimelineTip.tsx';
 import { gutterPx, timelineRows } from './timelineSpace.ts';
 import { onTimelineKey } from './timelineKeys.ts';
 import { traceModel, traceStamp } from './traceModel.ts';
-import { useSpokenCursor } from './useSpokenCursor.ts';
+import { useSpokenCursor } from '../useSpokenCursor.ts';
 import { plotPoint, useTimelineGestures } from './useTimelineGestures.ts';
 import type { RunWords } from './useRunWords.ts';
 import { LanesAxis } from './LanesAxis.tsx';

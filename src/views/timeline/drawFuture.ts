@@ -12,7 +12,8 @@ import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { withAlpha } from '../../ui/withAlpha.ts';
 import { crowdPart } from './crowdPart.ts';
 import { drawBands } from './drawBands.ts';
-import { emptyModel, traceModel } from './traceModel.ts';
+import { traceModel } from './traceModel.ts';
+import { emptyModel } from '../FollowedModel.ts';
 
 /** Share of the paper's colour that lies over it. */
 const VEIL = 0.55;

@@ -1,88 +1,14 @@
 /** The `TimelineModel` of the lanes, kept in step with the trace list by feeding it what is new. */
-import { isolate } from '../../base/isolate.ts';
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
-import { appendTrace } from '../../charts/timeline/appendTrace.ts';
-import { createTimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
-import type { NodeCard, RunSummary } from '../../protocol/Summary.ts';
-import { topologyOf } from '../../formats/setup/countSetup.ts';
-import { inputsOfBranch, runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { futureStore } from '../../store/time/future.ts';
-import { traceStore } from '../../store/trace.ts';
-
-/** A model that follows the trace. Of a large run it has lanes only for the shard of one node. */
-export class FollowedModel {
-  #model: TimelineModel | null = null;
-  #builtFor = '';
-  /** Events of the list that the model has, those since forgotten included. */
-  #fed = 0;
-
-  /** Null until a run is open. */
-  read(focus: number | null): TimelineModel | null {
-    const { summary, generation } = runStore.getState();
-    const { list, epoch } = traceStore.getState();
-    if (summary === null) return null;
-    const { nodes, shards } = summary;
-    const first = lanedNodes(summary, focus)?.[0];
-    const wanted = [generation, epoch, nodes.length, shards.length, first].join('/');
-    const known = list.dropped + list.events.length;
-    if (this.#model === null || wanted !== this.#builtFor || known < this.#fed) {
-      this.#model = emptyModel(summary, focus);
-      this.#builtFor = wanted;
-      this.#fed = list.dropped;
-    }
-    // Events that the list has forgotten stay in the lanes: who is master now was decided long ago.
-    if (known > this.#fed)
-      appendTrace(this.#model, list.events, Math.max(0, this.#fed - list.dropped));
-    this.#fed = known;
-    return this.#model;
-  }
-
-  get stamp(): string {
-    return `${this.#builtFor}/${this.#fed}`;
-  }
-}
+import { FollowedModel } from '../FollowedModel.ts';
 
 const followed = new FollowedModel();
 
 /** Null until a run is open. */
 export function traceModel(): TimelineModel | null {
   return followed.read(selectionStore.getState().node);
-}
-
-/** Lanes for the nodes of the open run, before any event. */
-export function emptyModel(
-  summary: RunSummary,
-  focus = selectionStore.getState().node,
-): TimelineModel {
-  const { setup } = runStore.getState();
-  const empty = createTimelineModel(
-    summary,
-    setup !== null && topologyOf(setup).start === 'strangers',
-    lanedNodes(summary, focus),
-  );
-  beginJoined(empty, summary.nodes);
-  return empty;
-}
-
-/** Of a crowd only the chosen node's shard has lanes; undefined = every node has one. */
-function lanedNodes(
-  { nodes, shards }: RunSummary,
-  focus: number | null,
-): readonly number[] | undefined {
-  if (!isCrowd(nodes.length)) return undefined;
-  const card = nodes[focus ?? -1];
-  return card === undefined ? [] : (shards[card.shard]?.nodes ?? [card.index]);
-}
-
-/** Nodes that joined have no past before that. */
-function beginJoined({ lanes }: TimelineModel, nodes: readonly NodeCard[]): void {
-  for (const { atUs, input } of inputsOfBranch()) {
-    if (input.type !== 'process.add') continue;
-    const joined = nodes.find(({ name }) => name === isolate(input.process.name));
-    lanes.find(({ node }) => node === joined?.index)?.role.beginAt(atUs);
-  }
 }
 
 /** Differs whenever the model does, or the future that is drawn behind it. */

@@ -45,7 +45,7 @@ export const english = {
   scenario_idle: 'Messages of an idle cluster',
   scenario_meet: 'Nodes meet',
   scenario_messages: 'Messages around a failover (recorded, not repeated here)',
-  scenario_manual: 'A failover by hand',
+  scenario_manual: 'Manual failover',
   scenario_takeover: 'Most masters are dead, and their replicas take over',
   scenario_reshard: 'Slots move under load',
   scenario_migration: 'A replica moves to a master that has none',

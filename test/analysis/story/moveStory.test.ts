@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { OpenSlot, OperatorView } from '../../../src/protocol/Summary.ts';
+import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration.ts';
 import { tellMove } from '../../../src/analysis/story/moveStory.ts';
 
 const PROGRAM: OperatorView = {

@@ -5,12 +5,11 @@ import type {
   ClusterFailover,
   FailoverAnatomy,
   FailoverWait,
-  OpenSlot,
-  OperatorView,
   RunSummary,
   SentinelWait,
   StandingCause,
 } from '../../../src/protocol/Summary.ts';
+import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { currentFailover } from '../../../src/analysis/story/currentFailover.ts';
 import { tellMove } from '../../../src/analysis/story/moveStory.ts';

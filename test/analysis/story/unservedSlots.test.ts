@@ -71,7 +71,7 @@ test('unassigned slots are reported when full coverage is not required', () => {
 
 test('a master that is back but still rejects writes is not reported as recovered', () => {
   const run = recovered().kill(0).to(12_100).give(restart(0)).to(12_500);
-  expect(reportedOutage(run)).toMatch(/^A was back before .* Some keys cannot be written/);
+  expect(reportedOutage(run)).toMatch(/^A came back before .* Some keys cannot be written/);
 
   expect(sentenceOf(sceneOf(run.to(20_000)))).not.toContain('cannot be written');
 });

@@ -10,7 +10,8 @@ test('in a room all nodes stand where they stood, with larger words', () => {
   const at = ({ x, y }: { readonly x: number; readonly y: number }) => [x, y];
 
   expect(room.places.map(at)).toEqual(usual.places.map(at));
-  expect(room.labelPx).toBeGreaterThan(usual.labelPx * 1.6);
+  expect([usual.labelPx, usual.labelLines]).toEqual([14, 2]);
+  expect([room.labelPx, room.labelLines]).toEqual([20, 1]);
   expect(room.places[0]?.radius).toBeGreaterThan(usual.places[0]?.radius ?? Infinity);
 });
 

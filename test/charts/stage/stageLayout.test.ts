@@ -48,12 +48,14 @@ describe.each(SIZES)('on a Stage of %i × %i', (width, height) => {
 
   test('labels have room of their own while they are shown', () => {
     for (const [masters, replicas] of TOPOLOGIES) {
-      const { places, detail } = layoutStage(shards(masters, replicas), width, height);
+      const { places, detail, labelLines } = layoutStage(shards(masters, replicas), width, height);
       if (detail !== 'full') continue;
+      // Where there is room for one line only, the short forms of the labels are drawn.
+      const [wide, high] = labelLines === 2 ? [116, 32] : [62, 18];
       for (const [at, one] of places.entries())
         for (const two of places.slice(at + 1)) {
-          const isBeside = Math.abs(one.x - two.x) >= 92;
-          const isBelow = Math.abs(one.y - two.y) >= one.radius + two.radius + 18;
+          const isBeside = Math.abs(one.x - two.x) >= wide;
+          const isBelow = Math.abs(one.y - two.y) >= one.radius + two.radius + high;
           expect(isBeside || isBelow).toBe(true);
         }
     }
@@ -78,13 +80,13 @@ test('no cluster and no room are answered, not divided by', () => {
   expect(layoutStage(shards(50, 3), 60, 60).places).toHaveLength(200);
 });
 
-test('a large screen has larger discs and words, a laptop the usual ones', () => {
+test('a large screen has larger discs than a laptop, and both have words of 15 px', () => {
   const sizesOn = (width: number, height: number) => {
     const { places, labelPx } = layoutStage(shards(3, 1), width, height);
     return { disc: Math.max(...places.map((place) => place.radius)), words: labelPx };
   };
-  expect(sizesOn(888, 560)).toEqual({ disc: 46, words: 11 });
+  expect(sizesOn(888, 560)).toEqual({ disc: 44, words: 15 });
   const hall = sizesOn(1366, 720);
   expect(hall.disc).toBeGreaterThan(54);
-  expect(hall.words).toBeGreaterThan(12);
+  expect(hall.words).toBe(15);
 });

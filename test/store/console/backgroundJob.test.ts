@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { OperatorView } from '../../../src/protocol/Summary.ts';
+import type { OperatorView } from '../../../src/protocol/SlotMigration.ts';
 import {
   answerProgram,
   continueProgram,

@@ -41,7 +41,11 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     packages: ['zustand'],
   },
   files: { folders: ['base', 'protocol', 'formats', 'lessons', 'store'], packages: ['zustand'] },
-  charts: { folders: ['base'], vocabulary: ['protocol'], packages: ['d3-array', 'd3-polygon', 'd3-scale', 'd3-shape'] },
+  charts: {
+    folders: ['base'],
+    vocabulary: ['protocol'],
+    packages: ['d3-array', 'd3-polygon', 'd3-scale', 'd3-shape'],
+  },
   ui: {
     folders: ['base'],
     packages: [
@@ -112,6 +116,8 @@ const ENGINE_ORDER: readonly string[] = [
 ];
 /** Two answers to one question, which must not lean on each other although one stands above. */
 const ENGINE_STRANGERS: Readonly<Record<string, readonly string[]>> = { cluster: ['sentinel'] };
+/** Folders of src/views that have no panel of their own, and that the Overview puts together. */
+const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'faults', 'failover']);
 /** Questions that everybody asks of plain data: words of the vocabulary, although they are functions. */
 const QUESTIONS = 'src/protocol/deployment.ts';
 /** The engine's entry points. `lua.ts` exports nothing: loading it gives the engine Lua. */
@@ -162,7 +168,8 @@ function judgeBetweenPanels(
   target: string | undefined,
 ): string | undefined {
   const isOwnOrShared = target === inner || target === undefined || target === 'crowd';
-  return isOwnOrShared ? undefined : `a panel is imported by the app alone: ${target}`;
+  const isPart = inner === 'overview' && OVERVIEW_PARTS.has(target);
+  return isOwnOrShared || isPart ? undefined : `a panel is imported by the app alone: ${target}`;
 }
 
 function judgeInsideEngine(inner: string, target: string | undefined): string | undefined {

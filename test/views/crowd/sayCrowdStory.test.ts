@@ -38,10 +38,10 @@ test('a site that is cut off is told by counts, and healing is offered when all 
   const made = cluster();
   made.cut(made.site(3));
   expect(told(made)).toBe(
-    'Site 3 is cut off; none of its 20 masters is replaced yet. Nothing needs you so far.',
+    'Site 3 is cut off; none of its 20 masters is replaced yet. No manual action is needed so far.',
   );
   expect(told(replace(cluster().cut(made.site(3)), 3, 20))).toBe(
-    'Site 3 is cut off; all its 20 masters are replaced. Nothing needs you so far. [Heal the network]',
+    'Site 3 is cut off; all its 20 masters are replaced. No manual action is needed so far. [Heal the network]',
   );
 });
 
@@ -51,10 +51,10 @@ test('a master whom nobody can replace is named, and the button is for it', () =
   const story = tellCrowd(made.crowd, made.standing, made.fields);
   expect(story).toMatchObject({ deed: { action: 'restart', nodes: [1] } });
   expect(told(made)).toContain(
-    'Site 3 is cut off; 8 of its 20 masters are replaced. Nobody can replace B. [',
+    'Site 3 is cut off; 8 of its 20 masters are replaced. No replica can replace B. [Restart 1 node]',
   );
   expect(told(made, 'zh')).toContain(
-    '机房 3 已被隔离；其 20 个主节点已有 8 个被接替。无人能接替 B。',
+    '机房 3 已被隔离；其 20 个主节点已有 8 个被接替。没有副本能接替 B。',
   );
 });
 
@@ -63,8 +63,8 @@ test('without a majority it says how many are missing, and that nobody serves', 
   made.kill(...made.site(2), ...made.site(3));
   for (const node of made.site(1)) made.set(node, { clusterOk: 0 });
   expect(told(made)).toBe(
-    'Site 2 and Site 3 are down. Nobody can replace 40 masters: 20 can vote, 31 are needed. ' +
-      'Meanwhile nobody serves. [Start 40 nodes again]',
+    'Site 2 and Site 3 are down. No replica can replace 40 masters: 20 can vote, and 31 are needed. ' +
+      'The cluster is down. [Restart 40 nodes]',
   );
 });
 
@@ -73,19 +73,19 @@ test('a site without power is brought back as a whole, without others that were 
   for (const node of made.site(1)) made.set(node, { state: ProcessState.powerCut });
   expect(told(replace(made, 1, 20).kill(made.node('B/1')))).toBe(
     'Site 1 is down; all its 20 masters are replaced. One more node is out. ' +
-      'Nothing needs you so far. [Bring Site 1 back]',
+      'No manual action is needed so far. [Bring Site 1 back]',
   );
 });
 
 test('nodes of no one site are counted, and at most two are named', () => {
   expect(told(cluster(0).kill(60, 61, 62))).toBe(
-    '3 nodes are down; no master is among them. Nothing needs you so far. [Start 3 nodes again]',
+    '3 nodes are down; no master is among them. No manual action is needed so far. [Restart 3 nodes]',
   );
   expect(told(cluster(0).kill(0, 1, 60, 61))).toBe(
-    '4 nodes are down. Nobody can replace A or B. [Start 2 nodes again]',
+    '4 nodes are down. No replica can replace A or B. [Restart 2 nodes]',
   );
   expect(told(cluster(0).cut([0, 60]))).toBe(
-    '2 nodes are cut off. Nobody can replace A. [Heal the network]',
+    '2 nodes are cut off. No replica can replace A. [Heal the network]',
   );
 });
 

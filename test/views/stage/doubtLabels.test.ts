@@ -27,16 +27,16 @@ test('who suspects a node, and who holds it for failed, is told in words', () =>
     [1, 0, Belief.pfail],
     [3, 0, Belief.fail],
   ] as const;
-  expect(said(cluster(beliefs))).toEqual({ 1: 'suspects A', 3: 'says A failed' });
+  expect(said(cluster(beliefs))).toEqual({ 1: 'marks A PFAIL', 3: 'marks A FAIL' });
 });
 
-test('a master without a majority is said to refuse commands, not whom it misses', () => {
+test('a master without a majority is said to reject writes, not whom it misses', () => {
   const scene = cluster([
     [3, 0, Belief.pfail],
     [3, 4, Belief.pfail],
   ]);
   scene.frame.nodes[3 * NodeField.size + NodeField.clusterOk] = 0;
-  expect(said(scene)).toEqual({ 3: 'refuses commands' });
+  expect(said(scene)).toEqual({ 3: 'rejects writes' });
 });
 
 test('who has no slots any more is missed by nobody', () => {

@@ -80,10 +80,13 @@ test('of the dots that are kept only those are painted again that have changed',
     [0, 1_000],
     [0, 0],
   ]);
+  // With the first fault the 998 nodes of healthy shards recede. Only the replica of the killed master stays as it was.
   made.kill(0);
-  expect(draw()).toEqual([1, 1]);
+  expect(draw()).toEqual([999, 999]);
   made.elect(500);
   expect(draw()).toEqual([2, 1]);
+  made.kill(1);
+  expect(draw()).toEqual([2, 2]);
 });
 
 test('of a lost site nobody is named; who needs a person is, in red, as are candidate and selection', () => {

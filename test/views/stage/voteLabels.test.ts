@@ -53,10 +53,10 @@ test('below the nodes stands who may vote, and who has', () => {
   const said = [...voteLabels(election())].map(([node, [label]]) => [node, label?.text]);
 
   expect(Object.fromEntries(said)).toEqual({
-    0: 'dead, still counted',
+    0: 'down, still counted',
     2: 'no vote',
-    3: 'said yes',
-    4: 'is being asked',
+    3: 'voted',
+    4: 'vote requested',
     5: 'no vote',
   });
 });

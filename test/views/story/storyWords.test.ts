@@ -27,7 +27,7 @@ test('a story names who it is about, and how long it took', () => {
   const failover = recordedAnatomy();
   const story = { ...NO_STORY, code: 'replaced', failover, outageUs: 3_390_000 } as const;
 
-  expect(sayStory(story, cast)).toBe('#3 has replaced #2. Its clients had to wait 3.39 s.');
+  expect(sayStory(story, cast)).toBe('#3 replaced #2 as master. Writes failed for 3.39 s.');
 });
 
 test('a failover that goes on says when the whole cluster stands still', () => {
@@ -35,7 +35,7 @@ test('a failover that goes on says when the whole cluster stands still', () => {
   const story = { ...NO_STORY, code: 'failed', failover, isNobodyServing: true } as const;
 
   expect(sayStory(story, cast)).toBe(
-    'A majority agrees: #2 has failed (FAIL). Meanwhile nobody serves (cluster_state:fail).',
+    'A majority agrees that #2 has failed (FAIL). The cluster is down (CLUSTERDOWN).',
   );
 });
 

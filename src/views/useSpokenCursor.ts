@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
-import { formatClock } from '../../charts/time/formatTime.ts';
-import { onFrame } from '../../store/link/frameLoop.ts';
-import { runClock } from '../../store/time/runClock.ts';
+import { formatClock } from '../charts/time/formatTime.ts';
+import { onFrame } from '../store/link/frameLoop.ts';
+import { runClock } from '../store/time/runClock.ts';
 
 /** Tells assistive technology where the cursor is, without a render per frame. */
 export function useSpokenCursor(slider: RefObject<HTMLInputElement | null>): void {

@@ -2,7 +2,7 @@
  * The last minute of every node's lag, sampled from frames by virtual time.
  * Kept outside React; sampling goes on once begun, so that a panel opened later shows the past minute.
  */
-import { RingSeries } from '../../charts/series/RingSeries.ts';
+import { RingSeries } from '../charts/series/RingSeries.ts';
 import {
   ENDED,
   FrameHeader,
@@ -10,9 +10,9 @@ import {
   NodeRole,
   ReplLink,
   type FrameView,
-} from '../../protocol/Frame.ts';
-import { onFrame } from '../../store/link/frameLoop.ts';
-import { runStore } from '../../store/run.ts';
+} from '../protocol/Frame.ts';
+import { onFrame } from '../store/link/frameLoop.ts';
+import { runStore } from '../store/run.ts';
 
 /** The longest span a chart shows. */
 const SPAN_US = 60_000_000;
