@@ -40,9 +40,10 @@ export function sharedBy(pairs: readonly Pair[]): readonly string[] {
   for (const { en, zh } of pairs) {
     // Single words may well have the same translation.
     if ((withoutParameters(zh).match(/\p{Script=Han}/gu) ?? []).length < SENTENCE_MIN) continue;
-    const same = english.get(zh) ?? new Set();
-    // A heading and a caption may differ in their first letter, which Chinese cannot show.
-    english.set(zh, same.add(en.charAt(0).toLowerCase() + en.slice(1)));
+    const same = english.get(zh) ?? new Set<string>();
+    // A heading and a caption may differ in capitals, which Chinese does not have.
+    if (![...same].some((other) => other.toLowerCase() === en.toLowerCase())) same.add(en);
+    english.set(zh, same);
   }
   return [...english].flatMap(([zh, same]) =>
     same.size > 1 ? [`${zh}: ${[...same].join(' | ')}`] : [],
