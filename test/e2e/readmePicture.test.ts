@@ -11,8 +11,6 @@ test('the picture in the README shows today’s page; npm run screenshots takes 
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openRunning(page);
-  // The panel that is fetched last.
-  await expect(page.getByRole('region', { name: 'Failover' }).first()).toBeVisible();
   const pictured = partsOfPicture();
   const shown = await partsOf(page);
   expect(shown.map(({ name }) => name)).toEqual(pictured.map(({ name }) => name));

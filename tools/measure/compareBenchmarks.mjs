@@ -10,6 +10,7 @@ import { spawn } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { median } from './drivePage.mjs';
 import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
 import { ROOT } from '../../scripts/run.mjs';
 
@@ -44,11 +45,6 @@ function startWorker(checkout, row) {
     },
     end: () => void worker.stdin.end(),
   };
-}
-
-/** @param {readonly number[]} values */
-function median(values) {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }
 
 /**

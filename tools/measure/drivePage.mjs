@@ -6,6 +6,10 @@
 export const SECONDS = `(document.querySelector('[data-testid="clock"]')?.textContent ?? '').trim().split(':')
   .reduce((sum, part) => sum * 60 + Number.parseFloat(part), 0)`;
 
+/** An expression of the page: whether the failover timeline shows a failover whose phases have all ended. */
+export const IS_FAILOVER_OVER = `(document.querySelector('[data-phase]') !== null &&
+  document.querySelector('[data-phase]:not([data-state="done"], [data-state="skipped"])') === null)`;
+
 /**
  * @param {Page} page
  * @param {number} seconds
@@ -40,12 +44,35 @@ export async function command(page, name) {
  * @param {number} replicas of each
  */
 export async function fillSetup(page, masters, replicas) {
-  await page.getByRole('button', { name: 'Lessons and runs' }).click();
-  await page.getByRole('button', { name: 'Your own setup…' }).click();
-  const form = page.getByRole('dialog', { name: 'Your own setup' });
+  await command(page, 'New cluster…');
+  const form = page.getByRole('dialog').filter({ has: page.getByLabel('Replicas per master') });
   await form.getByLabel('Masters', { exact: true }).fill(String(masters));
   await form.getByLabel('Replicas per master').fill(String(replicas));
   return form;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name of a node that the menu lists
+ */
+export async function killNode(page, name) {
+  await page.getByRole('button', { name: 'Kill a node' }).click();
+  await page.getByRole('menuitem', { name: new RegExp(`^Kill ${name}(?![A-Z/])`) }).click();
+}
+
+/**
+ * Shows the whole run on the failover timeline and focuses its cursor, so that Shift+ArrowLeft rewinds by a tenth of the run.
+ *
+ * @param {Page} page
+ */
+export async function focusTimeCursor(page) {
+  await page.getByRole('button', { name: 'Whole run', exact: true }).click();
+  await page.getByRole('slider', { name: 'Time cursor of the failover timeline' }).focus();
+}
+
+/** @param {readonly number[]} values */
+export function median(values) {
+  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }
 
 /**

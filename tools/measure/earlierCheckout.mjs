@@ -11,6 +11,8 @@ const OUTPUT_BYTES_MAX = 1 << 30;
  */
 const MOVED_MODULES = [
   ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],
+  // An engine without this module has Lua built in.
+  ['src/engine/lua.ts', 'src/engine/index.ts', '*'],
   ['src/formats/setup/expandSetup.ts', 'src/protocol/expandSetup.ts', '*'],
   ['src/formats/setup/sites.ts', 'src/protocol/sites.ts', '*'],
   ['tools/bench.ts', 'src/cli/bench.ts', '*'],

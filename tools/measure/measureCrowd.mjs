@@ -6,7 +6,14 @@
  * `node tools/measure/measureCrowd.mjs [folder of the page] [masters]`
  */
 import { launchChromium } from '../../scripts/chromium.mjs';
-import { fillSetup, SECONDS, spreadOf, waitForClock, waitUntil } from './drivePage.mjs';
+import {
+  fillSetup,
+  focusTimeCursor,
+  SECONDS,
+  spreadOf,
+  waitForClock,
+  waitUntil,
+} from './drivePage.mjs';
 import { askWorker, usedMb } from './heap.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
@@ -19,7 +26,8 @@ await page.goto(site.url);
 await waitForClock(page, 1);
 const session = await page.context().newCDPSession(page);
 const worker = await askWorker(session);
-const list = page.getByRole('navigation', { name: 'Shards' });
+await page.getByRole('button', { name: 'Nodes', exact: true }).click();
+const list = page.getByRole('navigation', { name: 'Nodes' });
 
 /** @param {object} figures */
 const say = (figures) => console.log(JSON.stringify(figures));
@@ -88,8 +96,7 @@ async function memory() {
 /** Each key goes back by a tenth of the run. */
 async function seekBack() {
   await page.keyboard.press('Space');
-  await page.getByRole('button', { name: 'Show the whole run' }).click();
-  await page.getByRole('slider', { name: 'Time cursor of the whole page' }).focus();
+  await focusTimeCursor(page);
   for (const what of ['a tenth of the run back', 'another tenth back']) {
     const [startMs, from] = [performance.now(), Number(await page.evaluate(SECONDS))];
     await page.keyboard.press('Shift+ArrowLeft');

@@ -1,12 +1,23 @@
 /**
- * First visits to the built page in headless Chromium, as lines of JSON: medians of the times until something is painted,
- * until the cluster's clock moves, and until a master is dead that was killed as soon as it moved; with the page's thread
- * at full speed and at a quarter of it.
+ * `node tools/measure/measureFirstLoad.mjs [FOLDER] [--beside REVISION] [--visits N]`
+ *
+ * First visits to the built page in headless Chromium, as lines of JSON: the median times until the first paint, until
+ * the clock moves, and until a master that was killed at that moment is shown as killed. Each is measured with the page's
+ * thread at full speed and at a quarter of it.
+ *
+ * `--beside` also builds an earlier commit and alternates between the two pages, so that other load on the machine
+ * affects both alike. `ratio` is today's time to a moving cluster divided by the earlier one. The exit code is 1 if a
+ * ratio is over the budget.
  */
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { launchChromium } from '../../scripts/chromium.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
+import { median } from './drivePage.mjs';
+import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
 
-const VISITS = 5;
+/** The cluster may start to move at most a tenth later than at the earlier commit. */
+const RATIO_MAX = 1.1;
 
 /** When the clock showed another time than at first. */
 const WAIT_FOR_MOTION = `new Promise((done) => {
@@ -19,12 +30,12 @@ const WAIT_FOR_MOTION = `new Promise((done) => {
   };
   look();
 })`;
-/** Presses K, and waits until a row of the list of shards says so. */
+/** Presses K, and waits until a node of the topology is described as killed. */
 const WAIT_FOR_KILL = `new Promise((done) => {
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', bubbles: true }));
   const look = () => {
-    const shards = document.querySelector('nav[aria-label="Shards"]')?.textContent ?? '';
-    if (shards.includes('killed')) done(performance.now());
+    const nodes = [...document.querySelectorAll('[data-node]')];
+    if (nodes.some((node) => node.textContent.includes('killed'))) done(performance.now());
     else requestAnimationFrame(look);
   };
   look();
@@ -50,20 +61,58 @@ async function visit(browser, url, slowness) {
   return { paintedMs, movesMs, killedMs };
 }
 
-/** @param {readonly number[]} values */
-function median(values) {
-  return Math.round(values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0);
+/** @typedef {Awaited<ReturnType<typeof visit>>} Visit */
+
+/** @param {readonly Visit[]} visits */
+function mediansOf(visits) {
+  /** @param {keyof Visit} name */
+  const of = (name) => Math.round(median(visits.map((one) => one[name])));
+  return { paintedMs: of('paintedMs'), movesMs: of('movesMs'), killedMs: of('killedMs') };
 }
 
-const site = await startStaticServer({ folder: process.argv[2] ?? 'dist' });
+/**
+ * Visits the pages in turn, in an order that is reversed every round.
+ *
+ * @param {import('@playwright/test').Browser} browser
+ * @param {readonly string[]} urls
+ * @param {number} slowness
+ * @param {number} rounds
+ * @returns the medians of each page
+ */
+async function visitInTurn(browser, urls, slowness, rounds) {
+  const pages = urls.map((url) => ({ url, visits: /** @type {Visit[]} */ ([]) }));
+  for (let round = 0; round < rounds; round++)
+    for (const { url, visits } of round % 2 === 0 ? pages : pages.toReversed())
+      visits.push(await visit(browser, url, slowness));
+  return pages.map(({ visits }) => mediansOf(visits));
+}
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { beside: { type: 'string' }, visits: { type: 'string', default: '11' } },
+});
+if (!/^[1-9]\d*$/.test(values.visits)) {
+  console.error(`--visits must be a positive whole number, not "${values.visits}"`);
+  process.exit(2);
+}
+const earlier = values.beside === undefined ? undefined : earlierCheckout(values.beside);
+if (earlier) outputOf(process.execPath, ['scripts/build.mjs'], earlier.folder);
+const folders = [positionals[0] ?? 'dist', ...(earlier ? [join(earlier.folder, 'dist')] : [])];
+const sites = await Promise.all(folders.map((folder) => startStaticServer({ folder })));
+const urls = sites.map(({ url }) => url);
 const browser = await launchChromium();
+// A browser's first page also pays for the start of the browser.
+await visitInTurn(browser, urls, 1, 1);
 for (const slowness of [1, 4]) {
-  const visits = [];
-  for (let at = 0; at < VISITS; at++) visits.push(await visit(browser, site.url, slowness));
-  const paintedMs = median(visits.map((one) => one.paintedMs));
-  const movesMs = median(visits.map((one) => one.movesMs));
-  const killedMs = median(visits.map((one) => one.killedMs));
-  console.log(JSON.stringify({ slowness, paintedMs, movesMs, killedMs }));
+  const [now, then] = await visitInTurn(browser, urls, slowness, Number(values.visits));
+  const ratio = now && then && Number((now.movesMs / then.movesMs).toFixed(3));
+  const beside = then && { commit: earlier?.commit, ...then };
+  console.log(JSON.stringify({ slowness, ...now, beside, ratio }));
+  if (ratio !== undefined && ratio > RATIO_MAX) {
+    console.error(`The ratio ${ratio} is over the budget of ${RATIO_MAX}.`);
+    process.exitCode = 1;
+  }
 }
 await browser.close();
-await site.close();
+await Promise.all(sites.map((site) => site.close()));
+earlier?.remove();

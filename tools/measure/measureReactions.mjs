@@ -1,9 +1,9 @@
 /**
- * How soon the built page answers in headless Chromium, as lines of JSON: from a key that kills a node, and from one
- * that scrubs through time, until the change is painted; and the time between two frames while a failover is under way.
+ * How soon the built page responds in headless Chromium, as lines of JSON: the time from a key that kills a node, and
+ * from a key that rewinds the run, until the change is painted.
  */
 import { launchChromium } from '../../scripts/chromium.mjs';
-import { command, fillSetup, SECONDS, spreadOf, waitForClock, waitUntil } from './drivePage.mjs';
+import { command, focusTimeCursor, spreadOf, waitForClock } from './drivePage.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
 const KILLED = [3, 4, 5, 0, 1];
@@ -11,13 +11,6 @@ const KILLED = [3, 4, 5, 0, 1];
 const SCRUBS = 7;
 /** How far a run has come when it is scrubbed through: virtual seconds. */
 const SCRUBBED_SECONDS = 60;
-const FAILOVER_MS = 8_000;
-/** Masters, and replicas of each. */
-const SIZES = /** @type {const} */ ([
-  [3, 1],
-  [30, 1],
-  [50, 3],
-]);
 
 /**
  * `watch(selector)` begins `reaction`: ms from the next key until the first frame with another text in the element
@@ -34,20 +27,6 @@ const WATCH = `globalThis.watch = (selector) => void (globalThis.reaction = new 
     requestAnimationFrame(look);
   }, { once: true, capture: true });
 }))`;
-
-/** Times between frames for so long. */
-const FRAMES = `new Promise((done) => {
-  const gaps = [];
-  const end = performance.now() + ${FAILOVER_MS};
-  let last;
-  const tick = (now) => {
-    if (last !== undefined) gaps.push(now - last);
-    last = now;
-    if (now < end) requestAnimationFrame(tick);
-    else done(gaps);
-  };
-  requestAnimationFrame(tick);
-})`;
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -86,28 +65,11 @@ async function killToPaint(page) {
 async function scrubToPaint(page) {
   await command(page, 'Speed: 10×');
   await waitForClock(page, SCRUBBED_SECONDS);
-  await page.getByRole('button', { name: 'Show the whole run' }).click();
-  await page.getByRole('slider', { name: 'Time cursor of the whole page' }).focus();
+  await focusTimeCursor(page);
   const times = [];
   for (let at = 0; at < SCRUBS; at++)
     times.push(await reaction(page, '[data-testid="clock"]', 'Shift+ArrowLeft'));
   return times;
-}
-
-/**
- * @param {Page} page
- * @param {readonly [masters: number, replicas: number]} size
- */
-async function framesInFailover(page, [masters, replicas]) {
-  const form = await fillSetup(page, masters, replicas);
-  await form.getByRole('button', { name: 'Start', exact: true }).click();
-  await form.waitFor({ state: 'hidden' });
-  // The clock of the run before, which was past two seconds, has begun again.
-  await waitUntil(page, `${SECONDS} < 2`);
-  await waitForClock(page, 5);
-  await select(page, 0);
-  await page.keyboard.press('k');
-  return /** @type {number[]} */ (await page.evaluate(FRAMES));
 }
 
 /**
@@ -134,12 +96,5 @@ async function visit(measure) {
 
 say('kill to paint', await visit(killToPaint));
 say('scrub to paint', await visit(scrubToPaint));
-for (const size of SIZES) {
-  const nodes = size[0] * (size[1] + 1);
-  say(
-    `frames of ${nodes} nodes in a failover`,
-    await visit((page) => framesInFailover(page, size)),
-  );
-}
 await browser.close();
 await site.close();

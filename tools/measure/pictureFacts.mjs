@@ -1,6 +1,6 @@
 /**
- * What can be seen of the page in the README's picture, in words: every part with its place, every tab and every button that
- * stands there whatever the run does. The picture is old when today's page has others.
+ * The layout of the page in the README's picture: the name and position of each region, tab and button that does not
+ * depend on the run. The picture is out of date when today's page has a different layout.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,14 +9,16 @@ import { ROOT } from '../../scripts/run.mjs';
 /** @typedef {{ readonly name: string, readonly box: readonly number[] }} Part */
 
 const FILE = join(ROOT, 'docs/slotscope.json');
+const CHARTS = ['slot-ownership', 'replication-lag', 'failover-timeline'];
 
 /**
- * Of a page that is open at the size of the picture.
+ * Lists the parts of a page that is open at the size of the picture, once its charts have loaded.
  *
  * @param {import('@playwright/test').Page} page
  * @returns {Promise<readonly Part[]>}
  */
-export function partsOf(page) {
+export async function partsOf(page) {
+  for (const chart of CHARTS) await page.getByTestId(chart).waitFor();
   return page.evaluate(() =>
     [...document.querySelectorAll('header button, header select, [role=tab], section, nav')]
       .flatMap((element) => {

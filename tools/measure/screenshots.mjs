@@ -3,6 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { DIST, ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
 import { ensureChromium, launchChromium } from '../../scripts/chromium.mjs';
+import { IS_FAILOVER_OVER, killNode, SECONDS, waitForClock, waitUntil } from './drivePage.mjs';
 import { keepParts, partsOf } from './pictureFacts.mjs';
 import { ROOT } from '../../scripts/run.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
@@ -12,42 +13,26 @@ const PICTURES = /** @type {const} */ ([
   ['dark', 'slotscope-dark.png'],
 ]);
 const FOLDER = join(ROOT, 'docs');
-/** The cluster has settled: replicas are in sync and writes flow. */
-const SETTLED_S = 4;
+/** By then the replicas are in sync and the lag chart has some history. */
+const SETTLED_S = 7;
+/** After the first successful write, so that the charts show the recovery too. */
+const AFTER_S = 0.6;
 
 /**
- * Stops the run in the middle of an election: B is FAIL, its replica's clock hand runs.
+ * Kills master B and pauses the run just after its failover.
  *
  * @param {import('@playwright/test').Page} page
  */
-async function breakTheCluster(page) {
-  await page.waitForFunction((seconds) => {
-    const text = document.querySelector('[data-testid="clock"]')?.textContent ?? '';
-    return Number(text.split(':')[1]?.slice(0, 6)) >= seconds;
-  }, SETTLED_S);
-  await page.locator('#console-input').fill('SET user:1 hello');
-  await page.locator('#console-input').press('Enter');
-  await page.getByText('Redirected to slot').waitFor();
-  await page.locator('[data-node="1"]').focus();
-  await page.keyboard.press('Enter');
-  await page.keyboard.press('k');
-  await runUntil(page, 'FAIL');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await page.waitForFunction(() => /waits [0-6]\d\d ms more/.test(document.body.innerText));
-  await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
-  await page.getByRole('button', { name: 'Show the last failover' }).click();
-  await page.getByRole('button', { name: /^B\/1 replica/ }).click();
+async function failOver(page) {
+  await waitForClock(page, SETTLED_S);
+  await killNode(page, 'B');
+  await waitUntil(page, IS_FAILOVER_OVER);
+  await waitForClock(page, Number(await page.evaluate(SECONDS)) + AFTER_S);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  // Clears the selection.
+  await page.getByRole('button', { name: 'Play', exact: true }).blur();
+  await page.keyboard.press('Escape');
   await page.mouse.move(0, 0);
-}
-
-/**
- * @param {import('@playwright/test').Page} page
- * @param {string} name
- */
-async function runUntil(page, name) {
-  await page.getByRole('button', { name: 'Step by', exact: true }).click();
-  await page.getByRole('menuitem', { name: `Run until the next ${name}` }).click();
-  await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
 }
 
 /**
@@ -57,14 +42,12 @@ async function runUntil(page, name) {
 async function takeAll(browser, url) {
   for (const [colorScheme, name] of PICTURES) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme });
+    await page.addInitScript(() => localStorage.setItem('slotscope.slowMotion', '"never"'));
     await page.goto(url);
-    await page.getByRole('tab', { name: 'Stage' }).waitFor();
+    await waitForClock(page, 2);
     if (colorScheme === 'light') keepParts(await partsOf(page));
-    await breakTheCluster(page);
-    // Tooltips and the toolbar's focus ring fade.
-    await page.evaluate(() => {
-      if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
-    });
+    await failOver(page);
+    // Tooltips and focus rings fade.
     await page.waitForTimeout(800);
     await page.screenshot({ path: join(FOLDER, name) });
     console.log(`docs/${name}`);
