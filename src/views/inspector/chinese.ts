@@ -64,7 +64,7 @@ export const chinese: Translated<typeof english> = {
   noCluster: '这些服务器没有启用 Cluster，因此不会互相检测故障。',
   copyId: '复制 ID',
   toStreams: 'Stream',
-  noStreams: '这个节点没有 Stream。在控制台里建一个：XADD jobs * mail kim',
+  noStreams: '这个节点没有 Stream。在 redis-cli 中创建一个：XADD jobs * mail kim',
   entries: '条目',
   hintLastId: '它给出过的最大 ID：先是毫秒，再是这一毫秒内的序号。',
   hintDelivered: '消费者组从这个条目之后继续读。',
