@@ -39,7 +39,7 @@ export const chinese: Translated<typeof english> = {
   getDump: '下载 dump.rdb',
   getFolder: '下载 AOF 文件夹',
   give: '向该节点导入文件',
-  noDump: '{{name}} 还没有写过快照：在它的 redis-cli 中执行 BGSAVE 即可。',
+  noDump: '{{name}} 还没有写过快照：在该节点上执行 BGSAVE 即可。',
   noFolder: '{{name}} 没有 AOF 文件：appendonly 已关闭。',
   giveHint:
     'dump.rdb，或 AOF 文件夹（.tar，或全部文件连同 manifest），也可以是 gzip 压缩的。节点会用它重新启动。',
