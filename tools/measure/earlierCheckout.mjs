@@ -64,6 +64,6 @@ function forwardMovedModules(folder) {
     if (existsSync(file)) continue;
     mkdirSync(dirname(file), { recursive: true });
     const from = posix.relative(posix.dirname(path), earlierPath);
-    writeFileSync(file, `export ${names} from '${from}';\n`);
+    writeFileSync(file, `export ${names} from './${from}';\n`);
   }
 }
