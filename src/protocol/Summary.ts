@@ -318,7 +318,7 @@ export interface RunSummary {
   readonly failovers: readonly FailoverAnatomy[];
   readonly causes: readonly StandingCause[];
   readonly exposed: readonly ExposedMaster[];
-  /** The last one, if there was any. */
+  /** The last fifty, oldest first. */
   readonly handovers: readonly Handover[];
   /** The last meeting of two clusters, if there was any. */
   readonly mergers: readonly Merger[];

@@ -43,3 +43,28 @@ test('a large run tells its cards when they change, and the page has whole summa
   expect(told.filter(({ nodes }) => nodes.length > 0).length).toBeLessThan(4);
   expect(told.map(withCards).at(-1)).toEqual(bench.host.session?.publisher.summarize());
 });
+
+test('each summary directly follows a frame', () => {
+  const bench = new HostBench(engineApi);
+  bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 0 });
+  bench.get('transport.play', null);
+  bench.wait(1_000);
+  const followsFrame = bench.told.flatMap((message, at) => {
+    if (message.kind !== 'event' || message.name !== 'summary') return [];
+    const before = bench.told[at - 1];
+    return before?.kind === 'event' && before.name === 'frame';
+  });
+
+  expect(followsFrame.length).toBeGreaterThanOrEqual(9);
+  expect(followsFrame).not.toContain(false);
+});
+
+test('summaries go on while the page returns no frames, as in a hidden tab', () => {
+  const bench = new HostBench(engineApi);
+  bench.returnsFrames = false;
+  bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 0 });
+  bench.get('transport.play', null);
+  bench.wait(2_000);
+
+  expect(bench.events('summary').at(-1)?.nowUs).toBeGreaterThan(1_800_000);
+});

@@ -5,19 +5,23 @@ import type { PhaseName } from '../anatomy/phase.ts';
 import { phaseBetween, type Episode, type EpisodePhase } from './Episode.ts';
 
 export interface FailoverContext {
-  readonly hasClients: boolean;
-  /** The time of the failover's last event, which ends one whose master came back. */
-  readonly lastEventUs: number;
+  /** Clients wait, or have waited, for a write to succeed. `writeOkAtUs` then ends the episode. */
+  readonly awaitsWrite: boolean;
+  /** When the master came back, if it did. */
+  readonly returnedUs: number;
 }
 
 export function automaticEpisode(failover: FailoverAnatomy, context: FailoverContext): Episode {
-  const { master, winner, waitingFor, faultAtUs, wonAtUs, outcome } = failover;
-  const endUs = endOf(failover, context);
-  const all = anatomyPhases(failover, faultAtUs, context.hasClients);
+  const { master, winner, waitingFor, faultAtUs, outcome } = failover;
+  const decidedUs = decisionOf(failover, context);
+  const endUs = endOf(failover, decidedUs, context);
+  const all = anatomyPhases(failover, faultAtUs, context.awaitsWrite);
   const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')];
-  const phases = shown.map(({ name, state, startUs, endUs: doneUs }) => {
-    // A promotion ends the phases before it, but not those that follow from it.
-    const untilUs = outcome !== 'won' ? endUs : startUs < wonAtUs ? wonAtUs : -1;
+  const phases = shown.map(({ name, state, startUs, endUs: doneUs }, at) => {
+    if (name === 'write') return phaseBetween(name, [decidedUs, endUs], -1);
+    // The decision ends the phases before it. So does a later phase, to which an operator's command has skipped.
+    const next = shown.slice(at + 1).find((later) => later.startUs >= 0);
+    const untilUs = name === 'reconfigure' || decidedUs < 0 ? -1 : (next?.startUs ?? decidedUs);
     return phaseBetween(name, [startUs, state === 'done' ? doneUs : -1], untilUs);
   });
   return {
@@ -32,15 +36,25 @@ export function automaticEpisode(failover: FailoverAnatomy, context: FailoverCon
   };
 }
 
-function endOf(failover: FailoverAnatomy, { hasClients, lastEventUs }: FailoverContext): number {
-  const { outcome, waitingFor, wonAtUs, writeOkAtUs, faultAtUs } = failover;
-  if (outcome === 'running' || (outcome !== 'won' && waitingFor !== null)) return -1;
-  if (outcome !== 'won') return Math.max(faultAtUs, lastEventUs, writeOkAtUs);
-  return hasClients && writeOkAtUs < 0 ? -1 : Math.max(wonAtUs, writeOkAtUs);
+/** When the master was replaced or came back; -1 = neither has happened. */
+function decisionOf(failover: FailoverAnatomy, { returnedUs }: FailoverContext): number {
+  const { outcome, waitingFor, wonAtUs, faultAtUs } = failover;
+  if (outcome === 'won') return wonAtUs;
+  return outcome === 'running' || waitingFor !== null ? -1 : Math.max(faultAtUs, returnedUs);
+}
+
+function endOf(
+  { writeOkAtUs }: FailoverAnatomy,
+  decidedUs: number,
+  { awaitsWrite }: FailoverContext,
+): number {
+  if (decidedUs < 0 || !awaitsWrite) return decidedUs;
+  return writeOkAtUs < 0 ? -1 : Math.max(decidedUs, writeOkAtUs);
 }
 
 /** The first phase that the failover's obstacle can hold up; null = it has no obstacle. */
-function earliestBlocked({ by, waitingFor }: FailoverAnatomy): PhaseName | null {
+function earliestBlocked(failover: FailoverAnatomy): PhaseName | null {
+  const { waitingFor } = failover;
   switch (waitingFor?.kind) {
     case 'alone':
       return 'detect';
@@ -51,8 +65,10 @@ function earliestBlocked({ by, waitingFor }: FailoverAnatomy): PhaseName | null 
       return 'delay';
     case 'retry':
     case 'blocked':
-      if (by === 'cluster') return 'delay';
+      if (failover.by === 'cluster') return 'delay';
       if (waitingFor.block === 'noSentinel') return 'detect';
+      // After an aborted attempt the Sentinels hold no election until failover-timeout has passed twice.
+      if (failover.aborts > 0) return 'agree';
       return ['noReplica', 'noGoodReplica'].includes(waitingFor.block) ? 'choose' : 'agree';
     default:
       return null;

@@ -28,7 +28,7 @@ function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs:
 
 /**
  * The episode that matters most at a moment: of those that began with the latest fault, one that is blocked, else one that
- * goes on, else the one that ended last.
+ * goes on, else the one that ended last. Among equals it is the last, as in the headline.
  */
 export function leadingEpisode(episodes: readonly Episode[], atUs: number): Episode | undefined {
   const begun = episodes.filter(({ startUs }) => startUs <= atUs);
@@ -39,5 +39,5 @@ export function leadingEpisode(episodes: readonly Episode[], atUs: number): Epis
   };
   return begun
     .filter(({ startUs }) => startUs === latestUs)
-    .reduce<Episode | undefined>((a, b) => (a && weight(a) >= weight(b) ? a : b), undefined);
+    .reduce<Episode | undefined>((a, b) => (a && weight(a) > weight(b) ? a : b), undefined);
 }

@@ -60,7 +60,7 @@ function countsOf(
   attempt: Attempt | undefined,
 ): Pick<ClusterFailover, 'votes' | 'votesNeeded' | 'reports' | 'reportsNeeded'> {
   return {
-    votes: one.won === null ? (attempt?.votes ?? 0) : num(one.won, 'votes'),
+    votes: one.won === null ? (attempt?.votes ?? 0) : Math.max(0, num(one.won, 'votes')),
     votesNeeded: attempt?.votesNeeded ?? 0,
     reports:
       one.fail === null ? mostReports(roll, one.suspecting, one.master) : num(one.fail, 'reports'),
@@ -77,8 +77,9 @@ function votingMastersOf({ world }: Roll, { fail }: FailoverCase): number {
   return witness?.cluster?.size ?? Math.max(0, 2 * needed - 1);
 }
 
-/** The winner's last attempt, or of those still running the one that is furthest. */
+/** The winner's last attempt (none after TAKEOVER), or of those still running the one that is furthest. */
 function attemptOf({ attempts, won }: FailoverCase): Attempt | undefined {
+  if (won?.kind === 'failover.ordered') return undefined;
   if (won !== null) return attempts.findLast(({ candidate }) => candidate === won.node);
   const started = attempts.findLast((one) => one.started !== null);
   if (started !== undefined) return started;

@@ -131,7 +131,7 @@ export class FailoverCases {
       case 'failover.denied':
         return this.onDenied(event);
       case 'failover.ordered':
-        return void this.orderedUs.set(event.node, event.atUs);
+        return this.onOrdered(event);
       case 'failover.won':
         return this.onWon(event);
       case 'slots.taken':
@@ -258,6 +258,12 @@ export class FailoverCases {
     return this.attempts
       .get(candidate)
       ?.findLast(([one]) => this.open.get(one.master) === one)?.[1];
+  }
+
+  /** TAKEOVER promotes the replica at once, without an election. */
+  private onOrdered(event: TraceEvent): void {
+    this.orderedUs.set(event.node, event.atUs);
+    if (event.facts['how'] === 'takeover') this.onWon(event);
   }
 
   private onWon(event: TraceEvent): void {

@@ -1,4 +1,4 @@
-/** The last failover that somebody ordered while the master was well: its moments, out of the trace. */
+/** The manual failovers of a run, with the time of each step, read from the trace. */
 import type { Handover } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';
@@ -8,17 +8,31 @@ import { readTrace } from './readTrace.ts';
 /** Without Cluster there is no order in the trace: FAILOVER begins with the pause. */
 class HandoverEvents {
   readonly kinds = new Set<TraceKind>(['failover.ordered', ...STEPS]);
-  /** The latest order, or where there was none the latest pause, and the events that follow it. */
-  list: TraceEvent[] = [];
+  /** Each list is an order, or where there was none a pause, and the events that follow it. */
+  lists: TraceEvent[][] = [];
 
   take(event: TraceEvent): void {
-    const hasOrder = this.list[0]?.kind === 'failover.ordered';
+    const list = this.lists.at(-1);
+    const hasOrder = list?.[0]?.kind === 'failover.ordered';
     const begins =
       event.kind === 'failover.ordered' || (event.kind === 'failover.paused' && !hasOrder);
-    if (begins) this.list = [event];
-    else if (this.list.length > 0) this.list.push(event);
+    if (!begins) return void list?.push(event);
+    if (list !== undefined && isRestartedBy(list, event)) this.lists.pop();
+    this.lists = [...this.lists.slice(1 - HANDOVERS_MAX), [event]];
   }
 }
+
+/** A second order to the same replica restarts a manual failover that has neither succeeded nor timed out. */
+function isRestartedBy([order, ...later]: readonly TraceEvent[], event: TraceEvent): boolean {
+  if (order?.kind !== 'failover.ordered' || order.node !== event.node) return false;
+  const hasWon =
+    order.facts['how'] === 'takeover' || momentOf(later, 'failover.won', order.node) >= 0;
+  return !hasWon && event.atUs <= order.atUs + TIMEOUT_US;
+}
+
+const HANDOVERS_MAX = 50;
+/** CLUSTER_MF_TIMEOUT. An election that starts later is an automatic one. */
+const TIMEOUT_US = 5_000_000;
 
 const STEPS: ReadonlySet<TraceKind> = new Set([
   'failover.paused',
@@ -29,13 +43,15 @@ const STEPS: ReadonlySet<TraceKind> = new Set([
   'role.replica',
 ]);
 
-/** At most one. */
-export function lastHandover({ traceSeq }: World, past: TracePast): readonly Handover[] {
+/** Oldest first. */
+export function listHandovers({ traceSeq }: World, past: TracePast): readonly Handover[] {
   const begin = (): HandoverEvents => new HandoverEvents();
-  const [first, ...later] = readTrace(past, 'handovers', traceSeq, '', begin).list;
-  if (first === undefined) return [];
-  const isOrdered = first.kind === 'failover.ordered';
-  return [isOrdered ? clusterHandover(first, later) : plainHandover(first, later)];
+  return readTrace(past, 'handovers', traceSeq, '', begin).lists.flatMap(([first, ...later]) => {
+    if (first === undefined) return [];
+    return first.kind === 'failover.ordered'
+      ? clusterHandover(first, later)
+      : plainHandover(first, later);
+  });
 }
 
 function clusterHandover(ordered: TraceEvent, later: readonly TraceEvent[]): Handover {
@@ -44,15 +60,17 @@ function clusterHandover(ordered: TraceEvent, later: readonly TraceEvent[]): Han
   // A master that still stands still for an earlier order is released before it is paused anew.
   const pause = later.findIndex(({ kind, node }) => kind === 'failover.paused' && node === master);
   const since = pause < 0 ? [] : later.slice(pause);
+  const hasStarted = momentOf(later, 'failover.started', ordered.node) <= ordered.atUs + TIMEOUT_US;
+  const inTime = hasStarted ? later : [];
   return {
     how,
     master,
     replica: ordered.node,
     orderedAtUs: ordered.atUs,
     pausedAtUs: since[0]?.atUs ?? -1,
-    startedAtUs: momentOf(later, 'failover.started', ordered.node),
+    startedAtUs: momentOf(inTime, 'failover.started', ordered.node),
     // A replica that is told TAKEOVER asks nobody for votes.
-    wonAtUs: how === 'takeover' ? ordered.atUs : momentOf(later, 'failover.won', ordered.node),
+    wonAtUs: how === 'takeover' ? ordered.atUs : momentOf(inTime, 'failover.won', ordered.node),
     releasedAtUs: momentOf(since, 'failover.released', master),
   };
 }

@@ -17,7 +17,7 @@ import { exposedMasters } from './exposedMasters.ts';
 import { failoverAnatomy } from './failoverAnatomy.ts';
 import type { FailoverCase } from './FailoverCase.ts';
 import { FailoverCases } from './failoverCases.ts';
-import { lastHandover } from './handovers.ts';
+import { listHandovers } from './handovers.ts';
 import { ownCell } from '../topology/identity.ts';
 import { lastMerger } from './mergers.ts';
 import { programGroups } from './programGroups.ts';
@@ -83,7 +83,7 @@ export function summarize(
       .slice(-failoversMax(world))
       .map((one) => withExternalWrite(world, one)),
     causes: standingCauses(world, (node) => cases.commandAt(node, world.nowUs), sentinels),
-    handovers: lastHandover(world, past),
+    handovers: listHandovers(world, past),
     mergers: lastMerger(world, past),
     exposed: exposedMasters(roll, sentinels),
     sentinels,

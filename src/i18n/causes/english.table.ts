@@ -339,7 +339,7 @@ export const ENGLISH_CAUSES = {
       loses: null,
     },
   },
-  down: { why: 'it is down itself', advice: { do: 'Bring {{node}} back.', loses: null } },
+  down: { why: 'it is down too', advice: { do: 'Bring {{node}} back.', loses: null } },
   disconnected: { why: 'its connection has just broken' },
   silent: { why: 'it has not answered for 5 s' },
   priorityZero: {

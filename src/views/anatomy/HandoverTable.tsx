@@ -19,7 +19,7 @@ export function HandoverTable() {
   // Renders when a phase ends, not with every summary.
   useRun(({ summary }) => JSON.stringify(summary?.handovers ?? []));
   const { summary } = runStore.getState();
-  return summary?.handovers.map((handover) => {
+  return summary?.handovers.slice(-1).map((handover) => {
     const names = { master: nameOf(handover.master), replica: nameOf(handover.replica) };
     const us = waitedUs(handover);
     return (

@@ -87,6 +87,7 @@ export const chinese: Translated<typeof english> = {
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始后 {{outage}}，它接受了第一个写入。',
   whyWonWaiting:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。还没有写入成功。',
+  whyWonOrdered: '{{fault}}运维人员用 CLUSTER FAILOVER 提升了 {{winner}}。',
   whyWonIdle:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。',
   whyReturned: '{{fault}}它在被接替之前就恢复了。',

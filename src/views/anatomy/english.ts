@@ -93,6 +93,7 @@ export const english = {
     '{{fault}} {{reports}} of {{masters}} masters agreed on FAIL after {{fail}}. {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). It accepted its first write {{outage}} after the partition began.',
   whyWonWaiting:
     '{{fault}} {{reports}} of {{masters}} masters agreed on FAIL after {{fail}}. {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). No write has succeeded yet.',
+  whyWonOrdered: '{{fault}} An operator promoted {{winner}} with CLUSTER FAILOVER.',
   whyWonIdle:
     '{{fault}} {{reports}} of {{masters}} masters agreed on FAIL after {{fail}}. {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed).',
   whyReturned: '{{fault}} It came back before a replica was promoted.',

@@ -36,6 +36,7 @@ function clusterSentence(facts: Facts, t: T): string {
 }
 
 function wonSentence({ failover, hasClients }: Facts, params: Params, t: T): string {
+  if (failover.isForced) return say(t, 'whyWonOrdered', params);
   const outage = recoveryUs(failover);
   if (outage === null) return say(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
   // Behind a cut the old master may have served on for a while.

@@ -1,5 +1,5 @@
 /** Finds every episode of a run, in the order of time. */
-import { firstWriteAtUs, outagesOf } from '../../analysis/outcome.ts';
+import { firstWriteAtUs, outagesOf, type Outage } from '../../analysis/outcome.ts';
 import { automaticEpisode } from '../../charts/failover/automaticEpisode.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
 import { manualEpisode } from '../../charts/failover/manualEpisode.ts';
@@ -17,18 +17,36 @@ export interface RunRecord {
 
 export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly Episode[] {
   const { failovers, handovers, nowUs } = summary;
-  const automatic = failovers.map((failover) => {
-    const writeOkAtUs = firstWriteAtUs(failover);
-    const hasClients = writeOkAtUs >= 0 || summary.clients.clients > 0;
-    const lastEventUs = eventAt(failover.chain.at(-1) ?? -1)?.atUs ?? -1;
-    return automaticEpisode({ ...failover, writeOkAtUs }, { hasClients, lastEventUs });
-  });
+  const outages = outagesOf(summary);
+  const automatic = failovers.map((failover) => episodeOf(failover, { summary, eventAt }, outages));
   const manual = handovers
     .filter((handover) => !failovers.some((failover) => isPartOf(handover, failover)))
     .map((handover) => manualEpisode(handover, nowUs));
   const isMonitored = summary.slots !== undefined || summary.nodes.some(isSentinel);
-  const unmonitored = isMonitored ? [] : unmonitoredEpisodes(lanes(), outagesOf(summary), nowUs);
+  const unmonitored = isMonitored ? [] : unmonitoredEpisodes(lanes(), outages, nowUs);
   return [...automatic, ...manual, ...unmonitored].toSorted((a, b) => a.startUs - b.startUs);
+}
+
+/** The episode lasts as long as the outage, which goes on if the master serves reads but still rejects writes. */
+function episodeOf(
+  failover: FailoverAnatomy,
+  { summary, eventAt }: Omit<RunRecord, 'lanes'>,
+  outages: readonly Outage[],
+): Episode {
+  const isWon = failover.outcome === 'won';
+  const last = failover.chain.findLast((seq) => eventAt(seq)?.kind.startsWith('client.') === false);
+  const returnedUs = eventAt(last ?? -1)?.atUs ?? -1;
+  const servedUs = isWon ? firstWriteAtUs(failover) : returnedUs;
+  const outage = outages.find(
+    ({ shard, fromUs, toUs, isOver }) =>
+      shard === failover.shard && fromUs <= servedUs && (!isOver || toUs > servedUs),
+  );
+  const writeOkAtUs = outage === undefined ? servedUs : outage.isOver ? outage.toUs : -1;
+  const awaitsWrite =
+    failover.outcome === 'returned'
+      ? outage !== undefined
+      : summary.clients.clients > 0 || (isWon && servedUs >= 0);
+  return automaticEpisode({ ...failover, writeOkAtUs }, { awaitsWrite, returnedUs });
 }
 
 /** CLUSTER FAILOVER FORCE or TAKEOVER can end a failover that began with a fault. */

@@ -107,7 +107,10 @@ export function endMark(t: T, episode: Episode, outageUs: number | null, nameOf:
   const after = formatDuration(endUs - startUs);
   const hasWrite = phases.some(({ name, state }) => name === 'write' && state === 'done');
   const isResumed = outageUs !== null && formatDuration(outageUs) === after;
-  const how = isResumed ? 'resumed' : !isReplaced ? 'ended' : hasWrite ? 'firstWrite' : 'promoted';
+  // A manual failover ends when the old master releases its clients, which is later than the promotion.
+  const replaced =
+    episode.source.kind === 'manual' ? 'completed' : hasWrite ? 'firstWrite' : 'promoted';
+  const how = isResumed ? 'resumed' : isReplaced ? replaced : 'ended';
   const label = t(`failover.end_${how}`, { after, name: nameOf(successor) });
   return { value: endUs, label, look: 'event' };
 }

@@ -58,6 +58,11 @@ function tense({ state }: EpisodePhase): 'running' | 'done' {
   return state === 'running' ? 'running' : 'done';
 }
 
+/** @param isCounted the failover waits for this phase, so its `have` and `need` count this phase's reports or votes */
+function countedTense(phase: EpisodePhase, isCounted: boolean): 'running' | 'uncounted' | 'done' {
+  return phase.state === 'running' && !isCounted ? 'uncounted' : tense(phase);
+}
+
 function whyAbandoned({ source, isReplaced }: Episode): 'timedOut' | 'overtaken' | 'returned' {
   if (isReplaced) return 'overtaken';
   return source.kind === 'manual' ? 'timedOut' : 'returned';
@@ -70,11 +75,13 @@ function explainCluster(
   about: About,
 ): string {
   const { waitingFor, failAtUs, scheduledAtUs } = failover;
-  const { have = failover.votes, need = failover.votesNeeded } = waitingFor ?? {};
+  const { have, need } = waitingFor ?? {};
   if (phase.name === 'delay')
     return t(scheduledAtUs - failAtUs > PROMPT_US ? 'failover.retry' : 'failover.delay', about);
-  const name = phase.name as 'detect' | 'agree' | 'vote';
-  return t(`failover.${name}_${tense(phase)}`, { ...about, have, need });
+  if (phase.name === 'detect') return t(`failover.detect_${tense(phase)}`, about);
+  const name = phase.name as 'agree' | 'vote';
+  const isCounted = waitingFor?.kind === (name === 'agree' ? 'agreement' : 'votes');
+  return t(`failover.${name}_${countedTense(phase, isCounted)}`, { ...about, have, need });
 }
 
 function explainSentinels(
@@ -84,16 +91,24 @@ function explainSentinels(
   about: About,
 ): string {
   const { waitingFor, quorum, isForced, aborts } = failover;
-  const { have = failover.votes, need = failover.votesNeeded } = waitingFor ?? {};
+  const { have, need } = waitingFor ?? {};
   switch (phase.name) {
     case 'detect':
       return t(phase.state === 'running' ? 'failover.detect_running' : 'failover.sdown', about);
     case 'agree':
-      return t(`failover.odown_${tense(phase)}`, { ...about, have, quorum });
+      return t(`failover.odown_${countedTense(phase, waitingFor?.kind === 'odown')}`, {
+        ...about,
+        have,
+        quorum,
+      });
     case 'elect':
       if (isForced) return t('failover.ordered', about);
       if (aborts > 0 && phase.state === 'done') return t('failover.electedLate', about);
-      return t(`failover.elect_${tense(phase)}`, { ...about, have, need });
+      return t(`failover.elect_${countedTense(phase, waitingFor?.kind === 'votes')}`, {
+        ...about,
+        have,
+        need,
+      });
     default:
       return t(`failover.${phase.name as 'choose' | 'promote' | 'reconfigure'}`, about);
   }
@@ -105,5 +120,7 @@ function sayBlock(t: T, failover: FailoverAnatomy, nameOf: NameOf): string {
   const kind = waitingFor?.kind;
   const isPlain =
     kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
-  return isPlain ? t(`failover.block_${kind}`, about) : sayObstacle(failover, nameOf);
+  if (isPlain) return t(`failover.block_${kind}`, about);
+  const reason = sayObstacle(failover, nameOf);
+  return waitingFor?.block === 'noGoodReplica' ? t('failover.block_unfit', { reason }) : reason;
 }

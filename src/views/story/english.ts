@@ -45,6 +45,7 @@ export const english = {
   alone: '{{master}} is down, and no other node is running to notice it.',
   returned: '{{master}} came back before a replica replaced it.',
   won: '{{winner}} won the election. It now owns the slots of {{master}}.',
+  wonOrdered: 'An operator promoted {{winner}}. It now owns the slots of {{master}}.',
   replaced: '{{winner}} replaced {{master}} as master. Writes failed for {{outage}}.',
   split:
     'Split brain: {{winner}} was promoted, but {{master}} still acts as master for the same slots.',

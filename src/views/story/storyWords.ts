@@ -70,6 +70,7 @@ function sayTopic(story: Story, { nameOf, slotsOf, successorOf }: Cast): string 
 /** A more exact form of a story's sentence, where more is known. */
 function variantOf({ code, outageUs, failover }: Story, hasSlots: boolean): string | null {
   if (code === 'won' && failover?.externalWriteAtUs !== undefined) return 'replacedLive';
+  if (code === 'won' && failover?.isForced === true) return 'wonOrdered';
   if (code !== 'replaced') return null;
   if (outageUs === 0) return 'replacedUnnoticed';
   return hasSlots ? 'replacedSlots' : null;

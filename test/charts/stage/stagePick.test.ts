@@ -5,6 +5,7 @@ import {
   neighbour,
   pickNode,
   sidesOfLine,
+  sidesOfStroke,
 } from '../../../src/charts/stage/stagePick.ts';
 
 /** 0 1 / 2 3, a square of 100 px. */
@@ -47,4 +48,24 @@ test('a line parts everybody', () => {
   const sides = sidesOfLine(SQUARE, { x: 50, y: -10 }, { x: 50, y: 200 });
   expect(sides.left).toEqual([1, 3]);
   expect(sides.right).toEqual([0, 2]);
+});
+
+const strokeOf = (...points: readonly (readonly [number, number])[]) =>
+  points.map(([x, y]) => ({ x, y }));
+
+test('a stroke that is nearly straight separates the nodes on its two sides', () => {
+  const stroke = strokeOf([50, -50], [60, 50], [50, 150]);
+
+  expect(sidesOfStroke(SQUARE, stroke)).toEqual({ left: [1, 3], right: [0, 2] });
+});
+
+test('a loop separates the nodes inside it from all others, even if it is left open', () => {
+  const open = strokeOf([-30, -30], [30, -30], [30, 30], [-30, 30]);
+
+  for (const stroke of [open, [...open, ...open.slice(0, 1)]])
+    expect(sidesOfStroke(SQUARE, stroke)).toEqual({ left: [0], right: [1, 2, 3] });
+});
+
+test('an empty stroke separates nothing', () => {
+  expect(sidesOfStroke(SQUARE, []).left).toEqual([]);
 });

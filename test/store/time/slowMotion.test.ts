@@ -1,12 +1,15 @@
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ToHost } from '../../../src/protocol/messages.ts';
+import { togglePlaying } from '../../../src/store/actions.ts';
 import { connectHost } from '../../../src/store/link/link.ts';
 import { runStore } from '../../../src/store/run.ts';
-import { watchForFailovers } from '../../../src/store/time/slowMotion.ts';
+import { slowMotionStore, watchForFailovers } from '../../../src/store/time/slowMotion.ts';
 import { applyTrace } from '../../../src/store/trace.ts';
 import type { WallPort } from '../../../src/store/link/WorkerLink.ts';
 
 let asked: string[];
+let answerLookAhead: () => void;
 let stop: (() => void) | undefined;
 
 beforeEach(() => {
@@ -14,17 +17,24 @@ beforeEach(() => {
   const port: WallPort = {
     onmessage: null,
     onerror: null,
-    postMessage: ({ name }: ToHost) => asked.push(name),
+    postMessage: (message: ToHost) => {
+      asked.push(message.name);
+      if (message.name !== 'run.ahead') return;
+      const answer = { ok: true, value: { foundUs: [9_000_000], events: [] } };
+      const data = { kind: 'answer', id: (message as { id: number }).id, answer };
+      answerLookAhead = () => port.onmessage?.({ data } as never);
+    },
   };
   void connectHost(port);
   const { transport } = runStore.getState();
   runStore.setState({
-    setup: { processes: [] } as never,
+    setup: { processes: [], network: { latencyUs: 250 } } as never,
     transport: { ...transport, playing: true, speed: 1, nowUs: 6_000_000, headUs: 6_000_000 },
   });
 });
 afterEach(() => {
   stop?.();
+  slowMotionStore.setState(slowMotionStore.getInitialState());
   applyTrace([], true, 0);
 });
 
@@ -51,4 +61,17 @@ test('what was broken long before is passed over, and what follows is not', () =
   );
 
   expect(asked).toEqual(['run.ahead']);
+});
+
+test.each([
+  ['is played when the host has found a failover', () => {}, 'transport.glide'],
+  ['does not undo a pause that the user made meanwhile', togglePlaying, 'transport.pause'],
+])('slow motion %s', async (_, meanwhile, request) => {
+  breakAt(5_800_000);
+  stop = watchForFailovers();
+  meanwhile();
+  answerLookAhead();
+  await setImmediate();
+
+  expect(asked).toEqual(['run.ahead', request]);
 });

@@ -49,7 +49,7 @@ describe('the sentence of a failover by Sentinels', () => {
 
     expect(told).toContain('A/1: its replica-priority is 0');
     expect(told).toContain('CONFIG SET replica-priority 100 on A/1.');
-    expect(told).toContain('A/2: it is down itself.');
+    expect(told).toContain('A/2: it is down too.');
   });
 
   test('an order that nobody has to agree to says what it can lose', () => {

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { placeTicks } from '../../../src/charts/time/placeTicks.ts';
+
+/** The axis has 10 px for each unit. In a font of 10 px each label is 33 px wide with its padding. */
+function placed(...values: readonly number[]) {
+  const ticks = values.map((value) => ({ value, label: '10 s' }));
+  return placeTicks({ domain: [0, 50], ticks }, 500, 10).map(({ xPx, anchor }) => [
+    Math.round(xPx),
+    anchor,
+  ]);
+}
+
+test('labels are centred, except at the ends of the axis', () => {
+  expect(placed(0, 25, 50)).toEqual([
+    [0, 'start'],
+    [250, 'middle'],
+    [500, 'end'],
+  ]);
+});
+
+test('ticks outside the domain are dropped', () => {
+  expect(placed(-1, 51)).toEqual([]);
+});
+
+test('of two labels that collide the first is kept, and a hidden label takes no room', () => {
+  expect(placed(25, 23, 21)).toEqual([
+    [250, 'middle'],
+    [230, null],
+    [210, 'middle'],
+  ]);
+});
+
+test('a label that is moved in from the edge takes its whole width', () => {
+  // The second label would begin at 23 px.
+  expect(placed(0, 4)[1]).toEqual([40, null]);
+});

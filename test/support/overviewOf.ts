@@ -1,0 +1,59 @@
+/** Puts a simulated run into the page's stores, and reads what the Overview would show of it. */
+import { tellStory } from '../../src/analysis/story/story.ts';
+import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
+import { wordsIn } from '../../src/i18n/translate.ts';
+import { NodeField } from '../../src/protocol/Frame.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import { readFacts, type NodeFacts } from '../../src/store/nodeFacts.ts';
+import { runStore } from '../../src/store/run.ts';
+import { applyTrace } from '../../src/store/trace.ts';
+import { readTimeline, type TimelineData } from '../../src/views/failover/readTimeline.ts';
+import { AUTOMATIC, type TimelineChoice } from '../../src/views/failover/timelineChoice.ts';
+import { CAST } from '../../src/views/story/cast.ts';
+import { sayStory } from '../../src/views/story/storyWords.ts';
+import type { WatchedRun } from './watchedRun.ts';
+
+/** The stores are reset between files, but the views' caches are not, and they are keyed by this number. */
+let generation = 1_000_000;
+
+/** @returns the arguments of the Overview's `read…` functions */
+export function openOnPage(run: WatchedRun): readonly [RunSummary, readonly NodeFacts[]] {
+  const { world, summary, sink } = run;
+  runStore.setState({ summary, setup: world.shared.setup, generation: ++generation });
+  applyTrace(sink.events, true, 0);
+  const fields = new Float64Array(summary.nodes.length * NodeField.size);
+  fillNodes(world, fields);
+  return [summary, summary.nodes.map(({ index }) => readFacts(fields, index))];
+}
+
+export function timelineOf(run: WatchedRun, choice: TimelineChoice = AUTOMATIC): TimelineData {
+  const [summary] = openOnPage(run);
+  const wishes = { t: wordsIn('en'), choice, isNarrow: false, cursorUs: summary.nowUs };
+  const timeline = readTimeline(summary, wishes);
+  if (timeline === null) throw new Error('no run is open');
+  return timeline;
+}
+
+export function headlineOf(run: WatchedRun): string {
+  const [summary, nodes] = openOnPage(run);
+  const past = {
+    selected: null,
+    isScripted: false,
+    wasBroken: true,
+    wasCut: false,
+    strangers: null,
+  };
+  const isCluster = summary.slots !== undefined;
+  return sayStory(tellStory({ summary, nodes, isCluster, ...past }), CAST);
+}
+
+export function restart(node: number): WorldInput {
+  return { type: 'node.restart', node, files: 'kept' };
+}
+
+/** A partition between some nodes and all others of six. */
+export function partition(from: readonly number[], cutsClients = false): WorldInput {
+  const to = [0, 1, 2, 3, 4, 5].filter((node) => !from.includes(node));
+  return { type: 'link.cut', from, to, ways: 'both', clients: cutsClients };
+}

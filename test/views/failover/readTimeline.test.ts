@@ -1,0 +1,289 @@
+/** The failover timeline of simulated runs. Its numbers must agree with the outcome module and the headline. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
+import { shownMs } from '../../../src/charts/anatomy/anatomyPhases.ts';
+import { formatDuration } from '../../../src/charts/time/formatTime.ts';
+import { PLAIN } from '../../../src/scenarios/watched.ts';
+import type { TimelineData } from '../../../src/views/failover/readTimeline.ts';
+import { headlineOf, partition, restart, timelineOf } from '../../support/overviewOf.ts';
+import { startWords } from '../../support/startWords.ts';
+import { toldByPage } from '../../support/toldByPage.ts';
+import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { GUARDED } from '../../support/watchedSetup.ts';
+
+beforeAll(startWords);
+
+const [A, B, A1] = [0, 1, 3];
+const FAULT_US = 3_000_000;
+const UNMONITORED = { ...GUARDED, topology: PLAIN.topology };
+
+/** A run at the moment of its first fault. Both timeouts are 2 s. */
+const healthy = (options: WatchedOptions = {}): WatchedRun => new WatchedRun(options).to(3_000);
+const statesOf = ({ phases }: TimelineData) => phases.map(({ name, state }) => `${name} ${state}`);
+const marksOf = ({ marks }: TimelineData) => marks.map(({ label }) => label);
+const labelsOf = ({ requests }: TimelineData, row: number) =>
+  requests[row]?.spans.map(({ labels }) => labels[0]);
+const phaseOf = ({ phases }: TimelineData, wanted: string) =>
+  phases.find(({ name }) => name === wanted);
+
+/** The sum of the lengths that are printed beside the phases. */
+function printedMs({ phases }: TimelineData): number {
+  return phases
+    .filter(({ name, endUs }) => endUs >= 0 && name !== 'reconfigure')
+    .reduce((sum, phase) => sum + shownMs(phase, FAULT_US), 0);
+}
+
+/** @returns the outage as the page prints it */
+function expectPhasesToBeOutage(run: WatchedRun): string {
+  const timeline = timelineOf(run);
+  const outageUs = lengthUs(outcomeOf(run.summary, FAULT_US).outage);
+  const outage = formatDuration(outageUs);
+
+  expect(printedMs(timeline)).toBe(Math.round(outageUs / 1_000));
+  expect(marksOf(timeline)[0]).toBe(`Writes resume, +${outage}`);
+  expect(labelsOf(timeline, 0)).toContain(`requests fail for ${outage}`);
+  return outage;
+}
+
+describe('in a cluster', () => {
+  test('without a fault the timeline follows the present', () => {
+    expect(timelineOf(healthy())).toMatchObject({ mode: 'live', framed: null, phases: [] });
+  });
+
+  test.each([1, 2, 3])('the phases after a kill add up to the outage, seed %i', (seed) => {
+    const run = healthy({ seed }).kill(A).to(9_000);
+    const outage = expectPhasesToBeOutage(run);
+    const timeline = timelineOf(run);
+    const { startUs = 0, endUs = 0 } = phaseOf(timeline, 'delay') ?? {};
+
+    expect(headlineOf(run)).toContain(`Writes to slots 0–5460 failed for ${outage}.`);
+    expect(statesOf(timeline)).toEqual([
+      'detect done',
+      'agree done',
+      'delay done',
+      'vote done',
+      'write done',
+    ]);
+    expect(timeline.phases.filter(({ isLongest }) => isLongest)).toMatchObject([
+      { name: 'detect' },
+    ]);
+    // 500 ms fixed, up to 500 ms at random, and up to two cron ticks.
+    expect(endUs - startUs).toBeGreaterThanOrEqual(500_000);
+    expect(endUs - startUs).toBeLessThanOrEqual(1_200_000);
+    expect(timeline.note).toBe('Shard A. cluster-node-timeout is 2 s (default 15 s)');
+    expect(labelsOf(timeline, 1)).toEqual(['no errors', 'CLUSTERDOWN', 'no errors']);
+  });
+
+  test('a finished failover stays in its frame until the user chooses another range', () => {
+    const run = healthy({ workload: { ratePerSecond: 20 } })
+      .kill(A)
+      .to(9_000);
+    const { framed, newestUs } = timelineOf(run);
+    const live = { mode: 'live', episode: null, newestUs } as const;
+
+    expect(timelineOf(run.to(63_000)).framed).toEqual(framed);
+    expect(timelineOf(run, live)).toMatchObject({ framed: null, note: '1 failover in this run' });
+    expect(timelineOf(run.kill(B).to(63_100), live).framed).toMatchObject({
+      place: 1,
+      startUs: 63_000_000,
+    });
+  });
+
+  test('behind a partition the outage is shorter than the failover, and has its own label', () => {
+    const run = healthy()
+      .give(partition([A]))
+      .to(9_000);
+    const timeline = timelineOf(run);
+    const { outage } = outcomeOf(run.summary, FAULT_US);
+
+    // The old master serves its clients until cluster-node-timeout has passed.
+    expect(outage?.fromUs).toBeGreaterThan(FAULT_US + 2_000_000);
+    expect(labelsOf(timeline, 0)).toContain(
+      `requests fail for ${formatDuration(lengthUs(outage))}`,
+    );
+    expect(marksOf(timeline)[0]).toMatch(/^First write on A\/1, \+/);
+    expect(printedMs(timeline)).toBe(Math.round(((outage?.toUs ?? 0) - FAULT_US) / 1_000));
+  });
+
+  test('reads do not end a failover whose new master rejects writes', () => {
+    const run = healthy({ config: { 'min-replicas-to-write': '1' } })
+      .kill(A)
+      .to(9_000);
+
+    expect(marksOf(timelineOf(run))).toEqual(['A killed']);
+    expect(phaseOf(timelineOf(run), 'write')?.state).toBe('running');
+    expectPhasesToBeOutage(run.give(restart(A)).to(12_000));
+  });
+
+  test('detection ends when the master comes back, and the wait for writes follows it', () => {
+    const run = healthy().kill(A).to(3_500).give(restart(A)).to(7_000);
+
+    expect(phaseOf(timelineOf(run), 'detect')).toMatchObject({
+      state: 'abandoned',
+      endUs: 3_500_000,
+    });
+    expectPhasesToBeOutage(run);
+  });
+
+  test('the phases do not overlap when CLUSTER FAILOVER FORCE skips some of them', () => {
+    const run = healthy().kill(A).to(3_100).type(A1, 'CLUSTER FAILOVER FORCE').to(4_500);
+    const timeline = timelineOf(run);
+
+    expect(timeline.episodes).toHaveLength(1);
+    expect(phaseOf(timeline, 'detect')?.endUs).toBe(phaseOf(timeline, 'vote')?.startUs);
+    expectPhasesToBeOutage(run);
+  });
+
+  test('CLUSTER FAILOVER TAKEOVER ends a failover that has no majority, without a vote', () => {
+    const run = healthy()
+      .kill(A)
+      .kill(B)
+      .to(7_000)
+      .type(A1, 'CLUSTER FAILOVER TAKEOVER')
+      .to(12_000);
+    const timeline = timelineOf(run, {
+      mode: 'failover',
+      episode: `${A}/${FAULT_US}`,
+      newestUs: FAULT_US,
+    });
+
+    expect(run.summary.failovers).toMatchObject([
+      { outcome: 'won', winner: A1, isForced: true, votes: 0 },
+      { outcome: 'won', isForced: false },
+    ]);
+    expect(statesOf(timeline)).toEqual([
+      'detect done',
+      'agree abandoned',
+      'delay skipped',
+      'vote skipped',
+      'write done',
+    ]);
+    expect(headlineOf(run)).toMatch(/^(A|B)\/1 replaced \1 as master/);
+  });
+
+  test('a promotion by TAKEOVER is not called an election', () => {
+    const run = healthy({ workload: { clients: 0 } })
+      .kill(A)
+      .to(3_100);
+    const { story, panel } = toldByPage(run.type(A1, 'CLUSTER FAILOVER TAKEOVER').to(4_000));
+
+    expect(story).toBe('An operator promoted A/1. It now owns the slots of A.');
+    expect(panel).toContain('An operator promoted A/1 with CLUSTER FAILOVER.');
+  });
+
+  test('every manual failover is counted', () => {
+    const run = healthy()
+      .type(A1, 'CLUSTER FAILOVER')
+      .to(5_000)
+      .type(A, 'CLUSTER FAILOVER')
+      .to(6_000);
+    const timeline = timelineOf(run);
+
+    expect(timeline.episodes).toHaveLength(2);
+    expect(statesOf(timeline)).toEqual(['pause done', 'offsets done', 'vote done', 'switch done']);
+    expect(marksOf(timeline)).toEqual([
+      expect.stringMatching(/^Completed, \+/),
+      'Failover of A/1 ordered',
+    ]);
+  });
+
+  test('a manual failover that timed out does not take credit for a later election', () => {
+    const run = healthy({ config: { 'cluster-node-timeout': '6000' }, workload: { clients: 0 } });
+    run.give({ type: 'node.pause', node: A }).type(A1, 'CLUSTER FAILOVER').to(18_000);
+
+    expect(run.failover).toMatchObject({ outcome: 'won', isForced: false });
+    expect(run.summary.handovers).toMatchObject([{ startedAtUs: -1, wonAtUs: -1 }]);
+  });
+});
+
+describe('with Sentinel', () => {
+  test.each([1, 2])('the phases after a kill add up to the outage, seed %i', (seed) => {
+    const run = healthy({ ...GUARDED, seed })
+      .kill(A)
+      .to(12_000);
+    const outage = expectPhasesToBeOutage(run);
+    const { phases, note } = timelineOf(run);
+
+    expect(headlineOf(run)).toContain(`Writes failed for ${outage}.`);
+    expect(phases.map(({ name }) => name).join(' ')).toBe(
+      'detect agree elect choose promote write reconfigure',
+    );
+    expect(note).toBe('down-after-milliseconds is 2 s (default 30 s)');
+  });
+
+  test('no outage is shown while clients still write to the replaced master', () => {
+    const timeline = timelineOf(
+      healthy(GUARDED)
+        .give(partition([A, 3]))
+        .to(10_000),
+    );
+
+    expect(phaseOf(timeline, 'promote')?.state).toBe('done');
+    expect(phaseOf(timeline, 'write')?.state).toBe('running');
+    expect(labelsOf(timeline, 0)).toEqual(['no errors']);
+  });
+});
+
+describe('in plain replication', () => {
+  test('a dead master waits for an operator, whose command ends the wait', () => {
+    const run = healthy(UNMONITORED).kill(A).to(6_000);
+    expect(statesOf(timelineOf(run))).toEqual(['operator blocked']);
+
+    const timeline = timelineOf(run.type(1, 'REPLICAOF NO ONE').to(8_000));
+    const { outage } = outcomeOf(run.summary, FAULT_US);
+    expect(statesOf(timeline)).toEqual(['operator done', 'write done']);
+    expect(phaseOf(timeline, 'operator')?.explanation).toBe('An operator promotes A/1');
+    expect(timeline.framed).toMatchObject({ startUs: FAULT_US, endUs: outage?.toUs });
+  });
+
+  test('a dead replica begins no failover', () => {
+    expect(timelineOf(healthy(UNMONITORED).kill(1).to(4_000)).episodes).toEqual([]);
+  });
+});
+
+describe.each([
+  [
+    'two of three masters are down',
+    () => healthy().kill(A).kill(B),
+    'agree',
+    '2 masters must agree, and only 1 can',
+  ],
+  [
+    'the only replica is down',
+    () => healthy().kill(A1).kill(A),
+    'delay',
+    'A has no running replica',
+  ],
+  [
+    'the whole shard is isolated',
+    () => healthy().give(partition([A, A1])),
+    'delay',
+    'no replica of A can reach a majority',
+  ],
+  [
+    'two of three Sentinels are down',
+    () => healthy(GUARDED).kill(4).kill(5).kill(A),
+    'agree',
+    '2 Sentinels must agree',
+  ],
+  [
+    'the Sentinels have no replica',
+    () => healthy(GUARDED).kill(1).kill(2).kill(A),
+    'elect',
+    'no replica can be promoted',
+  ],
+])('when %s', (_, broken, name, reason) => {
+  test('the blocked phase gives the reason, and no phase counts votes that do not exist', () => {
+    const run = broken();
+    const explanations = new Set<string>();
+    for (let ms = 3_250; ms <= 8_000; ms += 250)
+      for (const { explanation } of timelineOf(run.to(ms)).phases) explanations.add(explanation);
+    const { phases, framed } = timelineOf(run);
+
+    expect([...explanations].filter((one) => /\b0 of the|undefined|-1/.test(one))).toEqual([]);
+    expect(phases.filter(({ state }) => state === 'blocked' || state === 'running')).toMatchObject([
+      { name, state: 'blocked', explanation: expect.stringContaining(reason) },
+    ]);
+    expect(framed?.endUs).toBe(-1);
+  });
+});
