@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StoreApi } from 'zustand/vanilla';
 import { ROOT } from '../../scripts/run.mjs';
+import { dropClockStep } from '../../src/store/link/applyTransport.ts';
 import { frames } from '../../src/store/link/link.ts';
 
 // Listed at each start: a glob would be kept with this module, and go on naming files that were moved.
@@ -19,6 +20,8 @@ for (const exported of modules.flatMap((module) => Object.values(module)))
   if (isStore(exported)) exported.setState(exported.getInitialState(), true);
 // The clock of drawings goes by the last frame.
 frames.clear();
+// A clock step that the file before left waiting would otherwise reach this file's stores.
+dropClockStep();
 
 function isStore(value: unknown): value is StoreApi<unknown> {
   return typeof value === 'object' && value !== null && 'getInitialState' in value;

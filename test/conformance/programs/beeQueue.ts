@@ -45,6 +45,7 @@ export const beeQueue: Program = {
       await site.masterDies();
       await vi.waitFor(() => expect(add('refused', 0)).rejects.toThrow('NOSCRIPT'), PATIENCE);
       const another = new BeeQueue('other', { redis, isWorker: false, getEvents: false });
+      another.on('error', ignore);
       await another.ready();
       await another.close();
     };

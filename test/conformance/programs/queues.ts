@@ -17,7 +17,8 @@ export const bull: Program = {
       settings: { lockDuration: STALL_MS },
     });
     queue.on('error', ignore);
-    void queue.process(({ data }) => desk.work(data.job));
+    // Bull reports a failed worker loop twice: as an error event, and by rejecting this promise.
+    queue.process(({ data }) => desk.work(data.job)).catch(ignore);
     const worked = await desk.run(site.masterDies, {
       add: (job, delay) => queue.add({ job }, { attempts: 2, delay }),
       countDone: () => queue.getCompletedCount(),
