@@ -4,8 +4,8 @@ import { command, kill, openRunning, pause } from './controls.ts';
 import { test } from './fixtures.ts';
 
 const DIALOGS = [
-  ['Partition…', 'Cut the network in two'],
-  ['Your own setup…', 'Your own setup'],
+  ['Partition the network…', 'Partition the network'],
+  ['New cluster…', 'New cluster'],
   ['Share this run', 'Share this run'],
   ['Help and keys', 'Help'],
 ] as const;

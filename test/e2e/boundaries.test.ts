@@ -1,6 +1,6 @@
 /** A part of the page that throws shows a message and a retry button, and the rest keeps working. */
 import { expect, test, type Page } from '@playwright/test';
-import { kill, openPage, rowOf } from './controls.ts';
+import { chooseMore, kill, openPage, rowOf } from './controls.ts';
 
 /** Replaces a lazily loaded component by one that throws until `window.isRepaired` is set. */
 async function breakComponent(page: Page, name: string): Promise<void> {
@@ -39,7 +39,7 @@ test('a failing dialog leaves the page usable, and can be retried', async ({ pag
   await page.keyboard.press('k');
   await expect(rowOf(page, 'A')).toContainText('killed');
 
-  await page.getByRole('button', { name: /中文|Simplified Chinese/ }).click();
+  await chooseMore(page, '中文');
   await expect(alert).toContainText('内部错误');
   await page.evaluate('window.isRepaired = true');
   await alert.getByRole('button', { name: '重试' }).click();

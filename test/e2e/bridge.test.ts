@@ -1,7 +1,16 @@
 import { expect, type Page } from '@playwright/test';
 import { Cluster, Redis } from 'ioredis';
 import { freePorts, RunningBridge } from '../conformance/bridge/RunningBridge.ts';
-import { clickNode, clockOf, expectFailover, kill, nodeOf, rowOf, storyOf } from './controls.ts';
+import {
+  chooseMore,
+  clickNode,
+  clockOf,
+  expectFailover,
+  kill,
+  nodeOf,
+  rowOf,
+  storyOf,
+} from './controls.ts';
 import { test as base } from './fixtures.ts';
 
 /** A page attached to a bridge of one's own. */
@@ -70,8 +79,7 @@ test('a live world can be looked back at, not paused, slowed or branched', async
   expect(bridge.ready).toContain('ui=');
   await expectWhyNot(page, 'Pause', 'cannot be paused, slowed or hurried');
   await expectWhyNot(page, '1×', 'cannot be paused, slowed or hurried');
-  await expectWhyNot(page, 'main', 'its past cannot be changed');
-  await expectWhyNot(page, /^Seed/, 'attached to a bridge');
+  await expectWhyNot(page, /^Live/, 'attached to a bridge');
   await expectWhyNot(page, /^Share/, 'more than a link can hold');
 
   await page.keyboard.press(',');
@@ -95,7 +103,7 @@ test('a live world can be looked back at, not paused, slowed or branched', async
 test('what programs sent is saved from the page', async ({ page, bridge }) => {
   await bridge.cli(['-c', 'set', 'saved', 'yes']);
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save what programs sent, for a replay' }).click();
+  await chooseMore(page, 'Save what programs sent, for a replay');
 
   expect((await download).suggestedFilename()).toBe('workload.txt');
 });
@@ -131,16 +139,18 @@ test.describe('without Cluster', () => {
   test('the page speaks of keys and replication, not of slots, beliefs and failover', async ({
     page,
   }) => {
-    await expect(page.getByText('nobody replaces a master. Kill it and see.')).toBeVisible();
+    await expect(
+      page.getByText('Real clients can connect to these simulated nodes.'),
+    ).toBeVisible();
     await expect(nodeOf(page, 'A')).toHaveText('A, master, up');
     await expect(page.getByText('0 keys').first()).toBeVisible();
-    await expect(page.getByText(/has no automatic failover/)).toBeVisible();
+    await expect(page.getByText(/has no automatic failover/).first()).toBeVisible();
     await page.getByRole('tab', { name: 'Slots' }).click();
     await expect(page.getByText('there are no slots')).toBeVisible();
     await page.getByRole('tab', { name: 'Replication' }).first().click();
     await expect(page.getByText(/A at offset \d+/)).toBeVisible();
     await expect(page.getByRole('row', { name: /^A\/1 A connected/ })).toBeVisible();
-    await expect(page.getByText(/cluster_state|not served|As seen by/)).toHaveCount(0);
+    await expect(page.getByText(/cluster_state|not served|Actual state/)).toHaveCount(0);
   });
 });
 

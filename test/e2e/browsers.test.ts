@@ -107,5 +107,7 @@ function centreOf(name: string): [x: number, y: number] {
 }
 
 function focusCursor(): void {
-  document.querySelector<HTMLElement>('[aria-label="Time cursor of the whole page"]')?.focus();
+  document
+    .querySelector<HTMLElement>('[aria-label="Time cursor of the failover timeline"]')
+    ?.focus();
 }

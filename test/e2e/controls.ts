@@ -24,7 +24,7 @@ export async function waitForClock(page: Page, seconds: number): Promise<void> {
   await expect.poll(() => clockOf(page)).toBeGreaterThan(seconds);
 }
 
-/** A node of the Stage by its name: `A`, `A/1`. */
+/** A node of the topology by its name: `A`, `A/1`. */
 export function nodeOf(page: Page, name: string): Locator {
   return page.locator('[data-node]').filter({ hasText: new RegExp(`^${name}(,|$)`) });
 }
@@ -32,7 +32,7 @@ export function nodeOf(page: Page, name: string): Locator {
 /** A node's line in the list of shards. */
 export function rowOf(page: Page, name: string): Locator {
   return page
-    .getByRole('navigation', { name: 'Shards' })
+    .getByRole('navigation', { name: 'Nodes' })
     .getByRole('button', { name: new RegExp(`^${name} (was )?(master|replica)`) });
 }
 
@@ -44,7 +44,7 @@ export interface Point {
 /** Where a node stands on the page. */
 export async function centreOf(page: Page, name: string): Promise<Point> {
   const box = await nodeOf(page, name).boundingBox();
-  if (!box) throw new Error(`${name} is not on the Stage`);
+  if (!box) throw new Error(`${name} is not on the topology`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
@@ -70,8 +70,8 @@ export async function command(page: Page, name: string): Promise<void> {
 
 /** Opens the sheet of lessons and runs by its button. */
 export async function openSheet(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: 'Lessons and runs' }).click();
-  const sheet = page.getByRole('dialog', { name: 'Lessons and runs' });
+  await page.getByRole('button', { name: /^Scenarios:/ }).click();
+  const sheet = page.getByRole('dialog', { name: 'Scenarios and lessons' });
   await expect(sheet).toBeVisible();
   return sheet;
 }
@@ -79,7 +79,7 @@ export async function openSheet(page: Page): Promise<Locator> {
 /** Opens an offered run by its card. */
 export async function chooseRun(page: Page, name: string): Promise<void> {
   const sheet = await openSheet(page);
-  await sheet.getByRole('region', { name: 'Runs' }).getByRole('button', { name }).click();
+  await sheet.getByRole('region', { name: 'Scenarios' }).getByRole('button', { name }).click();
   await expect(page.getByTestId('run-name')).toContainText(name);
 }
 
@@ -99,23 +99,53 @@ export async function runUntil(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }
 
-/** The toolbar under the Stage. */
+/** The fault menus. */
 export function faultsOf(page: Page): Locator {
   return page.getByRole('toolbar', { name: 'Faults' });
 }
 
-/** The line above the Stage: what is going on, and what to do next. */
+/** The headline, with its suggested actions. */
 export function storyOf(page: Page): Locator {
   return page.getByRole('region', { name: 'What is going on' });
 }
 
-/** Kills a master by its own button under the Stage. */
+/** Chooses an item of one of the fault menus. */
+export async function chooseFault(page: Page, menu: string, item: string | RegExp): Promise<void> {
+  await faultsOf(page).getByRole('button', { name: menu }).click();
+  await page.getByRole('menuitem', { name: item }).click();
+  await expect(page.getByRole('menu')).toBeHidden();
+}
+
+/** Selects a node and kills it from the menu. */
 export async function kill(page: Page, name: string): Promise<void> {
   await clickNode(page, name);
-  await faultsOf(page)
-    .getByRole('button', { name: `Kill ${name}` })
+  await chooseFault(page, 'Kill', new RegExp(`^Kill ${name} `));
+  await expect(nodeOf(page, name)).toContainText('killed');
+}
+
+/** Chooses an item of the top bar's last menu. */
+export async function chooseMore(page: Page, item: string): Promise<void> {
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: /^(More|更多)$/ })
     .click();
-  await expect(rowOf(page, name)).toContainText('killed');
+  await page.getByRole('menu').getByText(item, { exact: true }).click();
+  await expect(page.getByRole('menu')).toBeHidden();
+}
+
+/** The seed of the open run, as that menu shows it. */
+export async function seedOf(page: Page): Promise<string> {
+  await page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
+  const [, seed = ''] = /Seed (\d+)/.exec(await page.getByRole('menu').innerText()) ?? [];
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('menu')).toBeHidden();
+  return seed;
+}
+
+/** A phone has a menu in place of the tabs. */
+export async function showView(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: /^(Views|视图)$/ }).click();
+  await page.getByRole('menuitemcheckbox', { name, exact: true }).click();
 }
 
 /** Opens the list of events beside the timeline. */
@@ -179,7 +209,7 @@ export async function dropAll(
   await page.dispatchEvent('main', 'drop', { dataTransfer: dropped });
 }
 
-/** Pastes a text where nobody types. */
+/** Pastes a text while no input has the focus. */
 export async function paste(page: Page, text: string): Promise<void> {
   await page.evaluate((given) => {
     const clipboardData = new DataTransfer();

@@ -1,10 +1,10 @@
-/** The Stage, the list and the story line of a run with more nodes than have names. */
+/** The topology, the list and the story line of a run with more nodes than have names. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import {
   centreOf,
+  chooseFault,
   command,
-  faultsOf,
   nodeOf,
   openPage,
   pause,
@@ -16,8 +16,8 @@ import { test } from './fixtures.ts';
 /** 33 shards of two. */
 async function openCrowd(page: Page, sites = 3): Promise<void> {
   await openPage(page);
-  await command(page, 'Your own setup…');
-  const form = page.getByRole('dialog', { name: 'Your own setup' });
+  await command(page, 'New cluster…');
+  const form = page.getByRole('dialog', { name: 'New cluster' });
   await form.getByLabel('Masters', { exact: true }).fill('33');
   await form.locator('summary', { hasText: 'Network' }).click();
   await form.getByLabel('Sites (data centres)').fill(String(sites));
@@ -29,22 +29,22 @@ async function openCrowd(page: Page, sites = 3): Promise<void> {
 
 /** The dialog takes sites and names in place of a box for each node. */
 async function cutSelectedSite(page: Page): Promise<void> {
-  await faultsOf(page).getByRole('button', { name: 'Partition…' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Cut the network in two' });
+  await chooseFault(page, 'Partition the network', 'Choose the sides…');
+  const dialog = page.getByRole('dialog', { name: 'Partition the network' });
   await expect(dialog.getByLabel('Selected: Site 3')).toBeChecked();
-  await dialog.getByLabel('Further nodes').fill('A nobody');
-  await expect(dialog).toContainText('No node is called nobody.');
+  await dialog.getByLabel('Further nodes').fill('A zebra');
+  await expect(dialog).toContainText('No node is called zebra.');
   await dialog.getByLabel('Further nodes').fill('A');
   await expect(dialog).toContainText('23 of 66 nodes are on this side.');
   await dialog.getByLabel('Further nodes').clear();
-  await dialog.getByRole('button', { name: 'Cut', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Partition', exact: true }).click();
 }
 
 test('a site is cut off and a master killed: the page names the one that needs a person', async ({
   page,
 }) => {
   await openCrowd(page);
-  const list = page.getByRole('navigation', { name: 'Shards' });
+  const list = page.getByRole('navigation', { name: 'Nodes' });
   const lens = page.getByRole('region', { name: 'Lens' });
   await expect(page.locator('[data-node]')).toHaveCount(1);
 
@@ -63,16 +63,16 @@ test('a site is cut off and a master killed: the page names the one that needs a
   await expect(list.getByRole('button', { name: 'B slot 600' })).toBeVisible();
   await search.press('Enter');
   await page.keyboard.press('k');
-  await expect(storyOf(page)).toContainText('Nobody can replace B.');
-  await expect(list.getByRole('button', { name: 'B no copy here' })).toBeVisible();
-  await expect(lens).toContainText('its copies are behind the cut');
+  await expect(storyOf(page)).toContainText('No replica can replace B.');
+  await expect(list.getByRole('button', { name: 'B no replica here' })).toBeVisible();
+  await expect(lens).toContainText('its replicas cannot reach a majority');
   const axe = new AxeBuilder({ page }).include('main').include('nav');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('ArrowRight');
   await expect(nodeOf(page, 'C')).toBeFocused();
-  await expect(nodeOf(page, 'C')).toContainText('replaced, does not know');
+  await expect(nodeOf(page, 'C')).toContainText('replaced master');
 
   // What lies under the pointer stays there, and the others move away.
   const [b, c] = [await centreOf(page, 'B'), await centreOf(page, 'C')];
@@ -80,12 +80,12 @@ test('a site is cut off and a master killed: the page names the one that needs a
   await page.mouse.wheel(0, -240);
   await expect.poll(async () => (await centreOf(page, 'C')).x).toBeGreaterThan(c.x + 100);
   await page.mouse.click(b.x, b.y);
-  await expect(lens).toContainText('Nobody can replace B');
+  await expect(lens).toContainText('B cannot fail over');
 
   await storyOf(page)
-    .getByRole('button', { name: /^Start B again/ })
+    .getByRole('button', { name: /^Restart B/ })
     .click();
-  await expect(list.getByRole('heading', { name: 'Needs you', exact: true })).toBeVisible();
+  await expect(list.getByRole('heading', { name: 'Needs attention', exact: true })).toBeVisible();
 });
 
 test('five sites keep their counts in a small window, and on a phone an empty lens is low', async ({
@@ -103,7 +103,7 @@ test('five sites keep their counts in a small window, and on a phone an empty le
 
 test('who takes whom for dead is told by camps, which lead to single rows', async ({ page }) => {
   await openCrowd(page);
-  const list = page.getByRole('navigation', { name: 'Shards' });
+  const list = page.getByRole('navigation', { name: 'Nodes' });
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await page.keyboard.press('x');
   await page.keyboard.press('Escape');

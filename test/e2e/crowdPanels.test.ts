@@ -1,4 +1,4 @@
-/** The panels around the Stage in a run of 66 nodes, of which three masters of one site are killed, a whole shard, and one more replica. */
+/** The panels around the topology in a run of 66 nodes, of which three masters of one site are killed, a whole shard, and one more replica. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { engineApi } from '../../src/engine/engineApi.ts';
@@ -64,7 +64,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   await inspector.getByRole('searchbox').fill('B');
   await expect(inspector.getByLabel('CLUSTER NODES').locator('> span')).toHaveCount(2);
 
-  const seenBy = page.getByRole('button', { name: /^As seen by/ });
+  const seenBy = page.getByRole('button', { name: /^View / });
   await seenBy.click();
   await expect(page.getByRole('dialog')).toContainText('37 more');
   await page.keyboard.type('c/1');

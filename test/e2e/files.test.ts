@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { dropFile, openRunning, paste, replies, storyOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
 
-const form = (page: Page) => page.getByRole('dialog', { name: 'Your own setup' });
+const form = (page: Page) => page.getByRole('dialog', { name: 'New cluster' });
 
 const SET = '1700000001.100000 [0 127.0.0.1:40100] "set" "a" "1"';
 const GET = '1700000001.250000 [0 127.0.0.1:40100] "get" "a"';

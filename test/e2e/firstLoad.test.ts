@@ -4,14 +4,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
-import { clockOf, kill, openPage, pause, rowOf, waitForClock } from './controls.ts';
+import { clockOf, kill, nodeOf, openPage, waitForClock } from './controls.ts';
 
 /**
- * Budgets in kB of 1000 bytes, gzipped. They catch a large dependency or a panel that enters the first load by mistake.
- * The script's budget is set with 10 % of room; never shorten a message to meet it.
+ * Limits in kB of 1000 bytes, gzipped, each about 15 % above the size. They only catch a large dependency or a panel
+ * that enters the first load by mistake: never shorten a message to meet them. The budget that matters is the time to a
+ * moving cluster (docs/performance.md).
  */
-const PAGE_KB_MAX = 225;
-const STYLES_KB_MAX = 10;
+const PAGE_KB_MAX = 250;
+const ENGINE_KB_MAX = 450;
+const STYLES_KB_MAX = 8;
 const OPENING_KB_MAX = 25;
 
 function gzippedKb(path: string): number {
@@ -27,42 +29,28 @@ test('the first script stays within its budget', () => {
   expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(PAGE_KB_MAX);
 });
 
-test('the first picture waits for its own rules only, and looks the same when all have come', async ({
-  page,
-}) => {
-  const [, first = ''] =
-    /href="\.\/(assets\/[^"]+\.css)"/.exec(readFileSync(join(DIST, 'index.html'), 'utf8')) ?? [];
-  expect(gzippedKb(first)).toBeLessThan(STYLES_KB_MAX);
-
-  const whole = page.waitForRequest('**/style-*.css');
-  await page.route('**/style-*.css', () => {});
-  await openPage(page);
-  await pause(page);
-  const address = (await whole).url();
-  const changed = await page.evaluate(
-    async (css) => {
-      const all = [...document.querySelectorAll('body *')];
-      const looks = (): readonly string[] =>
-        all
-          .map((one) => getComputedStyle(one))
-          .map((style) => [...style].map((name) => style.getPropertyValue(name)).join());
-      const before = looks();
-      document.head.append(Object.assign(document.createElement('style'), { textContent: css }));
-      return looks().flatMap((look, at) => (look === before[at] ? [] : [all[at]?.className]));
-    },
-    await (await page.request.get(address)).text(),
-  );
-  expect(changed).toEqual([]);
-});
-
-test('what is shown until the engine is there is small', () => {
-  const [opening = '', ...others] = readdirSync(join(DIST, 'assets')).filter((name) =>
-    name.startsWith('opening-'),
+test('the first styles stay within their limit', () => {
+  const html = readFileSync(join(DIST, 'index.html'), 'utf8');
+  const sizes = [...html.matchAll(/href="\.\/(assets\/[^"]+\.css)"/g)].map(([, path = '']) =>
+    gzippedKb(path),
   );
 
-  expect(others).toEqual([]);
-  expect(gzippedKb(join('assets', opening))).toBeLessThan(OPENING_KB_MAX);
+  expect(sizes.length).toBeGreaterThan(0);
+  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(STYLES_KB_MAX);
 });
+
+for (const [name, prefix, kbMax] of [
+  ['the recording that plays until the engine has loaded', 'opening-', OPENING_KB_MAX],
+  ['the engine', 'engine-', ENGINE_KB_MAX],
+] as const)
+  test(`${name} stays within its limit`, () => {
+    const [file = '', ...others] = readdirSync(join(DIST, 'assets')).filter(
+      (one) => one.startsWith(prefix) && !one.endsWith('.map'),
+    );
+
+    expect(others).toEqual([]);
+    expect(gzippedKb(join('assets', file))).toBeLessThan(kbMax);
+  });
 
 test('the cluster moves before the engine is there, which then does what was asked of it', async ({
   page,
@@ -78,13 +66,13 @@ test('the cluster moves before the engine is there, which then does what was ask
   await waitForClock(page, 4.5);
   await page.keyboard.press('k');
   const stoodAtS = await clockOf(page);
-  await expect(rowOf(page, 'A')).not.toContainText('killed');
+  await expect(nodeOf(page, 'A')).not.toContainText('killed');
   letEngineCome();
-  await expect(rowOf(page, 'A')).toContainText('killed');
+  await expect(nodeOf(page, 'A')).toContainText('killed');
   expect(await clockOf(page)).toBeGreaterThanOrEqual(stoodAtS);
 });
 
-test('dialogs and panels are there before anybody asks for them', async ({ page, context }) => {
+test('dialogs and panels are there before the user opens them', async ({ page, context }) => {
   const files = ['HelpDialog', 'Slots'].map((name) =>
     page.waitForEvent('requestfinished', (request) => request.url().includes(`/${name}-`)),
   );

@@ -5,6 +5,7 @@ import {
   type Page,
   type Request,
 } from '@playwright/test';
+import type { DockName } from '../../src/store/layout.ts';
 
 /** React commits since the page loaded, counted where React reports them to its developer tools. */
 const COUNT_COMMITS = `
@@ -19,22 +20,30 @@ const COUNT_COMMITS = `
   };
 `;
 
-/** An empty page, before the first one is opened, has no storage. */
-function choose(slowMotion: string): void {
+interface Options {
+  readonly slowMotion: 'never' | 'first';
+  readonly openDocks: readonly DockName[];
+}
+
+/** Stores the settings that the browser has none of yet. An empty page has no storage. */
+function storeDefaults(settings: Options): void {
   if (location.protocol === 'about:') return;
-  if (localStorage.getItem('slotscope.slowMotion') === null)
-    localStorage.setItem('slotscope.slowMotion', JSON.stringify(slowMotion));
+  for (const [name, value] of Object.entries(settings))
+    if (localStorage.getItem(`slotscope.${name}`) === null)
+      localStorage.setItem(`slotscope.${name}`, JSON.stringify(value));
 }
 
 /** What Playwright says of `serviceWorkers: 'block'`. */
 const BLOCKED = 'Service Worker registration blocked';
 
 /** Playwright's test, failed by anything that the page, its worker or the network complains of. */
-export const test = base.extend<{ complaints: string[]; slowMotion: 'never' | 'first' }>({
+export const test = base.extend<{ complaints: string[] } & Options>({
   // Failovers take as long as they take, unless a test is about their slow motion.
   slowMotion: ['never', { option: true }],
+  // Most tests use the node list, redis-cli or the lanes. A first visit has none of them open.
+  openDocks: [['nodes', 'console', 'lanes'], { option: true }],
   complaints: [
-    async ({ context, slowMotion }, use) => {
+    async ({ context, slowMotion, openDocks }, use) => {
       const complaints: string[] = [];
       context.on('console', (message) => {
         if (!message.text().startsWith(BLOCKED)) complaints.push(sayMessage(message));
@@ -47,7 +56,7 @@ export const test = base.extend<{ complaints: string[]; slowMotion: 'never' | 'f
         if (response.status() >= 400) complaints.push(`${response.status()}: ${response.url()}`);
       });
       await context.addInitScript(COUNT_COMMITS);
-      await context.addInitScript(choose, slowMotion);
+      await context.addInitScript(storeDefaults, { slowMotion, openDocks });
       await use(complaints);
       expect(complaints).toEqual([]);
     },

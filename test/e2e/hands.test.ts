@@ -1,15 +1,6 @@
 /** What the page's controls do when they are pressed, by mouse, finger and key. */
 import { expect } from '@playwright/test';
-import {
-  centreOf,
-  clickNode,
-  faultsOf,
-  nodeOf,
-  openPage,
-  openRunning,
-  replies,
-  rowOf,
-} from './controls.ts';
+import { centreOf, clickNode, nodeOf, openPage, openRunning, replies, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 
 test('Space pauses whatever was clicked last, Enter presses it, and nothing moves meanwhile', async ({
@@ -18,9 +9,10 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   await page.setViewportSize({ width: 1280, height: 720 });
   await openRunning(page);
   await clickNode(page, 'B');
-  const isolate = faultsOf(page).getByRole('button', { name: /^Isolate/ });
-  await isolate.click();
-  await expect(isolate).toBeFocused();
+  const toggle = page.getByRole('button', { name: 'Resilience check' });
+  await toggle.click();
+  await toggle.click();
+  await expect(toggle).toBeFocused();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 
@@ -43,7 +35,7 @@ test('a clicked link offers what can be done to it', async ({ page }) => {
   const [a, b] = [await centreOf(page, 'A'), await centreOf(page, 'B')];
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
   const offer = page.getByRole('toolbar', { name: 'Link A – B' });
-  // Under the Stage: nobody's name or state is hidden by it.
+  // It is below the topology, so it hides no label.
   const stage = await page.locator('canvas').first().boundingBox();
   expect((await offer.boundingBox())?.y).toBeGreaterThanOrEqual(
     (stage?.y ?? 0) + (stage?.height ?? 0),

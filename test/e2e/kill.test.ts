@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test';
 import {
+  chooseFault,
   clickNode,
   command,
   expectFailover,
-  faultsOf,
   kill,
   nodeOf,
   openPage,
@@ -36,16 +36,14 @@ test('by the command palette, and it comes back as a replica', async ({ page }) 
   await speedUp(page);
   await expect(rowOf(page, 'C/1')).toContainText('master');
 
-  await faultsOf(page)
-    .getByRole('button', { name: /^Restart/ })
-    .click();
+  await chooseFault(page, 'More faults', /^Restart/);
   await expect(nodeOf(page, 'C')).toContainText('replica of C/1, up');
 });
 
 test('by keyboard alone, from the first Tab on', async ({ page }) => {
   await openPage(page);
   await page.keyboard.press('Tab');
-  await expect(page.getByText('Skip to the Stage')).toBeFocused();
+  await expect(page.getByText('Skip to the topology')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(nodeOf(page, 'A')).toBeFocused();
   await page.keyboard.press('ArrowDown');
@@ -62,14 +60,14 @@ test('by keyboard alone, from the first Tab on', async ({ page }) => {
   await expect(rowOf(page, `${name}/1`)).toContainText('master');
 });
 
-test('the key that a button shows does what the button says, whoever is selected or nobody', async ({
+test('the key that a button shows does what the button says, with or without a selection', async ({
   page,
 }) => {
   await openPage(page);
   await expect(storyOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(nodeOf(page, 'A')).toHaveAttribute('aria-pressed', 'false');
-  await expect(faultsOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
+  await expect(storyOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
   await page.keyboard.press('k');
 
   await expect(rowOf(page, 'A')).toContainText('killed');

@@ -1,4 +1,4 @@
-/** Lessons as people meet them: a teacher with a clicker, a student with a phone, somebody without a mouse. */
+/** Lessons as people meet them: a teacher with a clicker, a student with a phone, a user without a mouse. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { dropFile } from './controls.ts';
@@ -157,9 +157,7 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   await expect(bar).toContainText('Writes resumed after');
 });
 
-test('without a mouse: an answer, a puzzle, and the page is everybody’s again', async ({
-  page,
-}) => {
+test('without a mouse: an answer, a puzzle, and the way out of the lesson', async ({ page }) => {
   const bar = await openLesson(page, 'how-many/5');
   await expect(bar).toContainText('What would help?');
   await page.keyboard.press('1');
@@ -174,7 +172,7 @@ test('without a mouse: an answer, a puzzle, and the page is everybody’s again'
   );
   await bar.getByRole('button', { name: 'Leave the lesson' }).press('Enter');
 
-  await expect(page.getByRole('navigation', { name: 'Shards' })).toBeVisible();
+  await expect(page.getByRole('navigation', { name: 'Nodes' })).toBeVisible();
   await expect(page).toHaveURL(/#s\d\./);
 
   await page.getByRole('button', { name: 'Back to the lesson' }).press('Enter');
@@ -182,9 +180,7 @@ test('without a mouse: an answer, a puzzle, and the page is everybody’s again'
   await expect(page).toHaveURL(/#how-many\/6$/);
 });
 
-test('a lesson that somebody wrote opens when it is dropped, or says what is wrong', async ({
-  page,
-}) => {
+test('a lesson from a file opens when it is dropped, or says what is wrong', async ({ page }) => {
   await openLesson(page, 'takeover');
   const lesson = {
     name: 'mine',

@@ -25,7 +25,7 @@ test('leaving takes with it what the lesson had planned, and one finds back to t
   // The lesson would have started A again at 15.5 s.
   await waitForClock(page, 18);
   await expect(rowOf(page, 'A')).toContainText('killed');
-  await expect(storyOf(page)).toContainText('Nobody can replace B');
+  await expect(storyOf(page)).toContainText('No replica can replace B');
 
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
   await expectStep(barOf(page), 3);
@@ -37,7 +37,7 @@ test('what if two die? The page answers, and one key leads back', async ({ page 
   await expectStep(barOf(page), 3);
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('k');
-  await expect(barOf(page)).toContainText('Nobody can replace B');
+  await expect(barOf(page)).toContainText('No replica can replace B');
   await expect(barOf(page).getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectStep(barOf(page), 3);
@@ -53,7 +53,7 @@ test('each address shows its own, in any order', async ({ page }) => {
     page.evaluate((to) => {
       location.hash = to;
     }, hash);
-  const run = page.getByRole('navigation', { name: 'Shards' });
+  const run = page.getByRole('navigation', { name: 'Nodes' });
 
   await go('takeover/3');
   await expectStep(barOf(page), 3);

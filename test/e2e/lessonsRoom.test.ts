@@ -31,7 +31,9 @@ test('a code leads to each step, where others can open the page', async ({ page,
   await expect(code).toContainText('#takeover/3');
 });
 
-test('where nobody else can open the page, or the lesson, the wall says so', async ({ page }) => {
+test('where phones cannot open the page or the lesson, the presentation says so', async ({
+  page,
+}) => {
   await present(page, './#takeover');
   await expect(page.getByText('Phones cannot open this address')).toBeVisible();
   await expect(page.getByRole('figure')).toBeHidden();

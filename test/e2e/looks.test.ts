@@ -1,6 +1,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import {
   centreOf,
+  chooseFault,
+  chooseMore,
   clickNode,
   command,
   consoleLine,
@@ -12,6 +14,7 @@ import {
   openRunning,
   rowOf,
   runUntil,
+  showView,
   speedUp,
   storyOf,
   waitForClock,
@@ -25,19 +28,18 @@ function paperOf(page: Page): Promise<string> {
 test('language and theme change at once and are remembered', async ({ page }) => {
   await openRunning(page);
   const light = await paperOf(page);
-  await page.getByRole('button', { name: '中文' }).click();
+  await chooseMore(page, '中文');
   await expect(page.getByText('这是一个模拟的 Redis 集群。')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await page.getByRole('button', { name: '主题' }).click();
-  await page.getByRole('menuitemcheckbox', { name: '深色' }).click();
+  await chooseMore(page, '深色');
   await expect.poll(() => paperOf(page)).not.toBe(light);
   const dark = await paperOf(page);
 
   await page.reload();
-  await expect(page.getByRole('tab', { name: '舞台' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: '总览' })).toBeVisible();
   expect(await paperOf(page)).toBe(dark);
-  await page.getByRole('button', { name: 'English' }).click();
-  await expect(page.getByRole('tab', { name: 'Stage' })).toBeVisible();
+  await chooseMore(page, 'English');
+  await expect(page.getByRole('tab', { name: 'Overview' })).toBeVisible();
 });
 
 test('a page in English fetches no other language, and Chinese in one piece', async ({ page }) => {
@@ -47,8 +49,8 @@ test('a page in English fetches no other language, and Chinese in one piece', as
   await openRunning(page);
   expect(chinese()).toEqual([]);
 
-  await page.getByRole('button', { name: '中文' }).click();
-  await expect(page.getByRole('tab', { name: '舞台' })).toBeVisible();
+  await chooseMore(page, '中文');
+  await expect(page.getByRole('tab', { name: '总览' })).toBeVisible();
   expect(chinese()).toHaveLength(1);
 });
 
@@ -57,22 +59,22 @@ test('a room sees the cluster only, with larger words, until all panels are want
 }) => {
   await openRunning(page);
   await page.keyboard.press('z');
-  await expect(page.getByRole('navigation', { name: 'Shards' })).toBeHidden();
+  await expect(page.getByRole('navigation', { name: 'Nodes' })).toBeHidden();
   await expect(consoleLine(page)).toBeHidden();
   await expect(nodeOf(page, 'A')).toBeVisible();
 
-  await page.getByRole('button', { name: 'Show all panels again' }).click();
+  await page.getByRole('button', { name: 'Exit presentation' }).click();
   await expect(rowOf(page, 'A')).toBeVisible();
 });
 
-test('two masters of the same slots and clients that fail have room beside the Stage', async ({
+test('two masters of the same slots and clients that fail have room beside the topology', async ({
   page,
 }) => {
   await openRunning(page);
   await command(page, 'Scenario: A master is cut off');
   await expect(storyOf(page)).toContainText('In a moment A is cut off');
   await runUntil(page, 'promotion');
-  const shards = page.getByRole('navigation', { name: 'Shards' });
+  const shards = page.getByRole('navigation', { name: 'Nodes' });
   await expect(shards.getByText('2 claim its slots')).toBeVisible();
 
   const end = async (part: Locator): Promise<number> => {
@@ -104,15 +106,11 @@ test.describe('on a phone', () => {
     await page.goto('./');
     await expect(nodeOf(page, 'B')).toBeAttached();
     await waitForClock(page, 2);
-    await clickNode(page, 'B');
-    await faultsOf(page)
-      .getByRole('button', { name: /^Kill B/ })
-      .tap();
-    await expect(nodeOf(page, 'B')).toContainText('killed');
-    await page.getByRole('tab', { name: 'Failover' }).tap();
+    await kill(page, 'B');
+    await showView(page, 'Failover');
     await expect(page.getByText('B was killed.')).toBeVisible();
     await expect(page.getByText(/won 2 votes/)).toBeVisible();
-    await page.getByRole('tab', { name: 'redis-cli' }).tap();
+    await showView(page, 'redis-cli');
     await expect(page.locator('#console-input')).toBeVisible();
 
     const overflow = await page.evaluate(
@@ -121,7 +119,7 @@ test.describe('on a phone', () => {
     expect(overflow).toBeLessThanOrEqual(0);
   });
 
-  test('"why?" brings the answer into sight, and the tab that holds it', async ({ page }) => {
+  test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
     await openRunning(page);
     await command(page, 'Scenario: A master is cut off');
     await expect(storyOf(page)).toContainText('In a moment A is cut off');
@@ -130,18 +128,20 @@ test.describe('on a phone', () => {
       .getByRole('button', { name: /lost: why/ })
       .tap();
 
-    await expect(page.getByRole('tab', { name: 'Clients' })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('heading', { name: 'Clients' }).first()).toBeInViewport({
+      ratio: 1,
+    });
     await expect(page.getByText(/accepted on the losing side/).first()).toBeInViewport();
   });
 
-  test('the faults stand in two rows, and the Stage keeps its size when a link is chosen', async ({
+  test('the fault menus are in one row, and the topology keeps its size when a link is chosen', async ({
     page,
   }) => {
     await openRunning(page);
     const tops = await faultsOf(page)
       .getByRole('button')
       .evaluateAll((buttons) => buttons.map((one) => one.getBoundingClientRect().top));
-    expect(new Set(tops).size).toBe(2);
+    expect(new Set(tops).size).toBe(1);
 
     const [before, next] = [await centreOf(page, 'A'), await centreOf(page, 'A/1')];
     await page.mouse.click((before.x + next.x) / 2, (before.y + next.y) / 2);
@@ -152,9 +152,9 @@ test.describe('on a phone', () => {
   test('what is going on is never cut off, however long it takes to say', async ({ page }) => {
     await openRunning(page);
     await speedUp(page);
-    await faultsOf(page).getByRole('button', { name: 'Isolate' }).click();
+    await chooseFault(page, 'Partition', /^Isolate/);
     const story = storyOf(page);
-    await expect(story).toContainText('A has not heard of it');
+    await expect(story).toContainText('A does not know yet');
 
     const isInside = await story.evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();
@@ -170,7 +170,7 @@ test.describe('on a phone', () => {
     await openRunning(page);
     await clickNode(page, 'B');
     await page.keyboard.press('k');
-    await page.getByRole('tab', { name: 'Lanes and events' }).tap();
+    await showView(page, 'Lanes and events');
     await listEvents(page);
     await expectEvent(page, 'schedules', /schedules an election in \d+ ms \(rank/);
 
@@ -189,7 +189,7 @@ test.describe('on an upright tablet', () => {
 
   test('there is one column as on a phone, and nothing is squeezed', async ({ page }) => {
     await openRunning(page);
-    await expect(page.getByRole('tablist', { name: 'More views' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Views' })).toBeVisible();
     const clipped = await page
       .locator('header button, header [role=timer]')
       .evaluateAll((all) => all.filter((one) => one.getBoundingClientRect().right > innerWidth));

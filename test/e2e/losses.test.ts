@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import {
+  chooseFault,
   clickNode,
   command,
   faultsOf,
@@ -20,7 +21,7 @@ test('a master parted from the others but not from its clients loses acknowledge
 }) => {
   await openRunning(page);
   await clickNode(page, 'B');
-  await page.getByRole('button', { name: /^Isolate/ }).click();
+  await chooseFault(page, 'Partition the network', /^Isolate B/);
   await speedUp(page);
   await expect(rowOf(page, 'B/1')).toContainText('master');
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
@@ -90,6 +91,6 @@ test('other settings are compared with the run as it was, alone and together, an
   expect(await lostWith('original settings')).toBe(before);
 
   // It tells of a run to which nothing more was done.
-  await page.getByRole('button', { name: /^Kill/ }).click();
+  await chooseFault(page, 'Kill a node', /^Kill C /);
   await expect(table).toBeHidden();
 });

@@ -14,6 +14,7 @@ import {
   openPage,
   openRunning,
   rowOf,
+  seedOf,
   speedUp,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -100,7 +101,7 @@ test('the worst run is opened by keys before its fault, and loses what its dot s
 
   await runs.press('Enter');
 
-  await expect(page.getByRole('banner')).toContainText(`Seed ${seed}`);
+  await expect.poll(() => seedOf(page)).toBe(seed);
   await expect.poll(() => clockOf(page)).toBeGreaterThan(3);
   await speedUp(page);
   await expect(page.getByRole('banner')).toContainText(`${lost} lost`);
@@ -185,7 +186,7 @@ test('a site of the open run is lost, and brought back, by one action', async ({
   await page.getByRole('slider').first().click();
   await buttonOf(page, /^Open this run/).click();
   const choose = async (name: string): Promise<void> => {
-    await faultsOf(page).getByRole('button', { name: 'Sites' }).click();
+    await faultsOf(page).getByRole('button', { name: 'More faults' }).click();
     await page.getByRole('menuitem', { name }).click();
   };
 

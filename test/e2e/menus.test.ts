@@ -7,12 +7,12 @@ test('once a scenario is chosen Space pauses it; the sheet that is left returns 
 }) => {
   await openRunning(page);
   await chooseRun(page, 'A master dies and comes back');
-  await expect(page.getByText('In a moment A dies.')).toBeVisible();
+  await expect(page.getByText('In a moment A is killed.').first()).toBeVisible();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
 
-  const button = page.getByRole('button', { name: 'Lessons and runs' });
+  const button = page.getByRole('button', { name: /^Scenarios:/ });
   await button.focus();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('searchbox')).toBeFocused();

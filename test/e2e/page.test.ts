@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { clockOf, faultsOf, openPage, waitForClock } from './controls.ts';
+import { clockOf, openPage, storyOf, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 
 test('the page loads under a sub-path without a word on the console', async ({ page }) => {
@@ -7,7 +7,7 @@ test('the page loads under a sub-path without a word on the console', async ({ p
 
   await expect(page).toHaveTitle(/Slotscope/);
   await expect(page.getByText('This is a simulated Redis Cluster. Kill a master.')).toBeVisible();
-  await expect(faultsOf(page).getByRole('button', { name: /^Kill A/ })).toBeEnabled();
+  await expect(storyOf(page).getByRole('button', { name: /^Kill A/ })).toBeEnabled();
 });
 
 test('the cluster runs by itself: time, messages and writes move', async ({ page }) => {

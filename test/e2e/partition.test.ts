@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import {
   centreOf,
+  chooseFault,
   command,
   expectEvent,
   faultsOf,
@@ -41,10 +42,8 @@ test('a wall drawn with the mouse parts a shard, and healing it brings the shard
   page,
 }) => {
   await openRunning(page);
-  await page.getByRole('button', { name: /^Wall/ }).click();
-  await expect(
-    page.getByText('Drag a line: the two sides will not reach each other'),
-  ).toBeVisible();
+  await chooseFault(page, 'Partition the network', 'Draw a partition');
+  await expect(page.getByText('Draw a line between nodes')).toBeVisible();
   await drawWall(page, ['A', 'A/1'], ['B', 'B/1', 'C', 'C/1']);
   await speedUp(page);
 
@@ -61,23 +60,26 @@ test('a wall drawn with the mouse parts a shard, and healing it brings the shard
 
 test('the same by keyboard from the list, one way, and healed from the list', async ({ page }) => {
   await openRunning(page);
-  await page.getByRole('button', { name: 'Partition…' }).focus();
-  await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: 'Cut the network in two' });
-  await expect(dialog.getByText('No link fault is in force.')).toBeVisible();
+  const openDialog = async (): Promise<void> => {
+    await faultsOf(page).getByRole('button', { name: 'Partition the network' }).press('Enter');
+    await page.getByRole('menuitem', { name: 'Choose the sides…' }).press('Enter');
+  };
+  await openDialog();
+  const dialog = page.getByRole('dialog', { name: 'Partition the network' });
+  await expect(dialog.getByText('No network fault is active.')).toBeVisible();
   const ofB = dialog.getByRole('checkbox', { name: 'B', exact: true });
   const ofA = dialog.getByRole('checkbox', { name: 'A', exact: true });
   await expect(ofA).toBeChecked();
   await ofA.press('Space');
   await ofB.press('Space');
-  await dialog.getByRole('checkbox', { name: /^One way only/ }).press('Space');
-  await dialog.getByRole('button', { name: 'Cut', exact: true }).press('Enter');
+  await dialog.getByRole('checkbox', { name: /^One-way partition/ }).press('Space');
+  await dialog.getByRole('button', { name: 'Partition', exact: true }).press('Enter');
   await expect(dialog).toBeHidden();
 
-  await page.getByRole('button', { name: 'Partition…' }).press('Enter');
+  await openDialog();
   await expect(dialog.getByText('cut: B → ✕ A, C, A/1, B/1, C/1')).toBeVisible();
   await dialog.getByRole('button', { name: 'Heal', exact: true }).press('Enter');
-  await expect(dialog.getByText('No link fault is in force.')).toBeVisible();
+  await expect(dialog.getByText('No network fault is active.')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
 });
@@ -91,7 +93,7 @@ test('one link is cut where it is drawn, and slowed from the menu of its node', 
   await expect(page.getByRole('menu')).toContainText('Link A – A/1');
   await page.getByRole('menuitem', { name: 'Cut it' }).click();
   await speedUp(page);
-  await expect(rowOf(page, 'A/1')).toContainText(/no link|[1-9][\d.]* \w+ behind/);
+  await expect(rowOf(page, 'A/1')).toContainText(/no link|lag [1-9]/);
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
 
   await nodeOf(page, 'B').focus();
@@ -99,6 +101,6 @@ test('one link is cut where it is drawn, and slowed from the menu of its node', 
   await page.getByRole('menuitem', { name: 'Link to…' }).press('ArrowRight');
   await page.getByRole('menuitem', { name: 'C', exact: true }).press('ArrowRight');
   await page.getByRole('menuitem', { name: 'Slow it (' }).press('Enter');
-  await command(page, 'Partition…');
+  await command(page, 'Partition the network…');
   await expect(page.getByRole('dialog').getByText(/B.*C/).first()).toBeVisible();
 });

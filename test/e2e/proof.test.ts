@@ -34,7 +34,7 @@ test('a setting that keeps clients from writing is found, and taken back by the 
   await expect(story).toContainText('Some writes fail: CONFIG SET maxmemory 1mb was run on A.');
   const cure = story.getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(cure).toBeVisible();
-  await expect(page.getByRole('navigation', { name: 'Shards' })).toContainText('no writes');
+  await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
   await story.getByRole('button', { name: 'Why?' }).click();
   const proof = page.getByRole('region', { name: 'Why', exact: true });
@@ -68,13 +68,13 @@ test('the obvious cure would lose every key: the other one is offered, and the l
   page,
 }) => {
   await openRunning(page);
-  await chooseRun(page, '1 master, 2 replicas, nobody watches');
-  await expect(rowOf(page, 'A/1')).toContainText('behind');
+  await chooseRun(page, '1 master, 2 replicas, no Sentinels');
+  await expect(rowOf(page, 'A/1')).toContainText(/in sync|lag /);
   await kill(page, 'A');
   await expect(storyOf(page).getByRole('button', { name: 'Promote A/1' })).toBeVisible();
-  await expect(
-    storyOf(page).getByRole('button', { name: /^(Restart A|Start A again)/ }),
-  ).toBeHidden();
+  await expect(storyOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
+    /lose \d+ writes/,
+  );
 
   await storyOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
   const restart = page.getByRole('listitem').filter({ hasText: 'Restart A' });

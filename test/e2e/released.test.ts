@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { KEPT_BROWSER, KEPT_FILES, KEPT_RUNS, KEPT_SETTINGS } from '../released/keptRuns.ts';
 import { shownRun, shownSettings } from '../released/shown.ts';
-import { clockOf, dropFile, openPage, openSheet, rowOf } from './controls.ts';
+import { clockOf, dropFile, openPage, openSheet, rowOf, seedOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { createDatabase } from './savedRuns.ts';
 
@@ -10,8 +10,9 @@ for (const { name, link, facts } of KEPT_RUNS) {
     await openPage(page, link);
 
     const { facts: now } = await shownRun(page);
-    // The ledger has got more rows since.
-    expect(now).toMatchObject({ ...facts });
+    // Released pages had the seed on a button, microseconds on a paused clock, and fewer rows in the ledger.
+    expect(await seedOf(page)).toBe(facts.seed);
+    expect(now).toMatchObject({ clock: facts.clock.slice(0, -3), ledger: facts.ledger });
     expect(now.nodes).toEqual(facts.nodes);
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await expect.poll(() => clockOf(page)).toBeGreaterThan(Number(facts.clock.split(':')[1]));
@@ -23,7 +24,7 @@ for (const { name, text, read } of KEPT_FILES) {
     await openPage(page);
     await dropFile(page, text);
 
-    const form = page.getByRole('dialog', { name: 'Your own setup' });
+    const form = page.getByRole('dialog', { name: 'New cluster' });
     await expect(form.getByText(read, { exact: true })).toBeVisible();
     await form.getByRole('button', { name: 'Start', exact: true }).click();
     await expect(form).toBeHidden();
@@ -64,6 +65,9 @@ test('a stranger’s values under the keys of our settings are ignored', async (
   });
   await openPage(page);
 
-  await expect(page.getByRole('tab', { name: 'Stage' })).toHaveAttribute('aria-selected', 'true');
-  await expect(page.getByRole('navigation', { name: 'Shards' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Overview' })).toHaveAttribute(
+    'aria-selected',
+    'true',
+  );
+  await expect(page.getByRole('navigation', { name: 'Nodes' })).toBeVisible();
 });

@@ -120,7 +120,7 @@ test('every chart is saved as it shows, and with its figures', async ({ page }) 
 
   const [stage] = await Promise.all([
     page.waitForEvent('download'),
-    command(page, 'Save the Stage as PNG'),
+    command(page, 'Save the topology as PNG'),
   ]);
   const drawn = await page.locator('#stage').screenshot();
   expect(await shareUnlike(page, readFileSync(await stage.path()), drawn)).toBeLessThan(0.05);

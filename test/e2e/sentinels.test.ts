@@ -1,4 +1,4 @@
-/** A room to watch Sentinels in: the Stage, what one of them believes, and what all of them tell. */
+/** A room to watch Sentinels in: the topology, what one of them believes, and what all of them tell. */
 import { expect, type Page } from '@playwright/test';
 import { WATCHED } from '../../src/scenarios/watched.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
@@ -10,8 +10,9 @@ import {
   nodeOf,
   openPage,
   replies,
-  type as typeLine,
+  showView,
   waitForClock,
+  type as typeLine,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 
@@ -36,7 +37,7 @@ function healthyLink(): string {
 
 function sentinelRow(page: Page, name: string) {
   return page
-    .getByRole('navigation', { name: 'Shards' })
+    .getByRole('navigation', { name: 'Nodes' })
     .getByRole('button', { name: new RegExp(`^${name} Sentinel`) });
 }
 
@@ -88,29 +89,27 @@ test.describe('a student on a phone, in Chinese', () => {
 
   const killByTap = async (page: Page, name: string): Promise<void> => {
     await clickNode(page, name);
-    await page
-      .getByRole('button', { name: `杀死 ${name}` })
-      .first()
-      .tap();
-    await expect(nodeOf(page, name)).toContainText('已杀死');
+    await page.getByRole('toolbar').getByRole('button', { name: '终止' }).tap();
+    await page.getByRole('menuitem', { name: new RegExp(`^终止 ${name} `) }).tap();
+    await expect(nodeOf(page, name)).toContainText('已终止');
   };
 
   test('kills a master and sees SDOWN, ODOWN, the vote and the switch', async ({ page }) => {
     await openPage(page, healthyLink());
     await page.getByRole('button', { name: '播放' }).first().tap();
     await killByTap(page, 'A');
-    await page.getByRole('tab', { name: 'Sentinel', exact: true }).tap();
+    await showView(page, '哨兵');
     const feed = page.getByRole('list', { name: 'Sentinel 事件' });
 
     for (const event of ['+sdown', '+odown', '+vote-for-leader', '+switch-master'])
       await expect(feed.getByRole('button', { name: `"${event}"` }).first()).toBeAttached();
   });
 
-  test('reads why nobody replaces it when two of three Sentinels are dead', async ({ page }) => {
+  test('reads why no failover happens when two of three Sentinels are dead', async ({ page }) => {
     await openPage(page, healthyLink());
     for (const name of ['S1', 'S2', 'A']) await killByTap(page, name);
 
-    await expect(page.getByText(/没有节点能接替 A/).first()).toBeVisible();
+    await expect(page.getByText(/哨兵无法替换 A/).first()).toBeVisible();
   });
 });
 

@@ -13,9 +13,9 @@ import {
 import { test } from './fixtures.ts';
 
 async function openForm(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: 'Lessons and runs' }).click();
-  await page.getByRole('button', { name: 'Your own setup…' }).click();
-  return page.getByRole('dialog', { name: 'Your own setup' });
+  await page.getByRole('button', { name: /^Scenarios:/ }).click();
+  await page.getByRole('button', { name: 'New cluster…' }).click();
+  return page.getByRole('dialog', { name: 'New cluster' });
 }
 
 test('numbers out of range are named, kept as typed, and start nothing', async ({ page }) => {
@@ -102,7 +102,7 @@ test('arrow keys choose who replaces a master, and the fields follow', async ({ 
 test('a dropped file is replayed; a wrong one is refused by line', async ({ page }) => {
   await openRunning(page);
   await dropFile(page, 'SET greeting "unbalanced\n');
-  const form = page.getByRole('dialog', { name: 'Your own setup' });
+  const form = page.getByRole('dialog', { name: 'New cluster' });
   await expect(form.getByText('Line 1: unbalanced quotes')).toBeVisible();
   const start = form.getByRole('button', { name: 'Start', exact: true });
   await expect(start).toHaveAttribute('aria-disabled', 'true');

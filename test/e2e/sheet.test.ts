@@ -18,7 +18,7 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   page,
 }) => {
   await openPage(page);
-  const sheet = page.getByRole('dialog', { name: 'Lessons and runs' });
+  const sheet = page.getByRole('dialog', { name: 'Scenarios and lessons' });
   await expect(sheet).toBeHidden();
   await page.keyboard.press('g');
   await expect(sheet.getByRole('searchbox')).toBeFocused();
@@ -45,7 +45,7 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await page.goto('./');
   await openSheet(page);
   await expect(sheet).toContainText(/1 of \d+ lessons done/);
-  await sheet.getByRole('button', { name: 'Go on: What does a partitioned master do?' }).click();
+  await sheet.getByRole('button', { name: 'Continue: What does a partitioned master do?' }).click();
   await expect(page.getByText('Until A detects')).toBeVisible();
 });
 
@@ -53,7 +53,7 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
   page,
 }) => {
   const conf = 'maxmemory 10mb\nappendonly yes\n';
-  const form = page.getByRole('dialog', { name: 'Your own setup' });
+  const form = page.getByRole('dialog', { name: 'New cluster' });
   await openPage(page);
   for (const field of [page.getByPlaceholder('Paste here'), page.getByRole('searchbox')]) {
     await openSheet(page);
@@ -106,7 +106,6 @@ for (const [width, height, colorScheme, locale] of [
       await openPage(page);
       await page.keyboard.press('g');
       const sheet = page.getByRole('dialog');
-      await sheet.getByRole('button', { name: /All lessons|全部课程/ }).click();
       await sheet.getByRole('button', { name: /^50 / }).scrollIntoViewIfNeeded();
       await expect(sheet.getByRole('button', { name: /^(Back|返回)/ })).toBeInViewport({
         ratio: 1,
@@ -123,10 +122,8 @@ test('the button leaves room for the rest of the bar at any width', async ({ pag
   const bar = page.getByRole('banner');
   for (const width of [320, 360, 920, 1101, 1280]) {
     await page.setViewportSize({ width, height: 720 });
-    await expect(bar.getByRole('button', { name: 'Lessons and runs' })).toBeInViewport({
-      ratio: 1,
-    });
-    await expect(bar.getByRole('button', { name: /^(More|Help and keys)$/ })).toBeInViewport({
+    await expect(bar.getByRole('button').first()).toBeInViewport({ ratio: 1 });
+    await expect(bar.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
       ratio: 1,
     });
   }
@@ -139,7 +136,7 @@ test.describe('on a phone', () => {
     page,
   }) => {
     await openPage(page);
-    const button = page.getByRole('button', { name: 'Lessons and runs' });
+    const button = page.getByRole('button', { name: /^Scenarios:/ });
     await expect(page.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
       ratio: 1,
     });
@@ -151,7 +148,7 @@ test.describe('on a phone', () => {
 
     await sheet.getByRole('button', { name: 'Yours', exact: true }).tap();
     await expect(sheet.getByText('open now')).toBeVisible();
-    await sheet.getByRole('button', { name: 'Bring your own' }).tap();
+    await sheet.getByRole('button', { name: 'Import' }).tap();
     await expect(sheet.getByPlaceholder('Paste here')).toBeInViewport();
     expect(await flawsIn(page)).toEqual([]);
 

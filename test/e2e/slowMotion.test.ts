@@ -20,19 +20,19 @@ test('a vote of two ms is slowed down, and a clicker leads through the failover'
   );
   await expect(async () => {
     await page.keyboard.press('PageDown');
-    await expect(story).toContainText('A/1 has replaced A', { timeout: 500 });
+    await expect(story).toContainText('A/1 replaced A', { timeout: 500 });
   }).toPass();
   await expect(story.getByRole('button', { name: 'Next' })).toBeHidden();
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   // What took long is felt at real speed only; then the run goes on where it was.
-  await story.getByRole('button', { name: 'Again at real speed' }).click();
-  await expect(story).toContainText(/A is dead.*Real speed/s);
+  await story.getByRole('button', { name: 'Replay failover' }).click();
+  await expect(story).toContainText(/A is down/);
   await expect(page.getByTestId('clock')).toContainText('looking back');
   await page.keyboard.press('PageDown');
-  await expect(story).toContainText('A/1 has replaced A');
+  await expect(story).toContainText('A/1 replaced A');
   await expect(page.getByTestId('clock')).not.toContainText('looking back');
-  await expect(story.getByRole('button', { name: 'Again at real speed' })).toBeHidden();
+  await expect(story.getByRole('button', { name: 'Replay failover' })).toBeHidden();
 });
 
 test('without movement the same is told in stills', async ({ page }) => {
@@ -45,13 +45,13 @@ test('without movement the same is told in stills', async ({ page }) => {
   await story.getByRole('button', { name: 'Next' }).click();
   await story.getByRole('button', { name: 'Real speed' }).click();
 
-  await expect(story).toContainText('A/1 has replaced A');
+  await expect(story).toContainText('A/1 replaced A');
 });
 
 test('who switches it off sees failovers as fast as they are', async ({ page }) => {
   await openRunning(page);
-  await command(page, 'Slow down what matters');
+  await command(page, 'Slow motion for failovers');
   await page.keyboard.press('k');
 
-  await expect(storyOf(page)).toContainText('A/1 has replaced A', { timeout: 15_000 });
+  await expect(storyOf(page)).toContainText('A/1 replaced A', { timeout: 15_000 });
 });

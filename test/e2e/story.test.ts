@@ -19,11 +19,11 @@ test('who follows the suggestions loses a master, gets it back, and learns how w
   const story = storyOf(page);
 
   await story.getByRole('button', { name: 'Kill A' }).click();
-  await expect(story).toContainText('A/1 has replaced A.');
-  await story.getByRole('button', { name: 'Start A again' }).click();
-  await expect(story).toContainText('now it is a replica of A/1');
-  await story.getByRole('button', { name: 'Now cut B off' }).click();
-  await expect(story).toContainText('B has not heard of it, but sees no majority');
+  await expect(story).toContainText('A/1 replaced A as master.');
+  await story.getByRole('button', { name: 'Restart A' }).click();
+  await expect(story).toContainText('It is now a replica of A/1');
+  await story.getByRole('button', { name: 'Isolate B' }).click();
+  await expect(story).toContainText('B does not know yet, but it is in the minority');
   await story.getByRole('button', { name: 'Heal the network' }).click();
   await story.getByRole('button', { name: /\d+ writes lost: why\?/ }).click();
 
@@ -39,7 +39,7 @@ test('a scenario to watch plays by itself and is told meanwhile', async ({ page 
   // On a busy machine the promotion would be over before its menu is open.
   await page.keyboard.press('Space');
   await runUntil(page, 'promotion');
-  await expect(story).toContainText('A/1 has replaced A. A has not heard of it');
+  await expect(story).toContainText('A/1 replaced A as master. A does not know yet');
   // The script heals the network itself: nothing is suggested but to let it go on.
   await expect(story.getByRole('button')).toHaveText([/^Play/]);
   await runUntil(page, 'lost write');
@@ -50,13 +50,13 @@ test('strangers become a cluster by three suggestions, whose commands the consol
   page,
 }) => {
   await openRunning(page);
-  await command(page, 'Scenario: Strangers');
+  await command(page, 'Scenario: Separate nodes');
   const story = storyOf(page);
 
-  await story.getByRole('button', { name: 'Introduce them' }).click();
+  await story.getByRole('button', { name: 'Join them with CLUSTER MEET' }).click();
   await expect(replies(page)).toContainText('CLUSTER MEET 10.0.0.1 7000');
-  await story.getByRole('button', { name: 'Share out the slots' }).click();
-  await story.getByRole('button', { name: 'Give the masters replicas' }).click();
+  await story.getByRole('button', { name: 'Assign slots' }).click();
+  await story.getByRole('button', { name: 'Add replicas' }).click();
 
   await expect(story.getByRole('button', { name: 'Kill A' })).toBeVisible();
   await expect(rowOf(page, 'C/1')).toContainText('replica');
@@ -68,7 +68,7 @@ test('by keyboard one suggestion leads to the next', async ({ page }) => {
   const story = storyOf(page);
 
   await story.getByRole('button', { name: 'Kill A' }).press('Enter');
-  const restart = story.getByRole('button', { name: 'Start A again' });
+  const restart = story.getByRole('button', { name: 'Restart A' });
   await expect(restart).toBeVisible();
   await page.keyboard.press('Tab');
   await expect(restart).toBeFocused();

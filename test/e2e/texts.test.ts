@@ -9,7 +9,7 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
   page,
 }) => {
   await openRunning(page);
-  const form = page.getByRole('dialog', { name: 'Your own setup' });
+  const form = page.getByRole('dialog', { name: 'New cluster' });
   await test.step('two files at once hold both', async () => {
     await dropAll(page, [
       ['redis.conf', 'min-replicas-to-write 1\n'],

@@ -1,13 +1,13 @@
 import { expect } from '@playwright/test';
 import {
+  chooseFault,
   clickNode,
-  faultsOf,
   clockOf,
   kill,
   openRunning,
+  pause,
   rowOf,
   runUntil,
-  pause,
   scrubBackUntil,
   speedUp,
   waitForClock,
@@ -26,8 +26,7 @@ test('scrubbing back and acting there makes a branch; the old future stays', asy
     expect(rowOf(page, 'B')).not.toContainText('killed', { timeout: 1_000 }),
   );
   await expect.poll(() => clockOf(page)).toBeLessThan(head);
-  await clickNode(page, 'C');
-  await faultsOf(page).getByRole('button', { name: 'Kill C' }).click();
+  await chooseFault(page, 'Kill a node', /^Kill C /);
   await expect(page.getByText('this is a new branch. The old future is kept.')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Branch: branch 1' })).toBeVisible();
   await expect(rowOf(page, 'C')).toContainText('killed');

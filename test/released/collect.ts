@@ -8,7 +8,6 @@ import {
   openRunning,
   pause,
   replies,
-  rowOf,
   scrubBackUntil,
   share,
   speedUp,
@@ -17,6 +16,7 @@ import {
 } from '../e2e/controls.ts';
 import { test } from '../e2e/fixtures.ts';
 import { keep } from './keep.ts';
+import { rowOf } from './releasedControls.ts';
 import { shownRun } from './shown.ts';
 
 /** Collects one link: `act` leaves the run where it is to be shared. */

@@ -1,20 +1,11 @@
 /** Collects what a released page saves: run files, questions, saved runs in IndexedDB and lesson progress. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import {
-  chooseRun,
-  command,
-  kill,
-  openRunning,
-  openSheet,
-  pause,
-  rowOf,
-  speedUp,
-  waitForClock,
-} from '../e2e/controls.ts';
+import { command, openRunning, pause, speedUp, waitForClock } from '../e2e/controls.ts';
 import { test } from '../e2e/fixtures.ts';
 import { readDatabase } from '../e2e/savedRuns.ts';
 import { keep } from './keep.ts';
+import { chooseRun, kill, openSheet, rowOf } from './releasedControls.ts';
 import { shownRun } from './shown.ts';
 
 async function downloaded(page: Page, click: () => Promise<void>): Promise<string> {

@@ -3,8 +3,9 @@ import { expect, type Page } from '@playwright/test';
 import { share } from '../e2e/controls.ts';
 
 export interface ShownFacts {
-  /** The virtual clock, to the microsecond. */
+  /** The virtual clock as the paused page shows it. */
   readonly clock: string;
+  /** Empty where the page has no button for the seed. */
   readonly seed: string;
   /** By name: role, and state if it does not simply run, e.g. `was master, killed`. */
   readonly nodes: Readonly<Record<string, string>>;

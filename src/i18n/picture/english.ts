@@ -3,8 +3,8 @@ export const english = {
   svg: 'a drawing, sharp at any size',
   png: 'pixels, for chats and tickets',
   csv: 'its figures, for a spreadsheet',
-  saveStage: 'Save the Stage as {{form}}',
-  noStage: 'the Stage does not show',
+  saveStage: 'Save the topology as {{form}}',
+  noStage: 'the topology is not on screen',
   ofRun: '{{title}} · Redis 7.0.15 as Slotscope simulates it · seed {{seed}}, at {{at}}',
   failed: '{{title}} could not be saved: {{why}}',
 } as const;

@@ -1,5 +1,6 @@
 import { later } from '../../ui/later.tsx';
 import type { Panel } from '../Panel.ts';
+import { showSafety } from '../../store/story/showSafety.ts';
 
 const Safety = later(() => import('./Safety.tsx').then((part) => part.Safety));
 
@@ -13,7 +14,7 @@ export const panel: Panel = {
   commands: (t) => [
     {
       name: t('safety.ask'),
-      run: () => void import('../../store/story/showSafety.ts').then((part) => part.showSafety()),
+      run: showSafety,
     },
   ],
 };

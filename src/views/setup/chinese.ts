@@ -2,7 +2,7 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  title: '自定义部署',
+  title: '新建集群',
   intro: '将以这些设置开始新的运行；当前运行可通过链接重新打开。',
   start: '开始',
   question: '主节点宕机后，由谁来提升副本？',

@@ -1,5 +1,5 @@
 export const english = {
-  title: 'Your own setup',
+  title: 'New cluster',
   intro: 'A new run starts with these settings. The current run can be reopened from its link.',
   start: 'Start',
   question: 'Who promotes a replica when a master fails?',

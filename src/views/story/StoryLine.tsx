@@ -40,7 +40,12 @@ export function StoryLine() {
   const isDrawingWall = useLayout((layout) => layout.isDrawingWall);
   const seenBy = useLayout((layout) => layout.seenBy);
   return (
-    <section className={styles.line} aria-label={t('story.label')} tabIndex={-1}>
+    <section
+      className={styles.line}
+      aria-label={t('story.label')}
+      tabIndex={-1}
+      data-testid="headline"
+    >
       {isDrawingWall && (
         <Headline text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
           <Button onClick={() => setDrawingWall(false)}>{t('story.cancel')}</Button>

@@ -77,7 +77,7 @@ export const english = {
   scenario_noMajority: 'One of two masters dies: no failover',
   scenario_ranks: 'Of two replicas the fresher one wins',
   scenario_emptyRestart: 'A master comes back without its data',
-  scenario_custom: 'Your own setup',
+  scenario_custom: 'Custom setup',
   play: 'Play',
   pause: 'Pause',
   stepBack: 'Step back',

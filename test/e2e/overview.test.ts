@@ -1,0 +1,129 @@
+/** The first screen, as a first visit finds it: no dock is open. */
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
+import {
+  chooseMore,
+  clickNode,
+  clockOf,
+  consoleLine,
+  cursorOf,
+  kill,
+  openPage,
+  openRunning,
+  rowOf,
+  speedUp,
+  storyOf,
+  waitForClock,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { linkTo, OVERVIEW_RUNS } from './overviewRuns.ts';
+import { textFaultsOf } from './textFaults.ts';
+
+test.use({ openDocks: [] });
+
+const CHARTS = ['slot-ownership', 'replication-lag', 'failover-timeline'];
+const DESKTOPS = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+];
+const PHONE = { width: 390, height: 844 };
+const CONTROLS_MAX = 45;
+
+function controlsOf(page: Page): Promise<number> {
+  return page
+    .locator('button, a[href], input, select, textarea, summary, [role=slider], [role=separator]')
+    .filter({ visible: true })
+    .count();
+}
+
+async function expectChartsInView(page: Page): Promise<void> {
+  for (const chart of CHARTS) await expect(page.getByTestId(chart)).toBeInViewport({ ratio: 1 });
+}
+
+for (const size of DESKTOPS)
+  test(`${size.width}×${size.height} has the three charts in view, and few controls`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await openRunning(page);
+    await expectChartsInView(page);
+    expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
+
+    await storyOf(page).getByRole('button', { name: 'Kill A' }).click();
+    await expect(storyOf(page)).toContainText('A/1 replaced A');
+    await expectChartsInView(page);
+    expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
+  });
+
+test('a failover stays on the timeline, with the outage that the headline reports', async ({
+  page,
+}) => {
+  await openRunning(page);
+  await kill(page, 'A');
+  await speedUp(page);
+  await waitForClock(page, (await clockOf(page)) + 60);
+
+  const timeline = page.getByTestId('failover-timeline');
+  const [, outage = 'none'] = /failed for ([\d.]+\ss)/.exec(await storyOf(page).innerText()) ?? [];
+  await expect(timeline).toContainText('marked PFAIL');
+  await expect(timeline).toContainText(`requests fail for ${outage}`);
+  await expect(timeline).toContainText('cluster-node-timeout is 2 s (default 15 s)');
+
+  await timeline.getByRole('button', { name: 'Live' }).click();
+  await expect(timeline).not.toContainText('marked PFAIL');
+  await timeline.getByRole('button', { name: 'This failover' }).click();
+  await expect(timeline).toContainText('marked PFAIL');
+});
+
+test('each closed panel opens with one click, and the page remembers it', async ({ page }) => {
+  await openRunning(page);
+  const parts = [rowOf(page, 'B'), consoleLine(page), cursorOf(page)];
+  for (const part of parts) await expect(part).toBeHidden();
+
+  await clickNode(page, 'B');
+  await page.getByRole('button', { name: 'redis-cli' }).click();
+  await page.getByRole('button', { name: 'All lanes and events' }).click();
+  for (const part of parts) await expect(part).toBeVisible();
+  await page.reload();
+  for (const part of parts) await expect(part).toBeVisible();
+
+  await page.getByRole('button', { name: 'Nodes', exact: true }).click();
+  await page.getByRole('button', { name: 'Back to the failover timeline' }).click();
+  await page.reload();
+  await expect(consoleLine(page)).toBeVisible();
+  await expect(rowOf(page, 'B')).toBeHidden();
+  await expect(page.getByTestId('failover-timeline')).toBeVisible();
+});
+
+async function expectLegible(page: Page, moment: string): Promise<void> {
+  for (const size of [PHONE, ...DESKTOPS]) {
+    await page.setViewportSize(size);
+    for (const chart of CHARTS) await expect(page.getByTestId(chart)).toBeVisible();
+    const message = `${moment}, ${size.width} px wide`;
+    await expect
+      .configure({ soft: true })
+      .poll(() => textFaultsOf(page), { message })
+      .toEqual([]);
+  }
+  await expectChartsInView(page);
+}
+
+for (const [place, run] of OVERVIEW_RUNS.entries())
+  test(`the Overview of ${run.kind} is complete, legible and accessible`, async ({ page }) => {
+    test.slow();
+    await page.emulateMedia({ colorScheme: place % 2 === 0 ? 'light' : 'dark' });
+    for (const { atS, shows } of run.moments) {
+      await openPage(page, linkTo(run, atS));
+      await expect.poll(() => clockOf(page), { timeout: 90_000 }).toBe(atS);
+      for (const [part, text] of Object.entries(shows))
+        await expect.soft(page.getByTestId(part)).toContainText(text);
+      await expectLegible(page, `${atS} s`);
+      const { violations } = await new AxeBuilder({ page }).analyze();
+      expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+
+      await chooseMore(page, '中文');
+      await expect(page.getByRole('tab', { name: '总览' })).toBeVisible();
+      await expectLegible(page, `${atS} s, in Chinese`);
+      await chooseMore(page, 'English');
+    }
+  });

@@ -1,0 +1,131 @@
+/** One run of each kind that the Overview is designed for, at moments before, during and after its fault. */
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { OFFERED } from '../../src/scenarios/offered.ts';
+import { HostBench } from '../support/hostBench.ts';
+
+const S = 1_000_000;
+
+type ChartId = 'headline' | 'slot-ownership' | 'replication-lag' | 'failover-timeline';
+
+interface Moment {
+  readonly atS: number;
+  /** English text that each part must show. */
+  readonly shows: Partial<Record<ChartId, RegExp>>;
+}
+
+export interface OverviewRun {
+  readonly kind: string;
+  readonly scenario: string;
+  /** The position of the scenario's switch. */
+  readonly choice?: number;
+  /** They are added to the scenario's own. */
+  readonly inputs?: readonly TimedInput[];
+  readonly moments: readonly Moment[];
+}
+
+const KILL_A: readonly TimedInput[] = [{ atUs: 14 * S, input: { type: 'node.kill', node: 0 } }];
+
+export const OVERVIEW_RUNS: readonly OverviewRun[] = [
+  {
+    kind: 'a killed master',
+    scenario: 'three',
+    inputs: KILL_A,
+    moments: [
+      { atS: 13, shows: { 'slot-ownership': /All 16,384 slots are served.*0–5460/ } },
+      { atS: 15, shows: { 'failover-timeline': /Waiting for cluster-node-timeout \(2 s\)/ } },
+      {
+        atS: 80,
+        shows: {
+          headline: /A\/1 replaced A as master\. Writes to slots 0–5460 failed for/,
+          'replication-lag': /No replica|Replica down/,
+          'failover-timeline': /A killed.*Failure detection.*Election.*Writes resume/s,
+        },
+      },
+    ],
+  },
+  {
+    kind: 'a partition',
+    scenario: 'minority',
+    moments: [
+      { atS: 9.5, shows: { headline: /A is cut off/, 'replication-lag': /kB/ } },
+      {
+        atS: 14,
+        shows: { headline: /at risk/, 'slot-ownership': /Two masters claim slots 0–5460/ },
+      },
+      { atS: 25, shows: { headline: /\d+ writes lost/ } },
+    ],
+  },
+  {
+    kind: 'a blocked failover',
+    scenario: 'noMajority',
+    moments: [{ atS: 16, shows: { 'failover-timeline': /Blocked: 2 masters must agree/ } }],
+  },
+  {
+    kind: 'resharding',
+    scenario: 'grow',
+    choice: 1,
+    moments: [
+      { atS: 15, shows: { 'slot-ownership': /All 16,384 slots are served/ } },
+      { atS: 19, shows: { 'slot-ownership': /of [\d,]+ slots migrated/ } },
+      { atS: 60, shows: { 'slot-ownership': /D.*E.*F/s } },
+    ],
+  },
+  {
+    kind: 'Sentinel',
+    scenario: 'watched',
+    inputs: KILL_A,
+    moments: [
+      { atS: 13, shows: { 'slot-ownership': /The Sentinels name A for mymaster/ } },
+      { atS: 16.2, shows: { 'slot-ownership': /ODOWN/ } },
+      { atS: 25, shows: { 'failover-timeline': /SDOWN.*ODOWN.*leader.*promotes/s } },
+    ],
+  },
+  {
+    kind: 'plain replication',
+    scenario: 'plain',
+    inputs: KILL_A,
+    moments: [
+      { atS: 13, shows: { 'slot-ownership': /No automatic failover/ } },
+      { atS: 18, shows: { 'slot-ownership': /Promote A\/\d: REPLICAOF NO ONE/ } },
+    ],
+  },
+  {
+    kind: 'a full sync',
+    scenario: 'slowLink',
+    moments: [{ atS: 14, shows: { 'replication-lag': /Full sync/ } }],
+  },
+  {
+    kind: '30 nodes',
+    scenario: 'ten',
+    inputs: KILL_A,
+    moments: [
+      { atS: 15, shows: { 'replication-lag': /Worst \d of 10 shards.*Shard A/s } },
+      { atS: 25, shows: { headline: /replaced A as master/ } },
+    ],
+  },
+  {
+    kind: 'hundreds of nodes',
+    scenario: 'rackLost',
+    moments: [
+      { atS: 12, shows: { 'slot-ownership': /Master down/ } },
+      { atS: 40, shows: { 'failover-timeline': /Writes resume|is master/ } },
+    ],
+  },
+];
+
+/** A link that opens the run, paused at that moment. */
+export function linkTo(run: OverviewRun, atS: number): string {
+  const scenarios = OFFERED.flatMap((group) => group.scenarios);
+  const choice = scenarios.find(({ name }) => name === run.scenario)?.choices[run.choice ?? 0];
+  if (choice === undefined) throw new Error(`there is no scenario ${run.scenario}`);
+  const setup = 'processes' in choice.setup ? choice.setup : expandSetup(choice.setup);
+  const bench = new HostBench(engineApi);
+  bench.get('run.open', {
+    setup,
+    inputs: [...choice.inputs, ...(run.inputs ?? [])],
+    atUs: atS * S,
+  });
+  return bench.get('run.link', null);
+}

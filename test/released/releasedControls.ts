@@ -1,0 +1,28 @@
+/** The controls that released pages had and today's page has under other names. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { clickNode, faultsOf } from '../e2e/controls.ts';
+
+export function rowOf(page: Page, name: string): Locator {
+  return page
+    .getByRole('navigation', { name: 'Shards' })
+    .getByRole('button', { name: new RegExp(`^${name} (was )?(master|replica)`) });
+}
+
+export async function openSheet(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'Lessons and runs' }).click();
+  return page.getByRole('dialog', { name: 'Lessons and runs' });
+}
+
+export async function kill(page: Page, name: string): Promise<void> {
+  await clickNode(page, name);
+  await faultsOf(page)
+    .getByRole('button', { name: `Kill ${name}` })
+    .click();
+  await expect(rowOf(page, name)).toContainText('killed');
+}
+
+export async function chooseRun(page: Page, name: string): Promise<void> {
+  const sheet = await openSheet(page);
+  await sheet.getByRole('region', { name: 'Runs' }).getByRole('button', { name }).click();
+  await expect(page.getByTestId('run-name')).toContainText(name);
+}
