@@ -22,6 +22,9 @@ import type { FramePool } from './FramePool.ts';
 import type { PublishedRun } from './PublishedRun.ts';
 import { TraceFeed } from './trace/TraceFeed.ts';
 import type { TraceLog } from './TraceLog.ts';
+import { readFrame } from '../protocol/Frame.ts';
+import { readLagMoment, type LagMoment } from '../protocol/LagMoment.ts';
+import { LookFailure } from './guardLook.ts';
 
 const FRAME_MS = 15;
 const SUMMARY_MS = 100;
@@ -57,6 +60,7 @@ export class Publisher {
   private sentNowUs = -1;
   private sentHeadUs = -1;
   private sentBranches = '';
+  private passedLag: { readonly branch: number; readonly moment: LagMoment }[] = [];
 
   constructor(
     port: Pick<HostPort, 'post' | 'nowMs'>,
@@ -79,6 +83,25 @@ export class Publisher {
   /** A page that asks to play or pause gets the transport, also when nothing has changed by it. */
   noteAsked(): void {
     this.sentTransport = '';
+  }
+
+  /** Notes the lag at a moment of which the page gets no frame. */
+  sampleLag(transport: TransportState): void {
+    const { world } = this.run.cursor;
+    // A playing clock asks for the cheaper reading of a large cluster.
+    const clock = { ...transport, playing: true };
+    try {
+      const buffer = this.engine.look.fillFrame(
+        world,
+        NOTHING_WANTED,
+        clock,
+        (bytes) => new ArrayBuffer(bytes),
+      );
+      this.passedLag.push({ branch: this.run.branch.id, moment: readLagMoment(readFrame(buffer)) });
+    } catch (thrown) {
+      // `guardLook` has reported it, and the seek must go on.
+      if (!(thrown instanceof LookFailure)) throw thrown;
+    }
   }
 
   /** Tells what is due. */
@@ -171,10 +194,25 @@ export class Publisher {
   private publishHistory(nowMs: number, isMoving: boolean): void {
     const { branch } = this.run;
     const reset = branch.id !== this.sentBranch;
+    this.publishLag(reset ? this.sharedUntilUs : null);
     if (reset) [this.sentBranch, this.sentSecond] = [branch.id, 0];
     if (reset || this.feed === null) this.feed = new TraceFeed();
     for (const told of this.feed.take(branch.trace, nowMs, isMoving)) this.post('trace', told);
     if (branch.clients !== undefined) this.publishClients(branch.clients, reset);
+  }
+
+  /** Up to which moment this branch is the same as the one that was shown; -1 if it was not forked from it. */
+  private get sharedUntilUs(): number {
+    const own = this.run.branches.find(({ id }) => id === this.run.branch.id);
+    return this.sentBranch >= 0 && own?.parent === this.sentBranch ? own.forkedAtUs : -1;
+  }
+
+  private publishLag(validUntilUs: number | null): void {
+    if (validUntilUs === null && this.passedLag.length === 0) return;
+    const { id } = this.run.branch;
+    const moments = this.passedLag.flatMap(({ branch, moment }) => (branch === id ? moment : []));
+    this.post('lag.passed', { moments, validUntilUs });
+    this.passedLag = [];
   }
 
   private publishClients(log: ClientLog, reset: boolean): void {

@@ -22,7 +22,7 @@ import type { Job } from './Job.ts';
 import { Player } from './Player.ts';
 import { Publisher } from './Publisher.ts';
 import type { Run } from './Run.ts';
-import { seekTo } from './seekJob.ts';
+import { seekSampling } from './seekJob.ts';
 import { stepBack, stepForward, type StepBy } from './stepJob.ts';
 
 const SLICE_MS = 8;
@@ -121,7 +121,7 @@ export class Session {
     this.player.pause(this.port.nowMs());
     this.start(() => {
       this.run.leaveAt(atUs, inputs);
-      return seekTo(this.run, atUs);
+      return this.seekJob(atUs);
     }, done);
   }
 
@@ -134,7 +134,7 @@ export class Session {
   /** Goes to a moment of this branch, beyond its head too, and stays there. */
   seek(atUs: number, done: () => void): void {
     this.player.pause(this.port.nowMs());
-    this.start(() => seekTo(this.run, atUs), done);
+    this.start(() => this.seekJob(atUs), done);
     if (this.run.nowUs < atUs - LEAD_US) this.copyAtUs = atUs - LEAD_US;
   }
 
@@ -150,7 +150,7 @@ export class Session {
     if (!this.run.switchTo(id)) return done(false);
     const { nowUs } = this.run.branch.head;
     this.start(
-      () => seekTo(this.run, nowUs),
+      () => this.seekJob(nowUs),
       () => done(true),
     );
   }
@@ -167,6 +167,10 @@ export class Session {
   show(wants: ViewWants): void {
     this.publisher.wants = wants;
     this.publisher.noteChange();
+  }
+
+  private seekJob(atUs: number): Job {
+    return seekSampling(this.run, atUs, () => this.publisher.sampleLag(this.transport));
   }
 
   private start(makeJob: () => Job, done: () => void): void {

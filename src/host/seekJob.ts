@@ -1,11 +1,28 @@
 /** Going to a moment: the nearest copy before it, then replay. */
 import { EVENTS_PER_LOOK, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
+import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagMoment.ts';
 
 /** Stands at the state in which everything up to and including `atUs` has happened. */
 export function seekTo(run: Run, atUs: number): Job {
   run.rewind((moment) => moment.nowUs <= atUs);
   return { work: () => run.advance(atUs, EVENTS_PER_LOOK) };
+}
+
+/** As `seekTo`, and calls `sample` at each step of the lag chart that it passes within the chart's span. */
+export function seekSampling(run: Run, atUs: number, sample: () => void): Job {
+  run.rewind((moment) => moment.nowUs <= atUs);
+  const fromUs = Math.max(run.nowUs, atUs - LAG_SPAN_US);
+  let nextUs = (Math.floor(fromUs / LAG_STEP_US) + 1) * LAG_STEP_US;
+  return {
+    work() {
+      if (!run.advance(Math.min(nextUs, atUs), EVENTS_PER_LOOK)) return false;
+      if (nextUs >= atUs) return true;
+      sample();
+      nextUs += LAG_STEP_US;
+      return false;
+    },
+  };
 }
 
 /** Stands right after event number `events` (of a moment not after `untilUs`). */

@@ -16,6 +16,7 @@ import type { AnswerCounts, OpenSlot, SlotTransfer } from './SlotMigration.ts';
 import type { Survey } from './Survey.ts';
 import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
+import type { LagMoment } from './LagMoment.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -323,6 +324,8 @@ export interface WallEvents {
   };
   /** Seconds passed for the first time; `reset` = forget all former ones. A live world tells none. */
   'clients.seconds': { readonly seconds: readonly ClientSecond[]; readonly reset: boolean };
+  /** The lag at moments that a seek passed without sending frames. `validUntilUs`: forget the samples after it. */
+  'lag.passed': { readonly moments: readonly LagMoment[]; readonly validUntilUs: number | null };
   branches: readonly BranchCard[];
   diagnosis: Diagnosis;
   survey: Survey;

@@ -1,35 +1,29 @@
 /**
- * The last minute of every node's lag, sampled from frames by virtual time.
+ * The last minute of every node's lag, by virtual time: from frames, and from the host where a seek sent none.
  * Kept outside React; sampling goes on once begun, so that a panel opened later shows the past minute.
  */
 import { RingSeries } from '../charts/series/RingSeries.ts';
-import {
-  ENDED,
-  FrameHeader,
-  NodeField,
-  NodeRole,
-  ReplLink,
-  type FrameView,
-} from '../protocol/Frame.ts';
+import { FrameHeader, NodeField, type FrameView } from '../protocol/Frame.ts';
+import { LAG_STEP_US, LagField, readLagMoment, type LagMoment } from '../protocol/LagMoment.ts';
+import type { WallEvents } from '../protocol/messages.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
-import { runStore } from '../store/run.ts';
+import { onPassedLag } from '../store/passedLag.ts';
+import { frames } from '../store/link/link.ts';
 
 /** The longest span a chart shows. */
 const SPAN_US = 60_000_000;
-export const LagField = { bytes: 0, ageUs: 1, isFullSync: 2, size: 3 } as const;
-
-const STEP_US = 100_000;
 /** While the run plays, a figure stays this long on the page: the lag itself comes and goes within a millisecond. */
 const HOLD_MS = 400;
+const UNKNOWN = [Number.NaN, Number.NaN, 0];
 
-let series: RingSeries[] = [];
-let sampledFor = '';
+const series: RingSeries[] = [];
 let lastSerial = -1;
 let shown = new Float64Array(0);
 let shownAtMs = -Infinity;
 
 export function startLagSampling(): void {
-  onFrame(sampleLag);
+  onFrame(sampleFrame);
+  onPassedLag(samplePassed);
 }
 
 export function lagSeries(node: number): RingSeries | undefined {
@@ -41,44 +35,39 @@ export function shownLag(node: number): number {
   return shown[node] ?? 0;
 }
 
-function sampleLag(frame: FrameView | null, timeMs: number, serial: number): void {
+function samplePassed({ moments, validUntilUs }: WallEvents['lag.passed']): void {
+  if (validUntilUs !== null) {
+    for (const one of series) one.forgetAfter(validUntilUs);
+    // A frame that waits to be drawn is of the run or branch that was left.
+    lastSerial = frames.serial;
+  }
+  for (const moment of moments) keep(moment);
+}
+
+function sampleFrame(frame: FrameView | null, timeMs: number, serial: number): void {
   if (frame === null || serial === lastSerial) return;
   lastSerial = serial;
-  const count = Math.floor(frame.nodes.length / NodeField.size);
-  const { generation, transport } = runStore.getState();
-  const wanted = `${generation}/${transport.branch}/${count}`;
-  if (wanted !== sampledFor) {
-    series = Array.from({ length: count }, createSeries);
-    sampledFor = wanted;
-  }
-  const atUs = frame.header[FrameHeader.nowUs] ?? 0;
-  const read = (node: number, field: number): number =>
-    frame.nodes[node * NodeField.size + field] ?? 0;
-  for (let node = 0; node < count; node++) {
-    const master = read(node, NodeField.master);
-    // A process that has ended has no offset to compare with.
-    const isKnown =
-      read(node, NodeField.role) === NodeRole.replica &&
-      master >= 0 &&
-      !ENDED.includes(read(node, NodeField.state)) &&
-      !ENDED.includes(read(master, NodeField.state));
-    const isFullSync = isKnown && read(node, NodeField.replLink) === ReplLink.sync;
-    series[node]?.samplePeak(atUs, [
-      isKnown ? read(node, NodeField.lagBytes) : Number.NaN,
-      isKnown ? read(node, NodeField.lagUs) : Number.NaN,
-      Number(isFullSync),
-    ]);
-  }
+  const moment = readLagMoment(frame);
+  keep(moment);
+  const { length } = moment.nodes;
   const isHeld = frame.header[FrameHeader.playing] === 1 && timeMs - shownAtMs < HOLD_MS;
-  if (isHeld && shown.length === count) return;
-  shown = Float64Array.from({ length: count }, (_, node) => read(node, NodeField.lagBytes));
+  if (isHeld && shown.length === length) return;
+  shown = Float64Array.from(
+    { length },
+    (_, node) => frame.nodes[node * NodeField.size + NodeField.lagBytes] ?? 0,
+  );
   shownAtMs = timeMs;
+}
+
+function keep({ atUs, nodes }: LagMoment): void {
+  for (const [node, lag] of nodes.entries())
+    (series[node] ??= createSeries()).samplePeak(atUs, lag ?? UNKNOWN);
 }
 
 function createSeries(): RingSeries {
   return new RingSeries({
-    stepUs: STEP_US,
-    buckets: SPAN_US / STEP_US + 1,
+    stepUs: LAG_STEP_US,
+    buckets: SPAN_US / LAG_STEP_US + 1,
     fields: LagField.size,
   });
 }

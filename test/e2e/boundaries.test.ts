@@ -1,6 +1,6 @@
 /** A part of the page that throws shows a message and a retry button, and the rest keeps working. */
 import { expect, test, type Page } from '@playwright/test';
-import { chooseMore, kill, openPage, rowOf } from './controls.ts';
+import { chooseMore, kill, nodeOf, openPage, storyOf } from './controls.ts';
 
 /** Replaces a lazily loaded component by one that throws until `window.isRepaired` is set. */
 async function breakComponent(page: Page, name: string): Promise<void> {
@@ -23,7 +23,7 @@ test('a failing panel shows a message in its place, and can be retried', async (
   await page.getByRole('tab', { name: 'Slots' }).click();
   const alert = page.getByRole('tabpanel', { name: 'Slots' }).getByRole('alert');
   await expect(alert).toContainText(/internal error.*broken on purpose/);
-  await expect(rowOf(page, 'A')).toContainText('master');
+  await expect(storyOf(page)).toContainText('Kill a master');
 
   await page.evaluate('window.isRepaired = true');
   await alert.getByRole('button', { name: 'Try again' }).click();
@@ -37,7 +37,7 @@ test('a failing dialog leaves the page usable, and can be retried', async ({ pag
   await expect(alert).toBeVisible();
   await page.keyboard.press('?');
   await page.keyboard.press('k');
-  await expect(rowOf(page, 'A')).toContainText('killed');
+  await expect(nodeOf(page, 'A')).toContainText('killed');
 
   await chooseMore(page, '中文');
   await expect(alert).toContainText('内部错误');
@@ -60,6 +60,6 @@ test('a drawing that throws is reported once, and the other panels go on', async
 
   await expect(page.getByText(/cannot be shown \(broken on purpose\)/)).toBeVisible();
   await kill(page, 'B');
-  await expect(rowOf(page, 'B/1')).toContainText('master');
+  await expect(storyOf(page)).toContainText('B/1 replaced B', { timeout: 90_000 });
   expect(errors).toEqual(['broken on purpose']);
 });

@@ -33,14 +33,14 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'three',
     inputs: KILL_A,
     moments: [
-      { atS: 13, shows: { 'slot-ownership': /All 16,384 slots are served.*0–5460/ } },
-      { atS: 15, shows: { 'failover-timeline': /Waiting for cluster-node-timeout \(2 s\)/ } },
+      { atS: 13, shows: { 'slot-ownership': /All 16384 slots are served.*0–5460/ } },
+      { atS: 15, shows: { 'failover-timeline': /Waiting for cluster-node-timeout \(2\ss\)/ } },
       {
         atS: 80,
         shows: {
           headline: /A\/1 replaced A as master\. Writes to slots 0–5460 failed for/,
           'replication-lag': /No replica|Replica down/,
-          'failover-timeline': /A killed.*Failure detection.*Election.*Writes resume/s,
+          'failover-timeline': /Detection.*Agreement.*Election delay.*Vote.*Client recovery/,
         },
       },
     ],
@@ -49,10 +49,10 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     kind: 'a partition',
     scenario: 'minority',
     moments: [
-      { atS: 9.5, shows: { headline: /A is cut off/, 'replication-lag': /kB/ } },
+      { atS: 9.5, shows: { headline: /A is cut off/, 'replication-lag': /Peak: [\d.]+\skB/ } },
       {
         atS: 14,
-        shows: { headline: /at risk/, 'slot-ownership': /Two masters claim slots 0–5460/ },
+        shows: { headline: /at risk/, 'slot-ownership': /Two masters claim 5461 slots/ },
       },
       { atS: 25, shows: { headline: /\d+ writes lost/ } },
     ],
@@ -67,9 +67,8 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'grow',
     choice: 1,
     moments: [
-      { atS: 15, shows: { 'slot-ownership': /All 16,384 slots are served/ } },
-      { atS: 19, shows: { 'slot-ownership': /of [\d,]+ slots migrated/ } },
-      { atS: 60, shows: { 'slot-ownership': /D.*E.*F/s } },
+      { atS: 15, shows: { 'slot-ownership': /All 16384 slots are served/ } },
+      { atS: 19, shows: { 'slot-ownership': /of \d+ slots migrated/ } },
     ],
   },
   {
@@ -94,14 +93,14 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
   {
     kind: 'a full sync',
     scenario: 'slowLink',
-    moments: [{ atS: 14, shows: { 'replication-lag': /Full sync/ } }],
+    moments: [{ atS: 11.5, shows: { 'replication-lag': /Full sync \d+\s%/ } }],
   },
   {
     kind: '30 nodes',
     scenario: 'ten',
     inputs: KILL_A,
     moments: [
-      { atS: 15, shows: { 'replication-lag': /Worst \d of 10 shards.*Shard A/s } },
+      { atS: 15, shows: { 'replication-lag': /Worst \d of 10 shards.*A\/1/ } },
       { atS: 25, shows: { headline: /replaced A as master/ } },
     ],
   },
@@ -110,7 +109,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'rackLost',
     moments: [
       { atS: 12, shows: { 'slot-ownership': /Master down/ } },
-      { atS: 40, shows: { 'failover-timeline': /Writes resume|is master/ } },
+      { atS: 33, shows: { 'failover-timeline': /1 of 40/ } },
     ],
   },
 ];

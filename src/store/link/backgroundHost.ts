@@ -45,6 +45,7 @@ const SINK: EventSink = {
   summary: ignore,
   trace: ignore,
   'clients.seconds': ignore,
+  'lag.passed': ignore,
   branches: ignore,
   ...FINDINGS,
   'console.reply': ignore,

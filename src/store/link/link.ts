@@ -13,6 +13,7 @@ import { shareUnchanged } from '../shareUnchanged.ts';
 import { withCards } from './withCards.ts';
 import { WorkerLink, type EventSink, type WallPort } from './WorkerLink.ts';
 import { readNodeFacts } from '../nodeFacts.ts';
+import { applyPassedLag } from '../passedLag.ts';
 
 let link: WorkerLink | null = null;
 
@@ -57,6 +58,7 @@ const SINK: EventSink = {
   trace: ({ events, reset, droppedBefore, causes }) =>
     applyTrace(events, reset, droppedBefore, causes),
   'clients.seconds': applyClientSeconds,
+  'lag.passed': applyPassedLag,
   branches: (branches) => runStore.setState({ branches }),
   ...FINDINGS,
   'console.reply': applyConsoleReply,

@@ -13,14 +13,14 @@ import { TimeAxis } from '../TimeAxis.tsx';
 import { useSummarized } from '../useSummarized.ts';
 import { Chart } from '../Chart.tsx';
 import { hueOfShard } from '../hueOf.ts';
-import { LAG_SPAN_US, lagSamplesOf, readLag, type ShownRow } from './readLag.ts';
+import { lagSamplesOf, readLag, type ShownRow } from './readLag.ts';
 import styles from './ReplicationLag.module.css';
+import { LAG_SPAN_US, LAG_STEP_US } from '../../protocol/LagMoment.ts';
+import { frames } from '../../store/link/link.ts';
 
 const PATHS: readonly (keyof LagPaths)[] = ['fullSync', 'area', 'line', 'gap', 'breaks'];
 /** The scale never shrinks below this, so that the lag of a single write stays a small bump. */
 const BYTES_LEAST = 400;
-/** The width of one sample. */
-const STEP_US = 100_000;
 const NO_ROWS: readonly ShownRow[] = [];
 
 /** How many bytes each replica is behind its master, on one scale, over the last ten seconds. */
@@ -95,11 +95,13 @@ function usePlots(
   useEffect(() => {
     const plots = [...(grid.current?.querySelectorAll('svg') ?? [])];
     const { width: widthPx = 0, height: heightPx = 0 } = plots[0]?.getBoundingClientRect() ?? {};
-    let drawnUs = -1;
+    let drawn = '';
     return onTick(() => {
-      const toUs = Math.floor(runClock().nowUs / STEP_US) * STEP_US;
-      if (toUs === drawnUs) return;
-      drawnUs = toUs;
+      const toUs = Math.floor(runClock().nowUs / LAG_STEP_US) * LAG_STEP_US;
+      // While the run is paused, a new frame may be of another branch at the same time.
+      const wanted = `${toUs}/${runStore.getState().transport.playing ? '' : frames.serial}`;
+      if (wanted === drawn) return;
+      drawn = wanted;
       const samples = rows.map(({ nodes }) => lagSamplesOf(nodes, toUs));
       peak.current = Math.max(0, ...samples.flat().map(({ bytes }) => bytes || 0));
       const bytesMax = Math.max(BYTES_LEAST, peak.current);

@@ -32,13 +32,18 @@ export function SlotOwnership() {
   const plot = useRef<HTMLDivElement>(null);
   const widthEm = useWidthEm(plot);
   const count = ownership?.unwritable ?? 0;
-  const note = count === SLOT_COUNT ? 'overview.noneWritable' : 'overview.unwritable';
+  const contested = ownership?.contested ?? 0;
+  const unwritable = count === SLOT_COUNT ? 'overview.noneWritable' : 'overview.unwritable';
+  const note =
+    count === 0 && contested > 0
+      ? t('overview.contested', { count: contested })
+      : t(unwritable, { count, all: SLOT_COUNT });
   return (
     <Chart
       testId="slot-ownership"
       title={t('overview.slots')}
-      note={ownership && t(note, { count, all: SLOT_COUNT })}
-      isAlarming={count > 0}
+      note={ownership && note}
+      isAlarming={count + contested > 0}
     >
       <div className={styles.rows}>
         <div ref={plot} className={styles.ruler} />

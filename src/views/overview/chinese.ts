@@ -7,6 +7,7 @@ export const chinese: Translated<typeof english> = {
   unwritable_zero: '全部 {{all}} 个槽均可用',
   unwritable_other: '{{count}} 个槽无法写入',
   noneWritable: '所有槽都无法写入',
+  contested_other: '{{count}} 个槽有两个主节点',
   before: '之前',
   now: '现在',
   actual: '各自声明',

@@ -5,6 +5,8 @@ export const english = {
   unwritable_one: '{{count}} slot cannot be written',
   unwritable_other: '{{count}} slots cannot be written',
   noneWritable: 'No slot can be written',
+  contested_one: 'Two masters claim {{count}} slot',
+  contested_other: 'Two masters claim {{count}} slots',
   before: 'Before',
   now: 'Now',
   actual: 'Claims',

@@ -11,7 +11,8 @@ import { NodeField, ReplLink } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { frames } from '../../store/link/link.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
-import { LagField, lagSeries } from '../lagSamples.ts';
+import { lagSeries } from '../lagSamples.ts';
+import { LAG_SPAN_US, LagField } from '../../protocol/LagMoment.ts';
 
 export interface ShownRow extends Omit<LagRow, 'lagUs'> {
   readonly letter: string;
@@ -24,8 +25,6 @@ export interface LagRows {
   /** The shards that have no row. */
   readonly omitted: number;
 }
-
-export const LAG_SPAN_US = 10_000_000;
 
 export function readLag(summary: RunSummary, nodes: readonly NodeFacts[]): LagRows {
   const all = allRows(summary, nodes);

@@ -25,6 +25,8 @@ export interface Ownership {
   readonly segments: readonly SlotSegment[];
   /** Slots to which a new client could not write. */
   readonly unwritable: number;
+  /** Slots that two masters claim. */
+  readonly contested: number;
   readonly sides: readonly SideView[];
   readonly migration: Migration | null;
   /** Slots that are open for migration although no program is moving them. */
@@ -46,6 +48,7 @@ export function readOwnership(summary: RunSummary, nodes: readonly NodeFacts[]):
   return {
     segments,
     unwritable: countSlots(ranges.filter(({ owner, rival }) => ![owner, rival].some(isWritable))),
+    contested: countSlots(ranges.filter(({ rival }) => rival >= 0)),
     sides,
     migration,
     openSlots: migration === null ? summary.openSlots.map(({ slot }) => slot) : [],

@@ -10,7 +10,7 @@ import {
 import type { RingSeries } from '../../charts/series/RingSeries.ts';
 import { drawLineChart } from '../../ui/drawLineChart.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { LagField } from '../lagSamples.ts';
+import { LagField } from '../../protocol/LagMoment.ts';
 
 export interface LagChart {
   readonly series: RingSeries;

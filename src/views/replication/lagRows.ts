@@ -1,7 +1,8 @@
 import type { Rows } from '../../base/csv.ts';
 import { seriesRows } from '../../charts/series/seriesRows.ts';
 import { runStore } from '../../store/run.ts';
-import { LagField, lagSeries } from '../lagSamples.ts';
+import { lagSeries } from '../lagSamples.ts';
+import { LagField } from '../../protocol/LagMoment.ts';
 
 /** How far each replica was behind during the time that its chart shows, for a file. */
 export function lagRows(): Rows {

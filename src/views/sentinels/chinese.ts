@@ -2,7 +2,7 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: 'Sentinel',
+  tab: '哨兵',
   feed: 'Sentinel 事件',
   itThinks: '它的判断',
   whose: '事件来源',

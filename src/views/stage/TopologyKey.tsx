@@ -13,9 +13,11 @@ export function TopologyKey() {
   const isCluster = useRun(isClusterRun);
   const hasSentinels = useRun(({ summary }) => summary?.nodes.some(isSentinel) ?? false);
   const hasFaults = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
-  const hasFail = nodes.some(({ failSeen }) => failSeen > 0);
-  const hasPfail = nodes.some(({ pfailSeen }) => pfailSeen > 0);
   const down = nodes.flatMap(({ state }, node) => (isOut(state) ? node : []));
+  const isDoubted = nodes.some(({ pfailSeen }) => pfailSeen > 0);
+  // A Sentinel's facts count only the masters that it marks SDOWN; it marks replicas and Sentinels too.
+  const hasFail = isCluster ? nodes.some(({ failSeen }) => failSeen > 0) : isDoubted;
+  const hasPfail = isDoubted || (hasSentinels && down.length > 0);
   const isOne = down.length === 1 && nodes.every((one) => one.failSeen + one.pfailSeen <= 1);
   const isNamed = isOne && !hasFaults;
   const name = isNamed ? nameOf(down[0] ?? -1) : t('stage.aPeer');
