@@ -1,6 +1,6 @@
 /** A part of the page that throws shows a message and a retry button, and the rest keeps working. */
 import { expect, test, type Page } from '@playwright/test';
-import { chooseMore, kill, nodeOf, openPage, storyOf } from './controls.ts';
+import { chooseMore, nodeOf, openPage, storyOf } from './controls.ts';
 
 /** Replaces a lazily loaded component by one that throws until `window.isRepaired` is set. */
 async function breakComponent(page: Page, name: string): Promise<void> {
@@ -59,7 +59,7 @@ test('a drawing that throws is reported once, and the other panels go on', async
   });
 
   await expect(page.getByText(/cannot be shown \(broken on purpose\)/)).toBeVisible();
-  await kill(page, 'B');
-  await expect(storyOf(page)).toContainText('B/1 replaced B', { timeout: 90_000 });
+  await page.keyboard.press('k');
+  await expect(storyOf(page)).toContainText('A/1 replaced A', { timeout: 90_000 });
   expect(errors).toEqual(['broken on purpose']);
 });

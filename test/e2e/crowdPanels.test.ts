@@ -35,7 +35,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   const failover = regionOf(page, 'Failover');
   await expect(failover).toContainText('4 masters');
   await expect(failover).toContainText('B cannot be replaced: no replica is running');
-  await expect(regionOf(page, 'Cluster')).toContainText('497 nobody can serve');
+  await expect(regionOf(page, 'Cluster')).toContainText('497 cannot fail over');
   await expect(regionOf(page, 'Cluster')).toContainText('2000 ms');
 
   await listEvents(page);

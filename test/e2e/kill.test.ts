@@ -36,7 +36,7 @@ test('by the command palette, and it comes back as a replica', async ({ page }) 
   await speedUp(page);
   await expect(rowOf(page, 'C/1')).toContainText('master');
 
-  await chooseFault(page, 'More faults', /^Restart/);
+  await chooseFault(page, 'More faults', /^Restart R$/);
   await expect(nodeOf(page, 'C')).toContainText('replica of C/1, up');
 });
 

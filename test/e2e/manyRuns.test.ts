@@ -104,7 +104,7 @@ test('the worst run is opened by keys before its fault, and loses what its dot s
   await expect.poll(() => seedOf(page)).toBe(seed);
   await expect.poll(() => clockOf(page)).toBeGreaterThan(3);
   await speedUp(page);
-  await expect(page.getByRole('banner')).toContainText(`${lost} lost`);
+  await expect(page.getByTestId('lost')).toContainText(new RegExp(`^${lost} writes? lost`));
   await page.getByRole('button', { name: 'Many runs' }).click();
   await expect(page.getByTestId('verdict')).toContainText(VERDICT);
 });

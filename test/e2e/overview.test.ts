@@ -95,6 +95,13 @@ test('each closed panel opens with one click, and the page remembers it', async 
   await expect(page.getByTestId('failover-timeline')).toBeVisible();
 });
 
+test('the causes of a loss open the lanes', async ({ page }) => {
+  await openPage(page, linkTo({ scenario: 'minority' }, 25));
+  await page.getByTestId('ledger').click();
+  await page.getByRole('button', { name: 'Show on the timeline' }).click();
+  await expect(cursorOf(page)).toBeVisible();
+});
+
 async function expectLegible(page: Page, moment: string): Promise<void> {
   for (const size of [PHONE, ...DESKTOPS]) {
     await page.setViewportSize(size);

@@ -115,7 +115,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
 ];
 
 /** A link that opens the run, paused at that moment. */
-export function linkTo(run: OverviewRun, atS: number): string {
+export function linkTo(run: Omit<OverviewRun, 'kind' | 'moments'>, atS: number): string {
   const scenarios = OFFERED.flatMap((group) => group.scenarios);
   const choice = scenarios.find(({ name }) => name === run.scenario)?.choices[run.choice ?? 0];
   if (choice === undefined) throw new Error(`there is no scenario ${run.scenario}`);

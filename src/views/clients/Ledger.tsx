@@ -1,7 +1,7 @@
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { sayCode, useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
-import { showLoss } from '../../store/showLoss.ts';
+import { showLossOnLanes } from '../../store/showLoss.ts';
 import styles from './Ledger.module.css';
 import { Remedies } from './Remedies.tsx';
 
@@ -55,7 +55,7 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
             <strong>{formatWhole(count)}</strong>
             {sayReason('loss', reason, reason)}
             <small>{sayReason('how', reason, '')}</small>
-            <button type="button" className={styles.see} onClick={() => showLoss(reason)}>
+            <button type="button" className={styles.see} onClick={() => showLossOnLanes(reason)}>
               {t('clients.seeOnTimeline')}
             </button>
           </li>
