@@ -95,7 +95,10 @@ export async function pause(page: Page): Promise<void> {
 /** Runs on until an event of that name and stops there. */
 export async function runUntil(page: Page, name: string): Promise<void> {
   // A phone has these items in the menu of speeds.
-  await page.getByRole('button', { name: /^(Step by$|Speed:)/ }).first().click();
+  await page
+    .getByRole('button', { name: /^(Step by$|Speed:)/ })
+    .first()
+    .click();
   await page.getByRole('menuitem', { name: `Run until the next ${name}` }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }

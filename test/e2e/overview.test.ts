@@ -81,7 +81,7 @@ test('each closed panel opens with one click, and the page remembers it', async 
   for (const part of parts) await expect(part).toBeHidden();
 
   await clickNode(page, 'B');
-  await page.getByRole('button', { name: 'redis-cli' }).click();
+  await page.getByRole('button', { name: 'redis-cli', exact: true }).click();
   await page.getByRole('button', { name: 'All lanes and events' }).click();
   for (const part of parts) await expect(part).toBeVisible();
   await page.reload();
@@ -120,7 +120,7 @@ for (const [place, run] of OVERVIEW_RUNS.entries())
     test.slow();
     await page.emulateMedia({ colorScheme: place % 2 === 0 ? 'light' : 'dark' });
     for (const { atS, shows } of run.moments) {
-      await openPage(page, linkTo(run, atS));
+      await page.goto(`./#${linkTo(run, atS)}`);
       await expect.poll(() => clockOf(page), { timeout: 90_000 }).toBe(atS);
       for (const [part, text] of Object.entries(shows))
         await expect.soft(page.getByTestId(part)).toContainText(text);

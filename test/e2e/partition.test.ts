@@ -77,7 +77,7 @@ test('the same by keyboard from the list, one way, and healed from the list', as
   await expect(dialog).toBeHidden();
 
   await openDialog();
-  await expect(dialog.getByText('cut: B → ✕ A, C, A/1, B/1, C/1')).toBeVisible();
+  await expect(dialog.getByText('partition: B → ✕ A, C, A/1, B/1, C/1')).toBeVisible();
   await dialog.getByRole('button', { name: 'Heal', exact: true }).press('Enter');
   await expect(dialog.getByText('No network fault is active.')).toBeVisible();
   await page.keyboard.press('Escape');

@@ -71,7 +71,7 @@ test('the obvious cure would lose every key: the other one is offered, and the l
   await chooseRun(page, '1 master, 2 replicas, no Sentinels');
   await expect(rowOf(page, 'A/1')).toContainText(/in sync|lag /);
   await kill(page, 'A');
-  await expect(storyOf(page).getByRole('button', { name: 'Promote A/1' })).toBeVisible();
+  await expect(storyOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
   await expect(storyOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
     /lose \d+ writes/,
   );
@@ -117,6 +117,6 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   await expectAccessible(page, 'Resilience check');
 
   await story.getByRole('button', { name: 'Lose 10.0.0.22' }).click();
-  await expect(story).toContainText('too few masters are left for a majority');
+  await expect(story).toContainText('Too few masters are left for a majority');
   await expect(safety).toBeHidden();
 });

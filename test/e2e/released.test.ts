@@ -38,7 +38,9 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     }, storage);
     await page.goto('./');
 
-    await expect.poll(() => shownSettings(page)).toEqual(shown);
+    // The inspector's first tab has been renamed since.
+    const tabs = shown.tabs.map((tab) => (tab === '概览' ? '摘要' : tab));
+    await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs });
   });
 }
 

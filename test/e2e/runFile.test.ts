@@ -47,7 +47,7 @@ test('a run that is too long for a link empties the address bar and is kept as a
   await page.keyboard.press('Escape');
   await page.goBack();
   await expect(page).toHaveURL(/#s2\./);
-  await expect(page.getByTestId('run-name')).toHaveText('3 masters, 1 replica each');
+  await expect(page.getByTestId('run-name')).toHaveText('Cluster: 3 masters, 3 replicas');
 });
 
 test('a file is chosen from the menu; a bad one is refused with its cause and changes nothing', async ({

@@ -6,7 +6,10 @@ import { command, expectFailover, kill, openRunning, pause } from './controls.ts
 import { test } from './fixtures.ts';
 
 async function save(page: Page, title: string, form: string): Promise<Buffer> {
-  await page.getByRole('button', { name: `Save as a file: ${title}` }).click();
+  await page
+    .getByRole('button', { name: `Save as a file: ${title}` })
+    .first()
+    .click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('menuitem', { name: form }).click(),

@@ -1,7 +1,7 @@
 /** The sheet of lessons and runs: finding, at every size, by keys and by touch. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { clockOf, openPage, openSheet, waitForClock } from './controls.ts';
+import { chooseMore, clockOf, openPage, openSheet, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 
 function pasteInto(field: Locator, text: string): Promise<void> {
@@ -43,7 +43,7 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await openPage(page, 'cut-off/2');
   await expect(page.getByText('Until A detects')).toBeVisible();
   await page.goto('./');
-  await openSheet(page);
+  await page.getByRole('button', { name: 'Lessons', exact: true }).click();
   await expect(sheet).toContainText(/1 of \d+ lessons done/);
   await sheet.getByRole('button', { name: 'Continue: What does a partitioned master do?' }).click();
   await expect(page.getByText('Until A detects')).toBeVisible();
@@ -136,11 +136,10 @@ test.describe('on a phone', () => {
     page,
   }) => {
     await openPage(page);
-    const button = page.getByRole('button', { name: /^Scenarios:/ });
     await expect(page.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
       ratio: 1,
     });
-    await button.tap();
+    await chooseMore(page, 'Scenarios');
     const sheet = page.getByRole('dialog');
     const topOf = async (part: Locator): Promise<number> => (await part.boundingBox())?.y ?? NaN;
     expect(await topOf(page.locator('[data-node="0"]'))).toBeLessThan(await topOf(sheet));
@@ -169,11 +168,7 @@ test.describe('on a phone', () => {
     await draw(100);
     await expect(sheet).toBeHidden();
 
-    // A tap right after so quick a swipe may only end its fling, and be no click.
-    await expect(async () => {
-      if (!(await sheet.isVisible())) await button.tap();
-      await expect(sheet).toBeVisible({ timeout: 5_000 });
-    }).toPass();
+    await chooseMore(page, 'Scenarios');
     await sheet.getByRole('button', { name: /^3 masters without replicas/ }).tap();
     await expect(page.locator('[data-node]').filter({ hasText: /^[A-C]/ })).toHaveCount(3);
   });

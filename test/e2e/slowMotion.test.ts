@@ -32,7 +32,7 @@ test('a vote of two ms is slowed down, and a clicker leads through the failover'
   await page.keyboard.press('PageDown');
   await expect(story).toContainText('A/1 replaced A');
   await expect(page.getByTestId('clock')).not.toContainText('looking back');
-  await expect(story.getByRole('button', { name: 'Replay failover' })).toBeHidden();
+  await expect(story.getByRole('button', { name: 'Replay failover' })).toBeVisible();
 });
 
 test('without movement the same is told in stills', async ({ page }) => {

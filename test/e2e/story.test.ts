@@ -41,7 +41,12 @@ test('a scenario to watch plays by itself and is told meanwhile', async ({ page 
   await runUntil(page, 'promotion');
   await expect(story).toContainText('A/1 replaced A as master. A does not know yet');
   // The script heals the network itself: nothing is suggested but to let it go on.
-  await expect(story.getByRole('button')).toHaveText([/^Play/]);
+  await expect(story.getByRole('button')).toHaveText([
+    /at risk/,
+    /no replica/,
+    'Replay failover',
+    /^Play/,
+  ]);
   await runUntil(page, 'lost write');
   await expect(story.getByRole('button', { name: /writes? lost: why\?/ })).toBeVisible();
 });
@@ -70,6 +75,7 @@ test('by keyboard one suggestion leads to the next', async ({ page }) => {
   await story.getByRole('button', { name: 'Kill A' }).press('Enter');
   const restart = story.getByRole('button', { name: 'Restart A' });
   await expect(restart).toBeVisible();
-  await page.keyboard.press('Tab');
+  // The focus stays in the headline, whose last button is the next suggestion.
+  for (const _ of await story.getByRole('button').all()) await page.keyboard.press('Tab');
   await expect(restart).toBeFocused();
 });

@@ -86,7 +86,8 @@ function readLines(parts: string): Line[] {
       const range = document.createRange();
       range.selectNodeContents(node);
       for (const { left, right, top, bottom } of range.getClientRects())
-        lines.push({ text, part, clip, left, right, top, bottom });
+        // A label with no room has a font size of 0.
+        if (right > left) lines.push({ text, part, clip, left, right, top, bottom });
     }
     return lines;
   });

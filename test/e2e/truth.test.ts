@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { command, openPage } from './controls.ts';
+import { chooseMore, command, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
 
 test('the help and the palette lead to real runs beside simulated ones, the worst first', async ({
@@ -9,7 +9,7 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await openPage(page);
-  await page.getByRole('button', { name: /^Help/ }).click();
+  await chooseMore(page, 'Help and keys');
   await expect(page.getByRole('button', { name: 'How true is this?' })).toBeVisible();
   expect(fetched.filter((url) => url.includes('comparison'))).toEqual([]);
 

@@ -41,7 +41,7 @@ test('the run of a closed tab is there the next day: named, saved, deleted, brou
   await openPage(page);
   const yours = await openYours(page);
   const rows = yours.getByRole('listitem');
-  await expect(rows).toHaveText([/1 replica each.*open now/, /2 replicas each.*yesterday/]);
+  await expect(rows).toHaveText([/3 masters, 3 replicas.*open now/, /2 replicas each.*yesterday/]);
 
   await choose(rows.last(), 'Give it a name…');
   const name = yours.getByRole('textbox');

@@ -32,6 +32,7 @@ import {
 } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
 import { godSlotCounts } from '../topology/slotOwners.ts';
+import { lastMasterOf } from '../replication/lastMaster.ts';
 
 const LINKS: Readonly<Record<LinkState, number>> = {
   none: ReplLink.none,
@@ -111,13 +112,14 @@ function isLoading(world: World, node: number): boolean {
 
 function roleOf(world: World, node: number): number {
   if (isSentinel(world.processes[node])) return NodeRole.sentinel;
-  return isMasterNode(world, node) ? NodeRole.master : NodeRole.replica;
+  const isMaster = isMasterNode(world, node) && lastMasterOf(world, node) === undefined;
+  return isMaster ? NodeRole.master : NodeRole.replica;
 }
 
 function fillIdentity(world: World, node: number, fields: Float64Array, at: number): void {
   const { bus } = world;
   const cell = ownCell(world, node);
-  fields[at + NodeField.master] = masterNodeOf(world, node);
+  fields[at + NodeField.master] = lastMasterOf(world, node) ?? masterNodeOf(world, node);
   if (cell < 0) return;
   fields[at + NodeField.slots] = bus.numSlots[cell] as number;
   fields[at + NodeField.configEpoch] = bus.configEpoch[cell] as number;

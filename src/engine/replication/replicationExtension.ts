@@ -72,6 +72,7 @@ import {
   noteWriteOffset,
   waitCommand,
 } from './wait.ts';
+import { noteLastMaster } from './lastMaster.ts';
 
 const bool = (name: string, initial: 'yes' | 'no', alias?: string): ConfigSpec => ({
   name,
@@ -173,6 +174,7 @@ countBuffers('replication', replicationBuffers);
 export const replicationExtension: ServerExtension = {
   name: 'replication',
   debug: debugReplication,
+  onExit: noteLastMaster,
   configs,
   commands: [
     commandRow('psync', runPsync),

@@ -138,6 +138,12 @@ describe('the rows of replication lag', () => {
     expect(rowsOf(healthy().kill(A1).to(3_500))[0]).toBe('A 3 replicaDown');
   });
 
+  test('outside a cluster a killed replica keeps its row, and a killed master has none', () => {
+    const run = healthy(GUARDED).kill(1).to(3_500);
+    expect(rowsOf(run)).toContain('A 1 replicaDown');
+    expect(rowsOf(run.kill(A).to(3_600))).toEqual(['A 1 replicaDown', 'A 2 masterDown']);
+  });
+
   test('of ten shards the one in trouble comes first, and six are omitted', () => {
     const run = healthy({ topology: { masters: 10 } })
       .kill(7)
