@@ -110,8 +110,7 @@ const REASSURING: ReadonlySet<StoryCode | null | undefined> = new Set<StoryCode>
 export function tellStory(facts: StoryFacts): Story {
   const { failovers } = facts.summary;
   const step = failovers.length === 0 ? nextFormStep(facts) : null;
-  if (step !== null)
-    return { ...NO_STORY, code: FORMING[step], offers: [{ deed: step, node: -1 }] };
+  if (step !== null) return formingStory(step, facts);
   const last = failoverToTell(failovers, facts.nodes);
   const isWaiting = last !== null && last.waitingFor !== null;
   const topic =
@@ -257,6 +256,13 @@ const CAUSE_CODES = {
 } as const;
 
 const FORMING = { meet: 'unacquainted', slots: 'homeless', replicas: 'uncopied' } as const;
+
+/** CLUSTER REPLICATE fails until gossip has told a node of its master. A node that sees all slots served knows all masters. */
+function formingStory(step: FormStep, { nodes }: StoryFacts): Story {
+  const isEarly =
+    step === 'replicas' && nodes.some(({ state, isClusterOk }) => !isOut(state) && !isClusterOk);
+  return { ...NO_STORY, code: FORMING[step], offers: isEarly ? [] : [{ deed: step, node: -1 }] };
+}
 
 function nextFormStep({ strangers, nodes }: StoryFacts): FormStep | null {
   if (strangers === null) return null;

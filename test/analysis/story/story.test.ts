@@ -234,6 +234,8 @@ describe('the story of a run', () => {
     expect(deedOf({ strangers: { ...met, haveMet: false }, nodes: alone })).toEqual(['meet']);
     expect(deedOf({ strangers: met, nodes: alone })).toEqual(['slots']);
     expect(deedOf({ strangers: met, nodes: owners })).toEqual(['replicas']);
+    const uninformed = owners.map((one, node) => ({ ...one, isClusterOk: node !== 5 }));
+    expect(deedOf({ strangers: met, nodes: uninformed })).toEqual([]);
     expect(deedOf({ strangers: met })).toEqual(['kill']);
     expect(deedOf({ strangers: { ...met, wantReplicas: false }, nodes: owners })).toEqual(['kill']);
   });
