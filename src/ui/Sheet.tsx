@@ -37,6 +37,10 @@ export function Sheet({ label, className, onClose, onKeyDown, children }: SheetP
           onEscapeKeyDown={(event) => {
             if (isWithin(event.target, '[data-keeps-escape]')) event.preventDefault();
           }}
+          onFocusOutside={(event) => {
+            // The menu that opened the sheet gives the focus back to its button as it closes.
+            if (isWithin(event.target, '[aria-haspopup="menu"]')) event.preventDefault();
+          }}
           onInteractOutside={(event) => {
             if (isWithin(event.target, '[data-toggles-sheet]')) event.preventDefault();
           }}

@@ -149,7 +149,7 @@ test.describe('without Cluster', () => {
     await expect(page.getByText('there are no slots')).toBeVisible();
     await page.getByRole('tab', { name: 'Replication' }).first().click();
     await expect(page.getByText(/A at offset \d+/)).toBeVisible();
-    await expect(page.getByRole('row', { name: /^A\/1 A connected/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /^A\/1 .* connected A/ })).toBeVisible();
     await expect(page.getByText(/cluster_state|not served|Actual state/)).toHaveCount(0);
   });
 });
@@ -172,6 +172,7 @@ test('a real program that asks one node only is told what to change, and one tha
 
     clearInterval(asking);
     await single.config('SET', 'min-replicas-to-write', '2');
+    await expect(story).toContainText('Set min-replicas-to-write to 0');
     await story.getByRole('button', { name: 'Set min-replicas-to-write to 0' }).click();
     await expect.poll(() => single.set('b', 'x').catch(String)).toBe('OK');
   } finally {

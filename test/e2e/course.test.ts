@@ -37,9 +37,11 @@ test('own lessons and runs stand first in the sheet, with addresses and pictures
   try {
     await page.goto(server.url);
     const sheet = await openSheet(page);
-    await expect(sheet.getByRole('listitem').first()).toContainText(
-      /Databases II.*What is <Redis>\?/,
-    );
+    const first = sheet.getByRole('listitem').first();
+    await sheet.getByRole('button', { name: 'Lessons', exact: true }).click();
+    await expect(first).toContainText(/Databases II.*What is <Redis>\?/);
+    await sheet.getByRole('button', { name: 'Scenarios', exact: true }).click();
+    await expect(first).toContainText('The night B died');
     await sheet.getByRole('button', { name: /^The night B died .* of errors at B/ }).click();
     await expect(rowOf(page, 'B')).toContainText('killed');
 
@@ -47,7 +49,8 @@ test('own lessons and runs stand first in the sheet, with addresses and pictures
     await expect(page.getByText('Welcome to our course.')).toBeVisible();
     await expect(page).toHaveURL(/fork\/#week-one$/);
 
-    await openSheet(page);
+    await page.keyboard.press('g');
+    await sheet.getByRole('button', { name: 'Lessons', exact: true }).click();
     const opened = page.context().waitForEvent('page');
     await sheet.getByRole('link', { name: 'Plans for teachers' }).click();
     const plans = await opened;

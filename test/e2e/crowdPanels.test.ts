@@ -46,7 +46,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   const slots = regionOf(page, 'Hash slots');
   await expect(slots.getByRole('row', { name: /^Site 3/ })).toContainText('33.3 %');
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
-  await slots.getByRole('group', { name: 'Nobody can replace' }).getByRole('button').click();
+  await slots.getByRole('group', { name: 'Cannot fail over' }).getByRole('button').click();
   await expect(slots.getByRole('row', { name: /^B / })).toContainText('496-992');
   await expect(failover).toContainText('B → ?');
 

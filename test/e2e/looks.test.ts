@@ -131,7 +131,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('heading', { name: 'Clients' }).first()).toBeInViewport({
       ratio: 1,
     });
-    await expect(page.getByText(/accepted on the losing side/).first()).toBeInViewport();
+    await expect(page.getByTestId('loss-answer')).toBeInViewport();
   });
 
   test('the fault menus are in one row, and the topology keeps its size when a link is chosen', async ({

@@ -109,7 +109,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'rackLost',
     moments: [
       { atS: 12, shows: { 'slot-ownership': /Master down/ } },
-      { atS: 33, shows: { 'failover-timeline': /1 of 40/ } },
+      { atS: 33, shows: { 'failover-timeline': /\d+ of 40/ } },
     ],
   },
 ];

@@ -63,11 +63,12 @@ test('the run of a closed tab is there the next day: named, saved, deleted, brou
   await expect(rows).toHaveCount(2);
 
   await page.getByRole('searchbox').fill('my run of yesterday');
+  const former = page.url();
   await yours.getByRole('button', { name: /^<b>B/ }).click();
   await expect(rowOf(page, 'B')).toContainText('killed');
   await expect(rowOf(page, 'C/2')).toBeVisible();
   // Neither opening it nor loading the page again makes a second one.
-  await expect(page).toHaveURL(/#s2\./);
+  await expect(page).toHaveURL((url) => url.href !== former && url.hash.startsWith('#s2.'));
   await openYours(page);
   await expect(rows).toHaveText([/<b>B<\/b> dies.*open now/]);
   await page.reload();
