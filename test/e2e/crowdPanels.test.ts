@@ -64,7 +64,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   await inspector.getByRole('searchbox').fill('B');
   await expect(inspector.getByLabel('CLUSTER NODES').locator('> span')).toHaveCount(2);
 
-  const seenBy = page.getByRole('button', { name: /^View / });
+  const seenBy = page.getByRole('button', { name: /^View:/ });
   await seenBy.click();
   await expect(page.getByRole('dialog')).toContainText('37 more');
   await page.keyboard.type('c/1');
