@@ -1,5 +1,7 @@
-/** Hands the lag that the host sampled during a seek to the lag charts. */
+/** The sources of the lag charts: frames, and the lag that the host sampled during a seek. */
 import type { WallEvents } from '../protocol/messages.ts';
+
+export { readLagMoment } from '../protocol/LagMoment.ts';
 
 type Listener = (passed: WallEvents['lag.passed']) => void;
 

@@ -4,10 +4,10 @@
  */
 import { RingSeries } from '../charts/series/RingSeries.ts';
 import { FrameHeader, NodeField, type FrameView } from '../protocol/Frame.ts';
-import { LAG_STEP_US, LagField, readLagMoment, type LagMoment } from '../protocol/LagMoment.ts';
+import { LAG_STEP_US, LagField, type LagMoment } from '../protocol/LagMoment.ts';
 import type { WallEvents } from '../protocol/messages.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
-import { onPassedLag } from '../store/passedLag.ts';
+import { onPassedLag, readLagMoment } from '../store/passedLag.ts';
 import { frames } from '../store/link/link.ts';
 
 /** The longest span a chart shows. */

@@ -52,7 +52,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
       { atS: 9.5, shows: { headline: /A is cut off/, 'replication-lag': /Peak: [\d.]+\sKiB/ } },
       {
         atS: 14,
-        shows: { headline: /at risk/, 'slot-ownership': /Two masters claim 5461 slots/ },
+        shows: { headline: /at risk/, 'slot-ownership': /Two masters claim\s5461 slots/ },
       },
       { atS: 25, shows: { headline: /\d+ writes lost/ } },
     ],
