@@ -179,6 +179,8 @@ test("the link of a test's world opens its script and its failover in the page",
     await world.close();`;
 
   await openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
-  await expect(page.getByRole('button', { name: '1 acked 0 lost' })).toBeVisible();
+  await expect(page.getByTestId('ledger')).toHaveText(/No writes lost\s*\(1 acknowledged\)/);
+  await page.getByRole('button', { name: 'Nodes', exact: true }).click();
+  await page.getByRole('button', { name: 'All lanes and events' }).click();
   await expectFailover(page, 'A');
 });

@@ -6,6 +6,8 @@ import { test } from './fixtures.ts';
 /** Px: letters of another font are as much wider or narrower. */
 const NEAR = 12;
 
+test.use({ openDocks: [] });
+
 test('the picture in the README shows today’s page; npm run screenshots takes it anew', async ({
   page,
 }) => {
