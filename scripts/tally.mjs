@@ -40,6 +40,7 @@ export async function tallyVitest(project, choice = {}) {
     `--project=${project}`,
     '--reporter=dot',
     '--reporter=json',
+    '--reporter=./scripts/stallReporter.mjs',
     `--outputFile.json=${report}`,
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
     ...files,
@@ -47,8 +48,8 @@ export async function tallyVitest(project, choice = {}) {
   const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors };
   const code = await runStage('vitest/vitest.mjs', args, choice, env);
   const result = readReport(report);
-  if (!result) return BROKEN;
   const unhandled = unhandledFailures(project, readReport(errors) ?? []);
+  if (!result) return unhandled.length > 0 ? settle(project, code, 0, unhandled) : BROKEN;
   const failures = [...failedUnits(result.testResults), ...unhandled];
   return settle(project, code, result.numPassedTests, failures);
 }
