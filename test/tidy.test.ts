@@ -61,9 +61,9 @@ describe('tidy', () => {
   });
 
   test('no any, enum, default export or barrel file', () => {
-    // Playwright asks its configuration and its setup for a default export.
-    const asked = /^test\/(e2e|released)\/(playwright\.config|\w+Setup)\.ts$/;
-    const judged = sources.filter((file) => !asked.test(file.path));
+    // Playwright's configuration and setup files, and vitest's reporters, must have a default export.
+    const exempt = /^test\/(e2e|released)\/(playwright\.config|\w+Setup)\.ts$|Reporter\.mjs$/;
+    const judged = sources.filter((file) => !exempt.test(file.path));
 
     expect(judged.flatMap(unwantedConstructs)).toEqual([]);
   });
