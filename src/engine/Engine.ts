@@ -1,7 +1,7 @@
 /**
- * The engine as the host sees it: a record of functions over a world it never looks into.
+ * The engine's interface for the host: a record of functions over an opaque world.
  *
- * `engineDoor.ts` fills it from `engine/index.ts`; tests of time travel fill it with a toy.
+ * `engineApi.ts` implements it from `engine/index.ts`; the time travel tests use a minimal stub.
  */
 import type { Result } from '../base/Result.ts';
 import type { Failure, SlotFate, Standing } from './index.ts';
@@ -24,20 +24,24 @@ import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import type { RefuseConfig } from '../protocol/Directives.ts';
 
-/** All that the host knows of a world. */
+/** The fields of a world that the host may read. */
 export interface EngineWorld {
   readonly nowUs: number;
-  /** Number the next trace event will get. */
+  /** Sequence number of the next trace event. */
   readonly traceSeq: number;
-  /** Number the next console answer will get. */
+  /** Sequence number of the next console reply. */
   readonly replySeq: number;
 }
 
-/** Receives a world's events; outside its state, shared by its copies. */
+/**
+ * Receives a world's events. It is not part of the world's state, and copies of the world share it.
+ */
 export interface HistorySink {
   events: TraceEvent[];
   isOn: boolean;
-  /** Answers to console commands, numbered within the run, so that a replayed one is known. */
+  /**
+   * Replies to console commands, numbered within the run so that replayed ones can be recognized.
+   */
   replies: NumberedReply[];
 }
 
@@ -48,7 +52,7 @@ export interface NumberedReply {
 
 export interface Weight {
   readonly bytes: number;
-  /** Files that several copies may have in common, with the bytes that each costs once. */
+  /** Files that copies of the world may share, with the size of each, which counts only once. */
   readonly files: ReadonlyMap<unknown, number>;
 }
 
@@ -58,7 +62,7 @@ export interface CommandHelp {
   readonly summary: string;
 }
 
-/** The host's own numbers in a frame's header. */
+/** The fields of a frame's header that the host supplies. */
 export interface FrameClock {
   readonly headUs: number;
   readonly pace: number;
@@ -67,31 +71,36 @@ export interface FrameClock {
 }
 
 export interface Engine {
-  /** `ENGINE_VERSION`: of which history it is. */
+  /** `ENGINE_VERSION`: identifies the engine behaviour that a history was computed with. */
   readonly version: number;
   createWorld(setup: RunSetup, sink: HistorySink): EngineWorld;
-  /** Handles events up to and including `untilUs`; fewer than `maxEvents` = `untilUs` is reached. */
+  /**
+   * Handles events up to and including `untilUs`. A result below `maxEvents` means that `untilUs`
+   * was reached.
+   */
   runEvents(world: EngineWorld, untilUs: number, maxEvents: number): number;
   /**
-   * The process that failed when `runEvents` or `giveInput` threw `thrown`, and left the world half done. Null:
-   * nobody's in the world; the host can only give up.
+   * The process that failed when `runEvents` or `giveInput` threw `thrown` and left the world
+   * inconsistent. Null if no simulated process is responsible; the host must then end the run.
    */
   failureIn(world: EngineWorld, thrown: unknown): Failure | null;
-  /** A refusal has changed nothing. */
+  /** Applies an input. A rejected input changes nothing. */
   giveInput(world: EngineWorld, input: WorldInput): Result<null, RequestError>;
-  /** @param sink where the copy writes what happens in it; absent = where the original does */
+  /** @param sink receives the copy's events; defaults to the original's sink */
   copyWorld(world: EngineWorld, sink?: HistorySink): EngineWorld;
-  /** Copies that are kept for later take less room: `past`, the latest first, on the way to `present`. */
+  /**
+   * Compacts stored checkpoints. `past` lists the checkpoints that lead to `present`, latest first.
+   */
   packPast(past: Iterable<EngineWorld>, present: EngineWorld): void;
   hashWorld(world: EngineWorld): string;
   readonly look: Observers;
 }
 
-/** Observers: they look at a world and never change it. */
+/** Read-only queries on a world. */
 export interface Observers {
   /** Whether the event handled last delivered a message from node to node, or ran some server's cron. */
   wasStep(world: EngineWorld, by: 'message' | 'tick'): boolean;
-  /** When a node next gets a message from a node; Infinity = none is under way. */
+  /** Arrival time of the next node-to-node message, or Infinity if none is in flight. */
   nextArrivalUs(world: EngineWorld): number;
   /** Fills a frame; `take` hands out a buffer of at least that many bytes. */
   fillFrame(
@@ -100,40 +109,46 @@ export interface Observers {
     clock: FrameClock,
     take: (byteLength: number) => ArrayBuffer,
   ): ArrayBuffer;
-  /** The last full second of the workload's clients. */
+  /** Metrics of the workload's clients for the last full second. */
   clientSecond(world: EngineWorld): ClientSecond;
-  /** `trace`: every event of this branch that is still kept; a list ends now. `streamsOf`: see `ViewWants`. */
+  /**
+   * `trace` holds all retained events of this branch; a plain list is taken to end at the current
+   * time. For `streamsOf`, see `ViewWants`.
+   */
   summarize(
     world: EngineWorld,
     trace: TracePast | readonly TraceEvent[],
     streamsOf?: number,
   ): RunSummary;
-  /** The outcome that a link tells of the run, to compare. */
+  /** The run's outcome as stored in a shared link, for comparison. */
   outcome(world: EngineWorld): RunOutcome;
-  /** Nodes are numbered 0 to this, exclusive; more may join. */
+  /** The number of nodes, which are indexed from 0. More may join later. */
   nodeCount(world: EngineWorld): number;
   inspectNode(world: EngineWorld, node: NodeIndex, topic: InspectTopic): InspectAnswer;
   inspectSlot(world: EngineWorld, key: string, seenBy: NodeIndex): SlotAnswer;
-  /** The outcome of a program in a copy that was made to see it, and who has these slots now. */
+  /** The outcome of an operator program in a dry run, and the current owners of these slots. */
   operatorFate(
     world: EngineWorld,
     console: number,
     slots: readonly number[],
   ): Omit<Foresight, 'text' | 'lastsUs' | 'isOver'>;
-  /** Slots by who every node believes has them, each group with a key to write and whom to ask. */
+  /**
+   * Groups slots by the owner that each node has on record. Each group has a key to write and a
+   * node to send it to.
+   */
   slotFates(world: EngineWorld): readonly SlotFate[];
   countWrites(world: EngineWorld): LedgerSummary;
   standingOf(world: EngineWorld): Standing;
-  /** The longest way there and back between two nodes, ms. */
+  /** The longest round-trip time between two nodes, in ms. */
   longestAnswerMs(world: EngineWorld): number;
-  /** The value of a directive where nobody sets it; null = there is no such directive. */
+  /** The default value of a directive, or null if there is no such directive. */
   initialOf(name: string): string | null;
   commandHelp(): readonly CommandHelp[];
   readDirective(name: string, value: string): DirectiveVerdict;
   /** See `RefuseConfig`. */
   refuseConfig(...directive: Parameters<RefuseConfig>): string | null;
-  /** English sentence if this value is kept and changes nothing; null = it may. */
+  /** An English notice if this value is stored but has no effect; otherwise null. */
   remarkOnConfig(name: string, value: string): string | null;
-  /** About the bytes that one more copy of this world costs. */
+  /** Estimates the memory, in bytes, that one more copy of this world needs. */
   weigh(world: EngineWorld): Weight;
 }

@@ -1,4 +1,4 @@
-/** RESP from a byte stream for programs that are no redis-server, and RESP back: the control port. */
+/** RESP parsing and encoding for programs other than redis-server, such as the control port. */
 import {
   createQueryBuffer,
   encodeReply,
@@ -15,7 +15,7 @@ export function respBytes(reply: RespReply, resp: 2 | 3): string {
   return encodeReply(reply, resp);
 }
 
-/** A word as MONITOR shows it. */
+/** Quotes an argument as MONITOR does. */
 export function quoteWord(bytes: string): string {
   return quoteBytes(bytes);
 }
@@ -24,7 +24,7 @@ export class RespReader {
   private readonly query = createQueryBuffer();
   private readonly bulkBytesMax: number;
 
-  /** @param bulkBytesMax longest word; twice as many unread bytes are too many */
+  /** @param bulkBytesMax maximum size of an argument; twice that many unread bytes are an error */
   constructor(bulkBytesMax: number) {
     this.bulkBytesMax = bulkBytesMax;
   }
@@ -33,7 +33,10 @@ export class RespReader {
     feed(this.query, bytes);
   }
 
-  /** Words of the next command, an error text when the bytes are no RESP, null when more must come. */
+  /**
+   * Returns the next command's arguments, an error for invalid RESP, or null if more bytes are
+   * needed.
+   */
   next(): readonly string[] | { readonly error: string } | null {
     const limits = { bulkBytesMax: this.bulkBytesMax, authenticated: true };
     const found = parseCommand(this.query, limits);

@@ -1,7 +1,7 @@
 /**
- * Puts the engine together: which extensions a server has and who handles which event.
+ * Assembles the engine: the extensions of a server and the handler of each kind of event.
  *
- * The order of the list is the order of functions that share a phase; a test pins it.
+ * Steps in the same phase run in the order of this list; a test pins that order.
  */
 import {
   NODE_KINDS,
@@ -100,7 +100,7 @@ const EXTENSIONS: Readonly<Record<NodeKind, readonly ServerExtension[]>> = {
   sentinel: inSentinelMode(SERVER_EXTENSIONS),
 };
 
-/** The loop that runs when a process of the kind wakes. */
+/** The loop that runs when a process of each kind wakes up. */
 const DRIVERS: Readonly<Record<ProcessKind, ProcessDriver>> = {
   server: runServerLoop,
   sentinel: runServerLoop,
@@ -109,8 +109,8 @@ const DRIVERS: Readonly<Record<ProcessKind, ProcessDriver>> = {
 };
 
 /**
- * Fills the tables of functions; once is enough for all worlds of this thread, unless a test has assembled
- * a server of its own meanwhile.
+ * Fills the function tables. One call serves all worlds of this thread, unless a test has since
+ * assembled its own server.
  */
 export function assembleEngine(): void {
   const { extensions } = kit;
@@ -122,7 +122,8 @@ export function assembleEngine(): void {
   for (const kind of PROCESS_KINDS) driveProcesses(kind, DRIVERS[kind]);
   handleKernelEvents();
   handleNetworkEvents();
-  // In place of the network's own: each kind of receiver has a short way for what it expects.
+  // Replaces the network's handler, because each kind of receiver has a fast path for expected
+  // messages.
   handleEvents(EventKind.netArrive, onArrive);
   handleRestingEvents();
   handlePersistenceEvents();
@@ -138,7 +139,7 @@ function handleKernelEvents(): void {
   handleEvents(EventKind.clientTimer, onClientTimer);
 }
 
-/** Handler of `netArrive`: offers the segment to the short way of its kind of receiver. */
+/** Handles `netArrive` by trying the fast path for the receiver's kind of process. */
 function onArrive(world: World, from: number, generation: number, seg: number): void {
   const receiver = world.net.words[(from ^ 1) * SOCKET_WORDS + Word.process];
   if (receiver === world.clients.process) onReplyArrive(world, from, generation, seg);

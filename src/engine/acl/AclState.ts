@@ -1,5 +1,5 @@
 /**
- * The users of a server and its log of refusals.
+ * A server's ACL users and its ACL log.
  *
  * Source: redis 7.0.15, acl.c, Users, DefaultUser, ACLLog.
  */
@@ -11,28 +11,28 @@ export type Users = ReadonlyMap<string, AclUser>;
 
 export type Reason = 'command' | 'key' | 'channel' | 'auth';
 
-/** Refusals of the same kind within a minute of each other. */
+/** An ACL log entry: identical denials that occurred within a minute of each other. */
 export interface LogEntry {
   readonly count: number;
   readonly reason: Reason;
   readonly context: 'toplevel' | 'multi' | 'lua';
-  /** The command, key or channel; of a failed login, the command's name as it was sent. */
+  /** The denied command, key or channel. For a failed login, the command name as it was sent. */
   readonly object: string;
   readonly username: string;
-  /** Time of the latest, Unix ms. */
+  /** Time of the latest denial, in Unix ms. */
   readonly atMs: number;
-  /** The client that had it, as CLIENT LIST prints it. */
+  /** The denied client, as CLIENT LIST prints it. */
   readonly client: string;
 }
 
 export interface AclState {
-  /** By name. Never changed in place: copies of the world share them. */
+  /** Users by name. Never mutated, because copies of the world share the map. */
   shared: Users;
-  /** Every user may do everything, so no rights need to be checked. */
+  /** True if every user is unrestricted, so no permissions need to be checked. */
   isFree: boolean;
   /** Newest first. */
   log: readonly LogEntry[];
-  /** The password that `requirepass` gave the default user last. */
+  /** The password that `requirepass` last set for the default user. */
   requirePass: string;
 }
 
@@ -52,7 +52,7 @@ export function defaultUser({ acl }: ServerState): AclUser {
   return must(acl.shared.get(DEFAULT_NAME), 'the default user cannot be removed');
 }
 
-/** The only way to change them: what others know of the users follows. */
+/** Replaces the users and updates the state derived from them. All changes must go through here. */
 export function setUsers(server: ServerState, users: Users): void {
   server.acl.shared = users;
   server.acl.isFree = [...users.values()].every(mayDoAll);
@@ -64,7 +64,7 @@ export function setUser(server: ServerState, user: AclUser): void {
   setUsers(server, new Map(server.acl.shared).set(user.name, user));
 }
 
-/** In the order of their names, byte by byte. */
+/** Returns the users sorted bytewise by name. */
 export function usersInOrder({ acl }: ServerState): readonly AclUser[] {
   return [...acl.shared.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }

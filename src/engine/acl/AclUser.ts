@@ -1,8 +1,8 @@
 /**
- * A user: who may log in by it, and what it may then do.
+ * An ACL user: its passwords and its permissions.
  *
- * Users are values: a change makes a new one, so that copies of a world share them.
- * Source: redis 7.0.15, acl.c, user, aclSelector.
+ * Users are immutable, so that copies of a world can share them. Source: redis 7.0.15, acl.c, user,
+ * aclSelector.
  */
 
 export interface KeyPattern {
@@ -11,31 +11,31 @@ export interface KeyPattern {
   readonly mayWrite: boolean;
 }
 
-/** A set of rules that belong together: one must allow all that a command does. */
+/** A set of ACL rules. A command may run only if a single selector allows everything it does. */
 export interface Selector {
   /**
-   * A digit for each command by its place in the table: `1` = it may be run. What lies beyond the last digit is like
-   * it, so `1` alone is every command, those of the future included.
+   * One digit for each command, by table index; `1` means allowed. The last digit also applies to
+   * all later commands, so `1` alone allows every command, including future ones.
    */
   readonly commands: string;
-  /** Command that is not allowed → words that let it pass when they come first. */
+  /** Maps a disallowed command to the first arguments with which it is allowed. */
   readonly firstWords: Readonly<Record<string, readonly string[]>>;
-  /** Null = every key. */
+  /** Allowed key patterns, or null for all keys. */
   readonly keys: readonly KeyPattern[] | null;
-  /** Null = every channel. */
+  /** Allowed channel patterns, or null for all channels. */
   readonly channels: readonly string[] | null;
 }
 
 export interface AclUser {
   readonly name: string;
   readonly isOn: boolean;
-  /** Any password will do. */
+  /** The `nopass` flag: any password is accepted. */
   readonly needsNoPassword: boolean;
-  /** The rule for RESTORE's payloads; kept only to be shown. */
+  /** The sanitization rule for RESTORE payloads. It is stored only for display. */
   readonly sanitize: 'unsaid' | 'skip' | 'always';
-  /** SHA-256 of each, in hex. */
+  /** The SHA-256 hash of each password, in hex. */
   readonly passwords: readonly string[];
-  /** The first is the user's own, the others stood in parentheses. */
+  /** The root selector first, then those that were given in parentheses. */
   readonly selectors: readonly [Selector, ...Selector[]];
 }
 
@@ -44,7 +44,7 @@ export const NO_COMMANDS = '0';
 
 export const DEFAULT_NAME = 'default';
 
-/** The default user as every server has it at first. Source: redis 7.0.15, acl.c, ACLCreateDefaultUser. */
+/** The initial default user of every server. Source: redis 7.0.15, acl.c, ACLCreateDefaultUser. */
 export const DEFAULT_USER: AclUser = {
   name: DEFAULT_NAME,
   isOn: true,
@@ -54,7 +54,7 @@ export const DEFAULT_USER: AclUser = {
   selectors: [{ commands: ALL_COMMANDS, firstWords: {}, keys: null, channels: null }],
 };
 
-/** Whether no command of this user needs to be looked at. */
+/** Whether the user is unrestricted, so that its commands need no permission check. */
 export function mayDoAll({ selectors }: AclUser): boolean {
   return selectors.some(
     ({ commands, keys, channels }) =>

@@ -36,10 +36,12 @@ const NEEDED: Readonly<Record<NodeKind, readonly string[]>> = {
 const ANY_PASSWORD = 'nopass';
 
 /**
- * The credentials for a server with this configuration: those of the enabled user that may run most of what clients
- * need, the default user among equals. A password that the configuration has only as a hash cannot be used.
+ * Chooses the credentials for a server with this configuration: those of the enabled user that may
+ * run most of the commands that clients need. The default user wins ties. A password that is
+ * configured only as a hash cannot be used.
  *
- * @returns null = clients do not log in: the default user serves them without a password, or no user can be used
+ * @returns null if clients do not log in, because the default user needs no password or no user is
+ *   usable
  */
 export function chooseCredentials(kind: NodeKind, directives: Directives): Credentials | null {
   const passwords = plainPasswords(directives);
@@ -62,14 +64,20 @@ function plainPasswords(directives: Directives): readonly string[] {
   return [directives['requirepass'] ?? '', ...added];
 }
 
-/** @returns null = the user needs none; undefined = clients cannot log in as this user */
+/**
+ * @returns the password, null if the user needs none, or undefined if clients cannot log in as this
+ *   user
+ */
 function passwordOf(user: AclUser, passwords: readonly string[]): string | null | undefined {
   if (!user.isOn) return undefined;
   if (user.needsNoPassword) return null;
   return passwords.find((password) => user.passwords.includes(sha256(password)));
 }
 
-/** Higher is better: a bit for each needed command. Clients keep a default user that is open and may run the first. */
+/**
+ * Ranks a user with one bit for each needed command; higher is better. A default user that needs no
+ * password and may run the first command is always preferred.
+ */
 function rankOf(kind: NodeKind, user: AclUser): number {
   const allowed = NEEDED[kind].map((line) => mayRun(kind, user, line.split(' ')));
   if (user.name === DEFAULT_NAME && user.needsNoPassword && allowed[0] === true)

@@ -26,7 +26,7 @@ import { changeUserByAll, mergeSelectorArguments, newUser } from './userRules.ts
 
 const BAD_NAME = error("ERR Usernames can't contain spaces or null characters");
 
-/** All or nothing. */
+/** ACL SETUSER. Applies either all rules or none. */
 function setuser(call: Call): Reply {
   const { world, server, argv } = call;
   const [, , name = '', ...words] = argv;

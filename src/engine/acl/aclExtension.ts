@@ -1,4 +1,4 @@
-/** Joins users and their rights to a server. */
+/** The server extension for ACL users and permissions. */
 import type { World } from '../kernel/World.ts';
 import { configText } from '../server/config.ts';
 import { choice, FIXED, long, text } from '../server/configRows.ts';
@@ -11,7 +11,7 @@ import { DEFAULT_NAME } from './AclUser.ts';
 import { keepUsers, loadUsers } from './configuredUsers.ts';
 import { takeRequirePass } from './login.ts';
 
-/** Most servers have the one user that they are born with. */
+/** Sets up the users at startup. Most servers have only the default user. */
 function boot(world: World, server: ServerState): void {
   const isPlain =
     configText(server, 'requirepass') === '' &&

@@ -1,8 +1,9 @@
 /**
- * The file that `aclfile` names: a line for each user, read at start and by ACL LOAD, written by ACL SAVE.
+ * The file that `aclfile` names. It has one line for each user, is read at startup and by ACL LOAD,
+ * and is written by ACL SAVE.
  *
- * Nothing is taken of a file with a mistake. Saving syncs nothing, so a power cut may bring the former file back.
- * Source: redis 7.0.15, acl.c, ACLLoadFromFile, ACLSaveToFile.
+ * A file with an error is rejected entirely. Saving does not fsync, so a power failure may restore
+ * the previous file. Source: redis 7.0.15, acl.c, ACLLoadFromFile, ACLSaveToFile.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { pathOf, readFile, renameFile, writeFile } from '../disk/Disk.ts';
@@ -43,17 +44,20 @@ export function saveAclFile(world: World, server: ServerState): boolean {
   return renameFile(world, host, `${path}.tmp`, path);
 }
 
-/** Differs from Redis: a node finds an empty file where it has none at its first start. */
+/**
+ * Differs from Redis: if the ACL file is missing at a node's first start, an empty one is created.
+ */
 export function provideAclFile(world: World, server: ServerState): void {
   const [host, path] = placeOf(world, server);
   if (readFile(world, host, path) === null) writeFile(world, host, path, { bytes: 0, shared: '' });
 }
 
 /**
- * Takes the users of the file in place of all that there are; clients of any but the default one are closed.
+ * Replaces all users with those in the file, and closes the clients of every user but the default
+ * one.
  *
- * @param current who asked for it; null = the server starts
- * @returns all that is wrong with the file; null = it was loaded
+ * @param current the requesting client, or null at startup
+ * @returns all errors in the file, or null if it was loaded
  */
 export function loadAclFile(
   world: World,
@@ -110,7 +114,7 @@ function refuseLine(
   return users.has(name) ? `WARNING: Duplicate user '${name}' found on line ${line}. ` : null;
 }
 
-/** Every unknown command is told, of other mistakes the first. */
+/** Parses one user. Reports every unknown command, but only the first of any other errors. */
 function readUser(
   book: RuleBook,
   [, name = '', ...words]: readonly string[],

@@ -1,5 +1,5 @@
 /**
- * The refusal of what a client's user may not do.
+ * Rejects commands that the client's user has no permission to run.
  *
  * Source: redis 7.0.15, server.c, processCommand; multi.c, execCommand.
  */
@@ -13,14 +13,17 @@ import { addAclLogEntry } from './aclLog.ts';
 import { mayDoAll, type AclUser } from './AclUser.ts';
 import { checkAllUserCommandPerm, type Denial } from './judge.ts';
 
-/** Our master may do all. What an append-only file holds runs past the gates; only its transactions are judged. */
+/**
+ * The master's connection is unrestricted. Commands loaded from an AOF bypass the gates, and only
+ * their transactions are checked.
+ */
 function isFree({ kind, id }: Client): boolean {
   return kind === 'master' && id !== AOF_CLIENT_ID;
 }
 
 /**
- * The user whose rights decide about a client's commands; null = none do: it is our master, or every user may do
- * everything.
+ * The user whose permissions apply to a client's commands. Null if no check is needed, because the
+ * client is our master or every user is unrestricted.
  */
 export function judgedUser({ server, client }: Pick<Call, 'server' | 'client'>): AclUser | null {
   if (server.acl.isFree || isFree(client)) return null;
@@ -28,7 +31,7 @@ export function judgedUser({ server, client }: Pick<Call, 'server' | 'client'>):
   return mayDoAll(user) ? null : user;
 }
 
-/** Looks, and notes what it finds in the log. */
+/** Checks the permissions and records any denial in the ACL log. */
 function refusedFor(call: Call, spec: CommandSpec): Denial['reason'] | null {
   const { server, client, argv } = call;
   const user = judgedUser(call);
@@ -63,13 +66,16 @@ const WHY: Readonly<Record<Denial['reason'], string>> = {
   channel: 'no permission to access one of the channels used as arguments',
 };
 
-/** Rights that a command had when it was queued may have been taken back before EXEC. */
+/** Rechecks a queued command, because its permissions may have been revoked before EXEC. */
 export function refusalInExec(call: Call, spec: CommandSpec): ErrorReply | null {
   const reason = refusedFor(call, spec);
   return reason === null ? null : error(CHANGED + WHY[reason]);
 }
 
-/** Nobody who is connected needs to be judged. Another user, or another client of one, marks the server active. */
+/**
+ * True if no connected client needs permission checks. A new user, or a new client of a restricted
+ * user, marks the server active.
+ */
 function isIdle(server: ServerState): boolean {
   if (server.acl.isFree) return true;
   for (const client of server.clients.values())

@@ -1,5 +1,5 @@
 /**
- * The log of refusals (ACL LOG): one like a recent one joins it.
+ * The ACL log. A denial that matches a recent entry is merged into that entry.
  *
  * Source: redis 7.0.15, acl.c, addACLLogEntry, ACLLogMatchEntry.
  */
@@ -11,7 +11,7 @@ import type { LogEntry } from './AclState.ts';
 
 /** ACL_LOG_GROUPING_MAX_TIME_DELTA. */
 const TOGETHER_MS = 60_000;
-/** So many of the newest are looked at. */
+/** Number of recent entries that are searched for a match. */
 const LOOKED_AT = 10;
 
 export type Refused = Pick<LogEntry, 'reason' | 'context' | 'object' | 'username'>;

@@ -1,6 +1,6 @@
 /**
- * Which commands a selector allows, while that is being changed: one digit for each of the table, and a last one for
- * the commands of the future, which only `+@all` and `-@all` change.
+ * A mutable form of the commands that a selector allows: one digit for each command in the table,
+ * and a final digit for future commands, which only `+@all` and `-@all` change.
  *
  * Source: redis 7.0.15, acl.c, ACLSetSelectorCommandBit, ACLChangeSelectorPerm,
  * ACLSetSelectorCommandBitsForCategoryLogic.
@@ -13,7 +13,7 @@ export function readDigits({ commands }: AclTable, text: string): Digits {
   return Array.from({ length: commands.length + 1 }, (_, place) => isAllowedAt(text, place));
 }
 
-/** The shortest text that says the same. */
+/** Encodes the digits as the shortest equivalent string. */
 export function writeDigits(digits: Digits): string {
   const text = digits.map((isAllowed) => (isAllowed ? '1' : '0')).join('');
   return /^(\d)\1*$/.test(text) ? (text[0] as string) : text;
@@ -23,13 +23,13 @@ export function isAllowedAt(text: string, place: number): boolean {
   return text[Math.min(place, text.length - 1)] === '1';
 }
 
-/** A command and all its subcommands. */
+/** Allows or forbids a command and all its subcommands. */
 export function allowCommand(digits: Digits, command: AclCommand, isAllowed: boolean): void {
   digits[command.place] = isAllowed;
   for (const { place } of command.subcommands) digits[place] = isAllowed;
 }
 
-/** @returns the names of what was changed */
+/** @returns the names of the affected commands */
 export function allowCategory(
   { commands }: AclTable,
   digits: Digits,

@@ -1,8 +1,9 @@
 /**
- * The commands that access rules speak of: all of redis 7.0.15, whether or not they are simulated, by their
- * original names. A Sentinel has its own.
+ * The commands that ACL rules can refer to: all commands of redis 7.0.15, simulated or not, under
+ * their original names. A Sentinel has its own table.
  *
- * Source: redis 7.0.15, acl.c, ACLCommandCategories, ACLLookupCommand; server.c, populateCommandStructure.
+ * Source: redis 7.0.15, acl.c, ACLCommandCategories, ACLLookupCommand; server.c,
+ * populateCommandStructure.
  */
 import { type NodeKind, holdsData } from '../../protocol/deployment.ts';
 import { kitOf } from '../server/kit.ts';
@@ -12,19 +13,21 @@ import { commandNames } from '../server/table/commandFacts.table.ts';
 export interface AclCommand {
   /** A subcommand is `parent|sub`. */
   readonly name: string;
-  /** Its digit in `Selector.commands`. */
+  /** Index of the command's digit in `Selector.commands`. */
   readonly place: number;
   readonly categories: readonly string[];
   readonly subcommands: readonly AclCommand[];
 }
 
 export interface AclTable {
-  /** Each command before its subcommands. */
+  /** All commands, each followed by its subcommands. */
   readonly commands: readonly AclCommand[];
   readonly byName: ReadonlyMap<string, AclCommand>;
 }
 
-/** In the order in which ACL CAT lists them, which is also that of the search for a short description. */
+/**
+ * ACL categories in the order of ACL CAT. The search for a short description uses the same order.
+ */
 export const CATEGORIES: readonly string[] = [
   'keyspace',
   'read',
@@ -49,7 +52,7 @@ export const CATEGORIES: readonly string[] = [
   'scripting',
 ];
 
-/** Redis's commands that a Sentinel has, too (CMD_SENTINEL). */
+/** Matches the Redis commands that a Sentinel also supports (CMD_SENTINEL). */
 const OF_SENTINEL =
   /^(acl|auth|client|command|hello|info|ping|p?subscribe|publish|p?unsubscribe|role|shutdown)(\||$)/;
 
@@ -94,7 +97,7 @@ function makeTable(names: readonly string[], kind: NodeKind): AclTable {
   return { commands, byName };
 }
 
-/** Any case. Source: redis 7.0.15, server.c, lookupCommandBySdsLogic. */
+/** Looks up a command, ignoring case. Source: redis 7.0.15, server.c, lookupCommandBySdsLogic. */
 export function findAclCommand({ byName }: AclTable, name: string): AclCommand | undefined {
   return byName.get(name.toLowerCase());
 }

@@ -1,8 +1,9 @@
 /**
- * Users of the configuration file: `user NAME …` lines, or the file that `aclfile` names, not both.
+ * Users defined by the configuration: either `user NAME …` lines or the file that `aclfile` names,
+ * but not both.
  *
- * Source: redis 7.0.15, acl.c, ACLLoadUsersAtStartup, ACLLoadConfiguredUsers, ACLAppendUserForLoading; config.c,
- * rewriteConfigUserOption.
+ * Source: redis 7.0.15, acl.c, ACLLoadUsersAtStartup, ACLLoadConfiguredUsers,
+ * ACLAppendUserForLoading; config.c, rewriteConfigUserOption.
  */
 import { fail, type Result } from '../../base/Result.ts';
 import type { World } from '../kernel/World.ts';
@@ -67,7 +68,10 @@ export function loadUsers(world: World, server: ServerState): void {
     exitFatally(world, server, `Aborting Redis startup because of ACL errors: ${errors}`);
 }
 
-/** The default user is there already and starts anew. */
+/**
+ * Returns the blank user that a line's rules apply to. The default user already exists, so it is
+ * reset.
+ */
 function firstUser(server: ServerState, book: RuleBook, name: string): AclUser {
   if (name !== DEFAULT_NAME) return newUser(book, name);
   const reset = changeUser(book, defaultUser(server), 'reset');
@@ -88,7 +92,7 @@ function loadLine(world: World, server: ServerState, name: string, text: string)
   return true;
 }
 
-/** The error is a rule, and what is wrong with it. */
+/** Applies a line's rules. The error holds the invalid rule and the reason. */
 function readRules(
   book: RuleBook,
   user: AclUser,
@@ -107,7 +111,7 @@ function disabled(name: string): string {
   );
 }
 
-/** The users as lines of the configuration file; those of an ACL file are not in it. */
+/** Stores the users as lines of the configuration file, unless they come from an ACL file. */
 export function keepUsers(server: ServerState): void {
   const others = Object.entries(server.fileLines).filter(([name]) => !name.startsWith(PREFIX));
   const users = configText(server, 'aclfile') === '' ? usersInOrder(server) : [];
@@ -117,7 +121,7 @@ export function keepUsers(server: ServerState): void {
   ]);
 }
 
-/** Why a server would not start with the line `user NAME TEXT`; null = it would. */
+/** The error that the line `user NAME TEXT` would cause at startup, or null if it is valid. */
 export function userRefusal(kind: ServerState['kind'], name: string, text: string): string | null {
   if (splitWords(text) === null) return 'Unbalanced quotes in configuration line';
   if (hasSpaces(name)) return 'Spaces not allowed in ACL usernames';

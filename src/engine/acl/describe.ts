@@ -1,8 +1,9 @@
 /**
- * Users as the rules that would make them again.
+ * Describes a user as the ACL rules that would recreate it.
  *
- * Differs from Redis: single commands come in the order of their names; Redis's order is drawn at each start.
- * Source: redis 7.0.15, acl.c, ACLDescribeUser, ACLDescribeSelector, ACLDescribeSelectorCommandRules.
+ * Differs from Redis: individual commands are sorted by name, whereas Redis's order is random at
+ * each start. Source: redis 7.0.15, acl.c, ACLDescribeUser, ACLDescribeSelector,
+ * ACLDescribeSelectorCommandRules.
  */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import {
@@ -21,7 +22,7 @@ import {
 } from './commandDigits.ts';
 import { aclTable, CATEGORIES, type AclTable } from './commandTable.ts';
 
-/** On, off, passwords wanted: in the order in which they are printed. */
+/** The user's flags (`on`, `off`, `nopass` and so on) in the order in which they are printed. */
 export function flagsOf({ isOn, needsNoPassword, sanitize }: AclUser): readonly string[] {
   const flags = [isOn ? 'on' : 'off'];
   if (needsNoPassword) flags.push('nopass');
@@ -30,7 +31,7 @@ export function flagsOf({ isOn, needsNoPassword, sanitize }: AclUser): readonly 
   return flags;
 }
 
-/** The part of `user NAME …` behind the name. */
+/** The part of `user NAME …` after the name. */
 export function describeUser(kind: NodeKind, user: AclUser): string {
   const [own, ...others] = user.selectors;
   return [
@@ -64,8 +65,8 @@ export function describeChannels(channels: readonly string[] | null): string {
 }
 
 /**
- * `+@all` or `-@all`, then the categories that come nearest, then single commands. The rules are applied as they are
- * found, so that what is still missing is known.
+ * Describes the allowed commands: `+@all` or `-@all`, then the best matching categories, then
+ * individual commands. Each rule is applied as it is chosen, to track the remaining difference.
  */
 export function describeCommands(kind: NodeKind, { commands, firstWords }: Selector): string {
   if (commands === ALL_COMMANDS) return '+@all';
@@ -91,7 +92,7 @@ export function describeCommands(kind: NodeKind, { commands, firstWords }: Selec
   return rules.join(' ');
 }
 
-/** Categories of which more commands are to be changed than not, the best first. */
+/** Categories in which most commands need to change, best match first. */
 function nearestCategories(table: AclTable, wanted: Digits, isAdding: boolean): readonly string[] {
   const left = wanted.slice();
   const found: string[] = [];

@@ -1,8 +1,8 @@
 /**
- * ACL DRYRUN: what a user would be told of a command.
+ * ACL DRYRUN: reports whether a user may run a command.
  *
- * It knows every command of redis 7.0.15, also those that are not simulated.
- * Source: redis 7.0.15, acl.c, aclCommand.
+ * It supports every command of redis 7.0.15, including those that are not simulated. Source: redis
+ * 7.0.15, acl.c, aclCommand.
  */
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { arityFits, commandOf } from '../server/dispatch.ts';

@@ -1,8 +1,9 @@
 /**
- * Whether a user may run a command with these words.
+ * Checks whether a user may run a command with the given arguments.
  *
- * Source: redis 7.0.15, acl.c, ACLCheckAllUserCommandPerm, ACLSelectorCheckCmd, ACLSelectorCheckKey,
- * ACLCheckChannelAgainstList, ACLUserCheckCmdWithUnrestrictedKeyAccess; db.c, getChannelsFromCommand.
+ * Source: redis 7.0.15, acl.c, ACLCheckAllUserCommandPerm, ACLSelectorCheckCmd,
+ * ACLSelectorCheckKey, ACLCheckChannelAgainstList, ACLUserCheckCmdWithUnrestrictedKeyAccess; db.c,
+ * getChannelsFromCommand.
  */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { matchGlob } from '../keyspace/glob.ts';
@@ -16,16 +17,22 @@ import { aclTable } from './commandTable.ts';
 
 export interface Denial {
   readonly reason: Exclude<Reason, 'auth'>;
-  /** Place of the key or channel among the words; 0 for the command itself. */
+  /** Argument index of the denied key or channel, or 0 if the command itself is denied. */
   readonly at: number;
 }
 
-/** The refusal that is shown when every selector refuses: the gravest, and the last of that kind. */
+/**
+ * Severity of each kind of denial. If every selector denies a command, the last of the most severe
+ * denials is reported.
+ */
 const GRAVITY = { command: 0, key: 1, channel: 2 } as const;
 
 type Words = readonly string[];
 
-/** Why a user may not run it; null = some selector allows all of it. Source: acl.c, ACLCheckAllUserCommandPerm. */
+/**
+ * Returns why the user may not run the command, or null if some selector allows it. Source: acl.c,
+ * ACLCheckAllUserCommandPerm.
+ */
 export function checkAllUserCommandPerm(
   kind: NodeKind,
   user: AclUser,
@@ -85,18 +92,21 @@ function patternsFor(keys: readonly KeyPattern[], uses: readonly string[]): read
 const SUBSCRIBES = /^[ps]?subscribe$/;
 const PUBLISHES = /^s?publish$/;
 
-/** Places of the channels that a command publishes to or begins to hear. */
+/** Argument indexes of the channels that a command publishes or subscribes to. */
 function channelsIn(name: string, words: Words): readonly number[] {
   if (PUBLISHES.test(name)) return [1];
   return SUBSCRIBES.test(name) ? words.map((_word, at) => at).slice(1) : [];
 }
 
-/** A pattern to subscribe to must be in the list as it is. */
+/** Whether a channel is allowed. A subscription pattern must match a list entry literally. */
 export function mayHear(channels: readonly string[], name: string, isPattern: boolean): boolean {
   return isPattern ? channels.includes(name) : channels.some((channel) => matchGlob(channel, name));
 }
 
-/** Whether some selector allows the command, and reading any key besides (SORT with patterns). */
+/**
+ * Whether some selector allows both the command and reading any key (needed for SORT with
+ * patterns).
+ */
 export function mayReadAllKeys(
   kind: NodeKind,
   user: AclUser,

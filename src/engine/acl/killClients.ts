@@ -1,5 +1,5 @@
 /**
- * Clients that must go: their user is deleted, or may not hear any more what they listen to.
+ * Closes clients whose user was deleted or lost access to their subscribed channels.
  *
  * Source: redis 7.0.15, acl.c, ACLFreeUserAndKillClients, ACLKillPubsubClientsIfNeeded.
  */
@@ -12,10 +12,9 @@ import { DEFAULT_NAME, type AclUser } from './AclUser.ts';
 import { mayHear } from './judge.ts';
 
 /**
- * Closes the clients of a user that is deleted.
- * Source: acl.c, ACLFreeUserAndKillClients.
+ * Closes the clients of a deleted user. Source: acl.c, ACLFreeUserAndKillClients.
  *
- * @param current the client that asked for it, and is answered first; null = none did
+ * @param current the requesting client, which gets its reply before it is closed; may be null
  */
 export function killClientsOfUser(server: ServerState, name: string, current: Client | null): void {
   for (const client of server.clients.values()) {
@@ -28,9 +27,8 @@ export function killClientsOfUser(server: ServerState, name: string, current: Cl
 }
 
 /**
- * A user is about to have other rights: its clients that listen to channels which it may not hear any more are closed
- * at once.
- * Source: acl.c, ACLKillPubsubClientsIfNeeded.
+ * Called before a user's permissions change. Immediately closes its clients that subscribe to
+ * channels that it may no longer access. Source: acl.c, ACLKillPubsubClientsIfNeeded.
  */
 export function killPubsubClientsIfNeeded(
   world: World,

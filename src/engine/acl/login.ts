@@ -1,7 +1,8 @@
 /**
- * Logging in, and the password of `requirepass`, which is the default user's.
+ * Authentication, including `requirepass`, which sets the default user's password.
  *
- * Source: redis 7.0.15, acl.c, ACLCheckUserCredentials, ACLAuthenticateUser, ACLUpdateDefaultUserPassword.
+ * Source: redis 7.0.15, acl.c, ACLCheckUserCredentials, ACLAuthenticateUser,
+ * ACLUpdateDefaultUserPassword.
  */
 import { sha256 } from '../../base/sha256.ts';
 import type { Call } from '../server/CommandSpec.ts';
@@ -23,7 +24,10 @@ export function checkUserCredentials(
   return user.needsNoPassword || user.passwords.includes(sha256(password));
 }
 
-/** The client becomes the user, or is refused and stays who it was. Source: acl.c, ACLAuthenticateUser. */
+/**
+ * Logs the client in as the user. On failure the client keeps its current user. Source: acl.c,
+ * ACLAuthenticateUser.
+ */
 export function authenticateUser(call: Call, name: string, password: string): ErrorReply | null {
   const { server, client, argv } = call;
   if (!checkUserCredentials(server, name, password)) {
@@ -36,7 +40,7 @@ export function authenticateUser(call: Call, name: string, password: string): Er
   return null;
 }
 
-/** `requirepass` has a new value: it replaces whatever passwords the default user had. */
+/** Applies a new value of `requirepass`, which replaces all passwords of the default user. */
 export function takeRequirePass(server: ServerState): void {
   const { acl } = server;
   const password = configText(server, 'requirepass');
@@ -45,7 +49,7 @@ export function takeRequirePass(server: ServerState): void {
   setUser(server, withOnlyPassword(defaultUser(server), password));
 }
 
-/** @param password empty = the user needs none */
+/** @param password an empty string means `nopass` */
 export function withOnlyPassword(user: AclUser, password: string): AclUser {
   return {
     ...user,

@@ -1,4 +1,4 @@
-/** Why a rule cannot be. Source: redis 7.0.15, acl.c, ACLSetUserStringError. */
+/** Error messages for invalid ACL rules. Source: redis 7.0.15, acl.c, ACLSetUserStringError. */
 export const PROBLEMS = {
   unknown: 'Unknown command or category name in ACL',
   syntax: 'Syntax error',

@@ -3,7 +3,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { aclTable } from './commandTable.ts';
 import type { RuleBook } from './selectorRules.ts';
 
-/** The rule book of this server, as it is now. */
+/** The context for parsing ACL rules under this server's current configuration. */
 export function ruleBookOf(server: ServerState): RuleBook {
   return {
     table: aclTable(server.kind),

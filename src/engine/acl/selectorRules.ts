@@ -1,5 +1,5 @@
 /**
- * Rules about commands, keys and channels.
+ * Applies ACL rules for commands, keys and channels to a selector.
  *
  * Source: redis 7.0.15, acl.c, ACLSetSelector.
  */
@@ -11,10 +11,10 @@ import { allowCategory, allowCommand, readDigits, writeDigits } from './commandD
 import { CATEGORIES, findAclCommand, type AclCommand, type AclTable } from './commandTable.ts';
 import { PROBLEMS } from './problems.ts';
 
-/** Everything that is needed to read a selector's rules. */
+/** The context needed to parse a selector's rules. */
 export interface RuleBook {
   readonly table: AclTable;
-  /** acl-pubsub-default: a new selector has every channel. */
+  /** From acl-pubsub-default: true if a new selector allows all channels. */
   readonly areChannelsOpen: boolean;
 }
 
@@ -53,7 +53,7 @@ const ALL_CHANNELS = { channels: null };
 const EVERYTHING = { commands: ALL_COMMANDS, firstWords: {} };
 const NOTHING = { commands: NO_COMMANDS, firstWords: {} };
 
-/** Rules without a part of their own. */
+/** Rules that take no parameter. */
 const WHOLE: ReadonlyMap<string, Partial<Selector>> = new Map<string, Partial<Selector>>([
   ['allkeys', ALL_KEYS],
   ['~*', ALL_KEYS],
@@ -67,12 +67,15 @@ const WHOLE: ReadonlyMap<string, Partial<Selector>> = new Map<string, Partial<Se
   ['-@all', NOTHING],
 ]);
 
-/** They would break the lines in which users are written. Source: redis 7.0.15, acl.c, ACLStringHasSpaces. */
+/**
+ * Whether the text contains whitespace or NUL, which would break the format of `user` lines.
+ * Source: redis 7.0.15, acl.c, ACLStringHasSpaces.
+ */
 export function hasSpaces(text: string): boolean {
   return /[ \t-\r\0]/.test(text);
 }
 
-/** `%R~`, `%W~`, `%RW~`; a pattern without its `~` is empty. */
+/** Matches key rules: `~`, `%R~`, `%W~`, `%RW~`. If the `~` is missing, the pattern is empty. */
 const KEY_RULE = /^(?:~|%(?<uses>R|W|RW|WR)(?:~|$))(?<pattern>[^]*)$/i;
 
 function addKeys(selector: Selector, rule: string): Changed {
@@ -137,7 +140,7 @@ function withCommand(
   return { ...selector, commands: writeDigits(digits), firstWords };
 }
 
-/** A subcommand, or a command that is allowed with this first word only. */
+/** Allows a subcommand, or a command only with this first argument. */
 function addWithWord(book: RuleBook, selector: Selector, parent: string, word: string): Changed {
   const command = findAclCommand(book.table, parent);
   if (command === undefined) return fail(PROBLEMS.unknown);
@@ -154,7 +157,10 @@ function addWithWord(book: RuleBook, selector: Selector, parent: string, word: s
   return ok({ ...selector, firstWords: { ...firstWords, [command.name]: [...words, word] } });
 }
 
-/** Whether a rule allows a command by its first word only: Redis warns of each of them. */
+/**
+ * Whether a rule allows a command only with a given first argument. Redis logs a warning for each
+ * such rule.
+ */
 export function allowsByWord({ table }: RuleBook, rule: string): boolean {
   const [, parent = '', word = ''] = /^\+([^|@][^|]*)\|([^|]+)$/.exec(cString(rule)) ?? [];
   const command = findAclCommand(table, parent);

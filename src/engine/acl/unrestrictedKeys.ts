@@ -1,5 +1,5 @@
 /**
- * Commands that find keys by themselves need the right to read every key.
+ * Commands that compute key names themselves need permission to read every key.
  *
  * Source: redis 7.0.15, acl.c, ACLUserCheckCmdWithUnrestrictedKeyAccess.
  */
@@ -8,7 +8,7 @@ import { commandOf } from '../server/dispatch.ts';
 import { judgedUser } from './aclGate.ts';
 import { mayReadAllKeys } from './judge.ts';
 
-/** Whether the running command may read keys that its words do not name. */
+/** Whether the running command may read keys that are not among its arguments. */
 export function mayFollowPatterns(call: Call): boolean {
   const user = judgedUser(call);
   if (user === null) return true;

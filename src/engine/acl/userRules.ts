@@ -1,5 +1,5 @@
 /**
- * Rules about a user as a whole; the others are for its first selector.
+ * Applies user-level ACL rules. All other rules go to the user's root selector.
  *
  * Source: redis 7.0.15, acl.c, ACLSetUser, ACLMergeSelectorArguments, aclCreateSelectorFromOpSet.
  */
@@ -12,7 +12,7 @@ import { NO_COMMANDS, type AclUser, type Selector } from './AclUser.ts';
 import { PROBLEMS } from './problems.ts';
 import { changeSelector, newSelector, type RuleBook } from './selectorRules.ts';
 
-/** Off, without passwords and rights. */
+/** Creates a disabled user without passwords or permissions. */
 export function newUser(book: RuleBook, name: string): AclUser {
   return {
     name,
@@ -79,7 +79,7 @@ function changePasswords(user: AclUser, rule: string): Changed {
   return ok({ ...user, passwords, needsNoPassword: false });
 }
 
-/** All rules in turn; the error tells the one that cannot be, too. */
+/** Applies the rules in order. The error includes the rule that failed. */
 export function changeUserByAll(
   book: RuleBook,
   user: AclUser,
@@ -95,8 +95,8 @@ export function changeUserByAll(
 }
 
 /**
- * Rules in parentheses that came as several words, as one each; the error is the word that opened the last.
- * Source: acl.c, ACLMergeSelectorArguments.
+ * Merges each parenthesized selector that spans several arguments into one rule. The error is the
+ * argument with the unmatched opening parenthesis. Source: acl.c, ACLMergeSelectorArguments.
  */
 export function mergeSelectorArguments(words: readonly string[]): Result<readonly string[]> {
   const rules: string[] = [];

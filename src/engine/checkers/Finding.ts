@@ -1,4 +1,7 @@
-/** A checker's finding: a broken invariant, or a state that Redis too cannot leave, by its name. */
+/**
+ * A checker's finding: either a violated invariant, or a named state that real Redis cannot recover
+ * from either.
+ */
 
 export interface Finding {
   readonly checker:
@@ -12,58 +15,88 @@ export interface Finding {
     | 'strayKeys'
     | 'sentinels'
     | 'promises';
-  /** Null: an invariant is broken. Otherwise the name of the exception that Redis shares. */
+  /** The name of the known Redis limitation, or null if an invariant is violated. */
   readonly exception: ExceptionName | null;
-  /** For people who look for the cause; English, never shown on the page. */
+  /** Debugging detail in English. It is never shown on the page. */
   readonly detail: string;
 }
 
-/** States that no rule of Redis 7.0.15 leads out of. */
+/** States that Redis 7.0.15 does not recover from automatically. */
 export type ExceptionName =
-  /** A node that lost its files knows nobody, and nobody introduces it (CLUSTER MEET is an operator's). */
+  /**
+   * A node that lost its files knows no other node, and stays isolated until an operator runs
+   * CLUSTER MEET.
+   */
   | 'stranger'
-  /** An owner's identity is gone and fewer than a majority of masters are left to elect another. */
+  /**
+   * A slot owner's node ID is gone, and the remaining masters are too few to elect a replacement.
+   */
   | 'noMajority'
   /**
-   * An owner's process came back under a new identity before the old one was found to have failed: its
-   * address is taken away from it (`noaddr`), and nodes without address are never suspected.
+   * A slot owner restarted with a new node ID before the old ID was marked as failed. The old ID
+   * loses its address (`noaddr`), and nodes without an address are never marked PFAIL.
    */
   | 'addressTaken'
-  /** An owner was gone before a node that was cut off had heard of it: nobody tells of another's slots. */
+  /**
+   * A slot owner disappeared before a partitioned node learned about it. Nodes announce only their
+   * own slots.
+   */
   | 'unheardOwner'
   /**
-   * Two masters took the same epoch without a vote, by a takeover or an imported slot, and have not heard of each other
-   * since: whoever does first takes a greater one.
+   * Two masters took the same epoch without a vote, through a takeover or a slot import, and have
+   * not communicated since. The first to detect the collision takes a greater epoch.
    */
   | 'unheardEpoch'
-  /** A replica copies from where its master no longer is, though it knows better by now. */
+  /**
+   * A replica still replicates from its master's old address, although it has learned the new one.
+   */
   | 'astrayReplica'
-  /** A slot stays open, for a master is gone: redis-cli repairs nothing then without being told to. */
+  /**
+   * A slot stays open because a master is gone. In that case redis-cli repairs nothing unless
+   * forced.
+   */
   | 'goneMaster'
-  /** A slot stays open, for two masters have different values of a key: redis-cli does not choose. */
+  /**
+   * A slot stays open because two masters have different values for a key, and redis-cli does not
+   * choose between them.
+   */
   | 'twoValues'
-  /** A master was a replica when its shard lost a slot, whose keys only the master of that time deleted. */
+  /**
+   * A master has stale keys: it was a replica when its shard lost a slot, and only the master at
+   * that time deleted the slot's keys.
+   */
   | 'keptKeys'
   /**
-   * A master deleted the keys of slots it lost, which no replica is told, and then became the replica of one that has
-   * them: it goes on from its own offset, without the keys.
+   * A master deleted the keys of its lost slots, which is not propagated, and then became the
+   * replica of a node that still has them. It continues from its own offset, without the keys.
    */
   | 'untoldDeletion'
-  /** An owner's identity is gone and it has no replica. */
+  /** A slot owner's node ID is gone and it has no replica. */
   | 'noReplica'
   /** Every replica has cluster-replica-no-failover. */
   | 'noReplicaFailover'
-  /** Every replica has been away from its master for longer than cluster-replica-validity-factor allows. */
+  /**
+   * Every replica has been disconnected from its master for longer than
+   * cluster-replica-validity-factor allows.
+   */
   | 'dataTooOld'
-  /** A replica follows a dead master that owned nothing: no election, no new master for it. */
+  /**
+   * A replica follows a dead master that owned no slots, so no election is held and the replica
+   * gets no new master.
+   */
   | 'masterWithoutSlots'
-  /** A Sentinel that lost its files has voted again in an epoch. */
+  /** A Sentinel that lost its files has voted twice in one epoch. */
   | 'forgetfulSentinel'
-  /** A Sentinel that has not met most of the others yet takes a few for a majority. */
+  /**
+   * A Sentinel that has not yet discovered most other Sentinels treats a minority as a majority.
+   */
   | 'unacquaintedSentinel'
-  /** A replica that no Sentinel has heard of follows on whom it followed: only a master's INFO tells of it. */
+  /**
+   * A replica that no Sentinel has discovered keeps its old master. Sentinels discover replicas
+   * only through a master's INFO.
+   */
   | 'unseenReplica'
-  /** Writes are refused: too few good replicas (min-replicas-to-write). */
+  /** Writes are rejected because there are too few good replicas (min-replicas-to-write). */
   | 'tooFewReplicas';
 
 export function broken(checker: Finding['checker'], detail: string): Finding {

@@ -1,6 +1,6 @@
 /**
- * Nothing grows without end: at rest every queue is short and every table follows the size of the cluster,
- * not the length of the run.
+ * Checks for unbounded growth. After convergence every queue must be short, and table sizes must
+ * depend on the size of the cluster, not on the length of the run.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { nameOf } from '../kernel/Process.ts';
@@ -14,7 +14,7 @@ export function checkBounds(world: World): Finding[] {
   const { clients } = world.clients.load.setup;
   const { conns } = world.clients;
   const limits: readonly (readonly [string, number, number])[] = [
-    // One timer a process, a cron, what is in flight: a few for each pair of nodes.
+    // One timer for each process, one cron, and a few messages in flight for each pair of nodes.
     ['events', world.wheel.size, 64 + 40 * nodes + 12 * pairs + 4 * clients],
     ['segments in flight', segmentsInUse(world), 64 + 16 * pairs + 4 * clients],
     ['stalled directions', world.net.stalls.size, 0],
@@ -29,7 +29,10 @@ export function checkBounds(world: World): Finding[] {
   return findings;
 }
 
-/** Number of addresses that nodes have or once announced: clients have been sent to any of these. */
+/**
+ * Number of addresses that nodes have or once announced. Clients may have been redirected to any of
+ * them.
+ */
 function toldPlaces({ bus }: World): number {
   return new Set(bus.addresses.rows.map(({ ip, port }) => `${ip}:${port}`)).size;
 }

@@ -2,8 +2,9 @@ import type { World } from '../kernel/World.ts';
 import { members } from './members.ts';
 
 /**
- * A member whose slot no living master takes for its own, though others name one; -1 = there is none. A master tells of
- * the slots it has and never of those it gave up, so nobody hears of it. Redis-cli does: it asks each master for its own.
+ * Finds a member that assigns a slot to a master although no running master claims that slot; -1 if
+ * there is none. Masters announce only the slots they own, never those they gave up, so other nodes
+ * do not notice. redis-cli does notice, because it asks each master for its own slots.
  */
 export function whoMissesSlots(world: World): number {
   const all = members(world).filter(({ isStranger }) => !isStranger);

@@ -1,22 +1,22 @@
 /**
- * Checks elections of Sentinels by the events of a run: never two leaders in one epoch, nor a leader whom no majority
- * has voted for.
+ * Checks Sentinel elections against a run's events: an epoch has at most one leader, and a leader
+ * has the votes of a majority.
  *
- * SENTINEL FAILOVER asks nobody: such a leader counts for nothing here.
+ * SENTINEL FAILOVER holds no election, so its leaders are ignored.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { broken, excepted, type Finding } from './Finding.ts';
 
 /**
- * @param sentinels how many there are
- * @param losesFiles some of them were started without their files: they have forgotten for whom they voted
+ * @param sentinels the number of Sentinels
+ * @param losesFiles whether some restarted without their files and therefore forgot their votes
  */
 export function checkElections(
   events: readonly TraceEvent[],
   sentinels: number,
   losesFiles: boolean,
 ): Finding[] {
-  /** Whoever leads by fewer votes than half of all can have a rival. */
+  /** An epoch can have a second leader if the winner needed no more than half of all votes. */
   const isFew = ({ needed }: TraceEvent['facts']): boolean => Number(needed) * 2 <= sentinels;
   const judge = (isUnacquainted: boolean, detail: string): Finding =>
     isUnacquainted
@@ -51,8 +51,8 @@ export function checkElections(
 }
 
 /**
- * Votes of that epoch and later ones: Redis counts those of the present epoch, which another master's election may
- * have raised since.
+ * Returns votes from the election's epoch and later ones. Redis counts the votes of the current
+ * epoch, which an election for another master may have raised since.
  */
 function votesFor(
   told: readonly TraceEvent[],

@@ -1,7 +1,7 @@
 /**
- * A replica's history is a prefix of its master's: same replication id and not ahead, or the master's
- * second id and not beyond its limit. Where both keep the same stretch of the stream, it holds the same
- * commands.
+ * Checks that a replica's history is a prefix of its master's. It must have the same replication ID
+ * and not be ahead, or have the master's second ID and not exceed that ID's offset limit. Where the
+ * two backlogs overlap, they must hold the same commands.
  */
 import { nameOf } from '../kernel/Process.ts';
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
@@ -11,16 +11,16 @@ import { isLinkUp, masterIndex, replicationOffset } from '../replication/role.ts
 import type { ServerState } from '../server/ServerState.ts';
 import { broken, type Finding } from './Finding.ts';
 
-/** Newest commands compared between two backlogs. */
+/** Number of recent commands that are compared between two backlogs. */
 const COMPARED = 2000;
 
-/** At every moment: an established stream never runs ahead of the master that feeds it. */
+/** Holds at all times: a connected replica is never ahead of its master. */
 export function checkHistories(world: World): Finding[] {
   const findings: Finding[] = [];
   forEachLink(world, (replica, master, names) => {
     const mine = replica.replication;
     const theirs = master.replication;
-    // A master that starts anew has hung up before its replica hears of it.
+    // A restarted master has closed the link before its replica notices.
     if (mine.masterId !== theirs.replId || !isFed(replica, master)) return;
     const [offset, end] = [replicationOffset(replica), replicationOffset(master)];
     if (offset > end) findings.push(broken('histories', `${names}: ${offset} is beyond ${end}`));
@@ -29,8 +29,8 @@ export function checkHistories(world: World): Finding[] {
 }
 
 /**
- * At rest: also that both say the same id, that the replica has what does not travel just now (a PING),
- * and that both keep the same commands.
+ * After convergence, also checks that both have the same replication ID, that the replica lacks
+ * only the bytes in flight (a PING), and that both backlogs hold the same commands.
  */
 export function checkHistoriesAtRest(world: World): Finding[] {
   const findings = checkHistories(world);
@@ -49,7 +49,7 @@ export function checkHistoriesAtRest(world: World): Finding[] {
   return findings;
 }
 
-/** The master has the other end of the link still. */
+/** Whether the master still has its end of the replication link. */
 function isFed({ replication: { socket } }: ServerState, master: ServerState): boolean {
   return master.replication.replicas.some((client) => peerSocket(client.socket) === socket);
 }
@@ -75,7 +75,10 @@ function forEachLink(
   }
 }
 
-/** Backlogs that end at one offset hold the same commands from the end backwards. */
+/**
+ * Backlogs that end at the same offset must hold the same commands, compared backwards from the
+ * end.
+ */
 function haveSameTail(one: ServerState, other: ServerState): boolean {
   const [a, b] = [one.replication.backlog, other.replication.backlog];
   if (a === null || b === null) return true;

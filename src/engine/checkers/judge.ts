@@ -1,4 +1,4 @@
-/** All checkers together. They read a world and change nothing. */
+/** Runs all checkers. They only read the world. */
 import type { World } from '../kernel/World.ts';
 import { checkBounds } from './bounds.ts';
 import type { Finding } from './Finding.ts';
@@ -10,12 +10,15 @@ import { checkSlotOwners } from './slotOwners.ts';
 import { checkStrayKeys } from './strayKeys.ts';
 import { checkViews } from './views.ts';
 
-/** Checks the invariants that hold at every moment. */
+/** Checks the invariants that hold at all times. */
 export function judgeAlways(world: World): Finding[] {
   return [...checkSlotOwners(world), ...checkHistories(world), ...checkLosses(world)];
 }
 
-/** Checks the invariants that hold once every process is back, every cut is healed, and it has been quiet. */
+/**
+ * Checks the invariants that hold once every process is running, every partition has healed, and
+ * the system has converged.
+ */
 export function judgeAtRest(world: World): Finding[] {
   return [
     ...checkSlotOwners(world),

@@ -1,4 +1,7 @@
-/** Every lost write has a known reason, and every write that the ledger calls safe can be found in the data. */
+/**
+ * Checks that every lost write has a known reason, and that every write that the ledger classifies
+ * as safe is in the data.
+ */
 import { keySlotOf } from '../clients/keys.ts';
 import type { World } from '../kernel/World.ts';
 import { countWrites, summarizeLedger } from '../ledger/countWrites.ts';
@@ -11,7 +14,10 @@ export function checkLosses(world: World): Finding[] {
   return unexplained > 0 ? [broken('losses', `${unexplained} writes lost without reason`)] : [];
 }
 
-/** The ledger goes by positions. This compares its verdict with the values that the masters really have. */
+/**
+ * The ledger classifies writes by log position. This compares its result with the masters' actual
+ * values.
+ */
 export function checkLossesAtRest(world: World): Finding[] {
   const { log, keys } = world.ledger;
   const { classifier } = countWrites(world);

@@ -1,4 +1,4 @@
-/** The cluster as its members see it, gathered for the checkers. Reads the world only. */
+/** Collects each cluster member's own view for the checkers. It only reads the world. */
 import { cellOf, NOBODY, processOf } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
@@ -8,12 +8,12 @@ export interface Member {
   readonly server: ServerState;
   readonly cluster: ClusterState;
   readonly process: number;
-  /** Column of its own identity. */
+  /** Column of the member's own node ID. */
   readonly column: number;
-  /** Column of the master it follows by its own belief; `NOBODY` = it is a master. */
+  /** Column of the member's master in its own view, or `NOBODY` if it is a master. */
   readonly master: number;
   readonly configEpoch: number;
-  /** It knows nobody but itself. */
+  /** True if the member knows no other node. */
   readonly isStranger: boolean;
 }
 
@@ -37,7 +37,7 @@ export function members(world: World): Member[] {
   return all;
 }
 
-/** Whether somebody answers to this identity now. */
+/** Whether a running process currently has this node ID. */
 export function isAlive(world: World, column: number): boolean {
   const server = world.servers[processOf(world, column)];
   return server?.cluster?.myself === column;

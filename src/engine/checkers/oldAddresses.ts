@@ -1,12 +1,12 @@
-/** Finds replicas that copy from an address where their master no longer is. */
+/** Finds replicas that replicate from their master's old address. */
 import { addressOf } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import { isAlive, members, type Member } from './members.ts';
 
 /**
- * Its master's address was corrected by what others say, and only a PING of the master itself turns replication, too,
- * which needs an address to correct. Source: redis 7.0.15, cluster.c, clusterProcessGossipSection,
- * nodeUpdateAddressIfNeeded.
+ * Gossip has corrected the master's address, but replication still uses the old one. Only a PING
+ * from the master itself redirects replication, and only if the recorded address differs. Source:
+ * redis 7.0.15, cluster.c, clusterProcessGossipSection, nodeUpdateAddressIfNeeded.
  */
 function followsOldAddress(world: World, { server, process, master }: Member): boolean {
   if (master < 0 || !isAlive(world, master)) return false;

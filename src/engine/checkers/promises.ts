@@ -1,6 +1,7 @@
 /**
- * Checks the promise of a policy of fsync: writes that were acknowledged long enough before an end are there after the
- * next start. The caller knows how long that is, and that one client alone wrote: its newer writes have higher numbers.
+ * Checks the durability guarantee of an fsync policy: writes acknowledged long enough before a
+ * crash must survive the restart. The caller determines that interval and ensures that only one
+ * client wrote, so newer writes have higher numbers.
  */
 import type { World } from '../kernel/World.ts';
 import { broken, type Finding } from './Finding.ts';
@@ -8,9 +9,10 @@ import { KeyField } from '../ledger/LedgerKeys.ts';
 import { storedWrite } from '../ledger/staleReads.ts';
 
 /**
- * The newest write of each key that was acknowledged until now, if it came after `since`.
+ * The newest acknowledged write of each key, if it came after `since`.
  *
- * @param held what a server held then: an earlier write may have been lost before
+ * @param held the writes that the server held at `since`; an earlier write may already have been
+ *   lost
  */
 export function ackedWrites(
   world: World,
@@ -23,14 +25,14 @@ export function ackedWrites(
   });
 }
 
-/** The write that a server holds of each key below `keySpace`; 0 = none. */
+/** The number of the write that a server holds for each key below `keySpace`, or 0 for none. */
 export function heldWrites(world: World, node: number, keySpace: number): readonly number[] {
   const server = world.servers[node];
   const keys = Array.from({ length: keySpace }, (_, key) => key);
   return keys.map((key) => (server ? Math.max(0, storedWrite(world, server, key)) : 0));
 }
 
-/** @param promised as `ackedWrites` told before the server ended */
+/** @param promised the result of `ackedWrites` before the server stopped */
 export function checkPromise(world: World, node: number, promised: readonly number[]): Finding[] {
   const server = world.servers[node];
   if (!server || server.isLoading) return [broken('promises', `node ${node} has not started`)];

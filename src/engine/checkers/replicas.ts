@@ -1,7 +1,8 @@
 /**
- * At rest: every replica of a living master is linked to it and holds the same data.
+ * After convergence, every replica of a running master must be connected to it and hold the same
+ * data.
  *
- * Times to live are compared too; accesses (LRU) are each server's own.
+ * TTLs are compared too, but access times (LRU) are local to each server.
  */
 import { nameOf } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -38,14 +39,16 @@ export function checkReplicas(world: World): Finding[] {
   return findings;
 }
 
-/** The process at that address answers to the identity that the replica follows. */
+/** Whether the process at the master's address still has the node ID that the replica follows. */
 function isStillItsMaster(server: ServerState, master: ServerState): boolean {
   const { cluster } = server;
   if (!cluster || !master.cluster) return true;
   return cluster.known.includes(master.cluster.myself);
 }
 
-/** A key that one has and the other has not, or has otherwise; null = equal. */
+/**
+ * Describes a key that is missing or different on one server, or returns null if the data is equal.
+ */
 function firstDifference(master: ServerState, replica: ServerState): string | null {
   const databases = master.keyspace.databases;
   for (let index = 0; index < databases.length; index++) {
@@ -59,12 +62,12 @@ function firstDifference(master: ServerState, replica: ServerState): string | nu
   return null;
 }
 
-/** A master that loses a slot deletes its keys here alone: replicas keep them (rule SL7). */
+/** A master that loses a slot deletes its keys only locally, so replicas keep them (rule SL7). */
 function isLeftBehind({ cluster }: ServerState, key: string): boolean {
   return Boolean(cluster) && cluster?.owner[keySlot(key)] !== cluster?.myself;
 }
 
-/** @param isPassedOver of keys that the other lacks */
+/** @param isPassedOver selects keys that may be missing from the other database */
 function differenceOf(
   one: Database,
   other: Database,

@@ -1,5 +1,6 @@
 /**
- * At rest: all Sentinels send clients to the same node, which is a master, and all other nodes of its shard follow it.
+ * After convergence, all Sentinels must report the same node, that node must be a master, and all
+ * other nodes of its shard must replicate from it.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { nameOf } from '../kernel/Process.ts';

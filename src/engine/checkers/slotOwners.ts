@@ -1,8 +1,9 @@
 /**
- * At every moment: no two masters that have heard of each other claim a slot with the same config epoch.
+ * Holds at all times: no two masters that know each other's epoch claim a slot with the same config
+ * epoch.
  *
- * It is what makes every dispute about a slot end: the greater epoch wins. Different epochs may overlap
- * for as long as the news takes.
+ * This guarantees that every slot conflict is resolved, because the greater epoch wins. Claims with
+ * different epochs may overlap until the update has propagated.
  */
 import { cellOf } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
@@ -36,14 +37,17 @@ export function checkSlotOwners(world: World): Finding[] {
   return findings;
 }
 
-/** Whether one of them knows which epoch the other has. That no two are elected in one epoch, `elections.ts` checks. */
+/**
+ * Whether either master knows the other's epoch. `elections.ts` checks that no two are elected in
+ * the same epoch.
+ */
 function haveHeard({ bus }: World, one: Member, other: Member): boolean {
   const knows = (who: Member, whom: Member): boolean =>
     bus.configEpoch[cellOf(bus, who.process, whom.column)] === whom.configEpoch;
   return knows(one, other) || knows(other, one);
 }
 
-/** First slot that both claim; -1 = none. */
+/** The first slot that both masters claim, or -1 if there is none. */
 function sharedSlot(one: Member, other: Member): number {
   const [mine, theirs] = [one.cluster.owner, other.cluster.owner];
   for (let slot = 0; slot < mine.length; slot++) {

@@ -1,6 +1,6 @@
 /**
- * At rest no master has keys of a slot that another one owns, unless the slot is open: nobody would find them there, and
- * they would be served again, old as they are, if the slot came back.
+ * After convergence, no master may hold keys of a slot that another master owns, unless the slot is
+ * open. Such keys are unreachable, and would be served with stale values if the slot came back.
  */
 import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import type { World } from '../kernel/World.ts';

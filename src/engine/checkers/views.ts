@@ -1,8 +1,10 @@
 /**
- * At rest: every member sees the same owners, suspects nobody alive, and is in the state that follows.
+ * After convergence, all members must agree on the slot owners, flag no running node as failing,
+ * and have the matching cluster state.
  *
- * If an owner's identity is gone for good, the checker predicts from outside whether Redis could elect
- * another; if not, the state is named instead of counted as broken.
+ * If an owner's node ID is permanently gone, the checker works out whether Redis could elect a
+ * replacement. If it could not, the state is reported as a known limitation rather than a
+ * violation.
  */
 import { cellOf, NodeFlag, processOf } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
@@ -24,7 +26,10 @@ export function checkViews(world: World): Finding[] {
   ];
 }
 
-/** All agree on each slot's owner, and each owner lives, or cannot be replaced. */
+/**
+ * Checks that all members agree on each slot's owner, and that each owner is running or cannot be
+ * replaced.
+ */
 function checkOwners(world: World, known: readonly Member[]): Finding[] {
   const first = known[0];
   if (first === undefined) return [];
@@ -53,7 +58,10 @@ function checkOwners(world: World, known: readonly Member[]): Finding[] {
   return findings;
 }
 
-/** One knows of nobody, and whom the other names is gone: nodes tell of their own slots only. */
+/**
+ * One member has no owner for the slot, and the other member's owner is gone. Nodes announce only
+ * their own slots.
+ */
 function isUnheardOwner(world: World, one: number, other: number): boolean {
   const named = Math.max(one, other);
   return Math.min(one, other) < 0 && !isAlive(world, named);
@@ -65,7 +73,7 @@ function ownersIn(member: Member): Set<number> {
   return owners;
 }
 
-/** The reason why Redis cannot elect another owner; null = it can. */
+/** The reason why Redis cannot elect another owner, or null if it can. */
 function whyNotReplaced(
   world: World,
   known: readonly Member[],
@@ -73,7 +81,8 @@ function whyNotReplaced(
 ): ExceptionName | null {
   if (!hasMajority(world, known)) return 'noMajority';
   const replicas = known.filter((member) => member.master === owner);
-  // A node that learnt that the address is another's, without having heard of the failure, never will.
+  // A node that sees another ID at the owner's address before detecting the failure will never
+  // detect it.
   const judges = replicas.length > 0 ? replicas : known;
   if (judges.every((member) => hasLostAddress(world, member, owner))) return 'addressTaken';
   if (!hasEnoughVoters(world, known, owner)) return 'addressTaken';
@@ -85,7 +94,10 @@ function whyNotReplaced(
   return willing.every(isTooOld) ? 'dataTooOld' : null;
 }
 
-/** The identity's process answers to another one, and this member has not found it failed before. */
+/**
+ * Whether the node's process now has another ID, and this member had not marked the old ID as
+ * failed before.
+ */
 function hasLostAddress(world: World, member: Member, column: number): boolean {
   const flags = world.bus.flags[cellOf(world.bus, member.process, column)] as number;
   const isReplaced = Boolean(world.servers[processOf(world, column)]);
@@ -93,7 +105,10 @@ function hasLostAddress(world: World, member: Member, column: number): boolean {
   return isReplaced && (flags & NodeFlag.noaddr) !== 0 && !isFailed;
 }
 
-/** Masters that may vote against this owner are a majority; to one who lost the address it is up for ever. */
+/**
+ * Whether a majority of masters can vote to replace this owner. A master that has lost the owner's
+ * address never marks it as failed.
+ */
 function hasEnoughVoters(world: World, known: readonly Member[], owner: number): boolean {
   const owners = known[0] === undefined ? new Set<number>() : ownersIn(known[0]);
   const voters = known.filter(
@@ -114,7 +129,10 @@ function majorityOf(masters: number): number {
   return Math.floor(masters / 2) + 1;
 }
 
-/** Too long without its master to be elected. Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover. */
+/**
+ * Whether the replica has been disconnected from its master for too long to be elected. Source:
+ * redis 7.0.15, cluster.c, clusterHandleSlaveFailover.
+ */
 function isTooOld({ server }: Member): boolean {
   const factor = configNumber(server, 'cluster-replica-validity-factor');
   const timeoutMs = configNumber(server, 'cluster-node-timeout');
@@ -123,13 +141,13 @@ function isTooOld({ server }: Member): boolean {
   return factor !== 0 && ageMs > pingMs + timeoutMs * factor;
 }
 
-/** Every replica follows a living master, which knows it for a replica. */
+/** Checks that every replica follows a running master that lists it as a replica. */
 function checkRoles(world: World, known: readonly Member[]): Finding[] {
   const findings: Finding[] = [];
   for (const { column, master } of known) {
     if (master < 0 || isAlive(world, master)) continue;
     const owns = known.some(({ cluster }) => cluster.owner.includes(master));
-    // An owner that is gone is `checkOwners`' matter.
+    // `checkOwners` handles slot owners that are gone.
     if (owns) continue;
     const detail = `${nameOf(world, column)} follows ${nameOf(world, master)}, which is gone`;
     findings.push(excepted('views', 'masterWithoutSlots', detail));
@@ -137,7 +155,10 @@ function checkRoles(world: World, known: readonly Member[]): Finding[] {
   return findings;
 }
 
-/** Nobody who is alive is suspected, and roles are what the nodes themselves believe. */
+/**
+ * Checks that no running node is flagged as failing, and that recorded roles match each node's own
+ * view.
+ */
 function checkBeliefs(world: World, known: readonly Member[]): Finding[] {
   const findings: Finding[] = [];
   const { bus } = world;
@@ -161,14 +182,14 @@ function hasFlag(world: World, member: Member, column: number, wanted: number): 
   return (flags & wanted) !== 0;
 }
 
-/** cluster_state is what coverage and majority say. */
+/** Checks that cluster_state is consistent with slot coverage and the majority. */
 function checkStates(world: World, known: readonly Member[]): Finding[] {
   const findings: Finding[] = [];
   for (const member of known) {
     const { server, cluster, column } = member;
     const owners = [...ownersIn(member)];
-    // Redis goes by its flags, FAIL for coverage, PFAIL too for the quorum; those of the living are
-    // `checkBeliefs`' matter.
+    // Redis uses its flags: FAIL for coverage, and FAIL or PFAIL for the quorum. `checkBeliefs`
+    // checks the flags of running nodes.
     const lacks = (owner: number, flags: number): boolean =>
       !isAlive(world, owner) && hasFlag(world, member, owner, flags);
     const isFull = configBool(server, 'cluster-require-full-coverage');

@@ -1,8 +1,9 @@
 /**
- * Clients that know one node and stay with it, whatever it answers: those of the recorded stale-master
- * and minority-master runs (1 that writes every 5 ms without waiting, and closed-loop ones beside it).
+ * Clients that stay connected to one node regardless of its replies. They reproduce the recorded
+ * stale-master and minority-master runs: one client writes every 5 ms without waiting, and the
+ * others are closed-loop.
  *
- * Every write has a key of its own, so what survives can be counted in the data sets alone.
+ * Every write has its own key, so surviving writes can be counted from the data alone.
  */
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
@@ -17,8 +18,8 @@ import { connectClient } from './logins.ts';
 /** Period of the pipelining client, and a closed-loop client's pause after an error. */
 const PAUSE_US = 5_000;
 /**
- * A closed-loop client's pause after an answer: the recording's clients shared one JavaScript thread with
- * the observers, and twenty of them together wrote about 1,900 times a second.
+ * A closed-loop client's pause after a reply. The recorded clients shared one JavaScript thread
+ * with the observers, and twenty of them together wrote about 1,900 times a second.
  */
 const THINK_US = 10_000;
 const VALUE_BYTES = 16;
@@ -28,11 +29,11 @@ export interface BoundClient {
   readonly isPipelining: boolean;
   conn: number;
   step: number;
-  /** Writes sent and not answered: number and key alternate, oldest first. */
+  /** Pending writes, oldest first, as alternating write number and key. */
   sent: number[];
 }
 
-/** Clients of one experiment and what became of their writes. */
+/** The clients of one experiment and the outcomes of their writes. */
 export interface BoundGroup {
   readonly endpoint: number;
   /** Slots (inclusive) that the keys fall into. */
@@ -40,11 +41,11 @@ export interface BoundGroup {
   readonly toSlot: number;
   nextKey: number;
   isStopped: boolean;
-  /** Acknowledged writes: key number, write number, moment. */
+  /** Acknowledged writes as parallel arrays: key number, write number and time. */
   ackedKeys: number[];
   ackedWrites: number[];
   ackedUs: number[];
-  /** Refusals by the error's first word, with the moments of the first and the last. */
+  /** Rejected writes by error code, with the times of the first and the last. */
   refusals: Map<string, { count: number; firstUs: number; lastUs: number }>;
 }
 
@@ -61,7 +62,7 @@ export interface BoundOptions {
   readonly toSlot: number;
   readonly closedLoop: number;
   readonly pipelining: number;
-  /** Keys are numbered from here; groups must not share keys. */
+  /** The first key number. Groups must not share keys. */
   readonly firstKey: number;
 }
 
@@ -88,7 +89,7 @@ export function addBoundClients(world: World, options: BoundOptions): number {
   return group - 1;
 }
 
-/** No further writes; answers that are under way still count. */
+/** Stops a group's writes. Replies that are still in flight are counted. */
 export function stopBoundClients(world: World, group: number): void {
   const stopped = world.clients.boundGroups[group];
   if (stopped !== undefined) stopped.isStopped = true;
@@ -160,10 +161,10 @@ function onDown(world: World, conn: Connection): void {
 onTimer(TimerKind.bound, (world, index, step) => {
   if (step === world.clients.bound[index]?.step) write(world, index);
 });
-// They wait for a stopped server as long as it takes.
+// These clients have no timeout, so they wait indefinitely for a paused server.
 serveConnections(ConnUse.bound, { onReply, onDown, timeoutUs: 0 });
 
-/** Counts the outcomes of a group's writes. */
+/** Returns a group with the outcomes of its writes. */
 export function boundGroup(world: World, group: number): BoundGroup {
   return world.clients.boundGroups[group] as BoundGroup;
 }

@@ -1,8 +1,9 @@
 /**
- * Everything outside the cluster that talks to it: the workload's clients, the recorded experiment's
- * writers, the consoles. One process on a host of its own, driven at once and without CPU cost.
+ * The state of all simulated clients: the workload, the writers of recorded experiments, and the
+ * consoles. They share one process on a separate host, which runs immediately and has no CPU cost.
  *
- * Plain data. Each user of connections (`ConnUse`) keeps its own slice; `connections.ts` serves them all.
+ * This is plain data. Each user of connections (`ConnUse`) has its own slice, and `connections.ts`
+ * serves all of them.
  */
 import { nextBelow } from '../../base/random.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -11,9 +12,9 @@ import type { ConnectionTable } from '../connections/ConnectionTable.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 
 export interface ClientsState extends ConnectionTable {
-  /** Random stream of routing and refreshes; workloads draw from their own. */
+  /** Random stream for routing and slot map refreshes. Workloads have their own streams. */
   readonly stream: number;
-  /** Identity of the next write; written values carry it. */
+  /** Number of the next write, which is embedded in the written value. */
   nextWrite: number;
   /** Shard (by initial layout) of each slot, for displays. */
   readonly slotShard: Uint16Array;
@@ -26,8 +27,8 @@ declare module '../kernel/World.ts' {
 }
 
 /**
- * A random endpoint other than `avoid`, if there is another. Somebody may have asked a Sentinel by hand; whoever
- * wants data does not, and goes to the next.
+ * Picks a random endpoint other than `avoid`, if there is one. The list may include a Sentinel that
+ * was used from a console; it has no data, so the next endpoint is chosen instead.
  */
 export function anyEndpoint(world: World, avoid: number): number {
   const { endpoints, stream } = world.clients;

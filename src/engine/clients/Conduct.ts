@@ -1,8 +1,8 @@
 /**
- * How a client library behaves when something goes wrong, as one row of data: time-outs, tries, what is sent
- * again, how the map is refreshed. `conducts.table.ts` has the rows, `conductOf.ts` finds the one in force.
+ * Describes how a client library handles failures: timeouts, retries, resent commands and slot map
+ * refreshes. `conducts.table.ts` has the data, and `conductOf.ts` selects the active policy.
  */
-/** Codes of error replies after which a library may try again. */
+/** Error codes after which a library may retry. */
 export type PassingError =
   | 'TRYAGAIN'
   | 'CLUSTERDOWN'
@@ -12,8 +12,9 @@ export type PassingError =
   | 'NOREPLICAS';
 
 /**
- * Before the try after the n-th failure (from 1), ms: `fixed` + `added` × n + `growing` × 2^(n-1), of the latter a
- * random part if `isRandom`, at most `most`; and a random part of `spread`.
+ * The delay in ms before the retry after the n-th failure (n starts at 1): `fixed` + `added` × n +
+ * `growing` × 2^(n-1), capped at `most`, plus a random fraction of `spread`. If `isRandom` is set,
+ * only a random fraction of the exponential term is used.
  */
 export interface Pause {
   readonly fixed: number;
@@ -25,76 +26,89 @@ export interface Pause {
 }
 
 export interface Retry {
-  /** In all, the first included. */
+  /** Total number of attempts, including the first. */
   readonly tries: number;
   readonly pause: Pause;
-  /** The map is learnt anew meanwhile. */
+  /** Whether the slot map is refreshed between attempts. */
   readonly refreshes?: boolean;
 }
 
 export interface Conduct {
-  /** Time without an established connection, and without an answer, after which it is given up, ms; 0 = none. */
+  /** The connect timeout and the reply timeout, in ms; 0 disables the timeout. */
   readonly dialMs: number;
   readonly replyMs: number;
-  /** When the connection fails. */
+  /** The retry policy for connection failures. */
   readonly lost: Retry & {
-    /** A refused connection is dialled so often before that counts as one try. */
+    /** Number of refused connection attempts that count as one failed try. */
     readonly dials?: number;
     readonly dialPause?: Pause;
-    /** Given up after this time whatever the tries, ms. */
+    /** Overall time limit in ms, regardless of the number of tries. */
     readonly giveUpMs?: number;
   };
-  /** Commands that are sent again when a connection took their answers along: a write may be done twice. */
+  /**
+   * Which commands are resent when a connection closes before their replies arrive. A resent write
+   * may execute twice.
+   */
   readonly resends: 'nothing' | 'reads' | 'everything';
-  /** MOVED and ASK followed for one command; from the second number on with a pause of 100 ms. */
+  /**
+   * Maximum MOVED and ASK redirections for one command. From `redirectionsPause` on, each waits 100
+   * ms.
+   */
   readonly redirections: number;
   readonly redirectionsPause?: number;
-  /** Errors that are not told to the caller at once. */
+  /** Errors that are retried before they are reported to the caller. */
   readonly replies: Readonly<Partial<Record<PassingError, Retry>>>;
   /** A new connection holds its commands while the server is loading (`loadingCheck.ts`). */
   readonly waitsForLoading?: true;
-  /** Further tries go to whoever the map names, or to a random master. */
+  /** Whether retries go to the owner in the slot map or to a random master. */
   readonly retriesAt: 'owner' | 'anyMaster';
-  /** A further try waits until the map has been learnt. */
+  /** Whether a retry waits for the slot map refresh to finish. */
   readonly awaitsMap: boolean;
   readonly map: {
-    /** Learnt anew at each so many-th MOVED. */
+    /** The slot map is refreshed after this many MOVED replies. */
     readonly moved: number;
-    /** Between two refreshes at least, ms. */
+    /** Minimum interval between two refreshes, in ms. */
     readonly gapMs: number;
-    /** When it is older at the next command, ms. */
+    /** A command triggers a refresh if the slot map is older than this, in ms. */
     readonly ageMs?: number;
-    /** At the first attempt to connect this long after a node was lost, ms. */
+    /** The first connection attempt this many ms after a node was lost triggers a refresh. */
     readonly lostMs?: number;
   };
 }
 
-/** How a client finds the master that Sentinels watch. */
+/** How a client discovers the master through Sentinel. */
 export interface Asking {
   /**
-   * Whom: the next of the list each time, the first that answers, the one that did last and then the others in order,
-   * or that one and then all others at once.
+   * Which Sentinel is queried: the next in the list each time (`next`), the first that replies
+   * (`first`), the last one that replied and then the others in order (`good`), or that one and
+   * then all others in parallel (`all`).
    */
   readonly order: 'next' | 'first' | 'good' | 'all';
   readonly question: 'address' | 'master' | 'masters';
-  /** Flags with which a master is none to go to. */
+  /** Flags that make the client reject a reported master. */
   readonly refuses: readonly string[];
-  /** The same time-out as in `Conduct`, for a Sentinel. */
+  /** The same timeouts as in `Conduct`, for connections to a Sentinel. */
   readonly dialMs: number;
   readonly replyMs: number;
-  /** The same Sentinel, while it does not answer. */
+  /** The retry policy for a Sentinel that does not reply. */
   readonly again: Retry;
-  /** Rounds in which no Sentinel named a master. After a single one the command has failed like a refused connection. */
+  /**
+   * The retry policy for rounds in which no Sentinel reported a master. With a single round, the
+   * command fails as if the connection had been refused.
+   */
   readonly rounds: Retry;
-  /** The question that a new master gets before any other command; to HELLO any answer will do. */
+  /** The role check sent to a new master before any other command. Any reply to HELLO passes. */
   readonly proof: 'ROLE' | 'INFO' | 'HELLO' | 'none';
-  /** Asked and dialled again while it does not. */
+  /** The policy for querying and reconnecting while the role check fails. */
   readonly unproven: Retry;
-  /** Events of the Sentinel that told it; after one it asks again, and leaves a master that has been replaced. */
+  /**
+   * Which events the client subscribes to on the Sentinel that reported the master. After an event
+   * it queries again and disconnects from a replaced master.
+   */
   readonly hears: 'nothing' | 'switch' | 'changes';
-  /** Commands wait while it asks, also those that have a connection. */
+  /** Whether commands wait during discovery, even those that have a connection. */
   readonly holds: boolean;
-  /** After a READONLY it asks before the next command. */
+  /** Whether a READONLY error triggers discovery before the next command. */
   readonly leavesReplicas: boolean;
 }
 
@@ -102,14 +116,17 @@ export interface WatchedConduct extends Conduct {
   readonly asking: Asking;
 }
 
-/** Behaviour of one library towards a Cluster, towards a single server, and towards one that Sentinels watch. */
+/** One library's behaviour with a Cluster, a standalone server and a Sentinel-monitored server. */
 export interface Library {
   readonly cluster: Conduct;
   readonly plain: Conduct;
   readonly watched: WatchedConduct;
 }
 
-/** @param n failures so far, from 1 @param draw a random number below its argument */
+/**
+ * @param n the number of failures so far, starting at 1
+ * @param draw returns a random number below its argument
+ */
 export function pauseUs(pause: Pause, n: number, draw: (below: number) => number): number {
   const { fixed, added = 0, growing = 0, isRandom = false, most = Infinity, spread = 0 } = pause;
   const grownUs = Math.min(growing * 2 ** Math.min(n - 1, 30), 1_000_000) * 1000;

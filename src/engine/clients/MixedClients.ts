@@ -1,6 +1,7 @@
 /**
- * The clients of the recorded reshards: each reads and writes, one key or two of one slot, an operation at a time, and
- * keeps a slot map of its own, which MOVED corrects by one slot or renews as a whole.
+ * The clients of the recorded resharding runs. Each reads and writes one or two keys of a single
+ * slot, one operation at a time. Each has its own slot map, which MOVED updates for one slot or
+ * refreshes entirely.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -16,25 +17,25 @@ import type { Reply } from '../server/Reply.ts';
 import { ASKING } from './keys.ts';
 import { connectClient } from './logins.ts';
 
-/** Before an operation that was refused is tried again. */
+/** Delay before a rejected operation is retried. */
 const RETRY_US = 1_000;
 
 export interface MixedOptions {
   readonly clients: number;
-  /** From an answer to the next operation, µs. */
+  /** Time from a reply to the next operation, in µs. */
   readonly thinkUs: number;
-  /** Slots 0 up to this one, exclusive, are used alike. */
+  /** Operations are spread uniformly over this many slots, starting at slot 0. */
   readonly slots: number;
   readonly keysPerSlot: number;
   readonly valueBytes: number;
-  /** The part of the slot map that MOVED renews. */
+  /** How much of the slot map is refreshed after MOVED. */
   readonly refresh: 'slot' | 'all';
 }
 
 interface MixedClient {
-  /** Endpoint of each slot, as far as this client knows. */
+  /** This client's slot map: the endpoint of each slot. */
   readonly map: Int16Array;
-  /** Connection row to each endpoint; missing = none. */
+  /** Connection row for each connected endpoint. */
   readonly conns: Map<number, number>;
   argv: readonly string[];
   slot: number;
@@ -44,9 +45,9 @@ interface MixedClient {
 /** The outcomes of the operations. */
 export interface MixedTally {
   done: number;
-  /** Among them those with two keys. */
+  /** Number of completed operations that used two keys. */
   multiKey: number;
-  /** Redirections and errors by their first word, each with its moments. */
+  /** The times of redirections and errors, by error code. */
   readonly errors: Map<string, number[]>;
   readonly latenciesUs: number[];
 }
@@ -60,16 +61,16 @@ interface MixedState extends MixedTally {
 
 declare module './ClientsState.ts' {
   interface ClientsState {
-    /** Absent until an experiment starts them. */
+    /** Absent until an experiment starts these clients. */
     mixed?: MixedState;
   }
 }
 
-/** A short word of each slot, as far as they were looked for. */
+/** A short hash tag for each slot, computed on demand. */
 const tags = new Map<number, string>();
 let tried = 0;
 
-/** Key of a slot: the slot's own tag, then a number. */
+/** Builds a key in a slot from the slot's hash tag and a number. */
 export function keyOfSlot(slot: number, number: number): string {
   while (!tags.has(slot)) {
     const tag = String(tried++);
@@ -79,7 +80,7 @@ export function keyOfSlot(slot: number, number: number): string {
   return `{${tags.get(slot)}}${number}`;
 }
 
-/** Starts them; `owners` is the endpoint of each slot. */
+/** Starts the clients. `owners` holds the endpoint of each slot. */
 export function startMixedClients(
   world: World,
   options: MixedOptions,
@@ -99,7 +100,7 @@ export function startMixedClients(
     arm(world, client, nextBelow(world.random, stream, options.thinkUs));
 }
 
-/** No further operations. */
+/** Stops the clients and returns their totals. */
 export function stopMixedClients(world: World): MixedTally {
   const state = stateOf(world);
   state.isStopped = true;
@@ -126,7 +127,7 @@ onTimer(TimerKind.mixed, (world, index) => {
   sendTo(world, index, client.map[client.slot] as number);
 });
 
-/** Half of them GET, three in ten SET, one in ten each MGET and MSET of two keys. */
+/** Generates a command: 50 % GET, 30 % SET, and 10 % each MGET and MSET of two keys. */
 function drawCommand({ random }: World, state: MixedState, slot: number): readonly string[] {
   const { keysPerSlot, valueBytes } = state.options;
   const draw = nextBelow(random, state.stream, 10);
@@ -193,7 +194,7 @@ function onError(world: World, index: number, askedAt: number, text: string): vo
   flushConnections(world);
 }
 
-/** Rows of CLUSTER SLOTS: first and last slot, then the master's address. */
+/** Reads the rows of CLUSTER SLOTS: first slot, last slot and the master's address. */
 function learnMap({ clients }: World, { map }: MixedClient, reply: Reply): void {
   for (const row of reply as readonly (readonly [number, number, readonly [string, number]])[]) {
     const [first, last, [ip, port]] = row;
@@ -201,7 +202,7 @@ function learnMap({ clients }: World, { map }: MixedClient, reply: Reply): void 
   }
 }
 
-/** The operation is tried again, at the node that the map names. */
+/** Retries the operation on the node in the slot map. */
 function onDown(world: World, conn: Connection, _reason: unknown, lost: readonly number[]): void {
   const { conns } = stateOf(world).clients[conn.owner] as MixedClient;
   if (conns.get(conn.endpoint) === conn.index) conns.delete(conn.endpoint);

@@ -1,7 +1,8 @@
 /**
- * The client of the recorded reference runs: one write at a time, every 5 ms, slot-aware, 500 ms
- * time-out; after an error it tries a random other node. MOVED is followed at once in the first four tries of
- * a write, later after 5 ms like every other error; the write is tried until it succeeds.
+ * The client of the recorded reference runs. It is slot-aware, sends one write at a time every 5
+ * ms, and has a 500 ms timeout. After an error it tries another node at random. It follows MOVED
+ * immediately in the first four tries of a write, and later after 5 ms like any other error. A
+ * write is retried until it succeeds.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -26,10 +27,10 @@ const TIMEOUT_US = 500_000;
 /** Tries of one write in which MOVED is followed without a pause. */
 const PROMPT_TRIES = 4;
 const VALUE_BYTES = 16;
-/** Outcomes kept: an hour at full rate. */
+/** Maximum number of stored outcomes: an hour at full rate. */
 const OUTCOMES_MAX = 1_000_000;
 
-/** How one try ended; the words of the recorded files. */
+/** The outcome of one try, named as in the recorded files. */
 export type PacedOutcome =
   | 'OK'
   | 'MOVED'
@@ -43,22 +44,24 @@ export type PacedOutcome =
 
 export interface PacedWriter {
   readonly stream: number;
-  /** Keys written in turn, by number, and where each is believed to be (an endpoint). */
+  /**
+   * The numbers of the keys that are written in turn. `owners` holds the assumed endpoint of each.
+   */
   readonly keys: readonly number[];
-  /** From the start of one write to that of the next, if it is answered by then. */
+  /** Interval between the starts of two writes, provided that the first has been answered. */
   readonly pauseUs: number;
   owners: number[];
-  /** Place in `keys` of the write under way. */
+  /** Index in `keys` of the current write. */
   at: number;
   write: number;
   tries: number;
   target: number;
   startedUs: number;
   isWaiting: boolean;
-  /** Counts steps: a timer of an earlier one is ignored. */
+  /** Step counter. Timers from an earlier step are ignored. */
   step: number;
   conn: number;
-  /** Every try: when it ended and how. */
+  /** The end time and outcome of every try. */
   outcomeUs: number[];
   outcomes: PacedOutcome[];
 }
@@ -70,9 +73,10 @@ declare module './ClientsState.ts' {
 }
 
 /**
- * Adds a writer that starts now; `owners[i]` is the endpoint that serves `keys[i]`. Returns its number.
+ * Adds a writer that starts now and returns its number. `owners[i]` is the endpoint that serves
+ * `keys[i]`.
  *
- * @param pauseUs from the start of one write to that of the next
+ * @param pauseUs interval between the starts of two writes
  */
 export function addPacedWriter(
   world: World,
@@ -123,7 +127,7 @@ function tryAt(world: World, index: number, endpoint: number): void {
   arm(world, index, TIMEOUT_US);
 }
 
-/** One connection at a time, to where the last write went. */
+/** The writer keeps a single connection, to the target of its last write. */
 function connectionTo(world: World, index: number, endpoint: number): Connection {
   const { clients } = world;
   const writer = clients.paced[index] as PacedWriter;
@@ -195,7 +199,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   retryElsewhere(world, conn.owner);
 }
 
-/** A pause is over, or a try has taken too long. */
+/** Handles the end of a pause or the timeout of a try. */
 function onPacedTimer(world: World, index: number, step: number): void {
   const { clients } = world;
   const writer = clients.paced[index] as PacedWriter;
@@ -214,10 +218,10 @@ function onPacedTimer(world: World, index: number, step: number): void {
 }
 
 onTimer(TimerKind.paced, onPacedTimer);
-// The writer's own timer is sharper than the tick.
+// The writer uses its own timer, which is more precise than the connection tick.
 serveConnections(ConnUse.paced, { onReply, onDown, timeoutUs: 0 });
 
-/** Every try of a writer: how it ended and when. */
+/** Returns the outcome and end time of each of a writer's tries. */
 export function writerOutcomes(
   world: World,
   writer: number,

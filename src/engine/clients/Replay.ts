@@ -1,12 +1,13 @@
 /**
- * Replays recorded commands with their own timing: each recorded connection is a cluster client that
- * sends its commands in order, never before their moment, one at a time.
+ * Replays recorded commands with their original timing. Each recorded connection becomes a cluster
+ * client that sends its commands in order, one at a time, and never early.
  *
- * A command goes to the owner of its first key (keyless ones to any node) and follows redirections and
- * back-off like the workload's. Behind Sentinels that watch several masters all go to the first: what was recorded at
- * one server belongs together. Time begins when the cluster first serves, so that a replay that starts with
- * the run loses nothing. Differs from Redis: transactions are not kept on one connection's node,
- * so MULTI and EXEC of a recording work only where all their keys live together.
+ * A command goes to the owner of its first key (or to any node if it has none), with the same
+ * redirections and back-off as the workload. If Sentinels monitor several masters, all commands go
+ * to the first, because they were recorded on one server. The clock starts when the cluster first
+ * serves requests, so a replay that starts with the run loses nothing. Differs from Redis: a
+ * transaction is not pinned to one node, so recorded MULTI and EXEC work only if all their keys are
+ * on the same node.
  */
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -45,19 +46,21 @@ import { connectClient } from './logins.ts';
 
 const TRIES_MAX = 16;
 const BACKOFF_US = 100_000;
-/** Errors after which a command is tried again. */
+/** Errors after which a command is retried. */
 const PASSING: ReadonlySet<string> = new Set(['CLUSTERDOWN', 'TRYAGAIN', 'LOADING', 'READONLY']);
 const TIMEOUT_US = 1_000_000;
 
 /** One recorded connection. */
 export interface ReplayClient {
-  /** Commands due and not yet answered; the first is under way. Places in the recording. */
+  /**
+   * Indexes in the recording of the commands that are due and unanswered. The first is in flight.
+   */
   queue: number[];
   tries: number;
   startedUs: number;
-  /** Slot of the first key of the command under way. */
+  /** Slot of the current command's first key. */
   slot: number;
-  /** Connection to each endpoint, by place; -1 or missing = none. */
+  /** Connection for each endpoint index; -1 or missing if there is none. */
   conns: number[];
   step: number;
   databases?: ReplayDatabases;
@@ -66,9 +69,9 @@ export interface ReplayClient {
 export interface Replay {
   /** Immutable, shared by copies. */
   shared: { readonly commands: readonly ReplayCommand[] };
-  /** When its time began; `WAITING` = the cluster does not serve yet. */
+  /** Start time of the replay, or `WAITING` if the cluster is not serving yet. */
   startedUs: number;
-  /** Commands that have become due. */
+  /** Number of commands that have become due. */
   next: number;
   clients: ReplayClient[];
   generation: number;
@@ -85,8 +88,8 @@ export function createReplay(): Replay {
 }
 
 /**
- * Starts a recording from its beginning, now if clients have been served before, else as soon as the
- * cluster serves; an empty one stops the replay.
+ * Starts a recording from the beginning: now if clients have been served before, otherwise as soon
+ * as the cluster serves requests. An empty recording stops the replay.
  */
 export function startReplay(world: World, commands: readonly ReplayCommand[]): void {
   const { replay, conns, metrics } = world.clients;
@@ -126,7 +129,7 @@ function scheduleNext(world: World): void {
   world.wheel.push(at, EventKind.clientTimer, process, slot, replay.generation);
 }
 
-/** Every command that has become due joins its connection's queue. */
+/** Appends every command that has become due to its connection's queue. */
 function onDue(world: World, generation: number): void {
   const { replay } = world.clients;
   if (generation !== replay.generation) return;
@@ -154,7 +157,7 @@ function begin(world: World, index: number): void {
   route(world, index);
 }
 
-/** Slot of a command's first key; -1 = it has none. */
+/** Slot of a command's first key, or -1 if it has no keys. */
 function slotOf(argv: readonly string[]): number {
   const spec = findCommand(argv);
   const first = 'error' in spec ? undefined : keyPositions(spec, argv)[0];
@@ -216,11 +219,11 @@ function onError(world: World, conn: Connection, client: ReplayClient, text: str
     return sendTo(world, conn.owner, target, code === 'ASK');
   }
   noteError(world, failedCommand(client), false, code);
-  // It was taken for the master, and is none, or none any more.
+  // The assumed master is a replica.
   if (code === 'READONLY') requestRefresh(world, conn.endpoint, 0);
   const isPassing = PASSING.has(code);
   if (isPassing && client.tries < TRIES_MAX) return backOff(world, conn.owner);
-  // A recorded command may well be wrong: its error is its answer.
+  // A recorded command may be invalid, so an error counts as its final reply.
   writeObserver.current.replayed(world, conn.owner, 'refused');
   finish(world, conn.owner);
 }
@@ -233,7 +236,7 @@ function backOff(world: World, index: number): void {
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
-  // The row may be the refresh's own from here on.
+  // From here on, the slot map refresh may reuse this connection row.
   const { owner, endpoint } = conn;
   const client = world.clients.replay.clients[owner];
   if (client === undefined) return;

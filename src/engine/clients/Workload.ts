@@ -1,7 +1,8 @@
 /**
- * The configured workload: its state, and starting, changing and stopping it.
+ * The state of the configured workload, and functions to start, change and stop it.
  *
- * An operation is a place in parallel arrays, `client * pipeline + place`, reused by every batch.
+ * An operation is an index into parallel arrays, `client * pipeline + position`, which every batch
+ * reuses.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
@@ -21,35 +22,41 @@ import { timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitingOp } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
 
-/** Clients that read from replicas look for new ones this often, µs (ioredis: slotsRefreshInterval 5000). */
+/**
+ * How often clients that read from replicas look for new replicas, in µs (ioredis:
+ * slotsRefreshInterval 5000).
+ */
 const REPLICAS_PERIOD_US = 5_000_000;
 
 export interface Workload {
   setup: WorkloadSetup;
-  /** Random stream of keys and kinds. */
+  /** Random stream for choosing keys and operation types. */
   readonly stream: number;
-  /** Counts restarts of the workload: timers of an earlier one are ignored. */
+  /** Counts restarts of the workload. Timers from an earlier generation are ignored. */
   generation: number;
-  /** Clients have begun (the first slot map is there). */
+  /** True once the first slot map has arrived and the clients have started. */
   isStarted: boolean;
-  /** Time between two batches of one client at the target rate, µs; 0 = none. */
+  /** Interval between a client's batches at the target rate, in µs; 0 for no delay. */
   intervalUs: number;
-  // per operation
+  // Indexed by operation.
   key: Int32Array;
   isWrite: Uint8Array;
   tries: Uint8Array;
-  /** A write's number; a read's expectation. */
+  /** For a write, its number. For a read, the number of the write that it expects to see. */
   write: Int32Array;
-  /** -1 = it is not under way. */
+  /** Start time, or -1 if the operation is not in progress. */
   startedUs: Float64Array;
-  /** Connection row, plus 1, on which the write was accepted whose WAIT is not answered yet; 0 = none. */
+  /**
+   * One plus the connection row that accepted a write whose WAIT is still pending; 0 if there is
+   * none.
+   */
   waited: Int32Array;
-  // per client
+  // Indexed by client.
   left: Int32Array;
   dueUs: Float64Array;
   /** Operations in back-off. */
   waiting: number[][];
-  /** Connection to each endpoint, by place; -1 or missing = none. */
+  /** Connection for each endpoint index; -1 or missing if there is none. */
   conns: number[][];
 }
 
@@ -59,7 +66,7 @@ declare module './ClientsState.ts' {
   }
 }
 
-/** An idle workload; `setWorkload` sets it going. */
+/** Creates an idle workload, which `setWorkload` starts. */
 export function createWorkload(world: World, setup: WorkloadSetup): Workload {
   return {
     setup,
@@ -80,7 +87,10 @@ export function createWorkload(world: World, setup: WorkloadSetup): Workload {
   };
 }
 
-/** Starts, changes or (with no clients) stops the workload. Writes in flight become unknown. */
+/**
+ * Starts, changes or (with no clients) stops the workload. The outcome of writes in flight becomes
+ * unknown.
+ */
 export function setWorkload(world: World, setup: WorkloadSetup): void {
   const { clients } = world;
   const { load, searches } = clients;
@@ -104,7 +114,7 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   armTick(world, clients);
   const { isLoaded } = clients.cache;
   if (isLoaded) startClients(world);
-  // A map learnt while replicas were not yet in sync names none of them.
+  // A slot map that was loaded before the replicas were in sync does not list them.
   if (!isLoaded || (setup.readFromReplicas && !isSameShape)) requestRefresh(world, -1);
   flushConnections(world);
 }
@@ -129,7 +139,7 @@ function prepareClients(load: Workload): void {
   load.conns = Array.from({ length: clients }, () => []);
 }
 
-/** Closes every connection and gives up what is under way. */
+/** Closes every connection and abandons pending operations. */
 function stopClients(world: World): void {
   const { load, conns, asksSentinels } = world.clients;
   load.generation++;
@@ -154,7 +164,7 @@ function abandonOp(world: World, op: number): void {
   if (load.isWrite[op] === 1) writeObserver.current.abandoned(world, load.write[op] as number);
 }
 
-/** The first slot map is there: each client begins at a moment of its own within one interval. */
+/** Starts the clients once the first slot map has arrived, staggered over one interval. */
 function startClients(world: World): void {
   const { load, process } = world.clients;
   if (load.isStarted || load.setup.clients === 0) return;

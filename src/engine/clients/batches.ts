@@ -1,6 +1,6 @@
 /**
- * Closed-loop clients: each sends a batch, waits for all its replies, and sends the next when the target
- * rate allows. Keys and kinds of operations are drawn from the workload's own stream.
+ * Closed-loop clients: each sends a batch, waits for all its replies, and sends the next when the
+ * target rate allows. Keys and operation types come from the workload's own random stream.
  */
 import { nextBelow } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -12,10 +12,10 @@ import { searchOf } from './sentinel/MasterSearch.ts';
 import type { Workload } from './Workload.ts';
 import { writeObserver } from './writeObserver.ts';
 
-/** The client's batch is complete: the next one now, or when the target rate allows. */
+/** Schedules a client's next batch, either now or when the target rate allows. */
 export function scheduleBatch(world: World, client: number): void {
   const { load, process } = world.clients;
-  // After an outage the missed batches are not made up for: a closed loop does not burst.
+  // Batches missed during an outage are skipped, because a closed loop does not burst.
   const due = Math.max(world.nowUs, (load.dueUs[client] as number) + load.intervalUs);
   load.dueUs[client] = due;
   const at = Math.ceil(due);
@@ -24,7 +24,7 @@ export function scheduleBatch(world: World, client: number): void {
   world.wheel.push(at, EventKind.clientTimer, process, slot, load.generation);
 }
 
-/** Function that sends an operation on its way. Set by `operations.ts`. */
+/** The function that routes an operation. Set by `operations.ts`. */
 let route: (world: World, op: number) => void = () => undefined;
 
 export function routeOperationsWith(run: (world: World, op: number) => void): void {
@@ -59,8 +59,9 @@ function drawOperation(world: World, load: Workload, op: number): void {
 }
 
 /**
- * Masters that stand beside each other share out the keys by slots, as a Cluster would: a key then has one master, whose
- * clients alone use it. Where the key space has none for a shard, the next one behind it will do.
+ * Picks a key. Independent masters divide the keys by slot, as a Cluster would, so each key is used
+ * only by the clients of one master. If the key space has no key for a shard, the next such key
+ * beyond the key space is used.
  */
 function drawKey(world: World, load: Workload, op: number): number {
   const { searches, slotShard } = world.clients;

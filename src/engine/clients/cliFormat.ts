@@ -1,10 +1,11 @@
 /**
- * Replies as redis-cli 7.0.15 prints them to a terminal.
+ * Formats replies as redis-cli 7.0.15 prints them to a terminal.
  *
- * Input and output are binary strings. A few commands answer with text meant for reading; their replies
- * are printed as they are.
+ * Input and output are binary strings. A few commands reply with human-readable text, which is
+ * printed unchanged.
  *
- * Source: redis 7.0.15, redis-cli.c, cliFormatReplyTTY, cliFormatReplyRaw, cliSendCommand (output_raw).
+ * Source: redis 7.0.15, redis-cli.c, cliFormatReplyTTY, cliFormatReplyRaw, cliSendCommand
+ * (output_raw).
  */
 import { quoteBytes } from '../server/quoteBytes.ts';
 import type { Reply } from '../server/Reply.ts';
@@ -33,13 +34,15 @@ export function isRawOutput(argv: readonly string[]): boolean {
   }
 }
 
-/** Text of a reply without the newline that ends it. `resp` decides how RESP3 shapes arrived. */
+/**
+ * Formats a reply without its trailing newline. `resp` determines how RESP3 types were received.
+ */
 export function formatReply(reply: Reply, argv: readonly string[], resp: 2 | 3): string {
   const text = isRawOutput(argv) ? rawText(reply, resp) : terminalText(reply, '', resp);
   return text.endsWith('\n') ? text.slice(0, -1) : text;
 }
 
-/** One reply and its newline. `prefix` indents the further lines of a nested aggregate. */
+/** Formats one reply with its newline. `prefix` indents the later lines of a nested aggregate. */
 function terminalText(reply: Reply, prefix: string, resp: 2 | 3): string {
   if (reply === null) return '(nil)\n';
   if (typeof reply === 'number') return `(integer) ${reply}\n`;
@@ -78,7 +81,7 @@ function isArray(reply: Reply): reply is readonly Reply[] {
   return Array.isArray(reply);
 }
 
-/** Elements of an aggregate as it arrives; maps and sets are arrays in RESP2. */
+/** The elements of an aggregate as received. In RESP2, maps and sets are arrays. */
 function itemsOf(reply: Exclude<Reply, string | number | null>, resp: 2 | 3): Items | null {
   if (isArray(reply)) return { shape: 'array', list: reply };
   if ('map' in reply) return { shape: resp === 3 ? 'hash' : 'array', list: reply.map };
@@ -102,7 +105,7 @@ function aggregateText({ shape, list }: Items, prefix: string, resp: 2 | 3): str
   let text = '';
   for (let i = 0; i < list.length; i += step) {
     const number = String(i / step + 1).padStart(width);
-    // The first line's prefix was printed by the caller: an index stands there.
+    // The caller has already printed the first line's prefix, which contains an index.
     text += `${i === 0 ? '' : prefix}${number}${SEPARATOR[shape]} `;
     text += terminalText(list[i] as Reply, inner, resp);
     if (shape === 'hash')
@@ -111,7 +114,7 @@ function aggregateText({ shape, list }: Items, prefix: string, resp: 2 | 3): str
   return text;
 }
 
-/** Prints as redis-cli does to a file, and `--cluster call` always. */
+/** Formats a reply as redis-cli does for a file, and as `--cluster call` always does. */
 export function formatRaw(reply: Reply): string {
   return rawText(reply, 2);
 }

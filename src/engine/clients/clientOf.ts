@@ -1,6 +1,9 @@
 import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
 
-/** The client of an operation: each client has as many places for operations as its pipeline is long. */
+/**
+ * The client that owns an operation. Each client has one operation index for each position in its
+ * pipeline.
+ */
 export function clientOf({ setup }: { readonly setup: WorkloadSetup }, op: number): number {
   return Math.floor(op / setup.pipeline);
 }

@@ -1,4 +1,4 @@
-/** The row of conduct that the workload's clients follow. */
+/** The client policy that the workload's clients follow. */
 import type { World } from '../kernel/World.ts';
 import type { Asking, Conduct } from './Conduct.ts';
 import { LIBRARIES } from './conducts.table.ts';
@@ -12,13 +12,13 @@ export function conductOf({ clients: { load, cache, asksSentinels } }: World): C
   return cache.isStandalone || fixedAddress === true ? rows.plain : rows.cluster;
 }
 
-/** How they ask Sentinels, where they do. */
+/** The workload's policy for discovering the master through Sentinel. */
 export function askingOf({ clients: { load } }: World): Asking {
   const { library } = load.setup;
   return (library === undefined ? OURS : LIBRARIES[library]).watched.asking;
 }
 
-/** How long they wait for a connection, or (`isUp`) for an answer; 0 = for ever. Whole µs. */
+/** The connect timeout or, if `isUp`, the reply timeout, in whole µs; 0 means no timeout. */
 export function clientTimeoutUs(world: World, isUp: boolean): number {
   const { dialMs, replyMs } = conductOf(world);
   return (world.clients.load.setup.timeoutMs ?? (isUp ? replyMs : dialMs)) * 1000;

@@ -1,8 +1,9 @@
 /**
- * How client libraries behave without any setting, a row each; `Conduct.ts` says what the fields mean.
+ * The default behaviour of each client library. `Conduct.ts` documents the fields.
  *
- * Sources: the libraries' code and their measured behaviour towards Redis 7.0.15; go-redis by its code alone.
- * Differs from Redis: in ioredis and node-redis all callers share one connection a node; here each has its own.
+ * Sources: the libraries' code and their measured behaviour against Redis 7.0.15; for go-redis,
+ * only its code. Differs from Redis: in ioredis and node-redis all callers share one connection for
+ * each node; here each caller has its own.
  */
 import type { ClientLibrary } from '../../protocol/RunSetup.ts';
 import type { Conduct, Library, Pause, Retry } from './Conduct.ts';
@@ -11,7 +12,7 @@ const SHORTLY: Pause = { fixed: 100 };
 const AT_ONCE: Pause = { fixed: 0 };
 const ONCE: Retry = { tries: 1, pause: AT_ONCE };
 
-/** One server, and nothing to learn about others. */
+/** Settings for a standalone server, which needs no topology discovery. */
 const ONE_SERVER = {
   redirections: 1,
   replies: {},
@@ -114,7 +115,10 @@ const NODE_REDIS: Library = {
   },
 };
 
-/** The conduct of both versions of redis-py: sentinel.py, discover_master, get_master_address. */
+/**
+ * Sentinel discovery in both versions of redis-py: sentinel.py, discover_master,
+ * get_master_address.
+ */
 const REDIS_PY_ASKING = {
   order: 'good',
   question: 'masters',

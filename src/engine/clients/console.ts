@@ -1,10 +1,10 @@
 /**
- * Interactive redis-cli sessions: one connection each, one command at a time, `-c` following MOVED and
- * ASK and staying where they led.
+ * Interactive redis-cli sessions. Each has one connection and runs one command at a time. With `-c`
+ * it follows MOVED and ASK and stays on the new node.
  *
- * The output of a session goes to the trace's sink, outside hashed state. A command that blocks for ever
- * blocks its session until Ctrl-C; the next ones wait. A session that listens (SUBSCRIBE, MONITOR) prints what
- * comes until Ctrl-C or the next command, which a new connection sends.
+ * A session's output goes to the trace sink, outside the hashed state. A command that blocks
+ * forever blocks its session until Ctrl-C, and later commands wait. A listening session (SUBSCRIBE,
+ * MONITOR) prints messages until Ctrl-C or the next command, which is sent on a new connection.
  *
  * Source: redis 7.0.15, redis-cli.c, issueCommandRepeat, cliConnect, cliReadReply.
  */
@@ -36,24 +36,24 @@ const NOT_SENT = { hasFailed: true } as const;
 const SUBSCRIBING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe']);
 const READING = 'Reading messages... (press Ctrl-C to quit)';
 
-/** One redis-cli. */
+/** The state of one redis-cli session. */
 export interface ConsoleSession {
   readonly console: number;
-  /** Node asked for by the command before. */
+  /** The node that the previous command was addressed to. */
   askedNode: number;
-  /** The endpoint that it is connected or connecting to; -1 = none yet. */
+  /** The endpoint that the session is connected or connecting to, or -1 if there is none yet. */
   endpoint: number;
   /** Connection row; -1 = not connected. */
   conn: number;
-  /** HELLO 3 was accepted on this connection. */
+  /** The protocol version: 3 once HELLO 3 has been accepted on this connection. */
   resp: 2 | 3;
-  /** Typed and not yet answered; the first is under way. */
+  /** Commands that have been entered but not answered. The first is in flight. */
   queue: ConsoleCommand[];
-  /** The next command goes out with ASKING before it. */
+  /** Whether the next command is preceded by ASKING. */
   isAsking: boolean;
   /** The server closed the idle connection; redis-cli notices at the next command. */
   isClosedUnseen: boolean;
-  /** It prints messages as they come (SUBSCRIBE, MONITOR) until the next command is typed. */
+  /** Whether the session prints incoming messages (SUBSCRIBE, MONITOR) until the next command. */
   isListening: boolean;
 }
 
@@ -63,7 +63,7 @@ declare module './ClientsState.ts' {
   }
 }
 
-/** Handler of the input: runs the command, or queues it behind the one that is not answered yet. */
+/** Handles a console command: runs it, or queues it behind the pending command. */
 export function onConsoleCommand(world: World, input: ConsoleCommand): void {
   const session = sessionOf(world, input.console);
   session.queue.push(input);
@@ -71,7 +71,7 @@ export function onConsoleCommand(world: World, input: ConsoleCommand): void {
   flushConnections(world);
 }
 
-/** Handler of the input: the connection ends, and with it what was asked, typed ahead or listened to. */
+/** Handles Ctrl-C: closes the connection and discards pending commands and subscriptions. */
 export function onConsoleInterrupt(world: World, console: number): void {
   const session = sessionOf(world, console);
   session.queue = [];
@@ -107,7 +107,7 @@ function beginCommand(world: World, session: ConsoleSession): void {
     return endCommand(world, session);
   const wanted = endpointAt(world.clients, ip, process.port);
   if (session.isListening) stopListening(world, session);
-  // A redirection has moved the session: it stays there until another node is asked for.
+  // After a redirection, the session stays on the new node until the user selects another.
   if (input.node !== session.askedNode && wanted !== session.endpoint)
     moveTo(world, session, wanted);
   session.askedNode = input.node;
@@ -117,7 +117,7 @@ function beginCommand(world: World, session: ConsoleSession): void {
   endCommand(world, session);
 }
 
-/** Sends the command at hand, connecting first if need be. */
+/** Sends the current command, connecting first if necessary. */
 function issue(world: World, session: ConsoleSession): void {
   const input = session.queue[0] as ConsoleCommand;
   if (session.conn < 0) {
@@ -133,7 +133,7 @@ function issue(world: World, session: ConsoleSession): void {
   session.isListening = SUBSCRIBING.has(word) || word === 'monitor';
 }
 
-/** Ctrl-C: the connection ends, and its subscriptions with it. */
+/** Closes the connection as Ctrl-C would, which ends its subscriptions. */
 function stopListening(world: World, session: ConsoleSession): void {
   session.isListening = false;
   moveTo(world, session, session.endpoint);
@@ -174,7 +174,7 @@ function isMap(reply: Reply): boolean {
   return typeof reply === 'object' && reply !== null && 'map' in reply;
 }
 
-/** `-c`: reconnects to where MOVED or ASK points and sends the command again. */
+/** With `-c`, reconnects to the target of MOVED or ASK and resends the command. */
 function followRedirection(
   world: World,
   session: ConsoleSession,
@@ -194,7 +194,10 @@ function followRedirection(
   return true;
 }
 
-/** Why redis-cli got no connection: a kernel gave up after its retries, or "nobody listens" came back at once. */
+/**
+ * The error for a failed connection: either the kernel's retries timed out, or the connection was
+ * refused immediately.
+ */
 export function connectError({ nowUs }: World, { openedUs }: Connection): string {
   return nowUs - openedUs >= 60_000_000 ? 'Connection timed out' : 'Connection refused';
 }
@@ -235,7 +238,10 @@ function print(
   emitReply(world, { console: session.console, node, text: decodeUtf8(text), kind, ...more });
 }
 
-/** Binary string to text: valid UTF-8 is decoded, any other byte stays a code unit. */
+/**
+ * Converts a binary string to text. Valid UTF-8 is decoded, and any other byte becomes one code
+ * unit.
+ */
 export function decodeUtf8(bytes: string): string {
   let text = '';
   for (let i = 0; i < bytes.length;) {
@@ -246,7 +252,10 @@ export function decodeUtf8(bytes: string): string {
   return text;
 }
 
-/** Code point that starts at `at` and its bytes; a byte that starts none stands for itself. */
+/**
+ * Returns the code point at `at` and its length in bytes. An invalid lead byte is returned
+ * unchanged.
+ */
 function codePointAt(bytes: string, at: number): [number, number] {
   const first = bytes.charCodeAt(at);
   const length = first < 0xc2 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 1;
@@ -262,5 +271,5 @@ function codePointAt(bytes: string, at: number): [number, number] {
   return isOverlong || isSurrogate || point > 0x10ffff ? [first, 1] : [point, length];
 }
 
-// A terminal waits for ever; the kernel ends a connect that nobody answers.
+// A console has no timeout. The kernel ends a connection attempt that gets no response.
 serveConnections(ConnUse.console, { onReply, onMessage, onDown, timeoutUs: 0 });

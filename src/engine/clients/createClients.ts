@@ -1,4 +1,4 @@
-/** Assembles the clients of a world: every user of connections, on one process of its own host. */
+/** Creates a world's clients. All users of connections share one process on a separate host. */
 import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
 import { NO_WORKLOAD } from '../../protocol/RunSetup.ts';
@@ -11,7 +11,7 @@ import { createMasterSearch } from './sentinel/MasterSearch.ts';
 import { createSlotCache } from './slotCache.ts';
 import { createWorkload } from './Workload.ts';
 import type { Logins } from './logins.ts';
-// These register what they do with connections and timers.
+// These modules register their connection and timer handlers on import.
 import './BoundClients.ts';
 import './console.ts';
 import './driver.ts';
@@ -19,10 +19,11 @@ import './operations.ts';
 import './PacedWriter.ts';
 
 /**
- * Makes the slice, idle; the process's row must exist, running, on `world.net.clientHost`.
+ * Creates the idle clients state. The process must already exist and be running on
+ * `world.net.clientHost`.
  *
- * @param nodes processes whose addresses the clients were configured with
- * @param slotShard initial shard of each of the 16384 slots, for displays
+ * @param nodes processes whose addresses the clients are configured with
+ * @param slotShard initial shard of each of the 16384 slots, for display
  */
 export function createClients(
   world: World,

@@ -1,6 +1,6 @@
 /**
- * Commands on one node without a connection: no events, no reply, no time passes. What is left is execution
- * alone, as benchmarks want it.
+ * Runs commands on one node without a connection, for benchmarks of execution alone. There are no
+ * events or replies, and no time passes.
  */
 import { must } from '../../base/assert.ts';
 import { usedMemory } from '../database/snapshot.ts';
@@ -10,14 +10,14 @@ import { commandBytes, type Command } from '../server/Command.ts';
 import { runCommand } from '../server/dispatch.ts';
 
 export interface DirectClient {
-  /** Words as a command that may be run any number of times. */
+  /** Builds a command that can be run any number of times. */
   readonly prepare: (...argv: string[]) => Command;
   readonly run: (command: Command) => void;
-  /** Error replies that the node has given so far, to anybody. */
+  /** Number of error replies that the node has sent to all clients so far. */
   readonly errors: () => number;
-  /** Virtual µs that the node has worked in its present iteration. */
+  /** Virtual CPU time of the node's current loop iteration, in µs. */
   readonly cpuUs: () => number;
-  /** used_memory of INFO, bytes. */
+  /** INFO's used_memory, in bytes. */
   readonly usedMemory: () => number;
 }
 

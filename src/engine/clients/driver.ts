@@ -1,4 +1,7 @@
-/** The clients' process: handles ready sockets and timers at once, then writes what they queued. */
+/**
+ * The event loop of the clients' process. It handles ready sockets and timers immediately, then
+ * flushes the queued commands.
+ */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_WORDS, Word } from '../network/Network.ts';

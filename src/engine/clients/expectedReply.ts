@@ -1,7 +1,8 @@
 /**
- * The short way of answers. Clients cost no time and are never busy: what reaches a socket of theirs on which
- * nothing else waits is read at once, without the socket's and the process's lists, which would be filled and
- * emptied within the call. A test holds it against the long way.
+ * The fast path for replies. Clients use no CPU time and are never busy, so data that reaches an
+ * otherwise empty client socket is read immediately. This skips the socket's and the process's
+ * queues, which would be filled and emptied within the same call. A test compares it with the
+ * general path.
  */
 import type { World } from '../kernel/World.ts';
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
@@ -11,7 +12,10 @@ import { isClear, noteReceived, onNetArrive } from '../network/transmit.ts';
 import type { ReplyPayload } from '../server/clients.ts';
 import { flushConnections, takeReplies } from '../connections/connections.ts';
 
-/** A segment arrives at the clients: an expected reply is taken here, anything else by `onNetArrive`. */
+/**
+ * Handles a segment that arrives at the clients. Anything but an expected reply goes to
+ * `onNetArrive`.
+ */
 export function onReplyArrive(world: World, from: number, generation: number, seg: number): void {
   const { net, clients } = world;
   const to = from ^ 1;
@@ -27,7 +31,7 @@ export function onReplyArrive(world: World, from: number, generation: number, se
   const payload = net.segPayload[seg] as ReplyPayload;
   freeSegment(net, seg);
   takeReplies(world, conn, payload);
-  // Unless its user has closed the connection.
+  // The reply handler may have closed the connection.
   if (generationOf(net, to) === generation && isOpen(net, to)) acknowledgeRead(world, to, bytes);
   flushConnections(world);
 }

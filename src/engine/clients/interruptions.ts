@@ -1,42 +1,51 @@
 /**
- * Records when the simulated clients of each shard were not served: their commands failed, or waited without a reply.
- * `analysis/outcome.ts` makes outages of these records.
+ * Records the intervals in which each shard's simulated clients were not served, because their
+ * commands failed or got no reply. `analysis/outcome.ts` derives outages from these records.
  */
 import type { Interruption } from '../../protocol/Interruption.ts';
 import type { World } from '../kernel/World.ts';
 import { keySlotOf } from './keys.ts';
 
-/** By shard. */
+/** The last successful command of each shard. */
 interface LastSuccess {
-  /** µs; -1 = there has been none. */
+  /** Time in µs, or -1 if no command has succeeded. */
   readonly atUs: Float64Array;
-  /** How long that command took, µs. */
+  /** That command's latency, in µs. */
   readonly latencyUs: Float64Array;
 }
 
 export interface Interruptions {
-  /** Of any command, and of writes alone: a master can serve reads while writes wait. */
+  /**
+   * The last success of any command, and of writes only. A master can serve reads while writes are
+   * blocked.
+   */
   readonly lastOk: LastSuccess;
   readonly lastWrite: LastSuccess;
-  /** By shard. */
+  /** Ongoing interruptions, by shard. */
   readonly open: Map<number, OpenInterruption>;
-  /** Oldest first. */
+  /** Finished interruptions, oldest first. */
   readonly ended: Interruption[];
 }
 
 interface OpenInterruption {
   readonly lastOkUs: number;
   readonly fromUs: number;
-  /** Then only a successful write ends it: a master can serve reads while it rejects writes. */
+  /**
+   * If true, only a successful write ends the interruption, because a master can serve reads while
+   * it rejects writes.
+   */
   hasFailedWrite: boolean;
-  /** The first success since the last failure; -1 = none yet. */
+  /** Time of the first success since the last failure, or -1 if there is none yet. */
   firstOkUs: number;
 }
 
-/** A wait counts from this length on, and only if it is several times as long as the shard's previous command took. */
+/**
+ * A wait counts as an interruption if it lasts at least this long, and several times as long as the
+ * shard's previous command.
+ */
 const STALL_US = 100_000;
 const STALL_FACTOR = 4;
-/** Beyond this many, the shortest are forgotten. */
+/** Maximum number of finished interruptions. Beyond it, the shortest are dropped. */
 const ENDED_MAX = 256;
 
 export function createInterruptions(shards: number): Interruptions {
@@ -122,7 +131,7 @@ function keep({ ended }: Interruptions, interruption: Interruption): void {
   ended.splice(lengths.indexOf(Math.min(...lengths)), 1);
 }
 
-/** Those that have ended, then those that go on. Changes nothing. */
+/** Lists the finished interruptions, then the ongoing ones. Has no side effects. */
 export function listInterruptions({ clients, nowUs }: World): readonly Interruption[] {
   const { metrics, load, slotShard } = clients;
   const { interruptions } = metrics;

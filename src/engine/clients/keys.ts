@@ -1,20 +1,20 @@
 /**
- * The workload's commands: keys `key:<n>` and values that carry a write's identity.
+ * The workload's commands, with keys `key:<n>` and values that contain the write's number.
  *
- * Keys and slots are remembered by number (pure functions, a bounded memory): building and hashing one costs
- * more than the rest of an operation.
+ * Keys and slots are memoized by number in a bounded cache, because building and hashing a key
+ * costs more than the rest of an operation.
  */
 import { crc16 } from '../../base/crc16.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { recallTextsWith } from '../keyspace/packRecords.ts';
 import { bulkBytes, digits, recallCommandsWith, type Command } from '../server/Command.ts';
 
-/** Numbers remembered; keys beyond are built each time. */
+/** Number of cached keys. Keys with higher numbers are built each time. */
 const REMEMBERED = 131_072;
 
 const texts: string[] = [];
 const slots: number[] = [];
-/** The value made last for each key, and the write that it names. */
+/** The most recently built value of each key, and the number of its write. */
 const values: string[] = [];
 const makers: number[] = [];
 
@@ -41,22 +41,23 @@ function remember(key: number): void {
   }
 }
 
-/** By which servers may remember the key `key:<n>`, if it is one of the first. */
+/** The number under which servers may cache `key:<n>`; undefined for keys beyond the cache. */
 function numberOfKey(key: number): number | undefined {
   return key < REMEMBERED ? key : undefined;
 }
 
-/** Stands for the write of a command that reads. */
+/** The write number of a read command. */
 const NO_WRITE = -1;
 
 /**
- * `GET key:<n>`, or `SET key:<n>` with the value of a write. Words are made when they are asked for: a stream
- * keeps its commands for a megabyte of writes, and a command is a third of the room that its words take.
+ * `GET key:<n>`, or `SET key:<n>` with the value of a write. The arguments are built on demand,
+ * because a replication backlog retains a megabyte of commands and this form needs a third of the
+ * memory.
  */
 export class KeyCommand implements Command {
   readonly bytes: number;
   readonly key: number;
-  /** Number of the write; `NO_WRITE` = it reads. */
+  /** Number of the write, or `NO_WRITE` for a read. */
   readonly write: number;
   readonly stamp: number;
   private readonly valueBytes: number;
@@ -95,7 +96,7 @@ export class KeyCommand implements Command {
     return new KeyCommand(this.key, this.write, this.valueBytes, this.bytes, stamp);
   }
 
-  /** Itself: nothing changes it. */
+  /** The command is immutable, so it is its own copy. */
   copy(): KeyCommand {
     return this;
   }
@@ -112,12 +113,12 @@ recallCommandsWith((from, at) => {
   );
 });
 
-/** Before a command that follows an ASK. */
+/** Sent before a command that follows an ASK redirection. */
 export const ASKING: Command = { argv: ['ASKING'], bytes: 16 };
-/** Once on a connection that reads from a replica. */
+/** Sent once on a connection that reads from a replica. */
 export const READONLY: Command = { argv: ['READONLY'], bytes: 18 };
 
-/** Made anew each time: one that was kept would have to be fetched from far away. */
+/** Builds a new command each time, because reading a cached one would cause a CPU cache miss. */
 export function getCommand(key: number): Command {
   return new KeyCommand(key, NO_WRITE, 0, 13 + bulkBytes(keyLength(key)));
 }
@@ -127,12 +128,12 @@ export function setCommand(key: number, write: number, valueBytes: number): Comm
   return new KeyCommand(key, write, valueBytes, bytes);
 }
 
-/** Characters of `key:<n>`. */
+/** Length of `key:<n>`. */
 function keyLength(key: number): number {
   return 4 + digits(key);
 }
 
-/** The value of a write to a key: the one made last for this key, if it is that. */
+/** The value for a write to a key. Reuses the key's most recently built value if it matches. */
 function valueAt(key: number, write: number, valueBytes: number): string {
   if (key >= REMEMBERED || valueBytes < IDENTITY) return valueOf(write, valueBytes);
   const known = values[key] as string;
@@ -144,13 +145,16 @@ function valueAt(key: number, write: number, valueBytes: number): string {
   return value;
 }
 
-/** Characters that hold a write's number: 36^6 writes before values repeat. */
+/** Number of characters that encode a write's number. Values repeat after 36^6 writes. */
 const IDENTITY = 6;
 const IDENTITIES = 36 ** IDENTITY;
 const HALF = 36 ** 3;
 const halves: string[] = [];
 
-/** A value of exactly `bytes` bytes that begins with the write's number; shorter ones keep its end. */
+/**
+ * Builds a value of exactly `bytes` bytes that begins with the write's number. Shorter values keep
+ * the number's last digits.
+ */
 export function valueOf(write: number, bytes: number): string {
   const high = half(Math.floor(write / HALF) % HALF);
   const low = write % HALF;
@@ -167,27 +171,31 @@ function half(number: number): string {
   return text;
 }
 
-/** How all values of one length end: the filler, and lower halves with it, '' until asked for. */
+/**
+ * The endings of all values of one length: the filler, and each low half of a number followed by
+ * the filler ('' until needed).
+ */
 interface Tails {
   readonly filler: string;
   readonly texts: string[];
 }
 
-/** By length of the filler. */
+/** Keyed by filler length. */
 const tails = new Map<number, Tails>();
 let lastFiller = -1;
 let lastTails: Tails = { filler: '', texts: [] };
 
 /**
- * The end of a value. Shared by all values that end alike, and joined to their beginnings by reference (as
- * engines join long strings): nobody reads a value's characters as long as `writeIn` knows it.
+ * The ending of a value. Values with the same ending share it, because JavaScript engines
+ * concatenate long strings by reference. A value's characters are not read while `writeIn` has it
+ * cached.
  */
 function tail(number: number, filler: number): string {
   if (filler !== lastFiller) chooseTails(filler);
   const { texts } = lastTails;
   let text = texts[number] as string;
   if (text === '') {
-    // One filler for all of them: each of its own would take more room than everything else.
+    // All endings share one filler, because separate fillers would dominate memory use.
     text = half(number) + lastTails.filler;
     texts[number] = text;
   }
@@ -205,12 +213,18 @@ function chooseTails(filler: number): void {
   lastTails = known;
 }
 
-/** As `writeOf`, of a value found at `key:<key>`: at once when it is the value made last for this key. */
+/**
+ * Like `writeOf` for a value found at `key:<key>`, with a fast path for the key's most recently
+ * built value.
+ */
 export function writeIn(key: number, value: string): number {
   return key < makers.length && values[key] === value ? (makers[key] as number) : writeOf(value);
 }
 
-/** Number of the write that made this value, modulo what its length can hold; -1 = not ours. */
+/**
+ * Number of the write that produced this value, modulo what its length can encode; -1 if it is not
+ * a workload value.
+ */
 export function writeOf(value: string): number {
   const digits = Math.min(IDENTITY, value.length);
   let write = 0;
@@ -227,7 +241,7 @@ recallTextsWith({
   textOf: valueOf,
 });
 
-/** The filler asked for last. */
+/** The most recently requested filler. */
 let filler = '';
 
 function fillerOf(length: number): string {
@@ -235,10 +249,10 @@ function fillerOf(length: number): string {
   return filler;
 }
 
-/** Powers of 36 by exponent: each SET of a short value asks for one, and to work it out takes long. */
+/** Powers of 36 by exponent. They are precomputed because every SET of a short value needs one. */
 const POWERS = Array.from({ length: IDENTITY + 1 }, (_, exponent) => 36 ** exponent);
 
-/** Values of this length tell so many writes apart. */
+/** Number of distinct writes that values of this length can encode. */
 export function identitiesOf(valueBytes: number): number {
   return POWERS[Math.min(IDENTITY, valueBytes)] as number;
 }

@@ -1,8 +1,9 @@
 /**
- * The ready check that ioredis runs on a new connection: commands wait until INFO no longer reports `loading:1`.
+ * The ready check that ioredis runs on a new connection: commands wait until INFO no longer reports
+ * `loading:1`.
  *
- * Differs from Redis: the check is left out if the node is running and not loading when the client connects, because
- * it would only add a round trip. Source: ioredis 6.0.0, Redis.js, _readyCheck.
+ * Differs from Redis: the check is skipped if the node is running and not loading when the client
+ * connects, because it would only add a round trip. Source: ioredis 6.0.0, Redis.js, _readyCheck.
  */
 import type { Connection } from '../connections/Connection.ts';
 import { releaseCommands, sendAhead } from '../connections/connections.ts';
@@ -14,7 +15,7 @@ import { asCommand } from '../server/Command.ts';
 import { bulkText, type Reply } from '../server/Reply.ts';
 
 const INFO = asCommand(['INFO']);
-/** The shortest timer of Node.js, and the option `maxLoadingRetryTime`. */
+/** Bounds of the retry delay: the shortest Node.js timer and the option `maxLoadingRetryTime`. */
 const RETRY_US_MIN = 1_000;
 const RETRY_US_MAX = 10_000_000;
 
@@ -33,7 +34,7 @@ export function onLoadingCheckReply(world: World, conn: Connection, reply: Reply
   world.wheel.push(atUs, EventKind.clientTimer, world.clients.process, slot, stampOf(conn));
 }
 
-/** Tells a connection from a later one in the same row. */
+/** A stamp that distinguishes a connection from a later one in the same row. */
 function stampOf({ openedUs }: Connection): number {
   return openedUs % 2 ** 31;
 }

@@ -14,7 +14,7 @@ import type { World } from '../kernel/World.ts';
 import { asCommand } from '../server/Command.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Null = clients do not log in there. */
+/** Credentials for each kind of node; null if clients do not log in to that kind. */
 export interface Logins {
   readonly servers: Credentials | null;
   readonly sentinels: Credentials | null;
@@ -26,7 +26,10 @@ declare module './ClientsState.ts' {
   }
 }
 
-/** Where the configurations of nodes differ, the first node that needs a login decides. */
+/**
+ * Chooses the credentials for a setup. If the nodes' configurations differ, the first node that
+ * requires a login is used.
+ */
 export function loginsOf({ config, processes }: RunSetup): Logins {
   let servers: Credentials | null = null;
   let sentinels: Credentials | null = null;

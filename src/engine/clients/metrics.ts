@@ -1,6 +1,6 @@
 /**
- * Measures the workload's clients: counts of this second and of all time, latency in a fixed
- * histogram, outages of each shard.
+ * Metrics of the workload's clients: counters for the current second and in total, a fixed latency
+ * histogram, and each shard's outages.
  */
 import { nodeAt } from '../connections/endpoints.ts';
 import type { ClientsSummary, MasterPath } from '../../protocol/Summary.ts';
@@ -18,12 +18,12 @@ export interface SecondCounts {
   ok: number;
   errors: number;
   redirects: number;
-  /** Operations by latency class (`latencyClass`). */
+  /** Number of operations in each latency bucket (`latencyClass`). */
   latency: Uint32Array;
 }
 
 export interface Metrics {
-  /** The virtual second of `now`; `last` is the one before it. */
+  /** The virtual second that `now` covers; `last` covers the previous one. */
   second: number;
   now: SecondCounts;
   last: SecondCounts;
@@ -32,13 +32,13 @@ export interface Metrics {
   moved: number;
   ask: number;
   timeouts: number;
-  /** Writes whose callers were told that they failed. */
+  /** Writes that were reported to their callers as failed. */
   failedWrites: number;
   /** Per shard: 1 = its last operation succeeded, 0 = failed, -1 = none yet. */
   shardOk: Int8Array;
-  /** Per shard: moment of the first failure after a success. */
+  /** For each shard, the time of the first failure after a success. */
   failingSinceUs: Float64Array;
-  /** Last second in which a redirection of this (endpoint, kind) was traced. */
+  /** For each endpoint and kind of redirection, the last second in which one was traced. */
   redirectsSeen: Map<number, number>;
   readonly interruptions: Interruptions;
 }
@@ -49,7 +49,7 @@ declare module './ClientsState.ts' {
   }
 }
 
-/** Eight classes for each doubling from 8 µs to 2^27 µs. */
+/** Number of latency buckets: eight for each doubling from 8 µs to 2^27 µs. */
 const CLASSES = 26 * 8;
 
 export function createMetrics(shards: number): Metrics {
@@ -74,7 +74,7 @@ function emptySecond(): SecondCounts {
   return { ok: 0, errors: 0, redirects: 0, latency: new Uint32Array(CLASSES) };
 }
 
-/** The counters of the running second. */
+/** The counters of the current second. */
 function currentSecond(world: World): SecondCounts {
   const { metrics } = world.clients;
   const second = Math.floor(world.nowUs / 1_000_000);
@@ -114,7 +114,7 @@ export interface FailedCommand {
   readonly isWrite: boolean;
 }
 
-/** @param error first word of the reply; empty = there was none */
+/** @param error the reply's error code, or empty if there was no reply */
 export function noteError(
   world: World,
   command: FailedCommand,
@@ -135,7 +135,7 @@ export function noteError(
   noteFailed(world, shard, startedUs, isWrite);
 }
 
-/** A MOVED or ASK; the first of each kind from each endpoint in a second is traced. */
+/** Counts a MOVED or ASK. Only the first of each kind from each endpoint in a second is traced. */
 export function noteRedirect(world: World, kind: 'moved' | 'ask', slot: number, at: number): void {
   const { metrics } = world.clients;
   currentSecond(world).redirects++;
@@ -146,20 +146,23 @@ export function noteRedirect(world: World, kind: 'moved' | 'ask', slot: number, 
   emit(world, nodeAt(world, at), 'client.redirected', { kind, slot });
 }
 
-/** Class of a latency; eight to a doubling, so a class is at most an eighth wide. */
+/**
+ * The histogram bucket of a latency. There are eight for each doubling, so a bucket's relative
+ * width is at most one eighth.
+ */
 function latencyClass(us: number): number {
   const value = us < 8 ? 8 : us > 0x7ffffff ? 0x7ffffff : us | 0;
   const exponent = 31 - Math.clz32(value);
   return (exponent - 3) * 8 + ((value >>> (exponent - 3)) & 7);
 }
 
-/** Middle of a latency class, µs. */
+/** Midpoint of a latency bucket, in µs. */
 function classMiddleUs(at: number): number {
   const width = 2 ** (at >>> 3);
   return (8 + (at & 7)) * width + Math.floor(width / 2);
 }
 
-/** Latency that a share of the operations did not exceed; 0 without operations. */
+/** The latency quantile for the given fraction, or 0 if there were no operations. */
 function quantileUs(latency: Uint32Array, share: number): number {
   let total = 0;
   for (const count of latency) total += count;
@@ -172,7 +175,7 @@ function quantileUs(latency: Uint32Array, share: number): number {
   return classMiddleUs(latency.length - 1);
 }
 
-/** The paths to those masters that have a client. */
+/** The paths to the masters that have at least one client. */
 function masterPaths(world: World): readonly MasterPath[] {
   const { searches, cache, load } = world.clients;
   if (searches[0]?.name === '') return [];
@@ -184,7 +187,7 @@ function masterPaths(world: World): readonly MasterPath[] {
   }));
 }
 
-/** Changes nothing: the last full virtual second, and totals. */
+/** Summarizes the last full virtual second and the totals. Has no side effects. */
 export function summarizeClients(world: World): ClientsSummary {
   const { metrics, load } = world.clients;
   const second = Math.floor(world.nowUs / 1_000_000);

@@ -1,9 +1,9 @@
 /**
- * One operation of a smart cluster client: to the owner by the slot cache, after redirections, errors,
- * back-off, to an answer or to giving up.
+ * The life cycle of one operation of a cluster-aware client: routing by the slot cache,
+ * redirections, errors and back-off, until it gets a reply or gives up.
  *
- * The reaction to each failure is data (`Conduct.ts`). Common to all: MOVED corrects the slot, ASK is
- * followed once with ASKING.
+ * The reaction to each failure is defined by data (`Conduct.ts`). In all clients, MOVED updates the
+ * slot and ASK is followed once with ASKING.
  */
 import { nextBelow } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -36,14 +36,14 @@ import { writeObserver } from './writeObserver.ts';
 import { connectClient } from './logins.ts';
 import { onLoadingCheckReply, startLoadingCheck } from './loadingCheck.ts';
 
-/** Wait before an address that cannot be followed, or nodes that point at each other, are tried again. */
+/** Delay before a retry after an unusable redirection address or a redirection loop. */
 const REDIRECTED: Pause = { fixed: 100 };
-/** A try that waits for the map looks so often, µs. */
+/** Polling interval of a retry that waits for the slot map, in µs. */
 const LOOK_US = 5_000;
 /** The highest number that `tries` can hold. */
 const TRIES_COUNTED = 255;
 
-/** Sends an operation to the node that serves its slot, as far as is known. */
+/** Sends an operation to the node that serves its slot according to the slot cache. */
 function routeOperation(world: World, op: number): void {
   const { load, stream, asksSentinels } = world.clients;
   if (asksSentinels) return routeWatched(world, op);
@@ -60,7 +60,10 @@ function routeOperation(world: World, op: number): void {
   sendOperation(world, op, replicas[replica] as number, true);
 }
 
-/** The group that serves the key. If masters stand beside each other, it is the one whose address the client has. */
+/**
+ * The group that serves the key. With several independent masters, this is the one that the client
+ * is configured for.
+ */
 function groupFor(world: World, op: number): SlotGroup | undefined {
   const { load, cache, searches } = world.clients;
   if (searches.length > 1) return cache.groups[clientOf(load, op) % searches.length];
@@ -117,7 +120,7 @@ function onReply(world: World, conn: Connection, op: number, reply: Reply): void
   finish(world, op);
 }
 
-/** How many replicas have the write: with none, its client takes it for failed. */
+/** Handles the reply to WAIT. If no replica has the write, the client treats it as failed. */
 function onWaited(world: World, conn: Connection, tag: number, reply: Reply): void {
   const { load } = world.clients;
   const op = tag === NO_TAG ? -1 : waitingOp(load.waited, conn, tag);
@@ -145,14 +148,14 @@ function onError(world: World, conn: Connection, op: number, text: string): void
   backOff(world, op, retry.pause, tries);
 }
 
-/** @returns failures of the operation so far */
+/** @returns the operation's number of failures so far */
 function countTry({ clients: { load } }: World, op: number, by: number): number {
   const tries = Math.min((load.tries[op] as number) + by, TRIES_COUNTED);
   load.tries[op] = tries;
   return tries;
 }
 
-/** `MOVED <slot> <endpoint>` or `ASK <slot> <endpoint>`. */
+/** Handles `MOVED <slot> <endpoint>` or `ASK <slot> <endpoint>`. */
 function onRedirect(
   world: World,
   conn: Connection,
@@ -181,7 +184,7 @@ function onRedirect(
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
-  // The row may be the refresh's own from here on.
+  // From here on, the slot map refresh may reuse this connection row.
   const { owner, endpoint, index } = conn;
   const { load } = world.clients;
   const mine = load.conns[owner];
@@ -196,21 +199,22 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
     const op = waiting[at] as number;
     if (tag >= 0) onLost(world, tag, endpoint, reason);
     else if (op >= 0) {
-      // Accepted, but nobody says whether a replica has it.
+      // The write was accepted, but it is unknown whether a replica has it.
       noteError(world, failedCommand(world, op), reason === 'timeout');
       giveUp(world, op);
     }
   }
 }
 
-/** The operation's connection is gone, and its answer, if there was to be one, with it. */
+/** Handles the loss of an operation's connection before a reply arrived. */
 function onLost(world: World, op: number, endpoint: number, reason: DownReason): void {
   const { load } = world.clients;
   const { lost, resends } = conductOf(world);
   const { dials = 1, giveUpMs = Infinity } = lost;
   const hasLeft = reason === 'closed' || reason === 'timeout';
   const before = load.tries[op] as number;
-  // Dials of one try follow each other; a connection that was there is a try of its own.
+  // Several consecutive connection attempts count as one try. Losing an established connection
+  // counts as a full try.
   const tries = countTry(world, op, hasLeft ? dials - (before % dials) : 1);
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
   noteError(world, failedCommand(world, op), isTimeout);
@@ -223,7 +227,7 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   backOff(world, op, lost.pause, tries / dials);
 }
 
-/** @param tries failures so far: some clients wait longer each time */
+/** @param tries the number of failures so far; some clients wait longer after each */
 function backOff(world: World, op: number, pause: Pause, tries: number): void {
   const { load } = world.clients;
   const client = clientOf(load, op);
@@ -244,7 +248,10 @@ function retryIn(world: World, client: number, waitUs: number): void {
   world.wheel.push(world.nowUs + waitUs, EventKind.clientTimer, process, slot, load.generation);
 }
 
-/** Whether its master by the map or just any: that one's redirection counts as a try. */
+/**
+ * Retries on the owner in the slot map or on a random master. A redirection from a random master
+ * counts as a try.
+ */
 function retry(world: World, op: number): void {
   const { cache, load, stream } = world.clients;
   if (conductOf(world).retriesAt === 'owner' || cache.groups.length === 0)

@@ -1,10 +1,11 @@
 /**
- * Programs outside the simulation: each real connection has a simulated one, from a host of its own whose
- * network costs nothing (the real one has been paid for).
+ * External clients. Each real connection has a simulated counterpart from a separate host with zero
+ * network latency, because the real network has already added its own.
  *
- * Their deeds come as inputs, so that the world can be replayed; the world's answers go to the
- * trace's sink, outside hashed state. Both directions push back: a program that does not read leaves its
- * answers in the simulated socket, a server that does not read leaves requests with the program.
+ * The clients' actions arrive as inputs, so that the world can be replayed. Replies go to the trace
+ * sink, outside the hashed state. Both directions have backpressure: if a client does not read, its
+ * replies stay in the simulated socket, and if a server does not read, the requests stay with the
+ * client.
  */
 import { UNTAKEN_BYTES_MAX, type ForcedError, type OutsideEvent } from '../../protocol/Outside.ts';
 import type { OutsideInput } from '../../protocol/WorldInput.ts';
@@ -32,15 +33,18 @@ import { writeObserver } from './writeObserver.ts';
 interface OutsideConnection {
   socket: number;
   isUp: boolean;
-  /** Bytes that the simulated kernel has not taken yet, oldest first. */
+  /** Bytes that the simulated kernel has not accepted yet, oldest first. */
   waiting: string[];
-  /** The program was asked to send no more for now. */
+  /** Whether the external client was asked to pause sending. */
   isFull: boolean;
-  /** Nothing more will come from the program: FIN goes out behind what is waiting. */
+  /**
+   * Progress of the half-close. Once the client has finished sending, FIN follows the waiting
+   * bytes.
+   */
   end: 'open' | 'wanted' | 'sent';
-  /** Bytes it was sent that are not known to be taken. */
+  /** Bytes sent to the client that it has not yet confirmed reading. */
   untakenBytes: number;
-  /** Bytes it was sent in all. */
+  /** Total bytes sent to the client. */
   sentBytes: number;
 }
 
@@ -48,13 +52,13 @@ export interface OutsideState {
   /** Process that holds the connections. */
   readonly process: number;
   conns: Map<number, OutsideConnection>;
-  /** Oldest first. */
+  /** Errors to inject, oldest first. */
   forced: ForcedError[];
 }
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** Null in a world that nobody connects to. */
+    /** Null in a world without external clients. */
     outside: OutsideState | null;
   }
 }
@@ -102,7 +106,7 @@ export function takeOutsideData(
   flush(world, conn, found);
 }
 
-/** Bytes leave in portions of one read(2), as many as the socket takes. */
+/** Writes as many waiting bytes as the socket accepts, in chunks the size of one read(2). */
 function flush(world: World, conn: number, found: OutsideConnection): void {
   if (!found.isUp) return;
   const { waiting, socket } = found;
@@ -154,7 +158,7 @@ export function noteOutsideTaken(
   raise(world, found.socket, 0);
 }
 
-/** Driver of the process: looks at every socket that has something to handle. */
+/** Driver of the external clients' process: handles every ready socket. */
 export function runOutside(world: World, process: Process): void {
   const { outside } = world;
   const { ready } = process;
@@ -176,7 +180,7 @@ function handle(world: World, outside: OutsideState, socket: number): void {
   readReplies(world, conn, found);
   if ((bits & SocketBit.reset) !== 0) return breakOff(world, outside, conn, false);
   if ((bits & SocketBit.eof) === 0) return;
-  // Answers that the program has no room for come before the end of the connection.
+  // Replies that the client cannot accept yet must be delivered before the connection ends.
   if (hasUnread(world.net, socket)) return;
   forget(world, outside, conn);
   tell(world, { kind: 'end', conn });
@@ -195,12 +199,14 @@ function breakOff(world: World, outside: OutsideState, conn: number, refused: bo
   closeSocket(world, found.socket);
 }
 
-/** Every program's connection ends at once. */
+/** Closes every external connection immediately. */
 export function breakOffAll(world: World, outside: OutsideState): void {
   for (const conn of outside.conns.keys()) breakOff(world, outside, conn, false);
 }
 
-/** Takes what there is room for on the way to the program; the rest fills the simulated socket. */
+/**
+ * Forwards as many reply bytes as the client can accept. The rest stays in the simulated socket.
+ */
 function readReplies(world: World, conn: number, found: OutsideConnection): void {
   const { socket } = found;
   while (found.untakenBytes < UNTAKEN_BYTES_MAX && hasUnread(world.net, socket)) {

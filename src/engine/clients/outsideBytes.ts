@@ -1,9 +1,10 @@
 /**
- * Writes a server's messages to a program outside as bytes.
+ * Serializes a server's messages for an external client.
  *
- * Answers to clients are bytes already. To replicas, simulated servers send values: lines, parts of a
- * dataset, commands of the stream; they become bytes here, at the edge, and nowhere else.
- * Source: redis 7.0.15, replication.c, rdbPipeReadHandler, sendBulkToSlave; rdb.c, rdbSaveRioWithEOFMark.
+ * Replies to clients are already bytes. To replicas, simulated servers send structured values:
+ * lines, parts of a dataset and commands of the replication stream. These are serialized only here,
+ * at the boundary. Source: redis 7.0.15, replication.c, rdbPipeReadHandler, sendBulkToSlave; rdb.c,
+ * rdbSaveRioWithEOFMark.
  */
 import { digestHex, sha1 } from '../../base/sha1.ts';
 import type { RdbContent, RdbImage } from '../persistence/PersistenceState.ts';
@@ -18,9 +19,9 @@ import type { Reply } from '../server/Reply.ts';
 type OutsidePayload = PiecesPayload | ReplyPayload | StreamPayload | BulkPayload | NewlinePayload;
 
 /**
- * The payload's bytes in pieces, together exactly as many as it counts on the simulated wire.
+ * Serializes a payload into pieces whose total length equals its size on the simulated wire.
  *
- * @param connection whose parts of a file follow each other
+ * @param connection identifies the connection, on which the parts of a file are consecutive
  */
 export function outsideBytes(sent: unknown, connection: object): readonly string[] {
   const payload = sent as OutsidePayload;
@@ -32,7 +33,7 @@ export function outsideBytes(sent: unknown, connection: object): readonly string
   return encoded(payload.commands.map(({ argv }) => argv));
 }
 
-/** A command is written as an array of strings is. */
+/** Encodes values as RESP2. A command has the same encoding as an array of strings. */
 function encoded(values: readonly Reply[]): readonly string[] {
   const wire: Wire = createWire();
   for (const value of values) putReply(wire, value, 2);
@@ -50,24 +51,27 @@ function bulkBytes(part: BulkPart, connection: object): readonly string[] {
 }
 
 /**
- * The end mark of a dataset of unannounced length: 40 hexadecimal digits that a dataset will not contain.
- * Made of what is known of this one, so that a replay writes the same.
+ * The EOF marker of a dataset of unknown length: 40 hexadecimal digits that will not occur in the
+ * data. It is derived from the dataset's metadata, so that a replay produces the same marker.
  */
 function endMark({ createdUnix, usedMemory, replication, dataset }: RdbContent): string {
   const { replId, replOffset } = replication ?? { replId: '', replOffset: 0 };
   return digestHex(sha1([replId, replOffset, createdUnix, usedMemory, dataset.keys].join(' ')));
 }
 
-/** How far a connection's file has been written. */
+/** The position reached in the file that a connection is transferring. */
 interface Reading {
   readonly image: RdbImage;
   readonly pieces: IterableIterator<string>;
   at: number;
-  /** Written and not yet taken. */
+  /** Bytes that have been serialized but not yet sent. */
   rest: string;
 }
 
-/** Files on their way: only a memory, since any part can be made anew from the front. */
+/**
+ * Transfers in progress. This is only a cache, because any part can be regenerated from the start
+ * of the file.
+ */
 const readings = new WeakMap<object, Reading>();
 
 function filePart(image: RdbImage, from: number, bytes: number, connection: object): string[] {

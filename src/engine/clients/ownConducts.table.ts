@@ -1,16 +1,19 @@
-/** How clients of our own behave, beside the rows of libraries in `conducts.table.ts`. */
+/** The policies of the built-in clients. Those of real libraries are in `conducts.table.ts`. */
 import type { Conduct, Library, Pause } from './Conduct.ts';
 
 const SHORTLY: Pause = { fixed: 100 };
 
-/** A client of ours: it gives up after a second, learns the map anew at every trouble and never repeats a write. */
+/**
+ * The built-in client. It times out after a second, refreshes the slot map after every problem and
+ * never resends a write.
+ */
 const BRISK: Conduct = {
   dialMs: 1000,
   replyMs: 1000,
   lost: { tries: 16, pause: SHORTLY, refreshes: true },
   resends: 'reads',
   redirections: 16,
-  // Two nodes that point at each other are given time to agree.
+  // Pausing gives two nodes that redirect to each other time to agree.
   redirectionsPause: 8,
   replies: {
     TRYAGAIN: { tries: 16, pause: SHORTLY },
@@ -25,7 +28,10 @@ const BRISK: Conduct = {
   map: { moved: 1, gapMs: 100 },
 };
 
-/** Clients of ours, who even without Cluster look for a server that answers; `fixed` have one address only. */
+/**
+ * The built-in clients, which look for a responsive server even without Cluster. `fixed` clients
+ * use only one address.
+ */
 export const OURS: Library & { readonly fixed: Conduct } = {
   cluster: BRISK,
   plain: BRISK,

@@ -1,8 +1,8 @@
 /**
- * Waits until the cluster serves, as ioredis's ready check does: every master of the slot map is asked for
- * CLUSTER INFO, one after the other, until all that answer say `cluster_state:ok`.
+ * Waits until the cluster serves requests, like ioredis's ready check. It sends CLUSTER INFO to
+ * each master of the slot map in turn, until all that reply report `cluster_state:ok`.
  *
- * A server without cluster mode serves as soon as it is not loading.
+ * A standalone server is ready as soon as it is not loading.
  */
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
@@ -18,17 +18,17 @@ const AGAIN_US = 100_000;
 const TIMEOUT_US = 1_000_000;
 const CLUSTER_INFO: Command = { argv: ['CLUSTER', 'INFO'], bytes: 27 };
 
-/** `Replay.startedUs` of a replay that waits. */
+/** The value of `Replay.startedUs` while a replay waits for the cluster. */
 export const WAITING = -1;
 
-/** Called when the cluster serves. */
+/** Called when the cluster is ready. */
 let begin: (world: World) => void = () => undefined;
 
 export function whenServing(run: (world: World) => void): void {
   begin = run;
 }
 
-/** Asks at once, and again until it serves or another replay is wanted. */
+/** Checks immediately, and repeats until the cluster is ready or another replay is started. */
 export function awaitService(world: World): void {
   askAt(world, world.clients.replay.generation, world.nowUs);
 }
@@ -52,7 +52,10 @@ function ask(world: World, generation: number): void {
   else requestRefresh(world, -1);
 }
 
-/** @param place of the master in the slot map @param isAnySure whether one before it said that it serves */
+/**
+ * @param place index of the master in the slot map
+ * @param isAnySure whether an earlier master reported that it is ready
+ */
 function askMaster(world: World, generation: number, place: number, isAnySure: boolean): void {
   const group = world.clients.cache.groups[place];
   if (group !== undefined && group.master < 0)
@@ -71,7 +74,7 @@ function isServing(reply: Reply): boolean {
   return !('text' in reply) || !reply.text.includes('cluster_state:fail');
 }
 
-// A row that was released may be another connection's a moment later: what it said is read first.
+// Read the row's fields before releasing it, because another connection may reuse it immediately.
 serveConnections(ConnUse.readyCheck, {
   onReply: (world, conn, tag, reply) => {
     const { owner } = conn;
@@ -79,7 +82,7 @@ serveConnections(ConnUse.readyCheck, {
     if (isServing(reply)) askMaster(world, owner, (tag >> 1) + 1, true);
     else askLater(world, owner);
   },
-  // A node that does not answer is left out: one dead master does not keep the others from serving.
+  // Skip a node that does not reply: one dead master does not stop the others from serving.
   onDown: (world, { owner, endpoint }, _reason, [tag = 0]) => {
     requestRefresh(world, endpoint);
     askMaster(world, owner, (tag >> 1) + 1, tag % 2 === 1);

@@ -1,17 +1,18 @@
 /**
- * Which database a recorded connection is in. It is told by the recording, where it changes, or by a SELECT among the
- * commands; each connection to a server is brought there before it is used. A Cluster has database 0 alone.
+ * Tracks the database of a recorded connection. It is set by the recording's metadata or by a
+ * recorded SELECT, and each connection to a server selects it before use. A Cluster has only
+ * database 0.
  */
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import type { World } from '../kernel/World.ts';
 import { commandBytes, type Command } from '../server/Command.ts';
 
-/** The databases of a client that has left database 0; the others have no such record. */
+/** The database state of a client that has left database 0. Other clients have no such record. */
 export interface ReplayDatabases {
   wanted: number;
-  /** The database of its connection to each endpoint, by place; missing = 0. */
+  /** The selected database on the connection to each endpoint index; missing means 0. */
   at: number[];
-  /** The command under way waits until its connection is there. */
+  /** Whether the current command is waiting for SELECT to finish. */
   isSelecting: boolean;
 }
 
@@ -19,7 +20,7 @@ interface Client {
   databases?: ReplayDatabases;
 }
 
-/** Sets the database in which the client's next command belongs. */
+/** Sets the database for the client's next command. */
 export function wantDatabase(world: World, client: Client, { db }: ReplayCommand): void {
   if (db !== undefined && world.clients.cache.isStandalone) want(client, db);
 }
@@ -30,7 +31,9 @@ function want(client: Client, db: number): ReplayDatabases | undefined {
   return client.databases;
 }
 
-/** The SELECT that has to be sent first on its connection to this endpoint; null = the database is right. */
+/**
+ * The SELECT that must be sent first on the connection to this endpoint, or null if none is needed.
+ */
 export function selectFirst({ databases }: Client, endpoint: number): Command | null {
   if (databases === undefined || databases.wanted === (databases.at[endpoint] ?? 0)) return null;
   databases.isSelecting = true;
@@ -38,7 +41,11 @@ export function selectFirst({ databases }: Client, endpoint: number): Command | 
   return { argv, bytes: commandBytes(argv) };
 }
 
-/** The answer came, or none will. @returns whether the command under way was still waiting to be sent */
+/**
+ * Called when SELECT was answered or failed.
+ *
+ * @returns whether the current command was still waiting to be sent
+ */
 export function endSelecting({ databases }: Client): boolean {
   if (databases?.isSelecting !== true) return false;
   databases.isSelecting = false;
@@ -49,7 +56,7 @@ export function isSelected({ databases }: Client, endpoint: number): void {
   if (databases !== undefined) place(databases, endpoint, databases.wanted);
 }
 
-/** A recorded command was obeyed: it may have led to another database by itself. */
+/** Tracks the database after a recorded command succeeded, because SELECT and RESET change it. */
 export function followSelect(client: Client, endpoint: number, argv: readonly string[]): void {
   const name = argv[0]?.toLowerCase();
   if (name !== 'select' && name !== 'reset') return;

@@ -1,8 +1,9 @@
 /**
- * The slot map that all clients of the workload share, as the connections of one application do: learnt
- * from CLUSTER SLOTS over the wire, corrected slot by slot by MOVED.
+ * The slot map that all workload clients share, like the connections of one application. It is
+ * loaded with CLUSTER SLOTS over the network, and MOVED updates single slots.
  *
- * One refresh at a time, with a gap between two that is the clients' own; a refresh that fails asks another node.
+ * Only one refresh runs at a time, and the client policy sets the minimum interval. A failed
+ * refresh tries another node.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -18,36 +19,39 @@ import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import type { MasterSearch } from './sentinel/MasterSearch.ts';
 import { connectClient } from './logins.ts';
 
-/** Before the first refresh; between two, clients have a gap of their own. */
+/** The gap before the first refresh. The client policy sets the gap between later ones. */
 const REFRESH_GAP_US = 100_000;
-/** Wait after an answer that named no owner, µs. */
+/** Retry delay after a reply that listed no slot owner, in µs. */
 const RETRY_US = 500_000;
-/** A node that does not answer CLUSTER SLOTS in time is given up (ioredis: slotsRefreshTimeout 1000). */
+/** Timeout of CLUSTER SLOTS (ioredis: slotsRefreshTimeout 1000). */
 const REFRESH_TIMEOUT_US = 1_000_000;
 
 const CLUSTER_SLOTS: Command = { argv: ['CLUSTER', 'SLOTS'], bytes: 28 };
 
 /** Endpoints that serve the same slots. */
 export interface SlotGroup {
-  /** -1 = not found yet, by those who ask Sentinels. */
+  /** The master's endpoint, or -1 if Sentinel discovery has not found it yet. */
   readonly master: number;
   readonly replicas: readonly number[];
 }
 
 export interface SlotCache {
-  /** Place in `groups` of each slot's owner; -1 = nobody known. */
+  /** Index in `groups` of each slot's owner, or -1 if unknown. */
   slots: Int16Array;
   groups: SlotGroup[];
   isLoaded: boolean;
-  /** A refresh is under way, or its timer is set. */
+  /** Whether a refresh is in progress or scheduled. */
   isRefreshing: boolean;
   startedUs: number;
   refreshes: number;
-  /** MOVED answers so far. */
+  /** Number of MOVED replies so far. */
   moved: number;
-  /** The server that was asked is in no cluster: it serves every slot. */
+  /** Whether the queried server has no cluster support and therefore serves every slot. */
   isStandalone: boolean;
-  /** Since when nodes could not be connected to, and the last time, µs; -1 = never. */
+  /**
+   * Times of the first and the latest failure in a series of connection failures, in µs; -1 if
+   * there was none.
+   */
   lostSinceUs: number;
   lostUs: number;
 }
@@ -73,14 +77,17 @@ export function createSlotCache(): SlotCache {
   };
 }
 
-/** Functions run when a map has been learnt. */
+/** Listeners that are called when a slot map has been loaded. */
 const listeners: ((world: World) => void)[] = [];
 
 export function onSlotsLearnt(run: (world: World) => void): void {
   if (!listeners.includes(run)) listeners.push(run);
 }
 
-/** How clients that ask Sentinels learn it: this one's master, or everybody's. Set by `sentinel/search.ts`. */
+/**
+ * Starts Sentinel discovery for one client's master, or for all masters. Set by
+ * `sentinel/search.ts`.
+ */
 let searchMasters: (world: World, client?: number) => void = () => undefined;
 
 export function searchMastersWith(run: typeof searchMasters): void {
@@ -88,9 +95,9 @@ export function searchMastersWith(run: typeof searchMasters): void {
 }
 
 /**
- * Learns the map anew, from another node than `avoid` (an endpoint; -1 = from any).
+ * Refreshes the slot map from any endpoint other than `avoid` (-1 excludes none).
  *
- * @param client who needs it, behind Sentinels; absent = all
+ * @param client with Sentinel, the client that needs the refresh; defaults to all
  */
 export function requestRefresh(world: World, avoid: number, client?: number): void {
   const { cache, process, asksSentinels, load } = world.clients;
@@ -112,7 +119,7 @@ function startRefresh(world: World, avoid: number): void {
   queueOn(conn, CLUSTER_SLOTS, 0);
 }
 
-/** The next of the addresses that are written down. */
+/** The next configured address after `avoid`. */
 function writtenAfter({ clients: { searches } }: World, avoid: number): number {
   const next = searches.findIndex(({ written }) => written === avoid) + 1;
   return (searches[next % searches.length] as MasterSearch).written;
@@ -124,7 +131,7 @@ function onRefreshReply(world: World, conn: Connection, _tag: number, reply: Rep
   releaseConnection(world, world.clients, conn);
   cache.isRefreshing = false;
   if (asksSentinels) return;
-  // It is there, whatever it says of others.
+  // Any reply shows that the fixed address is reachable, so its content is ignored.
   if (load.setup.fixedAddress === true)
     return learnGroups(
       world,
@@ -139,7 +146,7 @@ function onRefreshReply(world: World, conn: Connection, _tag: number, reply: Rep
   for (const run of listeners) run(world);
 }
 
-/** Nobody owns anything yet, or the node is loading: no hurry. */
+/** Retries after a delay, because no slot is assigned yet or the node is loading. */
 function retryLater(world: World, askedAt: number): void {
   const { cache, process } = world.clients;
   cache.isRefreshing = true;
@@ -147,7 +154,10 @@ function retryLater(world: World, askedAt: number): void {
   world.wheel.push(world.nowUs + RETRY_US, EventKind.clientTimer, process, slot, askedAt);
 }
 
-/** `[start, end, [ip, port, …] of the master, of each replica …]`; false when it names nobody. */
+/**
+ * Parses `[start, end, [ip, port, …] of the master, of each replica …]`. Returns false if the reply
+ * lists no owner.
+ */
 function learnSlots(world: World, ranges: readonly Reply[], askedAt: number): boolean {
   const { cache } = world.clients;
   const slots = new Int16Array(SLOT_COUNT).fill(-1);
@@ -163,7 +173,7 @@ function learnSlots(world: World, ranges: readonly Reply[], askedAt: number): bo
     if (known === undefined) byMaster.set(master, groups.push({ master, replicas }) - 1);
     slots.fill(byMaster.get(master) as number, start, end + 1);
   }
-  // A node that knows no owner at all (just started, alone) teaches nothing.
+  // Ignore a node that knows no owner at all, such as a newly started, isolated one.
   if (groups.length === 0) return false;
   cache.slots = slots;
   cache.groups = groups;
@@ -174,7 +184,7 @@ function nodeEndpoint(world: World, node: Reply, askedAt: number): number {
   if (!Array.isArray(node)) return -1;
   const [ip, port] = node as readonly Reply[];
   if (typeof port !== 'number' || port < 1 || ip === '?') return -1;
-  // A null or empty endpoint means: the host you asked.
+  // A null or empty endpoint means the host that was queried.
   const host = typeof ip === 'string' && ip !== '' ? ip : world.clients.endpoints[askedAt]?.ip;
   return host === undefined ? -1 : endpointAt(world.clients, host, port);
 }
@@ -188,13 +198,18 @@ function learnStandalone(world: World, reply: Reply, askedAt: number): boolean {
   if (!isStandalone) return false;
   cache.isStandalone = true;
   cache.slots.fill(0);
-  // A library is given one address, a master's; ours goes on with who answered.
+  // A library is configured with one master's address. The built-in client uses the server that
+  // replied.
   const master = world.clients.load.setup.library === undefined ? askedAt : 0;
   cache.groups = [{ master, replicas: [] }];
   return true;
 }
 
-/** A master was found that Sentinels watch. @param place of its search */
+/**
+ * Stores a master that was discovered through Sentinel.
+ *
+ * @param place index of the master's search
+ */
 export function learnMaster(world: World, place: number, found: SlotGroup): void {
   const { cache, searches } = world.clients;
   const groups = searches.map((_, at) => cache.groups[at] ?? { master: -1, replicas: [] });
@@ -202,7 +217,10 @@ export function learnMaster(world: World, place: number, found: SlotGroup): void
   learnGroups(world, groups);
 }
 
-/** Masters that stand beside each other; what has no client of its own goes to the first. */
+/**
+ * Stores a set of independent masters. Traffic that belongs to no particular client goes to the
+ * first.
+ */
 function learnGroups(world: World, groups: SlotGroup[]): void {
   const { cache } = world.clients;
   cache.startedUs = world.nowUs;
@@ -214,14 +232,14 @@ function learnGroups(world: World, groups: SlotGroup[]): void {
   for (const run of listeners) run(world);
 }
 
-/** Its replicas alone are others than before. */
+/** Updates only the replicas of a group. */
 export function learnReplicas(world: World, place: number, replicas: readonly number[]): void {
   const { groups } = world.clients.cache;
   const group = groups[place];
   if (group !== undefined) groups[place] = { master: group.master, replicas };
 }
 
-/** Other clients learn it in another way: nothing is known. */
+/** Clears the slot map, because the new clients discover it differently. */
 export function forgetSlots({ clients: { cache } }: World): void {
   cache.isLoaded = false;
   cache.isStandalone = false;
@@ -229,7 +247,10 @@ export function forgetSlots({ clients: { cache } }: World): void {
   cache.slots.fill(-1);
 }
 
-/** Slot `slot` is at `endpoint`: corrected at once; and the whole map is learnt anew, by most clients each time. */
+/**
+ * Applies a MOVED reply: updates the slot immediately and, for most clients every time, refreshes
+ * the whole map.
+ */
 export function applyMoved(world: World, slot: number, endpoint: number, askedAt: number): void {
   const { cache } = world.clients;
   if (slot < 0 || slot >= SLOT_COUNT) return;
@@ -240,16 +261,19 @@ export function applyMoved(world: World, slot: number, endpoint: number, askedAt
   requestRefresh(world, askedAt === endpoint ? -1 : askedAt);
 }
 
-/** Clients whose map grows old learn it anew with the next command. */
+/** Refreshes the slot map before a command if it is older than the client policy allows. */
 export function refreshIfOld(world: World): void {
   const { ageMs = Infinity } = conductOf(world).map;
   if (world.nowUs - world.clients.cache.startedUs > ageMs * 1000) requestRefresh(world, -1);
 }
 
-/** Attempts to connect to a lost node are no further apart, µs. */
+/** Maximum interval between connection attempts to a lost node, in µs. */
 const ATTEMPTS_US = 3_000_000;
 
-/** A node could not be connected to: some clients learn the map anew when that has gone on for a while. */
+/**
+ * Records a failure to connect to a node. Some clients refresh the slot map if the failures
+ * continue.
+ */
 export function noteLostNode(world: World, endpoint: number): void {
   const { cache } = world.clients;
   const { lostMs = Infinity } = conductOf(world).map;
@@ -260,7 +284,7 @@ export function noteLostNode(world: World, endpoint: number): void {
   requestRefresh(world, endpoint);
 }
 
-/** The group that serves a slot, as far as the clients know. */
+/** The group that serves a slot according to the slot cache. */
 export function slotGroup(world: World, slot: number): SlotGroup | undefined {
   const { cache } = world.clients;
   const group = cache.groups[cache.slots[slot] as number];

@@ -1,4 +1,7 @@
-/** The simulated clients' program has ended by a fault of its own: nobody asks anything more until told to. */
+/**
+ * Stops the simulated clients after an internal error in their process. They send nothing until
+ * they are restarted.
+ */
 import { closeConnections, flushConnections } from '../connections/connections.ts';
 import type { World } from '../kernel/World.ts';
 import { setWorkload } from './Workload.ts';

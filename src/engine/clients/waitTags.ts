@@ -1,4 +1,7 @@
-/** `WAIT 1` behind each write of clients that want a replica to have it: its tag names the write's operation. */
+/**
+ * Builds the `WAIT 1` that follows each write of clients that require a replica's acknowledgement.
+ * Its tag identifies the write's operation.
+ */
 import type { Connection } from '../connections/Connection.ts';
 import { NO_TAG } from '../connections/connections.ts';
 import { commandBytes, type Command } from '../server/Command.ts';
@@ -13,7 +16,8 @@ export function waitTag(op: number): number {
 }
 
 /**
- * Operation whose write this connection's server has accepted and whose WAIT has this tag; -1 = none.
+ * The operation whose write was accepted on this connection and whose WAIT has this tag, or -1 if
+ * there is none.
  *
  * @param waited `Workload.waited`
  */

@@ -1,33 +1,37 @@
 /**
- * The hook by which clients report what they wrote and read: the acknowledged-write ledger listens (`engine/ledger`).
+ * The hook through which clients report their writes and reads to the ledger of acknowledged writes
+ * (`engine/ledger`).
  *
- * A write's identity is its number, carried by its value. The observer changes nothing that clients do.
+ * A write is identified by its number, which its value contains. The observer does not affect the
+ * clients.
  */
 import type { World } from '../kernel/World.ts';
 
-/** `unheard`: no answer will come; it may have been applied all the same. */
+/** `unheard` means that no reply will arrive, although the command may have been applied. */
 export type ReplayEnd = 'acked' | 'refused' | 'unheard';
 
 export interface WriteObserver {
-  /** The client has +OK for write number `write` to `key:<key>`. */
+  /** The client received +OK for write number `write` to `key:<key>`. */
   readonly acked: (world: World, write: number, key: number) => void;
-  /** It will not be acknowledged, although it may have been executed. */
+  /** The write will never be acknowledged, although it may have been executed. */
   readonly abandoned: (world: World, write: number) => void;
-  /** The oldest write that a read of this key may see if it starts now: a write's number; 0 = any. */
+  /**
+   * Number of the oldest write that a read of this key may return if it starts now; 0 allows any.
+   */
   readonly expected: (world: World, key: number) => number;
-  /** How the command under way of recorded connection `client` ended. */
+  /** Reports the outcome of the current command of recorded connection `client`. */
   readonly replayed: (world: World, client: number, end: ReplayEnd) => void;
-  /** How the command under way at a console ended. */
+  /** Reports the outcome of a console's current command. */
   readonly typed: (world: World, console: number, end: ReplayEnd) => void;
-  /** A program outside was sent `pieces`, behind `before` earlier bytes of its connection. */
+  /** An external client was sent `pieces`, after `before` earlier bytes on its connection. */
   readonly heard: (world: World, conn: number, before: number, pieces: readonly string[]) => void;
-  /** The connection of a program outside is gone. */
+  /** An external client's connection was closed. */
   readonly hungUp: (world: World, conn: number) => void;
-  /** A read that started when `expected` was due returned this value. */
+  /** A read that expected at least write `expected` returned this value. */
   readonly read: (world: World, key: number, expected: number, value: string | null) => void;
 }
 
-/** The observer in force; `observeWrites` replaces it once, when the engine is assembled. */
+/** The active observer. `observeWrites` replaces it once, when the engine is assembled. */
 export const writeObserver: { current: WriteObserver } = {
   current: {
     acked: () => undefined,

@@ -1,13 +1,15 @@
 /**
- * The beliefs of every node about every other, as planes of numbers: one row an observer, one column an identity.
+ * Every node's view of every other node, stored as numeric matrices (planes) with a row for each
+ * observer and a column for each node ID.
  *
- * A row is a server process. A column is a node ID, never a process, host or port: a restart without files
- * gives one process a second column, and observers know both for a while. A cell is written only by code
- * that runs for its row.
+ * A row is a server process. A column is a node ID, never a process, host or port: a process that
+ * restarts without its files gets a second column, and observers know both for a while. Only code
+ * that runs for a row's process writes to that row.
  *
- * Times are wall-clock ms of the observer's host in doubles: they never wrap. For pongs, `gossipSec` holds the
- * whole seconds, for the loops that touch most cells, and `pongMs` only what was heard directly: what
- * gossip tells are whole seconds (see `pongMsOf`).
+ * Times are wall-clock ms of the observer's host, stored as doubles so that they never wrap. Pong
+ * times are split: `gossipSec` holds whole seconds, for the loops that touch most cells, and
+ * `pongMs` holds only directly received pongs, because gossip carries whole seconds (see
+ * `pongMsOf`).
  */
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';
@@ -18,7 +20,7 @@ import { Link } from './resting/Link.ts';
 import type { SlotSets } from './slotSets.ts';
 import { createSlotSets } from './slotSets.ts';
 
-/** Flag bits of a node, as on the wire; text in `representNodeFlags`. */
+/** Flag bits of a node, as on the wire. `representNodeFlags` formats them. */
 export const NodeFlag = {
   master: 1,
   slave: 2,
@@ -30,103 +32,132 @@ export const NodeFlag = {
   meet: 128,
   migrateTo: 256,
   noFailover: 512,
-  /** Ours alone: it has no slots, and a link only during our ticks (`Link.refused`). */
+  /**
+   * Internal: the node has no slots, and has a link only during our cron ticks (`Link.refused`).
+   */
   refused: 0x2000,
-  /** Ours alone: gossip cannot tell of it, for want of a link and slots. */
+  /** Internal: the node has neither a link nor slots, so gossip sections exclude it. */
   untold: 0x4000,
-  /** Ours alone: the row knows this column. */
+  /** Internal: the observer knows this node. */
   known: 0x8000,
 } as const;
 
-/** Bits that travel in headers and gossip entries. */
+/** The flag bits that are sent in headers and gossip entries. */
 export const WIRE_FLAGS = 0x3ff;
 
-/** Flags of those that gossip passes over while it may tell of others. */
+/** Flags of nodes that gossip sampling skips without reducing the number of candidates. */
 export const PASSED_OVER = NodeFlag.myself | NodeFlag.pfail;
-/** Flags of those that it cannot tell of at all. */
+/** Flags that exclude a node from gossip sections. */
 const UNFIT = NodeFlag.handshake | NodeFlag.noaddr | NodeFlag.untold;
 
-/** The same for a server as it is now: in a tick, or between two. */
+/**
+ * The flags that exclude a node from gossip right now. Between cron ticks they include `refused`.
+ */
 export function unfitNow({ cronRanUs, loopStartUs }: ServerState): number {
   return cronRanUs < loopStartUs ? UNFIT | NodeFlag.refused : UNFIT;
 }
 
-/** Added to `gossipSec` of a cell with a pending ping: nothing gossiped is newer. */
+/**
+ * Added to `gossipSec` while a ping is pending, so that no gossiped pong time compares as newer.
+ */
 export const PENDING = 0x40000000;
-/** `gossipSec` of cells with a pending ping begins here; without one it lies below. */
+/** The lowest `gossipSec` of a cell with a pending ping. All other cells are below it. */
 export const PENDING_MIN = 0x20000000;
-/** `gossipSec` of an unknown cell: everything gossiped is newer. */
+/** `gossipSec` of an unknown node. Every gossiped time compares as newer. */
 export const NEVER_HEARD = -0x40000000;
 
-/** `gossipSec` of a known node that has not answered anybody yet. */
+/** `gossipSec` of a known node for which no pong has been recorded yet. */
 export const NO_PONG = 1 - PENDING_MIN;
 
-/** Peers that share one lower bound of their next deadline. */
+/** Number of peers that share one lower bound for their next deadline. */
 export const CHUNK = 32;
 
 export const NOBODY = -1;
 
-/** Numbers of a cell in `near`. */
+/** Offsets of a cell's fields in `near`. */
 export const Near = {
-  /** Last pong that came to this row itself, or the time before a pending ping; see `pongMsOf`. Wall ms. */
+  /**
+   * Wall-clock ms of the last directly received pong, or the pong time from before a pending ping;
+   * see `pongMsOf`.
+   */
   pongMs: 0,
-  /** When a ping left that waits for its answer; 0 = none. */
+  /** Send time of the pending ping, or 0 if there is none. */
   pingSentMs: 1,
-  /** When anything was last heard of the node. */
+  /** Time of the last packet received from the node. */
   dataMs: 2,
-  /** Number of its latest header, if hearing it again would change nothing; see `knownHeaders.ts`. */
+  /**
+   * Number of the node's latest header, if processing it again would change nothing; see
+   * `knownHeaders.ts`.
+   */
   heard: 3,
 } as const;
 export const NEAR = 4;
 
-/** Messages of one type that a row counts, in `traffic`. */
+/** Offsets of the sent and received counters of a message type in `traffic`. */
 export const Traffic = { sent: 0, received: 1 } as const;
-/** Numbers of a row in `traffic`: two for each type. */
+/** Length of a row in `traffic`: two counters for each message type. */
 const TRAFFIC = 24;
 
 export interface Identity {
   /** 40 lower-case hex digits. */
   readonly id: string;
-  /** Process that answers, or answered, to it. */
+  /** The process that has, or had, this ID. */
   readonly process: number;
-  /** Address at which it listened when it got its ID; immutable, so that gossip need not spell it out. */
+  /**
+   * The address on which the node listened when it got its ID. It is immutable, so gossip entries
+   * can omit it.
+   */
   readonly home: number;
 }
 
 export interface BusTable {
   rows: number;
-  /** Columns a row has room for; a multiple of `CHUNK`. */
+  /** Column capacity of a row; a multiple of `CHUNK`. */
   stride: number;
   identities: Identity[];
   columnOfId: Map<string, number>;
   sets: SlotSets;
   addresses: AddressBook;
-  /** Gossip speaks of seconds since this one (Unix epoch), so that values stay small. */
+  /** The Unix second that gossip times are relative to, which keeps their values small. */
   readonly baseSec: number;
-  /** Headers numbered so far: two messages with one number say the same of their sender. */
+  /**
+   * Number of distinct headers so far. Two messages with the same header number describe their
+   * sender identically.
+   */
   headings: number;
-  /** Messages that each row has sent and received, `TRAFFIC` numbers a row, see `countMessage`. */
+  /** Counters of sent and received messages, `TRAFFIC` for each row; see `countMessage`. */
   traffic: Float64Array;
-  // planes of rows × stride cells
+  // Planes of rows × stride cells.
   flags: Uint16Array;
-  /** One row more than the others: that of a stranger, who has heard of nobody. */
+  /** Has one extra row, which represents a node that knows no other node. */
   gossipSec: Int32Array;
-  /** Facts of a pair that each message touches, side by side: `NEAR` numbers a cell, see `Near`. */
+  /**
+   * The fields that every message touches, stored contiguously: `NEAR` numbers for each cell; see
+   * `Near`.
+   */
   near: Float64Array;
   configEpoch: Float64Array;
   replOffset: Float64Array;
   numSlots: Uint16Array;
-  /** Column of the master it replicates, `NOBODY` for masters and unknown. */
+  /** Column of the node's master, or `NOBODY` if it is a master or its master is unknown. */
   slaveOf: Int32Array;
-  /** Socket of our link to it; `NOBODY` = none; below that one without sockets, see `resting/Link.ts`. */
+  /**
+   * Socket of our outbound link to the node, or `NOBODY`. Lower values encode a link without
+   * sockets; see `resting/Link.ts`.
+   */
   outLink: Int32Array;
-  /** Socket of its link to us. */
+  /** Socket of the node's inbound link to us. */
   inLink: Int32Array;
-  /** When our link was begun, while it has no sockets; virtual µs. */
+  /** Creation time of our outbound link while it has no sockets, in virtual µs. */
   linkedUs: Float64Array;
-  /** Interned address that the row believes of it; `NOWHERE` = none, or the row does not know it. */
+  /**
+   * The node's interned address in this observer's view; `NOWHERE` if it has none or the node is
+   * unknown.
+   */
   address: Int32Array;
-  /** Interned set of the slots bound to it here; `NOBODY` = to be computed. */
+  /**
+   * Interned set of the node's slots in this observer's view; `NOBODY` if it must be recomputed.
+   */
   slotSet: Int32Array;
   /** Lower bound (ms) of the next deadline in each chunk of each row. */
   dueMs: Float64Array;
@@ -167,7 +198,7 @@ export function createBusTable(world: World, rows: number, columns: number): Bus
   };
 }
 
-/** Column of a node ID, made on first mention. */
+/** Returns the column of a node ID, creating it on first use. */
 export function columnFor(world: World, id: string, process: number): number {
   const { bus } = world;
   const known = bus.columnOfId.get(id);
@@ -186,27 +217,30 @@ export function nodeId(world: World, column: number): string {
   return world.bus.identities[column]?.id ?? '';
 }
 
-/** The address that a process believes a node to have. */
+/** A node's address in a process's view. */
 export function addressOf(bus: BusTable, process: number, column: number): Address {
   return bus.addresses.rows[bus.address[process * bus.stride + column] as number] as Address;
 }
 
-/** Process behind a column: for the trace and for displays. What leads there is an address. */
+/**
+ * The process behind a column, for the trace and for display only. Nodes reach each other by
+ * address.
+ */
 export function processOf(world: World, column: number): number {
   return world.bus.identities[column]?.process ?? NOBODY;
 }
 
-/** Index, in the planes, of a process's beliefs about an identity. */
+/** Index in the planes of a process's record of a node ID. */
 export function cellOf(bus: BusTable, process: number, column: number): number {
   return process * bus.stride + column;
 }
 
-/** The first cell of a process's row: those of the columns follow. */
+/** Index of the first cell in a process's row. */
 export function firstCellOf(bus: BusTable, process: number): number {
   return process * bus.stride;
 }
 
-/** Wipes a row: the process was started anew and knows nobody. */
+/** Clears a row, because the process has restarted and knows no nodes. */
 export function clearRow(bus: BusTable, row: number): void {
   const from = row * bus.stride;
   for (let cell = from; cell < from + bus.stride; cell++) clearCell(bus, cell);
@@ -238,7 +272,7 @@ export function clearCell(bus: BusTable, cell: number): void {
   bus.slotSet[cell] = NOBODY;
 }
 
-/** Recomputes whether gossip can tell of a cell; call after its link or slots changed. */
+/** Recomputes whether gossip may include a node. Call it after the node's link or slots change. */
 export function refreshUntold(bus: BusTable, cell: number): void {
   const link = bus.outLink[cell] as number;
   const want = link === NOBODY ? NodeFlag.untold : link === Link.refused ? NodeFlag.refused : 0;
@@ -246,7 +280,10 @@ export function refreshUntold(bus: BusTable, cell: number): void {
   bus.flags[cell] = bus.numSlots[cell] === 0 ? others | want : others;
 }
 
-/** When the row last knew the node to answer, by itself or by hearsay, wall ms; 0 = never. */
+/**
+ * The node's last pong time, received directly or through gossip, in wall-clock ms; 0 if there is
+ * none.
+ */
 export function pongMsOf(bus: BusTable, cell: number): number {
   const sec = bus.gossipSec[cell] as number;
   const own = bus.near[cell * NEAR + Near.pongMs] as number;
@@ -254,40 +291,40 @@ export function pongMsOf(bus: BusTable, cell: number): number {
   return Math.max(own, (sec + bus.baseSec) * 1000);
 }
 
-/** A ping has left and waits for its answer: until then hearsay changes nothing. */
+/** Marks a ping as pending. Until the pong arrives, gossip does not update the pong time. */
 export function markPending(bus: BusTable, cell: number): void {
   bus.near[cell * NEAR + Near.pongMs] = pongMsOf(bus, cell);
   bus.gossipSec[cell] = PENDING + pongSecondOf(bus, cell);
 }
 
-/** A packet of that node came: when, and how far its replication was. */
+/** Records the arrival time and replication offset of a packet from the node. */
 export function noteHeard(bus: BusTable, cell: number, ms: number, offset: number): void {
   bus.near[cell * NEAR + Near.dataMs] = ms;
   bus.replOffset[cell] = offset;
 }
 
-/** Our ping was answered at this moment, wall ms. */
+/** Records the reply to our ping at the given wall-clock ms. */
 export function notePong(bus: BusTable, cell: number, ms: number): void {
   const near = cell * NEAR;
-  // Hearsay from a clock ahead of ours had put the next ping off for too long.
+  // A gossiped time from a clock ahead of ours had postponed the next ping too far.
   if (ms < (bus.near[near + Near.pongMs] as number)) touchDue(bus, cell);
   bus.near[near + Near.pongMs] = ms;
   bus.near[near + Near.pingSentMs] = 0;
   bus.gossipSec[cell] = Math.floor(ms / 1000) - bus.baseSec;
 }
 
-/** Whole seconds of the last pong in `pongMs` since the table's base. */
+/** The pong time in `pongMs`, as whole seconds since the table's base. */
 export function pongSecondOf(bus: BusTable, cell: number): number {
   const pong = bus.near[cell * NEAR + Near.pongMs] as number;
   return pong === 0 ? NO_PONG : Math.floor(pong / 1000) - bus.baseSec;
 }
 
-/** A deadline of this cell may have moved earlier: its chunk is looked at in the next tick. */
+/** Makes the next cron tick visit this cell's chunk, because a deadline may have moved earlier. */
 export function touchDue(bus: BusTable, cell: number): void {
   bus.dueMs[Math.floor(cell / CHUNK)] = 0;
 }
 
-/** A row for one more process, which knows nobody. */
+/** Adds an empty row for a new process. */
 export function addRow(bus: BusTable): void {
   const table = bus as unknown as Record<string, unknown>;
   const { rows } = bus;

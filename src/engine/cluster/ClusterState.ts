@@ -1,5 +1,5 @@
 /**
- * The cluster slice of one server: everything clusterState holds beside the tables of `BusTable`.
+ * The cluster state of one server: the parts of Redis's clusterState that are not in `BusTable`.
  *
  * Source: redis 7.0.15, cluster.h, clusterState.
  */
@@ -11,25 +11,25 @@ import { NOTHING_SAID, type BusMessage, type Heading, type Suspects } from './me
 import type { ReportLog } from './ReportLog.ts';
 import type { Voice } from './resting/Beats.ts';
 
-/** A node met by address whose ID is not known yet. */
+/** A node that is known only by its address, because its ID has not been received yet. */
 export interface Handshake {
   /** Number of this handshake on this server; links refer to it as `-2 - number`. */
   readonly number: number;
   /** Random temporary ID, shown in CLUSTER NODES. */
   readonly tempId: string;
-  /** Interned, see `addresses.ts`. */
+  /** Interned address; see `addresses.ts`. */
   readonly address: number;
   readonly createdMs: number;
-  /** Say MEET first (we were told to meet it); otherwise PING. */
+  /** Whether the first message is MEET rather than PING. */
   meet: boolean;
-  /** When a PING left that waits for its answer; a MEET does not count. 0 = none. */
+  /** Send time of the pending PING, or 0 if there is none. A MEET does not count. */
   pingSentMs: number;
   outLink: number;
 }
 
-/** Work put off to the end of the loop iteration, done in this order. */
+/** Work deferred to the end of the loop iteration, where it is done in this order. */
 export interface Todo {
-  /** The paused master's offset has come. */
+  /** Set when the paused master's offset has arrived during a manual failover. */
   manual: boolean;
   failover: boolean;
   updateState: boolean;
@@ -38,30 +38,30 @@ export interface Todo {
 }
 
 export interface Election {
-  /** `failover_auth_time`: when to ask for votes, wall ms; 0 = never scheduled. */
+  /** `failover_auth_time`: when to request votes, in wall-clock ms; 0 if never scheduled. */
   authTimeMs: number;
   authCount: number;
   authSent: boolean;
   authRank: number;
   authEpoch: number;
-  /** Reason last noted for not failing over. */
+  /** The last recorded reason why a failover cannot proceed. */
   blockedReason: string;
-  /** When such a reason was last logged, whatever it was; 0 = never. */
+  /** When any such reason was last logged; 0 if never. */
   blockedLogMs: number;
-  /** Trace events for cause links. */
+  /** Trace events that later events cite as their cause. */
   scheduledCause: number;
   startedCause: number;
 }
 
-/** A failover by hand, as its replica and its master remember it. */
+/** The state of a manual failover on the replica and on its master. */
 export interface ManualFailover {
-  /** Wall ms after which it is given up; 0 = there is none. */
+  /** Deadline in wall-clock ms, or 0 if no manual failover is in progress. */
   endMs: number;
-  /** Replica: it has all that the master had, or need not have it. */
+  /** On the replica: true once it has caught up with the master, or if it does not need to. */
   canStart: boolean;
-  /** Replica: at which offset the master stands still; -1 = not heard yet. */
+  /** On the replica: the paused master's offset, or -1 if it has not been received yet. */
   masterOffset: number;
-  /** Master: the column for which it is paused; -1 = none. */
+  /** On the master: the column of the replica that it is paused for, or -1. */
   replica: number;
 }
 
@@ -72,112 +72,134 @@ export const NO_MANUAL_FAILOVER: ManualFailover = {
   replica: -1,
 };
 
-/** Messages queued on one link: one write. */
+/** The messages queued on one link, which are sent in a single write. */
 export interface Waiting {
   readonly socket: number;
   readonly messages: BusMessage[];
 }
 
-/** Messages that a link has no room for (see sendBuffers). */
+/** Messages that did not fit into a link's socket buffer (see `sendBuffers`). */
 export interface SendBuffer {
   readonly socket: number;
   readonly messages: BusMessage[];
   bytes: number;
-  /** Memory it takes. */
+  /** Memory allocated for the buffer. */
   allocatedBytes: number;
 }
 
-/** Counts over a node's table, see `census.ts`. */
+/** Aggregate counts over a node's table; see `census.ts`. */
 export interface Census {
   isVoid: boolean;
-  /** Masters with slots, and those of them who are neither PFAIL nor FAIL. */
+  /** Number of masters with slots, and how many of them are neither PFAIL nor FAIL. */
   size: number;
   reachable: number;
-  /** Nodes with slots that are FAIL. */
+  /** Number of slot owners that are marked FAIL. */
   failedOwners: number;
-  /** Slots that are bound. */
+  /** Number of assigned slots. */
   slots: number;
   addressless: number;
-  /** Replicas of our master, ourselves among them. */
+  /** Number of replicas of our master, including this node. */
   siblings: number;
 }
 
 export interface ClusterState {
   /** Our own column. */
   myself: number;
-  /** `cluster-node-timeout`, for code that asks often. */
+  /** Cached value of `cluster-node-timeout`, for hot paths. */
   nodeTimeoutMs: number;
-  /** Interned address that our headers state; without IP, receivers take the one that they see. */
+  /**
+   * The interned address that our headers announce. If it has no IP, receivers use the connection's
+   * source IP.
+   */
   stated: number;
   /** Bytes that our hostname adds to each heartbeat. */
   extensionBytes: number;
-  /** Other nodes that we believe to be where they were not when they got their ID. */
+  /**
+   * Number of other nodes whose recorded address differs from the one they had when they got their
+   * ID.
+   */
   elsewhere: number;
   currentEpoch: number;
   lastVoteEpoch: number;
   state: 'ok' | 'fail';
-  /** Masters with at least one slot. */
+  /** Number of masters with at least one slot. */
   size: number;
-  /** Column owning each slot, -1 = none. */
+  /** Column of each slot's owner, or -1 if unassigned. */
   owner: Int16Array;
-  /** Bound slots whose owner's heartbeat stopped claiming them. */
+  /** Assigned slots that their owner's heartbeats no longer claim. */
   notClaiming: Uint8Array;
   migratingTo: Map<number, number>;
   importingFrom: Map<number, number>;
-  /** Known columns, oldest acquaintance first. */
+  /** Columns of the known nodes, in the order in which they were added. */
   known: number[];
   dict: NodeDict;
   handshakes: Handshake[];
   nextHandshake: number;
   /** currentEpoch as last saved to nodes.conf. */
   savedEpoch: number;
-  /** Blocks that nodes.conf had when the disk became full. */
+  /** Number of disk blocks that nodes.conf had when the disk became full. */
   fileBlocks: number;
-  /** Node ID → wall second until which gossip may not bring it back. */
+  /** Maps a node ID to the wall-clock second until which gossip may not re-add it. */
   blacklist: Map<string, number>;
-  /** Subject column → (reporter column → wall ms of its last report). */
+  /** Failure reports: reported column → reporter column → wall-clock ms of the last report. */
   failReports: Map<number, Map<number, number>>;
-  /** The same where there are many nodes; null = there are few, or no reports. */
+  /** Failure reports in large clusters; null if the cluster is small or there are no reports. */
   reportLog: ReportLog | null;
-  /** When FAIL was set, wall ms. */
+  /** When each node was marked FAIL, in wall-clock ms. */
   failTimeMs: Map<number, number>;
-  /** When we last voted for a replica of this master. */
+  /** For each master, when we last voted for one of its replicas. */
   votedTimeMs: Map<number, number>;
   /** PFAIL nodes counted at the start of the last tick. */
   pfailNodes: number;
-  /** Cells of this row with the PFAIL flag, now. */
+  /** Current number of nodes that this node has marked PFAIL. */
   pfailFlags: number;
-  /** Those that heartbeats tell of, where there are many nodes; null = to be listed anew. */
+  /**
+   * In large clusters, the cached list of PFAIL nodes for heartbeats; null if it must be rebuilt.
+   */
   suspects: { shared: Suspects | null };
   census: Census;
-  /** Known nodes with an address and without an outgoing link, tried again each tick. */
+  /**
+   * Number of known nodes that have an address but no outbound link. Each tick tries to reconnect
+   * them.
+   */
   unlinked: number;
-  /** Further ones, known to refuse (`Link.refused`). */
+  /** Number of additional nodes that are known to refuse connections (`Link.refused`). */
   refused: number;
   ticks: number;
-  /** First evaluation of the state in this process; 0 = none yet. */
+  /** When this process first evaluated the cluster state, or 0 if it has not yet. */
   firstUpdateMs: number;
   minorityMs: number;
-  /** A master without replicas is ours to help, see `replicaMigration.ts`; and since when masters are so, wall ms. */
+  /**
+   * Whether this replica may migrate to an orphaned master; see `replicaMigration.ts`. `orphanedMs`
+   * holds the wall-clock ms since which each master has been orphaned.
+   */
   mayMigrate: boolean;
-  /** False: `mayMigrate` is a guess. */
+  /** If false, `mayMigrate` is only a guess. */
   areOrphansKnown: boolean;
   orphanedMs: Map<number, number>;
   election: Election;
   manual: ManualFailover;
   todo: Todo;
-  /** Our latest header: what it says of us. */
+  /** The fields of our latest header that describe this node. */
   heading: Heading;
-  /** Counts changes that headers are compared with, see `knownHeaders.ts`. */
+  /**
+   * Version counter of the state that received headers are compared with; see `knownHeaders.ts`.
+   */
   beliefs: number;
-  /** What our latest heartbeat in a row said. */
+  /** The shared content of our latest heartbeat that was sent on a link without sockets. */
   voice: { shared: Voice | null };
-  /** Messages queued in this iteration, by link; a number is the row of a heartbeat whose link has no sockets. */
+  /**
+   * Messages queued in this iteration, by link. A number is the row of a heartbeat on a link
+   * without sockets.
+   */
   outbox: (Waiting | number)[];
-  /** Messages that links have no room for, by link. */
+  /** Messages that did not fit into the socket buffers, by link. */
   sendBuffers: SendBuffer[];
   linksBufferLimitExceeded: number;
-  /** Trace event of the last PFAIL or FAIL about a column, for cause links. */
+  /**
+   * For each column, the trace event of its last PFAIL or FAIL, which later events cite as their
+   * cause.
+   */
   beliefCause: Map<number, number>;
 }
 
@@ -185,18 +207,27 @@ export interface ClusterState {
 export interface NodeDict {
   isStale: boolean;
   readonly seed: number;
-  /** A power of two: room for as many nodes as this process ever knew at once, those in handshake included. */
+  /**
+   * Number of buckets: a power of two that fits the most nodes that this process ever knew at once,
+   * including handshakes.
+   */
   buckets: number;
-  /** Follows from the seed, the buckets and the known nodes; immutable. */
+  /** The immutable layout, derived from the seed, the bucket count and the known nodes. */
   shared: DictLayout;
 }
 
 export interface DictLayout {
   /** Columns bucket by bucket, newest first within a chain. */
   readonly order: Uint16Array;
-  /** One number for each non-empty bucket: its place in `order` in the low 16 bits, the length of its chain above. */
+  /**
+   * One number for each non-empty bucket: its index in `order` in the low 16 bits, and its chain
+   * length in the high bits.
+   */
   readonly chains: Uint32Array;
-  /** Columns in the order in which `gossipSample.ts` lays them out, for large clusters; null = not asked for yet. */
+  /**
+   * For large clusters, the columns in the order used by `gossipSample.ts`; null until first
+   * needed.
+   */
   sample: Uint16Array | null;
 }
 
@@ -207,19 +238,22 @@ declare module '../server/ServerState.ts' {
   }
 }
 
-/** The slice of a server that is known to be cluster-enabled. */
+/** The cluster state of a server that is known to be cluster-enabled. */
 export function clusterOf(server: ServerState): ClusterState {
   return server.cluster as ClusterState;
 }
 
-/** Beyond so many known nodes, what grows with their square or cube is kept in other forms. */
+/**
+ * Above this many known nodes, data that grows quadratically or cubically is stored in a compact
+ * form.
+ */
 const PLAIN_NODES_MAX = 128;
 
 export function isLarge({ known }: ClusterState): boolean {
   return known.length > PLAIN_NODES_MAX;
 }
 
-/** Nobody is PFAIL or FAIL here, and nobody told us of such. */
+/** Whether this node has no PFAIL or FAIL flags and no failure reports. */
 export function suspectsNobody(cluster: ClusterState): boolean {
   return cluster.pfailFlags === 0 && cluster.failTimeMs.size === 0 && !holdsReports(cluster);
 }
@@ -252,7 +286,8 @@ const NO_ELECTION: Election = {
 
 export function createClusterState(dictSeed: number): ClusterState {
   return {
-    // Fields that every heartbeat needs stand together: a large cluster does not fit the processor's caches.
+    // Fields that every heartbeat needs are adjacent, because a large cluster does not fit in the
+    // CPU caches.
     myself: -1,
     heading: laidOut(NOTHING_SAID),
     beliefs: 0,

@@ -1,35 +1,39 @@
 /**
- * The failure reports that a node of a large cluster holds. When a site is lost, each of 667 nodes holds reports of 334
- * masters about 333 nodes. So they are kept as they came: a record for each heartbeat, with a bit for each node of which it is
- * the reporter's latest word. Sets of nodes are laid out as `Suspects`.
+ * Compact storage for the failure reports of a node in a large cluster. When a site fails, each of
+ * 667 nodes holds reports from 334 masters about 333 nodes. Reports are therefore stored as they
+ * arrived: one record for each heartbeat, with a bit for each node for which it is the reporter's
+ * latest report. Node sets have the layout of `Suspects`.
  *
- * Differs from Redis: a report is forgotten when it expires, not when somebody next counts; a clock that is then set back, or
- * a longer node-timeout, does not bring it back.
+ * Differs from Redis: a report is dropped when it expires, not when reports are next counted.
+ * Setting the clock back or raising the node timeout afterwards does not restore it.
  */
 import { lowestColumn } from './message.ts';
 
 const NONE = -1;
-/** Room for more records than this is given back when a storm is over. */
+/** Capacity beyond this many records is released after a burst of reports. */
 const ROOM_KEPT = 16;
 
-/** The reports that were taken out of a reporter's records last. Scratch, never state. */
+/** The reports that `takeOut` last removed. A scratch buffer, not part of the state. */
 const taken = new Int32Array(0x1_0000 / 32);
 
 export class ReportLog {
-  /** Reports about each column. */
+  /** Number of reports about each column. */
   counts: Uint16Array;
-  /** All reports. */
+  /** Total number of reports. */
   total = 0;
-  /** Nodes that they are about. */
+  /** Number of nodes with at least one report. */
   subjects = 0;
-  /** Numbers of a set. */
+  /** Length of a node set, in 32-bit words. */
   private words: number;
   /** Each reporter's latest record. */
   private latest: Int32Array;
-  /** Records: a set, then the reporter's record before it. A ring: record n lies at n modulo a power of two. */
+  /**
+   * A ring buffer of records, each a node set followed by the reporter's previous record number.
+   * Record n is at index n modulo a power of two.
+   */
   private records: Int32Array;
   private timesMs = new Float64Array(4);
-  /** Records from this one on are kept, and this one comes next. */
+  /** Numbers of the oldest retained record and of the next record. */
   private first = 0;
   private next = 0;
 
@@ -41,12 +45,12 @@ export class ReportLog {
     this.records = new Int32Array(this.timesMs.length * (this.words + 1));
   }
 
-  /** False: it has no report here. */
+  /** Returns false if the log certainly has no report from this reporter. */
   mayHoldOf(reporter: number): boolean {
     return (this.latest[reporter] as number) >= this.first;
   }
 
-  /** The reporter says that the nodes of this set fail. */
+  /** Records that the reporter flags the nodes in this set as failing. */
   add(reporter: number, subjects: Int32Array, atMs: number): void {
     if (this.next - this.first === this.timesMs.length) this.layOut(this.counts.length, 2);
     const { records, words } = this;
@@ -62,13 +66,13 @@ export class ReportLog {
     this.latest[reporter] = this.next++;
   }
 
-  /** The reporter says that they are well. */
+  /** Withdraws the reporter's reports about the nodes in this set. */
   withdraw(reporter: number, subjects: Int32Array): void {
     this.takeOut(reporter, subjects);
     this.count(taken, 0, -1);
   }
 
-  /** Forgets reports from before that moment. */
+  /** Drops reports older than `oldestMs`. */
   expire(oldestMs: number): void {
     while (this.first < this.next && (this.timesMs[this.ringOf(this.first)] as number) < oldestMs)
       this.count(this.records, this.placeOf(this.first++), -1);
@@ -77,7 +81,7 @@ export class ReportLog {
       this.layOut(this.counts.length, 1 / 2);
   }
 
-  /** Reports about a node from that moment on. Changes nothing. */
+  /** Counts the reports about a node since `oldestMs`. Has no side effects. */
   countSince(subject: number, oldestMs: number): number {
     let count = this.counts[subject] ?? 0;
     for (let record = this.first; record < this.next && count > 0; record++) {
@@ -87,7 +91,7 @@ export class ReportLog {
     return count;
   }
 
-  /** Forgets reports by a node and about it. */
+  /** Drops all reports from and about a node. */
   forget(column: number): void {
     if (column >= this.counts.length) return;
     const set = new Int32Array(this.words).fill(-1);
@@ -96,7 +100,7 @@ export class ReportLog {
     for (let reporter = 0; this.counts[column] !== 0; reporter++) this.withdraw(reporter, set);
   }
 
-  /** Makes room for so many columns. */
+  /** Grows the log to hold at least this many columns. */
   widen(columns: number): void {
     if (columns > this.counts.length) this.layOut(columns, 1);
   }
@@ -133,7 +137,7 @@ export class ReportLog {
     }
   }
 
-  /** Changes the count of each node in the set that begins at `place`. */
+  /** Adds `by` to the count of each node in the set that starts at index `place`. */
   private count(sets: Int32Array, place: number, by: number): void {
     const { counts, words } = this;
     let changed = 0;

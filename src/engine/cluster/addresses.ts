@@ -1,19 +1,22 @@
 /**
- * Addresses of nodes, interned: what somebody believes of another's address is one number, and two beliefs are
- * compared as numbers. Addresses are immutable and never forgotten (a run has few).
+ * Interned node addresses, so that a recorded address is one number and addresses compare as
+ * numbers. Addresses are immutable and never freed, because a run has few.
  *
- * An address is a belief. Nothing says that anybody listens there, or that it is the node meant: only a
- * connection finds out.
+ * A recorded address may be wrong. Only a connection shows whether the intended node, or any node,
+ * listens there.
  */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 
 export interface Address {
-  /** Empty: not known (our own, or a node with NOADDR); in a header: the one that the packet comes from. */
+  /**
+   * Empty if unknown (our own IP, or a NOADDR node). In a header, empty means the packet's source
+   * IP.
+   */
   readonly ip: string;
   readonly port: number;
   readonly busPort: number;
-  /** The name that the node announces; empty = none. */
+  /** The hostname that the node announces, or empty if there is none. */
   readonly hostname: string;
 }
 
@@ -22,7 +25,7 @@ export interface AddressBook {
   numbers: Map<string, number>;
 }
 
-/** Number of the address of those who have none. */
+/** The interned number that stands for no address. */
 export const NOWHERE = 0;
 
 /** The bus listens at the client port plus this, unless `cluster-port` says otherwise. */
@@ -49,7 +52,7 @@ export function withoutHostname(book: AddressBook, number: number): number {
   return address.hostname === '' ? number : internAddress(book, { ...address, hostname: '' });
 }
 
-/** Whether both lead to the same place, under whatever name. */
+/** Whether two addresses have the same IP and ports, ignoring the hostname. */
 export function isSamePlace(one: Address, other: Address): boolean {
   return one.port === other.port && one.busPort === other.busPort && one.ip === other.ip;
 }
@@ -62,14 +65,14 @@ function busPortOf(port: number): number {
   return port + BUS_PORT_OFFSET <= PORT_MAX ? port + BUS_PORT_OFFSET : port - BUS_PORT_OFFSET;
 }
 
-/** `cluster-port` of a process, which is settled when it starts for the first time; 0 = none. */
+/** A process's `cluster-port`, which is fixed at its first start; 0 if unset. */
 function clusterPortOf({ shared }: World, process: number): number {
   const { setup, processes } = shared;
   const own = processes[process]?.config?.['cluster-port'];
   return Number(own ?? setup.config['cluster-port'] ?? 0);
 }
 
-/** The address at which a process really listens. */
+/** The address on which a process actually listens. */
 export function homeOf(world: World, process: number): Address {
   const { host, port } = world.processes[process] as Process;
   const busPort = clusterPortOf(world, process) || busPortOf(port);

@@ -1,14 +1,17 @@
 /**
- * What a node's state and the moving of replicas depend on, counted over its table. Redis counts anew whenever it asks; in
- * a storm a thousand nodes ask a million times. Here a change of roles, slots or members voids the counts, and a change of
- * somebody's health moves them.
+ * Cached counts over a node's table, which the cluster state and replica migration depend on. Redis
+ * recounts every time, but during a mass failure a thousand nodes would recount a million times.
+ * Here a change of roles, slots or membership invalidates the counts, and a change of PFAIL or FAIL
+ * adjusts them.
  */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { firstCellOf, NOBODY, NodeFlag, type BusTable } from './BusTable.ts';
 import { clusterOf, type Census, type ClusterState } from './ClusterState.ts';
 
-/** Roles, slots or members have changed, and with them perhaps what our heartbeats say. */
+/**
+ * Invalidates the counts and the cached heartbeat content after roles, slots or membership change.
+ */
 export function voidCensus(server: ServerState): void {
   const cluster = clusterOf(server);
   cluster.census.isVoid = true;
@@ -21,7 +24,7 @@ export function censusOf(world: World, server: ServerState): Census {
   return cluster.census;
 }
 
-/** Counts, and changes nothing. */
+/** Computes the counts without side effects. */
 export function takeCensus({ bus }: World, server: ServerState): Census {
   const { known, myself } = clusterOf(server);
   const { flags, numSlots, slaveOf } = bus;
@@ -51,7 +54,10 @@ function isFailed(flags: number): number {
   return +((flags & NodeFlag.fail) !== 0);
 }
 
-/** Sets the flags of a cell to these, which differ in PFAIL and FAIL alone. */
+/**
+ * Sets a cell's flags and adjusts the counts. Only PFAIL and FAIL may differ from the current
+ * flags.
+ */
 export function setHealth(bus: BusTable, cluster: ClusterState, cell: number, flags: number): void {
   const before = bus.flags[cell] as number;
   bus.flags[cell] = flags;

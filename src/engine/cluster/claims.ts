@@ -1,5 +1,6 @@
 /**
- * Handles heartbeats and UPDATEs that claim slots which this node takes for another's.
+ * Handles heartbeats and UPDATE messages that claim slots for which this node has a different
+ * owner.
  *
  * Source: redis 7.0.15, cluster.c, clusterUpdateSlotsConfigWith. Rules SL2-SL8.
  */
@@ -18,24 +19,27 @@ import { addSlot, delSlot, isNotClaiming } from './slots.ts';
 import { bitmapOfOwner, EMPTY_SET, spanOf } from './slotSets.ts';
 import { kit } from '../server/kit.ts';
 
-/** The changes of one claim: who lost slots, and which of ours still hold keys. */
+/**
+ * The effects of one claim: which nodes lost slots, and which of our lost slots still hold keys.
+ */
 interface ClaimOutcome {
   taken: number;
   fromCurrent: number;
   claimed: number;
-  /** Slots that were our own. */
+  /** Slots that this node lost. */
   lostSlots: number[];
-  /** Those among them that still have keys here. */
+  /** The lost slots that still have keys on this node. */
   dirtySlots: number[];
   losers: Map<number, number>;
 }
 
 /**
- * A node claims `set` with `epoch`: slots unbound, unclaimed or claimed with a lower epoch become its own.
+ * Applies a node's claim to `set` with `epoch`. The node gets each slot that is unassigned, no
+ * longer claimed by its owner, or owned with a lower epoch.
  *
- * Afterwards a master that lost its last slot follows the new owner, as do its replicas; otherwise keys
- * in slots lost are deleted here.
- * Source: cluster.c, clusterUpdateSlotsConfigWith.
+ * A master that loses its last slot then becomes a replica of the new owner, as do its replicas.
+ * Otherwise, keys in the lost slots are deleted locally. Source: cluster.c,
+ * clusterUpdateSlotsConfigWith.
  */
 export function updateSlotsConfigWith(
   world: World,
@@ -108,21 +112,26 @@ function rebindClaimed(
     endDoubt(cluster, slot);
     outcome.taken++;
   }
-  // It has all that it claims, and no more.
+  // The claimant now owns exactly the slots that it claims.
   if (outcome.taken === added.length && bus.numSlots[base + claimant] === outcome.claimed)
     bus.slotSet[base + claimant] = set;
   return outcome;
 }
 
-/** Only claims of other nodes do: a doubt outlives what is bound and unbound by hand (rule SL4). */
+/**
+ * Clears a slot's "not claimed" mark. Only other nodes' claims clear it, so it survives manual slot
+ * assignment and removal (rule SL4).
+ */
 function endDoubt({ notClaiming }: ClusterState, slot: number): void {
   notClaiming[slot >> 3] = (notClaiming[slot >> 3] as number) & ~(1 << (slot & 7));
 }
 
 /**
- * Slots that a claim adds to those bound to the claimant already. Slots that it claims no longer are noted.
+ * Returns the claimed slots that the claimant does not own yet, and marks those that it no longer
+ * claims.
  *
- * A reshard has every node compare claims that differ in one slot, for each slot that moves: whole bytes are compared.
+ * During resharding, every node compares nearly identical claims for each moved slot, so this
+ * compares a byte at a time.
  */
 function newlyClaimed(
   { bus }: World,
@@ -192,7 +201,9 @@ function followIfEmptied(
   return true;
 }
 
-/** My master is itself a replica: follow its master (unless that is me). */
+/**
+ * If our master is itself a replica, replicates from its master instead (unless that is this node).
+ */
 function followGrandmaster(world: World, server: ServerState): boolean {
   const cluster = clusterOf(server);
   const { bus } = world;
@@ -212,7 +223,7 @@ function followGrandmaster(world: World, server: ServerState): boolean {
   return true;
 }
 
-/** The sender claims a slot that we know to belong to somebody with a newer epoch: tell it, once. */
+/** Sends one UPDATE if the sender claims a slot that we know has an owner with a newer epoch. */
 export function correctStaleClaim(world: World, server: ServerState, message: Header): void {
   const { sender } = message;
   const owner = newerOwner(world.bus, server, message);
@@ -224,8 +235,8 @@ export function correctStaleClaim(world: World, server: ServerState, message: He
 }
 
 /**
- * The owner of the first slot that the sender should not claim any more. A reshard asks this for every slot that it
- * moves.
+ * The owner of the first slot that the sender should no longer claim. During resharding this runs
+ * for every moved slot.
  */
 function newerOwner(bus: BusTable, server: ServerState, { sender, heading }: Header): number {
   const { owner, notClaiming } = clusterOf(server);

@@ -1,4 +1,7 @@
-/** Joins the cluster to a server: commands, directives, bus sockets, cron, redirection, end of loop. */
+/**
+ * The server extension for Cluster: commands, directives, bus sockets, cron, redirection and
+ * end-of-loop steps.
+ */
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
 import { nextUint32 } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -149,7 +152,7 @@ function readNodeTimeout(server: ServerState): void {
   clusterOf(server).nodeTimeoutMs = configNumber(server, 'cluster-node-timeout');
 }
 
-/** Our own line in nodes.conf says slave. */
+/** Whether our own line in nodes.conf has the `slave` flag. */
 function wasReplica(world: World, server: ServerState): boolean {
   const saved = world.nodesConf[server.process]?.shared ?? null;
   const own = saved?.nodes.find((node) => node.column === saved.myself);
@@ -176,7 +179,7 @@ function onAccept(world: World, server: ServerState, socket: number, port: numbe
   return true;
 }
 
-/** The file stays behind as it was last saved. */
+/** Stores nodes.conf when the process exits. */
 function onExit(world: World, server: ServerState, isSilent: boolean): void {
   if (server.cluster === null) return;
   world.nodesConf[server.process] = { shared: captureConfig(world, server) };
@@ -199,7 +202,7 @@ function clusterBeforeSleep(world: World, server: ServerState): void {
 
 function goOnWithElection(world: World, server: ServerState, cluster: ClusterState): void {
   const { manual } = cluster.todo;
-  // A step may ask for another one, which the next iteration takes.
+  // A step may request another step, which runs in the next iteration.
   cluster.todo.manual = cluster.todo.failover = false;
   if (isMaster(world, server, cluster.myself)) return;
   if (manual) handleManualFailover(world, server);
@@ -207,8 +210,9 @@ function goOnWithElection(world: World, server: ServerState, cluster: ClusterSta
 }
 
 /**
- * Writes what is queued. In Redis the next iteration does that, at once and before anything else, and its end takes the
- * steps that the last one asked for: a failover by hand starts its election without waiting for the next packet.
+ * Flushes the queued messages. In Redis the next iteration starts immediately, does this first, and
+ * ends by running the steps that the previous one requested. A manual failover therefore starts its
+ * election without waiting for the next packet.
  */
 function writeOut(world: World, server: ServerState): void {
   const { cluster } = server;
@@ -218,7 +222,7 @@ function writeOut(world: World, server: ServerState): void {
   }
 }
 
-/** ASKING lasts for one command of any kind; before a MULTI it lasts to its EXEC. */
+/** ASKING applies to the next command of any kind. Before a MULTI it lasts until EXEC. */
 function clearAsking(call: Call, spec: CommandSpec): void {
   if (spec.name !== 'asking' && call.client.multi === null) call.client.asking = false;
 }
@@ -230,15 +234,15 @@ function onConfigSet(world: World, server: ServerState, name: string): void {
     touchAllPeers(world, server);
   }
   if (name === 'cluster-replica-no-failover') updateMyselfFlags(world, server);
-  // Without an announced IP it has to be found out anew.
+  // Without an announced IP, the node must discover its own IP again.
   if (name === 'cluster-announce-ip') updateOwnAddress(world, server, '');
   else if (name.startsWith('cluster-announce-')) updateOwnAddress(world, server);
   if (name === 'cluster-allow-replica-migration') noteOrphans(world, server);
 }
 
 /**
- * Our own flags follow the configuration; the next packet tells of them.
- * Source: cluster.c, clusterUpdateMyselfFlags.
+ * Updates our own flags from the configuration. The next packet announces them. Source: cluster.c,
+ * clusterUpdateMyselfFlags.
  */
 function updateMyselfFlags(world: World, server: ServerState): void {
   const { bus } = world;
@@ -250,10 +254,13 @@ function updateMyselfFlags(world: World, server: ServerState): void {
   if (bus.flags[me] !== before) cluster.todo.saveConfig = cluster.todo.updateState = true;
 }
 
-/** A link with its smallest read buffer. */
+/** Memory used by a link with the smallest read buffer. */
 const LINK_BYTES = 1_088;
 
-/** Two connections for every other node, there or not. Source: getClusterConnectionsCount. */
+/**
+ * Counts two connections for every other node, whether or not they exist. Source:
+ * getClusterConnectionsCount.
+ */
 function busLinks(world: World, { cluster, process }: ServerState): OwnLinks {
   if (cluster === null) return { connections: 0, bytes: 0 };
   const { bus } = world;

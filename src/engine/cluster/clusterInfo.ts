@@ -1,8 +1,8 @@
 /**
- * CLUSTER INFO, SHARDS and LINKS: what one node believes, as replies.
+ * Replies to CLUSTER INFO, SHARDS and LINKS, from one node's view of the cluster.
  *
- * Source: redis 7.0.15, cluster.c, clusterCommand, clusterGenNodesSlotsInfo, addNodeDetailsToShardReply,
- * addReplyClusterLinkDescription. Rules CQ1, CQ4, CQ5.
+ * Source: redis 7.0.15, cluster.c, clusterCommand, clusterGenNodesSlotsInfo,
+ * addNodeDetailsToShardReply, addReplyClusterLinkDescription. Rules CQ1, CQ4, CQ5.
  */
 import type { World } from '../kernel/World.ts';
 import { allocated } from '../keyspace/memory.ts';
@@ -85,7 +85,7 @@ function messageLines({ bus }: World, server: ServerState, way: 'sent' | 'receiv
   return [...lines, `cluster_stats_messages_${way}:${total}`];
 }
 
-/** CLUSTER SHARDS: one element a master, slotless ones too. */
+/** CLUSTER SHARDS: one element for each master, including masters without slots. */
 export function clusterShardsReply(world: World, server: ServerState): Reply {
   const cluster = clusterOf(server);
   const ranges = slotRanges(cluster);
@@ -136,7 +136,7 @@ function shardNode(world: World, server: ServerState, column: number): Reply {
   };
 }
 
-/** CLUSTER LINKS: ours and theirs, for every known peer. */
+/** CLUSTER LINKS: the outbound and inbound link of every known peer. */
 export function clusterLinksReply(world: World, server: ServerState): Reply {
   const cluster = clusterOf(server);
   const { bus } = world;
@@ -153,13 +153,13 @@ export function clusterLinksReply(world: World, server: ServerState): Reply {
   return links;
 }
 
-/** sds header of a string of up to 64 KB, and its final zero. */
+/** Size of the sds header of a string of up to 64 KB, plus the terminating zero. */
 const SDS_BYTES = 6;
 
 /**
- * An empty send buffer keeps the room that its last message took until the next cron: twice a heartbeat's size.
- * Differs from Redis: not that of a link without sockets.
- * Source: redis 7.0.15, cluster.c, clusterNodeCronResizeBuffers; sds.c, sdsMakeRoomFor.
+ * An empty send buffer keeps its last allocation, twice a heartbeat's size, until the next cron.
+ * Differs from Redis: this is not modelled for a link without sockets. Source: redis 7.0.15,
+ * cluster.c, clusterNodeCronResizeBuffers; sds.c, sdsMakeRoomFor.
  */
 function spareBytes(world: World, server: ServerState, socket: number): number {
   if (socket < 0) return 0;

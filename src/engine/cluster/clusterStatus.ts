@@ -1,5 +1,6 @@
 /**
- * The state of the cluster as one node sees it: ok, or fail (and then it refuses keyed commands).
+ * The cluster state as one node sees it: ok or fail. In state fail the node rejects commands with
+ * keys.
  *
  * Source: redis 7.0.15, cluster.c, clusterUpdateState. Rules ST1-ST6.
  */
@@ -15,13 +16,16 @@ import { quorum } from './failure.ts';
 import { forgetKnownHeaders } from './knownHeaders.ts';
 import { isMaster } from './roles.ts';
 
-/** A started master stays in fail at least this long, so that others can correct its configuration. */
+/**
+ * After startup, a master stays in state fail at least this long, so that other nodes can correct
+ * its configuration.
+ */
 const WRITABLE_DELAY_MS = 2_000;
 /** Bounds of the delay before a master that was in a minority serves again. */
 const REJOIN_MS_MIN = 500;
 const REJOIN_MS_MAX = 5_000;
 
-/** The state is looked at anew in each, ms. */
+/** Interval at which the state is re-evaluated (one cron tick), in ms. */
 const TICK_MS = 110;
 
 type Reason = 'ok' | 'slots' | 'minority';
@@ -65,8 +69,8 @@ function stateReason(world: World, server: ServerState, now: number): Reason {
 }
 
 /**
- * For displays: why this node refuses its clients now. A node that has just started says `fail` for a while without a
- * reason, which counts as `ok` here.
+ * For display: why this node currently rejects commands. A newly started node reports `fail` for a
+ * while without a cause, which counts as `ok` here.
  */
 export function whyDown(world: World, server: ServerState): 'ok' | 'minority' | 'uncovered' {
   const { state, firstUpdateMs, minorityMs } = clusterOf(server);

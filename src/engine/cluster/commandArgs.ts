@@ -6,7 +6,7 @@ import type { NoReply, Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { cellOf, NOBODY, NodeFlag } from './BusTable.ts';
 
-/** Wraps a handler: refuses on a server without cluster support. */
+/** Wraps a handler so that it returns an error on a server without cluster support. */
 export function guarded(run: (call: Call) => Reply | NoReply): (call: Call) => Reply | NoReply {
   return (call) => (call.server.cluster === null ? Errors.clusterDisabled : run(call));
 }

@@ -1,9 +1,9 @@
 /**
- * clusterCron: ten times a second, each node looks after its links, its pings and its suspicions.
+ * clusterCron: ten times a second, each node maintains its links, sends pings and detects failures.
  *
- * Most peers need nothing in most ticks, so each chunk of 32 peers keeps a lower bound of its next
- * deadline; a tick looks only at chunks whose bound has passed. The bound is exact bookkeeping, not an
- * approximation: every change that could bring a deadline forward resets it (`touchDue`).
+ * Most peers need nothing in most ticks, so each chunk of 32 peers keeps a lower bound for its next
+ * deadline, and a tick visits only chunks whose bound has passed. This is exact, not an
+ * approximation: every change that could bring a deadline forward resets the bound (`touchDue`).
  *
  * Source: redis 7.0.15, cluster.c, clusterCron. Rules CR1-CR8, FD1-FD3, LK4.
  */
@@ -47,10 +47,13 @@ import { chargeRefusals } from './resting/unanswered.ts';
 import { attachMaster, isMaster } from './roles.ts';
 import { sendPing } from './send.ts';
 
-/** However often serverCron runs. Source: redis 7.0.15, server.c, serverCron. */
+/**
+ * The period of clusterCron, regardless of how often serverCron runs. Source: redis 7.0.15,
+ * server.c, serverCron.
+ */
 export const PERIOD_MS = 100;
 
-/** Every tenth tick a random peer is pinged: the one of five draws not heard of for longest. */
+/** Every tenth tick, five random peers are sampled and the one with the oldest pong is pinged. */
 const RANDOM_PING_TICKS = 10;
 export const RANDOM_PING_DRAWS = 5;
 
@@ -76,7 +79,7 @@ export function clusterCron(world: World, server: ServerState): void {
   if (suspected || cluster.state === 'fail') updateClusterState(world, server);
 }
 
-/** Looks after nodes in handshake, suspects, and nodes to which we have no link. */
+/** Handles nodes in handshake, PFAIL nodes, and nodes to which we have no link. */
 function checkOtherNodes(world: World, server: ServerState, cluster: ClusterState): void {
   expireHandshakes(world, server);
   cluster.pfailNodes = cluster.pfailFlags === 0 ? 0 : countSuspects(world, server, cluster);
@@ -87,7 +90,10 @@ function checkOtherNodes(world: World, server: ServerState, cluster: ClusterStat
   if (cluster.unlinked > 0) reconnect(world, server, cluster);
 }
 
-/** Number of suspects that heartbeats will append until the next tick; a node without an address does not count. */
+/**
+ * Number of PFAIL nodes that heartbeats will append until the next tick. Nodes without an address
+ * do not count.
+ */
 function countSuspects(world: World, server: ServerState, cluster: ClusterState): number {
   if (isLarge(cluster) && censusOf(world, server).addressless === 0) return cluster.pfailFlags;
   const { bus } = world;
@@ -101,7 +107,7 @@ function countSuspects(world: World, server: ServerState, cluster: ClusterState)
   return suspects;
 }
 
-/** Starts a connect to every node without a link of ours. */
+/** Starts connecting to every node to which we have no outbound link. */
 function reconnect(world: World, server: ServerState, cluster: ClusterState): void {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
@@ -126,7 +132,7 @@ function pingRandomPeer(world: World, server: ServerState, cluster: ClusterState
   if (oldest !== NOBODY) sendPing(world, server, oldest);
 }
 
-/** Visits the chunks whose bound has passed; true when somebody became PFAIL. */
+/** Visits the chunks whose deadline bound has passed. Returns true if a node was marked PFAIL. */
 function watchPeers(world: World, server: ServerState, cluster: ClusterState): boolean {
   const { dueMs, identities, stride } = world.bus;
   const now = serverMs(world, server);
@@ -151,7 +157,7 @@ function watchChunk(
   const { gossipSec, baseSec } = bus;
   const timeout = cluster.nodeTimeoutMs;
   const half = Math.floor(timeout / 2);
-  // A node that answered in this second or later needs no ping yet. Most have, and are skipped at once.
+  // A node whose last pong is from this second or later needs no ping yet. That skips most nodes.
   const recent = Math.ceil((now - half) / 1000) - baseSec;
   const first = chunk * CHUNK;
   const base = firstCellOf(bus, server.process);
@@ -175,7 +181,7 @@ function watchChunk(
   return suspected;
 }
 
-/** One peer's checks of step 4 of the cron; true when it became PFAIL now. */
+/** Runs the checks of cron step 4 for one peer. Returns true if the peer was just marked PFAIL. */
 function watchPeer(
   world: World,
   server: ServerState,
@@ -213,7 +219,7 @@ function linkAgeMs(world: World, cell: number): number {
   return Math.floor((world.nowUs - linkedUsOf(world, cell)) / 1000);
 }
 
-/** Earliest moment (ms) after which `watchPeer` could do something for this cell. */
+/** The earliest time (ms) after which `watchPeer` could have work to do for this cell. */
 function nextDeadline(world: World, server: ServerState, cell: number, now: number): number {
   const { bus } = world;
   const timeout = clusterOf(server).nodeTimeoutMs;
@@ -226,14 +232,15 @@ function nextDeadline(world: World, server: ServerState, cell: number, now: numb
   const suspicion = isSuspect ? Infinity : heard + timeout;
   if (!isLinked) return suspicion;
   if (heard + half >= now) return Math.min(heard + half, suspicion);
-  // Its link is dropped when it is old enough. A pong that comes before makes the next ping due no sooner than `half`.
-  // That age goes by the start of an iteration, `now` by how far it has come, and both are rounded.
+  // The link is dropped once it is old enough. If a pong arrives first, the next ping is due no
+  // sooner than `half`. The link's age uses the start of the iteration, `now` includes its CPU
+  // time, and both are rounded.
   const aheadMs = Math.ceil((serverNowUs(server) - world.nowUs) / 1000) + 2;
   const leftMs = timeout - linkAgeMs(world, cell) - aheadMs;
   return Math.min(now + Math.min(leftMs, half), suspicion);
 }
 
-/** After a restart: our master's address is known from nodes.conf, replication is not yet on. */
+/** Starts replication after a restart, when our master's address is known from nodes.conf. */
 function followMasterIfIdle(world: World, server: ServerState, cluster: ClusterState): void {
   if (masterLinkState(server) !== 'none') return;
   const base = firstCellOf(world.bus, server.process);
@@ -243,7 +250,7 @@ function followMasterIfIdle(world: World, server: ServerState, cluster: ClusterS
   attachMaster(world, server, master);
 }
 
-/** Every bound is looked at anew: the node-timeout changed, or the wall clock jumped. */
+/** Resets every deadline bound, because the node timeout changed or the wall clock jumped. */
 export function touchAllPeers(world: World, server: ServerState): void {
   const { bus } = world;
   for (const column of clusterOf(server).known) touchDue(bus, cellOf(bus, server.process, column));

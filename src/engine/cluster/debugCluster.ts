@@ -1,5 +1,5 @@
 /**
- * DEBUG CLUSTERLINK KILL: closes bus links, as a network does at a bad moment.
+ * DEBUG CLUSTERLINK KILL: closes bus links to imitate a network failure.
  *
  * Source: redis 7.0.15, debug.c, debugCommand. Rule LK10.
  */
@@ -13,7 +13,7 @@ import { NOBODY } from './BusTable.ts';
 import { knownColumn } from './commandArgs.ts';
 import { freeInLink, freeOutLink } from './links.ts';
 
-/** Differs from Redis: a link that is not there is passed over; a real server crashes. */
+/** Differs from Redis: a missing link is ignored, whereas a real server crashes. */
 function killLinks(call: Call): Reply {
   const { world, server, argv } = call;
   const [, word = '', act = '', direction = '', id = ''] = argv;

@@ -1,7 +1,9 @@
 /**
- * Texts about the cluster, as a node prints them: CLUSTER NODES lines, endpoints, flags. Nothing is changed.
+ * Formats cluster information as a node prints it: CLUSTER NODES lines, endpoints and flags. Has no
+ * side effects.
  *
- * Source: redis 7.0.15, cluster.c, clusterGenNodeDescription, representClusterNodeFlags. Rules CQ2, RD4.
+ * Source: redis 7.0.15, cluster.c, clusterGenNodeDescription, representClusterNodeFlags. Rules CQ2,
+ * RD4.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';
@@ -56,7 +58,10 @@ export function preferredEndpoint(server: ServerState, { ip, hostname }: Address
   return type === 'unknown-endpoint' ? '' : ip;
 }
 
-/** The whole of CLUSTER NODES, one line a node in dictionary order. Source: cluster.c, clusterGenNodesDescription. */
+/**
+ * The full output of CLUSTER NODES, with one line for each node in dictionary order. Source:
+ * cluster.c, clusterGenNodesDescription.
+ */
 export function genNodesDescription(world: World, server: ServerState): string {
   const cluster = clusterOf(server);
   const ranges = slotRanges(cluster);
@@ -106,8 +111,8 @@ export function genNodeDescription(
 type SlotRanges = ReadonlyMap<number, readonly (readonly [number, number])[]>;
 
 /**
- * The slots bound to each column here, as inclusive ranges in ascending order.
- * Source: cluster.c, clusterGenNodesSlotsInfo.
+ * Each column's slots in this node's view, as inclusive ranges in ascending order. Source:
+ * cluster.c, clusterGenNodesSlotsInfo.
  */
 export function slotRanges({ owner }: ClusterState): SlotRanges {
   const ranges = new Map<number, [number, number][]>();

@@ -1,12 +1,14 @@
 /**
- * The order in which one process meets its nodes: a chained hash table seeded at start, as Redis's dict.
+ * The order in which a process iterates over its nodes: a chained hash table seeded at startup,
+ * like Redis's dict.
  *
- * A random node is a random non-empty bucket and then a random entry of its chain (`dictGetRandomKey`), so
- * nodes that share a bucket are drawn less often, and differently at every observer. CLUSTER NODES prints in
- * bucket order. Source: redis 7.0.15, dict.c, dictGetRandomKey, _dictExpandIfNeeded. Rule GO8.
- * Differs from Redis: in a large cluster processes have one of 32 seeds, so that their layouts are shared; the
- * layout during an incremental rehash (a few operations long) is not modelled; the cron visits due peers by
- * column, which leaves the same messages in the same loop iteration.
+ * A random node is chosen by picking a random non-empty bucket and then a random entry of its chain
+ * (`dictGetRandomKey`). Nodes that share a bucket are therefore sampled less often, and the bias
+ * differs for each observer. CLUSTER NODES prints in bucket order. Source: redis 7.0.15, dict.c,
+ * dictGetRandomKey, _dictExpandIfNeeded. Rule GO8. Differs from Redis: in a large cluster processes
+ * have one of 32 seeds, so that their layouts are shared; the layout during an incremental rehash
+ * (a few operations long) is not modelled; the cron visits due peers by column, which leaves the
+ * same messages in the same loop iteration.
  */
 import { fnv1a, mix32 } from '../../base/fnv.ts';
 import { nextUint32 } from '../../base/random.ts';
@@ -14,10 +16,10 @@ import type { World } from '../kernel/World.ts';
 import type { Identity } from './BusTable.ts';
 import { isLarge, type ClusterState, type DictLayout } from './ClusterState.ts';
 
-/** Processes of a large cluster have one of so many seeds, others each its own. */
+/** Number of distinct seeds in a large cluster. In a small cluster each process has its own. */
 const SEEDS = 32;
 
-/** Draws a known column. The dictionary is never empty: we know ourselves. */
+/** Picks a random known column. The dictionary is never empty, because a node knows itself. */
 export function drawNode(world: World, cluster: ClusterState, stream: number): number {
   const { order, chains } = freshDict(world, cluster);
   const draw = nextUint32(world.random, stream);
@@ -30,7 +32,7 @@ export function nodesInOrder(world: World, cluster: ClusterState): Uint16Array {
   return freshDict(world, cluster).order;
 }
 
-/** A node was added, known or in handshake. The table grows with its nodes and never shrinks. */
+/** Called after a node or handshake was added. The table grows with its nodes and never shrinks. */
 export function growDict({ dict, known, handshakes, voice }: ClusterState): void {
   voice.shared = null;
   const nodes = known.length + handshakes.length;
@@ -58,7 +60,10 @@ interface MadeLayout {
   readonly layout: DictLayout;
 }
 
-/** Made lately: processes with one seed that know the same nodes share a layout. Never state. */
+/**
+ * Cache of recent layouts, shared by processes that have the same seed and know the same nodes. Not
+ * part of the state.
+ */
 const latest: MadeLayout[] = [];
 
 function layoutOf(world: World, cluster: ClusterState): DictLayout {

@@ -1,12 +1,13 @@
 /**
- * Replacing a failed master: who stands, when, who votes, who wins.
+ * Failover elections: which replica starts one and when, which masters vote, and who wins.
  *
- * The step looks at the facts, decides (`decideElection`, pure), and acts. What Redis does not reset is
- * not reset here: after a victory or a demotion the old vote count stands, so that a node that needs
- * another election within the auth timeout "wins" it on old votes (rule FO9, Redis's stale-vote bug).
+ * Each step gathers its inputs, decides (`decideElection`, a pure function) and acts. As in Redis,
+ * the vote count is not reset after a win or a demotion, so a node that needs another election
+ * within the auth timeout "wins" it with the old votes (rule FO9, Redis's stale-vote bug).
  *
- * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover, clusterGetSlaveRank, clusterRequestFailoverAuth,
- * clusterSendFailoverAuthIfNeeded, clusterFailoverReplaceYourMaster. Rules FO1-FO11.
+ * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover, clusterGetSlaveRank,
+ * clusterRequestFailoverAuth, clusterSendFailoverAuthIfNeeded, clusterFailoverReplaceYourMaster.
+ * Rules FO1-FO11.
  */
 import { nextBelow } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -29,21 +30,24 @@ import { becomeMaster, isMaster, masterOf, replicasOf } from './roles.ts';
 import { broadcastMessage, broadcastPong, buildMessage, sendMessage } from './send.ts';
 import { addSlot, delSlot } from './slots.ts';
 
-/** Fixed part of the delay before asking for votes: lets FAIL reach the masters that must vote. */
+/** Fixed part of the election delay. It gives FAIL time to reach the voting masters. */
 const DELAY_FIXED_MS = 500;
-/** Random part, exclusive: keeps replicas from asking at once. */
+/**
+ * Exclusive upper bound of the random part, which keeps replicas from requesting votes
+ * simultaneously.
+ */
 const DELAY_RANDOM_MS = 500;
-/** Each better sibling adds this. */
+/** Delay added for each better-ranked sibling. */
 const DELAY_RANK_MS = 1_000;
-/** Floor of the time a vote may take. */
+/** Lower bound of the election timeout. */
 const AUTH_TIMEOUT_MS_MIN = 2_000;
 
-/** Votes count this long after they were asked for, ms. */
+/** How long votes are accepted after they were requested, in ms. */
 export function authTimeoutMs(nodeTimeoutMs: number): number {
   return Math.max(nodeTimeoutMs * 2, AUTH_TIMEOUT_MS_MIN);
 }
 
-/** The next step of an election. `ElectionFacts` go in; there are no effects. */
+/** The next step of an election, computed from `ElectionFacts` without side effects. */
 export type ElectionDecision =
   | { readonly kind: 'schedule' }
   | { readonly kind: 'waitDelay' }
@@ -113,7 +117,7 @@ export function handleReplicaFailover(world: World, server: ServerState): void {
 function schedule(world: World, server: ServerState, nowMs: number): void {
   const { election, myself, beliefCause, manual, todo } = clusterOf(server);
   const master = masterOf(world, server, myself);
-  // By hand nobody waits; the number is drawn all the same.
+  // A manual failover has no delay, but the random number is still consumed.
   const isByHand = manual.endMs !== 0;
   const randomMs = nextBelow(world.random, server.random, DELAY_RANDOM_MS);
   const rank = isByHand ? 0 : getReplicaRank(world, server);
@@ -143,9 +147,8 @@ function schedule(world: World, server: ServerState, nowMs: number): void {
 }
 
 /**
- * Number of sibling replicas that announced a greater offset than ours; equal offsets share a rank. Replicas that
- * refuse to stand do not count.
- * Source: cluster.c, clusterGetSlaveRank.
+ * Number of sibling replicas that announced a greater offset than ours; equal offsets share a rank.
+ * Replicas flagged `nofailover` do not count. Source: cluster.c, clusterGetSlaveRank.
  */
 export function getReplicaRank(world: World, server: ServerState): number {
   const cluster = clusterOf(server);
@@ -166,7 +169,7 @@ export function getReplicaRank(world: World, server: ServerState): number {
   return rank;
 }
 
-/** A sibling turned out to be better: wait longer. The rank never shrinks. */
+/** Extends the delay if a sibling has turned out to be further ahead. The rank never decreases. */
 function raiseRank(world: World, server: ServerState): void {
   const { election } = clusterOf(server);
   const rank = getReplicaRank(world, server);
@@ -207,7 +210,7 @@ function requestFailoverAuth(world: World, server: ServerState, needed: number):
   cluster.todo.saveConfig = cluster.todo.updateState = cluster.todo.fsync = true;
 }
 
-/** AUTH_ACK: a vote for us. Redis does not check who voted before. */
+/** Handles AUTH_ACK, a vote for this node. Redis does not check for duplicate votes. */
 export function onAuthAck(world: World, server: ServerState, message: BusMessage): void {
   const cluster = clusterOf(server);
   const { election } = cluster;
@@ -251,8 +254,8 @@ function win(world: World, server: ServerState): void {
 }
 
 /**
- * Takes over role, replication and slots of the old master and tells everybody.
- * Source: cluster.c, clusterFailoverReplaceYourMaster.
+ * Takes over the old master's role, replication and slots, and broadcasts the change. Source:
+ * cluster.c, clusterFailoverReplaceYourMaster.
  */
 export function failoverReplaceYourMaster(
   world: World,
@@ -277,8 +280,8 @@ export function failoverReplaceYourMaster(
 }
 
 /**
- * AUTH_REQUEST: vote for the sender if every condition holds; otherwise say nothing (rule FO6).
- * Source: cluster.c, clusterSendFailoverAuthIfNeeded.
+ * Handles AUTH_REQUEST: votes for the sender if every condition holds, and otherwise sends no reply
+ * (rule FO6). Source: cluster.c, clusterSendFailoverAuthIfNeeded.
  */
 export function sendFailoverAuthIfNeeded(
   world: World,

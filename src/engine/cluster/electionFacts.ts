@@ -1,5 +1,6 @@
 /**
- * May a replica stand for election at all, and may a master vote for it: preconditions in Redis's order.
+ * The preconditions for a replica to start an election and for a master to vote for it, in Redis's
+ * order.
  *
  * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover (first half), clusterLogCantFailover,
  * clusterSendFailoverAuthIfNeeded. Rules FO2, FO3, FO6, FO12.
@@ -22,7 +23,7 @@ import { isMaster, masterOf } from './roles.ts';
 import { isNotClaiming } from './slots.ts';
 import { spanOf } from './slotSets.ts';
 
-/** A standing reason is logged again after this long. */
+/** An unchanged reason is logged again after this long. */
 const RELOG_MS = 300_000;
 /** After the master's FAIL nothing is logged for node-timeout plus this. */
 const SILENCE_MS = 5_000;
@@ -39,13 +40,13 @@ const BLOCK_TEXT: Partial<Record<FailoverBlock, string>> = {
   waitingVotes: 'Waiting for votes, but majority still not reached.',
 };
 
-/** Why this replica does not stand now; `none` = it may. */
+/** Why this replica cannot start an election now, or `none` if it can. */
 export function electionBlock(world: World, server: ServerState): FailoverBlock {
   const cluster = clusterOf(server);
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const master = masterOf(world, server, cluster.myself);
-  // By hand neither the master's health nor our own age or settings matter.
+  // A manual failover ignores the master's health, our data age and our settings.
   const isByHand = cluster.manual.endMs !== 0 && cluster.manual.canStart;
   if (isMaster(world, server, cluster.myself) || master === NOBODY) return 'masterNotFail';
   const isFailed = ((bus.flags[base + master] as number) & NodeFlag.fail) !== 0;
@@ -53,19 +54,23 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
   const own = isByHand ? 'none' : ownBlock(server);
   if (own === 'noReplicaFailover') return own;
   if (bus.numSlots[base + master] !== 0) return own;
-  // Others may know better: it fell silent before it could tell us that it had been elected.
+  // Our record may be stale: the master became unreachable before we learned of its election.
   return isMaster(world, server, master) ? 'masterWithoutSlots' : 'masterTakenForReplica';
 }
 
-/** Why a replica would not stand whatever becomes of its master: a setting, or the age of its copy. */
+/**
+ * Why a replica would not start an election even if its master failed: a setting, or the age of its
+ * data.
+ */
 export function ownBlock(server: ServerState): FailoverBlock {
   if (configBool(server, 'cluster-replica-no-failover')) return 'noReplicaFailover';
   if (!isDataTooOld(server)) return 'none';
-  // To Redis that is the age of the epoch: the same refusal, and the same line in the log.
+  // Redis treats data that was never synced as dating from the Unix epoch, with the same rejection
+  // and log line.
   return wasEverInSync(server) ? 'dataTooOld' : 'neverInSync';
 }
 
-/** Our copy is older than cluster-replica-validity-factor allows (0 = any age will do). */
+/** Whether our data is older than cluster-replica-validity-factor allows (0 allows any age). */
 function isDataTooOld(server: ServerState): boolean {
   const timeout = configNumber(server, 'cluster-node-timeout');
   const factor = configNumber(server, 'cluster-replica-validity-factor');
@@ -77,8 +82,8 @@ function isDataTooOld(server: ServerState): boolean {
 }
 
 /**
- * Remembers, traces and (sparingly, as Redis) logs why no election happens.
- * Source: cluster.c, clusterLogCantFailover.
+ * Records and traces why no election is held, and logs it with Redis's rate limit. Source:
+ * cluster.c, clusterLogCantFailover.
  */
 export function logCantFailover(world: World, server: ServerState, block: FailoverBlock): void {
   const { election } = clusterOf(server);
@@ -97,7 +102,7 @@ export function logCantFailover(world: World, server: ServerState, block: Failov
   if (!isQuiet) logBlock(world, server, block, now);
 }
 
-/** Not while the master's FAIL is fresh: then elections are only taking their time. */
+/** Logs the reason, except shortly after the master's FAIL, when a delay is normal. */
 function logBlock(world: World, server: ServerState, block: FailoverBlock, now: number): void {
   const { election, failTimeMs, myself } = clusterOf(server);
   const failedAt = failTimeMs.get(masterOf(world, server, myself)) ?? 0;
@@ -106,7 +111,7 @@ function logBlock(world: World, server: ServerState, block: FailoverBlock, now: 
   log(world, server, 'warning', `Currently unable to failover: ${BLOCK_TEXT[block] ?? ''}`);
 }
 
-/** Why a master does not vote for the sender: code and Redis's text; null = it votes. */
+/** Why a master denies its vote to the sender, as a code and Redis's message; null if it votes. */
 export function voteRefusal(
   world: World,
   server: ServerState,
@@ -143,7 +148,7 @@ function votedRecently(
   return ['votedRecently', `can't vote about this master before ${spacing - since} milliseconds`];
 }
 
-/** The candidate claims a slot that we know to be owned with a newer epoch. */
+/** Denies the vote if the candidate claims a slot that we know has an owner with a newer epoch. */
 function newerSlotOwner(
   world: World,
   server: ServerState,

@@ -1,8 +1,9 @@
 /**
- * Epochs: the cluster's logical clock (currentEpoch) and each master's claim stamp (configEpoch).
+ * Epochs: the cluster's logical clock (currentEpoch) and the version of each master's slot claims
+ * (configEpoch).
  *
- * Source: redis 7.0.15, cluster.c, clusterHandleConfigEpochCollision, clusterBumpConfigEpochWithoutConsensus,
- * clusterGetMaxEpoch. Rules EP1-EP4.
+ * Source: redis 7.0.15, cluster.c, clusterHandleConfigEpochCollision,
+ * clusterBumpConfigEpochWithoutConsensus, clusterGetMaxEpoch. Rules EP1-EP4.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -22,8 +23,8 @@ function getMaxEpoch(world: World, server: ServerState): number {
 }
 
 /**
- * Takes a new, greatest epoch without asking anybody; false when ours is already unique and greatest.
- * Source: cluster.c, clusterBumpConfigEpochWithoutConsensus.
+ * Takes a new, greatest epoch without a vote. Returns false if ours is already unique and the
+ * greatest. Source: cluster.c, clusterBumpConfigEpochWithoutConsensus.
  */
 export function bumpConfigEpochWithoutConsensus(world: World, server: ServerState): boolean {
   const cluster = clusterOf(server);
@@ -39,8 +40,8 @@ export function bumpConfigEpochWithoutConsensus(world: World, server: ServerStat
 }
 
 /**
- * Two masters with one epoch: the one with the smaller ID moves to a new one.
- * Source: cluster.c, clusterHandleConfigEpochCollision.
+ * If two masters have the same epoch, the one with the smaller ID takes a new one. Source:
+ * cluster.c, clusterHandleConfigEpochCollision.
  */
 export function handleConfigEpochCollision(
   world: World,
@@ -52,7 +53,7 @@ export function handleConfigEpochCollision(
   const base = firstCellOf(world.bus, server.process);
   const me = base + cluster.myself;
   const own = world.bus.configEpoch[me] as number;
-  // The packet and our record must both say so: an old packet of a node that has moved on is no collision.
+  // Both the packet and our record must show the same epoch. A stale packet is not a collision.
   if (senderEpoch !== own || world.bus.configEpoch[base + sender] !== own) return;
   if (!isMaster(world, server, sender) || !isMaster(world, server, cluster.myself)) return;
   if (nodeId(world, sender) <= nodeId(world, cluster.myself)) return;

@@ -1,12 +1,12 @@
 /**
- * The short way of the bus: an expected heartbeat at a server that sleeps, in one go.
+ * The fast path of the cluster bus: handles an expected heartbeat at an idle server in one step.
  *
- * Most events of an idle cluster are heartbeats that find their receiver asleep and tell of its sender
- * nothing new. What such a one does is known beforehand: one iteration of the receiver's loop that reads
- * it, answers if it is a PING, believes its gossip and sleeps again. This does just that, with the same
- * functions and the same costs, without the queues in between (a socket's unread segments, its process's
- * ready list, the messages that wait for the loop's end): they would be filled and emptied within the call.
- * Whatever is not as expected goes the long way; a test holds the two against each other.
+ * Most events in an idle cluster are heartbeats that reach a sleeping receiver and carry no change
+ * about their sender. Their effect is predictable: one loop iteration reads the packet, replies if
+ * it is a PING, applies its gossip and sleeps again. This module does exactly that, with the same
+ * functions and costs. It skips the intermediate queues (the socket's unread segments, the
+ * process's ready list and the outbox), which would be filled and emptied within the call. Anything
+ * unexpected takes the general path, and a test compares the two.
  */
 import type { Host } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -37,10 +37,16 @@ import { headerNote } from './knownHeaders.ts';
 import { isQuiet } from './quietNode.ts';
 import { buildHeartbeat } from './send.ts';
 
-/** A timer that is due sooner may have its turn in the same iteration: more than any heartbeat costs. */
+/**
+ * A timer due within this time may run in the same iteration. The value exceeds the cost of any
+ * heartbeat.
+ */
 export const TIMER_US = 1_500;
 
-/** A segment arrives at a process: an expected heartbeat is heard here, anything else by `onNetArrive`. */
+/**
+ * Handles a segment that arrives at a process. Anything but an expected heartbeat goes to
+ * `onNetArrive`.
+ */
 export function onHeartbeatArrive(
   world: World,
   from: number,
@@ -54,7 +60,7 @@ export function onHeartbeatArrive(
   if (
     (role === SocketRole.busIn || role === SocketRole.busOut) &&
     words[(from & ~1) * SOCKET_WORDS + Word.generation] === generation &&
-    // The answer can be written at once.
+    // The reply can be written immediately.
     (words[there + Word.queuedBytes] as number) < SOCKET_BUFFER_BYTES &&
     isClear(net, from ^ 1)
   ) {
@@ -75,7 +81,7 @@ export function onHeartbeatArrive(
   onNetArrive(world, from, generation, seg);
 }
 
-/** It sleeps, and its timer will not wake it just now. */
+/** Whether the server is sleeping and its timer is not about to fire. */
 export function isAsleep(nowUs: number, process: Process, server: ServerState): boolean {
   return (
     process.state === 'running' &&
@@ -86,7 +92,7 @@ export function isAsleep(nowUs: number, process: Process, server: ServerState): 
   );
 }
 
-/** One heartbeat of a node that everybody is well with, on the link that is meant for it. */
+/** Whether the write is a single heartbeat from a healthy node, on that node's own link. */
 function isExpected(
   world: World,
   server: ServerState,
@@ -112,8 +118,9 @@ function isExpected(
 }
 
 /**
- * The iteration. What it costs and notes is written out here once more, with the clock looked up once: calling the
- * functions of `packets.ts`, `send.ts` and `server/loop.ts` instead took 7 % of the speed of 6 and of 30 idle nodes.
+ * The loop iteration for one heartbeat. Its costs and bookkeeping are duplicated here, with a
+ * single clock read, because calling the functions of `packets.ts`, `send.ts` and `server/loop.ts`
+ * made idle clusters of 6 and 30 nodes 7 % slower.
  */
 function hear(
   world: World,

@@ -1,5 +1,5 @@
 /**
- * From one node's suspicion to everybody's certainty: PFAIL, failure reports, FAIL, and the way back.
+ * Failure detection: PFAIL, failure reports, FAIL, and clearing these flags.
  *
  * Source: redis 7.0.15, cluster.c, clusterNodeAddFailureReport, markNodeAsFailingIfNeeded,
  * clearNodeFailureIfNeeded. Rules FD4-FD10.
@@ -15,7 +15,10 @@ import { clusterOf } from './ClusterState.ts';
 import { endQuiet } from './quietNode.ts';
 import { sendFail } from './send.ts';
 
-/** Failure reports, FAIL of a slot owner, and votes about one master last this many node-timeouts. */
+/**
+ * Validity period, in node timeouts, of failure reports, a slot owner's FAIL flag, and a vote about
+ * a master.
+ */
 export const VALIDITY_TIMEOUTS = 2;
 
 /** Votes or reports needed: more than half of the masters with slots. */
@@ -23,7 +26,7 @@ export function quorum(size: number): number {
   return Math.floor(size / 2) + 1;
 }
 
-/** PFAIL is set: we waited `silentMs` for an answer, longer than the node-timeout. */
+/** Marks a node PFAIL because it has not replied for `silentMs`, which exceeds the node timeout. */
 export function markPfail(
   world: World,
   server: ServerState,
@@ -37,7 +40,8 @@ export function markPfail(
   endQuiet(server);
   log(world, server, 'debug', `*** NODE ${nodeId(world, column)} possibly failing`);
   const subject = processOf(world, column);
-  // The node itself does not know why; the trace may say which fault began the silence.
+  // The observer does not know the cause, but the trace can cite the fault that made the node
+  // unreachable.
   const fault = world.faultSeq[subject] ?? -1;
   const facts = { subject, silentMs, timeoutMs: cluster.nodeTimeoutMs };
   const seq = emit(world, server.process, 'node.pfail', facts, fault);
@@ -45,8 +49,8 @@ export function markPfail(
 }
 
 /**
- * A master says that `subject` fails; enough such reports and our own suspicion make it FAIL.
- * Source: cluster.c, clusterNodeAddFailureReport.
+ * Records a master's report that `subject` is failing. Enough reports plus our own PFAIL make it
+ * FAIL. Source: cluster.c, clusterNodeAddFailureReport.
  */
 export function addFailureReport(
   world: World,
@@ -80,7 +84,7 @@ export function addFailureReport(
   markNodeAsFailingIfNeeded(world, server, subject);
 }
 
-/** The reporter no longer thinks so. Source: cluster.c, clusterNodeDelFailureReport. */
+/** Withdraws a master's failure report. Source: cluster.c, clusterNodeDelFailureReport. */
 export function delFailureReport(
   world: World,
   server: ServerState,
@@ -101,8 +105,8 @@ export function delFailureReport(
 }
 
 /**
- * Reports not older than two node-timeouts; older ones are forgotten here.
- * Source: cluster.c, clusterNodeFailureReportsCount, clusterNodeCleanupFailureReports.
+ * Counts the reports from the last two node timeouts and drops older ones. Source: cluster.c,
+ * clusterNodeFailureReportsCount, clusterNodeCleanupFailureReports.
  */
 export function failureReportsCount(world: World, server: ServerState, subject: number): number {
   const { failReports, reportLog } = clusterOf(server);
@@ -115,7 +119,7 @@ export function failureReportsCount(world: World, server: ServerState, subject: 
   return reports.size;
 }
 
-/** Reports from before this moment have expired, wall ms. */
+/** The wall-clock ms before which reports have expired. */
 export function oldestReportMs(world: World, server: ServerState): number {
   return serverMs(world, server) - clusterOf(server).nodeTimeoutMs * VALIDITY_TIMEOUTS;
 }
@@ -145,7 +149,7 @@ export function markNodeAsFailingIfNeeded(
   sendFail(world, server, subject);
 }
 
-/** FAIL is set, by our own count or because a FAIL message says so. */
+/** Marks a node FAIL, either by our own quorum count or because of a FAIL message. */
 export function setFail(
   world: World,
   server: ServerState,
@@ -172,7 +176,10 @@ export function setFail(
   cluster.todo.saveConfig = true;
 }
 
-/** A PONG came on our own link: PFAIL is over, FAIL perhaps. Source: cluster.c, clearNodeFailureIfNeeded. */
+/**
+ * Handles a PONG on our outbound link: clears PFAIL, and clears FAIL if the conditions allow.
+ * Source: cluster.c, clearNodeFailureIfNeeded.
+ */
 export function clearNodeFailureIfNeeded(world: World, server: ServerState, column: number): void {
   const cluster = clusterOf(server);
   const { bus } = world;

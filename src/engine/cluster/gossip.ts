@@ -1,8 +1,9 @@
 /**
- * Writes what a heartbeat says of other nodes. (Its receiver reads that in `processGossipSection.ts`.)
+ * Builds the gossip section of a heartbeat. The receiver reads it in `processGossipSection.ts`.
  *
- * A tenth of the known nodes (at least 3), drawn with replacement from the dictionary, the destination not
- * excluded; then every node in PFAIL. Source: redis 7.0.15, cluster.c, clusterSendPing. Rules GO1-GO5.
+ * It contains a tenth of the known nodes (at least 3), sampled with replacement from the dictionary
+ * and possibly including the destination, followed by every PFAIL node. Source: redis 7.0.15,
+ * cluster.c, clusterSendPing. Rules GO1-GO5.
  */
 import { nextBelow, nextUint32 } from '../../base/random.ts';
 import { freshDict } from './dict.ts';
@@ -23,14 +24,17 @@ import { ENTRY_COLUMN, GOSSIP_ENTRY_BYTES, HEADER_BYTES, type BusMessage } from 
 import { suspectsOf } from './suspects.ts';
 import { writeNews } from './wideGossip.ts';
 
-/** With more nodes a heartbeat always finds as many to tell of as it wants (but once in 100,000). */
+/**
+ * Above this many nodes, sampling fills the gossip section in all but one of 100,000 heartbeats.
+ */
 export const SMALL_NODES_MAX = 20;
 
 const BAD_NEWS = NodeFlag.pfail | NodeFlag.fail;
 
 /**
- * Columns already in the packet being built: `stamps[column] === stamp`. Scratch, never state. Dictionaries name
- * columns in 16 bits; an array that never changes is reached in fewer steps.
+ * Marks the columns already in the packet being built: `stamps[column] === stamp`. A scratch
+ * buffer, not part of the state. Columns have 16 bits, so the array has a fixed size, which makes
+ * access faster.
  */
 const stamps = new Int32Array(0x1_0001);
 const STAMP = 0x1_0000;
@@ -41,17 +45,17 @@ function nextStamp(): number {
   return stamp;
 }
 
-/** Flags of all entries chosen for the packet. Scratch as well. */
+/** The combined flags of all entries chosen for the packet. Not part of the state. */
 let chosenFlags = 0;
 
 /**
- * Number of other nodes described in one PING or PONG, before suspects are added.
+ * Number of other nodes described in one PING or PONG, before PFAIL nodes are added.
  *
- * A tenth of the nodes we know, at least 3, never more than there are beside us and the receiver. Why a
- * tenth: in two node-timeouts two nodes exchange at least 8 packets, so a suspect can expect reports
- * from 8/10 of the masters before the first report expires, well over a majority.
+ * A tenth of the nodes we know, at least 3, and never more than exist besides us and the receiver.
+ * Why a tenth: in two node timeouts two nodes exchange at least 8 packets, so a failing node can
+ * expect reports from 8/10 of the masters before the first report expires, well over a majority.
  *
- * @param knownNodes nodes in our table, ourselves and those in handshake included
+ * @param knownNodes nodes in our table, including ourselves and nodes in handshake
  *
  * Source: redis 7.0.15, cluster.c, clusterSendPing. Rule GO1.
  */
@@ -60,9 +64,10 @@ export function gossipEntriesWanted(knownNodes: number): number {
 }
 
 /**
- * Writes the gossip section of the next heartbeat: its entries, size, and whether it brings bad news.
+ * Writes the gossip section of the next heartbeat: its entries, its size, and whether it reports a
+ * failure.
  *
- * @param to column of the receiver; -1 = several
+ * @param to column of the receiver, or -1 if there are several
  */
 export function writeGossip(
   world: World,
@@ -82,24 +87,26 @@ export function writeGossip(
   }
   if (takesSample(cluster)) writeNews(world, server, cluster, message, wanted, to);
   else writeDrawn(world, server, cluster, message, wanted);
-  // Entries are state: nothing of the message written here before may be left behind.
+  // Entries are part of the state, so clear what is left from this message's previous use.
   const entries = message.entries as Int32Array;
   for (let k = message.entriesEnd; k < before; k++) entries[k] = 0;
   message.addresses =
     cluster.elsewhere === 0 ? null : addressesOf(world, server, entries, message.entriesEnd);
 }
 
-/** Whether its heartbeats take their nodes by one draw (`wideGossip.ts`). */
+/** Whether this node samples its gossip entries with a single random number (`wideGossip.ts`). */
 export function takesSample({ known, handshakes, pfailNodes }: ClusterState): boolean {
   return known.length > SMALL_NODES_MAX && handshakes.length === 0 && pfailNodes === 0;
 }
 
-/** Whether its heartbeats refer to one set of suspects, instead of each having an entry for every one. */
+/**
+ * Whether this node's heartbeats share one set of PFAIL nodes instead of listing each as an entry.
+ */
 function sharesSuspects(cluster: ClusterState): boolean {
   return isLarge(cluster) && cluster.elsewhere === 0;
 }
 
-/** The addresses that we believe the nodes of the entries to have. */
+/** Our recorded addresses of the nodes in the entries. */
 function addressesOf(
   { bus }: World,
   server: ServerState,
@@ -132,7 +139,7 @@ function writeDrawn(
   message.flagged = shared > 0 || (chosenFlags & BAD_NEWS) !== 0;
 }
 
-/** Writes drawn nodes to `entries`, `most` at most, and returns how many numbers it wrote. */
+/** Writes up to `most` sampled nodes to `entries`, and returns how many numbers it wrote. */
 function drawFresh(
   world: World,
   server: ServerState,
@@ -147,7 +154,7 @@ function drawFresh(
   const mark = nextStamp();
   const unfit = unfitNow(server);
   const end = most * 2;
-  // Nodes in handshake are in the dictionary too: drawn, they only use up a try and a fresh node.
+  // Nodes in handshake are in the dictionary too. Sampling one only uses up a try and a fresh node.
   const nameless = cluster.handshakes.length;
   const nodes = cluster.known.length + nameless;
   let fresh = nodes - 2;
@@ -164,13 +171,15 @@ function drawFresh(
     const column = order[at] as number;
     const cell = (base + column) | 0;
     const its = flags[cell] as number;
-    // Ourselves and suspects are passed over; a node that cannot be told at all is also no longer fresh.
+    // We skip ourselves and PFAIL nodes. A node that is excluded from gossip also reduces the fresh
+    // count.
     const isSpoken = +((its & PASSED_OVER) === 0);
     if ((its & unfit & -isSpoken) !== 0) {
       fresh--;
       continue;
     }
-    // Written in any case and kept if it is new: chance decides, and a processor that guesses wrong loses more.
+    // Always write the entry and keep it only if it is new. The outcome is random, so a branch
+    // would often be mispredicted.
     const isNew = isSpoken & +(stamps[column] !== mark);
     stamps[column] = mark;
     const sec = gossipSec[cell] as number;
@@ -185,7 +194,7 @@ function drawFresh(
   return written;
 }
 
-/** Writes every suspect behind the first `at` numbers and returns the new end. */
+/** Appends every PFAIL node after the first `at` numbers and returns the new end. */
 function appendSuspects(
   { bus }: World,
   server: ServerState,

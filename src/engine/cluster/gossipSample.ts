@@ -1,21 +1,26 @@
 /**
- * A dictionary laid out so that a heartbeat of a large cluster takes its nodes from one place.
+ * Lays out a dictionary so that a heartbeat in a large cluster can read its gossip nodes from one
+ * contiguous range.
  *
- * Think of the dictionary as a ring on which each bucket has as much room as any other and the nodes of its chain
- * share it. A heartbeat that tells of 30 nodes takes those at 30 points evenly spread over the ring, starting
- * anywhere. The sample holds the ring in the order in which such points follow each other: a heartbeat reads on
- * from a place drawn at random.
+ * Think of the dictionary as a ring in which every bucket has an equal arc, divided among the nodes
+ * of its chain. A heartbeat with 30 entries takes the nodes at 30 evenly spaced points, starting
+ * anywhere. The sample stores the ring in the order in which such points follow each other, so a
+ * heartbeat reads sequentially from a random index.
  */
 import type { DictLayout } from './ClusterState.ts';
 
-/** Room of a bucket, in places: chains of 1, 2, 3, 4 and 6 share it evenly, longer ones nearly. */
+/**
+ * Positions for each bucket. Chains of 1, 2, 3, 4 and 6 nodes divide it evenly, and longer ones
+ * nearly so.
+ */
 const BUCKET_PLACES = 12;
 
 /**
  * Lays out the sample.
  *
- * @param wanted how many nodes a heartbeat tells of; fewer than there are buckets
- * @returns columns; the first `wanted` - 1 stand behind the last once more, so that one can read on anywhere
+ * @param wanted the number of entries in a heartbeat; less than the number of buckets
+ * @returns columns, with the first `wanted` - 1 repeated at the end so that a read can start
+ *   anywhere
  */
 export function layOutSample({ order, chains }: DictLayout, wanted: number): Uint16Array {
   const places = chains.length * BUCKET_PLACES;
@@ -29,12 +34,12 @@ export function layOutSample({ order, chains }: DictLayout, wanted: number): Uin
   return sample;
 }
 
-/** The place at which a heartbeat starts to read, from 32 random bits. */
+/** The index at which a heartbeat starts reading, derived from 32 random bits. */
 export function firstOfSample(sample: Uint16Array, wanted: number, draw: number): number {
   return (draw * ((sample.length - wanted + 1) / 0x1_0000_0000)) | 0;
 }
 
-/** The largest step up to `most` that comes past every place before it is back at the first. */
+/** The largest step up to `most` that visits every position before it returns to the first. */
 function coprimeBelow(places: number, most: number): number {
   let step = most;
   while (commonDivisor(places, step) > 1) step--;

@@ -1,8 +1,8 @@
 /**
- * How nodes get to know each other: MEET by address, discovery by gossip, forgetting, changed identities.
+ * Cluster membership: MEET by address, discovery through gossip, FORGET, and changed node IDs.
  *
- * Source: redis 7.0.15, cluster.c, clusterStartHandshake, clusterProcessGossipSection, clusterAddNode,
- * clusterDelNode, clusterBlacklist*. Rules HS1-HS9.
+ * Source: redis 7.0.15, cluster.c, clusterStartHandshake, clusterProcessGossipSection,
+ * clusterAddNode, clusterDelNode, clusterBlacklist*. Rules HS1-HS9.
  */
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
 import { nextHex } from '../../base/random.ts';
@@ -33,12 +33,15 @@ import { letGoInLink, letGoOutLink } from './resting/close.ts';
 import { nodeRemoveReplica } from './roles.ts';
 import { delSlot } from './slots.ts';
 
-/** Seconds during which a forgotten node is not taken back from gossip. */
+/** Seconds during which gossip cannot re-add a forgotten node. */
 const BLACKLIST_SECONDS = 60;
-/** A handshake lives at least this long, ms. */
+/** Minimum handshake timeout, in ms. */
 const HANDSHAKE_MS_MIN = 1_000;
 
-/** Flags of a gossip entry that a node is born with: all that travel but the sender's own business. */
+/**
+ * The flags that a newly discovered node inherits from its gossip entry: all wire flags except
+ * those local to the sender.
+ */
 const LEARNT_FLAGS =
   NodeFlag.master |
   NodeFlag.slave |
@@ -48,8 +51,8 @@ const LEARNT_FLAGS =
   NodeFlag.noFailover;
 
 /**
- * Adds a node to the table; flags and address as given. Its link is made by the next tick.
- * Source: cluster.c, clusterAddNode.
+ * Adds a node to the table with the given flags and address. The next tick connects to it. Source:
+ * cluster.c, clusterAddNode.
  */
 export function addNode(
   world: World,
@@ -71,15 +74,15 @@ export function addNode(
   growDict(cluster);
   if ((flags & (NodeFlag.myself | NodeFlag.noaddr)) === 0) cluster.unlinked++;
   if ((flags & NodeFlag.pfail) !== 0) cluster.pfailFlags++;
-  // Since when is not known: `fail_time` is 0.
+  // The time of the failure is unknown, so `fail_time` is 0.
   if ((flags & NodeFlag.fail) !== 0) cluster.failTimeMs.set(column, 0);
   refreshUntold(bus, cell);
   touchDue(bus, cell);
 }
 
 /**
- * Removes a node and every trace of it in this row: slots, reports, links, replicas' pointers.
- * Source: cluster.c, clusterDelNode.
+ * Removes a node and all references to it from this row: slots, reports, links and its replicas'
+ * master pointers. Source: cluster.c, clusterDelNode.
  */
 export function delNode(world: World, server: ServerState, column: number): void {
   const cluster = clusterOf(server);
@@ -110,7 +113,7 @@ export function delNode(world: World, server: ServerState, column: number): void
   cluster.dict.isStale = true;
 }
 
-/** Forgets reports by the node and about it, when it failed, when we voted about it, since when it was an orphan. */
+/** Drops the reports from and about a node, and its fail time, vote time and orphaned time. */
 function forgetOpinions(cluster: ClusterState, column: number): void {
   cluster.reportLog?.forget(column);
   cluster.failReports.delete(column);
@@ -123,7 +126,7 @@ function forgetOpinions(cluster: ClusterState, column: number): void {
   cluster.beliefCause.delete(column);
 }
 
-/** A known sender tells of an ID that we do not know: we believe it, flags included. */
+/** Adds an unknown node ID that a known sender gossips about, with the gossiped flags. */
 export function discoverNode(
   world: World,
   server: ServerState,
@@ -147,7 +150,7 @@ export function startHandshake(world: World, server: ServerState, address: Addre
   if (!isPending) createHandshakeNode(world, server, number, true);
 }
 
-/** Adds a node known by its address only; `meet`: our first packet introduces us. */
+/** Adds a node that is known only by its address. If `meet` is set, our first packet is a MEET. */
 export function createHandshakeNode(
   world: World,
   server: ServerState,
@@ -168,7 +171,7 @@ export function createHandshakeNode(
   growDict(cluster);
 }
 
-/** Each tick: handshakes that nobody answered are given up after max(node-timeout, 1 s). */
+/** Runs each tick and drops handshakes that got no reply within max(node timeout, 1 s). */
 export function expireHandshakes(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   if (cluster.handshakes.length === 0) return;
@@ -182,7 +185,7 @@ export function expireHandshakes(world: World, server: ServerState): void {
   });
 }
 
-/** CLUSTER FORGET with a temporary ID; false when no handshake has it. */
+/** CLUSTER FORGET with a temporary ID. Returns false if no handshake has that ID. */
 export function forgetHandshake(world: World, server: ServerState, tempId: string): boolean {
   const cluster = clusterOf(server);
   const handshake = cluster.handshakes.find((other) => other.tempId === tempId);
@@ -200,7 +203,10 @@ export function dropHandshakes(world: World, server: ServerState): void {
   cluster.handshakes = [];
 }
 
-/** The peer of a handshake told its ID: the temporary node becomes the real one, or vanishes. */
+/**
+ * Handles the ID received from a handshake peer: the temporary node becomes the real one, or is
+ * dropped.
+ */
 export function completeHandshake(
   world: World,
   server: ServerState,
@@ -235,7 +241,7 @@ export function completeHandshake(
   cluster.todo.saveConfig = true;
 }
 
-/** CLUSTER FORGET: removed now, and not taken back from gossip for a minute. */
+/** CLUSTER FORGET: removes the node and prevents gossip from re-adding it for a minute. */
 export function forgetNode(world: World, server: ServerState, column: number): void {
   const cluster = clusterOf(server);
   cluster.blacklist.set(nodeId(world, column), server.unixtime + BLACKLIST_SECONDS);

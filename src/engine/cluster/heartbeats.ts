@@ -1,43 +1,44 @@
 /**
- * Heartbeats are most of what a cluster says: their messages are written anew when they have been read,
- * instead of being left behind. Scratch, never state: which message is used again changes nothing.
+ * An object pool for heartbeat messages, which make up most cluster traffic. The pool is not part
+ * of the state: which object is reused has no effect on a run.
  *
- * Only who has read a message and keeps nothing of it gives it back; one that is lost on its way is
- * simply forgotten.
+ * A message is returned only by a receiver that has read it and keeps no reference to it. A message
+ * lost in transit is left to the garbage collector.
  */
 import type { BusMessage } from './message.ts';
 
 export type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 
-/** One write to a link: a heartbeat alone. */
+/** A write to a link that consists of a single heartbeat. */
 export type Heartbeat = [Writable<BusMessage> & { entries: Int32Array }];
 
-/** Kept at most: what a burst of a large cluster has on its way. */
+/** Maximum pool size: the number of messages in flight during a burst in a large cluster. */
 const SPARE_MAX = 4_096;
 
 const spare: Heartbeat[] = [];
 
-/** A message with anything in it, if one is left over. */
+/** Takes a message with arbitrary content from the pool, if there is one. */
 export function takeHeartbeat(): Heartbeat | undefined {
   return spare.pop();
 }
 
-/** The reader is done with this write: nobody holds it any more. */
+/** Returns a write to the pool. The caller must hold the last reference to it. */
 export function giveBack(write: readonly BusMessage[]): void {
   if (write.length !== 1 || write[0]?.entries === null) return;
   if (spare.length < SPARE_MAX) spare.push(write as unknown as Heartbeat);
 }
 
-/** Numbers that messages have been given of the newest slab. */
+/** The current slab, and how many of its numbers have been allocated to messages. */
 let slab = new Int32Array(0);
 let given = 0;
 const SLAB = 65_536;
-/** Arrays no longer than this are kept by the JavaScript engine within the array object itself. */
+/** The JavaScript engine stores arrays up to this length inside the array object itself. */
 const FEW = 16;
 
 /**
- * Room for the entries of a heartbeat, zeroed. A slab serves many: when a large cluster starts, a million are
- * on their way at once, and memory of its own for each would cost more than what is written into it.
+ * Allocates a zeroed array for a heartbeat's entries from a shared slab. When a large cluster
+ * starts, a million heartbeats are in flight, and a separate buffer for each would cost more than
+ * its content.
  */
 export function takeNumbers(count: number): Int32Array {
   if (count <= FEW || count > SLAB) return new Int32Array(count);

@@ -1,11 +1,12 @@
 /**
- * Hearing the same again: most heartbeats repeat what the sender said of itself before, and nothing of it
- * can change the receiver. Then epochs, roles and slots are not compared anew.
+ * Skips repeated headers. Most heartbeats repeat what their sender announced before and cannot
+ * change the receiver, so epochs, roles and slots need not be compared again.
  *
- * A sender numbers its headers (`headingOf`): one number, one content, but for the replication offset, which
- * moves all the time, changes nothing else and is taken from every header. A receiver notes the number of a header
- * that left nothing to do, together with its own count of changes (`beliefs`): whatever it saves to
- * nodes.conf or judges its state by makes every note void.
+ * A sender numbers its headers (`headingOf`), and equal numbers mean equal content. The exception
+ * is the replication offset, which changes constantly, affects nothing else and is read from every
+ * header. A receiver caches the number of a header that needed no action, together with its own
+ * version counter (`beliefs`). Any change that it saves to nodes.conf or that affects its cluster
+ * state invalidates all cached numbers.
  */
 import { laidOut } from '../../base/stateCopy.ts';
 import type { World } from '../kernel/World.ts';
@@ -16,10 +17,13 @@ import type { Header, Heading } from './message.ts';
 import { isMaster } from './roles.ts';
 import { slotSetOf } from './slots.ts';
 
-/** Headings a world numbers, at most, before notes of different beliefs could look alike. */
+/**
+ * Maximum number of headers in a world. Beyond it, cache keys from different versions could
+ * collide.
+ */
 const HEADINGS = 2 ** 32;
 
-/** Our present header, numbered; the last one stands as long as it says the same. */
+/** Our current numbered header. The previous one is reused while its content is unchanged. */
 export function headingOf(world: World, server: ServerState): Heading {
   const cluster = clusterOf(server);
   const subject = subjectOf(world, server);
@@ -32,7 +36,7 @@ export function headingOf(world: World, server: ServerState): Heading {
   return cluster.heading;
 }
 
-/** False also while it is not known which slots it would name. */
+/** Whether the cached header is up to date. Also false while its slot set has not been computed. */
 export function isHeadingCurrent(world: World, server: ServerState): boolean {
   const { heading } = clusterOf(server);
   const now = contentOf(world, server, subjectOf(world, server));
@@ -47,7 +51,10 @@ export function isHeadingCurrent(world: World, server: ServerState): boolean {
   );
 }
 
-/** A replica speaks for its master: epoch and slots are that one's. */
+/**
+ * The node whose epoch and slots our header carries: our master if we are a replica, otherwise
+ * ourselves.
+ */
 function subjectOf({ bus }: World, server: ServerState): number {
   const { myself } = clusterOf(server);
   const master = bus.slaveOf[cellOf(bus, server.process, myself)] as number;
@@ -68,13 +75,13 @@ function contentOf({ bus }: World, server: ServerState, subject: number): Omit<H
   };
 }
 
-/** Something that is compared with headers may have changed here. */
+/** Invalidates the header cache, because state that headers are compared with may have changed. */
 export function forgetKnownHeaders(cluster: ClusterState): void {
   cluster.beliefs++;
   cluster.voice.shared = null;
 }
 
-/** The sender said this before, and it left nothing to do. */
+/** Whether this header was received from the sender before and needed no action. */
 export function isKnownHeader(
   world: World,
   cluster: ClusterState,
@@ -85,7 +92,7 @@ export function isKnownHeader(
   return world.bus.near[cell * NEAR + Near.heard] === headerNote(cluster, message);
 }
 
-/** Notes a header that was heard in full, if hearing it again would change nothing. */
+/** Caches a fully processed header if processing it again would change nothing. */
 export function noteKnownHeader(world: World, server: ServerState, message: Header): void {
   const cluster = clusterOf(server);
   const cell = cellOf(world.bus, server.process, message.sender);
@@ -94,7 +101,7 @@ export function noteKnownHeader(world: World, server: ServerState, message: Head
     world.bus.near[cell * NEAR + Near.heard] = headerNote(cluster, message);
 }
 
-/** The note that stands for a header with this number. */
+/** The cache key of a header: its number combined with our version counter. */
 export function headerNote(cluster: ClusterState, message: Header): number {
   return message.heading.number + cluster.beliefs * HEADINGS;
 }

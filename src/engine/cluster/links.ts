@@ -1,8 +1,9 @@
 /**
- * Bus links: one outgoing to every peer, made by our cron; one incoming from every peer.
+ * Cluster bus links: an outbound link to every peer, opened by our cron, and an inbound link from
+ * every peer.
  *
- * Source: redis 7.0.15, cluster.c, clusterNodeCronHandleReconnect, clusterLinkConnectHandler, freeClusterLink,
- * clusterAcceptHandler. Rules LK1-LK8, LK11.
+ * Source: redis 7.0.15, cluster.c, clusterNodeCronHandleReconnect, clusterLinkConnectHandler,
+ * freeClusterLink, clusterAcceptHandler. Rules LK1-LK8, LK11.
  */
 import type { World } from '../kernel/World.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -35,7 +36,7 @@ import { restLater } from './resting/rest.ts';
 import { dialInVain } from './resting/unanswered.ts';
 import { isFor, sendHeartbeat } from './send.ts';
 
-/** Starts a non-blocking connect to where we believe a known node to be. */
+/** Starts a non-blocking connect to a known node's recorded address. */
 export function connectToNode(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
@@ -48,7 +49,7 @@ export function connectToNode(world: World, server: ServerState, column: number)
   touchDue(bus, cell);
 }
 
-/** Starts a connect to an address we were told of; links of handshakes refer to them as `-2 - number`. */
+/** Starts a connect to a handshake's address. The link refers to the handshake as `-2 - number`. */
 export function connectToHandshake(world: World, server: ServerState, handshake: Handshake): void {
   const address = world.bus.addresses.rows[handshake.address] as Address;
   server.cpuUs += machineProfile(server.machine).connectUs;
@@ -67,7 +68,7 @@ function openLink(
 }
 
 /**
- * Our connect succeeded: say PING (or MEET). A ping pending from before stays pending since then.
+ * Sends PING (or MEET) once our connect has succeeded. An earlier pending ping keeps its send time.
  * Source: cluster.c, clusterLinkConnectHandler.
  */
 export function linkConnectHandler(world: World, server: ServerState, socket: number): void {
@@ -97,7 +98,7 @@ export function findHandshake(server: ServerState, ref: number): Handshake | und
   return clusterOf(server).handshakes.find((handshake) => handshake.number === -2 - ref);
 }
 
-/** Drops our link to a node; the next tick makes a new one. A pending ping stays pending. */
+/** Drops our outbound link to a node; the next tick reconnects. A pending ping stays pending. */
 export function freeOutLink(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
@@ -110,7 +111,7 @@ export function freeOutLink(world: World, server: ServerState, column: number): 
   if (socket !== NOBODY) freeClusterLink(world, server, socket);
 }
 
-/** Closes the link that a node made to us; its next tick makes a new one. */
+/** Closes a node's inbound link to us. That node reconnects in its next tick. */
 export function freeInLink(world: World, server: ServerState, column: number): void {
   const socket = letGoInLink(world, server, column);
   world.bus.inLink[cellOf(world.bus, server.process, column)] = NOBODY;
@@ -119,7 +120,10 @@ export function freeInLink(world: World, server: ServerState, column: number): v
   freeClusterLink(world, server, socket);
 }
 
-/** Closes a link's socket, connected or not. What is queued on it goes nowhere. Source: cluster.c, freeClusterLink. */
+/**
+ * Closes a link's socket, connected or not, and discards its queued messages. Source: cluster.c,
+ * freeClusterLink.
+ */
 export function freeClusterLink(world: World, server: ServerState, socket: number): void {
   const { net } = world;
   const cluster = clusterOf(server);
@@ -132,7 +136,9 @@ export function freeClusterLink(world: World, server: ServerState, socket: numbe
   else abandon(net, socket);
 }
 
-/** A link ended by itself (refused, reset, end of file). Source: cluster.c, handleLinkIOError. */
+/**
+ * Handles a link that failed (refused, reset or end of file). Source: cluster.c, handleLinkIOError.
+ */
 export function handleLinkIOError(world: World, server: ServerState, socket: number): void {
   const { bus, net } = world;
   const ref = net.words[socket * SOCKET_WORDS + Word.ref] as number;
@@ -149,8 +155,8 @@ export function handleLinkIOError(world: World, server: ServerState, socket: num
 }
 
 /**
- * Drops links for which more waits than `cluster-link-sendbuf-limit` allows.
- * Source: cluster.c, clusterNodeCronFreeLinkOnBufferLimitReached.
+ * Drops links whose send buffer exceeds `cluster-link-sendbuf-limit`. Source: cluster.c,
+ * clusterNodeCronFreeLinkOnBufferLimitReached.
  */
 export function freeLinksOnBufferLimitReached(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
@@ -172,8 +178,8 @@ export function freeLinksOnBufferLimitReached(world: World, server: ServerState)
 }
 
 /**
- * An incoming link turned out to be this node's; a second one replaces the first.
- * Source: cluster.c, setClusterNodeToInboundClusterLink.
+ * Associates an inbound link with a node. A second link replaces the first. Source: cluster.c,
+ * setClusterNodeToInboundClusterLink.
  */
 export function setNodeToInboundLink(
   world: World,

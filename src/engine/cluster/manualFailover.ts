@@ -1,6 +1,6 @@
 /**
- * A failover by hand: the master stops taking writes and tells its offset; once the replica has all of it, it is
- * elected without delay.
+ * Manual failover: the master pauses writes and announces its offset. Once the replica has reached
+ * that offset, it is elected without delay.
  *
  * Source: redis 7.0.15, cluster.c, manualFailoverCheckTimeout, clusterHandleManualFailover;
  * clusterProcessPacket, MFSTART. Rules MF1-MF4.
@@ -17,10 +17,16 @@ import { beginManualFailover, resetManualFailover, TIMEOUT_MS } from './manualSt
 import { MessageFlag, MessageType, type BusMessage } from './message.ts';
 import { sendHeartbeat, sendPing } from './send.ts';
 
-/** The master's pause outlives the attempt, so that no write slips in between. Source: CLUSTER_MF_PAUSE_MULT. */
+/**
+ * The master's pause lasts longer than the attempt, so that no write is accepted in between.
+ * Source: CLUSTER_MF_PAUSE_MULT.
+ */
 const PAUSE_TIMEOUTS = 2;
 
-/** MFSTART: a replica of ours wants to take over. From any other it is passed over. */
+/**
+ * Handles MFSTART, a request from one of our replicas to take over. It is ignored from any other
+ * node.
+ */
 export function onMFStart(
   world: World,
   server: ServerState,
@@ -37,11 +43,11 @@ export function onMFStart(
   const text = `Manual failover requested by replica ${nodeId(world, sender)}.`;
   log(world, server, 'warning', text);
   emit(world, server.process, 'failover.paused', { replica: processOf(world, sender) });
-  // It tells our offset, at which we stand still now.
+  // The ping carries the offset at which we are now paused.
   sendHeartbeat(world, server, socket, MessageType.ping, sender);
 }
 
-/** A replica that wants to take over hears at which offset its master stands still. */
+/** Records the paused master's offset on a replica that is performing a manual failover. */
 export function notePausedOffset(world: World, server: ServerState, message: BusMessage): void {
   const cluster = clusterOf(server);
   const { manual, myself, todo } = cluster;
@@ -55,7 +61,10 @@ export function notePausedOffset(world: World, server: ServerState, message: Bus
   log(world, server, 'warning', text);
 }
 
-/** The replica may stand as soon as it has all that its master had. Source: cluster.c, clusterHandleManualFailover. */
+/**
+ * Lets the replica start its election once it has reached the master's offset. Source: cluster.c,
+ * clusterHandleManualFailover.
+ */
 export function handleManualFailover(world: World, server: ServerState): void {
   const { manual, todo } = clusterOf(server);
   if (manual.endMs === 0 || manual.canStart || manual.masterOffset < 0) return;
@@ -69,7 +78,10 @@ export function handleManualFailover(world: World, server: ServerState): void {
   log(world, server, 'warning', text);
 }
 
-/** Step of the cron: gives a failover up that takes too long. Source: cluster.c, manualFailoverCheckTimeout. */
+/**
+ * Cron step that aborts a manual failover after its timeout. Source: cluster.c,
+ * manualFailoverCheckTimeout.
+ */
 export function manualFailoverCheckTimeout(world: World, server: ServerState): void {
   const { manual } = clusterOf(server);
   if (manual.endMs === 0) return;
@@ -79,7 +91,7 @@ export function manualFailoverCheckTimeout(world: World, server: ServerState): v
   } else if (manual.replica !== NOBODY) pingReplica(world, server, manual.replica);
 }
 
-/** Once a tick, unless it got one in this tick already. */
+/** Pings the replica once a tick, unless it was already pinged in this tick. */
 function pingReplica(world: World, server: ServerState, replica: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, replica);

@@ -1,4 +1,7 @@
-/** Beginning and giving up a failover by hand. Source: redis 7.0.15, cluster.c, resetManualFailover. Rule MF4. */
+/**
+ * Starts and aborts a manual failover. Source: redis 7.0.15, cluster.c, resetManualFailover. Rule
+ * MF4.
+ */
 import type { World } from '../kernel/World.ts';
 import { emit } from '../kernel/trace.ts';
 import { serverMs } from '../server/clock.ts';
@@ -10,7 +13,10 @@ import { clusterOf, NO_MANUAL_FAILOVER } from './ClusterState.ts';
 /** Source: CLUSTER_MF_TIMEOUT. */
 export const TIMEOUT_MS = 5_000;
 
-/** Gives up what is under way, on either side; a paused master serves again. Source: cluster.c, resetManualFailover. */
+/**
+ * Aborts a manual failover on either side. A paused master resumes serving. Source: cluster.c,
+ * resetManualFailover.
+ */
 export function resetManualFailover(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   if (cluster.manual.replica !== NOBODY) {
@@ -20,7 +26,7 @@ export function resetManualFailover(world: World, server: ServerState): void {
   cluster.manual = { ...NO_MANUAL_FAILOVER };
 }
 
-/** A replica begins one. */
+/** Starts a manual failover on a replica. */
 export function beginManualFailover(world: World, server: ServerState): void {
   resetManualFailover(world, server);
   clusterOf(server).manual.endMs = serverMs(world, server) + TIMEOUT_MS;

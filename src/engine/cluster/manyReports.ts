@@ -1,10 +1,11 @@
 /**
- * Reads gossip in a large cluster where somebody is suspected: as `processGossipSection.ts` entry by entry, but the reports
- * of a heartbeat are withdrawn together and noted together (`ReportLog.ts`). Whoever reads one sorts its nodes into `told`,
- * calls `withdrawReports`, believes the times of nodes without reports, and calls `addReports`.
+ * Processes gossip in a large cluster that has failing nodes. It is equivalent to
+ * `processGossipSection.ts`, but withdraws and adds a heartbeat's failure reports in bulk
+ * (`ReportLog.ts`). A caller sorts the heartbeat's nodes into `told`, calls `withdrawReports`,
+ * applies the pong times of nodes without reports, and calls `addReports`.
  *
- * Differs from Redis: single reports are not logged at level verbose. Nor are they in the trace: a lost site makes a hundred
- * million.
+ * Differs from Redis: individual reports are not logged at level verbose. They are not traced
+ * either, because a site failure produces a hundred million.
  */
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
@@ -15,21 +16,27 @@ import { markNodeAsFailingIfNeeded, oldestReportMs, quorum } from './failure.ts'
 import { lowestColumn, type GossipEntries, type GossipSection } from './message.ts';
 import { ReportLog } from './ReportLog.ts';
 
-/** Words of a set: dictionaries name columns in 16 bits. */
+/** Length of a node set in 32-bit words. Columns have 16 bits. */
 export const SET_WORDS = 0x1_0000 / 32;
 
-/** Three sets: the nodes that the heartbeat in hand calls well, calls failing, and leaves out. Scratch, never state. */
+/**
+ * Three node sets for the current heartbeat: reported healthy, reported failing, and omitted. A
+ * scratch buffer, not part of the state.
+ */
 const told = new Int32Array(3 * SET_WORDS);
 const well = told.subarray(0, SET_WORDS);
 const failing = told.subarray(SET_WORDS, 2 * SET_WORDS);
 const NO_REPORTS = new Uint16Array(0x1_0000);
 
-/** Whether a node keeps its reports in this way: it holds on to one way until it has none. */
+/**
+ * Whether a node stores its reports in a `ReportLog`. It switches representation only when it has
+ * no reports.
+ */
 export function keepsLog(cluster: ClusterState): boolean {
   return cluster.reportLog !== null || (isLarge(cluster) && cluster.failReports.size === 0);
 }
 
-/** The three sets, the first two of them empty. */
+/** Returns the three sets after clearing the first two. */
 export function emptySets({ bus: { stride } }: World): Int32Array {
   for (let word = 0; word < stride >> 5; word++) told[word] = told[SET_WORDS + word] = 0;
   return told;
@@ -40,10 +47,10 @@ export function isReporter({ bus }: World, server: ServerState, sender: number):
 }
 
 /**
- * Forgets what has expired, and what this reporter takes back.
+ * Drops expired reports and those that this reporter withdraws.
  *
- * @param reporter -1 = nothing is taken back
- * @returns the reports that are left about each node
+ * @param reporter -1 to withdraw nothing
+ * @returns the number of remaining reports about each node
  */
 export function withdrawReports(
   world: World,
@@ -74,7 +81,7 @@ export function addReports(
       if (((flags[base + column] as number) & NodeFlag.known) === 0) dismiss(column);
   const log = (cluster.reportLog ??= new ReportLog(stride));
   log.add(reporter, failing, serverMs(world, server));
-  // We may count as well.
+  // Our own vote may count towards the quorum.
   const least = quorum(cluster.size) - 1;
   if (cluster.pfailFlags === 0 || log.total < least) return;
   const { counts } = log;
@@ -96,10 +103,10 @@ function isBadNews(packed: number): number {
 }
 
 /**
- * Believes what a message tells of the nodes that we know. Chance decides which entry is of which kind, so the loops
- * compute where others would ask.
+ * Applies a message's gossip about known nodes. The kind of each entry is random, so the loops use
+ * arithmetic instead of branches.
  *
- * @param latest pongs after this second lie too far in our future
+ * @param latest pong times after this second are too far in the future
  */
 export function believeAmongMany(
   world: World,

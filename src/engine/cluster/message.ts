@@ -34,7 +34,10 @@ export const MESSAGE_NAMES = [
   'publishshard',
 ] as const;
 
-/** Bytes: header; one gossip entry; bodies of FAIL, UPDATE and, without its strings, PUBLISH. */
+/**
+ * Sizes in bytes of the header, a gossip entry, and the bodies of FAIL, UPDATE and PUBLISH (without
+ * its strings).
+ */
 export const HEADER_BYTES = 2_256;
 export const GOSSIP_ENTRY_BYTES = 104;
 export const FAIL_BODY_BYTES = 40;
@@ -48,7 +51,7 @@ export const MessageFlag = { paused: 1, forceAck: 2, extData: 4 } as const;
 /** Gossip entries pack column and flags into one number: `column * ENTRY_COLUMN + flags`. */
 export const ENTRY_COLUMN = 1_024;
 
-/** A message of a client for the listeners of other nodes. */
+/** A published message for the subscribers on other nodes. */
 export interface Publication {
   readonly channel: string;
   readonly text: string;
@@ -56,37 +59,42 @@ export interface Publication {
 
 export type GossipEntries = ArrayLike<number>;
 
-/** The facts that a header states of its sender; numbered, so that two with one number say the same. */
+/**
+ * The header fields that describe the sender. Headers with the same number have the same content.
+ */
 export interface Heading {
   readonly number: number;
   readonly sender: number;
   readonly currentEpoch: number;
-  /** Own, or its master's when the sender is a replica. */
+  /** The sender's config epoch, or its master's if the sender is a replica. */
   readonly configEpoch: number;
-  /** Interned slots: own, or its master's. */
+  /** The sender's interned slot set, or its master's if the sender is a replica. */
   readonly slotSet: number;
-  /** Column of the sender's master, -1 = it is a master. */
+  /** Column of the sender's master, or -1 if the sender is a master. */
   readonly master: number;
   readonly flags: number;
-  /** Interned address as stated; without IP it is the one that the packet comes from. */
+  /** The announced address, interned. If it has no IP, the packet's source IP applies. */
   readonly address: number;
 }
 
-/** The nodes that a sender holds for PFAIL: column c is bit c & 31 of word c >> 5. Immutable. */
+/**
+ * An immutable bit set of the nodes that a sender has marked PFAIL: column c is bit c & 31 of word
+ * c >> 5.
+ */
 export interface Suspects {
   readonly bits: Int32Array;
   readonly count: number;
 }
 
-/** The lowest column in a word of a set that is not 0. */
+/** The lowest column in a non-zero word of a set. */
 export function lowestColumn(word: number, bits: number): number {
   return word * 32 + 31 - Math.clz32(bits & -bits);
 }
 
-/** Who speaks, and what it says of itself. */
+/** The part of a message that identifies and describes its sender. */
 export type Header = Pick<BusMessage, 'sender' | 'heading'>;
 
-/** What it says of others. */
+/** The part of a message that describes other nodes. */
 export type GossipSection = Pick<
   BusMessage,
   'sender' | 'entries' | 'entriesEnd' | 'suspects' | 'addresses' | 'flagged'
@@ -100,31 +108,34 @@ export interface BusMessage {
   readonly heading: Heading;
   /** The sender's replication offset. */
   readonly offset: number;
-  /** The cluster is ok, as the sender sees it. */
+  /** Whether the sender's cluster state is ok. */
   readonly stateOk: boolean;
   readonly messageFlags: number;
-  /** Pairs: column and flags, seconds of the last pong since the table's base (`NO_PONG` = none). */
+  /**
+   * Gossip entries as pairs: packed column and flags, then the last pong in seconds since the
+   * table's base (or `NO_PONG`).
+   */
   readonly entries: GossipEntries | null;
-  /** Numbers of `entries` in use; the others are 0. */
+  /** How many numbers of `entries` are in use. The rest are 0. */
   readonly entriesEnd: number;
-  /** Further entries, where there are many nodes: all heartbeats of a sender share them. */
+  /** In large clusters, the PFAIL entries as a set that all of the sender's heartbeats share. */
   readonly suspects: Suspects | null;
-  /** Address of each node in `entries`; null = all are where they were when they got their ID. */
+  /** Address of each node in `entries`, or null if all still have their original addresses. */
   readonly addresses: readonly number[] | null;
-  /** FAIL, UPDATE: the node spoken of. */
+  /** For FAIL and UPDATE: the node that the message is about. */
   readonly subject: number;
-  /** UPDATE: its epoch and slots. */
+  /** For UPDATE: the subject's epoch and slots. */
   readonly subjectEpoch: number;
   readonly subjectSet: number;
   /** PUBLISH, PUBLISHSHARD: what was published. */
   readonly publication: Publication | null;
-  /** Trace event that led to it. */
+  /** The trace event that caused this message. */
   readonly cause: number;
-  /** It carries bad news (a PFAIL or FAIL entry, or is FAIL itself). */
+  /** Whether the message reports a failure: it has a PFAIL or FAIL entry, or is a FAIL message. */
   readonly flagged: boolean;
 }
 
-/** Before the first header. */
+/** The placeholder that is used before the first header is built. */
 export const NOTHING_SAID: Heading = {
   number: 0,
   sender: -1,

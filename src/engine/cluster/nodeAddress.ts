@@ -1,9 +1,10 @@
 /**
- * The address that a node believes of another: learnt from nodes.conf, MEET, gossip, and the packets of the
- * other itself. Each observer has its own.
+ * The address that a node has on record for another node. It is learned from nodes.conf, MEET,
+ * gossip and that node's own packets. Each observer has its own record.
  *
- * Source: redis 7.0.15, cluster.c, nodeIp2String, nodeUpdateAddressIfNeeded, clusterProcessGossipSection,
- * clusterProcessPingExtensions, deriveAnnouncedPorts, getHostnamePingExtSize. Rules AD1-AD7.
+ * Source: redis 7.0.15, cluster.c, nodeIp2String, nodeUpdateAddressIfNeeded,
+ * clusterProcessGossipSection, clusterProcessPingExtensions, deriveAnnouncedPorts,
+ * getHostnamePingExtSize. Rules AD1-AD7.
  */
 import type { World } from '../kernel/World.ts';
 import { isOpen, peerHost, peerSocket } from '../network/sockets.ts';
@@ -18,7 +19,7 @@ import { freeOutLink } from './links.ts';
 import type { BusMessage, Header } from './message.ts';
 import { attachMaster, masterOf } from './roles.ts';
 
-/** From now on the observer believes this address of a node; who has none is NOADDR. */
+/** Records a node's address in this observer's view. A node without an address is NOADDR. */
 export function believeAddress(
   world: World,
   server: ServerState,
@@ -33,13 +34,15 @@ export function believeAddress(
     if (isElsewhere(world, column, address)) cluster.elsewhere++;
   }
   bus.address[cell] = address;
-  // It may be new, gone, or have lost or found its address.
+  // The node may have been added or removed, or have lost or gained an address.
   voidCensus(server);
   cluster.suspects.shared = null;
   forgetKnownHeaders(cluster);
 }
 
-/** Packets need not spell out an address that the node has had all along. */
+/**
+ * Whether an address differs from the node's original one. Packets can omit the original address.
+ */
 function isElsewhere({ bus }: World, column: number, address: number): boolean {
   const { rows } = bus.addresses;
   const home = rows[bus.identities[column]?.home ?? NOWHERE] as Address;
@@ -47,7 +50,7 @@ function isElsewhere({ bus }: World, column: number, address: number): boolean {
   return believed.ip !== '' && !isSamePlace(believed, home);
 }
 
-/** The node is elsewhere: our link to where it was is dropped, and the next tick makes a new one. */
+/** Records a node's new address and drops our link to the old one. The next tick reconnects. */
 export function moveNode(
   world: World,
   server: ServerState,
@@ -66,7 +69,7 @@ export function moveNode(
   believeAddress(world, server, column, address);
 }
 
-/** Another node answers at this one's address, which is forgotten. The caller drops the link. */
+/** Clears a node's address because a different node replied there. The caller drops the link. */
 export function loseAddress(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
@@ -76,7 +79,7 @@ export function loseAddress(world: World, server: ServerState, column: number): 
   believeAddress(world, server, column, internAddress(bus.addresses, address));
 }
 
-/** The address that a packet states for its sender: the announced IP, or else the one that it came from. */
+/** The sender's address according to a packet: the announced IP, or else the source IP. */
 export function statedAddress(world: World, socket: number, { heading }: BusMessage): Address {
   const stated = world.bus.addresses.rows[heading.address] as Address;
   return stated.ip === '' ? { ...stated, ip: peerIp(world, socket) } : stated;
@@ -86,7 +89,7 @@ function peerIp(world: World, socket: number): string {
   return world.hosts[peerHost(world, socket)]?.ip ?? '';
 }
 
-/** Whether we think the sender to be where this packet says. */
+/** Whether the sender's recorded address matches the one in this packet. */
 export function isWhereItSays(
   world: World,
   server: ServerState,
@@ -96,7 +99,7 @@ export function isWhereItSays(
   return isAt(world, server, header, peerIp(world, socket));
 }
 
-/** The same for a packet that came from this IP. */
+/** Whether the sender's recorded address matches a packet that came from `fromIp`. */
 export function isAt(
   { bus }: World,
   server: ServerState,
@@ -110,10 +113,10 @@ export function isAt(
 }
 
 /**
- * A packet came on `socket`, which is not our link to its sender: the sender is where it says.
+ * Updates the sender's address from a packet that did not arrive on our outbound link to it.
  * Source: cluster.c, nodeUpdateAddressIfNeeded.
  *
- * @returns whether we thought it elsewhere
+ * @returns whether the address changed
  */
 export function updateAddressIfNeeded(
   world: World,
@@ -125,8 +128,8 @@ export function updateAddressIfNeeded(
   const { sender, heading } = message;
   if (bus.outLink[cellOf(bus, server.process, sender)] === socket) return false;
   if (isWhereItSays(world, server, socket, message)) return false;
-  // A sender that has hung up since has no address to be asked for: getpeername fails.
-  // Differs from Redis: also if the link was closed in order, and that is not known yet.
+  // If the sender has since disconnected, getpeername fails and its IP is unknown. Differs from
+  // Redis: this also applies after an orderly close that has not been noticed yet.
   const isAnnounced = bus.addresses.rows[heading.address]?.ip !== '';
   if (!isAnnounced && !isOpen(world.net, peerSocket(socket))) return false;
   const stated = statedAddress(world, socket, message);
@@ -138,7 +141,10 @@ export function updateAddressIfNeeded(
   return true;
 }
 
-/** A heartbeat tells its sender's hostname, or that it has none. Source: cluster.c, updateAnnouncedHostname. */
+/**
+ * Updates the sender's hostname from a heartbeat, which always carries it or shows that there is
+ * none. Source: cluster.c, updateAnnouncedHostname.
+ */
 export function updateAnnouncedHostname(
   world: World,
   server: ServerState,
@@ -152,10 +158,10 @@ export function updateAnnouncedHostname(
 }
 
 /**
- * We are where cluster-announce-* says, and else where we listen, whatever nodes.conf says. An IP that is not
- * announced is left to who sees it.
+ * Sets our own address from cluster-announce-*, or else from where we listen, regardless of
+ * nodes.conf. If no IP is announced, receivers use the source IP.
  *
- * @param ip that we take for our own, unless one is announced
+ * @param ip our own IP, used unless one is announced
  */
 export function updateOwnAddress(
   world: World,
@@ -177,7 +183,10 @@ export function updateOwnAddress(
   cluster.extensionBytes = hostnameBytes(stated.hostname);
 }
 
-/** Bytes that a hostname adds to each heartbeat: a head, the text with its final zero, and padding to eight. */
+/**
+ * Bytes that a hostname adds to each heartbeat: an extension header, the zero-terminated text, and
+ * padding to a multiple of eight.
+ */
 function hostnameBytes(hostname: string): number {
   return hostname === '' ? 0 : 8 + Math.ceil((hostname.length + 1) / 8) * 8;
 }

@@ -131,7 +131,7 @@ function orderFailover(
   const cluster = clusterOf(server);
   const facts = { master: processOf(world, master), how };
   world.cause = emit(world, server.process, 'failover.ordered', facts);
-  // The trace names this order as the cause of what follows in the next tick.
+  // The trace cites this command as the cause of the next tick's events.
   cluster.beliefCause.set(master, world.cause);
   if (how === 'takeover') {
     log(world, server, 'warning', 'Taking over the master (user request).');
@@ -160,8 +160,8 @@ function reset(call: Call): Reply {
 }
 
 /**
- * Forgets everybody, without blacklisting them; HARD also takes a new ID and epochs 0.
- * Source: cluster.c, clusterReset.
+ * Forgets all other nodes without blacklisting them. HARD also takes a new ID and resets the epochs
+ * to 0. Source: cluster.c, clusterReset.
  */
 function clusterReset(world: World, server: ServerState, isHard: boolean): void {
   const cluster = clusterOf(server);

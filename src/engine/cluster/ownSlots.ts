@@ -1,6 +1,6 @@
 /**
- * Traces the slots that become a node's own: whose they were, and which. Others learn it later, each in its
- * own time, and tell that as `slots.taken`.
+ * Traces the slots that a node acquires, and their previous owner. Other nodes learn of the change
+ * later and trace it as `slots.taken`.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -8,8 +8,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import { processOf } from './BusTable.ts';
 
 /**
- * @param slots ascending
- * @param from column of the former owner, NOBODY if they had none
+ * @param slots in ascending order
+ * @param from column of the previous owner, or `NOBODY` if the slots were unassigned
  */
 export function traceOwnedSlots(
   world: World,
@@ -22,7 +22,7 @@ export function traceOwnedSlots(
   emit(world, server.process, 'slots.owned', facts);
 }
 
-/** As redis-cli and nodes.conf write them, with commas: `0-5460,7000`. */
+/** Formats slots as comma-separated ranges, as redis-cli and nodes.conf do: `0-5460,7000`. */
 function rangesText(slots: readonly number[]): string {
   const ranges: string[] = [];
   for (let at = 0; at < slots.length; at++) {

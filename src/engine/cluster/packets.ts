@@ -62,7 +62,7 @@ import { nodeAddReplica, nodeRemoveReplica, isMaster, masterOf, setNodeAsMaster 
 import { sendHeartbeat } from './send.ts';
 import { delNodeSlots, slotSetOf } from './slots.ts';
 
-/** A bus link has events. */
+/** Handles the socket events of a bus link. */
 export function onBusSocket(world: World, server: ServerState, socket: number, bits: number): void {
   const { net } = world;
   if ((bits & SocketBit.connectFailed) !== 0 || (bits & SocketBit.reset) !== 0)
@@ -78,7 +78,9 @@ export function onBusSocket(world: World, server: ServerState, socket: number, b
   else handleLinkIOError(world, server, socket);
 }
 
-/** The handler reads until nothing is left, or the link is gone. Source: cluster.c, clusterReadHandler. */
+/**
+ * Reads packets until none are left or the link is closed. Source: cluster.c, clusterReadHandler.
+ */
 function readHandler(world: World, server: ServerState, socket: number, packetUs: number): void {
   const { net } = world;
   const generation = generationOf(net, socket);
@@ -118,7 +120,7 @@ export function processPacket(
   if (message.type <= MessageType.meet)
     return onHeartbeat(world, server, socket, message, isKnown, isOld);
   if (!isKnown) return ignoreStranger(world, server, message);
-  // Clients may have to hear of it.
+  // The remaining packet types may affect clients.
   markActive(server);
   switch (message.type) {
     case MessageType.fail:
@@ -140,9 +142,9 @@ export function processPacket(
 }
 
 /**
- * Finds the sender: the node whose link it is, whatever ID the packet names. Only links of nobody yet, or of a
- * handshake, go by that ID. So a stranger at a known address is believed its epochs (rule HS6).
- * Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
+ * Finds the sender. It is the node that the link belongs to, regardless of the ID in the packet;
+ * only unassigned and handshake links use that ID. As a result, the epochs of an unknown node at a
+ * known address are accepted (rule HS6). Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
  */
 function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessage): number {
   const ref = net.words[socket * SOCKET_WORDS + Word.ref] as number;
@@ -200,7 +202,7 @@ function onHeartbeat(
     sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NOBODY);
   }
   if (isOut && !onOwnLink(world, server, socket, message, isKnown)) return;
-  // The sender may have become known by completing a handshake just now; then it is heard from the next packet on.
+  // If this packet has just completed the sender's handshake, only its later packets are processed.
   if (!isKnown) return;
   if (isOut && message.type === MessageType.pong) onPong(world, server, message.sender);
   if (!isOld) learnHeader(world, server, socket, message);
@@ -215,7 +217,7 @@ function learnHeader(world: World, server: ServerState, socket: number, message:
   if (isWhereItSays(world, server, socket, message)) noteKnownHeader(world, server, message);
 }
 
-/** All that a header tells but epochs and the address. */
+/** Applies everything in a header except the epochs and the address. */
 export function learnOfSender(world: World, server: ServerState, header: Header): void {
   copyNoFailover(world, server, header);
   learnRole(world, server, header);
@@ -223,7 +225,9 @@ export function learnOfSender(world: World, server: ServerState, header: Header)
   updateAnnouncedHostname(world, server, header);
 }
 
-/** A MEET is sent to our official address, so that is ours; a PING will do while we have none. */
+/**
+ * A MEET is sent to our public address, so we adopt that IP. A PING is enough while we have none.
+ */
 function learnOwnIp(world: World, server: ServerState, type: number): void {
   const cluster = clusterOf(server);
   const { addresses } = world.bus;
@@ -244,7 +248,10 @@ function meetBack(world: World, server: ServerState, socket: number, message: Bu
   processGossipSection(world, server, message);
 }
 
-/** On our own link: handshakes complete, and a peer that answers with another ID is not who we meant. */
+/**
+ * Handles a packet on our outbound link: completes a handshake, or detects a peer with an
+ * unexpected ID.
+ */
 function onOwnLink(
   world: World,
   server: ServerState,

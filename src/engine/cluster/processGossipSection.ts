@@ -1,6 +1,7 @@
 /**
- * Reads a heartbeat's gossip: seconds of a pong heard by others count as ours unless we
- * wait for an answer ourselves; reports of failure count from masters; unknown nodes are met.
+ * Applies a heartbeat's gossip section. Gossiped pong times (in whole seconds) update ours unless
+ * we have a ping pending, failure reports count if they come from a master, and unknown nodes are
+ * added.
  *
  * Source: redis 7.0.15, cluster.c, clusterProcessGossipSection. Rules GO6-GO7.
  */
@@ -31,13 +32,12 @@ import { moveNode } from './nodeAddress.ts';
 
 const BAD_NEWS = NodeFlag.pfail | NodeFlag.fail;
 
-/** A gossiped pong may lie this far in our future (clocks differ). */
+/** How far in the future a gossiped pong time may be, to allow for clock skew. */
 const CLOCK_TOLERANCE_US = 500_000;
 
 /**
- * Believes, entry by entry, what a sender tells of others. A stranger may only introduce itself (MEET): from it we take
- * no nodes that we do not know.
- * Source: cluster.c, clusterProcessGossipSection.
+ * Applies a sender's gossip entries. An unknown sender can only introduce itself (MEET), so unknown
+ * nodes in its gossip are ignored. Source: cluster.c, clusterProcessGossipSection.
  */
 export function processGossipSection(
   world: World,
@@ -48,7 +48,7 @@ export function processGossipSection(
   if (entries === null) return;
   const cluster = clusterOf(server);
   const { bus } = world;
-  // Addresses can be news only where one of us takes somebody to have moved.
+  // Addresses can differ only if the sender or the receiver has recorded a node as moved.
   const isPlain = message.addresses === null && cluster.elsewhere === 0;
   if (holdsReports(cluster) || message.flagged || !isPlain) {
     if (keepsLog(cluster)) return believeMany(world, server, message, isPlain);
@@ -59,11 +59,11 @@ export function processGossipSection(
 }
 
 /**
- * The same where nobody is suspected by anybody: all there is to believe is that others were heard.
+ * Fast path for gossip without failure flags or reports, in which only pong times can change.
  *
- * @param end numbers of `entries` in use
+ * @param end how many numbers of `entries` are in use
  * @param clockUs our host's wall clock
- * @returns false: there are strangers among them, of whom nothing is believed yet
+ * @returns false if some entries are for unknown nodes, which have not been processed
  */
 export function believeTimes(
   bus: BusTable,
@@ -83,7 +83,8 @@ export function believeTimes(
       isKnown = false;
       continue;
     }
-    // If newer and not from our future; an `if` on chance would cost more than the store it saves.
+    // Takes the time if it is newer and not in the future. An unpredictable branch would cost more
+    // than the store.
     const sec = entries[k + 1] as number;
     const newer = (sec - mine) | 0;
     gossipSec[cell] = mine + (newer & ~(newer >> 31) & ~((latest - sec) >> 31));
@@ -91,7 +92,7 @@ export function believeTimes(
   return isKnown;
 }
 
-/** Nodes that are new or have moved are rare, and looked for afterwards. */
+/** Applies gossip in bulk. New and moved nodes are rare, so a second pass handles them. */
 function believeMany(
   world: World,
   server: ServerState,
@@ -106,7 +107,10 @@ function believeMany(
   for (let k = 0; !isPlain && k < message.entriesEnd; k += 2) findIfLost(world, server, message, k);
 }
 
-/** The section with an entry for each of its suspects, whose roles are those that the sender knows now. */
+/**
+ * Expands the section's set of PFAIL nodes into entries, using the roles that the sender has on
+ * record now.
+ */
 function spelledOut(world: World, message: GossipSection): GossipSection {
   if (message.suspects === null) return message;
   const { bus } = world;
@@ -122,7 +126,11 @@ function spelledOut(world: World, message: GossipSection): GossipSection {
   return { ...message, entries, entriesEnd: entries.length, suspects: null };
 }
 
-/** Entry by entry. @param isAll false: only of nodes that we have not heard of by anybody yet */
+/**
+ * Applies the gossip one entry at a time.
+ *
+ * @param isAll if false, only the entries for unknown nodes are applied
+ */
 function believeEach(
   world: World,
   server: ServerState,
@@ -148,7 +156,7 @@ function believeEach(
   }
 }
 
-/** Looks at the address in the entry at `k` if we cannot reach that node, and the sender can. */
+/** Checks the address in the entry at `k` if we cannot reach that node but the sender can. */
 function findIfLost(world: World, server: ServerState, message: GossipSection, k: number): void {
   const packed = (message.entries as GossipEntries)[k] as number;
   const its = world.bus.flags[cellOf(world.bus, server.process, packed >>> 10)] as number;
@@ -157,19 +165,21 @@ function findIfLost(world: World, server: ServerState, message: GossipSection, k
     findAgain(world, server, packed >>> 10, toldAddress(world, message, k));
 }
 
-/** Number of the address in the entry at `k`. */
+/** The interned address in the entry at `k`. */
 function toldAddress({ bus }: World, { addresses, entries }: GossipSection, k: number): number {
   const column = ((entries as GossipEntries)[k] as number) >>> 10;
   const told = addresses === null ? bus.identities[column]?.home : addresses[k >> 1];
-  // Hostnames do not travel in gossip.
+  // Gossip does not carry hostnames.
   return withoutHostname(bus.addresses, told ?? NOWHERE);
 }
 
 /**
- * We cannot reach a node, and somebody who can says that it is elsewhere.
+ * Updates the address of a node that we cannot reach, when a node that can reach it reports a
+ * different one.
  *
- * Differs from Redis: a node without address stays so until it speaks itself. Redis would dial its old address once
- * more for each who has not noticed yet that somebody else answers there.
+ * Differs from Redis: a node without an address keeps none until it sends a packet itself. Redis
+ * would dial its old address once more for each sender that has not yet noticed that a different
+ * node listens there.
  */
 function findAgain(world: World, server: ServerState, column: number, told: number): void {
   const { bus } = world;
@@ -178,7 +188,11 @@ function findAgain(world: World, server: ServerState, column: number, told: numb
     moveNode(world, server, column, address);
 }
 
-/** Pongs later than this second lie too far in our future. @param clockUs our host's wall clock */
+/**
+ * The latest acceptable pong second. Later ones are too far in the future.
+ *
+ * @param clockUs our host's wall clock
+ */
 export function latestSecond(bus: BusTable, clockUs: number): number {
   return Math.floor((clockUs + CLOCK_TOLERANCE_US) / 1_000_000) - bus.baseSec;
 }

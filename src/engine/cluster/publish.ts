@@ -1,9 +1,10 @@
 /**
- * Messages of pub/sub across the bus: a plain one to every node, a sharded one to the nodes of our shard.
- * No node knows where the listeners are; a node without any drops the message.
+ * Pub/sub over the cluster bus. An ordinary message goes to every node, and a sharded one to the
+ * nodes of our shard. Nodes do not know where the subscribers are; a node without any drops the
+ * message.
  *
- * Source: redis 7.0.15, cluster.c, clusterPropagatePublish, clusterBroadcastMessage, clusterProcessPacket.
- * Rules PB1-PB3.
+ * Source: redis 7.0.15, cluster.c, clusterPropagatePublish, clusterBroadcastMessage,
+ * clusterProcessPacket. Rules PB1-PB3.
  */
 import type { World } from '../kernel/World.ts';
 import { deliver, deliverToShard } from '../pubsub/deliver.ts';
@@ -15,7 +16,7 @@ import { outSocket } from './resting/wake.ts';
 import { masterOf, replicasOf } from './roles.ts';
 import { broadcastMessage, buildMessage, sendMessage } from './send.ts';
 
-/** Hook: a client of ours published. Source: cluster.c, clusterPropagatePublish. */
+/** Hook that runs when a local client publishes. Source: cluster.c, clusterPropagatePublish. */
 export function propagatePublish(
   world: World,
   server: ServerState,
@@ -31,7 +32,7 @@ export function propagatePublish(
   else broadcastMessage(world, server, message);
 }
 
-/** To our master, if we have one, and to every other replica of it (or of us). */
+/** Sends a message to all other nodes of our shard: the master and its replicas. */
 function sendToShard(world: World, server: ServerState, message: BusMessage): void {
   const { myself } = clusterOf(server);
   const mine = masterOf(world, server, myself);
@@ -42,7 +43,7 @@ function sendToShard(world: World, server: ServerState, message: BusMessage): vo
   }
 }
 
-/** A node that we know published. */
+/** Handles a message published on a known node. */
 export function onPublication(server: ServerState, message: BusMessage): void {
   const { publication } = message;
   if (publication === null) return;

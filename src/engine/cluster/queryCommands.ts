@@ -1,5 +1,5 @@
 /**
- * CLUSTER subcommands that ask, and ASKING, READONLY, READWRITE.
+ * Read-only CLUSTER subcommands, and ASKING, READONLY and READWRITE.
  *
  * Source: redis 7.0.15, cluster.c, clusterCommand, readonlyCommand. Rules CQ6-CQ9, RD7, RD8.
  */
@@ -59,7 +59,7 @@ function replicas(call: Call): Reply {
   );
 }
 
-/** One-shot: the command after the next clears it. */
+/** Sets the ASKING flag, which applies only to the next command. */
 function asking(call: Call): Reply {
   call.client.asking = true;
   return OK;

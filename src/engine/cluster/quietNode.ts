@@ -1,10 +1,11 @@
 /**
- * A quiet node knows everybody, is linked to all of them, suspects nobody and has put nothing off.
+ * A node is quiet if it knows every node, has a link to each, flags none as failing and has no
+ * deferred work.
  *
- * Then a heartbeat changes nothing but times, and a tick has nobody to look after but silent peers. That a node is
- * quiet is found out once and noted in `ServerState.idle`. Whatever could end it clears the note: any packet but a
- * heartbeat without news, any event of a socket but data, any client, each whole tick, the cron when it finds somebody
- * silent, an identity that is new to all.
+ * On a quiet node a heartbeat changes only timestamps, and a tick only has to check for silent
+ * peers. The result is cached in `ServerState.idle`. Anything that could change it clears the
+ * cache: any packet but an unchanged heartbeat, any socket event but data, any client activity,
+ * each full tick, the cron finding a silent peer, or a new node ID.
  */
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';
@@ -33,7 +34,10 @@ export function isQuiet(world: World, server: ServerState, cluster: ClusterState
   return isNowQuiet;
 }
 
-/** A master, or a replica that follows one and has noted that it is well. */
+/**
+ * Whether the node is a master, or a replica that follows its master and has recorded it as
+ * healthy.
+ */
 function isContentWithRole({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   const base = firstCellOf(bus, server.process);
   if (((bus.flags[base + cluster.myself] as number) & NodeFlag.master) !== 0) return true;

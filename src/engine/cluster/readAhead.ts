@@ -1,9 +1,10 @@
 /**
- * Reading ahead. In a large cluster nothing of a pair of nodes is in the processor's caches when a heartbeat
- * needs it, and code that comes from one fact to the next waits for each. The processor fetches many lines
- * at once if it is asked for them at once: so all that a heartbeat is about to use is read here, in one go.
+ * Software prefetching. In a large cluster, the data of a node pair is not in the CPU caches when a
+ * heartbeat needs it, and dependent reads stall one after another. The CPU can fetch many cache
+ * lines in parallel, so everything that a heartbeat will use is read here at once.
  *
- * It changes nothing: what is read is thrown away. A small cluster stays in the caches and is not read.
+ * The values are discarded, so this has no effect on a run. Small clusters stay in the caches and
+ * are not prefetched.
  */
 import type { World } from '../kernel/World.ts';
 import { SOCKET_TIMES, SOCKET_WORDS } from '../network/Network.ts';
@@ -12,15 +13,18 @@ import type { ServerState } from '../server/ServerState.ts';
 import { CHUNK, NEAR, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 
-/** Rows narrower than this are in the caches anyway: who has such rows need not read ahead. */
+/** Minimum row width for prefetching. Narrower rows stay in the CPU caches. */
 export const WIDE = 128;
-/** Deadlines in 64 bytes. */
+/** Number of deadlines in a 64-byte cache line. */
 const DEADLINES_LINE = 8;
 
-/** The compiler keeps reads whose result goes somewhere. Scratch, never state. */
+/**
+ * Receives the prefetched values so that the compiler does not remove the reads. Not part of the
+ * state.
+ */
 let sink = 0;
 
-/** Reads what sending a heartbeat on our link to a node touches, and hearing it there. */
+/** Prefetches the data needed to send a heartbeat on our link to a node and to receive it there. */
 export function readLink(world: World, server: ServerState, link: number, column: number): void {
   const { bus, net } = world;
   const { times, words } = net;
@@ -42,10 +46,13 @@ export function readLink(world: World, server: ServerState, link: number, column
   readServer(world, peer);
 }
 
-/** Seconds of gossip in 64 bytes. */
+/** Number of `gossipSec` values in a 64-byte cache line. */
 const SECONDS_LINE = 16;
 
-/** Reads a node's seconds of gossip in order: a heartbeat touches most of their lines, in none. */
+/**
+ * Prefetches a node's `gossipSec` row sequentially. A heartbeat touches most of its cache lines, in
+ * random order.
+ */
 export function readGossip({ bus: { gossipSec, stride } }: World, index: number): void {
   const end = Math.imul(index + 1, stride);
   let seen = 0;
@@ -53,7 +60,7 @@ export function readGossip({ bus: { gossipSec, stride } }: World, index: number)
   sink = seen;
 }
 
-/** Reads what an iteration of a resting server's loop touches: objects in many places. */
+/** Prefetches the scattered objects that an idle server's loop iteration uses. */
 function readServer({ processes, servers }: World, index: number): void {
   const server = servers[index];
   const process = processes[index];
@@ -76,13 +83,13 @@ function readServer({ processes, servers }: World, index: number): void {
     (cluster.dict.shared.order[0] as number);
 }
 
-/** Handler of `serverTimer`: the tick that it announces comes within a millisecond. */
+/** Handles `serverTimer` and prefetches for the tick, which follows within a millisecond. */
 export function onTimer(world: World, index: number, incarnation: number): void {
   if (world.bus.stride >= WIDE) readTick(world, index);
   onServerTimer(world, index, incarnation);
 }
 
-/** Reads what a tick touches first: the deadlines of a row, and its server. */
+/** Prefetches what a tick uses first: the row's deadlines and its server. */
 export function readTick(world: World, index: number): void {
   const { dueMs, stride } = world.bus;
   const end = ((index + 1) * stride) / CHUNK;
@@ -93,7 +100,7 @@ export function readTick(world: World, index: number): void {
   readServer(world, index);
 }
 
-/** For tests: what was read, in a heap. */
+/** For tests: the accumulated value of all prefetched data. */
 export function lastRead(): number {
   return sink;
 }

@@ -1,5 +1,5 @@
 /**
- * Decides where a command may run: here, elsewhere, or nowhere now.
+ * Decides whether a command runs on this node, is redirected, or is rejected.
  *
  * Source: redis 7.0.15, cluster.c, getNodeByQuery, clusterRedirectClient. Rules RD1-RD10.
  */
@@ -24,17 +24,20 @@ export const DOWN = error('CLUSTERDOWN The cluster is down');
 const READS_ONLY = error('CLUSTERDOWN The cluster is down and only accepts read commands');
 const TRY_AGAIN = error('TRYAGAIN Multiple keys request during rehashing of slot');
 
-/** The keys of one request: all of one slot. */
+/** The keys of one request, which all belong to one slot. */
 interface Request {
   slot: number;
   readonly keys: string[];
-  /** Different keys, so that missing ones matter. */
+  /** Whether the request has several distinct keys, in which case missing keys matter. */
   isMulti: boolean;
   isWrite: boolean;
   isChannel: boolean;
 }
 
-/** Gate: null = run here; the refusal spoils an open transaction, and EXEC is refused as a whole. */
+/**
+ * Gate that returns null if the command may run here. An error aborts an open transaction, and a
+ * rejected EXEC runs none of its commands.
+ */
 export function redirectGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { server, client } = call;
   if (server.cluster === null || client.kind === 'master' || client.socket < 0) return null;
@@ -46,7 +49,10 @@ export function redirectGate(call: Call, spec: CommandSpec): ErrorReply | null {
   return refusal === null ? null : discardIfExec(call, spec, refusal);
 }
 
-/** Nearly every command, without books: one key, in a slot of ours that stays ours, while the cluster serves. */
+/**
+ * Fast path for nearly every command: a single key, in a slot that we own and are not migrating,
+ * while the cluster is ok.
+ */
 function isPlainlyHere({ server, command, argv }: Call, spec: CommandSpec): boolean {
   const { state, owner, myself, migratingTo, importingFrom } = clusterOf(server);
   if (state !== 'ok' || migratingTo.size > 0 || importingFrom.size > 0) return false;
@@ -57,7 +63,7 @@ function isPlainlyHere({ server, command, argv }: Call, spec: CommandSpec): bool
   return owner[slot] === myself;
 }
 
-/** A refused EXEC drops the transaction it would have run. */
+/** A rejected EXEC discards its transaction. */
 function discardIfExec(call: Call, spec: CommandSpec, refusal: ErrorReply): ErrorReply {
   if (spec.name === 'exec') call.client.multi = null;
   return refusal;
@@ -85,7 +91,7 @@ function addKeys(
 ): ErrorReply | null {
   if (hasFlag(spec, 'write')) request.isWrite = true;
   const channels = channelPositions(spec, argv);
-  // Inside EXEC they count as keys.
+  // Inside EXEC, shard channels count as keys.
   if (channels.length > 0 && call.argv === argv) request.isChannel = true;
   for (const at of channels.length > 0 ? channels : keyPositions(spec, argv)) {
     const key = argv[at] as string;
@@ -126,7 +132,7 @@ function decide(call: Call, spec: CommandSpec, request: Request): ErrorReply | n
   return error(`MOVED ${slot} ${endpoint(world, server, owner)}`);
 }
 
-/** An EXEC is no write here, whatever it runs: its commands were judged when they were queued. */
+/** EXEC never counts as a write here, because its commands were checked when they were queued. */
 function refuseWhenDown(call: Call, spec: CommandSpec, request: Request): ErrorReply | null {
   const { server } = call;
   if (request.isChannel)
@@ -135,13 +141,16 @@ function refuseWhenDown(call: Call, spec: CommandSpec, request: Request): ErrorR
   return hasFlag(spec, 'write') ? READS_ONLY : null;
 }
 
-/** Source: db.c, lookupKey with LOOKUP_NOEXPIRE: an expired key is missing, but it stays, and nothing is touched or counted. */
+/**
+ * Counts existing and missing keys without side effects. An expired key counts as missing but is
+ * not deleted. Source: db.c, lookupKey with LOOKUP_NOEXPIRE.
+ */
 function countPresent(
   { world, server }: Call,
   { keys }: Request,
 ): { existing: number; missing: number } {
   const db = database(server, 0);
-  // Outside a command's run Redis looks at the clock itself, not at the time that it noted.
+  // Outside command execution, Redis reads the clock instead of using its cached time.
   const now = serverMs(world, server);
   const isPresent = (key: string): boolean => {
     const entry = db.get(key);

@@ -1,10 +1,11 @@
 /**
- * Clients that wait for keys which this node no longer serves: they are told where to go instead of waiting
- * for ever.
+ * Redirects clients that are blocked on keys which this node no longer serves, so that they do not
+ * wait forever.
  *
- * Cron looks at a share of all clients at a time, at five at least, so that everybody's turn comes within a
- * second. Differs from Redis: whose turn it is follows from the cron's count, not from a rotating list.
- * Source: redis 7.0.15, cluster.c, clusterRedirectBlockedClientIfNeeded; server.c, clientsCron. Rule RD11.
+ * Each cron run checks a fraction of the clients, at least five, so that every client is checked
+ * within a second. Differs from Redis: the clients to check are derived from the cron counter, not
+ * from a rotating list. Source: redis 7.0.15, cluster.c, clusterRedirectBlockedClientIfNeeded;
+ * server.c, clientsCron. Rule RD11.
  */
 import { keysWaitedFor } from '../database/blockedOnKeys.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
@@ -38,8 +39,8 @@ export function redirectBlockedClients(world: World, server: ServerState): void 
 }
 
 /**
- * All keys of a command are of one slot, so the first tells.
- * Source: cluster.c, clusterRedirectBlockedClientIfNeeded.
+ * All keys of a command are in one slot, so checking the first is enough. Source: cluster.c,
+ * clusterRedirectBlockedClientIfNeeded.
  */
 function whyNotServed(world: World, server: ServerState, client: Client): ErrorReply | null {
   const [key] = keysWaitedFor(client);

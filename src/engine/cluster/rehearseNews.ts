@@ -1,9 +1,10 @@
 /**
- * How old each node's latest pong of each other is, in a cluster that has run for long.
+ * Estimates the age of every node's last pong from every other node in a long-running cluster.
  *
- * News of a node goes round in waves, and who is missed by one for half a node-timeout sends a PING. Ages that are merely
- * plausible make all these waves break together, for minutes. So the news of a few nodes is played through, with as many
- * heartbeats as all nodes would cause; what stands in the tables at different seconds is taken for the news of the others.
+ * Pong times spread through gossip in waves, and a node that gets no update for half a node timeout
+ * sends a PING. Initial ages that are merely plausible would synchronize these waves for minutes.
+ * So gossip about a few nodes (the subjects) is simulated, with the heartbeat rate of the whole
+ * cluster, and snapshots from different seconds supply the ages for the other nodes.
  */
 import { nextBelow, nextUint32 } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,25 +13,31 @@ import { gossipEntriesWanted } from './gossip.ts';
 
 const SUBJECTS_MAX = 32;
 const TICKS = 1_000 / PERIOD_MS;
-/** Seconds that are played before ages are taken, and those over which they are: more than there are nodes to a subject. */
+/**
+ * Seconds of warm-up, and seconds during which ages are sampled. The latter exceeds the number of
+ * nodes for each subject.
+ */
 const WARM_SECONDS = 40;
 const TAKEN_SECONDS = 40;
-/** The heartbeats of a tick are the mean of so many earlier seconds' PINGs: a few subjects make far larger waves than all. */
+/**
+ * A tick's heartbeat rate is the mean of the PINGs of this many earlier seconds, because a few
+ * subjects produce much larger waves than all nodes would.
+ */
 const MEAN_OF = 8;
-/** More PINGs of a node in one tick tell nobody anything new. */
+/** Maximum PINGs from one node in a tick. More would spread no new information. */
 const PINGS_MAX = 30;
 
 export interface Rehearsal {
   readonly nodes: number;
-  /** Half the node-timeout. */
+  /** Half the node timeout. */
   readonly patienceMs: number;
-  /** How far the wall clock is into its second. */
+  /** The wall clock's offset within the current second. */
   readonly phaseMs: number;
-  /** Of random numbers. */
+  /** The random stream to use. */
   readonly stream: number;
 }
 
-/** The tables of all nodes about the subjects, in ms since a whole second of the wall clock. */
+/** Every node's pong times for the subjects, in ms since a whole second of the wall clock. */
 interface Tables extends Rehearsal {
   readonly random: World['random'];
   readonly subjects: number;
@@ -60,8 +67,8 @@ export function rehearseNews({ random }: World, rehearsal: Rehearsal): Int32Arra
 }
 
 /**
- * @param pings that each node sends in it
- * @returns those that the tables asked for
+ * @param pings the number that each node sends in this tick
+ * @returns the number of pings that the pong times made necessary
  */
 function playTick(tables: Tables, fromMs: number, pings: number): number {
   const { nodes, subjects, pongMs, patienceMs, random, stream } = tables;
@@ -84,7 +91,7 @@ function playTick(tables: Tables, fromMs: number, pings: number): number {
   return asked / subjects + 1 / TICKS;
 }
 
-/** A node's random PING of this second goes to one of the subjects. */
+/** Sends a node's random PING of this second to one of the subjects. */
 function pingOldest({ subjects, pongMs, random, stream }: Tables, node: number, ms: number): void {
   const draw = (): number => node * subjects + nextBelow(random, stream, subjects);
   let oldest = draw();
@@ -95,7 +102,10 @@ function pingOldest({ subjects, pongMs, random, stream }: Tables, node: number, 
   pongMs[oldest] = ms;
 }
 
-/** One heartbeat: it tells of each subject as likely as of any node, in whole seconds. */
+/**
+ * Simulates one heartbeat. Each subject is as likely to be included as any node, with its time in
+ * whole seconds.
+ */
 function tell({ nodes, subjects, pongMs, random, stream }: Tables, from: number, to: number): void {
   const draw = nextUint32(random, stream);
   const count = (subjects * gossipEntriesWanted(nodes)) / nodes + (draw & 0xffff) / 0x1_0000;
@@ -106,7 +116,7 @@ function tell({ nodes, subjects, pongMs, random, stream }: Tables, from: number,
   }
 }
 
-/** Some subjects stand for this second's part of the nodes. */
+/** Samples the subjects' ages for the part of the nodes that belongs to this second. */
 function takeAges(tables: Tables, nowMs: number, ages: Int32Array, second: number): void {
   const { nodes, subjects, pongMs } = tables;
   const firstOf = (part: number): number => Math.floor((part * nodes) / TAKEN_SECONDS);

@@ -1,10 +1,11 @@
 /**
- * A replica whose master has others moves to a master that has lost all of its own.
+ * Replica migration: a replica of a master with several replicas moves to a master that has lost
+ * all of its own.
  *
- * The replica with the smallest ID goes, of those whose masters have the most, once the orphan has been one for five
- * seconds: by then its own replicas have told whom they follow.
- * Source: redis 7.0.15, cluster.c, clusterCron, clusterHandleSlaveMigration, clusterCountNonFailingSlaves.
- * Rules MI1-MI5.
+ * Among the replicas of the masters with the most replicas, the one with the smallest ID moves. It
+ * waits until the master has been orphaned for five seconds, by which time that master's own
+ * replicas would have announced themselves. Source: redis 7.0.15, cluster.c, clusterCron,
+ * clusterHandleSlaveMigration, clusterCountNonFailingSlaves. Rules MI1-MI5.
  */
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
@@ -19,7 +20,10 @@ import { clusterSetMaster, isMaster } from './roles.ts';
 /** Source: CLUSTER_SLAVE_MIGRATION_DELAY. */
 const DELAY_MS = 5_000;
 
-/** Replicas without FAIL, by the column of their master. Source: cluster.c, clusterCountNonFailingSlaves. */
+/**
+ * Counts the replicas that are not marked FAIL, by their master's column. Source: cluster.c,
+ * clusterCountNonFailingSlaves.
+ */
 function countNonFailingReplicas(world: World, server: ServerState): Map<number, number> {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
@@ -32,7 +36,10 @@ function countNonFailingReplicas(world: World, server: ServerState): Map<number,
   return counts;
 }
 
-/** A master that is up and has no working replica, though it had some or took over from one that had. */
+/**
+ * Whether a master is up and has no working replica, although it had some or replaced a master that
+ * did.
+ */
 function isOrphan(
   world: World,
   server: ServerState,
@@ -47,13 +54,14 @@ function isOrphan(
 }
 
 /**
- * A master may have lost or got a replica: looks whether there is an orphan that is ours to help. Since when masters
- * are orphans stays noted whatever comes out: it is only looked at while there is one (see `trackOrphans`).
+ * Rechecks for an orphaned master that we could migrate to, after a master may have lost or gained
+ * a replica. The orphaned times are kept either way, because they are updated only while an orphan
+ * exists (see `trackOrphans`).
  */
 export function noteOrphans(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   if (!isLarge(cluster)) return findOrphans(world, server);
-  // News comes by the thousand: the next tick looks, once.
+  // Large clusters get thousands of such changes, so the check is deferred to the next tick.
   cluster.mayMigrate = censusOf(world, server).siblings >= 2;
   cluster.areOrphansKnown = !cluster.mayMigrate;
 }
@@ -69,7 +77,10 @@ function findOrphans(world: World, server: ServerState): void {
   cluster.mayMigrate = isOneOfSeveral(world, server, master) && isWanted(world, server, master);
 }
 
-/** Our master has another working replica. Most have none, which spares the nodes that form a cluster all the rest. */
+/**
+ * Whether our master has another working replica. Most do not, so this skips the other checks while
+ * a cluster forms.
+ */
 function isOneOfSeveral({ bus }: World, server: ServerState, master: number): boolean {
   const base = firstCellOf(bus, server.process);
   let working = 0;
@@ -80,7 +91,10 @@ function isOneOfSeveral({ bus }: World, server: ServerState, master: number): bo
   return working >= 2;
 }
 
-/** Our master is up, no other that is has more working replicas, and there is an orphan. */
+/**
+ * Whether our master is up, no other running master has more working replicas, and an orphaned
+ * master exists.
+ */
 function isWanted(world: World, server: ServerState, master: number): boolean {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
@@ -102,7 +116,10 @@ function isUp(flags = 0): boolean {
   return (flags & (NodeFlag.master | NodeFlag.fail | NodeFlag.noaddr)) === NodeFlag.master;
 }
 
-/** Step of a replica's cron, while there is an orphan. Source: cluster.c, clusterHandleSlaveMigration. */
+/**
+ * Cron step of a replica while an orphaned master exists. Source: cluster.c,
+ * clusterHandleSlaveMigration.
+ */
 export function handleReplicaMigration(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   if (!cluster.areOrphansKnown && cluster.state === 'ok') findOrphans(world, server);
@@ -118,10 +135,11 @@ export function handleReplicaMigration(world: World, server: ServerState): void 
 }
 
 /**
- * Notes since when each master has been an orphan. Nobody looks while there is none: a master that got a replica and
- * loses it later may still be noted from the first time, and then gets the next one at once.
+ * Records since when each master has been orphaned. This runs only while an orphan exists, so a
+ * master that gains a replica and later loses it may keep its first timestamp, and then gets the
+ * next replica immediately.
  *
- * @returns the first orphan with slots
+ * @returns the first orphaned master with slots
  */
 function trackOrphans(
   world: World,
@@ -144,7 +162,9 @@ function trackOrphans(
   return target;
 }
 
-/** Our master keeps more working replicas than cluster-migration-barrier, ourselves among them. */
+/**
+ * Whether our master has more working replicas than cluster-migration-barrier, including this one.
+ */
 function canBeSpared(world: World, server: ServerState): boolean {
   const cluster = clusterOf(server);
   const { bus } = world;
@@ -159,7 +179,10 @@ function canBeSpared(world: World, server: ServerState): boolean {
   return working.length > configNumber(server, 'cluster-migration-barrier');
 }
 
-/** Among all replicas, the failed ones too, of the masters that have as many working ones as ours, ours is the smallest ID. */
+/**
+ * Whether we have the smallest ID among all replicas, including failed ones, of the masters with as
+ * many working replicas as ours.
+ */
 function isFirstToGo(
   world: World,
   server: ServerState,

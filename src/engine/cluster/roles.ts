@@ -1,5 +1,5 @@
 /**
- * Changing between master and replica, for ourselves and in our record of others.
+ * Role changes between master and replica, for this node and in its records of other nodes.
  *
  * Source: redis 7.0.15, cluster.c, clusterSetMaster, clusterSetNodeAsMaster, clusterNodeAddSlave,
  * clusterNodeRemoveSlave. Rules RO1-RO4.
@@ -21,12 +21,15 @@ export function isMaster(world: World, server: ServerState, column: number): boo
   );
 }
 
-/** Column of the master that `column` replicates in this row; `NOBODY` for masters and unknown. */
+/**
+ * Column of the master of `column` in this node's view, or `NOBODY` if it is a master or its master
+ * is unknown.
+ */
 export function masterOf(world: World, server: ServerState, column: number): number {
   return world.bus.slaveOf[cellOf(world.bus, server.process, column)] as number;
 }
 
-/** Replicas of a master in this row, in the order of acquaintance. */
+/** A master's replicas in this node's view, in the order in which they became known. */
 export function replicasOf(world: World, server: ServerState, master: number): number[] {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
@@ -61,7 +64,10 @@ export function nodeRemoveReplica(world: World, server: ServerState, column: num
   bus.flags[base + master] = (bus.flags[base + master] as number) & ~NodeFlag.migrateTo;
 }
 
-/** Records that a node is a master now (also ourselves, at promotion). Source: cluster.c, clusterSetNodeAsMaster. */
+/**
+ * Records that a node is now a master. Also used for this node when it is promoted. Source:
+ * cluster.c, clusterSetNodeAsMaster.
+ */
 export function setNodeAsMaster(world: World, server: ServerState, column: number): void {
   if (isMaster(world, server, column)) return;
   const cluster = clusterOf(server);
@@ -78,8 +84,8 @@ export function setNodeAsMaster(world: World, server: ServerState, column: numbe
 }
 
 /**
- * We follow `master` from now on: role, open slots, replication. We must own no slot.
- * Source: cluster.c, clusterSetMaster.
+ * Makes this node a replica of `master`: changes the role, closes open slots and starts
+ * replication. This node must own no slots. Source: cluster.c, clusterSetMaster.
  */
 export function clusterSetMaster(world: World, server: ServerState, master: number): void {
   const cluster = clusterOf(server);
@@ -101,14 +107,14 @@ export function clusterSetMaster(world: World, server: ServerState, master: numb
   attachMaster(world, server, master);
 }
 
-/** Points replication to where we believe a known node to be. */
+/** Points replication at a known node's recorded address. */
 export function attachMaster(world: World, server: ServerState, master: number): void {
   markActive(server);
   const { ip, port } = addressOf(world.bus, server.process, master);
   replicationSetMaster(world, server, ip, port);
 }
 
-/** We are a master from now on (election won, or reset). */
+/** Makes this node a master, after a won election or a reset. */
 export function becomeMaster(world: World, server: ServerState): void {
   setNodeAsMaster(world, server, clusterOf(server).myself);
   markActive(server);

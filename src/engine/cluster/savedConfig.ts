@@ -1,11 +1,11 @@
 /**
- * nodes.conf: what a node remembers of the cluster across a restart.
+ * nodes.conf: the cluster configuration that a node keeps across restarts.
  *
- * Kept as immutable facts instead of text; `observers/savedNodesText` prints it. Redis rewrites the file on nearly
- * every change, so its content is what the process believed when it last saved; the facts are taken when
- * the process ends, with the epochs as of the last save.
- * Differs from Redis: a change that Redis would not have saved yet (a PFAIL mark, a pong time) is
- * remembered too, and a power cut keeps what was written but not synced.
+ * It is stored as immutable data instead of text; `observers/savedNodesText` prints it. Redis
+ * rewrites the file on nearly every change, so it reflects the process's view at the last save.
+ * Here the data is captured when the process exits, with the epochs from the last save. Differs
+ * from Redis: changes that Redis would not have saved yet (a PFAIL flag, a pong time) are kept too,
+ * and data that was written but not synced survives a power failure.
  *
  * Source: redis 7.0.15, cluster.c, clusterSaveConfig, clusterLoadConfig. Rules NC1-NC5.
  */
@@ -55,13 +55,13 @@ export interface SavedNode {
   readonly column: number;
   readonly flags: number;
   readonly master: number;
-  /** Interned; our own has no IP until we have learnt it. */
+  /** Interned address. Our own has no IP until we have learned it. */
   readonly address: number;
   readonly epoch: number;
   readonly slotSet: number;
-  /** Some heartbeat had been heard from it. */
+  /** Whether any heartbeat had been received from the node. */
   readonly wasHeard: boolean;
-  /** A ping to it was waiting for its answer. */
+  /** Whether a ping to the node was pending. */
   readonly wasPinged: boolean;
 }
 
@@ -76,12 +76,15 @@ export interface SavedConfig {
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** nodes.conf of each process; null = no file. The facts are immutable and shared by copies. */
+    /**
+     * The nodes.conf of each process, or null if it has no file. The data is immutable and shared
+     * by copies of the world.
+     */
     nodesConf: { shared: SavedConfig | null }[];
   }
 }
 
-/** Takes what nodes.conf holds of a process that ends now. */
+/** Captures the content of nodes.conf for an exiting process. */
 export function captureConfig(world: World, server: ServerState): SavedConfig {
   const cluster = clusterOf(server);
   const { bus } = world;
@@ -107,7 +110,7 @@ export function captureConfig(world: World, server: ServerState): SavedConfig {
 }
 
 /**
- * Step at the end of an iteration: the configuration goes to disk before any packet that depends on it.
+ * End-of-iteration step that saves the configuration before any packet that depends on it is sent.
  * Source: cluster.c, clusterSaveConfigOrDie.
  */
 export function saveConfigOrDie(world: World, server: ServerState): void {
@@ -128,29 +131,31 @@ function hostOf(world: World, server: ServerState): number {
   return (world.processes[server.process] as Process).host;
 }
 
-/** File systems give a file room in blocks of this size. */
+/** File systems allocate space in blocks of this size. */
 const BLOCK_BYTES = 4_096;
-/** `vars currentEpoch 7 lastVoteEpoch 7`: the last line. */
+/** Size of the last line, `vars currentEpoch 7 lastVoteEpoch 7`. */
 const VARS_BYTES = 38;
 
 function blocksOf(world: World, server: ServerState): number {
   return Math.ceil((genNodesDescription(world, server).length + VARS_BYTES) / BLOCK_BYTES);
 }
 
-/** The disk is full from now on: what the file has is all that it will get. */
+/**
+ * Records the file's block count when the disk becomes full, because it cannot grow from then on.
+ */
 export function noteConfigBlocks(world: World, server: ServerState): void {
   if (server.cluster !== null) server.cluster.fileBlocks = blocksOf(world, server);
 }
 
 /**
- * Redis writes the file in place: on a full disk that works as long as it needs no further block.
- * Differs from Redis: a file that did not fit is not damaged.
+ * Redis writes the file in place, which works on a full disk as long as no further block is needed.
+ * Differs from Redis: a file that did not fit is not corrupted.
  */
 function fitsItsBlocks(world: World, server: ServerState): boolean {
   return blocksOf(world, server) <= clusterOf(server).fileBlocks;
 }
 
-/** The process starts: from its file, or as a new node that knows nobody. */
+/** Loads nodes.conf at startup, or creates a new node that knows no others. */
 export function loadOrCreate(world: World, server: ServerState): void {
   const saved = world.nodesConf[server.process]?.shared ?? null;
   if (saved === null) createSelf(world, server);
@@ -159,7 +164,7 @@ export function loadOrCreate(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   cluster.savedEpoch = cluster.currentEpoch;
   if (diskOf(world, hostOf(world, server)).isFull) {
-    // A new node wants to save at once; Redis does so, and ends, before it listens.
+    // A new node must save immediately. Redis does so, and exits on failure, before it listens.
     if (saved === null) cluster.todo.saveConfig = true;
     else noteConfigBlocks(world, server);
   }
@@ -189,13 +194,17 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   cluster.lastVoteEpoch = saved.lastVoteEpoch;
   cluster.migratingTo = new Map(saved.migrating);
   cluster.importingFrom = new Map(saved.importing);
-  // Whoever knows nobody at its first start had no file: its identity was made with the world.
+  // A node that knows no others at its first start had no file; its ID was generated with the
+  // world.
   const isNew = saved.nodes.length === 1 && world.processes[server.process]?.incarnation === 1;
   const found = isNew ? 'No cluster configuration found' : 'Node configuration loaded';
   log(world, server, 'notice', `${found}, I'm ${nodeId(world, cluster.myself)}`);
 }
 
-/** Owner columns by a list of nodes; the nodes of a formed cluster share one list, so it is made once. */
+/**
+ * Cache of slot owners for each list of nodes. The nodes of a formed cluster share one list, so it
+ * is computed once.
+ */
 const ownersByNodes = new WeakMap<readonly SavedNode[], Int16Array>();
 
 function ownersOf(world: World, nodes: readonly SavedNode[]): Int16Array {
@@ -213,7 +222,10 @@ function ownersOf(world: World, nodes: readonly SavedNode[]): Int16Array {
   return owners;
 }
 
-/** A replica's epoch is not restored; times of pings and pongs become now; FAIL is as old as the start. */
+/**
+ * Restores one node. A replica's epoch is not restored, and the ping, pong and FAIL times are set
+ * to the current time.
+ */
 function loadNode(world: World, server: ServerState, node: SavedNode): void {
   const cluster = clusterOf(server);
   const { bus } = world;

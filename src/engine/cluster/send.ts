@@ -1,6 +1,7 @@
 /**
- * Building and queueing bus messages. They leave when the loop sleeps, after the configuration is saved, so
- * that a vote or an epoch is on disk before the packet that tells of it (write barrier, rule LK5).
+ * Builds and queues bus messages. They are sent when the loop goes to sleep, after the
+ * configuration is saved, so that a vote or epoch is on disk before the packet that announces it
+ * (write barrier, rule LK5).
  *
  * Source: redis 7.0.15, cluster.c, clusterBuildMessageHdr, clusterSendPing, clusterBroadcastPong,
  * clusterBroadcastMessage, clusterSendFail, clusterSendUpdate.
@@ -59,7 +60,7 @@ type Body = Partial<
   >
 >;
 
-/** A message of ours with the header every message carries. */
+/** Builds an outgoing message with the common header. */
 export function buildMessage(
   world: World,
   server: ServerState,
@@ -74,7 +75,9 @@ export function buildMessage(
 
 const NO_ENTRIES = new Int32Array(0);
 
-/** Writes what the sender says of itself. Source: cluster.c, clusterBuildMessageHdr. */
+/**
+ * Fills in the header fields that describe the sender. Source: cluster.c, clusterBuildMessageHdr.
+ */
 function buildMessageHdr(world: World, server: ServerState, message: Writable<BusMessage>): void {
   const cluster = clusterOf(server);
   message.sender = cluster.myself;
@@ -82,12 +85,12 @@ function buildMessageHdr(world: World, server: ServerState, message: Writable<Bu
   message.heading = isPlain ? cluster.heading : headingOf(world, server);
   message.offset = replicationOffset(server);
   message.stateOk = cluster.state === 'ok';
-  // A master that is paused for one of its replicas.
+  // Flag a master that is paused for a manual failover.
   if (!isPlain && cluster.manual.replica !== NOBODY) message.messageFlags |= MessageFlag.paused;
 }
 
 /**
- * Queues a message on a link of ours or of a peer's; counted as sent now (rule PK5).
+ * Queues a message on an outbound or inbound link. It counts as sent immediately (rule PK5).
  * Source: cluster.c, clusterSendMessage.
  */
 export function sendMessage(
@@ -99,7 +102,7 @@ export function sendMessage(
   queueWrite(world, server, socket, message, null);
 }
 
-/** @param alone the message as a write of its own, if the caller has one */
+/** @param alone a reusable array that holds only this message, if the caller has one */
 function queueWrite(
   { bus, net }: World,
   server: ServerState,
@@ -108,13 +111,13 @@ function queueWrite(
   alone: BusMessage[] | null,
 ): void {
   const { outbox } = clusterOf(server);
-  // It is built, which takes its time, and counts as sent.
+  // Charge the CPU time for building the message and count it as sent.
   server.cpuUs += machineProfile(server.machine).busBuildUs;
   countMessage(bus, server.process, message.type, Traffic.sent);
   const bits = socket * SOCKET_WORDS + Word.bits;
   const before = net.words[bits] as number;
   if ((before & SocketBit.owed) !== 0) {
-    // It has moved up if a link before it was freed.
+    // The entry's index has shifted if an earlier link was freed.
     const noted = outbox[net.words[socket * SOCKET_WORDS + Word.owedAt] as number] ?? NOBODY;
     const owed = isFor(noted, socket) ? noted : outbox.find((waiting) => isFor(waiting, socket));
     if (owed !== undefined) return void owed.messages.push(message);
@@ -124,12 +127,16 @@ function queueWrite(
   outbox.push({ socket, messages: alone ?? [message] });
 }
 
-/** Whether this part of an outbox is to be written to that socket. */
+/** Whether an outbox entry belongs to the given socket. */
 export function isFor(waiting: Waiting | number, socket: number): waiting is Waiting {
   return typeof waiting !== 'number' && waiting.socket === socket;
 }
 
-/** Writes what was queued, one write a link. @returns whether anything was */
+/**
+ * Sends the queued messages, with one write for each link.
+ *
+ * @returns whether anything was queued
+ */
 export function flushOutbox(world: World, server: ServerState, cluster: ClusterState): boolean {
   if (cluster.sendBuffers.length > 0) sendUnsent(world, server, cluster);
   if (cluster.outbox.length === 0) return false;
@@ -157,14 +164,13 @@ export function flushOutbox(world: World, server: ServerState, cluster: ClusterS
     for (let k = 0; k < messages.length; k++) bytes += (messages[k] as BusMessage).bytes;
     send(world, socket, bytes, messages, serverNowUs(server));
   }
-  // Popping keeps the list's room for the next messages.
+  // Popping keeps the array's capacity for the next messages.
   while (outbox.length > 0) outbox.pop();
   return true;
 }
 
 /**
- * PING, PONG or MEET with a gossip section.
- * Source: cluster.c, clusterSendPing.
+ * Sends a PING, PONG or MEET with a gossip section. Source: cluster.c, clusterSendPing.
  *
  * @param to column of the receiver, if it is known
  */
@@ -180,7 +186,7 @@ export function sendHeartbeat(
   queueWrite(world, server, socket, write[0], write);
 }
 
-/** The same, not sent: a write of its own. */
+/** Builds a heartbeat as a separate write, without sending it. */
 export function buildHeartbeat(
   world: World,
   server: ServerState,
@@ -200,7 +206,7 @@ export function buildHeartbeat(
   return write;
 }
 
-/** PING on our own link: from now on an answer is owed. */
+/** Sends a PING on our outbound link and marks it as pending. */
 export function sendPing(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
@@ -215,7 +221,7 @@ export function sendPing(world: World, server: ServerState, column: number): voi
   markPending(bus, cell);
 }
 
-/** Receivers of a broadcast PONG: everybody, or only the other replicas of our master. */
+/** Receivers of a broadcast PONG: all nodes, or only the other replicas of our master. */
 export type PongTargets = 'all' | 'siblings';
 
 /** Source: cluster.c, clusterBroadcastPong. */
@@ -237,7 +243,9 @@ export function broadcastPong(world: World, server: ServerState, targets: PongTa
   }
 }
 
-/** The same message to every node with a link. Source: cluster.c, clusterBroadcastMessage. */
+/**
+ * Sends a message to every node that we have a link to. Source: cluster.c, clusterBroadcastMessage.
+ */
 export function broadcastMessage(world: World, server: ServerState, message: BusMessage): number {
   const cluster = clusterOf(server);
   let sent = 0;
@@ -250,7 +258,7 @@ export function broadcastMessage(world: World, server: ServerState, message: Bus
   return sent;
 }
 
-/** MFSTART: asks our master to stand still. Source: cluster.c, clusterSendMFStart. */
+/** Sends MFSTART, which asks our master to pause writes. Source: cluster.c, clusterSendMFStart. */
 export function sendMFStart(world: World, server: ServerState, master: number): void {
   const link = outSocket(world, server, master);
   if (link === NOBODY) return;
@@ -268,7 +276,10 @@ export function sendFail(world: World, server: ServerState, subject: number): vo
   );
 }
 
-/** Tells `to` of a configuration newer than the one it claims. Source: cluster.c, clusterSendUpdate. */
+/**
+ * Sends `to` a configuration that is newer than the one it claims. Source: cluster.c,
+ * clusterSendUpdate.
+ */
 export function sendUpdate(world: World, server: ServerState, to: number, subject: number): void {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);

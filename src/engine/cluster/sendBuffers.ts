@@ -1,9 +1,11 @@
 /**
- * Keeps what a link did not take: its peer reads nothing, and the kernel's buffers are full. It waits in memory of
- * ours until there is room again; the cron drops a link for which too much waits.
+ * Buffers messages that a link cannot send because its peer is not reading and the kernel's buffers
+ * are full. They wait in the node's memory until there is space, and the cron drops a link whose
+ * buffer grows too large.
  *
- * Differs from Redis: what waits leaves in one write, and an expected heartbeat may overtake it.
- * Source: redis 7.0.15, cluster.c, clusterSendMessage, clusterWriteHandler; sds.c, sdsMakeRoomFor. Rule LK11.
+ * Differs from Redis: the buffered messages are sent in one write, and a fast-path heartbeat may
+ * overtake them. Source: redis 7.0.15, cluster.c, clusterSendMessage, clusterWriteHandler; sds.c,
+ * sdsMakeRoomFor. Rule LK11.
  */
 import type { World } from '../kernel/World.ts';
 import { isOpen } from '../network/sockets.ts';
@@ -11,7 +13,10 @@ import { canSend, send } from '../network/transmit.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import type { ClusterState, SendBuffer, Waiting } from './ClusterState.ts';
 
-/** SDS_MAX_PREALLOC: a string that grows takes as much again, and at most so many bytes more than it needs. */
+/**
+ * SDS_MAX_PREALLOC: a growing string doubles its allocation, but by no more than this many spare
+ * bytes.
+ */
 const SPARE_BYTES_MAX = 1_048_576;
 
 export function sendBufferOf(cluster: ClusterState, socket: number): SendBuffer | undefined {
@@ -32,7 +37,7 @@ export function keepUnsent(cluster: ClusterState, { socket, messages }: Waiting)
   }
 }
 
-/** Writes what waits for links that have room again. */
+/** Sends the buffered messages of links that are writable again. */
 export function sendUnsent(world: World, server: ServerState, cluster: ClusterState): void {
   cluster.sendBuffers = cluster.sendBuffers.filter(({ socket, messages, bytes }) => {
     if (!isOpen(world.net, socket)) return false;

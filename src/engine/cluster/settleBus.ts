@@ -1,6 +1,6 @@
 /**
- * The bus of a cluster that has run for long, built at once: every link is up, every node has heard of every other
- * lately, and has noted what that one says of itself.
+ * Builds the bus state of a long-running cluster directly: every link is up, and every node has a
+ * recent pong and the current header of every other node.
  */
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
@@ -15,19 +15,22 @@ import { rehearseNews } from './rehearseNews.ts';
 import { Link } from './resting/Link.ts';
 import { outSocket } from './resting/wake.ts';
 
-/** What a member has told all others. */
+/** The header that a member has announced to all others. */
 interface Told extends Header {
-  /** Among the members. */
+  /** Index among the members. */
   readonly place: number;
   readonly process: number;
-  /** Its address with its hostname; `NOBODY` = it announces another than they have in their files. */
+  /**
+   * The member's address with its hostname, or `NOBODY` if it announces a different one than the
+   * others have in their files.
+   */
   readonly address: number;
 }
 
 /**
- * @param members started just now, from files that name them all
- * @param sinceUs when they linked up, before the run
- * @param stream of random numbers
+ * @param members newly started servers whose files list all members
+ * @param sinceUs when their links were established, before the start of the run
+ * @param stream the random stream to use
  */
 export function settleBus(
   world: World,
@@ -68,7 +71,7 @@ function toldBy(world: World, server: ServerState, place: number): Told {
   return { place, sender: heading.sender, heading, process, address: isAtHome ? address : NOBODY };
 }
 
-/** @param ages of the others' latest pongs, ms */
+/** @param ages the age of each other node's last pong, in ms */
 function hearAll(
   world: World,
   server: ServerState,

@@ -1,5 +1,5 @@
 /**
- * CLUSTER subcommands that bind and unbind slots by hand.
+ * CLUSTER subcommands that assign and unassign slots manually.
  *
  * Source: redis 7.0.15, cluster.c, clusterCommand. Rules CC1-CC4.
  */
@@ -28,7 +28,7 @@ import type { World } from '../kernel/World.ts';
 const readSlot = (word: string | undefined): number | ErrorReply =>
   readInteger(word ?? '', 0, SLOT_COUNT - 1, 'ERR Invalid or out of range slot');
 
-/** Slots named one by one: all are read before one is checked. */
+/** Parses a list of slots. All are parsed before any is checked. */
 function listedSlots(call: Call, isAdding: boolean): Set<number> | ErrorReply {
   const slots: number[] = [];
   for (const word of call.argv.slice(2)) {
@@ -44,7 +44,7 @@ function listedSlots(call: Call, isAdding: boolean): Set<number> | ErrorReply {
   return named;
 }
 
-/** Slots named as ranges, both ends inclusive: each range is checked before the next one is read. */
+/** Parses inclusive slot ranges. Each range is checked before the next is parsed. */
 function rangedSlots(call: Call, isAdding: boolean): Set<number> | ErrorReply {
   const { argv } = call;
   if (argv.length % 2 === 1) return wrongArity(`cluster|${(argv[1] as string).toLowerCase()}`);
@@ -64,7 +64,7 @@ function rangedSlots(call: Call, isAdding: boolean): Set<number> | ErrorReply {
   return named;
 }
 
-/** Adds a slot to those named, or says why it cannot be bound or unbound. */
+/** Adds a slot to the set, or returns why it cannot be assigned or unassigned. */
 function nameSlot(
   server: ServerState,
   named: Set<number>,
@@ -81,7 +81,7 @@ function nameSlot(
 
 type SlotReader = typeof listedSlots;
 
-/** One slot that cannot be changed, and nothing is. */
+/** Assigns or unassigns the slots. If any slot is invalid, nothing changes. */
 function changeSlots(call: Call, read: SlotReader, isAdding: boolean): Reply {
   const { world, server } = call;
   const slots = read(call, isAdding);
@@ -138,7 +138,7 @@ function setSlot(call: Call): Reply {
   return OK;
 }
 
-/** SETSLOT MIGRATING and IMPORTING: the slot is on its way from one node to another. */
+/** SETSLOT MIGRATING and IMPORTING: opens a slot for migration between two nodes. */
 function openSlot(
   call: Call,
   slot: number,
@@ -160,7 +160,7 @@ function openSlot(
   return null;
 }
 
-/** SETSLOT NODE: rebinds a slot in this node's table only. */
+/** SETSLOT NODE: reassigns a slot in this node's table only. */
 function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
   const { world, server } = call;
   const cluster = clusterOf(server);
@@ -205,7 +205,7 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
   return null;
 }
 
-/** The source or the target of a migration ends it, whichever gets SETSLOT NODE first. */
+/** A migration is ended by its source or its target, whichever receives SETSLOT NODE first. */
 function reportRelease(world: World, server: ServerState, slot: number, former: number): void {
   const { myself, importingFrom } = clusterOf(server);
   if (former === NOBODY || (former !== myself && !importingFrom.has(slot))) return;

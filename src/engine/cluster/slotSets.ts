@@ -1,6 +1,7 @@
 /**
- * Sets of slots, interned: two equal sets have the same number, so a header's 2048-byte bitmap is compared
- * with a record by comparing two integers. Sets are immutable and never forgotten (a run has few).
+ * Interned slot sets. Equal sets have the same number, so comparing a header's 2048-byte bitmap
+ * with a record is one integer comparison. Sets are immutable and never freed, because a run has
+ * few.
  */
 import { fnv1a, mix32 } from '../../base/fnv.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -11,7 +12,7 @@ export interface SlotSets {
   /** Bitmaps by number: slot s is byte s>>3, bit s&7. Immutable. */
   bitmaps: Uint8Array[];
   counts: number[];
-  /** Two numbers a set, see `spanOf`. */
+  /** Two numbers for each set; see `spanOf`. */
   spans: number[];
   byHash: Map<number, number[]>;
 }
@@ -25,7 +26,10 @@ export function createSlotSets(): SlotSets {
   return sets;
 }
 
-/** Number of the set with these bits; keeps `bitmap` itself when it is new. */
+/**
+ * Returns the number of the set with these bits. If the set is new, `bitmap` is stored without
+ * copying.
+ */
 export function internSet(sets: SlotSets, bitmap: Uint8Array): number {
   const hash = hashBitmap(bitmap);
   const alike = sets.byHash.get(hash) ?? [];
@@ -39,7 +43,10 @@ export function internSet(sets: SlotSets, bitmap: Uint8Array): number {
   return set;
 }
 
-/** The bytes of its bitmap outside which a set has no slot: one of 500 masters has five of 2048. */
+/**
+ * The byte range of a set's bitmap that contains all its slots. With 500 masters, that is five of
+ * 2048 bytes.
+ */
 export function spanOf({ spans }: SlotSets, set: number): readonly [first: number, end: number] {
   return [spans[2 * set] as number, spans[2 * set + 1] as number];
 }
@@ -48,7 +55,7 @@ export function hasSlot(sets: SlotSets, set: number, slot: number): boolean {
   return (((sets.bitmaps[set] as Uint8Array)[slot >> 3] as number) & (1 << (slot & 7))) !== 0;
 }
 
-/** The set of slots that `owners` gives to `column`. */
+/** The set of slots that `owners` assigns to `column`. */
 export function setOfOwner(sets: SlotSets, owners: Int16Array, column: number): number {
   return internSet(sets, bitmapOfOwner(owners, column));
 }

@@ -1,5 +1,5 @@
 /**
- * The owner of each slot, as one node sees it. The claims of others are weighed in `claims.ts`.
+ * The owner of each slot in one node's view. `claims.ts` handles other nodes' claims.
  *
  * Source: redis 7.0.15, cluster.c, clusterAddSlot, clusterDelSlot. Rule SL4.
  */
@@ -12,7 +12,7 @@ import { removeChannelsInSlot } from '../pubsub/shardChannels.ts';
 import { masterOf } from './roles.ts';
 import { EMPTY_SET, internSet, setOfOwner } from './slotSets.ts';
 
-/** Interned set of the slots bound to a column in this row. */
+/** The interned set of a column's slots in this node's view. */
 export function slotSetOf(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
@@ -24,7 +24,7 @@ export function slotSetOf(world: World, server: ServerState, column: number): nu
   return set;
 }
 
-/** The set that UPDATE tells of: without bound slots that their owner stopped claiming. */
+/** The slot set for an UPDATE message, which omits slots that their owner no longer claims. */
 export function claimedSetOf(world: World, server: ServerState, column: number): number {
   const { sets } = world.bus;
   const { notClaiming } = clusterOf(server);
@@ -36,8 +36,8 @@ export function claimedSetOf(world: World, server: ServerState, column: number):
 }
 
 /**
- * Binds an unbound slot. The first slot of a master makes it a migration target if replicas exist.
- * Source: cluster.c, clusterAddSlot.
+ * Assigns an unassigned slot. A master's first slot makes it a replica migration target if any
+ * replicas exist. Source: cluster.c, clusterAddSlot.
  */
 export function addSlot(world: World, server: ServerState, column: number, slot: number): void {
   const cluster = clusterOf(server);
@@ -53,7 +53,7 @@ export function addSlot(world: World, server: ServerState, column: number, slot:
   refreshUntold(bus, cell);
 }
 
-/** Unbinds a slot; false when nobody owned it. Source: cluster.c, clusterDelSlot. */
+/** Unassigns a slot. Returns false if it had no owner. Source: cluster.c, clusterDelSlot. */
 export function delSlot(world: World, server: ServerState, slot: number): boolean {
   const cluster = clusterOf(server);
   const { bus } = world;
@@ -76,7 +76,9 @@ function isOurShard(world: World, server: ServerState, column: number): boolean 
   return column === myself || masterOf(world, server, myself) === column;
 }
 
-/** Unbinds every slot of a node and returns how many there were. Source: cluster.c, clusterDelNodeSlots. */
+/**
+ * Unassigns all slots of a node and returns their number. Source: cluster.c, clusterDelNodeSlots.
+ */
 export function delNodeSlots(world: World, server: ServerState, column: number): number {
   const cluster = clusterOf(server);
   if (world.bus.numSlots[cellOf(world.bus, server.process, column)] === 0) return 0;

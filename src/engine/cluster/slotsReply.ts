@@ -1,5 +1,5 @@
 /**
- * CLUSTER SLOTS, from which clients learn the map.
+ * CLUSTER SLOTS, from which clients load their slot map.
  *
  * Source: redis 7.0.15, cluster.c, clusterReplyMultiBulkSlots. Rule CQ3.
  */
@@ -52,7 +52,7 @@ export function isFailed(world: World, server: ServerState, column: number): boo
   );
 }
 
-/** The offset that the node told last; our own comes from our stream. */
+/** The node's last announced replication offset. Our own is read from the replication state. */
 export function announcedOffset(world: World, server: ServerState, column: number): number {
   if (column === clusterOf(server).myself) return replicationOffset(server);
   return world.bus.replOffset[cellOf(world.bus, server.process, column)] as number;

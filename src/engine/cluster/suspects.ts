@@ -1,4 +1,4 @@
-/** The PFAIL nodes that the heartbeats of a large cluster's node tell of, as one set that they share. */
+/** The set of PFAIL nodes that all heartbeats of a node share in a large cluster. */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { firstCellOf, NodeFlag } from './BusTable.ts';
@@ -7,8 +7,8 @@ import { freshDict } from './dict.ts';
 import type { Suspects } from './message.ts';
 
 /**
- * As many as the last tick counted, in the dictionary's order.
- * Source: redis 7.0.15, cluster.c, clusterSendPing.
+ * Lists as many PFAIL nodes as the last tick counted, in dictionary order. Source: redis 7.0.15,
+ * cluster.c, clusterSendPing.
  */
 export function suspectsOf(world: World, server: ServerState, cluster: ClusterState): Suspects {
   const { pfailNodes, pfailFlags, suspects } = cluster;

@@ -1,6 +1,6 @@
 /**
- * After a start the table of slots is made to agree with the keys that were loaded: no key may be forgotten
- * because nodes.conf does not give its slot to this node.
+ * Reconciles the slot table with the keys loaded at startup, so that no key is lost because
+ * nodes.conf does not assign its slot to this node.
  *
  * Source: redis 7.0.15, cluster.c, verifyClusterConfigWithData. Rule NC7.
  */
@@ -20,8 +20,8 @@ const OTHER_DATABASES =
   "You can't have keys in a DB different than DB 0 when in Cluster mode. Exiting.";
 
 /**
- * Hook: the dataset that was there at the start is loaded. What a replica holds is its master's business.
- * Source: cluster.c, verifyClusterConfigWithData.
+ * Hook that runs after the dataset has been loaded at startup. Replicas are skipped, because their
+ * master controls their data. Source: cluster.c, verifyClusterConfigWithData.
  */
 export function verifyConfigWithData(world: World, server: ServerState): void {
   const { cluster, keyspace } = server;
@@ -36,7 +36,10 @@ export function verifyConfigWithData(world: World, server: ServerState): void {
   if (cluster.todo.saveConfig) saveConfigOrDie(world, server);
 }
 
-/** @returns whether the slot was nobody's and is ours now; another node's is only marked as being imported */
+/**
+ * @returns whether the slot was unassigned and is now ours; another node's slot is only marked as
+ *   importing
+ */
 function claimSlot(world: World, server: ServerState, slot: number): boolean {
   const { owner, myself, importingFrom, todo } = clusterOf(server);
   const holder = owner[slot] as number;

@@ -1,17 +1,19 @@
 /**
- * Gossip of a large cluster: one node from each part of the dictionary, and only what is news.
+ * Gossip in a large cluster: one node from each part of the dictionary, and only the entries that
+ * would update the receiver.
  *
- * Drawing a hundred nodes with replacement means remembering which have been drawn. Here one draw takes them all,
- * one from each part of the dictionary, from a sample that was laid out for it (`gossipSample.ts`): every node keeps the
- * chance that its bucket and chain give it (rule GO8), by itself and from one heartbeat to the next.
+ * Sampling a hundred nodes with replacement requires tracking which were already chosen. Here one
+ * random number selects them all, one from each part of the dictionary, from a precomputed sample
+ * (`gossipSample.ts`). Every node keeps the probability given by its bucket and chain (rule GO8),
+ * within a heartbeat and from one heartbeat to the next.
  *
- * Nodes of which the receiver has heard as lately by now, so that it would not believe the news, are counted but not
- * kept: what a row knows of a node never gets older. Most entries are such.
+ * Most entries are no newer than the receiver's own pong time. They are counted but not stored,
+ * because a recorded pong time never gets older and the receiver would ignore them.
  *
- * Differs from Redis: in clusters of more than 20 nodes no two entries come from the same part of the
- * dictionary, and who draws itself, or somebody it cannot tell of, tells of one node less. What nodes know is as
- * fresh as with single draws: 300 idle nodes send 2,480 PINGs a second, with those 2,495. Where clocks are
- * not even, what counts as news may be a second off.
+ * Differs from Redis: in clusters of more than 20 nodes, no two entries come from the same part of
+ * the dictionary, and a sender that samples itself or an excluded node sends one entry fewer. Pong
+ * times stay as fresh as with independent sampling: 300 idle nodes send 2,480 PINGs a second,
+ * compared with 2,495. With clock skew, the test for a newer entry may be off by a second.
  */
 import { nextUint32 } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -33,10 +35,11 @@ import type { Writable } from './heartbeats.ts';
 import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, type BusMessage } from './message.ts';
 
 /**
- * Writes the gossip section of a node that has no suspects, into entries with room for all.
+ * Writes the gossip section of a node without PFAIL flags. The entries array must have capacity for
+ * all entries.
  *
- * @param wanted how many nodes it tells of
- * @param to column of the receiver; -1 = several, who may know less than one of them
+ * @param wanted the number of nodes to sample
+ * @param to column of the receiver, or -1 if there are several, in which case no entry is omitted
  */
 export function writeNews(
   world: World,
@@ -49,13 +52,13 @@ export function writeNews(
   const { flags, gossipSec, stride } = world.bus;
   const entries = message.entries as Int32Array;
   const mine = Math.imul(server.process, stride);
-  // When nodes have moved, a receiver that looks for one of them needs news of it, however old.
-  // A node's failure is also a report, needed even by a receiver that waits for that node's pong itself.
-  // And what may be held up on its way comes to a receiver who has changed: an old word that a node is well
-  // withdraws a newer report.
+  // No entry may be omitted in three cases. If nodes have moved, a receiver needs their addresses
+  // even from old entries. A failure flag is also a report, which the receiver needs even while it
+  // waits for that node's pong. And if the packet may be delayed, the receiver's state may change
+  // meanwhile, so that an old healthy entry withdraws a newer report.
   const { faults, stalls, options } = world.net;
   const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
-  // After a settled start most heartbeats are rows (`resting/writeBeat.ts`), which tell all.
+  // After a settled start most heartbeats are rows (`resting/writeBeat.ts`), which omit no entries.
   const isSettled = world.shared.setup.settled === true;
   const tellsAll = cluster.elsewhere > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
   const theirs = Math.imul(rowOf(world, tellsAll ? NOBODY : to), stride);
@@ -90,10 +93,16 @@ export function writeNews(
   message.flagged = (told & NodeFlag.fail) !== 0;
 }
 
-/** Columns that a heartbeat may tell of. Scratch, never state; as many as a dictionary of 16 bits needs. */
+/**
+ * Candidate columns for a heartbeat, sized for a 16-bit dictionary. A scratch buffer, not part of
+ * the state.
+ */
 const kept = new Int32Array(0x1_0000 / 10);
 
-/** Keeps those of `count` nodes of whom the sender's row has heard later than the receiver's; returns how many. */
+/**
+ * Keeps those of `count` sampled nodes for which the sender has a newer pong time than the
+ * receiver, and returns how many.
+ */
 function keepNews(
   gossipSec: Int32Array,
   sample: Uint16Array,
@@ -107,16 +116,16 @@ function keepNews(
     const column = sample[(at + k) | 0] as number;
     const known = gossipSec[(mine + column) | 0] as number;
     kept[news] = column;
-    // A failed node, too, owes us a pong: that lies above everything. Added, for half of them are news to the
-    // processor as well if it has to guess.
+    // A failed node has a pending ping, which compares as newest. The result is added instead of
+    // tested, because a branch would be mispredicted half of the time.
     news = (news + +(known > (gossipSec[(theirs + column) | 0] as number))) | 0;
   }
   return news;
 }
 
 /**
- * The receiver's row; that of a stranger, to whom everything is news, if it counts reports of failure or takes
- * anybody to have moved.
+ * The row to compare entries with. It is the receiver's, unless the receiver has failure reports or
+ * moved nodes; then it is the empty extra row, for which every entry is newer.
  */
 function rowOf(world: World, to: number): number {
   const stranger = world.bus.rows;

@@ -1,61 +1,71 @@
 /**
- * The clients' memory of a master that Sentinels watch. Those of one master share it, as the connections of one
- * application do; of several masters each client's configuration names one.
+ * The clients' discovery state for one Sentinel-monitored master. All clients of that master share
+ * it, like the connections of one application. With several masters, each client is configured for
+ * one.
  *
- * Plain data; `search.ts` looks for the master, `slotCache.ts` keeps who it is.
+ * This is plain data. `search.ts` discovers the master, and `slotCache.ts` stores the result.
  */
 import type { ClientsState } from '../ClientsState.ts';
 
 export interface MasterSearch {
-  /** Its place among `searches`, and in the clients' map. */
+  /** Index in `searches` and in the clients' slot map. */
   readonly place: number;
-  /** The Sentinels' name for it; empty = nobody watches one. */
+  /** The master's name in Sentinel, or empty if no master is monitored. */
   name: string;
-  /** Shard of the master at the start, whose keys its clients use; -1 = no server is there. */
+  /** The master's initial shard, whose keys its clients use; -1 if no server is at its address. */
   shard: number;
-  /** Endpoint that the application's configuration names; 0 = the first server. */
+  /** The endpoint in the application's configuration; 0 is the first server. */
   written: number;
-  /** Endpoints of the Sentinels; whom to ask first comes first. */
+  /** Endpoints of the Sentinels, in query order. */
   sentinels: number[];
   phase: 'none' | 'asking' | 'proving' | 'resting';
-  /** It rests because no Sentinel names a master, not because the master does not answer. */
+  /**
+   * True if the search is paused because no Sentinel reported a master, rather than because the
+   * master did not reply.
+   */
   isNameless: boolean;
-  /** When it began last. */
+  /** Start time of the latest search. */
   beganUs: number;
-  /** Its present step, which no other search shares: timers and answers of an earlier one are ignored. */
+  /**
+   * The current step, unique across all searches. Timers and replies from an earlier step are
+   * ignored.
+   */
   step: number;
-  /** Place in `sentinels` of the next to be asked, and how many have not answered yet. */
+  /** Index in `sentinels` of the next Sentinel to query, and the number of pending queries. */
   cursor: number;
   asked: number;
-  /** In a row: tries with this Sentinel, rounds in which nobody named a master, masters that did not answer. */
+  /**
+   * Consecutive counts of tries with this Sentinel, rounds that found no master, and masters that
+   * did not reply.
+   */
   tries: number;
   rounds: number;
   failures: number;
-  /** Something has changed meanwhile: it begins again when it is done. */
+  /** True if something changed during the search, so it restarts when it finishes. */
   isCalled: boolean;
-  /** Sentinel that named the master, an endpoint; -1 = none yet. */
+  /** Endpoint of the Sentinel that reported the master, or -1 if there is none yet. */
   toldBy: number;
   replicas: readonly number[];
-  /** Connection on which a Sentinel tells of changes; -1 = none. */
+  /** The connection subscribed to Sentinel events, or -1 if there is none. */
   events: number;
   /** Operations that wait for a master. */
   parked: number[];
-  /** Endpoint that each client writes to; -1 = it has to ask. */
+  /** The endpoint that each client writes to, or -1 if it must query Sentinel first. */
   ofClient: number[];
 }
 
 declare module '../ClientsState.ts' {
   interface ClientsState {
-    /** One for each master that Sentinels watch; a single nameless one where nobody does. */
+    /** One search for each monitored master, or a single unnamed one if there are no Sentinels. */
     searches: MasterSearch[];
-    /** Steps of all searches so far. */
+    /** Total number of steps of all searches. */
     searchSteps: number;
-    /** The present clients ask Sentinels. */
+    /** Whether the current clients discover their master through Sentinel. */
     asksSentinels: boolean;
   }
 }
 
-/** The search that a client shares: clients take the masters in turn. */
+/** The search that a client uses. Clients are assigned to the masters round-robin. */
 export function searchOf({ searches }: ClientsState, client: number): MasterSearch {
   return searches[client % searches.length] as MasterSearch;
 }

@@ -1,4 +1,4 @@
-/** The questions that clients ask a Sentinel, and the reading of its answers. */
+/** Builds the clients' queries to a Sentinel and parses the replies. */
 import { asCommand, type Command } from '../../server/Command.ts';
 import { bulkText, isError, type Reply } from '../../server/Reply.ts';
 import type { Asking } from '../Conduct.ts';
@@ -23,7 +23,7 @@ export function replicasQuestion(name: string): Command {
   return asCommand(['SENTINEL', 'REPLICAS', name]);
 }
 
-/** The master that an answer names; null = none that these clients would go to. */
+/** The master in a reply, or null if there is none that these clients would accept. */
 export function masterIn(
   { question, refuses }: Pick<Asking, 'question' | 'refuses'>,
   name: string,
@@ -41,7 +41,7 @@ export function masterIn(
 
 const GONE = ['s_down', 'o_down', 'disconnected'];
 
-/** Replicas that a Sentinel takes for healthy. */
+/** The replicas that a Sentinel reports as healthy. */
 export function replicasIn(reply: Reply): readonly Address[] {
   return instancesIn(reply).flatMap((instance) => addressUnless(instance, GONE) ?? []);
 }
@@ -57,7 +57,7 @@ function instancesIn(reply: Reply): readonly Instance[] {
   });
 }
 
-/** Names and values alternate. */
+/** Parses a list of alternating field names and values. */
 function fieldsOf(words: readonly Reply[]): Instance {
   const fields = new Map<string, string>();
   for (let at = 0; at < words.length; at += 2) fields.set(textOf(words[at]), textOf(words[at + 1]));
@@ -70,14 +70,17 @@ function addressUnless(instance: Instance, refused: readonly string[]): Address 
   return { ip, port: Number(port) };
 }
 
-/** ROLE's answer, or INFO's, of a master. ioredis skips its check if the user may not run INFO. */
+/**
+ * Whether a ROLE or INFO reply comes from a master. ioredis skips its check if the user may not run
+ * INFO.
+ */
 export function isMaster(reply: Reply): boolean {
   if (Array.isArray(reply)) return reply[0] === 'master';
   if (isError(reply)) return /^NOPERM .*'info'/.test(reply.error);
   return textOf(reply).includes('role:master');
 }
 
-/** A string of any kind; empty = it is none. */
+/** The text of any string reply, or empty for other types. */
 export function textOf(reply: Reply | undefined): string {
   return bulkText(reply) ?? '';
 }

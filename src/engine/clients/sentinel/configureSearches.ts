@@ -1,4 +1,4 @@
-/** Reads an application's settings about its Sentinels. */
+/** Builds the clients' Sentinel configuration from a setup. */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { hostnameOf } from '../../../formats/setup/hostnameOf.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
@@ -8,8 +8,8 @@ import type { ClientsState } from '../ClientsState.ts';
 import { createMasterSearch, type MasterSearch } from './MasterSearch.ts';
 
 /**
- * Writes into the application's configuration what a setup's Sentinels watch: each master's name, where it is at the
- * start, and the addresses of its Sentinels.
+ * Configures the clients for the masters that a setup's Sentinels monitor: each master's name,
+ * initial address and Sentinel addresses.
  */
 export function configureSearches(clients: ClientsState, setup: RunSetup): void {
   for (const { host, port, config } of setup.processes.filter(isSentinel)) {
@@ -20,7 +20,9 @@ export function configureSearches(clients: ClientsState, setup: RunSetup): void 
   }
 }
 
-/** Made for the first Sentinel that names this master, and by what that one says of it. */
+/**
+ * Returns the search for a master, creating it from the first Sentinel that monitors that master.
+ */
 function searchFor(
   clients: ClientsState,
   { hosts, processes }: RunSetup,

@@ -1,7 +1,8 @@
 /**
- * Clients listen to the Sentinel that named their master: it tells when there is another one.
+ * Clients subscribe to the Sentinel that reported their master, to be notified of a failover.
  *
- * node-redis subscribes to nearly every event of its master, but by a name that no event has to the one that matters.
+ * node-redis subscribes to nearly every event of its master, but it uses a nonexistent name for the
+ * one event that matters.
  */
 import { ConnUse } from '../../connections/Connection.ts';
 import {
@@ -36,7 +37,9 @@ const SUBSCRIPTIONS: Readonly<Record<Asking['hears'], Command | null>> = {
   ]),
 };
 
-/** Subscribes at the Sentinel that was believed last, and leaves the one before. */
+/**
+ * Subscribes to the Sentinel that last reported the master, and disconnects from the previous one.
+ */
 export function listen(world: World, search: MasterSearch): void {
   const { clients } = world;
   const subscription = SUBSCRIPTIONS[askingOf(world).hears];

@@ -1,9 +1,12 @@
-/** Ends or resumes operations that waited until a master was known. `operations.ts` knows how; `watched.ts` when. */
+/**
+ * Callbacks that resume or fail operations that were waiting for a master. `operations.ts`
+ * implements them, and `watched.ts` calls them.
+ */
 import type { World } from '../../kernel/World.ts';
 
 export interface ParkedOperations {
   readonly send: (world: World, op: number, endpoint: number) => void;
-  /** There is no master: it counts as a refused connection. */
+  /** Fails an operation because no master was found. This counts as a refused connection. */
   readonly lose: (world: World, op: number) => void;
   readonly giveUp: (world: World, op: number) => void;
 }

@@ -1,9 +1,10 @@
 /**
- * Clients look for the master that Sentinels watch: they ask one Sentinel after the other where it is, and try what
- * they were told before they use it.
+ * Master discovery through Sentinel. Clients query one Sentinel after another, and check the
+ * reported master before they use it.
  *
- * One search at a time for all clients of a master, as each library does it (`Asking`). Whoever has no connection waits
- * for it (`parked`). Differs from Redis: each question has a connection of its own; go-redis and redis-py keep theirs.
+ * All clients of a master share one search at a time, which follows their library's policy
+ * (`Asking`). Operations without a connection wait for it (`parked`). Differs from Redis: each
+ * query opens its own connection, whereas go-redis and redis-py reuse theirs.
  */
 import { nextBelow } from '../../../base/random.ts';
 import { ConnUse, type Connection } from '../../connections/Connection.ts';
@@ -26,10 +27,10 @@ import { isMaster, masterIn, questionOf, replicasIn, replicasQuestion } from './
 import { searchOf, type MasterSearch } from './MasterSearch.ts';
 import { connectClient } from '../logins.ts';
 
-/** Tags of questions: where the master is, and its replicas. */
+/** Tags of the queries for the master's address and for its replicas. */
 const MASTER = 0;
 const REPLICAS = 1;
-/** The next steps of a search after its pause. */
+/** How a search resumes after a pause. */
 const SAME_SENTINEL = 0;
 const FROM_START = 1;
 
@@ -44,12 +45,15 @@ export function endSearchesWith(wanted: Outcome): void {
   outcome = wanted;
 }
 
-/** Starts to look for the master, unless that is under way. */
+/** Starts a search for the master, unless one is in progress. */
 export function searchMaster(world: World, search: MasterSearch): void {
   if (search.phase === 'none') begin(world, search);
 }
 
-/** Something has changed: what it waits for is overtaken, an answer that is under way may be. */
+/**
+ * Restarts the search after a change, which makes the current pause obsolete and may make a pending
+ * reply stale.
+ */
 export function searchAgain(world: World, search: MasterSearch): void {
   const isPatient = search.isNameless && askingOf(world).hears === 'changes';
   if (search.phase === 'asking' || (search.phase === 'resting' && isPatient))
@@ -57,7 +61,7 @@ export function searchAgain(world: World, search: MasterSearch): void {
   else begin(world, search);
 }
 
-/** Gives up whatever the search is doing. */
+/** Cancels the search. */
 export function dropSearch(world: World, search: MasterSearch): void {
   const { clients } = world;
   const owners = [search.step, besideOf(search)];
@@ -70,12 +74,12 @@ export function dropSearch(world: World, search: MasterSearch): void {
   }
 }
 
-/** Owner of a question that belongs to no step of the search. */
+/** The owner ID for a query that is not part of any search step. */
 function besideOf({ place }: MasterSearch): number {
   return -1 - place;
 }
 
-/** The search whose question a connection carries; undefined = the step is over. */
+/** The search that a connection's query belongs to, or undefined if that step has ended. */
 function askedBy(
   { clients: { searches } }: World,
   { owner }: Connection,
@@ -112,7 +116,7 @@ function ask(world: World, search: MasterSearch, sentinels: readonly number[]): 
   }
 }
 
-/** No Sentinel named a master. */
+/** Ends a round in which no Sentinel reported a master. */
 function endRound(world: World, search: MasterSearch): void {
   const { rounds } = askingOf(world);
   search.cursor = 0;
@@ -144,7 +148,7 @@ function rest(
   world.wheel.push(at, EventKind.clientTimer, process, slot, search.step);
 }
 
-/** Which replicas are healthy, without a search for the master. */
+/** Queries the healthy replicas without searching for the master. */
 export function askReplicas(world: World, search: MasterSearch): void {
   if (search.phase !== 'none' || search.toldBy < 0) return;
   const owner = besideOf(search);
@@ -171,12 +175,12 @@ function onAnswer(world: World, conn: Connection, tag: number, reply: Reply): vo
   const master = masterIn(asking, search.name, reply);
   if (master !== null)
     return prove(world, search, endpoint, endpointAt(clients, master.ip, master.port));
-  // The first that answers is believed, also when it names nobody.
+  // With this order the first reply is final, even if it reports no master.
   if (asking.order === 'first') search.cursor = search.sentinels.length;
   goOn(world, search);
 }
 
-/** One of those asked cannot help. */
+/** Continues the search after a queried Sentinel gave no usable reply. */
 function goOn(world: World, search: MasterSearch): void {
   if (--search.asked > 0) return;
   search.tries = 0;
@@ -191,7 +195,7 @@ function onNoAnswer(world: World, conn: Connection): void {
   rest(world, search, again.pause, search.tries, SAME_SENTINEL);
 }
 
-/** A master was named: is it one? */
+/** Verifies that the reported node is a master. */
 function prove(world: World, search: MasterSearch, sentinel: number, master: number): void {
   const { proof, order } = askingOf(world);
   dropSearch(world, search);
@@ -222,7 +226,7 @@ function onUnproven(world: World, conn: Connection): void {
   if (search === undefined) return;
   const { unproven } = askingOf(world);
   if (++search.failures >= unproven.tries) return fail(world, search);
-  // The first failure was the loss of the connection before.
+  // The loss of the previous connection counts as the first failure.
   rest(world, search, unproven.pause, search.failures + 1, FROM_START);
 }
 

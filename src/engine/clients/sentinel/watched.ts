@@ -1,6 +1,6 @@
 /**
- * Operations of clients that ask Sentinels: each goes where its client is connected, or waits until the master has been
- * found; and what happens to connections when there is another master.
+ * Routes the operations of Sentinel-aware clients. Each operation goes to its client's current
+ * master or waits for discovery. Also handles connections after the master changes.
  */
 import { nextBelow } from '../../../base/random.ts';
 import { endConnection, onEveryTick } from '../../connections/connections.ts';
@@ -13,10 +13,10 @@ import { searchOf, type MasterSearch } from './MasterSearch.ts';
 import { parkedOperations } from './parked.ts';
 import { dropSearch, endSearchesWith, searchMaster } from './search.ts';
 
-/** A client that lost the Sentinel which would tell it of another master looks for a new one so often, µs. */
+/** How often a client that lost its Sentinel subscription looks for another Sentinel, in µs. */
 const DEAF_US = 1_000_000;
 
-/** Sends an operation on its way, or keeps it until the master is known. */
+/** Sends an operation, or parks it until the master is known. */
 export function routeWatched(world: World, op: number): void {
   const search = searchFor(world, op);
   const isHeld = search.phase !== 'none' && askingOf(world).holds;
@@ -30,7 +30,10 @@ function searchFor(world: World, op: number): MasterSearch {
   return searchOf(world.clients, clientOf(world.clients.load, op));
 }
 
-/** Endpoint that needs no question; -1 = none. Replicas are connected to as they are known. */
+/**
+ * An endpoint that can be used without a query, or -1 if there is none. Known replicas are used
+ * directly.
+ */
 function connectedTo(world: World, op: number): number {
   const replica = replicaFor(world, op);
   if (replica >= 0) return replica;
@@ -39,7 +42,7 @@ function connectedTo(world: World, op: number): number {
   return (world.clients.load.conns[client]?.[endpoint] ?? -1) < 0 ? -1 : endpoint;
 }
 
-/** The replica at which an operation is read that need not go to the master; -1 = none. */
+/** The replica for a read that need not go to the master, or -1 if there is none. */
 function replicaFor(world: World, op: number): number {
   const { load, cache, stream } = world.clients;
   if (load.isWrite[op] === 1 || !load.setup.readFromReplicas) return -1;
@@ -67,7 +70,10 @@ function resume(world: World, op: number, master: number): void {
   parkedOperations.current.send(world, op, master);
 }
 
-/** A dial that finds no master has failed; who has gone on asking for long gives up the commands. */
+/**
+ * Handles a failed search. With a single round it counts as a failed connection attempt; clients
+ * that retry for several rounds give up their commands.
+ */
 function onFailed(world: World, search: MasterSearch): void {
   const { lose, giveUp } = parkedOperations.current;
   const end = askingOf(world).rounds.tries === 1 ? lose : giveUp;
@@ -81,7 +87,8 @@ function takeParked(search: MasterSearch): readonly number[] {
 }
 
 /**
- * Clients that listen to Sentinels close all connections to former masters, others those that they do not use just now.
+ * Closes connections to previous masters: all of them if the clients subscribe to Sentinel events,
+ * otherwise only idle ones.
  */
 function leaveFormer(world: World, search: MasterSearch, master: number): void {
   const { clients } = world;
@@ -94,12 +101,15 @@ function leaveFormer(world: World, search: MasterSearch, master: number): void {
   });
 }
 
-/** The server said that it is a replica: most clients ask before they write again. */
+/**
+ * Handles a server's report that it is a replica. Most clients query Sentinel before their next
+ * write.
+ */
 export function leaveReplica(world: World, client: number): void {
   if (askingOf(world).leavesReplicas) searchOf(world.clients, client).ofClient[client] = -1;
 }
 
-/** A replica does not answer: reads go to others until Sentinels are asked again. */
+/** Excludes an unresponsive replica from reads until the next Sentinel query. */
 export function leaveOut(world: World, client: number, endpoint: number): void {
   const { place } = searchOf(world.clients, client);
   const { replicas = [] } = world.clients.cache.groups[place] ?? {};
@@ -107,7 +117,11 @@ export function leaveOut(world: World, client: number, endpoint: number): void {
   if (others.length < replicas.length) learnReplicas(world, place, others);
 }
 
-/** Ends all that has to do with Sentinels. @returns operations that still waited for a master */
+/**
+ * Stops all searches and Sentinel subscriptions.
+ *
+ * @returns the operations that were still waiting for a master
+ */
 export function stopAsking(world: World): readonly number[] {
   return world.clients.searches.flatMap((search) => {
     dropSearch(world, search);

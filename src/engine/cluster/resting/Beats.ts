@@ -1,82 +1,95 @@
 /**
- * Heartbeats on links without sockets, as rows of numbers. No behaviour.
+ * Compact storage for heartbeats on links without sockets: one row of numbers for each heartbeat.
  *
- * What their headers say stands in the sender's `Voice`. Their gossip is a place in its sample (`gossipSample.ts`) and a
- * byte for each node from there on: when a site is cut off, half a million of them wait for their retransmission.
+ * The header is stored in the sender's `Voice`. The gossip is an index into the sender's sample
+ * (`gossipSample.ts`) plus one byte for each node from that index on. Size matters because half a
+ * million heartbeats await retransmission when a site is partitioned.
  */
 import type { BusMessage } from '../message.ts';
 
-/** What all heartbeats of a node say until it changes its header or gets to know other nodes. Immutable. */
+/**
+ * The immutable content that all heartbeats of a node share until its header or its set of known
+ * nodes changes.
+ */
 export interface Voice extends Pick<
   BusMessage,
   'sender' | 'heading' | 'stateOk' | 'bytes' | 'messageFlags'
 > {
   readonly sample: Uint16Array;
-  /** Nodes that each tells of. */
+  /** Number of gossip entries in each heartbeat. */
   readonly wanted: number;
 }
 
 export const Stage = {
   free: 0,
-  /** In its sender's outbox. */
+  /** Queued in the sender's outbox. */
   owed: 1,
   flying: 2,
-  /** In the ready list of a receiver that is at work or stopped. */
+  /** In the ready list of a receiver that is busy or paused. */
   waiting: 3,
-  /** A PING that did not get through: the kernel would send it again and again. */
+  /** A PING that was dropped. The kernel would keep retransmitting it. */
   lost: 4,
-  /** The same, and its sender has closed the link. */
+  /** A dropped PING whose sender has since closed the link. */
   abandoned: 5,
-  /** Its link has got sockets since, and it is a segment of theirs. */
+  /** The link has since been given sockets, and the heartbeat is now a segment on them. */
   woken: 6,
 } as const;
 
-/** Whole numbers of a row. */
+/** Offsets of a heartbeat row's integer fields. */
 export const Beat = {
   stage: 0,
   /** PING, or the PONG that answers one on the same link. */
   type: 1,
-  /** The link: the process that made it, and the other's process and column. */
+  /** The link's ends: the initiating process, and the accepting process and its column. */
   initiator: 2,
   acceptor: 3,
   column: 4,
-  /** How the link rests without it, see `Link`. */
+  /** The link's idle state once this heartbeat is gone; see `Link`. */
   link: 5,
-  /** Trace event that led to it. */
+  /** The trace event that caused this heartbeat. */
   cause: 6,
-  /** Gossip: its place in the sample, and the second before which `ages` count. */
+  /** The gossip's start index in the sample, and the second that `ages` are relative to. */
   first: 7,
   second: 8,
-  /** 1 = `ages` holds nothing but ages. */
+  /** 1 if `ages` contains only ages and no special markers. */
   isPlain: 9,
-  /** Woken: the socket that sent it, that one's generation, and its segment. They take the place of the gossip. */
+  /**
+   * In stage `woken`: the sending socket, its generation and the segment. These reuse the gossip
+   * fields.
+   */
   socket: 7,
   generation: 8,
   segment: 9,
 } as const;
 export const BEAT_WORDS = 10;
 
-/** Its other numbers. */
+/** Offsets of a heartbeat row's floating-point fields. */
 export const BeatTime = {
   /** The sender's replication offset. */
   offset: 0,
   sentUs: 1,
-  /** Abandoned: when the link was closed, in place of `sentUs`. */
+  /** In stage `abandoned`: when the link was closed. This reuses `sentUs`. */
   closedUs: 1,
   arrivalUs: 2,
-  /** When the initiator knows that its PING arrived; lost: when its first time-out ends. */
+  /**
+   * When the initiator receives the TCP ACK of its PING. In stage `lost`: when its first
+   * retransmission timeout expires.
+   */
   ackUs: 3,
 } as const;
 export const BEAT_TIMES = 4;
 
-/** Nodes that a row can tell of: a tenth of as many as a run may have, and of some that are no more. */
+/**
+ * Maximum gossip entries in a row: a tenth of the largest run's nodes, with a margin for obsolete
+ * node IDs.
+ */
 export const AGES = 104;
 
-/** Bytes of `ages` that are none have the highest bit, and differ in the lowest. */
+/** Special values in `ages`. Markers have the highest bit set and differ in the lowest bit. */
 export const Age = { most: 127, failed: 254, untold: 255 } as const;
 
 const NONE = -1;
-/** Rows at first, and again when a burst that needed more than `KEPT_MAX` is over. */
+/** The initial number of rows, which is restored after a burst that needed more than `KEPT_MAX`. */
 const FEW = 16;
 const KEPT_MAX = 32_768;
 
@@ -87,7 +100,7 @@ export class Beats {
   voices: (Voice | null)[] = [];
   /** Rows in use. */
   count = 0;
-  /** A free row holds the next one as its `cause`. */
+  /** Head of the free list. A free row stores the next free row in its `cause` field. */
   private free = NONE;
 
   take(voice: Voice): number {
@@ -106,7 +119,7 @@ export class Beats {
     if (--this.count === 0 && this.voices.length > KEPT_MAX) Object.assign(this, new Beats());
   }
 
-  /** Of a row that is no more, `undefined`. */
+  /** The row's stage, or `undefined` if the row no longer exists. */
   stageOf(beat: number): number | undefined {
     return this.words[beat * BEAT_WORDS + Beat.stage];
   }

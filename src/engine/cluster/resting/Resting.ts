@@ -1,20 +1,20 @@
-/** The state of a world's links without sockets, beside their cells in the bus's table. */
+/** A world's state for links without sockets, in addition to their cells in `BusTable`. */
 import type { World } from '../../kernel/World.ts';
 import { Beats } from './Beats.ts';
 
-/** Segments of one virtual second that no socket has counted: for displays. */
+/** For display: the segments of one virtual second that no socket has counted. */
 export interface SentSecond {
   second: number;
   count: number;
-  /** Their links, see `sentKey`, as far as `KEYS_MAX` goes. */
+  /** The segments' links (see `sentKey`), up to `KEYS_MAX` of them. */
   keys: Int32Array;
 }
 
 export interface Resting {
-  /** Idle links give up their sockets. */
+  /** Whether idle links release their sockets. */
   isOn: boolean;
   beats: Beats;
-  /** An event `netChanged` is on its way. */
+  /** Whether a `netChanged` event is already scheduled. */
   isChangePending: boolean;
   sent: SentSecond;
   sentBefore: SentSecond;
@@ -26,7 +26,7 @@ declare module '../../kernel/World.ts' {
   }
 }
 
-/** More links cannot be told apart on a screen. */
+/** Maximum number of recorded links. More could not be distinguished on a screen. */
 const KEYS_MAX = 8_192;
 
 export function createResting(isOn: boolean): Resting {
@@ -38,7 +38,7 @@ export function createResting(isOn: boolean): Resting {
   return { isOn, beats: new Beats(), isChangePending: false, sent: sent(), sentBefore: sent() };
 }
 
-/** Sender, receiver, and whether the link is the receiver's, in one number. */
+/** Packs the sender, the receiver, and whether the receiver initiated the link into one number. */
 export function sentKey(from: number, to: number, isBack: boolean): number {
   return (from << 16) | (to << 1) | +isBack;
 }
@@ -47,7 +47,7 @@ export function readSentKey(key: number): { from: number; to: number; isBack: bo
   return { from: key >> 16, to: (key & 0xffff) >> 1, isBack: (key & 1) === 1 };
 }
 
-/** Counts a segment of this second, or of the one before the latest. */
+/** Counts a segment sent in the current second or the one before it. */
 export function noteSent({ resting }: World, second: number, key: number): void {
   if (second > resting.sent.second) beginSecond(resting, second);
   const sent = second === resting.sent.second ? resting.sent : resting.sentBefore;

@@ -1,4 +1,4 @@
-/** Closes links without making their sockets, where that comes to the same. */
+/** Closes links without creating their sockets, where the result is the same. */
 import { EventKind } from '../../kernel/EventKind.ts';
 import { PARCEL, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -12,7 +12,11 @@ import { Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, Stage } from './Beats.ts';
 import { beatOfLink, carriesBeat, isAtRest, isEstablished, Link } from './Link.ts';
 import { inSocket, outSocket } from './wake.ts';
 
-/** We close our link to a node. @returns its socket, which is still to be closed; `NOBODY` = it needs none */
+/**
+ * Starts closing our outbound link to a node.
+ *
+ * @returns the socket that the caller must still close, or `NOBODY` if none is needed
+ */
 export function letGoOutLink(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const { beats } = world.resting;
@@ -25,7 +29,7 @@ export function letGoOutLink(world: World, server: ServerState, column: number):
     return outSocket(world, server, column);
   if (beats.words[beat * BEAT_WORDS + Beat.link] === Link.alone) beats.giveBack(beat);
   else {
-    // The kernel goes on trying, and the other end knows nothing.
+    // The kernel keeps retransmitting, and the peer does not notice the close.
     beats.words[beat * BEAT_WORDS + Beat.stage] = Stage.abandoned;
     beats.times[beat * BEAT_TIMES + BeatTime.closedUs] = serverNowUs(server);
     bus.inLink[cellOf(bus, processOf(world, column), cluster.myself)] = link;
@@ -33,7 +37,7 @@ export function letGoOutLink(world: World, server: ServerState, column: number):
   return NOBODY;
 }
 
-/** The same for its link to us. */
+/** Like `letGoOutLink`, for the node's inbound link to us. */
 export function letGoInLink(world: World, server: ServerState, column: number): number {
   const link = world.bus.inLink[cellOf(world.bus, server.process, column)] as number;
   if (carriesBeat(link)) world.resting.beats.giveBack(beatOfLink(link));
@@ -41,9 +45,10 @@ export function letGoInLink(world: World, server: ServerState, column: number): 
 }
 
 /**
- * The process ends. Links at rest are left to their other ends, the rest get sockets for the kernel to close.
+ * Releases all links when the process exits. Idle socketless links remain only at the peer; the
+ * others get sockets for the kernel to close.
  *
- * @param isSilent its host lost power: nobody is told
+ * @param isSilent true if the host lost power, so that no peer is notified
  */
 export function letGoAllLinks(world: World, server: ServerState, isSilent: boolean): void {
   const { bus } = world;
@@ -67,7 +72,7 @@ export function letGoAllLinks(world: World, server: ServerState, isSilent: boole
       world.resting.beats.giveBack(ready - PARCEL);
 }
 
-/** @param side of the end that is told: 0 = it made the link */
+/** @param side the end that receives the FIN; 0 is the initiator */
 function sendFin(world: World, server: ServerState, column: number, side: number): void {
   const peer = world.processes[processOf(world, column)] as Process;
   const { host } = world.processes[server.process] as Process;
@@ -75,7 +80,7 @@ function sendFin(world: World, server: ServerState, column: number, side: number
   world.wheel.push(atUs, EventKind.linkFin, peer.index, clusterOf(server).myself, side);
 }
 
-/** Handler of `linkFin`: for as long as it takes to close it, the link has sockets. */
+/** Handles `linkFin`. The link gets sockets for as long as it takes to close it. */
 export function onLinkFin(world: World, process: number, column: number, side: number): void {
   const { bus, net } = world;
   const server = world.servers[process];
@@ -84,7 +89,7 @@ export function onLinkFin(world: World, process: number, column: number, side: n
   const isLeft = side === 0 ? link === Link.alone || carriesBeat(link) : link === Link.gone;
   if (link < 0 && !isLeft) return;
   const socket = (side === 0 ? outSocket : inSocket)(world, server, column);
-  // It may be another link by now.
+  // The link may have been replaced in the meantime.
   if (isEstablished(world, socket) && !isOpen(net, socket ^ 1))
     onNetEnd(world, socket ^ 1, generationOf(net, socket), SocketBit.eof);
 }

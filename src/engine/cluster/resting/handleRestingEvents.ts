@@ -1,4 +1,4 @@
-/** Names the handlers of the events of links without sockets. */
+/** Registers the event handlers for links without sockets. */
 import { handleEvents } from '../../kernel/dispatch.ts';
 import { EventKind } from '../../kernel/EventKind.ts';
 import { onLinkFin } from './close.ts';

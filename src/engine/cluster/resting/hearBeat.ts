@@ -1,6 +1,6 @@
 /**
- * A heartbeat arrives on a link without sockets, and is handled as `processPacket` would. For anything unusual the link is
- * woken, and the heartbeat goes the long way as a segment.
+ * Handles a heartbeat that arrives on a link without sockets, as `processPacket` would. In any
+ * unusual case the link gets sockets, and the heartbeat takes the general path as a segment.
  */
 import { PARCEL, notifyProcess, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -52,12 +52,15 @@ export function onBeatArrive(world: World, to: number, from: number, beat: numbe
   const server = world.servers[to] as ServerState;
   if ((server.idle & QUIET) !== 0 && isAsleep(world.nowUs, process, server))
     if (hearQuietly(world, server, process, beat)) return;
-  // Rows may have been laid anew meanwhile.
+  // The row arrays may have been reallocated in the meantime.
   world.resting.beats.words[row + Beat.stage] = Stage.waiting;
   notifyProcess(world, process, PARCEL + beat);
 }
 
-/** @param delayUs of the way on which it was lost; `NOBODY` = it arrived, and something else is wrong */
+/**
+ * @param delayUs latency of the path on which the heartbeat was lost; `NOBODY` if it arrived but
+ *   something else is wrong
+ */
 function miss(world: World, beat: number, from: number, delayUs: number): void {
   const { words, times } = world.resting.beats;
   const isPing = words[beat * BEAT_WORDS + Beat.type] === MessageType.ping;
@@ -79,7 +82,7 @@ function arriveAsSegment(world: World, beat: number): void {
   onHeartbeatArrive(world, socket, generation, segment);
 }
 
-/** Hook: in its receiver's loop, the heartbeat has its turn among the sockets that are ready. */
+/** Hook that processes the heartbeat in its receiver's loop, in order with the ready sockets. */
 export function onBeatReady(world: World, server: ServerState, beat: number): void {
   const { beats } = world.resting;
   if (beats.stageOf(beat) === Stage.waiting) {
@@ -92,7 +95,7 @@ export function onBeatReady(world: World, server: ServerState, beat: number): vo
   if (generationOf(world.net, socket) === generation) handleIfOurs(world, server, socket ^ 1);
 }
 
-/** @returns false: it takes sockets, and nothing has changed */
+/** @returns false, without changing anything, if the link needs sockets */
 function hear(world: World, server: ServerState, cluster: ClusterState, beat: number): boolean {
   const { bus } = world;
   const { beats } = world.resting;
@@ -103,7 +106,8 @@ function hear(world: World, server: ServerState, cluster: ClusterState, beat: nu
     return false;
   const type = beats.words[beat * BEAT_WORDS + Beat.type] as number;
   const isPing = type === MessageType.ping;
-  // Its answer tells of the epoch that we learn here, and the long way learns the same again.
+  // The reply must carry the epoch learned here. If the general path takes over, it applies the
+  // same update again.
   if (!isOld) {
     endQuiet(server);
     learnEpochs(server, bus, cell, voice);
@@ -131,13 +135,16 @@ function hear(world: World, server: ServerState, cluster: ClusterState, beat: nu
   return true;
 }
 
-/** It knows its own address, and no failover by hand makes it look at offsets. */
+/**
+ * Whether the node knows its own address and has no manual failover in progress, which would need
+ * the offsets.
+ */
 function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   if ((server.idle & QUIET) !== 0) return true;
   return cluster.manual.endMs === 0 && addressOf(bus, server.process, cluster.myself).ip !== '';
 }
 
-/** The sender is where we believe it to be. */
+/** Whether the sender is at its recorded address. */
 function isAtHome(world: World, server: ServerState, voice: Voice): boolean {
   const process = world.processes[world.bus.identities[voice.sender]?.process ?? NOBODY] as Process;
   return isAt(world, server, voice, world.hosts[process.host]?.ip ?? '');

@@ -1,4 +1,7 @@
-/** The short way of `expectedHeartbeat.ts` for a link without sockets: a whole iteration of a quiet server that sleeps. */
+/**
+ * The fast path of `expectedHeartbeat.ts` for a link without sockets: a full loop iteration of a
+ * quiet, sleeping server.
+ */
 import type { Host } from '../../kernel/Host.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -23,7 +26,7 @@ import { believeAges } from './readBeat.ts';
 import { answerAtRest, launchBeat } from './sendBeat.ts';
 import { writeBeat } from './writeBeat.ts';
 
-/** @returns false: it is not as expected, and nothing has changed */
+/** @returns false, without changing anything, if the fast path does not apply */
 export function hearQuietly(
   world: World,
   server: ServerState,

@@ -1,4 +1,4 @@
-/** Reads the gossip of a heartbeat in a row (`writeBeat.ts`). */
+/** Applies the gossip of a heartbeat that is stored as a row (`writeBeat.ts`). */
 import type { World } from '../../kernel/World.ts';
 import { serverWallUs } from '../../server/clock.ts';
 import type { ServerState } from '../../server/ServerState.ts';
@@ -17,7 +17,7 @@ import { endQuiet } from '../quietNode.ts';
 import { Age, AGES, Beat, BEAT_WORDS, type Voice } from './Beats.ts';
 import { spellOut } from './spellOut.ts';
 
-/** Scratch, never state. */
+/** A scratch object, not part of the state. */
 const section = {
   sender: NOBODY,
   entries: new Int32Array(2 * AGES),
@@ -27,7 +27,10 @@ const section = {
   suspects: null,
 };
 
-/** As `processGossipSection`, which gets what is rare. */
+/**
+ * The equivalent of `processGossipSection` for a heartbeat row. Rare cases are delegated to that
+ * function.
+ */
 export function believeBeat(
   world: World,
   server: ServerState,
@@ -49,7 +52,7 @@ export function believeBeat(
   processGossipSection(world, server, section);
 }
 
-/** As `believeAmongMany`. */
+/** The equivalent of `believeAmongMany` for a heartbeat row. */
 function believeWithReports(
   world: World,
   server: ServerState,
@@ -70,7 +73,8 @@ function believeWithReports(
   const second = words[beat * BEAT_WORDS + Beat.second] as number;
   const at = beat * AGES;
   const ofSender = gossipSec[base + sender] as number;
-  // After a heal there are reports about all others, whose times are then of no use.
+  // After a partition heals, every other node may have failure reports, so their pong times would
+  // be ignored.
   const isAllDoubted = cluster.reportLog?.subjects === cluster.known.length - 1;
   let k = 0;
   if (isAllDoubted) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;
@@ -88,7 +92,11 @@ function believeWithReports(
   if (isFlagged) addReports(world, server, cluster, sender);
 }
 
-/** Sorts a row's nodes into the sets of `manyReports.ts`. @returns whether any is called FAIL */
+/**
+ * Sorts a row's nodes into the sets of `manyReports.ts`.
+ *
+ * @returns whether any node is flagged FAIL
+ */
 function sortNodes(world: World, beat: number): boolean {
   const { words, ages, voices } = world.resting.beats;
   const { sample, wanted } = voices[beat] as Voice;
@@ -96,7 +104,7 @@ function sortNodes(world: World, beat: number): boolean {
   const at = beat * AGES;
   const sets = emptySets(world);
   let kinds = 0;
-  // Nobody holds a report of the sender about itself: it does no harm among the well.
+  // The sender never has a report about itself, so listing it as healthy is harmless.
   for (let k = 0; k < wanted; k = (k + 1) | 0) {
     const column = sample[(first + k) | 0] as number;
     const age = ages[(at + k) | 0] as number;
@@ -109,9 +117,10 @@ function sortNodes(world: World, beat: number): boolean {
 }
 
 /**
- * Believes a plain row, at a node that knows everybody and holds no reports: as `believeTimes`.
+ * The equivalent of `believeTimes` for a row without markers, on a node that knows all nodes and
+ * has no failure reports.
  *
- * @param latest pongs after this second lie too far in our future
+ * @param latest pong times after this second are too far in the future
  */
 export function believeAges(world: World, row: number, beat: number, latest: number): void {
   const { gossipSec, stride } = world.bus;

@@ -1,4 +1,4 @@
-/** A link that is idle at both ends gives up its sockets. */
+/** Releases the sockets of a link that is idle at both ends. */
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { World } from '../../kernel/World.ts';
 import { ConnState, NONE, SOCKET_TIMES, SOCKET_WORDS } from '../../network/Network.ts';
@@ -10,11 +10,14 @@ import { cellOf, processOf } from '../BusTable.ts';
 import { Link } from './Link.ts';
 import { noteSent, sentKey } from './Resting.ts';
 
-/** Longer than an acknowledgement is delayed. A link that is busy then is looked at ever more seldom. */
+/**
+ * Delay before the first idle check, which exceeds the delayed-ACK timeout. The delay doubles while
+ * the link stays busy.
+ */
 const FIRST_WAIT_US = 50_000;
 const WAIT_US_MAX = 12_800_000;
 
-/** The link of this initiator's socket is to rest when it can. */
+/** Schedules an idle check for the link of this initiator socket. */
 export function restLater(world: World, socket: number, waitUs = FIRST_WAIT_US): void {
   if (!world.resting.isOn) return;
   const generation = generationOf(world.net, socket);
@@ -30,7 +33,7 @@ export function onLinkRest(
 ): void {
   const { net } = world;
   if (generationOf(net, socket) !== generation) return;
-  // An end that is closed stays so.
+  // A closed end never reopens, so no further check is needed.
   if (!isOpen(net, socket) || !isOpen(net, socket ^ 1)) return;
   if (!isIdle(world, socket) || !isTied(world, socket))
     return restLater(world, socket, Math.min(2 * waitedUs, WAIT_US_MAX));
@@ -53,7 +56,7 @@ function isIdle({ net, nowUs }: World, socket: number): boolean {
   return isAcknowledged && (!isUnanswered(net, socket + 1) || nowUs - heardUs >= DELAYED_ACK_US);
 }
 
-/** Each end knows the other for what it is, and has nothing left to write. */
+/** Whether each end has identified its peer and has nothing left to write. */
 function isTied(world: World, socket: number): boolean {
   const { bus, net, servers } = world;
   for (let end = socket; end <= socket + 1; end++) {
@@ -84,7 +87,7 @@ function rest(world: World, socket: number): void {
   freeConnection(net, socket >> 1);
 }
 
-/** What a socket has sent lately is still shown when it is gone. */
+/** Preserves a socket's recent traffic counts for display after the socket is released. */
 function keepCounts(world: World, socket: number): void {
   const { words } = world.net;
   const row = socket * SOCKET_WORDS;

@@ -1,4 +1,7 @@
-/** Sends a heartbeat on a link that rests, at the costs and with the draws that its sockets would have. */
+/**
+ * Sends a heartbeat on a link without sockets, with the same costs and random numbers as if it had
+ * them.
+ */
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -14,7 +17,11 @@ import { Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, Stage, type Voice } from './Bea
 import { Link, linkOfBeat } from './Link.ts';
 import { noteSent, sentKey } from './Resting.ts';
 
-/** Queues a PING on our link to a node, which is at rest. @returns false: it takes sockets */
+/**
+ * Queues a PING on our idle, socketless link to a node.
+ *
+ * @returns false if the link needs sockets
+ */
 export function pingAtRest(
   world: World,
   server: ServerState,
@@ -36,7 +43,7 @@ export function pingAtRest(
   return true;
 }
 
-/** The row `pong` takes the place of a PING on its link. */
+/** Replaces a PING on its link with the row `pong`. */
 export function answerAtRest(world: World, server: ServerState, ping: number, pong: number): void {
   const { words, times } = world.resting.beats;
   for (let word: number = Beat.initiator; word <= Beat.link; word++)
@@ -57,7 +64,7 @@ function putOnLink(world: World, server: ServerState, beat: number, type: number
   countMessage(bus, server.process, type, Traffic.sent);
 }
 
-/** The cell of `outLink` that a heartbeat's link has, or had. */
+/** The cell of `outLink` that a heartbeat's link occupies, or used to occupy. */
 export function linkCellOf({ bus, resting }: World, beat: number): number {
   const { words } = resting.beats;
   const row = beat * BEAT_WORDS;
@@ -70,7 +77,7 @@ function receiverOf({ resting }: World, beat: number): number {
   return words[beat * BEAT_WORDS + (isPing ? Beat.acceptor : Beat.initiator)] as number;
 }
 
-/** Puts it on the wire, as `send` would. */
+/** Transmits the heartbeat, as `send` would. */
 export function launchBeat(world: World, from: number, beat: number, atUs: number): void {
   const { processes } = world;
   const { words, times, voices } = world.resting.beats;
@@ -81,7 +88,7 @@ export function launchBeat(world: World, from: number, beat: number, atUs: numbe
   const there = (processes[to] as Process).host;
   const isPong = words[row + Beat.type] === MessageType.pong;
   if (isPong) {
-    // It carries the acknowledgement of the PING; who answers at once is expected to do so again.
+    // The PONG carries the PING's ACK. An end that replies promptly is expected to do so again.
     const ackUs = atUs + medianDelayUs(world.net, here, there);
     if (ackUs < (times[at + BeatTime.ackUs] as number)) times[at + BeatTime.ackUs] = ackUs;
     if (atUs - (times[at + BeatTime.arrivalUs] as number) < DELAYED_ACK_US)

@@ -1,4 +1,7 @@
-/** A row's gossip as a message has it: for links that are woken, for what is rare, and for displays. */
+/**
+ * Converts a row's gossip to the message format. Used for links that get sockets, for rare cases,
+ * and for display.
+ */
 import type { World } from '../../kernel/World.ts';
 import { NO_PONG, NOBODY, NodeFlag, processOf, WIRE_FLAGS } from '../BusTable.ts';
 import type { Writable } from '../heartbeats.ts';
@@ -6,9 +9,10 @@ import type { BusMessage } from '../message.ts';
 import { Age, AGES, Beat, BEAT_WORDS, type Beats, type Voice } from './Beats.ts';
 
 /**
- * Spells a row's gossip out, into a message with room for it.
+ * Expands a row's gossip into a message that has enough capacity.
  *
- * @param withRoles also the flags that only a receiver reads who does not know the node, as the sender has them now
+ * @param withRoles whether to include the sender's current role flags, which a receiver reads only
+ *   for unknown nodes
  */
 export function spellOut(
   world: World,
@@ -41,7 +45,9 @@ export function spellOut(
 
 const ROLE_FLAGS = WIRE_FLAGS & ~(NodeFlag.pfail | NodeFlag.fail | NodeFlag.noaddr);
 
-/** The column of the first node that a row calls FAIL; `NOBODY` = there is none. For displays. */
+/**
+ * For display: the column of the first node that a row flags as FAIL, or `NOBODY` if there is none.
+ */
 export function firstFailedIn({ words, ages, voices }: Beats, beat: number): number {
   if (words[beat * BEAT_WORDS + Beat.isPlain] === 1) return NOBODY;
   const { sample, wanted } = voices[beat] as Voice;

@@ -1,8 +1,9 @@
 /**
- * Links that lead nowhere: to a process that is gone, or across a cut. Their attempts are not events, for their outcome is
- * known until something in the network changes. Then each that would succeed now is made when it is due.
+ * Links that cannot get through, because the peer's process is gone or the network is partitioned.
+ * Their retries are not scheduled as events, because the outcome is known until the network
+ * changes. After a change, each retry that would now succeed is scheduled for its due time.
  *
- * Differs from Redis: attempts that are left out take the median latency, and draw no number for it.
+ * Differs from Redis: skipped retries use the median latency and consume no random numbers.
  */
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { Process } from '../../kernel/Process.ts';
@@ -18,14 +19,20 @@ import { Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, Stage } from './Beats.ts';
 import { Link } from './Link.ts';
 import { outSocket, wakeBeat } from './wake.ts';
 
-/** Up to this node-timeout the cron gives a link up before the kernel does, which is after 131 s. */
+/**
+ * Up to this node timeout, the cron drops a link before the kernel gives up on it, which happens
+ * after 131 s.
+ */
 const TIMEOUT_MS_MAX = 120_000;
 
 export function mayStayUnanswered(server: ServerState): boolean {
   return clusterOf(server).nodeTimeoutMs <= TIMEOUT_MS_MAX;
 }
 
-/** The link that a connect to this node comes to without a socket; `NOBODY` = it takes one. */
+/**
+ * The socketless link state that results from connecting to this node, or `NOBODY` if a socket is
+ * needed.
+ */
 export function dialInVain(world: World, server: ServerState, column: number): number {
   const answer = answerOf(world, server, column);
   if (answer === Answer.refusal) {
@@ -37,7 +44,10 @@ export function dialInVain(world: World, server: ServerState, column: number): n
   return Link.dialing;
 }
 
-/** A tick connects to each node that refuses. Refusals that come after its end wake it one by one. */
+/**
+ * Charges the CPU time of a tick's connects to refusing nodes. Each refusal that arrives after the
+ * tick wakes the server again.
+ */
 export function chargeRefusals({ net }: World, server: ServerState): void {
   const { connectUs, wakeUs } = machineProfile(server.machine);
   const { refused } = clusterOf(server);
@@ -50,7 +60,10 @@ function answerOf(world: World, server: ServerState, column: number): number {
   return answerTo(world, (world.processes[server.process] as Process).host, ip, busPort, 'bus');
 }
 
-/** Who reaches whom, or who listens where, may have changed. Changes of one moment are looked at together. */
+/**
+ * Records that reachability or listening addresses may have changed. Simultaneous changes are
+ * handled together.
+ */
 export function noteNetChange({ resting, wheel, nowUs }: World): void {
   if (!resting.isOn || resting.isChangePending) return;
   resting.isChangePending = true;
@@ -86,7 +99,9 @@ function reviewDials(world: World, server: ServerState): void {
   }
 }
 
-/** When the next SYN of a link that is being made arrives, if it gets an answer as things are. */
+/**
+ * Arrival time of a connecting link's next SYN, if the current network would let it get a response.
+ */
 function answeredUs(world: World, server: ServerState, column: number): number {
   if (answerOf(world, server, column) === Answer.silence) return Infinity;
   const { bus } = world;
@@ -96,7 +111,7 @@ function answeredUs(world: World, server: ServerState, column: number): number {
   return nextSyn(world, host, ip, busPort, sinceUs).atUs;
 }
 
-/** When a lost PING is sent again, if it gets through as things are. */
+/** Time of a lost PING's next retransmission, if the current network would deliver it. */
 function passesUs(world: World, beat: number): number {
   const { beats } = world.resting;
   const stage = beats.stageOf(beat);
@@ -110,14 +125,17 @@ function passesUs(world: World, beat: number): number {
   return nextAttempt(world.nowUs, sinceUs, timeoutUs).atUs;
 }
 
-/** Handler of `linkRedial`. The link may be another by now, or the way cut again. */
+/**
+ * Handles `linkRedial`. In the meantime the link may have been replaced or the network partitioned
+ * again.
+ */
 export function onLinkRedial(world: World, process: number, column: number): void {
   const server = world.servers[process];
   if (!server || world.bus.outLink[cellOf(world.bus, process, column)] !== Link.dialing) return;
   if (answeredUs(world, server, column) === world.nowUs) outSocket(world, server, column);
 }
 
-/** Handler of `beatRetry`; likewise. */
+/** Handles `beatRetry`, after checking that the retransmission would still get through. */
 export function onBeatRetry(world: World, beat: number): void {
   if (passesUs(world, beat) === world.nowUs) wakeBeat(world, beat);
 }

@@ -1,6 +1,6 @@
 /**
- * Gives a link its sockets, in the state in which they would be had it never been without: with its heartbeat as a
- * segment, and with the kernel's timers.
+ * Creates a link's sockets in the state that they would have if they had always existed, including
+ * the heartbeat in flight and the kernel's timers.
  */
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -20,7 +20,10 @@ import { Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, Stage, type Voice } from './Bea
 import { beatOfLink, carriesBeat, Link } from './Link.ts';
 import { restLater } from './rest.ts';
 
-/** The socket of our link to a node, for who wants to write to it or close it; `NOBODY` = there is no link. */
+/**
+ * The socket of our outbound link to a node, created if necessary for writing or closing; `NOBODY`
+ * if there is no link.
+ */
 export function outSocket(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
@@ -32,7 +35,7 @@ export function outSocket(world: World, server: ServerState, column: number): nu
   return makeSockets(world, server.process, clusterOf(server).myself, column, link);
 }
 
-/** The same for its link to us. */
+/** Like `outSocket`, for the node's inbound link to us. */
 export function inSocket(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const link = bus.inLink[cellOf(bus, server.process, column)] as number;
@@ -45,8 +48,8 @@ export function inSocket(world: World, server: ServerState, column: number): num
 }
 
 /**
- * @param from column of the initiator; `to` is the acceptor's
- * @param isClosed the initiator's end is
+ * @param from the initiator's column; `to` is the acceptor's
+ * @param isClosed whether the initiator's end is closed
  * @returns the initiator's socket
  */
 function makeSockets(
@@ -91,7 +94,11 @@ function wakeDial(world: World, server: ServerState, column: number): number {
   return socket;
 }
 
-/** Wakes the link of a heartbeat. @returns the initiator's socket */
+/**
+ * Creates the sockets of a heartbeat's link.
+ *
+ * @returns the initiator's socket
+ */
 export function wakeBeat(world: World, beat: number): number {
   const { beats } = world.resting;
   const word = (name: number): number => beats.words[beat * BEAT_WORDS + name] as number;
@@ -128,7 +135,7 @@ function messageOf(world: World, beat: number): Heartbeat {
   return [message];
 }
 
-/** What Nagle's algorithm and delayed acknowledgements go by. */
+/** Sets the timestamps that Nagle's algorithm and delayed ACKs depend on. */
 function setTimes({ net, resting }: World, beat: number, out: number): void {
   const { words, times } = resting.beats;
   const stage = words[beat * BEAT_WORDS + Beat.stage];
@@ -169,7 +176,7 @@ function putOnWire(world: World, beat: number, socket: number, write: Heartbeat)
     appendSegment(net, socket ^ 1, Word.recvHead, segment);
     net.words[bits] = (net.words[bits] as number) | SocketBit.listed;
   }
-  // Its event, or its place in a ready list, leads to the socket from now on.
+  // From now on, the row forwards its pending event or ready-list entry to the socket.
   beats.words[row + Beat.stage] = Stage.woken;
   beats.words[row + Beat.socket] = socket;
   beats.words[row + Beat.generation] = generationOf(net, socket);

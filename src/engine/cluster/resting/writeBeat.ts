@@ -1,6 +1,6 @@
 /**
- * Writes a heartbeat into a row. Its gossip is the nodes that `wideGossip.ts` would tell of, each by the age of its
- * last pong in whole seconds.
+ * Writes a heartbeat into a row. Its gossip covers the nodes that `wideGossip.ts` would choose,
+ * each stored as the age of its last pong in whole seconds.
  */
 import { nextUint32, peekUint32 } from '../../../base/random.ts';
 import { wallUs } from '../../kernel/Host.ts';
@@ -20,9 +20,9 @@ import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageFlag } from '../message.ts';
 import { Age, AGES, Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, type Voice } from './Beats.ts';
 
 /**
- * Makes the row of our next heartbeat, with its header and gossip.
+ * Creates the row for our next heartbeat, with its header and gossip.
  *
- * @returns `NOBODY`: a row cannot hold what we have to say, and nothing has changed
+ * @returns `NOBODY`, without changing anything, if the heartbeat cannot be stored as a row
  */
 export function writeBeat(world: World, server: ServerState, cluster: ClusterState): number {
   const { beats } = world.resting;
@@ -35,7 +35,7 @@ export function writeBeat(world: World, server: ServerState, cluster: ClusterSta
   const isPlain = tellsOfAll(world, server, cluster);
   const second = wallSecondOf(world, server);
   words[row + Beat.first] = first;
-  // What we have heard of may lie half a second ahead.
+  // A gossiped pong time may be up to half a second in the future.
   words[row + Beat.second] = second + 1;
   words[row + Beat.isPlain] = +isPlain;
   words[row + Beat.cause] = world.cause;
@@ -51,7 +51,10 @@ export function writeBeat(world: World, server: ServerState, cluster: ClusterSta
   return beat;
 }
 
-/** Null: no row can say it. Whatever changes our header leaves something to do, or drops the voice. */
+/**
+ * The shared content of our heartbeats, or null if a row cannot represent it. Any change to our
+ * header either sets a `todo` flag or clears the cached value.
+ */
 function voiceOf(world: World, server: ServerState, cluster: ClusterState): Voice | null {
   const known = cluster.voice.shared;
   if (known !== null && (server.idle & QUIET) !== 0) return known;
@@ -75,7 +78,7 @@ function voiceOf(world: World, server: ServerState, cluster: ClusterState): Voic
   });
 }
 
-/** Everybody is well and fit to be told of. */
+/** Whether every node is healthy and eligible for gossip. */
 function tellsOfAll(world: World, server: ServerState, cluster: ClusterState): boolean {
   if ((server.idle & QUIET) !== 0) return censusOf(world, server).addressless === 0;
   const { pfailFlags, failTimeMs, unlinked, refused } = cluster;
@@ -85,18 +88,18 @@ function tellsOfAll(world: World, server: ServerState, cluster: ClusterState): b
   );
 }
 
-/** The second of a server's wall clock, since the table's base. */
+/** A server's wall-clock second, relative to the table's base. */
 function wallSecondOf(world: World, server: ServerState): number {
   const { host } = world.processes[server.process] as Process;
   return (Math.floor(wallUs(world, host, world.nowUs) / 1_000_000) - world.bus.baseSec) | 0;
 }
 
-/** Seconds before `second`; the shifts drop `PENDING`. */
+/** Age in seconds relative to `second`. The shifts remove the `PENDING` bit. */
 function ageOf(second: number, gossipSec: number): number {
   return ((second - gossipSec) << 2) >> 2;
 }
 
-/** @returns the bits of all ages */
+/** @returns the bitwise OR of all ages */
 function writeAges(
   { gossipSec, stride }: BusTable,
   row: number,
@@ -107,7 +110,7 @@ function writeAges(
   at: number,
 ): number {
   const base = Math.imul(row, stride);
-  // Nobody tells of itself: readers pass over that byte, which must not spoil the others.
+  // Readers skip the sender's own byte, but its age must not make the range check fail.
   const own = gossipSec[base + sender] as number;
   gossipSec[base + sender] = second;
   let bits = 0;
@@ -121,7 +124,7 @@ function writeAges(
   return bits;
 }
 
-/** The same where some are FAIL, or cannot be told of. */
+/** Like `writeAges`, for the case that some nodes are FAIL or excluded from gossip. */
 function writeEach(world: World, server: ServerState, voice: Voice, beat: number): number {
   const { gossipSec, flags, stride } = world.bus;
   const { words, ages } = world.resting.beats;
@@ -135,7 +138,7 @@ function writeEach(world: World, server: ServerState, voice: Voice, beat: number
   for (let k = 0; k < wanted; k = (k + 1) | 0) {
     const cell = (base + (sample[(first + k) | 0] as number)) | 0;
     const its = flags[cell] as number;
-    // All bits or none: chance decides, and a processor that guesses wrong loses more.
+    // Masks of all ones or all zeros avoid branches that would often be mispredicted.
     const isUntold = (0 - (its & untold)) >> 31;
     const hasNoAge = (0 - (its & (untold | NodeFlag.fail))) >> 31;
     const age = ageOf(second, gossipSec[cell] as number) & ~hasNoAge;

@@ -1,5 +1,5 @@
 /**
- * Offsets of bits and types of bit fields in a command's words.
+ * Parses bit offsets and bit field types in command arguments.
  *
  * Source: redis 7.0.15, bitops.c, getBitOffsetFromArgument, getBitfieldTypeFromArgument.
  */
@@ -14,7 +14,7 @@ const BAD_TYPE = error(
   'ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.',
 );
 
-/** A bit field: how its bits are read as a number. */
+/** The type of a bit field, which determines how its bits are read as a number. */
 export interface FieldType {
   readonly isSigned: boolean;
   /** 1..64 signed, 1..63 unsigned. */
@@ -22,9 +22,10 @@ export interface FieldType {
 }
 
 /**
- * A bit's place, 0..2^32-1 with the default proto-max-bulk-len; only commands from our master go beyond.
+ * Parses a bit offset: 0..2^32-1 with the default proto-max-bulk-len. Only commands from our master
+ * may exceed that.
  *
- * @param width bits of a field: `#n` then means its n-th place; 0 = `#` is not allowed
+ * @param width the field's width in bits, so that `#n` means the n-th field; 0 disallows `#`
  */
 export function readBitOffset(call: Call, word: string, width = 0): number | ErrorReply {
   const isIndex = width > 0 && word.startsWith('#');

@@ -6,7 +6,7 @@
 import { PIECE_BYTES, ByteString } from '../../keyspace/ByteString.ts';
 import { lengthOf } from '../../keyspace/Entry.ts';
 
-/** Ones in each byte. */
+/** Number of set bits in each byte value. */
 const ONES = new Uint8Array(256);
 for (let byte = 1; byte < 256; byte++) ONES[byte] = (ONES[byte >> 1] as number) + (byte & 1);
 
@@ -22,7 +22,7 @@ export function bitAt(bits: Bits, at: number): number {
   return (byteAt(bits, Math.floor(at / 8)) >> (7 - (at % 8))) & 1;
 }
 
-/** Ones among the bits `from` to `to`, inclusive, within the string. */
+/** Counts the set bits from `from` to `to` inclusive, which must lie within the string. */
 export function countOnes(bits: Bits, from: number, to: number): number {
   const first = Math.floor(from / 8);
   const last = Math.floor(to / 8);
@@ -32,7 +32,7 @@ export function countOnes(bits: Bits, from: number, to: number): number {
   return ones - (ONES[before & 0xff] as number) - (ONES[after] as number);
 }
 
-/** Ones in bytes `from` to `to`, exclusive. */
+/** Counts the set bits in bytes `from` to `to` (exclusive). */
 function onesInBytes(bits: Bits, from: number, to: number): number {
   let ones = 0;
   if (!(bits instanceof ByteString)) {
@@ -49,13 +49,16 @@ function onesInBytes(bits: Bits, from: number, to: number): number {
   return ones;
 }
 
-/** Ones in bytes `from` to `to`, exclusive; four bytes at once where they are whole words. */
+/**
+ * Counts the set bits in bytes `from` to `to` (exclusive), four bytes at a time where they are
+ * aligned.
+ */
 function onesInPiece(piece: Uint8Array, from: number, to: number): number {
   let ones = 0;
   let at = from;
   for (; at < to && at % 4 !== 0; at++) ones += ONES[piece[at] as number] as number;
   if (to - at >= 4) {
-    // A piece has a buffer of its own, so its words are aligned.
+    // Each piece has its own buffer, so its 32-bit words are aligned.
     const words = new Uint32Array(piece.buffer, at, (to - at) >> 2);
     for (let i = 0; i < words.length; i++) ones += onesInWord(words[i] as number);
     at += words.length * 4;
@@ -64,14 +67,17 @@ function onesInPiece(piece: Uint8Array, from: number, to: number): number {
   return ones;
 }
 
-/** Sums neighbours: bits to pairs, pairs to nibbles, nibbles to bytes, bytes to one. */
+/**
+ * Parallel popcount: sums bits into pairs, pairs into nibbles, nibbles into bytes, and then the
+ * bytes.
+ */
 function onesInWord(word: number): number {
   const pairs = word - ((word >>> 1) & 0x5555_5555);
   const nibbles = (pairs & 0x3333_3333) + ((pairs >>> 2) & 0x3333_3333);
   return Math.imul((nibbles + (nibbles >>> 4)) & 0x0f0f_0f0f, 0x0101_0101) >>> 24;
 }
 
-/** The first bit of this value among the bits `from` to `to`, inclusive; -1 = none. */
+/** The first bit with this value from `from` to `to` inclusive, or -1 if there is none. */
 export function findBit(bits: Bits, wanted: number, from: number, to: number): number {
   const useless = wanted === 1 ? 0 : 0xff;
   for (let at = from; at <= to;) {
@@ -85,7 +91,7 @@ export function findBit(bits: Bits, wanted: number, from: number, to: number): n
   return -1;
 }
 
-/** The next byte worth looking at after a zero byte: pieces that do not exist are passed over. */
+/** The next byte to examine after a zero byte. Unallocated pieces are skipped. */
 function skipZeros(bits: Bits, byte: number): number {
   const next = byte + 1;
   if (!(bits instanceof ByteString)) return next;

@@ -21,12 +21,12 @@ interface Operation {
   readonly kind: 'get' | 'set' | 'incrby';
   readonly type: FieldType;
   readonly offset: number;
-  /** The number that SET or INCRBY was given. */
+  /** The operand of SET or INCRBY. */
   readonly amount: bigint;
   readonly overflow: Overflow;
 }
 
-/** Words that a subcommand takes after its own. */
+/** Number of arguments of each subcommand. */
 const OPERANDS = { get: 2, set: 3, incrby: 3 } as const;
 
 function parse(call: Call): Operation[] | ErrorReply {
@@ -99,7 +99,7 @@ function applyTo(change: Change, operation: Operation): Reply {
   return numberReply(kind === 'set' ? before : after);
 }
 
-/** An unsigned field takes a negative argument as the 64-bit number of the same bits. */
+/** For an unsigned field, a negative argument is reinterpreted as an unsigned 64-bit number. */
 function asArgument(amount: bigint, type: FieldType): bigint {
   return type.isSigned ? amount : BigInt.asUintN(64, amount);
 }
@@ -114,7 +114,7 @@ const bitfieldRows: readonly CommandSpec[] = [
   commandRow('bitfield_ro', (call) => bitfield(call, true)),
 ];
 
-/** Bitmaps and bit fields join a server. */
+/** The server extension for bitmaps and bit fields. */
 export const bitsExtension: ServerExtension = {
   name: 'bits',
   commands: [...bitmapRows, ...bitopRows, ...bitfieldRows],
