@@ -89,6 +89,7 @@ export type Remedy =
   /** Faults end: a node goes on, a disk is free again, the network heals. */
   | { readonly kind: 'undo'; readonly input: WorldInput }
   | { readonly kind: 'healLinks' }
+  | { readonly kind: 'undoAll' }
   /** CONFIG SET, or SENTINEL SET, at every node that has it. */
   | { readonly kind: 'set'; readonly name: string; readonly value: string }
   /** Directives that some nodes have are set at all. */

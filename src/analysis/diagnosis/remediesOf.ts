@@ -12,6 +12,7 @@ import { evenSlots } from '../../formats/setup/evenSlots.ts';
 import { startsAsReplica } from './measureImpact.ts';
 import { directivesOf, settingInstead } from './settingCandidates.ts';
 import { configSet, EVERY_RIGHT, consoleCommand, USER } from './consoleCommands.ts';
+import type { NodeState } from '../../protocol/faults/FaultRow.ts';
 
 /** With what it comes to, given one after the other at one moment. */
 export interface Proposal {
@@ -75,6 +76,7 @@ export function remediesOf(
   const proposals = [
     WAIT,
     ...[...(cause?.named ?? []), ...(cause?.chain ?? [])].flatMap((one) => against(one, scene)),
+    ...undoAll(scene),
     ...returns(scene),
     ...ends(scene),
     ...(harm.kind === 'abandoned' ? insisting(harm.node, scene) : []),
@@ -199,20 +201,41 @@ function returns({ dead }: Scene): readonly Proposal[] {
   return [...together, ...(dead.length <= FEW ? dead.map((node) => restart([node])) : [])];
 }
 
-/** Faults that are in force end. */
-function ends({ summary }: Scene): readonly Proposal[] {
+/** Undoes each active fault other than a kill: pauses, power cuts, disk, clock and DNS faults, and network faults. */
+function ends({ summary, states, setup }: Scene): readonly Proposal[] {
   const { faults, nodeFaults, nodes } = summary;
+  const nodesIn = (state: NodeState): readonly NodeIndex[] =>
+    [...states.keys()].filter((node) => states[node] === state);
+  const hostOf = (node: NodeIndex): number | string => setup.processes[node]?.host ?? `of ${node}`;
+  const onePerHost = new Map(
+    nodesIn('off')
+      .toReversed()
+      .map((node) => [hostOf(node), node]),
+  );
+  const inputs: readonly WorldInput[] = [
+    ...[...onePerHost.values()]
+      .toReversed()
+      .map((node) => ({ type: 'host.powerOn', node }) as const),
+    ...nodesIn('paused').map((node) => ({ type: 'node.resume', node }) as const),
+    ...nodeFaults.flatMap(({ type, node }) => {
+      const by = FAULT_ROWS[type].undoneBy;
+      return by === undefined || nodes[node] === undefined
+        ? []
+        : ({ type: by, node } as WorldInput);
+    }),
+  ];
   const heal: WorldInput = { type: 'link.heal', fault: 'all' };
-  const undone = nodeFaults.flatMap(({ type, node }): readonly Proposal[] => {
-    const by = FAULT_ROWS[type].undoneBy;
-    if (by === undefined || by === 'node.restart' || nodes[node] === undefined) return [];
-    const input = { type: by, node } as WorldInput;
-    return [{ remedy: { kind: 'undo', input }, inputs: [input] }];
-  });
   return [
-    ...undone,
+    ...inputs.map((input): Proposal => ({ remedy: { kind: 'undo', input }, inputs: [input] })),
     ...(faults.length > 0 ? [{ remedy: { kind: 'healLinks' }, inputs: [heal] } as const] : []),
   ];
+}
+
+/** With several active faults, undoing any one of them may not be enough. */
+function undoAll(scene: Scene): readonly Proposal[] {
+  const repairs = [...ends(scene), ...returns(scene).slice(0, 1)];
+  if (repairs.length < 2) return [];
+  return [{ remedy: { kind: 'undoAll' }, inputs: repairs.flatMap(({ inputs }) => inputs) }];
 }
 
 function clusterCommands(scene: Scene): readonly Proposal[] {

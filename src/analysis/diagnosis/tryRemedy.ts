@@ -87,6 +87,7 @@ const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   form: 0,
   undo: 10,
   healLinks: 10,
+  undoAll: 20,
 };
 
 /** Serving with slots missing, or giving a user every right, helps and leaves a trouble of its own. */

@@ -51,6 +51,7 @@ export const chinese: Translated<typeof english> = {
   restart: '重新启动 {{nodes}}',
   undo: '{{deed}}：{{nodes}}',
   healLinks: '修复网络',
+  undoAll: '撤销所有故障',
   set: '把 {{name}} 设为 {{value}}',
   remove: '去掉 {{name}}',
   run: '在 {{nodes}} 上执行 {{line}}',

@@ -52,6 +52,7 @@ export const english = {
   restart: 'Restart {{nodes}}',
   undo: '{{deed}}: {{nodes}}',
   healLinks: 'Heal the network',
+  undoAll: 'Undo all faults',
   set: 'Set {{name}} to {{value}}',
   remove: 'Remove {{name}}',
   run: '{{line}} on {{nodes}}',

@@ -201,3 +201,29 @@ test('writes of many pipelines that overtake each other are no loss', () => {
     last({ setup: setup as RunSetup, inputs: choice?.inputs ?? [], atUs: 5_999_999 }).harm,
   ).toBeNull();
 });
+
+test('a machine with two masters that lost power is powered on, once', () => {
+  const setup = cluster();
+  const processes = setup.processes.map((one, node) => (node === 1 ? { ...one, host: 0 } : one));
+  const cut = at(10, { type: 'host.powerCut', node: 1 });
+  const known = last(incident({ ...setup, processes }, 20, cut));
+
+  expect(helpful(known)).toEqual([{ kind: 'undo', input: { type: 'host.powerOn', node: 0 } }]);
+});
+
+test('a paused master without a replica is resumed', () => {
+  const known = last(incident(cluster({}, 0), 20, at(10, { type: 'node.pause', node: 1 })));
+
+  expect(helpful(known)).toContainEqual({ kind: 'undo', input: { type: 'node.resume', node: 1 } });
+});
+
+test('faults that each stop the cluster are undone together', () => {
+  const faults = at(
+    10,
+    { type: 'host.powerCut', node: 0 },
+    { type: 'node.pause', node: 1 },
+    kill(2),
+  );
+
+  expect(helpful(last(incident(cluster({}, 0), 20, faults)))).toEqual([{ kind: 'undoAll' }]);
+});
