@@ -22,7 +22,7 @@ import type { Job } from './Job.ts';
 import { Player } from './Player.ts';
 import { Publisher } from './Publisher.ts';
 import type { Run } from './Run.ts';
-import { seekSampling } from './seekJob.ts';
+import { seekTo } from './seekJob.ts';
 import { stepBack, stepForward, type StepBy } from './stepJob.ts';
 
 const SLICE_MS = 8;
@@ -170,7 +170,7 @@ export class Session {
   }
 
   private seekJob(atUs: number): Job {
-    return seekSampling(this.run, atUs, () => this.publisher.sampleLag(this.transport));
+    return seekTo(this.run, atUs, () => this.publisher.sampleLag(this.transport));
   }
 
   private start(makeJob: () => Job, done: () => void): void {

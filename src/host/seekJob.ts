@@ -3,15 +3,14 @@ import { EVENTS_PER_LOOK, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
 import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagMoment.ts';
 
-/** Stands at the state in which everything up to and including `atUs` has happened. */
-export function seekTo(run: Run, atUs: number): Job {
+/**
+ * Moves the run to the state in which everything up to and including `atUs` has happened.
+ *
+ * @param sample called at each step of the lag chart that the seek passes within the chart's span
+ */
+export function seekTo(run: Run, atUs: number, sample?: () => void): Job {
   run.rewind((moment) => moment.nowUs <= atUs);
-  return { work: () => run.advance(atUs, EVENTS_PER_LOOK) };
-}
-
-/** As `seekTo`, and calls `sample` at each step of the lag chart that it passes within the chart's span. */
-export function seekSampling(run: Run, atUs: number, sample: () => void): Job {
-  run.rewind((moment) => moment.nowUs <= atUs);
+  if (sample === undefined) return { work: () => run.advance(atUs, EVENTS_PER_LOOK) };
   const fromUs = Math.max(run.nowUs, atUs - LAG_SPAN_US);
   let nextUs = (Math.floor(fromUs / LAG_STEP_US) + 1) * LAG_STEP_US;
   return {

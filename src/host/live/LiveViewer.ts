@@ -186,7 +186,8 @@ export class LiveViewer implements PublishedRun, Viewer {
       this.follow();
       return done();
     }
-    this.begin(seekTo(this.lookBack(atUs), atUs), done);
+    const sample = (): void => this.publisher.sampleLag(this.transport);
+    this.begin(seekTo(this.lookBack(atUs), atUs, sample), done);
   }
 
   follow(): void {

@@ -222,3 +222,15 @@ test('two pages are told the same console answer', () => {
   expect(one.events('console.reply')).toMatchObject([{ text: 'PONG' }]);
   expect(two.events('console.reply')).toMatchObject([{ text: 'PONG' }]);
 });
+
+test('a seek sends the replication lag of the moments that it passes', () => {
+  const page = new Page();
+  page.run(3_000);
+  const atUs = page.bench.world.nowUs - 1_000_000;
+  page.ask('transport.seek', { atUs });
+  page.turn();
+  const times = page.events('lag.passed').flatMap(({ moments }) => moments.map((one) => one.atUs));
+
+  expect(atUs - Math.max(...times)).toBeLessThanOrEqual(100_000);
+  expect(Math.max(...times)).toBeLessThan(atUs);
+});
