@@ -279,6 +279,8 @@ export interface ClientsSummary {
   readonly library: ClientLibrary | null;
   /** They ask nobody where their master is. */
   readonly hasFixedAddress: boolean;
+  /** The workload has no writes. */
+  readonly isReadOnly?: boolean;
   /** The paths to each master that has clients; none = there are no clients, or no Sentinels. */
   readonly masters: readonly MasterPath[];
   /** Over the last virtual second. */

@@ -45,6 +45,8 @@ interface OpenInterruption {
  */
 const STALL_US = 100_000;
 const STALL_FACTOR = 4;
+/** Clients may first reach a replica. If their first write succeeds this early, the errors before it are no outage. */
+const STARTUP_US = 1_000_000;
 /** Maximum number of finished interruptions. Beyond it, the shortest are dropped. */
 const ENDED_MAX = 256;
 
@@ -64,12 +66,9 @@ export function noteServed(world: World, shard: number, startedUs: number, isWri
     if (open.firstOkUs < 0) open.firstOkUs = nowUs;
     if (isWrite || !open.hasFailedWrite) {
       interruptions.open.delete(shard);
-      keep(interruptions, {
-        shard,
-        lastOkUs: open.lastOkUs,
-        fromUs: open.fromUs,
-        toUs: open.firstOkUs,
-      });
+      const { lastOkUs, fromUs, firstOkUs: toUs } = open;
+      const isStartup = isWrite && nowUs < STARTUP_US && interruptions.lastWrite.atUs[shard] === -1;
+      if (!isStartup) keep(interruptions, { shard, lastOkUs, fromUs, toUs });
     }
   } else if (nowUs - startedUs >= STALL_US) {
     const stall = stallOf(interruptions, { shard, startedUs, isWrite }, nowUs);

@@ -197,6 +197,7 @@ export function summarizeClients(world: World): ClientsSummary {
     clients: load.setup.clients,
     library: load.setup.library ?? null,
     hasFixedAddress: load.setup.fixedAddress === true,
+    isReadOnly: load.setup.readPercent === 100 && load.setup.replay === null,
     masters: masterPaths(world),
     okPerSecond: full?.ok ?? 0,
     errorsPerSecond: full?.errors ?? 0,

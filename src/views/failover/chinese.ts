@@ -28,6 +28,8 @@ export const chinese: Translated<typeof english> = {
   start_manual: '下令切换 {{names}}',
   end_resumed: '写入恢复，+{{after}}',
   end_firstWrite: '{{name}} 首次写入，+{{after}}',
+  end_readsResumed: '读取恢复，+{{after}}',
+  end_firstRead: '{{name}} 首次读取，+{{after}}',
   end_promoted: '{{name}} 成为主节点，+{{after}}',
   end_completed: '完成，+{{after}}',
   end_ended: '结束，+{{after}}',

@@ -26,6 +26,8 @@ export const english = {
   start_manual: 'Failover of {{names}} ordered',
   end_resumed: 'Writes resume, +{{after}}',
   end_firstWrite: 'First write on {{name}}, +{{after}}',
+  end_readsResumed: 'Reads resume, +{{after}}',
+  end_firstRead: 'First read on {{name}}, +{{after}}',
   end_promoted: '{{name}} is master, +{{after}}',
   end_completed: 'Completed, +{{after}}',
   end_ended: 'Ended, +{{after}}',

@@ -98,19 +98,28 @@ function startWord(source: Episode['source']) {
   return words[faultKind] ?? (isOrdered ? 'manual' : 'silent');
 }
 
-/**
- * @param outageUs how long the shard's clients were not served. After a partition that is shorter than the episode, whose
- * end then has another name.
- */
-export function endMark(t: T, episode: Episode, outageUs: number | null, nameOf: NameOf): AxisTick {
+interface ClientImpact {
+  /** How long the shard's clients were not served. After a partition that is shorter than the episode. */
+  readonly outageUs: number | null;
+  readonly isReadOnly: boolean;
+}
+
+export function endMark(
+  t: T,
+  episode: Episode,
+  { outageUs, isReadOnly }: ClientImpact,
+  nameOf: NameOf,
+): AxisTick {
   const { startUs, endUs, isReplaced, successor, phases } = episode;
   const after = formatDuration(endUs - startUs);
   const hasWrite = phases.some(({ name, state }) => name === 'write' && state === 'done');
   const isResumed = outageUs !== null && formatDuration(outageUs) === after;
+  const [resumed, first] = isReadOnly
+    ? (['readsResumed', 'firstRead'] as const)
+    : (['resumed', 'firstWrite'] as const);
   // A manual failover ends when the old master releases its clients, which is later than the promotion.
-  const replaced =
-    episode.source.kind === 'manual' ? 'completed' : hasWrite ? 'firstWrite' : 'promoted';
-  const how = isResumed ? 'resumed' : isReplaced ? replaced : 'ended';
+  const replaced = episode.source.kind === 'manual' ? 'completed' : hasWrite ? first : 'promoted';
+  const how = isResumed ? resumed : isReplaced ? replaced : 'ended';
   const label = t(`failover.end_${how}`, { after, name: nameOf(successor) });
   return { value: endUs, label, look: 'event' };
 }

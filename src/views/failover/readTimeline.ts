@@ -140,5 +140,6 @@ function episodeMarks(
   const start = startMark(t, episode, all, nameOf);
   if (endUs < 0) return [start];
   const outageUs = source.kind === 'automatic' ? outageDuringUs(summary, source.failover) : null;
-  return [endMark(t, episode, outageUs, nameOf), start];
+  const isReadOnly = summary.clients.isReadOnly === true;
+  return [endMark(t, episode, { outageUs, isReadOnly }, nameOf), start];
 }

@@ -9,6 +9,7 @@ export const CAST: Cast = {
   nameOf,
   slotsOf: (node) =>
     runStore.getState().summary?.slots?.ranges.filter(({ owner }) => owner === node) ?? [],
+  isReadOnly: () => runStore.getState().summary?.clients.isReadOnly === true,
   successorOf: (node) => {
     const cards = runStore.getState().summary?.nodes ?? [];
     return factsOfNow().findIndex(

@@ -124,4 +124,5 @@ export const chinese: Translated<typeof english> = {
   oneExposed: '{{name}} 目前无法故障转移',
   manyExposed: '{{count}} 个主节点目前无法故障转移',
   promotedManually: '{{winner}} 现在是主节点。{{master}} 仍然宕机。',
+  replacedReads: '{{winner}} 已接替 {{master}} 成为主节点。读取中断了 {{outage}}。',
 };

@@ -148,6 +148,7 @@ export const english = {
   oneExposed: '{{name}} could not fail over now',
   manyExposed: '{{count}} masters could not fail over now',
   promotedManually: '{{winner}} is the master now. {{master}} is still down.',
+  replacedReads: '{{winner}} replaced {{master}} as master. Reads failed for {{outage}}.',
 } as const;
 
 declare module '../../i18n/translate.ts' {

@@ -17,6 +17,8 @@ export interface Cast {
   readonly slotsOf?: (node: number) => readonly SlotRange[];
   /** Another running master of a node's shard; -1 = there is none. */
   readonly successorOf?: (node: number) => number;
+  /** Whether the simulated clients send only reads. */
+  readonly isReadOnly?: () => boolean;
 }
 
 /** Stories of a master that is down in plain replication, where only an operator can replace it. */
@@ -28,7 +30,7 @@ export function sayStory(story: Story, cast: Cast): string {
   return story.isPartlyUnserved ? told + sayCode('story.meanwhileUnserved', {}, '') : told;
 }
 
-function sayTopic(story: Story, { nameOf, slotsOf, successorOf }: Cast): string {
+function sayTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }: Cast): string {
   const { code, failover, node, fault, cause, move, merger } = story;
   if (code === null) return '';
   if (cause !== null && failover === null) return sayStanding(cause, nameOf, `story.${code}`);
@@ -61,18 +63,23 @@ function sayTopic(story: Story, { nameOf, slotsOf, successorOf }: Cast): string 
     ...(cause === null ? {} : { reason: sayWhy(say, cause.id, factsOfCause(cause, nameOf)) }),
   };
   const slots = slotsOf?.(winner) ?? [];
-  const key = variantOf(story, slots.length > 0) ?? code;
+  const key = variantOf(story, slots.length > 0, isReadOnly?.() === true) ?? code;
   const t: T = (word, given = {}) => sayCode(word, given, '');
   const first = formatDuration(firstWriteAtUs(failover) - failover.faultAtUs);
   return sayCode(`story.${key}`, { ...params, first, slots: saySlots(t, slots) }, '');
 }
 
 /** A more exact form of a story's sentence, where more is known. */
-function variantOf({ code, outageUs, failover }: Story, hasSlots: boolean): string | null {
+function variantOf(
+  { code, outageUs, failover }: Story,
+  hasSlots: boolean,
+  isReadOnly: boolean,
+): string | null {
   if (code === 'won' && failover?.externalWriteAtUs !== undefined) return 'replacedLive';
   if (code === 'won' && failover?.isForced === true) return 'wonOrdered';
   if (code !== 'replaced') return null;
   if (outageUs === 0) return 'replacedUnnoticed';
+  if (isReadOnly) return 'replacedReads';
   return hasSlots ? 'replacedSlots' : null;
 }
 

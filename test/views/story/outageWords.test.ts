@@ -1,0 +1,30 @@
+/** The headline and the timeline report only the outages that the simulated clients had. */
+import { beforeAll, expect, test } from 'vitest';
+import { outcomeOf } from '../../../src/analysis/outcome.ts';
+import { createTraceSink, createWorld, runEvents, summarize } from '../../../src/engine/index.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { OFFERED } from '../../../src/scenarios/offered.ts';
+import { headlineOf, timelineOf } from '../../support/overviewOf.ts';
+import { startWords } from '../../support/startWords.ts';
+import { WatchedRun } from '../../support/watchedRun.ts';
+
+beforeAll(startWords);
+
+test('clients that only read have failed reads, not failed writes', () => {
+  const run = new WatchedRun({ workload: { readPercent: 100 } }).to(5_000).kill(0).to(15_000);
+
+  expect(headlineOf(run)).toMatch(/^A\/1 replaced A as master\. Reads failed for 4\.00\ss\.$/);
+  expect(JSON.stringify(timelineOf(run))).toContain('Reads resume');
+});
+
+test('clients that first reach a replica while the servers start have no outage', () => {
+  const plain = OFFERED.flatMap(({ scenarios }) => scenarios).find(({ name }) => name === 'plain');
+  const { setup } = plain!.choices[0]!;
+  const sink = createTraceSink();
+  const world = createWorld('processes' in setup ? setup : expandSetup(setup), sink);
+  runEvents(world, 2_000_000, Infinity);
+  const summary = summarize(world, sink.events);
+
+  expect(summary.clients.errors).toBeGreaterThan(0);
+  expect(outcomeOf(summary).outage).toBeNull();
+});
