@@ -1,4 +1,4 @@
-/** From a run's setup to a running world: hosts, processes, network, disks, clients. */
+/** Builds a running world from a run's setup: hosts, processes, network, disks and clients. */
 import { nextBelow, randomStream } from '../base/random.ts';
 import { copyState } from '../base/stateCopy.ts';
 import type { ProcessSetup, RunSetup } from '../protocol/RunSetup.ts';
@@ -26,12 +26,15 @@ import { assembleEngine } from './assemble.ts';
 
 declare module './kernel/World.ts' {
   interface World {
-    /** The setup that the run started from, and all its processes by number; immutable. */
+    /** The run's initial setup, and all its processes by index. Immutable. */
     shared: { readonly setup: RunSetup; readonly processes: readonly ProcessSetup[] };
   }
 }
 
-/** Builds the world at virtual time 0; processes start within the first 100 ms, unless they have run for long. */
+/**
+ * Builds the world at virtual time 0. Processes start within the first 100 ms, unless the setup
+ * asks for a settled start.
+ */
 export function createWorld(setup: RunSetup, trace: TraceSink): World {
   assembleEngine();
   emptyScratch();
@@ -59,17 +62,20 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   startClients(world, clientHost);
   letOutsideIn(world, setup);
   startSettled(world);
-  // Laid out as its copies will be (see `laidOut`).
+  // Give the world the same memory layout as its copies (see `laidOut`).
   return copyState(world, largeArraysOf(world));
 }
 
-/** 120 MB where there are 1000 nodes. */
+/** The world's large typed arrays, which total 120 MB with 1000 nodes. */
 function largeArraysOf({ bus, servers }: World): readonly object[] {
   const owners = servers.map((server) => server?.cluster?.owner);
   return [...Object.values(bus), ...owners].filter((part) => ArrayBuffer.isView(part));
 }
 
-/** The clients are one process on a host of their own, told the addresses of all redis-servers. */
+/**
+ * Starts the clients as one process on a separate host, configured with the addresses of all
+ * servers.
+ */
 function startClients(world: World, host: number): void {
   startClientProcess(world, CLIENTS, 'clients', host);
   const { setup } = world.shared;
@@ -80,7 +86,7 @@ function startClients(world: World, host: number): void {
   setWorkload(world, setup.workload);
 }
 
-/** Programs outside connect from one more host, by one more process. */
+/** Adds a host and a process from which external clients connect. */
 function letOutsideIn(world: World, { live }: RunSetup): void {
   world.outside = null;
   if (live === undefined) return;

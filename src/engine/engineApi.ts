@@ -1,4 +1,4 @@
-/** The engine behind its only door, as the record of functions that the host works with. */
+/** The engine's single entry point, as the record of functions that the host uses. */
 import {
   clientSecond,
   commandHelp,
@@ -31,7 +31,8 @@ import {
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
 
-// Methods of `Engine` take any world that this very record made; the engine's own are stricter.
+// `Engine`'s methods accept any world created by this record. The engine's own functions have
+// stricter types.
 export const engineApi: Engine = {
   version: ENGINE_VERSION,
   createWorld,

@@ -1,8 +1,10 @@
 /**
- * The boundary around what one process does: for whom the engine worked when it threw, and how that process ends.
+ * The failure boundary around a process: finds which process was running when the engine threw, and
+ * crashes it.
  *
- * A failure may have left anything half done, so the world that it happened in is given up. The host goes back to
- * the event before and gives a `process.crash` there: every replay obeys that input, however deep its own stack is.
+ * An exception may leave any state half updated, so that world is discarded. The host returns to
+ * the previous event and applies a `process.crash` input there. Every replay follows that input,
+ * regardless of its own stack limit.
  */
 import { shorten } from '../base/shorten.ts';
 import type { ProcessCrashInput } from '../protocol/WorldInput.ts';
@@ -20,23 +22,26 @@ import { commandInHand } from './server/propagation.ts';
 import type { ServerState } from './server/ServerState.ts';
 
 export interface Failure {
-  /** Events that the failed call had handled before; null: it was an input that failed. */
+  /** Number of events that the failed call had already handled, or null if an input failed. */
   readonly handled: number | null;
-  /** Moment of the event that failed, µs. */
+  /** Time of the failed event, in µs. */
   readonly atUs: number;
-  /** The process that it ends: a node, or the clients. */
+  /** The process to crash: a node, or the clients. */
   readonly process: number;
-  /** Words of the command that it was executing, shortened; empty = none. */
+  /** The truncated arguments of the command being executed, or empty if there was none. */
   readonly words: readonly string[];
 }
 
-/** As many as anybody reads, each as long as a crashed redis-server prints it. */
+/** Limits for the reported arguments. The length matches what a crashed redis-server prints. */
 const WORDS_MAX = 16;
 const WORD_BYTES_MAX = 128;
-/** Characters of the command that the event's sentence shows. */
+/** Maximum number of the command's characters in the event's description. */
 const COMMAND_CHARS_MAX = 40;
 
-/** The failure that `thrown` means for the world in which it was thrown; null: no process can be named. */
+/**
+ * Describes the failure behind `thrown` in this world, or returns null if no process can be
+ * identified.
+ */
 export function failureIn(world: World, thrown: unknown): Failure | null {
   const noted = takeNoted(thrown);
   const argv = commandInHand();
@@ -57,7 +62,7 @@ function shownOf(server: ServerState | null, argv: readonly string[]): string[] 
   return shown.slice(0, WORDS_MAX).map((word) => word.slice(0, WORD_BYTES_MAX));
 }
 
-/** Events whose first number is a process. */
+/** Events whose first operand is a process. */
 const OF_PROCESSES: ReadonlySet<number> = new Set([
   EventKind.processWake,
   EventKind.serverTimer,
@@ -69,14 +74,16 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
   EventKind.beatArrive,
 ]);
 
-/** The process of an event that was handled outside any loop: the short ways of what is expected, timers, starts. */
+/**
+ * The process of an event that was handled outside any loop: fast paths, timers and process starts.
+ */
 function ownerOfEvent({ wheel, net }: World): number | null {
   if (OF_PROCESSES.has(wheel.kind)) return wheel.a;
   if (wheel.kind !== EventKind.netArrive) return null;
   return net.words[(wheel.a ^ 1) * SOCKET_WORDS + Word.process] ?? null;
 }
 
-/** Handler of the input. */
+/** Handles the `process.crash` input. */
 export function crashProcess(world: World, input: ProcessCrashInput): void {
   const { process, error, words } = input;
   const facts = { error, command: shorten(words.join(' '), COMMAND_CHARS_MAX) };

@@ -1,7 +1,7 @@
-/** One row of the table of connections, and who uses it. */
+/** A row of the connection table, and the kinds of connection users. */
 import type { Command } from '../server/Command.ts';
 
-/** The owner's kind: decides which functions hear of a connection's replies and its end. */
+/** The kind of a connection's owner, which selects the handlers for its replies and its closing. */
 export const ConnUse = {
   workload: 0,
   refresh: 1,
@@ -12,7 +12,10 @@ export const ConnUse = {
   readyCheck: 6,
   sentinel: 7,
   sentinelPubsub: 8,
-  /** Clients ask a Sentinel where the master is, listen to it, and try what it named. */
+  /**
+   * Sentinel discovery: querying the master's address, subscribing to events, and checking the
+   * reported master.
+   */
   masterQuestion: 9,
   masterEvents: 10,
   masterProof: 11,
@@ -27,26 +30,26 @@ export interface Connection {
   /** Process that opened it. */
   readonly process: number;
   use: number;
-  /** The owner within that kind: a client's number, a console's, … */
+  /** The owner's index within its kind, such as a client or console number. */
   owner: number;
   endpoint: number;
-  /** Network socket; -1 = closed. */
+  /** The network socket, or -1 if closed. */
   socket: number;
   isTaken: boolean;
   isUp: boolean;
-  /** READONLY was sent. */
+  /** Whether READONLY was sent. */
   isReadOnly: boolean;
-  /** Replies to AUTH and to a ready check that have not come yet; they have no tags. */
+  /** Number of pending replies to AUTH and to a ready check. They have no tags. */
   setupReplies: number;
-  /** Queued commands wait for a ready check. */
+  /** Whether queued commands are waiting for a ready check. */
   isHeld: boolean;
-  /** Tags of commands sent and not answered: `expect[head]` is the next. */
+  /** Tags of the commands that await a reply. `expect[head]` is the next. */
   expect: number[];
   head: number;
   /** Commands for the next write, with their size. */
   batch: Command[];
   batchBytes: number;
   openedUs: number;
-  /** Since when the oldest unanswered command, or the connect, waits. */
+  /** Start time of the oldest unanswered command, or of the connect. */
   waitingSinceUs: number;
 }

@@ -1,25 +1,25 @@
 /**
- * The connections that a process has opened. Plain data, its own: another process has
- * another table, and a server's ends with the server.
+ * The connections that a process has opened, as plain data. Each process has its own table, and a
+ * server's table is discarded when the server exits.
  */
 import type { Connection } from './Connection.ts';
 
-/** An address that was configured or learnt from a server. */
+/** An address that was configured or learned from a server. */
 export interface Endpoint {
   readonly ip: string;
   readonly port: number;
 }
 
 export interface ConnectionTable {
-  /** Process that opens them. */
+  /** The process that owns the connections. */
   readonly process: number;
-  /** Addresses that it knows. */
+  /** The addresses that the process knows. */
   endpoints: Endpoint[];
-  /** `ip:port` → place in `endpoints`. */
+  /** Maps `ip:port` to its index in `endpoints`. */
   addresses: Map<string, number>;
   conns: Connection[];
   freeConns: number[];
-  /** The tick that looks for time-outs is scheduled. */
+  /** Whether the tick that checks for timeouts is scheduled. */
   isTicking: boolean;
 }
 

@@ -1,9 +1,9 @@
 /**
- * Connections that a process opens to speak RESP, as any client does: written once per wake, read as replies
- * in order. Those of the simulated clients are given up after a time-out; a server looks after its own.
+ * Outgoing RESP connections of a process. Commands are written once per wake-up, and replies are
+ * read in order. The simulated clients' connections have timeouts; a server handles its own.
  *
- * A user registers its functions for a `ConnUse`. Commands are queued with a tag that comes back with
- * the reply; all commands queued while one event is handled leave as one segment.
+ * Each user registers its handlers for a `ConnUse`. A command is queued with a tag that is returned
+ * with its reply. All commands queued while one event is handled are sent as one segment.
  */
 import { must } from '../../base/assert.ts';
 import { laidOut } from '../../base/stateCopy.ts';
@@ -24,10 +24,10 @@ import type { Connection } from './Connection.ts';
 import type { ConnectionTable } from './ConnectionTable.ts';
 import { timerSlot, TimerKind } from './timers.ts';
 
-/** How a connection ended. `refused`: nothing that was queued on it ever left. */
+/** Why a connection ended. With `refused`, none of its queued commands were sent. */
 export type DownReason = 'refused' | 'connectTimeout' | 'closed' | 'timeout';
 
-/** The reason that is told if the connection still held its commands back. */
+/** The reason to report if the connection was still holding back its commands. */
 const UNSENT: Readonly<Record<DownReason, DownReason>> = {
   refused: 'refused',
   closed: 'refused',
@@ -38,25 +38,25 @@ const UNSENT: Readonly<Record<DownReason, DownReason>> = {
 export interface ConnectionUser {
   readonly onUp?: (world: World, conn: Connection) => void;
   readonly onReply: (world: World, conn: Connection, tag: number, reply: Reply) => void;
-  /** The reply to `sendAhead`. */
+  /** Receives the reply to `sendAhead`. */
   readonly onCheckReply?: (world: World, conn: Connection, reply: Reply) => void;
-  /** Something came that no command waits for: a message of pub/sub, a line of MONITOR. */
+  /** Receives data that no command is waiting for: a pub/sub message or a MONITOR line. */
   readonly onMessage?: (world: World, conn: Connection, message: Reply) => void;
-  /** The connection is gone; `tags` were sent or queued and will not be answered. */
+  /** Called when the connection has closed. `tags` were sent or queued and will get no reply. */
   readonly onDown: (
     world: World,
     conn: Connection,
     reason: DownReason,
     tags: readonly number[],
   ) => void;
-  /** A command, or (`isUp` false) a connect, may wait this long; 0 = for ever. Whole µs. */
+  /** The timeout of a command, or of a connect if `isUp` is false, in whole µs; 0 means none. */
   readonly timeoutUs: number | ((world: World, isUp: boolean) => number);
 }
 
-/** Tag of commands whose reply nobody needs (ASKING, READONLY). */
+/** The tag for commands whose reply is ignored (ASKING, READONLY). */
 export const NO_TAG = -1;
 
-/** How often time-outs are looked for. A user that needs a sharper one sets its own timer. */
+/** Interval between timeout checks. A user that needs more precision sets its own timer. */
 const TICK_US = 100_000;
 /** A pipeline longer than this is written as several segments. */
 const SEGMENT_BYTES = 8_192;
@@ -69,25 +69,29 @@ export function serveConnections(use: number, user: ConnectionUser): void {
   users[use] = user;
 }
 
-/** Functions run on every tick; true = another tick is wanted even without connections. */
+/**
+ * Functions that run on every tick. Returning true requests another tick even without connections.
+ */
 const tickers: ((world: World) => boolean)[] = [];
 
 export function onEveryTick(run: (world: World) => boolean): void {
   if (!tickers.includes(run)) tickers.push(run);
 }
 
-/** Connections with commands to write. Never alive between events, so not part of any state. */
+/**
+ * Connections with commands to write. Always empty between events, so it is not part of the state.
+ */
 const touched: Connection[] = [];
 afterFailure(() => {
   touched.length = 0;
 });
 
 /**
- * Starts to connect; commands may be queued at once.
+ * Starts connecting. Commands may be queued immediately.
  *
- * @param from the table of the process that connects
- * @param owner whose it is within its use
- * @param atUs the moment that the process has reached
+ * @param from the table of the connecting process
+ * @param owner the owner's index within `use`
+ * @param atUs the process's current time
  */
 export function openConnection(
   world: World,
@@ -138,11 +142,12 @@ function takeRow({ process, conns, freeConns }: ConnectionTable): Connection {
   return conn;
 }
 
-/** Queues one command; it leaves with everything else queued during this event. */
+/** Queues one command. It is sent together with everything else queued during this event. */
 export function queueOn(conn: Connection, command: Command, tag: number): void {
   if (conn.batch.length === 0) {
     touched.push(conn);
-    // A literal of one element is the smallest array; pushing onto an empty one makes room for seventeen.
+    // A one-element literal is the smallest array. Pushing onto an empty one would allocate
+    // seventeen slots.
     conn.batch = [command];
   } else {
     conn.batch.push(command);
@@ -151,7 +156,10 @@ export function queueOn(conn: Connection, command: Command, tag: number): void {
   conn.expect.push(tag);
 }
 
-/** Queues AUTH on a new connection. Its user does not get the reply: after a failed login the next commands fail. */
+/**
+ * Queues AUTH on a new connection. The user does not get the reply; if the login fails, the next
+ * commands fail.
+ */
 export function queueLogin(conn: Connection, auth: Command): void {
   queueOn(conn, auth, NO_TAG);
   conn.expect.pop();
@@ -172,17 +180,17 @@ export function releaseCommands(world: World, conn: Connection): void {
   flush(world, conn, world.nowUs);
 }
 
-/** The empty list of all connections without commands to write: `queueOn` pushes onto no empty list. */
+/** The empty batch that all idle connections share. `queueOn` never pushes onto an empty batch. */
 const NOTHING: Command[] = [];
 
-/** Writes what was queued; every entry into a process that connects ends with it. */
+/** Writes all queued commands. Every entry point of a connecting process must call this last. */
 export function flushConnections(world: World, atUs = world.nowUs): void {
   for (let conn = touched.pop(); conn !== undefined; conn = touched.pop()) flush(world, conn, atUs);
 }
 
 function flush(world: World, conn: Connection, atUs: number): void {
   if (conn.batch.length === 0 || conn.socket < 0 || conn.isHeld) return;
-  // The kernel's buffer is full: the rest leaves when the socket is writable again.
+  // The kernel's buffer is full, so the rest is sent when the socket is writable again.
   if (!canSend(world.net, conn.socket)) return;
   if (conn.waitingSinceUs < 0) conn.waitingSinceUs = atUs;
   const commands = conn.batch;
@@ -193,7 +201,10 @@ function flush(world: World, conn: Connection, atUs: number): void {
   send(world, conn.socket, bytes, { commands } satisfies RequestPayload, atUs);
 }
 
-/** A long pipeline arrives piece by piece: a server reads 16 KB at a time and answers what it has. */
+/**
+ * Sends a long pipeline in parts, because a server reads 16 KB at a time and replies to what it has
+ * read.
+ */
 function sendInParts(
   world: World,
   conn: Connection,
@@ -213,7 +224,7 @@ function sendInParts(
   if (bytes > 0) send(world, conn.socket, bytes, { commands: part } satisfies RequestPayload, atUs);
 }
 
-/** Something happened to a connection's socket: `bits` tell what (`SocketBit`). */
+/** Handles events on a connection's socket. `bits` is a mask of `SocketBit`. */
 export function onConnectionSocket(
   world: World,
   from: ConnectionTable,
@@ -244,7 +255,7 @@ function readReplies(world: World, conn: Connection): void {
   );
 }
 
-/** Hands each reply to who asked for it. */
+/** Passes each reply to the connection's user. */
 export function takeReplies(world: World, conn: Connection, { replies }: ReplyPayload): void {
   const { socket } = conn;
   const user = must(users[conn.use], 'every connection has a user');
@@ -285,7 +296,7 @@ function takeTag(world: World, conn: Connection): number | undefined {
   return tag;
 }
 
-/** Closes a connection and tells its user which tags will not be answered. */
+/** Closes a connection and reports the tags that will get no reply to its user. */
 export function endConnection(
   world: World,
   from: ConnectionTable,
@@ -300,13 +311,13 @@ export function endConnection(
   user?.onDown(world, conn, told, tags);
 }
 
-/** Closes all that are open now, and tells their users. */
+/** Closes all open connections and notifies their users. */
 export function closeConnections(world: World, from: ConnectionTable): void {
   for (const conn of from.conns.filter(({ isTaken }) => isTaken))
     endConnection(world, from, conn, 'closed');
 }
 
-/** Closes a connection that its user no longer wants; nobody is told. */
+/** Closes a connection at its user's request, without a callback. */
 export function releaseConnection(
   world: World,
   from: ConnectionTable,
@@ -329,7 +340,7 @@ export function releaseConnection(
   from.freeConns.push(conn.index);
 }
 
-/** Makes sure that the tick runs. */
+/** Schedules the tick unless it is already scheduled. */
 export function armTick(world: World, from: ConnectionTable): void {
   if (from.isTicking) return;
   from.isTicking = true;
@@ -337,7 +348,10 @@ export function armTick(world: World, from: ConnectionTable): void {
   world.wheel.push(world.nowUs + TICK_US, EventKind.clientTimer, from.process, slot, 0);
 }
 
-/** Handler of the tick: ends what has waited too long. Stops when there is no connection. */
+/**
+ * Handles the tick by closing connections that have timed out. The tick stops when no connections
+ * remain.
+ */
 export function onTick(world: World, from: ConnectionTable): void {
   from.isTicking = false;
   let isWanted = false;

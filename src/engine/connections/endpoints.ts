@@ -1,10 +1,10 @@
-/** Addresses that connections go to. */
+/** The addresses (endpoints) that connections go to. */
 import { listenerAt } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { addressNamed } from '../network/names.ts';
 import type { ConnectionTable } from './ConnectionTable.ts';
 
-/** Place of an address among those that a process knows, added when new. */
+/** The index of an address among a process's endpoints, which is added if it is new. */
 export function endpointAt(from: ConnectionTable, ip: string, port: number): number {
   const address = `${ip}:${port}`;
   const known = from.addresses.get(address);
@@ -14,19 +14,21 @@ export function endpointAt(from: ConnectionTable, ip: string, port: number): num
   return from.endpoints.length - 1;
 }
 
-/** Endpoint named by a redirection seen on a connection to `askedAt`; -1 = it names none. */
+/**
+ * The endpoint in a redirection that was received from `askedAt`, or -1 if the address is invalid.
+ */
 export function redirectedTo(from: ConnectionTable, address: string, askedAt: number): number {
   const colon = address.lastIndexOf(':');
   const port = Number(address.slice(colon + 1));
   if (colon < 0 || !Number.isInteger(port) || port < 1 || port > 65_535) return -1;
   const named = address.slice(0, colon);
   if (named === '?') return -1;
-  // An empty endpoint means: the host you asked, this port.
+  // An empty host means the same host that was queried, with this port.
   const ip = named === '' ? (from.endpoints[askedAt]?.ip ?? '') : named;
   return endpointAt(from, ip, port);
 }
 
-/** Process that belongs at an endpoint, for displays and the trace only; -1 = none. */
+/** The process at an endpoint, or -1 if there is none. For display and the trace only. */
 export function nodeAt(world: World, endpoint: number): number {
   const found = world.clients.endpoints[endpoint];
   return found === undefined ? -1 : listenerAt(world, addressNamed(world, found.ip), found.port);

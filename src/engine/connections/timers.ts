@@ -1,27 +1,40 @@
-/** Timers of the clients' process: a kind and an index in the event's `slot`, told apart by a stamp. */
+/**
+ * Timers of the clients' process. The event's `slot` encodes a kind and an index, and a stamp
+ * identifies stale timers.
+ */
 import type { World } from '../kernel/World.ts';
 
 export const TimerKind = {
   tick: 0,
-  /** A client's next batch is due: client; stamp = the workload's generation. */
+  /**
+   * A client's next batch is due. The index is the client, and the stamp is the workload's
+   * generation.
+   */
   batch: 1,
-  /** A client's operations in back-off are tried again: client; stamp as above. */
+  /** Retries a client's operations after back-off. Index and stamp are as for `batch`. */
   retry: 2,
   refresh: 3,
   replay: 4,
-  /** A paced writer's next step: writer; stamp = its step. */
+  /** A paced writer's next step. The index is the writer, and the stamp is its step. */
   paced: 5,
   bound: 6,
   console: 7,
-  /** Whether the cluster serves is asked again: stamp = the replay's generation. */
+  /** Repeats the cluster ready check. The stamp is the replay's generation. */
   readyCheck: 8,
-  /** The search for the master goes on: 0 = the same Sentinel again, 1 = from the start; stamp = its step. */
+  /**
+   * Resumes the master search: with the same Sentinel (index 0) or from the start (1). The stamp is
+   * its step.
+   */
   search: 9,
-  /** An operator's program has slept enough: console; stamp = its answers. */
+  /**
+   * Wakes a sleeping operator program. The index is its console, and the stamp is its reply count.
+   */
   operator: 10,
-  /** A mixed client's next operation, or the same again: client. */
+  /** A mixed client's next operation or retry. The index is the client. */
   mixed: 11,
-  /** A node that was loading is asked again: connection; stamp = when it was opened. */
+  /**
+   * Rechecks a node that was loading. The index is the connection, and the stamp is its open time.
+   */
   loadingCheck: 12,
 } as const;
 

@@ -1,5 +1,5 @@
 /**
- * Noting accesses to keys, for the eviction policy that is set (see keyspace/access).
+ * Records key accesses for the configured eviction policy (see keyspace/access).
  *
  * Source: redis 7.0.15, object.c, createObject; db.c, lookupKey, updateLFU.
  */
@@ -14,12 +14,12 @@ import {
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Access bits of a value that was just made. */
+/** Access bits of a newly created value. */
 export function freshAccess(server: ServerState): number {
   return server.keyspace.isLfu ? newFrequency(server.unixtime) : lruClock(server.unixtime);
 }
 
-/** Access bits of a key that is overwritten: its counter stays, its time is now. */
+/** Access bits of an overwritten key. An LFU counter is kept, and an LRU time is set to now. */
 export function keptAccess(server: ServerState, lru: number): number {
   return server.keyspace.isLfu ? lru : lruClock(server.unixtime);
 }

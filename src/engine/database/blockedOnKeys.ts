@@ -1,11 +1,10 @@
 /**
- * Clients that wait for keys: BLPOP, BZPOPMIN and XREAD with their relatives.
+ * Clients that block on keys: BLPOP, BZPOPMIN, XREAD and their variants.
  *
- * A client waits for one type of value at some keys of its database. When the command (or EXEC) that added
- * such a key has been answered, whoever waits for it is served in order of arrival, each as a unit of
- * propagation of its own.
- * Source: redis 7.0.15, blocked.c, blockForKeys, handleClientsBlockedOnKeys; timeout.c,
- * getTimeoutFromObjectOrReply.
+ * A client waits for one type of value at some keys of its database. After the command (or EXEC)
+ * that added such a key has been answered, the blocked clients are served in order of arrival, each
+ * as a separate unit of propagation. Source: redis 7.0.15, blocked.c, blockForKeys,
+ * handleClientsBlockedOnKeys; timeout.c, getTimeoutFromObjectOrReply.
  */
 import { whenWallShows } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -34,26 +33,31 @@ import { serveAsCurrent } from '../server/tracking/aroundCommand.ts';
 import { lookupQuietly } from './lookup.ts';
 import { keyOf, startWaiting, stopWaiting } from './waitingKeys.ts';
 
-/** The facts that a blocked command remembers: plain data. */
+/** The plain data that a blocked command stores. */
 type Facts = Readonly<Record<string, unknown>>;
 
 /**
- * Gives a client what it waited for, out of `entry`, which `key` holds now, and propagates that
+ * Serves a blocked client from `entry`, the current value of `key`, and propagates the result
  * (`alsoPropagate`).
  *
- * @param call the client's; its `argv` is empty
- * @param facts as given to `blockForKeys`
- * @returns NO_REPLY: there is nothing for it, and it goes on waiting
+ * @param call the client's call, with an empty `argv`
+ * @param facts the data that was passed to `blockForKeys`
+ * @returns the reply, or `NO_REPLY` if the client must keep waiting
  */
 export type Serve = (call: Call, key: string, entry: Entry, facts: Facts) => Reply | NoReply;
 
-/** What a client is told when its key is gone or holds another type; NO_REPLY: it goes on waiting. */
+/**
+ * Returns the reply for a client whose key was deleted or changed type, or `NO_REPLY` if it keeps
+ * waiting.
+ */
 export type Dismiss = (facts: Facts) => Reply | NoReply;
 
 const servers = new Map<string, Serve>();
 const dismissals = new Map<string, Dismiss>();
 
-/** Names who serves the clients that wait for values of this type (as TYPE prints it). */
+/**
+ * Registers the handlers for clients that are blocked on values of this type (as TYPE prints it).
+ */
 export function serveWaiting(type: string, serve: Serve, dismiss?: Dismiss): void {
   servers.set(type, serve);
   if (dismiss !== undefined) dismissals.set(type, dismiss);
@@ -64,9 +68,9 @@ const NOT_A_FLOAT = error('ERR timeout is not a float or out of range');
 const NEGATIVE = error('ERR timeout is negative');
 
 /**
- * A timeout in seconds, fractions allowed. More than 2^63 ms count as negative.
+ * Parses a timeout in seconds, which may be fractional. More than 2^63 ms counts as negative.
  *
- * @returns the deadline, virtual µs; Infinity = none (0 seconds)
+ * @returns the deadline in virtual µs, or Infinity for a timeout of 0
  */
 export function readTimeout(call: Call, word: string): number | ErrorReply {
   if (/^[+-]?inf(inity)?$/i.test(word)) return NEGATIVE;
@@ -77,7 +81,7 @@ export function readTimeout(call: Call, word: string): number | ErrorReply {
   return deadlineAfter(call, Number(ms));
 }
 
-/** The deadline of a timeout, virtual µs; Infinity = none (0 ms). */
+/** The deadline of a timeout in virtual µs, or Infinity for a timeout of 0. */
 export function deadlineAfter({ world, server }: Call, ms: number): number {
   if (ms === 0) return Infinity;
   const { host } = world.processes[server.process] as Process;
@@ -85,7 +89,7 @@ export function deadlineAfter({ world, server }: Call, ms: number): number {
   return whenWallShows(world, host, serverMs(world, server) + ms + 1);
 }
 
-/** Whether a command may block its client; in a transaction it answers as if its time were up. */
+/** Whether a command may block its client. In a transaction it replies as if it had timed out. */
 export function mayBlock({ client }: Call): boolean {
   return client.multi === null;
 }
@@ -111,14 +115,14 @@ function namesOf({ blocked }: Client): readonly string[] {
   return (blocked?.facts['names'] ?? []) as readonly string[];
 }
 
-/** The keys that a client waits for; empty when it waits for none. */
+/** The keys that a client is blocked on, if any. */
 export function keysWaitedFor(client: Client): readonly string[] {
   return namesOf(client).map(keyOf);
 }
 
 /**
- * Serves all who wait for ready keys, also for those that serving makes ready (BLMOVE).
- * Source: blocked.c, handleClientsBlockedOnKeys.
+ * Serves all clients blocked on ready keys, including keys that become ready in the process
+ * (BLMOVE). Source: blocked.c, handleClientsBlockedOnKeys.
  */
 export function handleClientsBlockedOnKeys(world: World, server: ServerState): void {
   const { ready } = server.waitingKeys;
@@ -155,7 +159,7 @@ function serveKey(world: World, server: ServerState, name: string): void {
   }
 }
 
-/** Those who wait for a key, oldest first. */
+/** The calls of the clients blocked on a key, oldest first. */
 function* waitingCalls(world: World, server: ServerState, name: string): Iterable<Call> {
   for (const id of server.waitingKeys.clients.get(name) ?? []) {
     const client = server.clients.get(id);
@@ -163,7 +167,7 @@ function* waitingCalls(world: World, server: ServerState, name: string): Iterabl
   }
 }
 
-/** Ends a client's wait with what `reply` makes, unless that is nothing. */
+/** Unblocks a client with the result of `reply`, unless that is `NO_REPLY`. */
 function answer({ world, server, client }: Call, reply: Dismiss): void {
   const { blocked } = client;
   if (blocked === null) return;

@@ -1,14 +1,14 @@
-/** Collections changed in place. */
+/** In-place modification of collections. */
 import type { Entry } from '../keyspace/Entry.ts';
 import type { Collection } from '../keyspace/Collection.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { selected } from './keyspaceSlice.ts';
 
 /**
- * Changes the collection at a key and keeps the keyspace's account of its memory. The caller says that the
- * key has changed, if it has.
+ * Modifies the collection at a key and updates the keyspace's memory accounting. The caller must
+ * signal the modification.
  *
- * @param entry the key's record as `lookupKeyWrite` returned it
+ * @param entry the key's entry, as returned by `lookupKeyWrite`
  */
 export function changeInPlace<C extends Collection, T>(
   call: Call,

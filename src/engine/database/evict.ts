@@ -1,6 +1,6 @@
 /**
- * Making room when maxmemory is reached: keys leave by the policy's choice until there is enough, or time
- * runs out and the rest is left for the next iteration.
+ * Key eviction when maxmemory is reached. The policy chooses keys until enough memory is free or
+ * the time limit expires, in which case the next iteration continues.
  *
  * Source: redis 7.0.15, evict.c, performEvictions, isSafeToPerformEvictions, evictionTimeLimitUs.
  */
@@ -27,21 +27,24 @@ import type { ClientUsage } from '../server/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
 
 export interface EvictionSlice {
-  /** maxmemory, kept here because it is asked for before every command. */
+  /** Cached value of maxmemory, which is checked before every command. */
   limitBytes: number;
-  /** Best candidates seen, the best last. */
+  /** The best eviction candidates so far, with the best last. */
   pool: Candidate[];
-  /** Database that a random policy looked at last. */
+  /** The database that a random policy used last. */
   lastDatabase: number;
-  /** Time ran out: eviction goes on in the next iteration. */
+  /** True if the time limit expired, so eviction continues in the next iteration. */
   isUnderWay: boolean;
-  /** Before the latest command no room could be made: a script's commands are judged by that. */
+  /**
+   * Whether eviction failed before the latest command. A script's commands are checked against
+   * this.
+   */
   wasShort: boolean;
-  /** Since when memory has been over the limit, virtual µs; -1 = it is not. */
+  /** Since when memory has been over the limit, in virtual µs; -1 if it is not. */
   exceededSinceUs: number;
-  /** How long it was before that, µs. */
+  /** Total time over the limit before the current period, in µs. */
   exceededUs: number;
-  /** Memory that each client takes; null while maxmemory-clients is 0. */
+  /** The memory usage of each client; null while maxmemory-clients is 0. */
   clients: ClientUsage | null;
 }
 
@@ -51,15 +54,18 @@ declare module '../server/ServerState.ts' {
   }
 }
 
-/** `enough`: memory is within bounds; `underWay`: it will be; `failed`: there is nothing to evict. */
+/**
+ * `enough`: memory is within the limit. `underWay`: eviction will continue. `failed`: there is
+ * nothing left to evict.
+ */
 export type EvictionOutcome = 'enough' | 'underWay' | 'failed';
 
-/** Keys between looks at the clock. */
+/** Number of keys between checks of the time limit. */
 const KEYS_PER_CHECK = 16;
-/** In units of a command's cost: choosing and deleting one key, and telling the replicas. */
+/** The cost of choosing, deleting and propagating one key, relative to a command. */
 const EVICTED_KEY_COST = 1.5;
 
-/** Bytes above maxmemory; 0 or less = none. */
+/** Bytes above maxmemory. The result is 0 or less if the limit is not exceeded. */
 export function excessBytes(server: ServerState): number {
   return usedMemory(server) - uncountedBytes(server) - server.eviction.limitBytes;
 }
@@ -79,7 +85,7 @@ export function performEvictions(world: World, server: ServerState): EvictionOut
   return outcome;
 }
 
-/** Whole ms over the limit, as INFO tells it: all together, and the present time alone. */
+/** Time over the limit in whole ms, as INFO reports it: in total and for the current period. */
 export function exceededMs(server: ServerState): { total: number; current: number } {
   const { exceededUs, exceededSinceUs } = server.eviction;
   const currentUs = exceededSinceUs < 0 ? 0 : serverNowUs(server) - exceededSinceUs;
@@ -87,7 +93,7 @@ export function exceededMs(server: ServerState): { total: number; current: numbe
   return { total, current: Math.floor(currentUs / 1000) };
 }
 
-/** Nothing is over the limit since before now. */
+/** Resets the statistics of time spent over the limit. */
 export function resetExceeded({ eviction }: ServerState): void {
   eviction.exceededUs = 0;
   eviction.exceededSinceUs = -1;
@@ -115,15 +121,18 @@ function makeRoom(world: World, server: ServerState): EvictionOutcome {
   return server.eviction.isUnderWay ? 'underWay' : 'enough';
 }
 
-/** Replicas are exact copies of their masters, whatever that takes. Source: evict.c, isSafeToPerformEvictions. */
+/**
+ * By default a replica does not evict, because it must remain an exact copy of its master. Source:
+ * evict.c, isSafeToPerformEvictions.
+ */
 function isSafeToPerformEvictions(server: ServerState): boolean {
   if (server.isLoading || isPaused(server)) return false;
   return !(server.isReplica && configBool(server, 'replica-ignore-maxmemory'));
 }
 
 /**
- * 0 to 500 µs for a tenacity up to 10, then 15 percent more for each step; 100 = no limit.
- * Source: evict.c, evictionTimeLimitUs.
+ * The eviction time limit: 0 to 500 µs for a tenacity up to 10, then 15 percent more for each step.
+ * 100 means no limit. Source: evict.c, evictionTimeLimitUs.
  */
 function evictionTimeLimitUs(tenacity: number): number {
   if (tenacity <= 10) return 50 * tenacity;
@@ -155,7 +164,7 @@ function keysOf(db: Database, isOfAll: boolean): ChunkedMap<unknown> {
   return isOfAll ? db.keys : db.expires;
 }
 
-/** The databases take turns. */
+/** Picks a random key, visiting the databases round-robin. */
 function chooseAny(server: ServerState, isOfAll: boolean, below: Below): Choice | null {
   const { eviction, keyspace } = server;
   const { databases } = keyspace;
@@ -177,7 +186,7 @@ function addSamples(server: ServerState, db: Database, policy: string, below: Be
   }
 }
 
-/** How much a key deserves to go: seconds idle, rarity, or the nearness of its end. */
+/** A key's eviction score, based on its idle time, access frequency or expiry time. */
 function worthOf(server: ServerState, db: Database, key: string, policy: string): number {
   const entry = db.get(key);
   if (entry === undefined) return 0;
@@ -186,7 +195,7 @@ function worthOf(server: ServerState, db: Database, key: string, policy: string)
   return 255 - frequencyOf(entry.lru, server.unixtime, configNumber(server, 'lfu-decay-time'));
 }
 
-/** The best candidate that is still there; all better ones that are not are forgotten. */
+/** Takes the best candidate that still exists, and discards better ones that do not. */
 function takeBest(server: ServerState, isOfAll: boolean): Choice | null {
   const { pool } = server.eviction;
   for (let best = pool.pop(); best !== undefined; best = pool.pop()) {

@@ -1,4 +1,7 @@
-/** Eviction joins a server: what gives way when maxmemory is reached, and what is refused. */
+/**
+ * The server extension for eviction: evicts keys and clients, and rejects commands when maxmemory
+ * is reached.
+ */
 import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
@@ -22,7 +25,10 @@ import { evictClients, forgetUsage, weighAll, weighClients } from '../server/evi
 
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
-/** The commands that a transaction may go on with when memory is short: no others may be queued. */
+/**
+ * Commands that are not queued in a transaction and may run when memory is short. All others are
+ * rejected there.
+ */
 const NOT_QUEUED: ReadonlySet<string> = new Set(['exec', 'discard', 'quit', 'reset']);
 
 /** Source: redis 7.0.15, server.c, processCommand. */
@@ -33,21 +39,23 @@ function maxmemoryGate(call: Call, spec: CommandSpec): ErrorReply | Held | null 
   server.eviction.wasShort = outcome === 'failed';
   const db = selected(call);
   if (db.isFull) db.roomBytes = -excessBytes(server);
-  // A replica whose own output they overflow.
+  // The evictions may have overflowed this client's output buffer, if it is a replica.
   if (client.closeAsap) return HELD;
   if (outcome !== 'failed') return null;
   const isQueued = client.multi !== null && !NOT_QUEUED.has(spec.name);
   return isQueued || callHasFlag(call, spec, 'denyoom') ? OUT_OF_MEMORY : null;
 }
 
-/** The client itself may have to go; then it is closed. */
+/** Evicts clients, which may close the current one. */
 function clientsGate({ world, server, client }: Call): Held | null {
   if (server.eviction.clients === null) return null;
   evictClients(world, server);
   return client.closeAsap ? HELD : null;
 }
 
-/** Goes on with what time did not suffice for. Source: redis 7.0.15, evict.c, evictionTimeProc. */
+/**
+ * Continues an eviction that hit its time limit. Source: redis 7.0.15, evict.c, evictionTimeProc.
+ */
 function goOn(world: World, server: ServerState): void {
   const { eviction } = server;
   if (!eviction.isUnderWay || isInsideYieldingLongCommand(server)) return;
@@ -75,7 +83,7 @@ function onMaxmemory(world: World, server: ServerState): void {
   server.eviction.isUnderWay = true;
 }
 
-/** No `maxmemory-clients`: nobody is weighed. */
+/** Without `maxmemory-clients`, client memory is not tracked. */
 const hasNoLimitOfClients = ({ eviction }: ServerState): boolean => eviction.clients === null;
 
 export const evictionExtension: ServerExtension = {
@@ -106,7 +114,7 @@ export const evictionExtension: ServerExtension = {
       isIdle: ({ eviction }) => eviction.limitBytes === 0,
     },
   ],
-  // The real server's timer is due in every iteration; it runs before the steps before sleep.
+  // In Redis this is a timer that fires in every iteration, so it precedes the before-sleep steps.
   beforeSleep: [
     {
       at: SleepOrder.blockedDeadlines - 1,

@@ -1,9 +1,9 @@
 /**
- * The best candidates for eviction seen so far: sixteen keys, the one most worth evicting last.
+ * The eviction pool: the sixteen best candidates so far, with the best last.
  *
- * Every look at the keyspace samples a few keys of each database; the good ones among them wait here, so that
- * the pick comes near to the true oldest key.
- * Source: redis 7.0.15, evict.c, evictionPoolPopulate; dict.c, dictGetSomeKeys.
+ * Each round samples a few keys from every database and keeps the good ones here, so that the
+ * chosen key approximates the oldest. Source: redis 7.0.15, evict.c, evictionPoolPopulate; dict.c,
+ * dictGetSomeKeys.
  */
 import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { Below } from '../keyspace/randomKey.ts';
@@ -11,14 +11,16 @@ import type { Below } from '../keyspace/randomKey.ts';
 export interface Candidate {
   readonly key: string;
   readonly db: number;
-  /** Greater = rather evicted. */
+  /** The eviction score. Higher scores are evicted first. */
   readonly worth: number;
 }
 
 /** EVPOOL_SIZE. */
 const POOL_SIZE = 16;
 
-/** Puts a candidate into its place; a full pool loses its worst, or does not take this one. */
+/**
+ * Inserts a candidate in order. A full pool drops its worst candidate, which may be the new one.
+ */
 export function addCandidate(pool: Candidate[], candidate: Candidate): void {
   let at = 0;
   while (at < pool.length && (pool[at] as Candidate).worth < candidate.worth) at++;
@@ -30,10 +32,11 @@ export function addCandidate(pool: Candidate[], candidate: Candidate): void {
 }
 
 /**
- * `count` keys, or all there are, from random places of one chunk of the hash table, and of those behind it if
- * it has too few.
+ * Samples up to `count` keys from random positions in one chunk of the hash table, continuing into
+ * later chunks if needed.
  *
- * Places are drawn one by one: neighbours in a chunk came at nearly the same time, which Redis's do not.
+ * Positions are sampled individually, because neighbours in a chunk were inserted at nearly the
+ * same time, unlike in Redis.
  */
 export function sampleKeys(map: ChunkedMap<unknown>, count: number, below: Below): string[] {
   const wanted = Math.min(count, map.size);
@@ -47,7 +50,7 @@ export function sampleKeys(map: ChunkedMap<unknown>, count: number, below: Below
   return found;
 }
 
-/** So many different places below `size`; null = all. */
+/** Samples `count` distinct positions below `size`. Null means all positions. */
 function drawPlaces(size: number, count: number, below: Below): ReadonlySet<number> | null {
   if (size <= count) return null;
   const places = new Set<number>();

@@ -1,9 +1,9 @@
 /**
- * The active expire cycle of a master: samples keys with a time to live and deletes the expired ones.
+ * A master's active expire cycle, which samples keys with a TTL and deletes the expired ones.
  *
- * Slow: in every cron, up to a quarter of its time. Fast: before sleep, when the last cycle ran out of
- * time or many keys seem stale. How many keys linger expired follows from this arithmetic.
- * Source: redis 7.0.15, expire.c, activeExpireCycle.
+ * The slow cycle runs in every cron, for up to a quarter of the cron period. The fast cycle runs
+ * before sleep if the last cycle hit its time limit or many keys seem stale. These parameters
+ * determine how many expired keys linger. Source: redis 7.0.15, expire.c, activeExpireCycle.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { visitBucket } from '../keyspace/buckets.ts';
@@ -26,19 +26,21 @@ const FAST_US = 1000;
 const SLOW_PERCENT = 25;
 /** ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE: percent. */
 const ACCEPTABLE_STALE = 10;
-/** INFO prints two decimals of the percentage: a share below this is 0. */
+/**
+ * A stale fraction below this counts as 0, because INFO prints the percentage with two decimals.
+ */
 const FORGOTTEN_SHARE = 0.000_01;
 /** CRON_DBS_PER_CALL. */
 const DATABASES_PER_CYCLE = 16;
-/** Buckets looked at for each key wanted, at most. */
+/** Maximum number of buckets to visit for each key to be sampled. */
 const BUCKETS_PER_KEY = 20;
-/** Rounds between looks at the clock. */
+/** Number of rounds between checks of the time limit. */
 const ROUNDS_PER_CHECK = 16;
 
 /**
- * Costs in units of a command's: one expired key with its DEL 1.3, one bucket visited 0.05. The reference
- * machine deleted 100,000 keys of one moment in 597 ms with 18 cycles out of time: five slow ones of 25 ms
- * and thirteen fast ones of 1 ms, so 138 ms of work.
+ * Costs relative to a command: 1.3 for an expired key with its DEL, and 0.05 for a visited bucket.
+ * The reference machine deleted 100,000 simultaneously expired keys in 597 ms. 18 cycles hit their
+ * time limit (five slow ones of 25 ms and thirteen fast ones of 1 ms), which gives 138 ms of work.
  */
 const EXPIRED_KEY_COST = 1.3;
 const BUCKET_COST = 0.05;
@@ -46,9 +48,9 @@ const BUCKET_COST = 0.05;
 interface Cycle {
   readonly startUs: number;
   readonly limitUs: number;
-  /** Keys sampled in one round at most. */
+  /** Maximum number of keys sampled in one round. */
   readonly keysPerLoop: number;
-  /** Percent. */
+  /** The acceptable percentage of expired keys in a sample. */
   readonly acceptableStale: number;
   rounds: number;
   sampled: number;
@@ -73,7 +75,7 @@ export function fastExpireCycle(world: World, server: ServerState): void {
   runCycle(world, server, durationUs, effort);
 }
 
-/** The last cycles left enough for a fast one to be worth it. */
+/** Whether the last cycles left enough expired keys to justify a fast cycle. */
 export function isFastCycleDue(server: ServerState): boolean {
   const { expiry } = server.keyspace;
   if (expiry.staleShare === 0) return expiry.ranOut;
@@ -81,7 +83,9 @@ export function isFastCycleDue(server: ServerState): boolean {
   return expiry.ranOut || expiry.staleShare * 100 >= ACCEPTABLE_STALE - effort;
 }
 
-/** No key has a time to live, and none had lately: the next cycles change nothing that anybody sees. */
+/**
+ * Whether no key has or recently had a TTL, so that further cycles would have no visible effect.
+ */
 export function hasNothingToExpire({ keyspace }: ServerState): boolean {
   if (keyspace.expiry.ranOut || keyspace.expiry.staleShare > FORGOTTEN_SHARE) return false;
   for (const db of keyspace.databases) if (!db.isUntouched && db.expires.size > 0) return false;
@@ -116,7 +120,7 @@ function runCycle(world: World, server: ServerState, limitUs: number, effort: nu
   latencyAddSampleIfNeeded(world, server, 'expire-cycle', tookUs);
 }
 
-/** Rounds of sampling until few enough are expired, or time runs out. */
+/** Samples in rounds until few enough keys are expired or the time limit is reached. */
 function expireDatabase(world: World, server: ServerState, db: Database, cycle: Cycle): void {
   for (;;) {
     cycle.rounds++;
@@ -125,7 +129,7 @@ function expireDatabase(world: World, server: ServerState, db: Database, cycle: 
       return;
     }
     const buckets = db.expireBuckets;
-    // Sampling a nearly empty table costs too much: it is waited for until it shrinks.
+    // Sampling a nearly empty table is too expensive, so wait until it has shrunk.
     if (buckets > 4 && (db.expires.size * 100) / buckets < 1) return;
     const { sampled, expired } = sampleOnce(world, server, db, cycle.keysPerLoop);
     cycle.sampled += sampled;

@@ -10,34 +10,40 @@ import { configBool, configNumber, configText } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 export interface ExpiryState {
-  /** DEBUG SET-ACTIVE-EXPIRE. */
+  /** Whether active expiry is enabled (DEBUG SET-ACTIVE-EXPIRE). */
   isOn: boolean;
   nextDatabase: number;
-  /** The last cycle ran out of time. */
+  /** Whether the last cycle hit its time limit. */
   ranOut: boolean;
   lastFastUs: number;
-  /** Estimated share of keys that are expired and still there, 0..1. */
+  /** Estimated fraction of keys that are expired but not yet deleted, 0..1. */
   staleShare: number;
-  /** Times that a cycle ran out of time. */
+  /** Number of cycles that hit their time limit. */
   ranOutCount: number;
   cycleUs: number;
 }
 
 export interface KeyspaceSlice {
-  /** One in cluster mode. */
+  /** In cluster mode there is only one database. */
   databases: Database[];
-  /** The eviction policy counts accesses (LFU); else it looks at the time of the last one. */
+  /** Whether the eviction policy counts accesses (LFU) instead of using the last access time. */
   isLfu: boolean;
   /** Bits of `NotifyClass`; 0 = no notifications. */
   notifyFlags: number;
   expiry: ExpiryState;
-  /** Keys with a time to live that clients of a writable replica gave, and their databases, oldest look first. */
+  /**
+   * Keys whose TTL was set by clients of a writable replica, with their databases, least recently
+   * checked first.
+   */
   localExpires: Map<string, readonly number[]>;
-  /** A child is writing a snapshot: accesses are not recorded, to spare memory copies. Set by `noteChild`. */
+  /**
+   * Whether a child is writing a snapshot. Accesses are then not recorded, to avoid copy-on-write.
+   * Set by `noteChild`.
+   */
   hasChild: boolean;
-  /** DEBUG SET-SKIP-CHECKSUM-VALIDATION: RESTORE believes any payload. */
+  /** DEBUG SET-SKIP-CHECKSUM-VALIDATION: RESTORE does not verify checksums. */
   skipsChecksums: boolean;
-  /** Most memory seen, bytes. */
+  /** Peak memory usage, in bytes. */
   peakBytes: number;
 }
 
@@ -70,7 +76,10 @@ export function createKeyspace(server: ServerState): KeyspaceSlice {
   };
 }
 
-/** A child began to write a snapshot, or ended. Source: redis 7.0.15, server.c, updateDictResizePolicy. */
+/**
+ * Records that a child process has started or finished writing a snapshot. Source: redis 7.0.15,
+ * server.c, updateDictResizePolicy.
+ */
 export function noteChild({ keyspace }: ServerState, hasChild: boolean): void {
   keyspace.hasChild = hasChild;
   for (const db of keyspace.databases) db.hasChild = hasChild;

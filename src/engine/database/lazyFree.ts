@@ -1,9 +1,9 @@
 /**
- * Counts the values that are freed in the background: INFO names those that are worth the trouble.
+ * Counts the values that are freed in the background, for INFO. Only large values qualify.
  *
- * Differs from Redis: values that a command overwrites (lazyfree-lazy-server-del) are not counted, and nothing
- * is ever pending.
- * Source: redis 7.0.15, lazyfree.c, freeObjAsync, lazyfreeGetFreeEffort.
+ * Differs from Redis: values that a command overwrites (lazyfree-lazy-server-del) are not counted,
+ * and nothing is ever pending. Source: redis 7.0.15, lazyfree.c, freeObjAsync,
+ * lazyfreeGetFreeEffort.
  */
 import type { Value } from '../keyspace/Entry.ts';
 import { List } from '../keyspace/List.ts';
@@ -11,15 +11,15 @@ import { Stream } from '../keyspace/stream/Stream.ts';
 import { streamFreeEffort } from '../keyspace/stream/streamSize.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** LAZYFREE_THRESHOLD: values of fewer parts are given back at once. */
+/** LAZYFREE_THRESHOLD: values with up to this many allocations are freed immediately. */
 const PARTS_MAX = 64;
 
-/** A value was deleted by a command or directive that frees in the background. */
+/** Counts a value that was deleted by a command or directive that frees in the background. */
 export function noteLazyFree(server: ServerState, value: Value): void {
   if (parts(value) > PARTS_MAX) server.stats.lazyFreed++;
 }
 
-/** Allocations that a value consists of, roughly. */
+/** The approximate number of allocations in a value. */
 function parts(value: Value): number {
   if (value instanceof List) return value.nodeCount;
   if (value instanceof Stream) return streamFreeEffort(value);

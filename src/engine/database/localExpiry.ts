@@ -1,9 +1,10 @@
 /**
- * Keys to which clients of a writable replica gave a time to live: no master will ever expire them, so the
- * replica's own cron does. What the master set is left to the master.
+ * Expires keys whose TTL was set by clients of a writable replica. The master does not know about
+ * them, so the replica's own cron does it. Keys whose TTL came from the master are left to the
+ * master.
  *
- * Differs from Redis: they are looked at in turn, not at random.
- * Source: redis 7.0.15, expire.c, rememberSlaveKeyWithExpire, expireSlaveKeys.
+ * Differs from Redis: the keys are checked in turn, not at random. Source: redis 7.0.15, expire.c,
+ * rememberSlaveKeyWithExpire, expireSlaveKeys.
  */
 import type { World } from '../kernel/World.ts';
 import { NO_EXPIRE } from '../keyspace/Entry.ts';
@@ -12,15 +13,18 @@ import { serverMs } from '../server/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { deleteExpired } from './lookup.ts';
 
-/** Databases beyond are not remembered. */
+/** Keys in databases beyond this limit are not tracked. */
 const DATABASES_MAX = 64;
-/** Keys found alive after which the cron gives up. */
+/** The cron stops after finding this many unexpired keys. */
 const ALIVE_MAX = 3;
-/** Keys between looks at the clock, and how long it may take, ms. */
+/** Number of keys between checks of the time limit, and that limit in ms. */
 const KEYS_PER_CHECK = 64;
 const LIMIT_MS = 1;
 
-/** A command gave a key a time to live. Source: expire.c, rememberSlaveKeyWithExpire. */
+/**
+ * Tracks a key whose TTL a local client has set on a replica. Source: expire.c,
+ * rememberSlaveKeyWithExpire.
+ */
 export function rememberReplicaKeyWithExpire(
   { server, client }: Call,
   index: number,
@@ -34,7 +38,7 @@ export function rememberReplicaKeyWithExpire(
   if (!known.includes(index)) localExpires.set(key, [...known, index]);
 }
 
-/** Cron of a replica. Source: expire.c, expireSlaveKeys. */
+/** A replica's cron step for locally set TTLs. Source: expire.c, expireSlaveKeys. */
 export function expireReplicaKeys(world: World, server: ServerState): void {
   const { expiry, localExpires } = server.keyspace;
   if (!expiry.isOn) return;
@@ -43,7 +47,7 @@ export function expireReplicaKeys(world: World, server: ServerState): void {
   for (let seen = 1; localExpires.size > 0 && alive <= ALIVE_MAX; seen++) {
     const [key, indexes] = first(localExpires);
     const left = indexes.filter((index) => isAlive(world, server, index, key, nowMs));
-    // A key that stays goes to the end of the queue.
+    // An unexpired key moves to the end of the queue.
     localExpires.delete(key);
     if (left.length > 0) localExpires.set(key, left);
     alive += left.length;
@@ -56,7 +60,7 @@ function first<K, V>(map: ReadonlyMap<K, V>): readonly [K, V] {
   throw new Error('an empty map has no first item');
 }
 
-/** Whether the key still has a time to live; one that is over ends here. */
+/** Whether the key still exists with a TTL. An expired key is deleted here. */
 function isAlive(
   world: World,
   server: ServerState,

@@ -1,10 +1,10 @@
 /**
- * Looking keys up with Redis's expiry rules, and changing them with everything a change entails.
+ * Key lookups with Redis's expiry rules, and key changes with their side effects.
  *
- * A master deletes an expired key when it meets it and sends DEL to its replicas; a replica hides it and
- * waits for that DEL; commands from our master see it alive. Nothing here is for observers: they read
- * `Database` directly and change nothing.
- * Source: redis 7.0.15, db.c, lookupKey, expireIfNeeded, dbAdd, signalModifiedKey.
+ * A master deletes an expired key on access and sends DEL to its replicas. A replica hides the key
+ * and waits for that DEL, but commands from its master still see it. Observers must not use this
+ * module; they read `Database` directly, without side effects. Source: redis 7.0.15, db.c,
+ * lookupKey, expireIfNeeded, dbAdd, signalModifiedKey.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { NO_EXPIRE, type Entry, type Value } from '../keyspace/Entry.ts';
@@ -25,12 +25,15 @@ import { noteLazyFree } from './lazyFree.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
 import { dbDelete, signalKeyAsReady, signalStreamGone, signalStreamsGone } from './waitingKeys.ts';
 
-/** Whether the record has outlived its time at the running command's clock. */
+/** Whether the entry has expired at the current command's time. */
 export function isExpired(server: ServerState, entry: Entry): boolean {
   return entry.expireMs !== NO_EXPIRE && server.commandMs > entry.expireMs && !server.isLoading;
 }
 
-/** A key for reading: counted as hit or miss, its access noted. Source: db.c, lookupKeyRead. */
+/**
+ * Looks up a key for reading. Counts a hit or miss and records the access. Source: db.c,
+ * lookupKeyRead.
+ */
 export function lookupKeyRead(call: Call, key: string): Entry | undefined {
   const { server } = call;
   const entry = lookupQuietly(call, key);
@@ -44,7 +47,7 @@ export function lookupKeyRead(call: Call, key: string): Entry | undefined {
   return noteAccess(call, key, entry);
 }
 
-/** A key for reading, counted, but its access is not noted (EXISTS, TYPE, TTL). */
+/** Looks up a key and counts a hit or miss, without recording the access (EXISTS, TYPE, TTL). */
 export function lookupReadNoTouch(call: Call, key: string): Entry | undefined {
   const entry = lookupQuietly(call, key);
   if (entry !== undefined) call.server.stats.keyspaceHits++;
@@ -67,7 +70,7 @@ function find({ command }: Call, db: Database, key: string): Entry | undefined {
   return keyNumber === undefined ? db.get(key) : db.getNumbered(key, keyNumber);
 }
 
-/** A key for reading: neither counted nor noted. */
+/** Looks up a key without updating statistics or recording the access. */
 export function lookupQuietly(call: Call, key: string): Entry | undefined {
   const db = selected(call);
   const entry = find(call, db, key);
@@ -76,8 +79,8 @@ export function lookupQuietly(call: Call, key: string): Entry | undefined {
 }
 
 /**
- * A key that the command may change, its access noted; also on a writable replica an expired one is deleted first.
- * Source: db.c, lookupKeyWrite.
+ * Looks up a key for writing and records the access. An expired key is deleted first, even on a
+ * writable replica. Source: db.c, lookupKeyWrite.
  */
 export function lookupKeyWrite(call: Call, key: string, db = selected(call)): Entry | undefined {
   const entry = lookupLiving(call, key, db);
@@ -85,8 +88,8 @@ export function lookupKeyWrite(call: Call, key: string, db = selected(call)): En
 }
 
 /**
- * A key that the command will most likely overwrite, which notes the access by the way. A command that leaves it as it
- * is calls `noteAccess`.
+ * Looks up a key that the command will probably overwrite, which records the access anyway. A
+ * command that leaves it unchanged must call `noteAccess`.
  */
 export function lookupToOverwrite(call: Call, key: string): Entry | undefined {
   const { isLfu } = call.server.keyspace;
@@ -99,7 +102,7 @@ function lookupLiving(call: Call, key: string, db: Database): Entry | undefined 
   return expireIfNeeded(call, db, key, entry, true) ? undefined : entry;
 }
 
-/** True when the key is to be treated as missing; a master has then deleted it. */
+/** Returns true if the key is expired and must be treated as missing. A master also deletes it. */
 export function expireIfNeeded(
   call: Call,
   db: Database,
@@ -119,7 +122,7 @@ export function expireIfNeeded(
   return true;
 }
 
-/** Name of the command by which replicas learn of an expired key. */
+/** The command that propagates the expiry of a key. */
 export function expiryCommand(server: ServerState): 'DEL' | 'UNLINK' {
   return configBool(server, 'lazyfree-lazy-expire') ? 'UNLINK' : 'DEL';
 }
@@ -137,10 +140,10 @@ export function deleteExpired(world: World, server: ServerState, db: Database, k
 }
 
 /**
- * Notes an access to a key; while a child saves nothing is noted, to spare memory copies. By time, a record
- * changes at most once a second.
+ * Records an access to a key, except while a child is saving, to avoid copy-on-write. With LRU, an
+ * entry changes at most once a second.
  *
- * @returns the key's record from now on
+ * @returns the key's updated entry
  */
 export function noteAccess(call: Call, key: string, entry: Entry, db = selected(call)): Entry {
   const { server } = call;
@@ -153,8 +156,8 @@ export function noteAccess(call: Call, key: string, entry: Entry, db = selected(
 /**
  * Sets a key's value.
  *
- * @param old the key's record as `lookupKeyWrite` returned it
- * @param expireMs wall ms; NO_EXPIRE takes a time to live away
+ * @param old the key's entry, as returned by `lookupKeyWrite`
+ * @param expireMs the expiry in wall-clock ms; `NO_EXPIRE` removes the TTL
  */
 export function setKey(
   call: Call,
@@ -173,7 +176,7 @@ export function setKey(
   signalModifiedKey(server, db, key);
 }
 
-/** A key was put that was not there: clients may wait for it. */
+/** Called after a new key was added, which clients may be blocked on. */
 export function keyAdded(call: Call, db: Database, key: string, value: Value): void {
   const { server } = call;
   if (server.keyspace.notifyFlags !== 0)
@@ -181,14 +184,14 @@ export function keyAdded(call: Call, db: Database, key: string, value: Value): v
   if (typeof value === 'object') signalKeyAsReady(server, db.index, key, value);
 }
 
-/** Deletes a key if it is there. */
+/** Deletes a key if it exists. */
 export function deleteKey(call: Call, key: string, db = selected(call)): boolean {
   if (!dbDelete(call.server, db, key)) return false;
   signalModifiedKey(call.server, db, key);
   return true;
 }
 
-/** Changes only when a key expires. */
+/** Changes a key's expiry time and nothing else. */
 export function setExpire(call: Call, key: string, entry: Entry, expireMs: number): void {
   const db = selected(call);
   db.put(key, entry, entry.value, expireMs, entry.lru, entry.isRaw);
@@ -196,15 +199,15 @@ export function setExpire(call: Call, key: string, entry: Entry, expireMs: numbe
 }
 
 /**
- * A key's value or time to live changed: transactions that watch it will fail, and clients that track it are told.
- * Source: db.c, signalModifiedKey.
+ * Signals that a key's value or TTL changed. Transactions that watch it will fail, and tracking
+ * clients are invalidated. Source: db.c, signalModifiedKey.
  */
 export function signalModifiedKey(server: ServerState, db: Database, key: string): void {
   if (server.watched.size > 0) touchWatchedKey(server, db.index, key, db.keys.has(key));
   if (server.tracking !== null) trackingInvalidateKey(server, key);
 }
 
-/** The fates of a database's keys, for its watchers. */
+/** Returns a function that gives the state of a database's keys, for WATCH. */
 export function fatesIn(server: ServerState, db: Database): (key: string) => KeyFate {
   return (key) => {
     const entry = db.get(key);
@@ -213,10 +216,14 @@ export function fatesIn(server: ServerState, db: Database): (key: string) => Key
   };
 }
 
-/** The fate of every key of an emptied database. */
+/** The state of every key in an emptied database. */
 export const GONE = (): KeyFate => 'missing';
 
-/** Empties one database. @returns keys removed */
+/**
+ * Empties one database.
+ *
+ * @returns the number of removed keys
+ */
 export function flushDatabase(server: ServerState, index: number): number {
   trackingInvalidateKeysOnFlush(server);
   return emptyDatabase(server, index);
@@ -231,7 +238,11 @@ function emptyDatabase(server: ServerState, index: number): number {
   return removed;
 }
 
-/** Empties every database. @returns keys removed */
+/**
+ * Empties every database.
+ *
+ * @returns the number of removed keys
+ */
 export function flushAll(server: ServerState): number {
   trackingInvalidateKeysOnFlush(server);
   let removed = 0;

@@ -1,5 +1,5 @@
 /**
- * Keyspace notifications: which events are wanted, and handing them to who publishes them.
+ * Keyspace notifications: parses the enabled event classes and passes events to the publisher.
  *
  * Source: redis 7.0.15, notify.c.
  */
@@ -9,7 +9,7 @@ import { shownWord } from '../server/errors.ts';
 import { kitOf } from '../server/kit.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Classes of events by the letter of notify-keyspace-events, as bits. */
+/** A bit for each event class of notify-keyspace-events. */
 export const NotifyClass = {
   keyspace: 1,
   keyevent: 2,
@@ -52,7 +52,7 @@ const MORE_LETTERS: Readonly<Record<string, number>> = {
   n: NotifyClass.newKey,
 };
 
-/** Bits of a value of notify-keyspace-events; null when a letter is unknown. */
+/** Parses a value of notify-keyspace-events as bits. Returns null if a letter is unknown. */
 export function notifyFlags(text: string): number | null {
   let flags = 0;
   for (const letter of text) {
@@ -63,7 +63,7 @@ export function notifyFlags(text: string): number | null {
   return flags;
 }
 
-/** The value in its shortest form, from which the flags are read. */
+/** Validates the value and returns its shortest form, from which the flags are parsed. */
 export function checkNotify(text: string): Result<string> {
   const flags = notifyFlags(shownWord(text));
   if (flags === null) return fail("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
@@ -74,12 +74,15 @@ export function checkNotify(text: string): Result<string> {
   return ok(printed);
 }
 
-/** The value as CONFIG GET prints it: `n` goes unsaid beside `A`. */
+/** The value as CONFIG GET prints it, which omits `n` if `A` is present. */
 export function printNotify(value: string): string {
   return value.startsWith('A') ? value.replace('n', '') : value;
 }
 
-/** Tells who publishes notifications about an event, if its class is wanted. Source: notify.c, notifyKeyspaceEvent. */
+/**
+ * Publishes a notification for an event if its class is enabled. Source: notify.c,
+ * notifyKeyspaceEvent.
+ */
 export function notifyKeyspaceEvent(
   world: World,
   server: ServerState,

@@ -1,15 +1,16 @@
-/** Copies of a world that wait to be copied again, in less room. */
+/** Compacts stored checkpoints of a world. */
 import type { World } from '../kernel/World.ts';
 
 /**
- * Packs what earlier copies no longer share with a later one. They stay the worlds that they were: whoever looks
- * into one, or runs a copy of it, finds everything.
+ * Compacts the data that earlier copies no longer share with a later one. The copies keep their
+ * content, so they can still be inspected, copied and run.
  *
- * @param past copies of worlds on the way to `present`, the latest first
+ * @param past the checkpoints that lead to `present`, latest first
  */
 export function packPast(past: Iterable<World>, present: World): void {
   const twins = new Map<object, object>();
-  // Data that one world still shares with `present`, the worlds before it share as well, or have packed already.
+  // Stop at the first world with nothing to pack. Earlier worlds share the same data with `present`
+  // or have already packed it.
   for (const world of past) if (!packOne(world, present, twins)) return;
 }
 

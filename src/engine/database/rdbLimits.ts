@@ -1,4 +1,4 @@
-/** Directives that decide on the encodings of values that are loaded. */
+/** The directives that determine the encodings of loaded values. */
 import type { RdbLimits } from '../keyspace/rdbDecode.ts';
 import { configNumber } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';

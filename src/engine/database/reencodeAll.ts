@@ -1,5 +1,5 @@
 /**
- * A database as it comes out of a file: every value in the encoding that loading gives it.
+ * Re-encodes a database's values as loading them from a file would.
  *
  * Source: redis 7.0.15, rdb.c, rdbLoadObject.
  */
@@ -10,12 +10,12 @@ import { reencoded } from '../keyspace/reencode.ts';
 import { storedValue } from '../keyspace/storedValue.ts';
 
 /**
- * Only what changes is replaced; everything else stays shared with the copy that was loaded.
+ * Replaces only the values whose encoding changes. The rest stay shared with the loaded copy.
  *
- * Differs from Redis: when a key was last used is kept, also where the file would not say it.
+ * Differs from Redis: a key's last access time is kept even if the file would not store it.
  */
 export function reencodeAll(db: Database, limits: RdbLimits): void {
-  // Nothing may be written while a map is walked.
+  // A map must not be modified during iteration.
   const changed: [key: string, old: Entry, loaded: Entry][] = [];
   for (let i = 0; i < db.keys.chunkCount; i++) {
     for (const [key, entry] of db.keys.entriesOfChunk(i)) {

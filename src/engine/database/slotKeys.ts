@@ -1,5 +1,5 @@
 /**
- * Keys of a hash slot, for the cluster: counts are kept, keys are listed newest first.
+ * The keys of a hash slot in cluster mode. Counts are maintained, and keys are listed newest first.
  *
  * Source: redis 7.0.15, cluster.c, clusterCommand, countKeysInSlot, delKeysInSlot.
  */
@@ -8,7 +8,7 @@ import { touchWatchedKey } from '../server/watch.ts';
 import { database } from './keyspaceSlice.ts';
 import { dbDelete } from './waitingKeys.ts';
 
-/** Keys in a slot, expired ones that are still there included. */
+/** Number of keys in a slot, including expired keys that have not been deleted yet. */
 export function countKeysInSlot(server: ServerState, slot: number): number {
   return database(server, 0).slotKeys?.[slot] ?? 0;
 }
@@ -19,12 +19,11 @@ export function keysInSlot(server: ServerState, slot: number, count: number): st
 }
 
 /**
- * Deletes the keys of a slot that this node no longer owns, here only: 7.0.15 sends no DEL to replicas or
- * the append-only file, so a replica keeps them.
- * Clients that track them are not told. Differs from Redis: transactions that watch them fail.
- * Source: cluster.c, delKeysInSlot.
+ * Deletes the keys of a slot that this node no longer owns. The deletion is local: 7.0.15 sends no
+ * DEL to replicas or the AOF, so a replica keeps the keys. Tracking clients are not invalidated.
+ * Differs from Redis: transactions that watch the keys fail. Source: cluster.c, delKeysInSlot.
  *
- * @returns keys deleted
+ * @returns the number of deleted keys
  */
 export function delKeysInSlot(server: ServerState, slot: number): number {
   const db = database(server, 0);

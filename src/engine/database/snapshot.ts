@@ -1,7 +1,7 @@
 /**
- * Snapshots of a keyspace: what a forked child sees, what a full sync carries, what a file holds.
+ * Immutable snapshots of a keyspace, used for forked children, full syncs and files.
  *
- * Taking one shares every chunk with the living keyspace; nobody changes a snapshot.
+ * A new snapshot shares every chunk with the live keyspace.
  */
 import type { Database } from '../keyspace/Database.ts';
 import type { RdbOptions } from '../keyspace/rdbEntry.ts';
@@ -17,9 +17,9 @@ import { reencodeAll } from './reencodeAll.ts';
 export interface KeyspaceSnapshot {
   readonly databases: readonly Database[];
   readonly keys: number;
-  /** Bytes in an RDB file, without what stands before and behind the databases. */
+  /** Size in an RDB file, excluding the parts before and after the databases. */
   readonly bytes: number;
-  /** How that file is written. */
+  /** The options with which that file is written. */
   readonly options: RdbOptions;
 }
 
@@ -33,13 +33,13 @@ function rdbOptions(server: ServerState): RdbOptions {
   };
 }
 
-/** @param isEmpty a snapshot without any key, whatever there is */
+/** @param isEmpty if true, the snapshot has no keys regardless of the keyspace */
 export function snapshotKeyspace(server: ServerState, isEmpty = false): KeyspaceSnapshot {
   const databases = isEmpty ? [] : server.keyspace.databases.map((db) => db.copy());
   return snapshotOf(databases, server);
 }
 
-/** A snapshot of databases that nobody will change; `server` says how its file is written. */
+/** Wraps databases that will not be modified as a snapshot. `server` supplies the RDB options. */
 export function snapshotOf(databases: readonly Database[], server: ServerState): KeyspaceSnapshot {
   const options = rdbOptions(server);
   let keys = 0;
@@ -51,7 +51,7 @@ export function snapshotOf(databases: readonly Database[], server: ServerState):
   return { databases, keys, bytes, options };
 }
 
-/** Replaces the whole keyspace by a snapshot's; databases that it lacks become empty. */
+/** Replaces the whole keyspace with a snapshot. Databases that it lacks become empty. */
 export function loadSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): void {
   const { databases } = server.keyspace;
   const limits = rdbLimits(server);
@@ -71,7 +71,7 @@ export function loadSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): v
   }
 }
 
-/** Adds a snapshot's keys to those that are there; one that is in both becomes the snapshot's. */
+/** Adds a snapshot's keys to the keyspace. The snapshot wins for keys that are in both. */
 export function mergeSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): void {
   const limits = rdbLimits(server);
   for (const [i, loaded] of snapshot.databases.entries()) {
@@ -83,24 +83,27 @@ export function mergeSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): 
   }
 }
 
-/** Estimate of used_memory's part that the dataset takes, bytes. */
+/** Estimate of the dataset's part of used_memory, in bytes. */
 function datasetBytes(server: ServerState): number {
   let bytes = 0;
   for (const db of server.keyspace.databases) if (!db.isUntouched) bytes += db.memoryBytes;
   return bytes;
 }
 
-/** used_memory of an empty server, bytes, and what it takes beyond that in cluster mode (7.0.15, measured). */
+/**
+ * used_memory of an empty server, and the extra amount in cluster mode, in bytes (measured on
+ * 7.0.15).
+ */
 const STARTUP_BYTES = 876_208;
 const CLUSTER_BYTES = 723_760;
 
-/** used_memory of this server when it was started and empty, bytes. */
+/** This server's used_memory at startup, in bytes. */
 export function startupBytes(server: ServerState): number {
   const isCluster = server.keyspace.databases[0]?.slotKeys !== null;
   return isCluster ? STARTUP_BYTES + CLUSTER_BYTES : STARTUP_BYTES;
 }
 
-/** Estimate of used_memory: what an empty server takes, the dataset, and buffers. */
+/** Estimate of used_memory: the empty server, the dataset and the buffers. */
 export function usedMemory(server: ServerState): number {
   return startupBytes(server) + datasetBytes(server) + bufferBytes(server);
 }

@@ -1,9 +1,10 @@
 /**
- * Which keys clients wait for, and which of those were added since clients were last served.
+ * Tracks the keys that clients are blocked on, and which of them were added since clients were last
+ * served.
  *
- * Only a key that was not there counts: overwriting one in place wakes nobody, as in Redis. A stream counts with each
- * new entry, and when it goes, for its consumer groups go with it.
- * Source: redis 7.0.15, blocked.c, signalKeyAsReady; db.c, dbAdd, scanDatabaseForReadyKeys.
+ * As in Redis, only a new key counts, so overwriting a key in place unblocks no client. A stream
+ * also counts on each new entry, and on deletion, because that removes its consumer groups. Source:
+ * redis 7.0.15, blocked.c, signalKeyAsReady; db.c, dbAdd, scanDatabaseForReadyKeys.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { typeName, type Value } from '../keyspace/Entry.ts';
@@ -12,11 +13,11 @@ import type { Client } from '../server/Client.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 export interface WaitingKeys {
-  /** `db:key` → ids of the clients that wait for it, oldest first. */
+  /** Maps `db:key` to the IDs of the clients blocked on it, oldest first. */
   clients: Map<string, Set<number>>;
-  /** How many clients wait for values of a type. */
+  /** Number of blocked clients for each value type. */
   types: Map<string, number>;
-  /** `db:key` of keys that were added and are waited for, in order. */
+  /** The `db:key` names of added keys that have blocked clients, in order. */
   ready: Set<string>;
 }
 
@@ -39,13 +40,17 @@ export function keyOf(name: string): string {
   return name.slice(name.indexOf(':') + 1);
 }
 
-/** Who waits for this key, oldest first. */
+/** The clients blocked on this key, oldest first. */
 export function clientsWaitingFor(server: ServerState, db: number, key: string): Client[] {
   const ids = [...(server.waitingKeys.clients.get(nameOf(db, key)) ?? [])];
   return ids.flatMap((id) => server.clients.get(id) ?? []);
 }
 
-/** Queues the client for keys of its database. @returns their `db:key`, without repetitions */
+/**
+ * Queues the client on keys of its database.
+ *
+ * @returns their distinct `db:key` names
+ */
 export function startWaiting(
   server: ServerState,
   client: Client,
@@ -79,8 +84,8 @@ export function stopWaiting(
 }
 
 /**
- * A key was added: clients that wait for it will be served after the running command. It counts when anybody
- * waits for its type, for whatever key.
+ * Marks an added key as ready, so that its blocked clients are served after the current command.
+ * This requires that some client is blocked on the value's type, on any key.
  */
 export function signalKeyAsReady(server: ServerState, db: number, key: string, value: Value): void {
   const { clients, types, ready } = server.waitingKeys;
@@ -89,14 +94,17 @@ export function signalKeyAsReady(server: ServerState, db: number, key: string, v
   if (clients.has(name)) ready.add(name);
 }
 
-/** Takes a key out of its database; who waits in a group of a stream there will be told. Source: db.c, dbGenericDelete. */
+/**
+ * Removes a key from its database. If it was a stream, clients blocked in its groups get an error.
+ * Source: db.c, dbGenericDelete.
+ */
 export function dbDelete(server: ServerState, db: Database, key: string): boolean {
   if (server.waitingKeys.clients.size > 0)
     signalStreamGone(server, db.index, key, db.get(key)?.value);
   return db.delete(key);
 }
 
-/** A key is about to lose this value. */
+/** Wakes the clients blocked on a stream that is about to be removed from its key. */
 export function signalStreamGone(
   server: ServerState,
   db: number,
@@ -106,12 +114,15 @@ export function signalStreamGone(
   if (value instanceof Stream) signalKeyAsReady(server, db, key, value);
 }
 
-/** The database is about to be emptied or exchanged. Source: db.c, scanDatabaseForDeletedStreams. */
+/**
+ * Wakes the clients blocked on streams of a database that is about to be emptied or swapped.
+ * Source: db.c, scanDatabaseForDeletedStreams.
+ */
 export function signalStreamsGone(server: ServerState, db: Database): void {
   eachWaitedFor(server, db, signalStreamGone);
 }
 
-/** The database was exchanged for another (SWAPDB): any key waited for may be there now. */
+/** Rechecks all blocked-on keys after SWAPDB, because any of them may now exist. */
 export function signalDatabaseAsReady(server: ServerState, db: Database): void {
   eachWaitedFor(server, db, signalKeyAsReady);
 }

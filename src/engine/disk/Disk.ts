@@ -1,52 +1,56 @@
 /**
- * The files of each host: what its kernel shows (page cache) and what would survive a loss of power.
+ * The files of each host: the kernel's view (page cache) and the state that would survive a power
+ * failure.
  *
- * A file is a name for an inode; an inode holds one immutable value and its size, twice: as last written
- * and as last made durable. A killed process changes nothing here. A power cut forgets what was neither
- * synced nor written back: content by `syncFile`, names by `syncDirectory`.
+ * A file is a name for an inode. An inode holds an immutable value and its size in two versions:
+ * last written and last made durable. Killing a process changes nothing here. A power failure
+ * discards whatever was neither synced nor written back. `syncFile` syncs content, and
+ * `syncDirectory` syncs names.
  *
- * Operations take effect at once; what they cost is the caller's to charge or to wait for.
- * Source: the write, fsync, rename, fsync of the directory that redis 7.0.15 does in rdb.c, rdbSave.
+ * Operations take effect immediately, and the caller accounts for their duration. Source: the
+ * write, fsync, rename, fsync of the directory that redis 7.0.15 does in rdb.c, rdbSave.
  */
 import type { World } from '../kernel/World.ts';
 import type { Extent, Tail } from './Tail.ts';
 
-/** One written value. `shared` is immutable and carried over by copies of the world. */
+/** The content of a file. `shared` is immutable, so copies of the world share it. */
 export interface FileValue {
   readonly bytes: number;
   readonly shared: unknown;
 }
 
 export interface Inode {
-  /** Names it for who syncs it: files change their names meanwhile. */
+  /** Identifies the inode during a pending fsync, because the file may be renamed meanwhile. */
   readonly number: number;
   cached: FileValue;
   durable: FileValue | null;
-  /** When it was last written, µs. */
+  /** Time of the last write, in µs. */
   writtenUs: number;
-  /** Data appended behind `cached`; null = the file was never opened for that. */
+  /** Data appended after `cached`, or null if the file was never opened for appending. */
   tail: Tail | null;
 }
 
 export interface Disk {
   /** Names as the running kernel shows them. */
   names: Map<string, Inode>;
-  /** Names as the medium has them. */
+  /** Names as they are stored on the disk. */
   durableNames: Map<string, Inode>;
   /** When the names last changed, µs. */
   renamedUs: number;
-  /** A fault: no room is left. Files can be written over, but none can be written anew. */
+  /**
+   * Injected fault: the disk is full. Files can be overwritten in place, but not written afresh.
+   */
   isFull: boolean;
-  /** A fault: each fsync takes so many µs more. */
+  /** Injected fault: extra latency of each fsync, in µs. */
   addedSyncUs: number;
-  /** Operations under way before the last power cut are void. */
+  /** Counts power failures. Operations that started before the last one are discarded. */
   powerCuts: number;
   nextInode: number;
 }
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** By host. */
+    /** The disk of each host. */
     disks: Disk[];
   }
 }
@@ -54,7 +58,7 @@ declare module '../kernel/World.ts' {
 /** Linux writes dirty pages back when they are 30 s old (vm.dirty_expire_centisecs). */
 export const WRITE_BACK_US = 30_000_000;
 
-/** The disks of `hosts` hosts, empty. */
+/** Creates an empty disk for each of `hosts` hosts. */
 export function createDisks(hosts: number): Disk[] {
   return Array.from({ length: hosts }, createDisk);
 }
@@ -71,18 +75,18 @@ function createDisk(): Disk {
   };
 }
 
-/** Disk of a host; made when the world was assembled without one. */
+/** A host's disk, which is created on demand if the world was assembled without one. */
 export function diskOf(world: World, host: number): Disk {
   world.disks ??= [];
   return (world.disks[host] ??= createDisk());
 }
 
-/** A file of one process: processes of one host have a directory each. */
+/** The path of a process's file. Each process on a host has its own directory. */
 export function pathOf(process: number, name: string): string {
   return `${process}/${name}`;
 }
 
-/** Replaces a file's content in the page cache; false when there is no room. */
+/** Replaces a file's content in the page cache. Returns false if the disk is full. */
 export function writeFile(world: World, host: number, path: string, value: FileValue): boolean {
   const disk = diskOf(world, host);
   if (disk.isFull) return false;
@@ -100,7 +104,7 @@ export function writeFile(world: World, host: number, path: string, value: FileV
   return true;
 }
 
-/** The file as a read sees it now; null when there is none. */
+/** The file as a read would see it now, or null if it does not exist. */
 export function readFile(world: World, host: number, path: string): FileValue | null {
   return diskOf(world, host).names.get(path)?.cached ?? null;
 }
@@ -111,7 +115,10 @@ export function removeFile(world: World, host: number, path: string): boolean {
   return disk.names.delete(path);
 }
 
-/** Gives the file its new name at once, replacing a file of that name; false when there is none. */
+/**
+ * Renames a file atomically, replacing any file with the new name. Returns false if the source does
+ * not exist.
+ */
 export function renameFile(world: World, host: number, from: string, to: string): boolean {
   const disk = diskOf(world, host);
   const inode = disk.names.get(from);
@@ -122,7 +129,7 @@ export function renameFile(world: World, host: number, from: string, to: string)
   return true;
 }
 
-/** fsync of a file: its content survives a power cut (its name needs `syncDirectory`). */
+/** Fsyncs a file, so that its content survives a power failure. Its name needs `syncDirectory`. */
 export function syncFile(world: World, host: number, path: string): boolean {
   const disk = diskOf(world, host);
   const inode = disk.names.get(path);
@@ -140,15 +147,15 @@ export function makeDurable(inode: Inode, value: FileValue, extent: Extent | nul
   if (tail.syncs.length > SYNCS_MAX * 2) tail.syncs.splice(0, SYNCS_MAX);
 }
 
-/** Fsyncs remembered of a file, for displays. */
+/** Number of recent fsyncs that are kept for each file, for display. */
 const SYNCS_MAX = 32;
 
-/** All that has been appended until now. */
+/** The extent of everything appended so far. */
 export function extentNow({ nowUs }: World, { tail }: Inode): Extent | null {
   return tail === null ? null : { count: tail.count, bytes: tail.bytes, atUs: nowUs };
 }
 
-/** fsync of the directory: every name in it is as durable as it is visible. */
+/** Fsyncs the directory, which makes all its current names durable. */
 export function syncDirectory(world: World, host: number): void {
   const disk = diskOf(world, host);
   disk.durableNames = new Map(disk.names);

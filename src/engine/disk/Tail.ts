@@ -1,14 +1,14 @@
-/** The data appended to a file, and how far it is durable: plain data. */
+/** The data appended to a file, and how much of it is durable. */
 
-/** How much of what was appended: whole items, and their bytes. */
+/** A prefix of the appended data, as a number of whole items and their bytes. */
 export interface Extent {
   count: number;
   bytes: number;
-  /** It is all that was written until then, µs. */
+  /** The extent covers everything written up to this time, in µs. */
   atUs: number;
 }
 
-/** The appended items, oldest first: a list with cheap copies that can be cut short. */
+/** The appended items, oldest first, in a list that is cheap to copy and can be truncated. */
 export interface Items {
   readonly length: number;
   push(item: object): void;
@@ -20,8 +20,8 @@ export interface Tail {
   bytes: number;
   items: Items;
   durable: Extent;
-  /** Marks of the last half minute, a few seconds apart. */
+  /** Extents recorded during the last half minute, a few seconds apart. */
   marks: Extent[];
-  /** `atUs` of the latest fsyncs that have ended. */
+  /** The `atUs` of the most recently completed fsyncs. */
   syncs: number[];
 }

@@ -1,6 +1,6 @@
 /**
- * Files that grow at their end: what was appended, how far it is durable, and how far the kernel has written it back
- * by itself.
+ * Append-only files on disk: the appended data, how much was synced, and how much the kernel has
+ * written back by itself.
  *
  * Source: write(2) with O_APPEND; vm.dirty_expire_centisecs, vm.dirty_writeback_centisecs.
  */
@@ -8,15 +8,15 @@ import type { World } from '../kernel/World.ts';
 import { diskOf, type Inode } from './Disk.ts';
 import type { Extent, Items, Tail } from './Tail.ts';
 
-/** The kernel looks for old pages every 5 s. */
+/** The kernel checks for old dirty pages every 5 s. */
 const MARK_US = 5_000_000;
 const MARKS_MAX = 8;
 
 /**
- * Opens a file to append to it; one that is not there is made.
+ * Opens a file for appending, and creates it if necessary.
  *
- * @param items empty; holds what will be appended, unless somebody has opened the file before
- * @returns false: there is no room for a new file
+ * @param items an empty list for the appended data, used unless the file was opened before
+ * @returns false if the disk is too full for a new file
  */
 export function openToAppend(world: World, host: number, path: string, items: Items): boolean {
   const disk = diskOf(world, host);
@@ -39,7 +39,7 @@ function newFile(world: World, host: number, path: string): Inode {
   return inode;
 }
 
-/** One write(2) at the end of an opened file; false when there is no room. */
+/** One write(2) at the end of an open file. Returns false if the disk is full. */
 export function appendToFile(
   world: World,
   host: number,
@@ -66,14 +66,14 @@ function markNow(tail: Tail, writtenUs: number): void {
   tail.marks = [...tail.marks.slice(1 - MARKS_MAX), mark];
 }
 
-/** The extent on the medium if everything written until `oldUs` has been written back. */
+/** The extent on disk if everything written until `oldUs` has been written back. */
 export function writtenBack(tail: Tail, oldUs: number): Extent {
   if (oldUs === Infinity) return { count: tail.count, bytes: tail.bytes, atUs: oldUs };
   const old = tail.marks.findLast(({ atUs }) => atUs <= oldUs);
   return old !== undefined && old.bytes > tail.durable.bytes ? old : tail.durable;
 }
 
-/** The part of a tail that a power cut leaves. */
+/** The part of a tail that survives a power failure. */
 export function tailLeft(tail: Tail, oldUs: number): Tail {
   const durable = writtenBack(tail, oldUs);
   const { count, bytes } = durable;
@@ -81,13 +81,13 @@ export function tailLeft(tail: Tail, oldUs: number): Tail {
   return { items: tail.items, count, bytes, durable, marks: [], syncs: [] };
 }
 
-/** Size of a file as the running kernel shows it; null when there is none. */
+/** A file's size as the running kernel shows it, or null if it does not exist. */
 export function fileSize(world: World, host: number, path: string): number | null {
   const inode = diskOf(world, host).names.get(path);
   return inode === undefined ? null : inode.cached.bytes + (inode.tail?.bytes ?? 0);
 }
 
-/** Bytes that an fsync of the file has to bring to the medium. */
+/** Number of bytes that an fsync of the file would have to write. */
 export function unsyncedBytes(world: World, host: number, path: string): number {
   const tail = diskOf(world, host).names.get(path)?.tail ?? null;
   return tail === null ? 0 : tail.bytes - tail.durable.bytes;

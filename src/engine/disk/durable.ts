@@ -1,5 +1,5 @@
 /**
- * Data that reaches the medium by itself or not at all: fsyncs that nobody waits for, and the loss of power.
+ * Background fsyncs and power failures.
  *
  * Source: fsync(2); vm.dirty_expire_centisecs.
  */
@@ -26,8 +26,8 @@ interface Syncing {
 }
 
 /**
- * An fsync that somebody else waits for: durable after `durationUs`, then `EventKind.diskDone` with the
- * process, its incarnation and `ticket`. The value made durable is the one written now.
+ * Starts a background fsync of the file's current content. After `durationUs` it is durable, and
+ * `EventKind.diskDone` fires with the process, its incarnation and `ticket`.
  */
 export function syncFileLater(
   world: World,
@@ -52,10 +52,10 @@ export function syncFileLater(
 }
 
 /**
- * First half of the handler of `EventKind.diskDone`: the value has reached the medium, unless the host
- * lost power meanwhile.
+ * First half of the `EventKind.diskDone` handler: makes the value durable, unless the host lost
+ * power meanwhile.
  *
- * @returns whether the process that asked still lives and may be told
+ * @returns whether the requesting process is still running and should be notified
  */
 export function onDiskDone(
   world: World,
@@ -73,7 +73,10 @@ export function onDiskDone(
   return owner.incarnation === incarnation && owner.state !== 'dead';
 }
 
-/** The host loses power: only what was synced, or old enough to have been written back, is left. */
+/**
+ * Applies a power failure. Only data that was synced, or is old enough to have been written back,
+ * survives.
+ */
 export function losePower(world: World, host: number): void {
   const disk = diskOf(world, host);
   const oldUs = world.nowUs - WRITE_BACK_US;

@@ -1,5 +1,5 @@
 /**
- * Single bits of a string: SETBIT, GETBIT; counts and places of them: BITCOUNT, BITPOS.
+ * Bitmap commands: SETBIT, GETBIT, BITCOUNT and BITPOS.
  *
  * Source: redis 7.0.15, bitops.c, setbitCommand, getbitCommand, bitcountCommand, bitposCommand.
  */
@@ -16,7 +16,7 @@ import { readBitOffset } from './bitArguments.ts';
 import { bitAt, countOnes, findBit, type Bits } from './bitSearch.ts';
 import { changeBits, type Change } from './changeBits.ts';
 
-/** A string's bits; null when the value is none. */
+/** The value as bits, or null if it is not a string. */
 export function bitsOf(entry: Entry): Bits | null {
   const { value } = entry;
   if (value instanceof ByteString) return value;
@@ -51,18 +51,21 @@ function getbit(call: Call): Reply {
 }
 
 interface Range {
-  /** Bits, inclusive; empty when `from` is beyond `to`. */
+  /** An inclusive range of bits, which is empty if `from` is greater than `to`. */
   readonly from: number;
   readonly to: number;
 }
 
-/** A unit word as bits in one; an error when it is none. */
+/** Parses BIT or BYTE as the number of bits in one unit. Anything else is a syntax error. */
 function unitOf(word: string): number | ErrorReply {
   if (isOption(word, 'bit')) return 1;
   return isOption(word, 'byte') ? 8 : Errors.syntax;
 }
 
-/** Negative places count from the end; what is outside is brought inside. */
+/**
+ * Converts indexes to a bit range. Negative indexes count from the end, and the range is clamped to
+ * the string.
+ */
 function rangeOf(start: number, end: number, size: number, unit: number): Range {
   const total = unit === 8 ? size : size * 8;
   const from = Math.max(0, start < 0 ? start + total : start);
@@ -70,7 +73,7 @@ function rangeOf(start: number, end: number, size: number, unit: number): Range 
   return { from: from * unit, to: to * unit + unit - 1 };
 }
 
-/** The range that BITCOUNT's words say. */
+/** Parses the range in BITCOUNT's arguments. */
 function countRange(argv: readonly string[], size: number): Range | ErrorReply {
   if (argv.length === 2) return { from: 0, to: size * 8 - 1 };
   if (argv.length !== 4 && argv.length !== 5) return Errors.syntax;
@@ -96,7 +99,7 @@ function bitcount(call: Call): Reply {
   return countOnes(bits, range.from, range.to);
 }
 
-/** The range that BITPOS's words say. */
+/** Parses the range in BITPOS's arguments. */
 function searchRange(argv: readonly string[], size: number): Range | ErrorReply {
   if (argv.length === 3) return { from: 0, to: size * 8 - 1 };
   if (argv.length > 6) return Errors.syntax;
@@ -108,7 +111,7 @@ function searchRange(argv: readonly string[], size: number): Range | ErrorReply 
   return typeof end === 'number' ? rangeOf(start, end, size, unit) : end;
 }
 
-/** Without an end, zeros are taken to follow the string. */
+/** BITPOS. Without an end argument, the string is treated as padded with zeros. */
 function bitpos(call: Call): Reply {
   const { argv } = call;
   const bit = readInteger(argv[2] as string);

@@ -1,5 +1,5 @@
 /**
- * BITOP: strings combined bit by bit; shorter ones are followed by zeros.
+ * BITOP: bitwise operations on strings. Shorter strings are padded with zeros.
  *
  * Source: redis 7.0.15, bitops.c, bitopCommand.
  */
@@ -45,7 +45,10 @@ function readSources(call: Call): ByteString[] | ErrorReply {
   return sources;
 }
 
-/** Piece by piece; where no source has a piece, zeros stay zeros except under NOT. */
+/**
+ * Combines the sources piece by piece. A piece that no source has stays unallocated, except with
+ * NOT.
+ */
 function combine(operation: Operation, sources: readonly ByteString[], size: number): ByteString {
   const result = new ByteString(size);
   for (let index = 0; index < result.pieceCount; index++) {

@@ -1,8 +1,10 @@
 /**
- * Changing a string's bits: room up to the farthest bit, then the change, then everything a change entails.
+ * Modifies a string's bits: grows it to the highest bit needed, applies the change, and triggers
+ * the side effects.
  *
- * The string is made long enough and `raw` even if no bit changes; only a change is announced and propagated.
- * Source: redis 7.0.15, bitops.c, lookupStringForBitCommand; db.c, dbUnshareStringValue.
+ * The string is extended and converted to `raw` even if no bit changes, but only a real change is
+ * notified and propagated. Source: redis 7.0.15, bitops.c, lookupStringForBitCommand; db.c,
+ * dbUnshareStringValue.
  */
 import { ByteString, storedBytes } from '../../keyspace/ByteString.ts';
 import {
@@ -22,16 +24,16 @@ import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 
 export interface Change {
   readonly bytes: ByteString;
-  /** The key is new, or its string became longer. */
+  /** Whether the key is new or its string was extended. */
   readonly hasGrown: boolean;
-  /** Changes made; 0 = nothing to tell anybody. */
+  /** Number of changes. If it is 0, nothing is notified or propagated. */
   count: number;
 }
 
 /**
- * @param lastBit farthest bit that may be written
- * @param change sets bits and `count`
- * @returns the refusal when the key holds no string
+ * @param lastBit the highest bit that may be written
+ * @param change sets the bits and `count`
+ * @returns an error if the key does not hold a string
  */
 export function changeBits(
   call: Call,
@@ -59,7 +61,7 @@ function bytesToChange(call: Call, key: string, old: Entry | undefined): ByteStr
   return bytesOf(old.value as StringValue);
 }
 
-/** Puts what was a plain string, or nothing, into the keyspace. */
+/** Stores the bytes at a key that was missing or held an ordinary string. */
 function store(call: Call, key: string, old: Entry | undefined, bytes: ByteString): void {
   const db = selected(call);
   const value = storedBytes(bytes);

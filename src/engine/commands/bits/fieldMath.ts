@@ -1,5 +1,5 @@
 /**
- * Numbers of 1 to 64 bits in a string, and what happens when they overflow.
+ * Reads and writes integers of 1 to 64 bits in a string, with overflow handling.
  *
  * Source: redis 7.0.15, bitops.c, checkSignedBitfieldOverflow, checkUnsignedBitfieldOverflow.
  */
@@ -10,7 +10,7 @@ import type { FieldType } from './bitArguments.ts';
 
 export type Overflow = 'wrap' | 'sat' | 'fail';
 
-/** The field at this bit; what is beyond the string's end is zeros. */
+/** Reads the field at a bit offset. Bits beyond the end of the string are zero. */
 export function readField(
   bits: Bits,
   offset: number,
@@ -28,7 +28,7 @@ export function readField(
 export function writeField(bytes: ByteString, offset: number, width: number, value: bigint): void {
   const end = offset + width;
   let rest = BigInt.asUintN(width, value);
-  // From the last byte back, as many bits as each holds of the field.
+  // Write backwards from the last byte, with as many of the field's bits as each byte holds.
   for (let to = end; to > offset;) {
     const at = Math.floor((to - 1) / 8);
     const from = Math.max(offset, at * 8);
@@ -43,10 +43,11 @@ export function writeField(bytes: ByteString, offset: number, width: number, val
 }
 
 /**
- * The number that is stored for `value`, which may be outside the field's range; null = refused.
+ * Applies the overflow mode to `value`. Returns the number to store, or null if the mode rejects
+ * it.
  *
- * An unsigned field's SET takes its argument as 64 bits without sign: a negative one is too large, not too
- * small.
+ * SET on an unsigned field treats its argument as unsigned 64 bits, so a negative value overflows
+ * rather than underflows.
  */
 export function fitField(value: bigint, type: FieldType, overflow: Overflow): bigint | null {
   const width = BigInt(type.bits);
@@ -59,8 +60,8 @@ export function fitField(value: bigint, type: FieldType, overflow: Overflow): bi
 }
 
 /**
- * The value that SET stores: as `fitField`, but a number so far below a signed field that its distance to the field's
- * highest leaves 64 bits is taken for one above it.
+ * The value that SET stores. It is like `fitField`, except that a value so far below a signed field
+ * that its distance to the maximum exceeds 64 bits is treated as above the maximum.
  */
 export function fitSet(value: bigint, type: FieldType, overflow: Overflow): bigint | null {
   const max = (1n << BigInt(type.bits - 1)) - 1n;

@@ -1,5 +1,5 @@
 /**
- * COMMAND: the table described to clients.
+ * COMMAND: describes the command table to clients.
  *
  * Source: redis 7.0.15, server.c, addReplyCommandInfo, commandListCommand.
  */
@@ -22,7 +22,7 @@ function isTopLevel(name: string): boolean {
   return !name.includes('|');
 }
 
-/** Commands of this kind of server, by the names that they have here. */
+/** The commands of this kind of server, with `rename-command` applied. */
 function tableOf({ server }: Call): CommandTable {
   const { commands } = kitOf(server);
   const { renamed } = server;
@@ -34,7 +34,7 @@ function tableOf({ server }: Call): CommandTable {
   return table;
 }
 
-/** A command and its subcommands get another first word; null = they are not there. */
+/** Renames a command and its subcommands, or removes them if `word` is null. */
 function moveAll(
   from: CommandTable,
   table: Map<string, CommandSpec>,
@@ -69,7 +69,7 @@ function describe(table: CommandTable, spec: CommandSpec): Reply {
   ];
 }
 
-/** One captured key spec as the map that COMMAND INFO prints. */
+/** Converts a captured key spec to the map that COMMAND INFO prints. */
 function describeKeySpec(spec: string): Reply {
   const [flags = '', begin = '', find = '', ...notes] = spec.split('; ');
   const map: Reply[] = notes.length > 0 ? ['notes', notes.join('; ')] : [];
@@ -98,7 +98,7 @@ function describeAll(call: Call): Reply {
   return topLevel(table).map((spec) => describe(table, spec));
 }
 
-/** Takes `get`, or `config|get`, as DOCS does. */
+/** COMMAND INFO. Like DOCS, it accepts names such as `get` or `config|get`. */
 function info(call: Call): Reply {
   if (call.argv.length === 2) return describeAll(call);
   const table = tableOf(call);
@@ -116,7 +116,7 @@ function docs(call: Call): Reply {
   return { map: specs.flatMap((spec) => [spec.name, documentation(table, spec)]) };
 }
 
-/** Subcommands too, by any of three filters. */
+/** COMMAND LIST. It includes subcommands and supports three filters. */
 function list(call: Call): Reply {
   const { argv } = call;
   const specs = [...tableOf(call).values()];

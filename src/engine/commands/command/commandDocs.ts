@@ -1,5 +1,5 @@
 /**
- * COMMAND DOCS: what a command is for, since when, what it costs and which arguments it takes.
+ * COMMAND DOCS: a command's summary, version, complexity and arguments.
  *
  * Source: redis 7.0.15, server.c, commandDocsCommand, addReplyCommandDocs, addReplyCommandArgList.
  */
@@ -17,7 +17,7 @@ export function subcommandsOf(table: CommandTable, name: string): CommandSpec[] 
   return [...table.values()].filter((spec) => spec.name.startsWith(`${name}|`));
 }
 
-/** The map that describes one command, its subcommands in it. */
+/** The map that describes one command, including its subcommands. */
 export function documentation(table: CommandTable, spec: CommandSpec): Reply {
   const { summary, since, group } = commandTexts(spec);
   const [, complexity = '', args = '', history = [], flags = ''] = rows.get(spec.name) ?? [];
@@ -34,7 +34,7 @@ export function documentation(table: CommandTable, spec: CommandSpec): Reply {
   return { map };
 }
 
-/** `deprecated 6.2.0 what replaced it`, `syscmd`, or nothing. */
+/** Converts the table's doc flags: `deprecated 6.2.0 <replacement>`, `syscmd`, or empty. */
 function flagFields(flags: string): Reply[] {
   if (flags === '') return [];
   const [flag = '', since, ...by] = flags.split(' ');
@@ -66,7 +66,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   '#': 'multiple_token',
 };
 
-/** One argument of the table's notation, up to its inner ones. */
+/** Matches one argument in the table's notation, excluding its nested arguments. */
 const ARGUMENT =
   /([\w:/-]+)\.([ksipotbdu])(?:@(\d+))?(?:"([^"]*)")?(?:<([^>]*)>)?(?:!([^!]*)!)?([?+#]*)/y;
 
@@ -75,7 +75,7 @@ interface Cursor {
   at: number;
 }
 
-/** Arguments apart by spaces, up to a closing parenthesis or the end. */
+/** Parses space-separated arguments up to a closing parenthesis or the end. */
 function readArguments(cursor: Cursor): Reply[] {
   const args: Reply[] = [];
   while (cursor.at < cursor.text.length && cursor.text[cursor.at] !== ')') {

@@ -1,5 +1,5 @@
 /**
- * COMMAND GETKEYS and GETKEYSANDFLAGS: the keys among a command's words, and what it would do with them.
+ * COMMAND GETKEYS and GETKEYSANDFLAGS: the keys in a command's arguments and how it accesses them.
  *
  * Source: redis 7.0.15, server.c, getKeysSubcommandImpl.
  */
@@ -10,7 +10,7 @@ import { commandRow } from '../../server/table/commandRow.ts';
 import { hasKeys, keyUses } from '../../server/table/keyUses.ts';
 import type { SpecKey } from '../../server/table/movableKeys.ts';
 
-/** The command that the words from the third on make, or the refusal. */
+/** Looks up the command that starts at the third argument, or returns an error. */
 function namedCommand(call: Call): CommandSpec | ErrorReply {
   const words = call.argv.slice(2);
   const spec = commandOf(call.server, words);

@@ -1,8 +1,8 @@
 /**
- * CONFIG GET, SET, RESETSTAT, REWRITE.
+ * CONFIG GET, SET, RESETSTAT and REWRITE.
  *
- * SET is all or nothing: every value is checked before the first is stored.
- * Source: redis 7.0.15, config.c, configSetCommand, configGetCommand, configRewriteCommand.
+ * SET is atomic: all values are validated before any is stored. Source: redis 7.0.15, config.c,
+ * configSetCommand, configGetCommand, configRewriteCommand.
  */
 import { matchGlob } from '../../keyspace/glob.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
@@ -25,7 +25,10 @@ import { isAllowed } from '../connection/locality.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { resetStats } from '../info/resetStats.ts';
 
-/** Each name once, in any case; one without wildcards is answered in the caller's spelling. */
+/**
+ * CONFIG GET. Matching ignores case and lists each name once. A name without wildcards is echoed in
+ * the caller's spelling.
+ */
 function get(call: Call): Reply {
   const { configs } = kitOf(call.server);
   const found = new Map<string, [string, string]>();
@@ -51,7 +54,7 @@ function shown(call: Call, spec: ConfigSpec): string {
 
 interface Change {
   readonly spec: ConfigSpec;
-  /** The directive's name or alias, as asked for. */
+  /** The directive's name or alias, as the client sent it. */
   readonly name: string;
   readonly text: string;
 }
@@ -60,7 +63,7 @@ function failed(name: string, reason: string): ErrorReply {
   return error(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${reason}`);
 }
 
-/** The directives named, or the refusal of the first that cannot be set. */
+/** Looks up the named directives, or returns the error for the first one that cannot be set. */
 function findChanges(call: Call): Change[] | ErrorReply {
   const { argv } = call;
   const changes: Change[] = [];
@@ -82,7 +85,7 @@ function findChanges(call: Call): Change[] | ErrorReply {
   return changes;
 }
 
-/** First every value is read, then those that change are tried. */
+/** Parses all values first, then validates those that change. */
 function readValues(call: Call, changes: readonly Change[]): Map<Change, string> | ErrorReply {
   const values = new Map<Change, string>();
   for (const change of changes) {
@@ -126,7 +129,7 @@ function set(call: Call): Reply {
   return OK;
 }
 
-/** Why the server cannot live up to the directive's new value, if so. */
+/** Applies a directive's new value, and returns the reason if that fails. */
 function apply({ world, server }: Call, name: string): string | null {
   for (const { applyConfig } of kitOf(server).extensions) {
     const reason = applyConfig?.(world, server, name) ?? null;
@@ -143,7 +146,10 @@ function resetstat(call: Call): Reply {
   return OK;
 }
 
-/** Every server of a world has a configuration file; rewriting keeps what CONFIG SET changed. */
+/**
+ * CONFIG REWRITE. Every simulated server has a configuration file, to which the changes of CONFIG
+ * SET are saved.
+ */
 function rewrite(call: Call): Reply {
   const { world, server } = call;
   if (!saveConfig(world, server)) {

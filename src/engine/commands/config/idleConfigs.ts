@@ -1,5 +1,6 @@
 /**
- * Directives of 7.0.15 that are accepted, checked and kept, and change nothing here; each group says why.
+ * Directives of 7.0.15 that are accepted, validated and stored but have no effect here. Each group
+ * states why.
  *
  * Source: redis 7.0.15, config.c, static_configs.
  */
@@ -22,7 +23,7 @@ function remarked(remark: string, ...rows: readonly ConfigSpec[]): ConfigSpec[] 
   return rows.map((row) => ({ ...row, remark }));
 }
 
-/** Three whole numbers of a small range. Source: setConfigOOMScoreAdjValuesOption. */
+/** Validates three integers in a small range. Source: setConfigOOMScoreAdjValuesOption. */
 function checkOomScores(value: string): Result<string> {
   const words = splitAtSpaces(value);
   if (words.length !== 3) return fail('wrong number of arguments');
@@ -34,14 +35,14 @@ function checkOomScores(value: string): Result<string> {
 
 const ADJUSTMENTS = ['no', 'yes', 'relative', 'absolute'];
 
-/** `relative` is another word for yes. */
+/** `relative` is a synonym for `yes`. */
 function checkAdjustment(value: string): Result<string> {
   const word = value.toLowerCase();
   if (ADJUSTMENTS.includes(word)) return ok(word === 'relative' ? 'yes' : word);
   return fail(`argument(s) must be one of the following: ${ADJUSTMENTS.join(', ')}`);
 }
 
-/** The text that replaces a variable in the process's title; some are never known. */
+/** Values of the variables in the process title template. Some are always empty. */
 const VARIABLES: Readonly<Record<string, string>> = {
   title: '',
   'listen-addr': '*',
@@ -66,7 +67,7 @@ function checkTitle(value: string): Result<string> {
     : fail('template format is invalid or contains unknown variables');
 }
 
-/** Only the folder that the process stands in exists. */
+/** Only the process's working directory exists. */
 function checkFolder(value: string, current: string): Result<string> {
   return value === current ? ok(value) : fail('No such file or directory');
 }
@@ -134,7 +135,7 @@ function refuseDefrag(): string {
   );
 }
 
-/** A file's mode, octal. Source: numericParseString, OCTAL_CONFIG. */
+/** Validates an octal file mode. Source: numericParseString, OCTAL_CONFIG. */
 function checkMode(value: string): Result<string> {
   if (!/^(\s*[+-]?[0-7]+)?$/.test(value))
     return fail("argument couldn't be parsed as an octal number");
@@ -153,7 +154,7 @@ const network = remarked(
   text('unixsocketperm', '0', { ...FIXED, check: checkMode }),
 );
 
-/** There are no certificates. */
+/** TLS cannot be enabled, because there are no certificates. */
 function refuseTls(value: string): string | null {
   if (value === 'no' || value === '0') return null;
   return 'Unable to update TLS configuration. Check server logs.';
@@ -201,5 +202,5 @@ const hidden = remarked(
 
 export const idleConfigs: readonly ConfigSpec[] = [...process, ...loop, ...network, ...tls];
 
-/** These come last where all are listed. */
+/** These directives come last in a full listing. */
 export const lastIdleConfigs: readonly ConfigSpec[] = [...absent, ...hidden];

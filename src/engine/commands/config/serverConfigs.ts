@@ -1,7 +1,7 @@
 /**
- * Directives of the server, its clients, memory and data types that have a meaning here, with the
- * defaults, bounds and texts of 7.0.15. Replication, persistence and the cluster define their own; those
- * without a meaning stand in `idleConfigs.ts`.
+ * The simulated directives for the server, clients, memory and data types, with the defaults,
+ * bounds and messages of 7.0.15. Replication, persistence and the cluster define their own.
+ * Directives without effect are in `idleConfigs.ts`.
  *
  * Source: redis 7.0.15, config.c, static_configs.
  */
@@ -18,15 +18,18 @@ const INT_MAX = 2_147_483_647;
 const UINT_MAX = 4_294_967_295;
 const MEGABYTE = 1_048_576;
 
-/** CONFIG_MIN_HZ and CONFIG_MAX_HZ: values outside are brought to the nearest. */
+/** CONFIG_MIN_HZ and CONFIG_MAX_HZ. Values outside this range are clamped. */
 const HZ_BOUNDS = [1, 500] as const;
-/** Files that the process may open, less those that it keeps for itself. */
+/** The process's open file limit, minus the descriptors that it reserves for itself. */
 const CLIENTS_POSSIBLE = 19_968;
 const OWN_DESCRIPTORS = 32;
 
 const LOCALITY = ['no', 'yes', 'local'];
 
-/** Percentages, printed with up to six places. Source: setConfigLatencyTrackingInfoPercentilesOutputOption. */
+/**
+ * Validates percentiles and prints them with up to six decimals. Source:
+ * setConfigLatencyTrackingInfoPercentilesOutputOption.
+ */
 function checkPercentiles(value: string): Result<string> {
   const printed: string[] = [];
   for (const word of splitAtSpaces(value)) {
@@ -40,7 +43,10 @@ function checkPercentiles(value: string): Result<string> {
   return ok(printed.join(' '));
 }
 
-/** In 32 bits, as Redis adds the descriptors that it keeps for itself. */
+/**
+ * Checks maxclients against the file limit. Redis adds its reserved descriptors in 32-bit
+ * arithmetic.
+ */
 function refuseClients(value: string): string | null {
   if ((Number(value) + OWN_DESCRIPTORS) % 2 ** 32 <= CLIENTS_POSSIBLE + OWN_DESCRIPTORS)
     return null;
@@ -50,12 +56,15 @@ function refuseClients(value: string): string | null {
   );
 }
 
-/** The port that a process listens at is the simulation's to give. */
+/** The port cannot be changed, because the simulation assigns it. */
 function refusePort(): string {
   return 'Unable to listen on this port. Check server logs.';
 }
 
-/** A leading `-`: the address may be missing on this machine. */
+/**
+ * Addresses that can be bound. A leading `-` means that the address may be unavailable on this
+ * machine.
+ */
 const ADDRESS = /^(-.*|\*|::\*|127(\.\d{1,3}){3}|::1|0\.0\.0\.0)$/i;
 
 function refuseBind(value: string): string | null {

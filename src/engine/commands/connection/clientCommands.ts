@@ -1,5 +1,5 @@
 /**
- * CLIENT and its subcommands, without KILL and those of tracking.
+ * CLIENT and its subcommands, except KILL and the tracking subcommands.
  *
  * Source: redis 7.0.15, networking.c, clientCommand.
  */
@@ -70,7 +70,7 @@ function info(call: Call): Reply {
   return { format: 'txt', text: lineOf(call, call.client) };
 }
 
-/** 2^63: a pause that would end later ends, in 64 bits, long ago. */
+/** 2^63. A later end time overflows 64 bits, so the pause counts as already over. */
 const END_MS_MAX = 2 ** 63;
 
 function pause(call: Call): Reply {
@@ -124,7 +124,7 @@ function runUnblock(call: Call): Reply {
   const id = readInteger(argv[2] as string);
   if (typeof id !== 'number') return id;
   const client = server.clients.get(id);
-  // A postponed client waits for the end of a pause, not for an event.
+  // A postponed client is waiting for a pause to end, so it cannot be unblocked.
   if (client === undefined || client.blocked === null || client.blocked.kind === 'postponed')
     return 0;
   const waited = client.blocked.call;

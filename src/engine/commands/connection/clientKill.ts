@@ -24,7 +24,7 @@ interface Filters {
   address: string | null;
   local: string | null;
   type: ClientType | null;
-  /** Our master's link has none. */
+  /** Filter by ACL user. The link to our master has no user. */
   user: string | null;
   skipMe: boolean;
 }

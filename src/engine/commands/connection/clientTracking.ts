@@ -44,7 +44,10 @@ function readOptions({ argv, server }: Call): Asked | ErrorReply {
 const OFF_FIRST =
   'before disabling tracking for this client, and then re-enabling it with a different mode.';
 
-/** Why these options do not go together, or not with those that the client has; null = they do. */
+/**
+ * Why these options conflict with each other or with the client's current ones; null if they do
+ * not.
+ */
 function conflictOf({ flags, prefixes }: Asked, former: Tracker | undefined): string | null {
   const [isBcast, isOptIn, isOptOut] = MODES.map((mode) => flags.has(mode));
   if (!isBcast && prefixes.length > 0) return 'PREFIX option requires BCAST mode to be enabled';
@@ -57,7 +60,10 @@ function conflictOf({ flags, prefixes }: Asked, former: Tracker | undefined): st
   return isSwitched ? `You can't switch OPTIN/OPTOUT mode ${OFF_FIRST}` : null;
 }
 
-/** `isTaken`: Redis gives this error and yet turns tracking on, unless the very first prefix is at fault. */
+/**
+ * Finds overlapping prefixes. `isTaken` means that Redis returns the error but still enables
+ * tracking, which it does unless the first prefix is at fault.
+ */
 function collisionOf(
   prefixes: readonly string[],
   existing: readonly string[],
@@ -127,7 +133,7 @@ function flagsOf({ mode, hasCaching, isNoLoop, isRedirectBroken }: Tracker): str
   return flags;
 }
 
-/** -1 for a client that does not track. */
+/** The client's redirection target, or -1 if tracking is off. */
 function redirectOf({ server, client }: Call): number {
   return trackerOf(server, client)?.redirect ?? -1;
 }

@@ -20,7 +20,7 @@ import { REDIS_VERSION } from '../../server/version.ts';
 function ping(call: Call): Reply {
   const { argv, client } = call;
   if (argv.length > 2) return wrongArity('ping');
-  // Among messages a RESP2 client could not tell a plain answer.
+  // A subscribed RESP2 client could not distinguish a simple reply from a message.
   if (client.subscriptions !== null && client.resp === 2) return ['pong', argv[1] ?? ''];
   return argv.length === 2 ? (argv[1] as string) : PONG;
 }

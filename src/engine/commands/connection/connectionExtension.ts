@@ -1,4 +1,7 @@
-/** Connections join a server: their commands, the first gates, tracking, closing of idle and slow clients. */
+/**
+ * The server extension for connections: their commands, the first gates, tracking, and closing idle
+ * or slow clients.
+ */
 import type { World } from '../../kernel/World.ts';
 import { closeClient } from '../../server/clients.ts';
 import { configNumber } from '../../server/config.ts';
@@ -21,7 +24,7 @@ import { connectionRows } from './connection.ts';
 import { basicGates } from './gates.ts';
 import { denyStranger } from './locality.ts';
 
-/** Every client is looked at once a second. Source: redis 7.0.15, server.c, clientsCron. */
+/** Every client is checked once a second. Source: redis 7.0.15, server.c, clientsCron. */
 const LOOK_MS = 1000;
 
 function lookAtClients(world: World, server: ServerState): void {
@@ -44,7 +47,10 @@ function closeIdle(world: World, server: ServerState): void {
   }
 }
 
-/** While anybody does, no command takes the short way: what it reads has to be remembered. */
+/**
+ * While any client tracks keys, commands cannot take the fast path, because their reads must be
+ * recorded.
+ */
 function isNobodyTracking({ tracking }: ServerState): boolean {
   return tracking === null || tracking.trackers.size === 0;
 }

@@ -1,6 +1,6 @@
 /**
- * The first refusals of processCommand: protected commands, authentication, commands that do not go into
- * transactions, loading. Other subsystems add theirs in between (see `GateOrder`).
+ * The first checks of processCommand: protected commands, authentication, commands not allowed in a
+ * transaction, and loading. Other subsystems insert their own checks in between (see `GateOrder`).
  *
  * Source: redis 7.0.15, server.c, processCommand.
  */
@@ -33,7 +33,7 @@ const NO_AUTH = error('NOAUTH Authentication required.');
 
 function authGate(call: Call, spec: CommandSpec): ErrorReply | null {
   if (call.client.authenticated || call.client.kind === 'master') return null;
-  // Once the default user needs no password nobody does, whoever connected while it did.
+  // Once the default user needs no password, no client does, even one that connected earlier.
   if (!call.server.needsLogin || hasFlag(spec, 'no_auth')) return null;
   return NO_AUTH;
 }
@@ -44,7 +44,10 @@ function noMultiGate(call: Call, spec: CommandSpec): ErrorReply | null {
   return call.client.multi !== null && hasFlag(spec, 'no_multi') ? NO_MULTI : null;
 }
 
-/** While old data is served beside the load, only what would disturb it is refused. */
+/**
+ * During an async load the old data is still served, so only commands that would interfere are
+ * rejected.
+ */
 function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { isLoading, persistence } = call.server;
   if (!isLoading) return null;
@@ -55,7 +58,7 @@ function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
   return isRefused ? Errors.loading : null;
 }
 
-/** It minds only what ordinary clients and plain commands are not. */
+/** For gates that never reject simple commands from ordinary clients. */
 const always = (): boolean => true;
 
 export const basicGates: readonly PlacedGate[] = [

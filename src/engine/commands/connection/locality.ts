@@ -1,8 +1,9 @@
 /**
- * Tells local connections from others: protected mode and the protected commands trust the loopback interface.
+ * Distinguishes local from remote connections. Protected mode and the protected commands trust the
+ * loopback interface.
  *
- * Differs from Redis: what is typed in a live world's page counts as local.
- * Source: redis 7.0.15, networking.c, clientAcceptHandler, islocalClient; server.c, allowProtectedAction.
+ * Differs from Redis: commands entered in a live world's page count as local. Source: redis 7.0.15,
+ * networking.c, clientAcceptHandler, islocalClient; server.c, allowProtectedAction.
  */
 import { defaultUser } from '../../acl/AclState.ts';
 import { SOCKET_WORDS, Word } from '../../network/Network.ts';
@@ -14,7 +15,7 @@ import type { Call } from '../../server/CommandSpec.ts';
 import { configText } from '../../server/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 
-/** Whether the other end of the socket stands on the server's own machine. */
+/** Whether the socket's peer is on the server's own machine. */
 function isLocal(world: World, server: ServerState, socket: number): boolean {
   const caller = world.net.callers.get(socket >> 1);
   if (caller !== undefined) return isLoopback(caller);
@@ -29,7 +30,7 @@ function isLoopback(address: string): boolean {
   return address.startsWith('127.') || address.startsWith('[::1]') || address.startsWith('::1');
 }
 
-/** Whether the directive allows this client: it names everybody, local connections, or nobody. */
+/** Whether the directive (`yes`, `local` or `no`) allows this client. */
 export function isAllowed({ world, server, client }: Call, directive: string): boolean {
   const allowed = configText(server, directive);
   if (allowed !== 'local') return allowed === 'yes';
@@ -49,7 +50,7 @@ const DENIED =
   'authentication password for the default user. NOTE: You only need to do one of the above things in ' +
   'order for the server to start accepting connections from the outside.';
 
-/** Hook of accepting: true = the connection was turned away. */
+/** Accept hook for protected mode. Returns true if the connection was rejected. */
 export function denyStranger(
   world: World,
   server: ServerState,

@@ -1,9 +1,9 @@
 /**
- * DEBUG MALLCTL and MALLCTL-STR: facts about the memory allocator.
+ * DEBUG MALLCTL and MALLCTL-STR: properties of the memory allocator.
  *
- * Differs from Redis: there is no allocator here. What never changes in Debian's jemalloc is known, by a few of its
- * names; of others it is said that they do not exist.
- * Source: redis 7.0.15, debug.c, mallctl_int and mallctl_string.
+ * Differs from Redis: there is no allocator here. A few constants of Debian's jemalloc are
+ * supported, and all other names are reported as nonexistent. Source: redis 7.0.15, debug.c,
+ * mallctl_int and mallctl_string.
  */
 import type { Call } from '../../server/CommandSpec.ts';
 import { error, type Reply } from '../../server/Reply.ts';
@@ -28,7 +28,7 @@ function mallctl({ argv }: Call): Reply {
   return wanted === null ? known : error('ERR Operation not permitted');
 }
 
-/** Without a value to set: what can be read so cannot be written. */
+/** Takes no value to set, because the supported names are read-only. */
 function mallctlText({ argv }: Call): Reply {
   return TEXTS.get(argv[2] as string) ?? NO_SUCH_NAME;
 }

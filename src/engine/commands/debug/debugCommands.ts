@@ -18,7 +18,7 @@ import { unknownDebug } from '../../server/unknownDebug.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 
-/** Subcommands about what a simulation has no part of: accepted, without effect. */
+/** Subcommands for features that are not simulated. They are accepted but have no effect. */
 const WITHOUT_EFFECT: readonly (readonly [name: string, min: number, max: number])[] = [
   ['aof-flush-sleep', 3, 3],
   ['pause-cron', 3, 3],

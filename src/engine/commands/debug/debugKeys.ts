@@ -1,6 +1,6 @@
 /**
- * DEBUG about single keys: OBJECT, SDSLEN, LISTPACK, QUICKLIST, HTSTATS-KEY. Logically expired keys count as
- * there, and looking changes nothing.
+ * DEBUG subcommands for single keys: OBJECT, SDSLEN, LISTPACK, QUICKLIST, HTSTATS-KEY. Logically
+ * expired keys count as present, and the lookup has no side effects.
  *
  * Source: redis 7.0.15, debug.c, debugCommand.
  */
@@ -27,7 +27,7 @@ function about(look: (call: Call, entry: Entry) => Reply): DebugCommand['run'] {
   };
 }
 
-/** A stand-in for the value's address in memory. */
+/** A placeholder for the value's memory address. */
 const ADDRESS = '0x7f0000000000';
 
 function object(call: Call, entry: Entry): Reply {
@@ -76,7 +76,7 @@ function sdslen({ argv }: Call, entry: Entry): Reply {
   return { simple: facts.join(', ') };
 }
 
-/** The real server prints these figures to its standard output. */
+/** The real server prints the structure to its standard output. */
 function printed(what: string, isOne: (entry: Entry) => boolean): DebugCommand['run'] {
   return about((_call, entry) =>
     isOne(entry)

@@ -1,5 +1,5 @@
 /**
- * DEBUG PROTOCOL and ERROR: every shape of a reply, for clients under test.
+ * DEBUG PROTOCOL and ERROR: produce every type of reply, for testing clients.
  *
  * Source: redis 7.0.15, debug.c, debugCommand.
  */
@@ -41,7 +41,7 @@ function protocol(call: Call): Reply {
   return Object.hasOwn(REPLIES, type) ? (REPLIES[type] as Reply) : UNKNOWN_TYPE;
 }
 
-/** The words themselves as an error: no code is put before them. */
+/** Returns the argument as an error, without adding an error code. */
 function debugError(call: Call): Reply {
   return error((call.argv[2] as string).replace(/[\r\n]/g, ' '));
 }

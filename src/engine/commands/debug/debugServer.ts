@@ -1,5 +1,5 @@
 /**
- * DEBUG about the whole server: standing still, active expiry, filling it with keys, crashing it.
+ * Server-wide DEBUG subcommands: sleeping, active expiry, populating keys and crashing.
  *
  * Source: redis 7.0.15, debug.c, debugCommand.
  */
@@ -33,7 +33,7 @@ import { unknownDebug } from '../../server/unknownDebug.ts';
 /** Longer than any run. */
 const SLEEP_S_MAX = 1e8;
 
-/** The whole server stands still; nothing else of it runs meanwhile. `5s` are five seconds, as strtod reads them. */
+/** DEBUG SLEEP blocks the whole server. As with strtod, `5s` is parsed as five seconds. */
 function sleep(call: Call): Reply {
   const seconds = Number.parseFloat(call.argv[2] as string);
   if (seconds > 0) call.server.cpuUs += Math.round(Math.min(seconds, SLEEP_S_MAX) * 1e6);
@@ -54,7 +54,7 @@ function readPositive(word: string): number | ErrorReply {
   return readInteger(word, 0, Infinity, 'ERR value is out of range, must be positive');
 }
 
-/** Keys that are there stay as they are; nothing goes to replicas. */
+/** DEBUG POPULATE. Existing keys are left unchanged, and nothing is propagated to replicas. */
 function populate(call: Call): Reply {
   const { argv } = call;
   const count = readPositive(argv[2] as string);
@@ -62,7 +62,7 @@ function populate(call: Call): Reply {
   const size = argv.length === 5 ? readPositive(argv[4] as string) : 0;
   if (typeof size !== 'number') return size;
   const prefix = argv[3] ?? 'key';
-  // By length: values of the same length share what they are filled up with.
+  // Padding by length, shared by values of the same length.
   const fillings: string[] = [];
   for (let i = 0; i < count; i++) {
     const key = `${prefix}:${i}`;
@@ -76,15 +76,15 @@ function populate(call: Call): Reply {
   return OK;
 }
 
-/** To replicas as it is, whatever it does there: the data may differ afterwards. */
+/** Propagates the command to replicas unchanged, so their data may diverge. */
 function replicate(call: Call): Reply {
   propagateNow(call.world, call.server, call.client.db, call.argv.slice(2));
   return OK;
 }
 
 /**
- * The threshold from which an element of a list has a node of its own.
- * Differs from Redis: accepted, without effect.
+ * Sets the size from which a list element gets its own node. Differs from Redis: accepted, without
+ * effect.
  */
 function packedThreshold(call: Call): Reply {
   const bytes = parseMemory(call.argv[2] as string);
@@ -97,7 +97,7 @@ function setSkipChecksum(call: Call): Reply {
   return OK;
 }
 
-/** The process ends without a word. */
+/** Kills the process without a reply. */
 function crash(call: Call): NoReply {
   const { world, server } = call;
   world.cause = emit(world, server.process, 'fault.kill');
@@ -105,7 +105,7 @@ function crash(call: Call): NoReply {
   return NO_REPLY;
 }
 
-/** The process ends, and starts again after so many ms, 0 by default. */
+/** Kills the process and restarts it after the given ms (default 0). */
 function crashAndRecover(call: Call): Reply | NoReply {
   const delayMs = call.argv.length > 2 ? readInteger(call.argv[2] as string) : 0;
   if (typeof delayMs !== 'number') return delayMs;
@@ -117,7 +117,7 @@ function crashAndRecover(call: Call): Reply | NoReply {
   return NO_REPLY;
 }
 
-/** Differs from Redis: packets of the type it names are not dropped. */
+/** Differs from Redis: packets of the given type are not dropped. */
 function packetFilter({ argv }: Call): Reply {
   const type = readInteger(argv[2] as string);
   return typeof type === 'number' ? OK : type;
@@ -128,7 +128,7 @@ const MATCHED = { simple: 'Apparently Redis did not crash: test passed' };
 
 const SIZES = 'bits:64 robj:16 dictentry:24 sdshdr5:1 sdshdr8:3 sdshdr16:5 sdshdr32:9 sdshdr64:17 ';
 
-/** How the cron resizes reply buffers. */
+/** Configures how the cron resizes reply buffers. */
 function replyBuffer(call: Call): Reply {
   const { buffers } = call.server;
   const [, word = '', what = '', value = ''] = call.argv;
@@ -153,7 +153,7 @@ function clientEviction({ server }: Call): Reply {
   return text === null ? error('ERR maxmemory-clients is disabled.') : { format: 'txt', text };
 }
 
-/** The file here keeps every directive in any case. */
+/** The simulated configuration file always stores every directive. */
 function rewriteAll({ world, server }: Call): Reply {
   return saveConfig(world, server)
     ? OK

@@ -1,6 +1,6 @@
 /**
- * DEBUG DIGEST and DIGEST-VALUE: SHA-1 sums of a dataset that do not depend on the order of hash tables, and
- * on encodings no more.
+ * DEBUG DIGEST and DIGEST-VALUE: SHA-1 digests of a dataset that are independent of hash table
+ * order and encodings.
  *
  * Source: redis 7.0.15, debug.c, xorObjectDigest, computeDatasetDigest.
  */
@@ -23,7 +23,7 @@ import { selected } from '../../database/keyspaceSlice.ts';
 /** OBJ_STRING, OBJ_LIST, OBJ_SET, OBJ_ZSET, OBJ_HASH, OBJ_STREAM. */
 const TypeNumber = { string: 0, list: 1, set: 2, zset: 3, hash: 4, stream: 6 } as const;
 
-/** Adds something whose place among others does not matter. */
+/** Adds a text to the digest in an order-independent way. */
 function addUnordered(digest: Digest, text: string): void {
   combine(digest, sha1(text));
 }
@@ -32,13 +32,13 @@ function combine(digest: Digest, other: Digest): void {
   for (let i = 0; i < digest.length; i++) digest[i] = (digest[i] as number) ^ (other[i] as number);
 }
 
-/** Adds something whose place matters. */
+/** Adds a text to the digest in an order-dependent way. */
 function addOrdered(digest: Digest, text: string): void {
   addUnordered(digest, text);
   digest.set(sha1(digestText(digest)));
 }
 
-/** Adds two texts that belong together, whatever their place among others. */
+/** Adds an ordered pair of texts. The order of pairs does not matter. */
 function addPair(digest: Digest, first: string, second: string): void {
   const pair = new Int32Array(5);
   addOrdered(pair, first);
@@ -75,7 +75,7 @@ function addValue(digest: Digest, entry: Entry): void {
     for (let i = 0; i < flat.length; i += 2)
       addPair(digest, flat[i] as string, flat[i + 1] as string);
   } else if (value instanceof Stream) {
-    // Its entries alone: groups and counters leave no trace.
+    // Only the stream's entries count, not its groups or counters.
     addType(TypeNumber.stream);
     for (const { id, pairs } of value.range(ID_MIN, ID_MAX))
       for (const text of [`${msOf(id)}.${seqOf(id)}`, ...pairs]) addOrdered(digest, text);
@@ -103,7 +103,9 @@ function digestAll(call: Call): Reply {
   return { simple: digestHex(datasetDigest(call.server.keyspace.databases)) };
 }
 
-/** One digest a key, of its value and of having a time to live; zeros for a missing key. */
+/**
+ * One digest for each key, covering its value and whether it has a TTL; zeros for a missing key.
+ */
 function digestValues(call: Call): Reply {
   const db = selected(call);
   return call.argv.slice(2).map((key) => {

@@ -15,7 +15,7 @@ import { error, type Reply } from '../../server/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 
-/** DICT_STATS_VECTLEN: longer chains are not told apart. */
+/** DICT_STATS_VECTLEN: longer chains are counted together. */
 const CHAINS_MAX = 50;
 
 /** The hash table of a collection; null when it has none. */
@@ -62,7 +62,7 @@ export function verbatim(text: string): Reply {
   return { format: 'txt', text };
 }
 
-/** In cluster mode the databases beyond the first are there, and empty. */
+/** In cluster mode the other databases exist but are empty. */
 function htstats(call: Call): Reply {
   const { server, argv } = call;
   const index = readInteger(argv[2] as string);

@@ -50,7 +50,7 @@ function dump(call: Call): Reply {
   return dumpPayload(call.server, entry.value) ?? TOO_LONG;
 }
 
-/** The value as RESTORE takes it; null when that would be longer than a text can be. */
+/** The DUMP payload of a value, or null if it would exceed the maximum string length. */
 export function dumpPayload(server: ServerState, value: Value): string | null {
   const isCompressed = server.numbers['rdbcompression'] !== 0;
   const body = bodyOf(value, isCompressed);
@@ -59,15 +59,15 @@ export function dumpPayload(server: ServerState, value: Value): string | null {
   return withFooter(String.fromCharCode(rdbType(value)) + body);
 }
 
-/** Bytes with the version and the checksum behind them. */
+/** Appends the RDB version and the checksum. */
 export function withFooter(bytes: string): string {
   const payload = bytes + littleEndian(VERSION, VERSION_BYTES);
   return payload + crc64(payload);
 }
 
 /**
- * The value's bytes; null when they are more than one text holds.
- * Differs from Redis: such a payload is refused.
+ * Serializes a value, or returns null if it exceeds the maximum string length. Differs from Redis:
+ * such a payload is rejected.
  */
 function bodyOf(value: Value, isCompressed: boolean): string | null {
   if (!(value instanceof ByteString) || value.size <= TEXT_BYTES_MAX)
@@ -78,7 +78,7 @@ function bodyOf(value: Value, isCompressed: boolean): string | null {
   return out.takeAll().join('');
 }
 
-/** Whether the version is one we know and the checksum is right. */
+/** Whether the payload has a supported version and a correct checksum. */
 export function isIntact(server: ServerState, payload: string): boolean {
   const end = payload.length - FOOTER_BYTES;
   if (end < 0) return false;
@@ -90,7 +90,7 @@ export function isIntact(server: ServerState, payload: string): boolean {
 }
 
 function decode(server: ServerState, payload: string): Value | null {
-  // A value that is cut short reads on into the version and checksum, as the real one does.
+  // As in Redis, parsing a truncated value continues into the version and checksum.
   const reader = new RdbReader(payload);
   const type = reader.byte();
   const value = type === null ? null : decodeRdbValue(type, reader, rdbLimits(server));
@@ -100,9 +100,9 @@ function decode(server: ServerState, payload: string): Value | null {
 interface RestoreOptions {
   isReplacing: boolean;
   isAbsolute: boolean;
-  /** Seconds; -1 = not given. */
+  /** Idle time in seconds, or -1 if not given. */
   idle: number;
-  /** LFU counter; -1 = not given. */
+  /** LFU counter, or -1 if not given. */
   frequency: number;
 }
 
@@ -162,7 +162,10 @@ function restore(call: Call): Reply {
   return OK;
 }
 
-/** Wall ms. A sum beyond 64 bits wraps around, so that such a key has expired long ago. */
+/**
+ * The expiry time in wall-clock ms. A sum beyond 64 bits wraps around, so such a key is already
+ * expired.
+ */
 function expiryOf(server: ServerState, ttl: bigint, { isAbsolute }: RestoreOptions): number {
   if (ttl === 0n) return NO_EXPIRE;
   if (isAbsolute) return Number(ttl);
@@ -170,7 +173,9 @@ function expiryOf(server: ServerState, ttl: bigint, { isAbsolute }: RestoreOptio
   return Number(sum > INT64_MAX ? BigInt.asIntN(64, sum) : sum);
 }
 
-/** The moment has passed: the key is not made, and what was there is gone. */
+/**
+ * Handles an expiry time in the past: the key is not created, and any previous value is deleted.
+ */
 function leaveOut(call: Call, key: string, hadKey: boolean): Reply {
   if (!hadKey) return OK;
   const { world, server, client } = call;
@@ -186,7 +191,7 @@ function store(call: Call, value: Value, expireMs: number, options: RestoreOptio
   const key = argv[1] as string;
   const db = selected(call);
   if (typeof value === 'object') db.own(value);
-  // An expired key that REPLACE did not look up is still in the way.
+  // An expired key that REPLACE did not look up may still be in the table.
   if (db.get(key) !== undefined) deleteKey(call, key);
   db.put(key, undefined, value, expireMs, accessOf(server, options), false);
   rememberReplicaKeyWithExpire(call, db.index, key, expireMs);
@@ -206,7 +211,7 @@ function accessOf(server: ServerState, { idle, frequency }: RestoreOptions): num
   return idle >= 0 ? idleSince(idle, unixtime) : freshAccess(server);
 }
 
-/** DUMP and RESTORE join a server. */
+/** The server extension for DUMP and RESTORE. */
 export const dumpExtension: ServerExtension = {
   name: 'dump',
   commands: [

@@ -1,5 +1,6 @@
 /**
- * The circle or box that a search asks for: which points lie in it, and which nine cells cover it.
+ * The circle or box of a search: tests which points lie in it and finds the nine cells that cover
+ * it.
  *
  * Source: redis 7.0.15, geohash_helper.c, geohashCalculateAreasByShapeWGS84, geohashBoundingBox,
  * geohashEstimateStepsByRadius, geohashGetDistanceIfInRectangle; geo.c, membersOfAllNeighbors.
@@ -18,13 +19,13 @@ import { cosine } from './trigonometry.ts';
 
 export interface Shape {
   readonly centre: Point;
-  /** Null = a circle. */
+  /** The box dimensions, or null for a circle. */
   readonly box: { readonly widthM: number; readonly heightM: number } | null;
-  /** Distance from a box's middle to its corner. */
+  /** The radius. For a box, the distance from its centre to a corner. */
   readonly radiusM: number;
 }
 
-/** Metres from the centre to a point of the shape; null when it lies outside. */
+/** Distance in metres from the centre to a point, or null if the point is outside the shape. */
 export function distanceWithin({ centre, box, radiusM }: Shape, point: Point): number | null {
   const distance = distanceM(centre, point);
   if (box === null) return distance > radiusM ? null : distance;
@@ -34,7 +35,7 @@ export function distanceWithin({ centre, box, radiusM }: Shape, point: Point): n
   return across > box.widthM / 2 || up > box.heightM / 2 ? null : distance;
 }
 
-/** The cells that cover a shape, in the order in which Redis looks into them. */
+/** The cells that cover a shape, in the order in which Redis searches them. */
 export function cellsFor(shape: Shape): Cell[] {
   const { longitude, latitude } = shape.centre;
   const bounds = boundingBox(shape);
@@ -57,7 +58,7 @@ export function cellsFor(shape: Shape): Cell[] {
   return [cell, ...wanted.map(([east, north]) => neighbour(cell, east, north))];
 }
 
-/** Steps east and north. */
+/** Offsets of the eight neighbouring cells, as steps east and north. */
 const AROUND: readonly (readonly [east: number, north: number])[] = [
   [0, 1],
   [0, -1],
@@ -72,19 +73,22 @@ const AROUND: readonly (readonly [east: number, north: number])[] = [
 /** Half of the equator on a Mercator map. */
 const MERCATOR_MAX_M = 20037726.37;
 
-/** Halvings after which the nine cells around most points still cover a radius. */
+/** The geohash precision at which the nine cells around most points still cover the radius. */
 function stepsFor(radiusM: number, latitude: number): number {
   if (radiusM === 0) return STEP_MAX;
   let step = -1;
   for (let metres = radiusM; metres < MERCATOR_MAX_M; metres *= 2) step++;
-  // Meridians draw together towards the poles.
+  // Meridians converge towards the poles.
   const north = Math.abs(latitude);
   if (north > 66) step--;
   if (north > 80) step--;
   return Math.max(1, Math.min(STEP_MAX, step));
 }
 
-/** Degrees of longitude are shortest on the side towards the pole: there the shape reaches furthest. */
+/**
+ * The shape's bounding box. Degrees of longitude are shortest on the poleward side, so the shape
+ * spans the most there.
+ */
 function boundingBox({ centre, box, radiusM }: Shape): Bounds {
   const { longitude, latitude } = centre;
   const up = degreesOf((box === null ? radiusM : box.heightM / 2) / EARTH_RADIUS_M);
@@ -99,7 +103,7 @@ function boundingBox({ centre, box, radiusM }: Shape): Bounds {
   };
 }
 
-/** Whether the cells beside one reach to the bounds. */
+/** Whether a cell's neighbours extend to the bounds. */
 function coversWithNeighbours(cell: Cell, bounds: Bounds): boolean {
   return !(
     boundsOf(neighbour(cell, 0, 1)).north < bounds.north ||

@@ -1,5 +1,5 @@
 /**
- * Distances on the globe, a sphere here.
+ * Distances on the Earth, which is modelled as a sphere.
  *
  * Source: redis 7.0.15, geohash_helper.c, geohashGetDistance.
  */

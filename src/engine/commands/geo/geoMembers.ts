@@ -1,5 +1,5 @@
 /**
- * GEOADD, and questions about members: GEOPOS, GEODIST, GEOHASH.
+ * GEOADD, and the member queries GEOPOS, GEODIST and GEOHASH.
  *
  * Source: redis 7.0.15, geo.c, geoaddCommand, geoposCommand, geodistCommand, geohashCommand.
  */
@@ -16,7 +16,7 @@ import { distanceM } from './distance.ts';
 import { cellOf, geohashText, interleave, pointOf, STEP_MAX, type Point } from './geohash.ts';
 import { pointReply, printDistance, readPoint, readUnit } from './geoWords.ts';
 
-/** Becomes a ZADD, for replicas too. */
+/** GEOADD is executed and propagated as ZADD. */
 function geoadd(call: Call): Reply {
   const { argv } = call;
   const isOptionWord = (word: string): boolean =>
@@ -37,7 +37,7 @@ function geoadd(call: Call): Reply {
   return zaddWords(call, words);
 }
 
-/** An answer for each member named; `missing` where there is none. */
+/** Builds a command that replies once for each named member, with `missing` for unknown members. */
 function forEachMember(missing: Reply, answer: (point: Point) => Reply): CommandSpec['run'] {
   return (call) => {
     const zset = readZset(call, call.argv[1] as string);

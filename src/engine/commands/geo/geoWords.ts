@@ -1,5 +1,5 @@
 /**
- * Coordinates, units and lengths in a command's words, and coordinates in replies.
+ * Parses coordinates, units and lengths in arguments, and formats coordinates for replies.
  *
  * Source: redis 7.0.15, geo.c, extractLongLatOrReply, extractUnitOrReply, extractDistanceOrReply,
  * extractBoxOrReply; util.c, ld2string (LD_STR_HUMAN).
@@ -11,7 +11,7 @@ import { error, type DoubleReply, type ErrorReply } from '../../server/Reply.ts'
 import { LATITUDE_MAX, LONGITUDE_MAX, type Point } from './geohash.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 
-/** A point of the map, or the refusal. */
+/** Parses a longitude and latitude, or returns an error. */
 export function readPoint(longitudeWord: string, latitudeWord: string): Point | ErrorReply {
   const longitude = parseDouble(longitudeWord);
   const latitude = longitude === null ? null : parseDouble(latitudeWord);
@@ -25,13 +25,13 @@ export function readPoint(longitudeWord: string, latitudeWord: string): Point | 
 const UNITS_M: Readonly<Record<string, number>> = { m: 1, km: 1000, ft: 0.3048, mi: 1609.34 };
 const NO_SUCH_UNIT = error('ERR unsupported unit provided. please use M, KM, FT, MI');
 
-/** Metres of a unit. */
+/** Parses a unit and returns its length in metres. */
 export function readUnit(word: string): number | ErrorReply {
   const name = optionOf(word);
   return Object.hasOwn(UNITS_M, name) ? (UNITS_M[name] as number) : NO_SUCH_UNIT;
 }
 
-/** A length in the unit that `unitM` metres make. */
+/** A radius in the requested unit, which is `unitM` metres long. */
 export interface Radius {
   readonly radius: number;
   readonly unitM: number;
@@ -61,7 +61,7 @@ export function readBox(widthWord: string, heightWord: string, unitWord: string)
   return typeof unitM === 'number' ? { width, height, unitM } : unitM;
 }
 
-/** Digits behind the point of a long double as shown to people. */
+/** Number of decimals in the human-readable form of a long double. */
 const DECIMALS = 17;
 
 /** Longitude and latitude with 17 decimals, trailing zeros left out. */
@@ -74,7 +74,7 @@ function coordinateReply(degrees: number): DoubleReply {
   return { double: text === '-0' ? '0' : text };
 }
 
-/** A distance with four decimals: plain text in either protocol. */
+/** Formats a distance with four decimals. It is a string in both RESP2 and RESP3. */
 export function printDistance(distance: number): string {
   return printFixed(distance, 4);
 }

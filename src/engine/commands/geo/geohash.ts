@@ -1,10 +1,11 @@
 /**
- * Geohashes: the globe cut in half by longitude and latitude `step` times each, the bits interleaved.
+ * Geohashes: the globe is halved `step` times by longitude and by latitude, and the bits are
+ * interleaved.
  *
- * A cell is kept as its two numbers, counted from the south-west; the score of a point is both numbers of 26
- * bits interleaved, latitude in the even bits. The outermost meridian and parallel themselves count as one
- * cell more, which does not fit the bits.
- * Source: redis 7.0.15, geohash.c; geohash_helper.c, geohashAlign52Bits.
+ * A cell is stored as its column and row, counted from the south-west. A point's score interleaves
+ * both 26-bit numbers, with the latitude in the even bits. The maximum longitude and latitude fall
+ * into one extra cell, which does not fit in those bits. Source: redis 7.0.15, geohash.c;
+ * geohash_helper.c, geohashAlign52Bits.
  */
 
 export interface Point {
@@ -19,13 +20,13 @@ export interface Cell {
   readonly step: number;
 }
 
-/** Halvings for the score of a point. */
+/** The precision of a point's score, in halvings. */
 export const STEP_MAX = 26;
 
 export const LONGITUDE_MAX = 180;
 /** The Mercator map ends at this latitude. */
 export const LATITUDE_MAX = 85.05112878;
-/** The pole, where geohashes outside Redis begin. */
+/** The latitude limit of standard geohashes, as used outside Redis. */
 const LATITUDE_POLE = 90;
 
 /** The cell of a point within the map, for a map that ends at `latitudeMax`. */
@@ -41,7 +42,7 @@ export function cellOf(
   return { column, row, step };
 }
 
-/** The cell `columns` east and `rows` north; around the globe both ways. */
+/** The cell `columns` east and `rows` north, wrapping around in both directions. */
 export function neighbour({ column, row, step }: Cell, columns: number, rows: number): Cell {
   const mask = 2 ** step - 1;
   return {
@@ -63,7 +64,7 @@ export function boundsOf({ column, row, step }: Cell): Bounds {
   const size = 2 ** step;
   const across = LONGITUDE_MAX - -LONGITUDE_MAX;
   const up = LATITUDE_MAX - -LATITUDE_MAX;
-  // Numbers of 32 bits wrap around: scores that are no geohash have cells so far out.
+  // The additions wrap at 32 bits, which matters for scores that are not valid geohashes.
   return {
     west: -LONGITUDE_MAX + (column / size) * across,
     east: -LONGITUDE_MAX + (((column + 1) >>> 0) / size) * across,
@@ -72,14 +73,14 @@ export function boundsOf({ column, row, step }: Cell): Bounds {
   };
 }
 
-/** Bits of a cell, latitude even and longitude odd. */
+/** Interleaves a cell's bits, with latitude in the even and longitude in the odd positions. */
 export function interleave({ column, row }: Cell): bigint {
   const low = spread(row & 0x1fff) | (spread(column & 0x1fff) << 1);
   const high = spread(row >>> 13) | (spread(column >>> 13) << 1);
   return (BigInt(high >>> 0) << 26n) | BigInt(low);
 }
 
-/** 14 bits at every second place. */
+/** Spreads 14 bits to the even bit positions. */
 function spread(value: number): number {
   let bits = value;
   bits = (bits | (bits << 8)) & 0x00ff00ff;
@@ -88,7 +89,7 @@ function spread(value: number): number {
   return (bits | (bits << 1)) & 0x55555555;
 }
 
-/** Every second one of 32 bits. */
+/** Extracts the even bits of a 32-bit number. */
 function gather(value: number): number {
   let bits = value & 0x55555555;
   bits = (bits | (bits >>> 1)) & 0x33333333;
@@ -97,14 +98,14 @@ function gather(value: number): number {
   return (bits | (bits >>> 8)) & 0xffff;
 }
 
-/** Scores from the cell's south-west corner on, until before the second. */
+/** The half-open range of scores that fall within a cell. */
 export function scoreRange(cell: Cell): readonly [from: number, to: number] {
   const shift = BigInt(2 * (STEP_MAX - cell.step));
   const bits = interleave(cell);
   return [Number(bits << shift), Number((bits + 1n) << shift)];
 }
 
-/** The middle of the cell that a score stands for, whatever the score. */
+/** The centre of the cell that a score encodes. Accepts any score. */
 export function pointOf(score: number): Point {
   const [high, low] = wordsOf(score);
   const row = (gather(low) | (gather(high) << 16)) >>> 0;
@@ -122,7 +123,10 @@ function clamp(value: number, max: number): number {
 
 const WORD = 2 ** 32;
 
-/** A double made an unsigned integer of 64 bits, as x86-64 does: its high and its low 32 bits. */
+/**
+ * Converts a double to an unsigned 64-bit integer as x86-64 does, and returns its high and low 32
+ * bits.
+ */
 function wordsOf(score: number): readonly [high: number, low: number] {
   if (score >= 0 && score <= Number.MAX_SAFE_INTEGER) {
     const whole = Math.trunc(score);
@@ -132,7 +136,7 @@ function wordsOf(score: number): readonly [high: number, low: number] {
   return [Number(bits >> 32n), Number(bits & 0xffff_ffffn)];
 }
 
-/** The processor gives this for numbers that do not fit. */
+/** The value that the CPU produces for numbers out of range. */
 const INDEFINITE = 2n ** 63n;
 
 function integerOf(score: number): bigint {
@@ -144,7 +148,10 @@ function integerOf(score: number): bigint {
 
 const ALPHABET = '0123456789bcdefghjkmnpqrstuvwxyz';
 
-/** The geohash that others use, whose map ends at the poles: ten letters and a zero for want of bits. */
+/**
+ * The standard geohash string, whose latitude range ends at the poles: ten characters plus a `0`,
+ * because there are no more bits.
+ */
 export function geohashText({ longitude, latitude }: Point): string {
   const bits = interleave(cellOf(longitude, latitude, STEP_MAX, LATITUDE_POLE));
   let text = '';

@@ -1,9 +1,8 @@
 /**
- * GEOSEARCH, GEORADIUS and their relatives: members near a place, shown or stored.
+ * GEOSEARCH, GEORADIUS and their variants: return or store the members near a location.
  *
- * Cells are looked into one after the other, each in the order of scores; that is the order of the answer
- * unless one is asked for.
- * Source: redis 7.0.15, geo.c, georadiusGeneric, geoGetPointsInRange.
+ * Cells are searched one after another, each in score order. The reply has that order unless the
+ * command requests sorting. Source: redis 7.0.15, geo.c, georadiusGeneric, geoGetPointsInRange.
  */
 
 import type { ServerExtension } from '../../server/Extension.ts';
@@ -32,13 +31,18 @@ function shapeOf(centre: Point, { radius, box, unitM }: Area): Shape {
   return { centre, box: boxM, radiusM: radius * unitM };
 }
 
-/** Members within the shape, in the order met. @param most stops there; 0 = all */
+/**
+ * The members within the shape, in search order.
+ *
+ * @param most the maximum number of results, or 0 for all
+ */
 function membersWithin(call: Call, zset: SortedSet, shape: Shape, most: number): Found[] {
   const found: Found[] = [];
   let before: readonly [number, number] | null = null;
   for (const [at, cell] of cellsFor(shape).entries()) {
     const range = scoreRange(cell);
-    // Around the globe neighbours may be the same cell. The first is not remembered.
+    // After wrapping around the globe, neighbours may be the same cell. The first cell is not
+    // compared.
     if (before !== null && before[0] === range[0] && before[1] === range[1]) continue;
     const from = zset.countBelow(range[0], false);
     const { members, scores } = zset.stretch(from, zset.countBelow(range[1], false) - from);
@@ -55,7 +59,7 @@ function membersWithin(call: Call, zset: SortedSet, shape: Shape, most: number):
   return found;
 }
 
-/** The members that a search answers with, nearest first if only some are asked for. */
+/** The members that a search returns. If their number is limited, the nearest come first. */
 function searchFor(call: Call, zset: SortedSet, search: Search): readonly Found[] {
   const { centre, area, count, isAny } = search;
   if (centre === null || area === null) return [];
@@ -129,7 +133,7 @@ const geosearchRows: readonly CommandSpec[] = [
   commandRow('geosearchstore', searches({ kind: 'searchStore', canStore: false })),
 ];
 
-/** GEO commands join a server: positions in sorted sets. */
+/** The server extension for GEO commands, which store positions in sorted sets. */
 export const geoExtension: ServerExtension = {
   name: 'geo',
   commands: [...geoMemberRows, ...geosearchRows],

@@ -1,5 +1,5 @@
 /**
- * The words of GEOSEARCH and of the older GEORADIUS: where, how far, what to answer, in which order.
+ * Parses the arguments of GEOSEARCH and the older GEORADIUS: centre, area, reply fields and order.
  *
  * Source: redis 7.0.15, geo.c, georadiusGeneric.
  */
@@ -10,7 +10,7 @@ import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { pointOf, type Point } from './geohash.ts';
 import { readBox, readPoint, readRadius, type Box, type Radius } from './geoWords.ts';
 
-/** Which of the commands it is. */
+/** Identifies the command variant. */
 export interface SearchForm {
   readonly kind: 'radius' | 'radiusByMember' | 'search' | 'searchStore';
   /** Whether STORE and STOREDIST are options. */
@@ -25,7 +25,7 @@ export interface Search {
   withPoint: boolean;
   isAny: boolean;
   order: 'none' | 'asc' | 'desc';
-  /** 0 = all. */
+  /** Maximum number of results, or 0 for all. */
   count: number;
   storeKey: string | null;
   storesDistance: boolean;
@@ -36,7 +36,7 @@ interface Centre {
   readonly isMember: boolean;
 }
 
-/** Lengths in the unit asked in, which `unitM` metres make. */
+/** The search area in the requested unit, which is `unitM` metres long. */
 export interface Area {
   readonly radius: number;
   readonly box: { readonly width: number; readonly height: number } | null;
@@ -46,10 +46,13 @@ export interface Area {
 const NO_SUCH_MEMBER = error('ERR could not decode requested zset member');
 const COUNT_NOT_POSITIVE = error('ERR COUNT must be > 0');
 const ANY_WITHOUT_COUNT = error('ERR the ANY argument requires COUNT argument');
-/** A stand-in for the centre when there is nothing to search in. */
+/** A placeholder centre for when the key does not exist. */
 const NOWHERE: Point = { longitude: 0, latitude: 0 };
 
-/** @param zset undefined = no such key: members are not looked up, but words still are read */
+/**
+ * @param zset undefined if the key does not exist; the arguments are still parsed, but members are
+ *   not looked up
+ */
 export function readSearch(
   argv: readonly string[],
   form: SearchForm,
@@ -86,7 +89,11 @@ function isSearch({ kind }: SearchForm): boolean {
   return kind === 'search' || kind === 'searchStore';
 }
 
-/** Reads what has its place. @returns position of the first option */
+/**
+ * Parses the positional arguments.
+ *
+ * @returns the index of the first option
+ */
 function readFixedWords(
   search: Search,
   argv: readonly string[],
@@ -97,7 +104,7 @@ function readFixedWords(
   if (kind === 'searchStore') return 3;
   const isByMember = kind === 'radiusByMember';
   const from = isByMember ? 5 : 6;
-  // Without a key the length is not even read.
+  // If the key does not exist, the radius is not parsed.
   if (isByMember && zset === undefined) return from;
   const point = isByMember
     ? memberPoint(zset, argv[2] as string)
@@ -116,7 +123,11 @@ function memberPoint(zset: SortedSet | undefined, member: string): Point | Error
   return score === undefined ? NO_SUCH_MEMBER : pointOf(score);
 }
 
-/** Reads one option that all forms have. @returns words read; null = none of these */
+/**
+ * Parses one option that all variants support.
+ *
+ * @returns the number of arguments consumed, or null if it is not such an option
+ */
 function readPlainOption(
   search: Search,
   argv: readonly string[],
@@ -152,7 +163,9 @@ function readStoreOption(
   return 2;
 }
 
-/** Reads an option for the centre or the distance. Each can be given in two ways, of which only one may be used. */
+/**
+ * Parses an option for the centre or the area. Each has two forms, of which only one may be used.
+ */
 function readSearchOption(
   search: Search,
   argv: readonly string[],
@@ -209,7 +222,7 @@ function setBox(search: Search, given: Box | ErrorReply): ErrorReply | null {
   return null;
 }
 
-/** Checks that are possible only when all words are read. */
+/** Runs the checks that need all arguments to have been parsed. */
 function checkSearch(search: Search, argv: readonly string[], form: SearchForm): ErrorReply | null {
   const { storeKey, withDistance, withHash, withPoint, centre, area, isAny, count } = search;
   if (storeKey !== null && (withDistance || withHash || withPoint)) {

@@ -1,9 +1,10 @@
 /**
- * Sine, cosine and arc sine, rounded as well as C's mathematics library does: right in nearly every last bit.
+ * Sine, cosine and arc sine with the accuracy of the C math library, which is nearly always correct
+ * to the last bit.
  *
- * Distances are stored as scores (STOREDIST) and shown with 17 digits, so the last bit is visible, and the
- * functions of JavaScript engines differ in it. Here the leading terms of the series are summed as pairs of
- * doubles, some 70 bits in all; the result is one rounding.
+ * Distances are stored as scores (STOREDIST) and shown with 17 digits, so the last bit is visible,
+ * and JavaScript engines disagree on it. Here the leading terms of each series are summed as pairs
+ * of doubles, about 70 bits in all, and rounded once.
  */
 import {
   add,
@@ -36,7 +37,7 @@ function factorial(n: number): number {
   return n <= 1 ? 1 : n * factorial(n - 1);
 }
 
-/** Sine of an angle up to a quarter of pi. */
+/** Sine of an angle up to pi/4. */
 function smallSine(x: Pair): Pair {
   const z = multiply(x, x);
   let sum = add(SIN_7, { high: z.high * tail(z.high, 9), low: 0 });
@@ -45,7 +46,7 @@ function smallSine(x: Pair): Pair {
   return add(x, multiply(multiply(x, z), sum));
 }
 
-/** Cosine of an angle up to a quarter of pi. */
+/** Cosine of an angle up to pi/4. */
 function smallCosine(x: Pair): Pair {
   const z = multiply(x, x);
   let sum = add(COS_6, { high: z.high * tail(z.high, 8), low: 0 });
@@ -54,7 +55,7 @@ function smallCosine(x: Pair): Pair {
   return add(ONE, multiply(z, sum));
 }
 
-/** Sine of x + quarters × pi/2, any number of quarters. */
+/** Sine of x + quarters × pi/2, for any integer `quarters`. */
 export function sineFrom(x: number, quarters: number): Pair {
   const turns = Math.round(x / HALF_PI.high);
   const { high, low } = productOf(turns, HALF_PI.high);
@@ -74,10 +75,10 @@ export function cosine(x: number): number {
   return sineFrom(x, 1).high;
 }
 
-/** Above this the arc sine of the rest to a right angle is taken. */
+/** Above this value, the arc sine is computed from the complementary angle. */
 const STEEP = 0.7;
 
-/** @param x 0 to 1; NaN beyond */
+/** @param x between 0 and 1; larger values give NaN */
 export function arcSine(x: number): number {
   if (!(x <= 1)) return NaN;
   if (x <= STEEP) return arcSineOf({ high: x, low: 0 }).high;
@@ -92,7 +93,7 @@ function rootOf(square: number): Pair {
   return { high, low: (square - whole - rest) / (2 * high) };
 }
 
-/** One step of Newton's method from a double that is nearly right. */
+/** Refines an approximate result with one step of Newton's method. */
 function arcSineOf(x: Pair): Pair {
   const near = Math.asin(x.high);
   const value = sineFrom(near, 0);

@@ -1,5 +1,5 @@
 /**
- * Hashes at keys: looking them up, changing them in place, with what that entails.
+ * Looks up hashes and modifies them in place, with the resulting side effects.
  *
  * Source: redis 7.0.15, t_hash.c, hashTypeLookupWriteOrCreate.
  */
@@ -14,7 +14,10 @@ import { selected } from '../../database/keyspaceSlice.ts';
 import { signalModifiedKey, lookupKeyRead, setKey } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 
-/** By their names: each change asks, and a look-up by a variable takes as long as the change. */
+/**
+ * Reads the limits by literal name, because every change needs them and a dynamic lookup would take
+ * as long as the change.
+ */
 function hashLimits({ numbers }: ServerState): HashLimits {
   return {
     entries: numbers['hash-max-listpack-entries'] ?? 0,
@@ -22,7 +25,7 @@ function hashLimits({ numbers }: ServerState): HashLimits {
   };
 }
 
-/** The hash of a record; undefined = no such key. */
+/** The hash in an entry, or undefined if the key does not exist. */
 export function hashOf(entry: Entry | undefined): Hash | undefined | ErrorReply {
   if (entry === undefined) return undefined;
   return entry.value instanceof Hash ? entry.value : Errors.wrongType;
@@ -34,11 +37,11 @@ export function readHash(call: Call): Hash | undefined | ErrorReply {
 }
 
 /**
- * Sets fields of the hash at a key, which is made if it is not there, and announces it.
+ * Sets fields of the hash at a key, creating it if necessary, and sends the keyspace notification.
  *
- * @param entry the key's record, which holds a hash
+ * @param entry the key's entry, which holds a hash
  * @param flat field, value, field, value, …; at least one pair
- * @returns fields that are new
+ * @returns the number of new fields
  */
 export function setFields(
   call: Call,

@@ -86,7 +86,7 @@ const hashReadRows: readonly CommandSpec[] = [
   commandRow('hscan', hscan),
 ];
 
-/** Hashes join a server. */
+/** The server extension for hashes. */
 export const hashesExtension: ServerExtension = {
   name: 'hashes',
   commands: [...hashReadRows, ...hashWriteRows, ...hrandfieldRows],

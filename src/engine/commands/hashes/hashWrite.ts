@@ -1,9 +1,8 @@
 /**
- * Fields set, deleted and counted up.
+ * Commands that set, delete and increment hash fields.
  *
- * HINCRBYFLOAT reaches replicas as HSET, so that all of them hold the same digits.
- * Source: redis 7.0.15, t_hash.c, hsetCommand, hsetnxCommand, hdelCommand, hincrbyCommand,
- * hincrbyfloatCommand.
+ * HINCRBYFLOAT is propagated as HSET, so that all replicas store the same digits. Source: redis
+ * 7.0.15, t_hash.c, hsetCommand, hsetnxCommand, hdelCommand, hincrbyCommand, hincrbyfloatCommand.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import { Hash } from '../../keyspace/Hash.ts';
@@ -58,7 +57,7 @@ function hdel(call: Call): Reply {
   if (!(hash instanceof Hash)) return hash ?? 0;
   chargeElements(call.server, argv.length - 2);
   const fields = argv.slice(2);
-  // A hash that copies share is not made one's own for nothing.
+  // Avoid copying a shared hash when nothing would change.
   if (!fields.some((field) => hash.has(field))) return 0;
   let left = 0;
   const deleted = changeInPlace<Hash, number>(call, key, entry as Entry, (own) => {

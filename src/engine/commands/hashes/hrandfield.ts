@@ -1,9 +1,9 @@
 /**
- * HRANDFIELD: fields at random, alone or with their values.
+ * HRANDFIELD: random fields, optionally with their values.
  *
- * A positive count gives different fields: of a listpack, or when a third of them is wanted, in the hash's
- * order. A negative one draws again and again.
- * Source: redis 7.0.15, t_hash.c, hrandfieldCommand, hrandfieldWithCountCommand.
+ * A positive count returns distinct fields. They are in the hash's order for a listpack, or if
+ * more than a third of the fields are requested. A negative count samples with replacement. Source:
+ * redis 7.0.15, t_hash.c, hrandfieldCommand, hrandfieldWithCountCommand.
  */
 import { Hash } from '../../keyspace/Hash.ts';
 import { INT64_MAX } from '../../keyspace/integers.ts';
@@ -61,7 +61,7 @@ function drawFields(call: Call, hash: Hash, count: number): readonly string[] {
   return Array.from({ length: count }, () => names[below(names.length)] as string);
 }
 
-/** Pairs: an array each in RESP3, flat in RESP2. */
+/** Field and value pairs: nested arrays in RESP3, a flat array in RESP2. */
 function withValues(call: Call, hash: Hash, fields: readonly string[]): Reply {
   const valueOf = (field: string): string => hash.get(field) ?? '';
   if (call.client.resp === 3) return fields.map((field) => [field, valueOf(field)]);

@@ -1,5 +1,5 @@
 /**
- * How many different elements 16384 registers have seen, after Otmar Ertl's improved estimator.
+ * Estimates the cardinality from 16384 registers, using Otmar Ertl's improved estimator.
  *
  * Source: redis 7.0.15, hyperloglog.c, hllCount, hllTau, hllSigma.
  */
@@ -39,7 +39,7 @@ function sigma(share: number): number {
   return sum;
 }
 
-/** The estimate; the smallest 64-bit integer when it has no bounds. */
+/** The cardinality estimate, or the smallest 64-bit integer if it is infinite. */
 export function estimate(registers: Uint8Array): bigint {
   const counts = new Uint32Array(64);
   for (let i = 0; i < REGISTERS; i++) {

@@ -1,19 +1,19 @@
 /**
- * MurmurHash64A, of which HyperLogLog takes a register's index and a run of zeros.
+ * MurmurHash64A, from which HyperLogLog derives a register index and a run of zeros.
  *
- * 64-bit numbers are two 32-bit halves in module variables: nothing is allocated.
- * Source: redis 7.0.15, hyperloglog.c, MurmurHash64A, hllPatLen.
+ * 64-bit numbers are held as two 32-bit halves in module variables, to avoid allocation. Source:
+ * redis 7.0.15, hyperloglog.c, MurmurHash64A, hllPatLen.
  */
 const SEED = 0xadc83b19;
 const MULTIPLIER_LOW = 0x5bd1e995;
 const MULTIPLIER_HIGH = 0xc6a4a793;
-/** Bits of the high half that fall out of the shift by 47. */
+/** The shift applied to the high half in a 64-bit shift by 47. */
 const SHIFT = 47 - 32;
 
 let low = 0;
 let high = 0;
 
-/** (low, high) times the multiplier, its lower 64 bits. */
+/** Multiplies (low, high) by the multiplier, modulo 2^64. */
 function multiply(): void {
   const a = low & 0xffff;
   const b = low >>> 16;
@@ -71,7 +71,7 @@ function hash(text: string): void {
   fold();
 }
 
-/** The last bytes, fewer than eight. */
+/** Mixes in the remaining bytes, of which there are fewer than eight. */
 function addRest(text: string, from: number): void {
   for (let i = from; i < text.length; i++) {
     const place = i - from;
@@ -81,14 +81,14 @@ function addRest(text: string, from: number): void {
   multiply();
 }
 
-/** HLL_P, HLL_Q: bits of the index, and of the rest. */
+/** HLL_P and HLL_Q: the number of hash bits for the index and for the run. */
 const INDEX_BITS = 14;
 const RUN_BITS = 50;
 
 export interface Pattern {
   /** Register, 0..16383. */
   readonly index: number;
-  /** Zeros at the start of the rest, and one; 1..51. */
+  /** One plus the length of the run of zeros in the remaining bits: 1..51. */
   readonly run: number;
 }
 

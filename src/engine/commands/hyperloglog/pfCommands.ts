@@ -37,7 +37,7 @@ import { emptySparse, raiseFromSparse, setSparse } from './sparse.ts';
 const INVALID = error('WRONGTYPE Key is not a valid HyperLogLog string value.');
 export const CORRUPT = error('INVALIDOBJ Corrupted HLL object detected');
 
-/** The text of a key's HyperLogLog, or the refusal. */
+/** The string of a key's HyperLogLog, or an error if it is not one. */
 export function readHyperLogLog({ value }: Entry): string | ErrorReply {
   if (!isString(value)) return Errors.wrongType;
   if (typeof value === 'number' || value instanceof LongInteger) return INVALID;
@@ -45,27 +45,30 @@ export function readHyperLogLog({ value }: Entry): string | ErrorReply {
   return isHyperLogLog(text) ? text : INVALID;
 }
 
-/** Brings registers up to those of a HyperLogLog; false = it is corrupt. */
+/** Merges a HyperLogLog into `registers` by taking the maximum. Returns false if it is corrupt. */
 function raise(text: string, registers: Uint8Array): boolean {
   if (isSparse(text)) return raiseFromSparse(text, registers);
   raiseFromDense(text, registers);
   return true;
 }
 
-/** The registers of a HyperLogLog; null = it is corrupt. */
+/** The registers of a HyperLogLog, or null if it is corrupt. */
 export function registersOf(text: string): Uint8Array | null {
   const registers = new Uint8Array(REGISTERS);
   return raise(text, registers) ? registers : null;
 }
 
-/** The same as dense; null = it is corrupt. */
+/** Converts a HyperLogLog to the dense encoding, or returns null if it is corrupt. */
 export function toDense(text: string): string | null {
   if (!isSparse(text)) return text;
   const registers = registersOf(text);
   return registers === null ? null : withBody(text, Encoding.dense, denseBody(registers));
 }
 
-/** The text with a register raised, the same text if it was as high; null = it is corrupt. */
+/**
+ * Returns the string with a register raised to `value`, unchanged if it was already that high, or
+ * null if it is corrupt.
+ */
 function raised(text: string, index: number, value: number, bytesMax: number): string | null {
   let dense = text;
   if (isSparse(text)) {
@@ -80,8 +83,8 @@ function raised(text: string, index: number, value: number, bytesMax: number): s
 }
 
 /**
- * Source: redis 7.0.15, db.c, dbUnshareStringValue: a string that may be changed in place is `raw` from then
- * on, and what was changed before an error was noticed stays.
+ * Stores the string as `raw`, as Redis does before modifying one in place. Changes made before an
+ * error was detected are kept. Source: redis 7.0.15, db.c, dbUnshareStringValue.
  */
 export function keepRaw(call: Call, key: string, old: Entry, text: string): void {
   if (old.isRaw && text === old.value) return;
@@ -153,11 +156,11 @@ function numberReply(value: bigint): Reply {
 
 interface Union {
   readonly registers: Uint8Array;
-  /** One of the sources was dense. */
+  /** Whether any source was dense. */
   readonly isDense: boolean;
 }
 
-/** The highest registers of all keys from word `from` on. */
+/** The register-wise maximum of all keys from argument `from` on. */
 function mergeAll(call: Call, from: number): Union | ErrorReply {
   const registers = new Uint8Array(REGISTERS);
   let isDense = false;
@@ -183,13 +186,16 @@ function pfmerge(call: Call): Reply {
   if (typeof held !== 'string') return held;
   const bytesMax = configNumber(server, 'hll-sparse-max-bytes');
   store(call, key, old, outdate(mergedText(held, union, bytesMax)));
-  // There is no event of its own: it is taken for a PFADD of many.
+  // PFMERGE has no event of its own and is reported as `pfadd`.
   notifyKeyspaceEvent(call.world, server, NotifyClass.string, 'pfadd', call.client.db, key);
   server.dirty++;
   return OK;
 }
 
-/** The union in the target's encoding: sparse while it was, no source was dense, and it fits. */
+/**
+ * Encodes the union for the target. It stays sparse if the target was sparse, no source was dense,
+ * and the result fits.
+ */
 function mergedText(target: string, { registers, isDense }: Union, bytesMax: number): string {
   const dense = (): string => withBody(target, Encoding.dense, denseBody(registers));
   if (isDense || !isSparse(target)) return dense();

@@ -1,5 +1,5 @@
 /**
- * PFDEBUG: looking into a HyperLogLog.
+ * PFDEBUG: inspects a HyperLogLog.
  *
  * Source: redis 7.0.15, hyperloglog.c, pfdebugCommand.
  */
@@ -21,7 +21,10 @@ interface Subject {
   readonly text: string;
 }
 
-/** Makes a sparse one dense: propagated, and no change to who watches the key. */
+/**
+ * Converts a sparse HyperLogLog to dense. The change is propagated but does not affect clients that
+ * WATCH the key.
+ */
 function densify({ call, entry, text }: Subject): string | null {
   if (!isSparse(text)) return text;
   const dense = toDense(text);
@@ -71,7 +74,7 @@ function pfdebug(call: Call): Reply {
 
 const pfdebugRows: readonly CommandSpec[] = [commandRow('pfdebug', pfdebug)];
 
-/** HyperLogLog joins a server. */
+/** The server extension for HyperLogLog. */
 export const hyperloglogExtension: ServerExtension = {
   name: 'hyperloglog',
   commands: [...pfRows, ...pfdebugRows],

@@ -1,8 +1,8 @@
 /**
- * The value of a HyperLogLog: a string of a header and 16384 registers of 6 bits.
+ * The HyperLogLog format: a string with a header and 16384 registers of 6 bits.
  *
- * The header is `HYLL`, the encoding, three unused bytes and the cached cardinality, lowest byte first, whose
- * highest bit says that it is out of date. Dense registers follow one another from the lowest bit on.
+ * The header has `HYLL`, the encoding, three unused bytes and the little-endian cached cardinality,
+ * whose highest bit marks it as stale. Dense registers are packed starting from the lowest bit.
  * Source: redis 7.0.15, hyperloglog.c, hllhdr, HLL_DENSE_GET_REGISTER, HLL_DENSE_SET_REGISTER.
  */
 export const REGISTERS = 16_384;
@@ -28,7 +28,7 @@ export function isSparse(text: string): boolean {
   return text.charCodeAt(ENCODING_AT) === Encoding.sparse;
 }
 
-/** The same header before other registers. */
+/** Builds a HyperLogLog from an existing header, an encoding and a new body. */
 export function withBody(header: string, encoding: number, body: string): string {
   return (
     header.slice(0, ENCODING_AT) +
@@ -42,7 +42,7 @@ export function newHeader(): string {
   return `${MAGIC}${String.fromCharCode(Encoding.sparse)}${'\0'.repeat(11)}`;
 }
 
-/** The cardinality is no longer that of the registers. */
+/** Marks the cached cardinality as stale. */
 export function outdate(text: string): string {
   const last = text.charCodeAt(HEADER_BYTES - 1);
   if ((last & OUTDATED) !== 0) return text;
@@ -95,12 +95,15 @@ export function setDenseRegister(text: string, index: number, value: number): st
   return text.slice(0, byte) + bytes + text.slice(byte + bytes.length);
 }
 
-/** Brings registers up to those of a dense HyperLogLog. Three bytes hold four of them. */
+/**
+ * Merges a dense HyperLogLog into `registers` by taking the maximum. Three bytes hold four
+ * registers.
+ */
 export function raiseFromDense(text: string, registers: Uint8Array): void {
   for (let index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
     const bits =
       text.charCodeAt(at) | (text.charCodeAt(at + 1) << 8) | (text.charCodeAt(at + 2) << 16);
-    // Most are zero at first, and equal later.
+    // Most registers are zero at first, and later most are already as high.
     if (bits === 0) continue;
     for (let i = 0; i < 4; i++) {
       const value = (bits >> (6 * i)) & 63;

@@ -11,9 +11,9 @@ import { HEADER_BYTES, newHeader, REGISTERS } from './registers.ts';
 const ZERO_RUN_MAX = 64;
 const XZERO_RUN_MAX = 16_384;
 const VALUE_RUN_MAX = 4;
-/** The largest value that VAL can say. */
+/** The largest value that VAL can encode. */
 const VALUE_MAX = 32;
-/** Opcodes looked at for neighbours to merge. */
+/** Number of opcodes that are examined for adjacent runs to merge. */
 const MERGE_OPCODES = 5;
 
 export function emptySparse(): string {
@@ -21,7 +21,7 @@ export function emptySparse(): string {
 }
 
 interface Opcode {
-  /** Registers. */
+  /** Number of registers in the run. */
   readonly run: number;
   /** 0 for runs of zeros. */
   readonly value: number;
@@ -51,7 +51,10 @@ function runOf(value: number, run: number): string {
   return value === 0 ? zeros(run) : values(value, run);
 }
 
-/** Registers as bytes, each at least what is in `registers`; false = the opcodes do not add up. */
+/**
+ * Merges a sparse HyperLogLog into `registers` by taking the maximum. Returns false if the run
+ * lengths do not add up.
+ */
 export function raiseFromSparse(text: string, registers: Uint8Array): boolean {
   let index = 0;
   for (let at = HEADER_BYTES; at < text.length;) {
@@ -71,7 +74,8 @@ export type SparseOutcome = 'unchanged' | 'corrupt' | 'tooBig' | { readonly text
 /**
  * Sets a register to `value` if it is lower.
  *
- * @param bytesMax hll-sparse-max-bytes: a longer string is too big, and so is a value over 32
+ * @param bytesMax hll-sparse-max-bytes; the result is `tooBig` for a longer string or a value over
+ *   32
  */
 export function setSparse(
   text: string,
@@ -91,16 +95,16 @@ export function setSparse(
   const grown = split.length - opcode.bytes;
   if (grown > 0 && text.length + grown > bytesMax) return 'tooBig';
   const changed = text.slice(0, at) + split + text.slice(at + opcode.bytes);
-  // A last opcode that lacks its second byte leaves no room for one.
+  // If the last opcode is missing its second byte, the result must not gain one.
   return { text: merged(changed.slice(0, text.length + grown), previous) };
 }
 
 interface Found {
   /** Offset of the opcode that covers the register. */
   readonly at: number;
-  /** The first register that it covers. */
+  /** The first register that the opcode covers. */
   readonly first: number;
-  /** Offset of the opcode before; the first one's own if there is none. */
+  /** Offset of the previous opcode, or of this one if it is the first. */
   readonly previous: number;
 }
 
@@ -117,7 +121,7 @@ function find(text: string, index: number): Found | null {
   return null;
 }
 
-/** Joins neighbours of one value from the opcode at `from` on, as far as a few opcodes. */
+/** Merges adjacent runs of the same value, examining a few opcodes starting at `from`. */
 function merged(text: string, from: number): string {
   let joined = text;
   let at = from;

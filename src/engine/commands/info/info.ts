@@ -1,5 +1,6 @@
 /**
- * INFO: sections in Redis's order, whoever provides them; of two with one name the later extension's.
+ * INFO: collects the sections from all extensions, in Redis's order. If two have the same name, the
+ * later extension wins.
  *
  * Source: redis 7.0.15, server.c, infoCommand, genRedisInfoString.
  */
@@ -29,7 +30,10 @@ const ORDER: readonly string[] = [
   'sentinel',
 ];
 
-/** Text of the wanted sections; none named = the default ones. For inspectors too: nothing is changed. */
+/**
+ * The text of the requested sections, or of the default ones if none is named. It has no side
+ * effects, so inspectors can use it.
+ */
 export function infoText(world: World, server: ServerState, wanted: readonly string[]): string {
   const names = new Set(wanted.map(optionOf));
   const isAll = names.has('all') || names.has('everything');

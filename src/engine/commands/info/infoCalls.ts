@@ -1,6 +1,6 @@
 /**
- * INFO commandstats, errorstats and latencystats: what was called, refused and answered with an error, and
- * how long calls took.
+ * INFO commandstats, errorstats and latencystats: counts of calls, rejections and errors, and call
+ * durations.
  *
  * Source: redis 7.0.15, server.c, genRedisInfoStringCommandStats, genRedisInfoStringLatencyStats.
  */
@@ -31,7 +31,7 @@ function latencyLines(_world: World, server: ServerState): string[] {
   const percentiles = splitAtSpaces(configText(server, 'latency-tracking-info-percentiles'));
   return (
     called(server)
-      // The duration of one that waits is counted when it is answered.
+      // A blocked command's duration is recorded only when it completes.
       .filter(({ lastCalls }) => lastCalls > 0)
       .map((stats) => {
         const durations = durationsAt(stats, percentiles.map(Number));

@@ -1,5 +1,6 @@
 /**
- * INFO memory: estimates from the sizes of keys and values; allocator figures are typical ratios.
+ * INFO memory. Values are estimated from the sizes of keys and values, and the allocator metrics
+ * use typical ratios.
  *
  * Source: redis 7.0.15, server.c, genRedisInfoString; object.c, getMemoryOverheadData.
  */
@@ -26,7 +27,7 @@ function humanBytes(bytes: number): string {
   return `${value.toFixed(2)}${units[unit] as string}`;
 }
 
-/** A size and the same for people. */
+/** The INFO lines for a size in bytes and in human-readable form. */
 function both(name: string, bytes: number): string[] {
   return [`${name}:${bytes}`, `${name}_human:${humanBytes(bytes)}`];
 }
@@ -57,7 +58,7 @@ export function memoryLines(world: World, server: ServerState): string[] {
   ];
 }
 
-/** Tables and records of keys: what the dataset costs beside keys and values. */
+/** Memory overhead of the hash tables and entries, excluding keys and values. */
 function tableOverhead(server: ServerState): number {
   let bytes = 0;
   for (const db of server.keyspace.databases) bytes += db.overheadBytes;
@@ -105,7 +106,7 @@ function fragmentationLines(used: number): string[] {
   ];
 }
 
-/** Clients are counted from the cron's first look on. */
+/** A client's memory is counted only once the cron has visited it. */
 const COUNTED_US = 100_000;
 
 function normalClients(server: ServerState): number {

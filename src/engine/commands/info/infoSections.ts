@@ -1,6 +1,6 @@
 /**
- * INFO sections about the server itself. Lines and their order are 7.0.15's; what has no meaning in a
- * simulation has the value that an idle server shows.
+ * INFO sections about the server itself. The lines and their order match 7.0.15. Fields that are
+ * not simulated have the value of an idle server.
  *
  * Source: redis 7.0.15, server.c, genRedisInfoString.
  */
@@ -25,7 +25,7 @@ import { rate } from './metrics.ts';
 
 const LRU_CLOCK_MAX = 2 ** 24;
 
-/** Ticks of serverCron in a second: a Sentinel draws them anew each time. */
+/** The current serverCron frequency. A Sentinel randomizes it on every tick. */
 function presentHz(server: ServerState): number {
   return isSentinel(server) ? Math.floor(1000 / server.tickMs) : hzOf(server);
 }
@@ -81,7 +81,7 @@ function clientLines(world: World, server: ServerState): string[] {
   ];
 }
 
-/** Shown until persistence provides its own. */
+/** A default section, which the persistence extension replaces. */
 function persistenceLines(_world: World, server: ServerState): string[] {
   return [
     `loading:${server.isLoading ? 1 : 0}`,
@@ -129,7 +129,7 @@ function statsLines(_world: World, server: ServerState): string[] {
   ];
 }
 
-/** Tests assemble servers that evict nothing. */
+/** Some tests assemble servers without the eviction extension. */
 function evictionLines(server: ServerState): string[] {
   const hasEviction = server.eviction !== undefined;
   const { total, current } = hasEviction ? exceededMs(server) : { total: 0, current: 0 };
@@ -173,7 +173,10 @@ function activityLines(server: ServerState): string[] {
   ];
 }
 
-/** Share of CPU time spent in the kernel (reads and writes of sockets), of a loaded server. */
+/**
+ * The fraction of a loaded server's CPU time that is spent in the kernel, on socket reads and
+ * writes.
+ */
 const SYSTEM_SHARE = 0.55;
 
 function cpuLines(_world: World, server: ServerState): string[] {

@@ -1,5 +1,5 @@
 /**
- * Rates that INFO calls instantaneous: the mean of 16 samples taken every 100 ms.
+ * INFO's instantaneous rates: the mean of 16 samples taken every 100 ms.
  *
  * Source: redis 7.0.15, server.c, trackInstantaneousMetric, getInstantaneousMetric.
  */
@@ -10,7 +10,7 @@ import { serverNowUs, type ServerState, type ServerStats } from '../../server/Se
 const SAMPLES = 16;
 const PERIOD_MS = 100;
 
-/** The counters, in the order of their places in a sample. */
+/** The sampled counters, in their order within a sample. */
 const COUNTERS = [
   'commandsProcessed',
   'netInputBytes',
@@ -25,15 +25,15 @@ type Counter = (typeof COUNTERS)[number];
 export interface Metrics {
   /** The counters' values when the latest sample was taken. */
   counted: number[];
-  /** When that was, µs. */
+  /** Time of the latest sample, in µs. */
   sampledUs: number;
-  /** Tick of serverCron that took it; ticks that had nothing to count are skipped. */
+  /** The serverCron tick of the latest sample. Ticks with nothing to count are skipped. */
   sampledTick: number;
-  /** Number of the latest sample; ticks that were skipped have theirs. */
+  /** Number of the latest sample. Skipped ticks consume numbers too. */
   latest: number;
-  /** The newest of those that were taken, each at the place of its number, and these numbers. */
+  /** The numbers of the most recent samples that were taken, in a ring indexed by number. */
   taken: number[];
-  /** Their rates per second. */
+  /** The per-second rates of those samples. */
   samples: number[];
 }
 
@@ -43,7 +43,7 @@ declare module '../../server/ServerState.ts' {
   }
 }
 
-/** All zero, as at the start and after CONFIG RESETSTAT. */
+/** Creates zeroed metrics, as at startup and after CONFIG RESETSTAT. */
 export function createMetrics(server: ServerState, sinceUs = server.startedUs): Metrics {
   return {
     counted: COUNTERS.map(() => 0),
@@ -55,7 +55,10 @@ export function createMetrics(server: ServerState, sinceUs = server.startedUs): 
   };
 }
 
-/** Every 100 ms. Ticks that have nothing to count are skipped: a sample that was not taken is zero. */
+/**
+ * Takes a sample every 100 ms. Ticks with nothing to count are skipped, and a skipped sample counts
+ * as zero.
+ */
 export function sampleMetrics(_world: World, server: ServerState): void {
   if ((server.idle & COUNTED) !== 0) return;
   if (hasNothingToCount(server)) {
@@ -70,7 +73,8 @@ export function sampleMetrics(_world: World, server: ServerState): void {
   metrics.taken[metrics.latest % SAMPLES] = metrics.latest;
   const nowUs = serverNowUs(server);
   const elapsedMs = Math.floor((nowUs - metrics.sampledUs) / 1000);
-  // By name: looking fields up by a variable takes an engine longer than all the rest.
+  // Fields are read by name, because dynamic lookups would take longer than the rest of this
+  // function.
   sample(metrics, 0, stats.commandsProcessed, elapsedMs);
   sample(metrics, 1, stats.netInputBytes, elapsedMs);
   sample(metrics, 2, stats.netOutputBytes, elapsedMs);
@@ -80,7 +84,7 @@ export function sampleMetrics(_world: World, server: ServerState): void {
   metrics.sampledTick = server.cronLoops;
 }
 
-/** One counter's part of a sample. */
+/** Samples one counter. */
 function sample(metrics: Metrics, place: number, value: number, elapsedMs: number): void {
   const grown = Math.max(0, value - (metrics.counted[place] as number));
   metrics.samples[(metrics.latest % SAMPLES) * WIDTH + place] =
@@ -103,7 +107,7 @@ function skippedTicks({ metrics, tickMs }: ServerState, nextTick: number): numbe
   return tickMs < PERIOD_MS ? 0 : Math.min(SAMPLES, nextTick - 1 - metrics.sampledTick);
 }
 
-/** Per second, whole. */
+/** A counter's rate per second, as an integer. */
 export function rate(server: ServerState, counter: Counter): number {
   const { samples, taken, latest } = server.metrics;
   const place = COUNTERS.indexOf(counter);

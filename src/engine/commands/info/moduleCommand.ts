@@ -1,5 +1,5 @@
 /**
- * MODULE, as a server answers it that has no modules and finds no file of one.
+ * MODULE, on a server that has no modules loaded and finds no module files.
  *
  * Source: redis 7.0.15, module.c, moduleCommand, moduleLoad, parseLoadexArguments.
  */

@@ -1,17 +1,18 @@
 /**
- * What scripts and functions take, for INFO memory. Source: redis 7.0.15, eval.c, evalScriptsMemory; functions.c,
- * functionsMemoryOverhead.
+ * Memory used by scripts and functions, for INFO memory. Source: redis 7.0.15, eval.c,
+ * evalScriptsMemory; functions.c, functionsMemoryOverhead.
  *
- * Differs from Redis: a Lua counts as an empty one and the length of its texts; none of this is part of used_memory.
+ * Differs from Redis: a Lua state counts as an empty one plus the length of its source code, and
+ * none of this is included in used_memory.
  */
 import { BUCKET_BYTES, bucketsFor, sdsBytes } from '../../keyspace/memory.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 
-/** Measured on 7.0.15: each Lua when it is new, and what the engine of functions takes beside it. */
+/** Measured on 7.0.15: the size of each new Lua state, and the overhead of the functions engine. */
 const EVAL_LUA_BYTES = 32_768;
 const FUNCTIONS_LUA_BYTES = 33_792;
 const ENGINE_BYTES = 200;
-/** Records and names: of a script, a library, a function. */
+/** Overhead of the record and name of a script, a library and a function. */
 const SCRIPT_BYTES = 88;
 const LIBRARY_BYTES = 40;
 const FUNCTION_BYTES = 88;

@@ -1,4 +1,4 @@
-/** The server about itself: CONFIG, INFO, COMMAND, DEBUG, and its directives. */
+/** The server extension for CONFIG, INFO, COMMAND, DEBUG and the server's directives. */
 import { CronOrder, type ServerExtension } from '../../server/Extension.ts';
 import { commandRows } from '../command/commandCommand.ts';
 import { configRows } from '../config/configCommand.ts';
@@ -31,6 +31,6 @@ export const serverCommandsExtension: ServerExtension = {
     server.metrics = createMetrics(server);
     server.config.set('port', String(world.processes[server.process]?.port ?? 0));
   },
-  // The rates are sampled before anything else of the cron.
+  // The rates are sampled before all other cron steps.
   cron: [{ at: CronOrder.clients - 1, step: sampleMetrics }],
 };

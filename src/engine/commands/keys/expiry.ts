@@ -1,8 +1,8 @@
 /**
- * Times to live: EXPIRE and its relatives, TTL and its relatives.
+ * Expiry commands: EXPIRE, TTL and their variants.
  *
- * Replicas get absolute times (`PEXPIREAT`), or DEL for a moment in the past.
- * Differs from Redis: moments beyond 2^53 ms (the year 287396) are kept to the nearest double.
+ * They are propagated with absolute times (`PEXPIREAT`), or as DEL if the time is in the past.
+ * Differs from Redis: times beyond 2^53 ms (the year 287396) are rounded to the nearest double.
  * Source: redis 7.0.15, expire.c, expireGenericCommand, ttlGenericCommand.
  */
 import { INT64_MAX, INT64_MIN, parseInteger64 } from '../../keyspace/integers.ts';
@@ -44,7 +44,9 @@ function parseConditions(argv: readonly string[]): Conditions | ErrorReply {
   return found;
 }
 
-/** Whether the conditions allow `whenMs`; a key without a time to live counts as living for ever. */
+/**
+ * Whether the conditions allow `whenMs`. A key without an expiry counts as having an infinite TTL.
+ */
 function allows(conditions: Conditions, entry: Entry, whenMs: number): boolean {
   const { expireMs } = entry;
   const isTimed = expireMs !== NO_EXPIRE;
@@ -54,7 +56,9 @@ function allows(conditions: Conditions, entry: Entry, whenMs: number): boolean {
   return !(conditions.lt && isTimed && whenMs >= expireMs);
 }
 
-/** Absolute wall ms of the second word; null = beyond 64 bits. */
+/**
+ * Converts the time argument to absolute wall-clock ms, or returns null if it overflows 64 bits.
+ */
 function whenOf(amount: bigint, isSeconds: boolean, baseMs: number): number | null {
   if (isSeconds && (amount > INT64_MAX / 1000n || amount < INT64_MIN / 1000n)) return null;
   const ms = isSeconds ? amount * 1000n : amount;
@@ -99,8 +103,9 @@ function ttlGeneric(call: Call, isMs: boolean, isAbsolute: boolean): Reply {
 }
 
 /**
- * The TTL up to a moment that a double does not hold to the ms. The last one of 64 bits, which means never, is exact.
- * Differs from Redis: others beyond the year 287396 are rounded.
+ * The TTL for an expiry time that a double cannot hold to the millisecond. The largest 64-bit
+ * value, which means never, is exact. Differs from Redis: other times beyond the year 287396 are
+ * rounded.
  */
 function farTtl(expireMs: number, baseMs: bigint, isMs: boolean): Reply {
   const when = BigInt(expireMs);

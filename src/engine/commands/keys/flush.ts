@@ -1,5 +1,5 @@
 /**
- * FLUSHDB and FLUSHALL. Both go to the replicas even if there was nothing to remove.
+ * FLUSHDB and FLUSHALL. Both are propagated even if there was nothing to remove.
  *
  * Source: redis 7.0.15, db.c, flushdbCommand, flushallCommand.
  */
@@ -15,7 +15,7 @@ import { flushAll, flushDatabase } from '../../database/lookup.ts';
 
 const FREED_KEY_COST = 0.4;
 
-/** Whether these are the words of a flush, and not a syntax error. */
+/** Whether these are valid arguments for a flush command. */
 export function isFlush(argv: readonly string[]): boolean {
   if (argv.length === 1) return true;
   return argv.length === 2 && (isOption(argv[1], 'sync') || isOption(argv[1], 'async'));

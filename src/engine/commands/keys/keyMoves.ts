@@ -1,5 +1,5 @@
 /**
- * Keys that change their name or their database.
+ * Commands that rename, copy or move keys, and SWAPDB.
  *
  * Source: redis 7.0.15, db.c, renameGenericCommand, copyCommand, moveCommand, swapdbCommand.
  */
@@ -32,7 +32,7 @@ function announce(call: Call, event: string, db: Database, key: string): void {
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.generic, event, db.index, key);
 }
 
-/** Adds a key that is not there, as another's record is; `lru`: its access bits. */
+/** Adds a new key with the expiry and encoding of another entry. `lru` holds its access bits. */
 function addKey(
   call: Call,
   db: Database,
@@ -110,7 +110,7 @@ function copy(call: Call): Reply {
     dbDelete(server, target, to);
   }
   const { value } = entry;
-  // The copy of a shared integer is an object of its own.
+  // The copy of a shared integer is a separate object.
   const isRaw = entry.isRaw || typeof value === 'number';
   addKey(call, target, to, duplicate(value), { ...entry, isRaw }, freshAccess(server));
   signalModifiedKey(call.server, target, to);

@@ -1,5 +1,5 @@
 /**
- * Commands about keys whatever they hold.
+ * Commands that work on keys of any type.
  *
  * Source: redis 7.0.15, db.c.
  */
@@ -23,7 +23,7 @@ import { selected } from '../../database/keyspaceSlice.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { dice } from './sampling.ts';
 
-/** @param isLazy memory is given back in the background */
+/** @param isLazy whether the memory is freed in the background */
 function del(call: Call, isLazy: boolean): Reply {
   let deleted = 0;
   for (let i = 1; i < call.argv.length; i++) {
@@ -40,7 +40,10 @@ function del(call: Call, isLazy: boolean): Reply {
   return deleted;
 }
 
-/** DEL expires like a reader: on a replica an expired key is not deleted but still counts as there. */
+/**
+ * DEL handles expiry like a read. On a replica, an expired key is not removed by the lookup and
+ * still counts as present.
+ */
 function lookupToDelete(call: Call, key: string): Entry | undefined {
   const db = selected(call);
   const entry = db.get(key);
@@ -80,7 +83,9 @@ function keys(call: Call): Reply {
   return found;
 }
 
-/** Picks before a replica whose keys all have a time to live gives up and returns an expired one. */
+/**
+ * Number of tries before a replica whose keys all have a TTL gives up and returns an expired key.
+ */
 const RANDOM_TRIES = 100;
 
 function randomkey(call: Call): Reply {

@@ -1,4 +1,4 @@
-/** Keys, strings, times to live: the databases join a server. */
+/** The server extension for databases, keys, strings and expiry. */
 import { configText } from '../../server/config.ts';
 import { CronOrder, SleepOrder, type ServerExtension } from '../../server/Extension.ts';
 import type { ServerState } from '../../server/ServerState.ts';

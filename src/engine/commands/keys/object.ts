@@ -1,5 +1,5 @@
 /**
- * OBJECT: how a value is kept.
+ * OBJECT: inspects how a value is stored.
  *
  * Source: redis 7.0.15, object.c, objectCommand.
  */
@@ -13,7 +13,7 @@ import type { ServerState } from '../../server/ServerState.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { lookupQuietly } from '../../database/lookup.ts';
 
-/** OBJ_SHARED_REFCOUNT: small integers are one object for all keys. */
+/** OBJ_SHARED_REFCOUNT: all keys share one object for each small integer. */
 const SHARED_REFCOUNT = 2_147_483_647;
 const SHARED_INTEGERS = 10_000;
 
@@ -34,7 +34,10 @@ const FREQUENCY_UNTRACKED = error(
     'switching between policies at runtime LRU and LFU data will take some time to adjust.',
 );
 
-/** The lookup counts, but is no access, and a missing key is announced to nobody. */
+/**
+ * The lookup counts as a hit or miss, but it does not update the access time or send a `keymiss`
+ * notification.
+ */
 function inspect(look: (call: Call, entry: Entry) => Reply): CommandSpec['run'] {
   return (call) => {
     const { stats } = call.server;
@@ -45,7 +48,10 @@ function inspect(look: (call: Call, entry: Entry) => Reply): CommandSpec['run'] 
   };
 }
 
-/** The number that OBJECT REFCOUNT prints. Integers are not shared where each key needs access bits of its own. */
+/**
+ * The number that OBJECT REFCOUNT prints. Integers are not shared if each key needs its own access
+ * bits.
+ */
 export function referencesTo(server: ServerState, { value, isRaw }: Entry): number {
   const mayShare =
     configNumber(server, 'maxmemory') === 0 ||

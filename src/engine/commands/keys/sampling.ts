@@ -1,8 +1,8 @@
 /**
- * Random elements of collections: the commands' counts, and choosing without repetition.
+ * Random sampling from collections: parsing counts, and choosing without replacement.
  *
- * Source: redis 7.0.15, object.c, getRangeLongFromObjectOrReply; listpack.c, lpRandomPairsUnique; t_set.c,
- * srandmemberWithCountCommand.
+ * Source: redis 7.0.15, object.c, getRangeLongFromObjectOrReply; listpack.c, lpRandomPairsUnique;
+ * t_set.c, srandmemberWithCountCommand.
  */
 import { nextBelow } from '../../../base/random.ts';
 import { INT64_MIN, parseInteger64 } from '../../keyspace/integers.ts';
@@ -12,15 +12,18 @@ import { Errors } from '../../server/errors.ts';
 import { error, type ErrorReply } from '../../server/Reply.ts';
 
 /**
- * Picks that a negative count gets at most.
- * Differs from Redis: it has no such bound; one reply must not exhaust the memory of the simulation.
+ * Maximum number of elements for a negative count. Differs from Redis: it has no such limit, but
+ * one reply must not exhaust the simulation's memory.
  */
 export const PICKS_MAX = 2 ** 22;
 
-/** How many times larger than the count a collection must be for picks that are repeated on a collision. */
+/**
+ * Sampling with retries on collision is used if the collection is at least this many times larger
+ * than the count.
+ */
 export const PICK_ABOVE = 3;
 
-/** The server's own dice. */
+/** A random number function that uses the server's own stream. */
 export function dice({ world, server }: Call): Below {
   return (bound) => nextBelow(world.random, server.random, bound);
 }
@@ -29,14 +32,14 @@ const OUT_OF_RANGE = error(
   'ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807',
 );
 
-/** A count, negative ones included, or the refusal. */
+/** Parses a count, which may be negative, or returns an error. */
 export function readPickCount(word: string): bigint | ErrorReply {
   const count = parseInteger64(word);
   if (count === null) return Errors.notInteger;
   return count === INT64_MIN ? OUT_OF_RANGE : count;
 }
 
-/** `count` of the items, at most all of them, in their order; every choice equally likely. */
+/** Chooses up to `count` items uniformly at random and preserves their order. */
 export function chooseInOrder<T>(items: readonly T[], count: number, below: Below): T[] {
   const chosen: T[] = [];
   for (let i = 0; i < items.length && chosen.length < count; i++) {
@@ -45,7 +48,7 @@ export function chooseInOrder<T>(items: readonly T[], count: number, below: Belo
   return chosen;
 }
 
-/** `count` different picks; there must be many more to pick from. */
+/** Samples `count` distinct values. The population must be much larger than `count`. */
 export function pickDistinct(count: number, pick: () => string): string[] {
   const picks = new Set<string>();
   while (picks.size < count) picks.add(pick());

@@ -1,5 +1,6 @@
 /**
- * SCAN: buckets of an imagined hash table in reverse-binary order (see keyspace/buckets).
+ * SCAN: iterates over the buckets of a virtual hash table in reverse-binary order (see
+ * keyspace/buckets).
  *
  * Source: redis 7.0.15, db.c, scanGenericCommand.
  */
@@ -33,17 +34,18 @@ function scan(call: Call): Reply {
   return [String(next), found.filter((key) => isWanted(call, key, options))];
 }
 
-/** Filters come after the walk; an expired key that passes the pattern is deleted. */
+/** Applies the filters after the iteration. An expired key that matches the pattern is deleted. */
 function isWanted(call: Call, key: string, { pattern, type }: ScanOptions): boolean {
   if (!passesPattern(pattern, key)) return false;
   if (type !== null && typeOf(call, key) !== type) return false;
   const db = selected(call);
   const entry = db.get(key);
-  // One that the look at its type deleted is of type none, and told if that was wanted.
+  // A key that the type lookup has just expired has type `none`, and is returned if that type was
+  // requested.
   return entry === undefined || !expireIfNeeded(call, db, key, entry);
 }
 
-/** The type that a reader sees: an expired key has none. */
+/** The key's type as a read sees it. An expired key has type `none`. */
 function typeOf(call: Call, key: string): string {
   const entry = lookupReadNoTouch(call, key);
   return entry === undefined ? 'none' : typeName(entry.value);

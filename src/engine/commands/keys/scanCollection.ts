@@ -1,9 +1,9 @@
 /**
- * HSCAN, SSCAN and ZSCAN: one walk over whatever a collection offers.
+ * The shared implementation of HSCAN, SSCAN and ZSCAN.
  *
- * A small encoding answers with everything at once and cursor 0, whatever COUNT says; a hash table is
- * walked by cursor like the keyspace. MATCH filters names after the walk.
- * Source: redis 7.0.15, db.c, scanGenericCommand; t_hash.c, hscanCommand.
+ * A compact encoding returns everything at once with cursor 0, regardless of COUNT. A hash table is
+ * iterated by cursor, like the keyspace. MATCH filters the names afterwards. Source: redis 7.0.15,
+ * db.c, scanGenericCommand; t_hash.c, hscanCommand.
  */
 import type { ChunkedMap } from '../../../base/ChunkedMap.ts';
 import { bucketCount } from '../../keyspace/buckets.ts';
@@ -16,11 +16,16 @@ import { lookupKeyRead } from '../../database/lookup.ts';
 import { INVALID_CURSOR, parseCursor, scanOptions, walkTable } from './scanWords.ts';
 
 export interface ScanSource<V> {
-  /** The hash table to walk; null = a small encoding. */
+  /** The hash table to iterate, or null for a compact encoding. */
   readonly table: ChunkedMap<V> | null;
-  /** All of a small encoding, in its order: names, each followed by its text where there is one. */
+  /**
+   * The content of a compact encoding in order: names, each followed by its value if it has one.
+   */
   readonly flat: readonly string[];
-  /** The text behind a name in the reply (a field's value, a member's score); absent = names alone. */
+  /**
+   * Formats the value that follows a name in the reply (a field's value or a member's score). If
+   * absent, only names are returned.
+   */
   readonly text?: (value: V) => string;
 }
 

@@ -14,15 +14,15 @@ export const INVALID_CURSOR = error('ERR invalid cursor');
 export interface ScanOptions {
   count: number;
   pattern: string;
-  /** Lower case; null = any. */
+  /** The type filter in lower case, or null for any type. */
   type: string | null;
 }
 
-/** Elements asked for when COUNT is absent. */
+/** The default for COUNT. */
 const COUNT_DEFAULT = 10;
 const UINT64_MAX = 2n ** 64n - 1n;
 
-/** Options from word `from` on; TYPE only where `hasType`. */
+/** Parses the options from argument `from` on. TYPE is allowed only if `hasType` is set. */
 export function scanOptions(
   argv: readonly string[],
   from: number,
@@ -45,9 +45,9 @@ export function scanOptions(
 }
 
 /**
- * A cursor as the client gave it, its low 32 bits (no table has more buckets); null = not a number of 64
- * bits. As C's `strtoul` reads it: a sign and leading zeros are fine, nothing at all is 0, and what
- * follows a zero byte is not looked at.
+ * Parses a cursor and returns its low 32 bits (no table has more buckets), or null if it is not a
+ * 64-bit number. As with C's `strtoul`, a sign and leading zeros are allowed, an empty string is 0,
+ * and anything after a zero byte is ignored.
  */
 export function parseCursor(word: string): number | null {
   const end = word.indexOf('\0');
@@ -60,10 +60,10 @@ export function parseCursor(word: string): number | null {
 }
 
 /**
- * Visits buckets from `cursor` on until `count` elements were met, or ten buckets for each element wanted:
- * most may be empty.
+ * Visits buckets from `cursor` on until it has seen `count` elements. It stops after ten buckets
+ * for each requested element, because most may be empty.
  *
- * @returns the cursor to go on with; 0 = the walk is over
+ * @returns the next cursor, or 0 if the iteration is complete
  */
 export function walkTable<V>(
   map: ChunkedMap<V>,

@@ -1,4 +1,7 @@
-/** SELECT, which also leads a replication stream. Source: redis 7.0.15, db.c, selectCommand. */
+/**
+ * SELECT, which is also the first command of a replication stream. Source: redis 7.0.15, db.c,
+ * selectCommand.
+ */
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { error, OK, type Reply } from '../../server/Reply.ts';
 import { isClusterMode } from '../../database/keyspaceSlice.ts';

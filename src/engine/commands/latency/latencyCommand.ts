@@ -1,5 +1,5 @@
 /**
- * LATENCY: what the latency monitor has seen.
+ * LATENCY: reports the latency monitor's samples.
  *
  * Source: redis 7.0.15, latency.c, latencyCommand.
  */
@@ -31,7 +31,7 @@ function graph({ server, argv }: Call): Reply {
   return { format: 'txt', text: latencyGraph(event, series, server.unixtime) };
 }
 
-/** Here alone an event may be named in any case. */
+/** LATENCY RESET, the only subcommand in which event names are case-insensitive. */
 function reset({ server, argv }: Call): Reply {
   const { events } = server.latency;
   const named = argv.length === 2 ? [...events.keys()] : argv.slice(2).map(optionOf);

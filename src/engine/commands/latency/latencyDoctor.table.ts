@@ -1,6 +1,6 @@
-/** What redis-server 7.0.15 answers to LATENCY DOCTOR, to the letter. */
+/** The exact texts of LATENCY DOCTOR in redis-server 7.0.15. */
 
-/** Beginnings and ends of the report. */
+/** Opening and closing texts of the report. */
 export const VERDICTS = {
   off: "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis instance. You may use \"CONFIG SET latency-monitor-threshold <milliseconds>.\" in order to enable it. If we weren't in a deep space mission I'd suggest to take a look at https://redis.io/topics/latency-monitor.\n",
   none: 'Dave, no latency spike was observed during the lifetime of this Redis instance, not in the slightest bit. I honestly think you ought to sit down calmly, take a stress pill, and think things over.\n',

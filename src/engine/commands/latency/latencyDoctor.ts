@@ -1,8 +1,9 @@
 /**
- * LATENCY DOCTOR: a line for each kind of event that was slow, and the advice that Redis has for those kinds.
+ * LATENCY DOCTOR: a line for each kind of slow event, followed by Redis's advice for those events.
  *
- * Differs from Redis: kinds stand in the order of their first sample; no machine here has transparent huge pages.
- * Source: redis 7.0.15, latency.c, createLatencyReport, analyzeLatencyForEvent.
+ * Differs from Redis: events are listed in the order of their first sample, and no simulated
+ * machine has transparent huge pages. Source: redis 7.0.15, latency.c, createLatencyReport,
+ * analyzeLatencyForEvent.
  */
 import { printFixed } from '../../keyspace/doubleText.ts';
 import { configNumber, configText } from '../../server/config.ts';
@@ -24,7 +25,9 @@ const ADVICE_BY_EVENT: Readonly<Record<string, readonly Advice[]>> = {
   'eviction-cycle': ['massEviction'],
 };
 
-/** Below so many GB a second a fork has this name; the first two are worth advice. */
+/**
+ * The rating of a fork rate below each threshold, in GB per second. The first two trigger advice.
+ */
 const FORK_QUALITIES = [
   [10, 'terrible'],
   [25, 'poor'],
@@ -59,7 +62,7 @@ function spikesText({ samples, maxMs }: LatencySeries, unix: number): string {
   );
 }
 
-/** GB a second; CONFIG RESETSTAT forgets it. */
+/** The fork rate in GB per second. CONFIG RESETSTAT clears it. */
 function forkRate({ latency, stats }: ServerState): number {
   return stats.forks === 0 ? 0 : (latency.forkRate * 1e6) / 2 ** 30;
 }

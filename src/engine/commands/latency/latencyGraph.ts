@@ -7,7 +7,7 @@ import type { LatencySample, LatencySeries } from '../../server/latency.ts';
 
 const COLUMNS = 80;
 const ROWS = 4;
-/** The top of a column, by how far it reaches into its row. */
+/** The character at the top of a column, by how much of its row it fills. */
 const TOPS = '_o#';
 const STEPS = ROWS * TOPS.length;
 
@@ -36,7 +36,7 @@ function ageText(seconds: number): string {
   return seconds < 86_400 ? `${Math.floor(seconds / 3600)}h` : `${Math.floor(seconds / 86_400)}d`;
 }
 
-/** Lines in which each text reads from top to bottom. */
+/** Renders each text vertically, as a column of characters. */
 function standUp(columns: readonly string[]): string {
   const height = Math.max(...columns.map(({ length }) => length));
   const line = (row: number): string => `${columns.map((column) => column[row] ?? ' ').join('')}\n`;

@@ -9,10 +9,10 @@ import { configBool } from '../../server/config.ts';
 import { bucketOf, durationCounts } from '../../server/countCalls.ts';
 import type { Reply } from '../../server/Reply.ts';
 
-/** End of the first step, ns. */
+/** Upper bound of the first histogram step, in ns. */
 const FIRST_NS = 1024;
 
-/** Of all commands, or of the named ones, each with its subcommands. */
+/** Returns the histograms of all commands, or of the named ones and their subcommands. */
 export function latencyHistogram({ server, argv }: Call): Reply {
   if (!configBool(server, 'latency-tracking')) return { map: [] };
   const timed = server.stats.calls
@@ -25,7 +25,7 @@ export function latencyHistogram({ server, argv }: Call): Reply {
   return { map: shown.flatMap((stats) => [stats.name, distributionOf(stats)]) };
 }
 
-/** A step ends with the bucket that holds its power of two: so 32.768 µs is told as 33. */
+/** A step ends with the bucket that contains its power of two, so 32.768 µs is reported as 33. */
 function distributionOf(stats: CallStats): Reply {
   const steps = new Map<number, number>();
   let calls = 0;

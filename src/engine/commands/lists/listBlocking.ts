@@ -1,9 +1,11 @@
 /**
- * BLPOP, BRPOP, BLMPOP, BLMOVE, BRPOPLPUSH: as their namesakes when there is something to take, else the
- * client waits. Replicas get what was done, never the waiting.
+ * BLPOP, BRPOP, BLMPOP, BLMOVE and BRPOPLPUSH. They behave like their non-blocking forms if there
+ * is an element, and otherwise block the client. Only the resulting non-blocking command is
+ * propagated.
  *
- * Served later, a plain pop counts no change and touches no watched key: the push that woke it did both.
- * Source: redis 7.0.15, t_list.c, blockingPopGenericCommand, blmoveGenericCommand, serveClientBlockedOnList.
+ * A simple pop that is served later does not count as a change or touch watched keys, because the
+ * push that unblocked it did both. Source: redis 7.0.15, t_list.c, blockingPopGenericCommand,
+ * blmoveGenericCommand, serveClientBlockedOnList.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import type { List, ListEnd } from '../../keyspace/List.ts';
@@ -18,7 +20,7 @@ import { notifyList, popEvent } from './listKeys.ts';
 import { moveElement, readMove, rotation, runMove, type ListMove } from './listMoves.ts';
 import { popCommand, popFirst, readManyPop, takeMany } from './pop.ts';
 
-/** The deed for which a client waits. */
+/** The operation that a blocked client is waiting to perform. */
 type Wanted =
   | { readonly does: 'pop'; readonly end: ListEnd }
   | { readonly does: 'popMany'; readonly end: ListEnd; readonly count: number }
@@ -75,7 +77,7 @@ function wordOf(end: ListEnd): 'left' | 'right' {
   return end === 'head' ? 'left' : 'right';
 }
 
-/** @param command what replicas get when a waiting client is served */
+/** @param command the command to propagate when a blocked client is served */
 function moveOrWait(call: Call, move: ListMove, command: readonly string[]): Reply | NoReply {
   const deadline = readTimeout(call, call.argv.at(-1) as string);
   if (typeof deadline !== 'number') return deadline;
@@ -86,12 +88,12 @@ function moveOrWait(call: Call, move: ListMove, command: readonly string[]): Rep
     return blockForKeys(call, 'list', [move.from], deadline, { does: 'move', move, command });
   }
   const moved = runMove(call, move);
-  // At once, the directions are passed on as the client spelled them.
+  // If the move happens immediately, the directions are propagated as the client spelled them.
   if (!isError(moved)) propagateAs([command[0] as string, ...call.argv.slice(1, -1)]);
   return moved;
 }
 
-/** A list appeared: gives a waiting client what it wanted of it. */
+/** Serves a blocked client after the list has been created. */
 function serve(
   call: Call,
   key: string,

@@ -1,5 +1,5 @@
 /**
- * Lists at keys: looking them up, making them, changing them in place, with what that entails.
+ * Looks up, creates and modifies lists, with the resulting side effects.
  *
  * Source: redis 7.0.15, t_list.c; db.c, checkType.
  */
@@ -17,7 +17,7 @@ import { signalModifiedKey, lookupKeyRead, lookupKeyWrite, setKey } from '../../
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { dbDelete } from '../../database/waitingKeys.ts';
 
-/** The list of a record; undefined = no such key. */
+/** The list in an entry, or undefined if the key does not exist. */
 function listOf(entry: Entry | undefined): List | undefined | ErrorReply {
   if (entry === undefined) return undefined;
   return entry.value instanceof List ? entry.value : Errors.wrongType;
@@ -28,10 +28,10 @@ export function readList(call: Call, key: string): List | undefined | ErrorReply
   return listOf(lookupKeyRead(call, key));
 }
 
-/** A key's record with the list it holds. */
+/** A key's entry together with its list. */
 export interface ListEntry {
   readonly entry: Entry;
-  /** For looking only. */
+  /** Must not be modified. */
   readonly list: List;
 }
 
@@ -47,12 +47,16 @@ export function isRefusal(found: object | undefined): found is ErrorReply {
   return found !== undefined && 'error' in found;
 }
 
-/** An empty list with the limits that the configuration asks for. */
+/** Creates an empty list with the configured limits. */
 export function createList(server: ServerState): List {
   return new List(configNumber(server, 'list-max-listpack-size'));
 }
 
-/** Pushes elements one by one, to a new list if `entry` is undefined. @returns the list */
+/**
+ * Pushes elements one by one, to a new list if `entry` is undefined.
+ *
+ * @returns the list
+ */
 export function pushTo(
   call: Call,
   key: string,
@@ -79,7 +83,10 @@ export function notifyList(call: Call, event: string, key: string): void {
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.list, event, call.client.db, key);
 }
 
-/** Deletes the key if its list has become empty, and announces that. Signalling the change is the caller's. */
+/**
+ * Deletes the key if its list is empty, and sends the notification. The caller must signal the
+ * modification.
+ */
 export function deleteIfEmpty(call: Call, key: string): void {
   const { value } = selected(call).get(key) ?? {};
   if (!(value instanceof List) || value.size > 0) return;
@@ -87,7 +94,7 @@ export function deleteIfEmpty(call: Call, key: string): void {
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.generic, 'del', call.client.db, key);
 }
 
-/** After elements were popped: event, end of the key, count of changes. */
+/** Completes a pop: sends the notification, deletes an empty list and counts the changes. */
 export function announcePop(call: Call, key: string, end: ListEnd, count: number): void {
   notifyList(call, popEvent(end), key);
   deleteIfEmpty(call, key);
@@ -103,7 +110,7 @@ export function pushEvent(end: ListEnd): 'lpush' | 'rpush' {
   return end === 'head' ? 'lpush' : 'rpush';
 }
 
-/** LEFT or RIGHT. */
+/** Parses LEFT or RIGHT. */
 export function readEnd(word: string | undefined): ListEnd | ErrorReply {
   if (isOption(word, 'right')) return 'tail';
   return isOption(word, 'left') ? 'head' : Errors.syntax;

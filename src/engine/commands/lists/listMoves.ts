@@ -1,5 +1,5 @@
 /**
- * LMOVE and RPOPLPUSH: an element changes lists.
+ * LMOVE and RPOPLPUSH: move an element from one list to another.
  *
  * Source: redis 7.0.15, t_list.c, lmoveGenericCommand, lmoveHandlePush.
  */
@@ -14,7 +14,7 @@ import { signalModifiedKey } from '../../database/lookup.ts';
 import { deleteIfEmpty, findList, isRefusal, notifyList } from './listKeys.ts';
 import { popEvent, pushEvent, pushTo, readEnd } from './listKeys.ts';
 
-/** From which end of which list to which end of which other. */
+/** The source and destination keys of a move, and the end of each list. */
 export interface ListMove {
   readonly from: string;
   readonly to: string;
@@ -23,15 +23,15 @@ export interface ListMove {
 }
 
 /**
- * Moves an element of the list that `entry` holds; the lists may be one. Counting the change and propagating
- * it are the caller's.
+ * Moves an element from the list in `entry`. Source and destination may be the same. The caller
+ * must count and propagate the change.
  */
 export function moveElement(call: Call, entry: Entry, move: ListMove): string | ErrorReply {
   const { from, to, fromEnd, toEnd } = move;
   const target = findList(call, to);
   if (isRefusal(target)) return target;
   const element = changeInPlace(call, from, entry, (list: List) => list.pop(fromEnd));
-  // Popping may have made a copy of the list that both keys' records would name if they are one.
+  // The pop may have copied the list, so look it up again if source and destination are the same.
   const current = to === from ? selected(call).get(to) : target?.entry;
   pushTo(call, to, current, [element], toEnd);
   notifyList(call, pushEvent(toEnd), to);
@@ -40,7 +40,7 @@ export function moveElement(call: Call, entry: Entry, move: ListMove): string | 
   return element;
 }
 
-/** The whole command once its words are read. */
+/** Executes a move whose arguments have been parsed. */
 export function runMove(call: Call, move: ListMove): Reply {
   const source = findList(call, move.from);
   if (source === undefined) return null;
@@ -53,7 +53,7 @@ export function runMove(call: Call, move: ListMove): Reply {
   return moved;
 }
 
-/** `source destination LEFT|RIGHT LEFT|RIGHT`. */
+/** Parses `source destination LEFT|RIGHT LEFT|RIGHT`. */
 export function readMove(argv: readonly string[]): ListMove | ErrorReply {
   const fromEnd = readEnd(argv[3]);
   if (typeof fromEnd !== 'string') return fromEnd;
@@ -62,7 +62,7 @@ export function readMove(argv: readonly string[]): ListMove | ErrorReply {
   return { from: argv[1] as string, to: argv[2] as string, fromEnd, toEnd };
 }
 
-/** RPOPLPUSH as a move from one end to the other. */
+/** RPOPLPUSH expressed as a move from the tail to the head. */
 export function rotation(argv: readonly string[]): ListMove {
   return { from: argv[1] as string, to: argv[2] as string, fromEnd: 'tail', toEnd: 'head' };
 }

@@ -1,5 +1,5 @@
 /**
- * LLEN, LINDEX, LRANGE, LPOS: commands that look at lists.
+ * Commands that read lists: LLEN, LINDEX, LRANGE and LPOS.
  *
  * Source: redis 7.0.15, t_list.c, llenCommand, lindexCommand, lrangeCommand, lposCommand.
  */
@@ -28,7 +28,7 @@ function lindex(call: Call): Reply {
   return at < 0 || at >= list.size ? null : list.get(at);
 }
 
-/** The part of a list of `size` that two indexes name, the last one included; `count` may be 0. */
+/** Converts two inclusive indexes to a range within a list of `size` elements. `count` may be 0. */
 export function resolveRange(
   start: number,
   end: number,
@@ -53,12 +53,15 @@ function lrange(call: Call): Reply {
 }
 
 interface Search {
-  /** The how-manieth match is the first that counts; never 0. */
+  /** RANK: the number of the first match to return. Never 0. */
   rank: number;
   isReversed: boolean;
-  /** Matches wanted, 0 = all; -1 = one, replied alone. */
+  /**
+   * Number of matches to return: 0 for all, or -1 for a single match that is not wrapped in an
+   * array.
+   */
   count: number;
-  /** Elements looked at; 0 = all. */
+  /** Maximum number of elements to compare, or 0 for all. */
   maxlen: number;
 }
 
@@ -87,12 +90,13 @@ function readSearch(argv: readonly string[]): Search | ErrorReply {
     } else return Errors.syntax;
   }
   search.isReversed = search.rank < 0;
-  // The negative of the lowest rank overflows to itself, so that every match passes and none is the last.
+  // Negating the lowest rank overflows to itself, so no match is skipped and COUNT is never
+  // reached.
   if (search.rank === LONG_MIN) return { ...search, rank: 1, count: search.count < 0 ? -1 : 0 };
   return { ...search, rank: Math.abs(search.rank) };
 }
 
-/** Positions of the matches that count. */
+/** The positions of the matches to return. */
 function positionsOf(call: Call, list: List, wanted: string, search: Search): number[] {
   const { rank, isReversed, maxlen } = search;
   const limit = search.count === 0 ? Infinity : Math.abs(search.count);

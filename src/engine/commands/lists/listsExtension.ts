@@ -1,4 +1,4 @@
-/** Lists join a server. */
+/** The server extension for lists. */
 import type { ServerExtension } from '../../server/Extension.ts';
 import { listBlockingRows } from './listBlocking.ts';
 import { listMoveRows } from './listMoves.ts';

@@ -1,5 +1,5 @@
 /**
- * LPOP, RPOP, LMPOP: taking elements from an end.
+ * LPOP, RPOP and LMPOP: remove elements from one end of a list.
  *
  * Source: redis 7.0.15, t_list.c, popGenericCommand, mpopGenericCommand, lmpopGenericCommand.
  */
@@ -17,7 +17,10 @@ import { announcePop, findList, isRefusal, popEvent, readEnd } from './listKeys.
 
 const NOT_POSITIVE = 'ERR value is out of range, must be positive';
 
-/** Takes `count` elements, or all, from an end: the outermost first. The key's end is the caller's. */
+/**
+ * Removes up to `count` elements from one end, outermost first. The caller must delete an empty
+ * list.
+ */
 export function takeMany(
   call: Call,
   key: string,
@@ -60,7 +63,7 @@ export interface ManyPop {
   readonly count: number;
 }
 
-/** `numkeys key … LEFT|RIGHT [COUNT n]`, from word `at` on. */
+/** Parses `numkeys key … LEFT|RIGHT [COUNT n]`, starting at argument `at`. */
 export function readManyPop(argv: readonly string[], at: number): ManyPop | ErrorReply {
   const numkeys = readInteger(
     argv[at] as string,
@@ -84,7 +87,7 @@ export function readManyPop(argv: readonly string[], at: number): ManyPop | Erro
   return options.length > 2 ? Errors.syntax : { keys, end, count };
 }
 
-/** Pops from the first key that there is; undefined = there is none. */
+/** Pops from the first key that exists. Returns undefined if none does. */
 export function popFirst(call: Call, { keys, end, count }: ManyPop): Reply | undefined {
   for (const key of keys) {
     const found = findList(call, key);
@@ -98,7 +101,7 @@ export function popFirst(call: Call, { keys, end, count }: ManyPop): Reply | und
   return undefined;
 }
 
-/** The command that replicas and the append-only file get. */
+/** The command that is propagated to replicas and the AOF. */
 export function popCommand(end: ListEnd): 'LPOP' | 'RPOP' {
   return end === 'head' ? 'LPOP' : 'RPOP';
 }

@@ -27,7 +27,7 @@ function push(call: Call, end: ListEnd, onlyIfThere: boolean): Reply {
   return list.size;
 }
 
-/** Position of the first element that equals `wanted`; -1 = none. */
+/** Position of the first element that equals `wanted`, or -1 if there is none. */
 function positionOf(list: List, wanted: string): number {
   let before = 0;
   for (const elements of list.runs()) {

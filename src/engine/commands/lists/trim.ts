@@ -1,5 +1,5 @@
 /**
- * LTRIM and LREM: taking elements away wherever they are.
+ * LTRIM and LREM: remove elements by position or by value.
  *
  * Source: redis 7.0.15, t_list.c, ltrimCommand, lremCommand.
  */

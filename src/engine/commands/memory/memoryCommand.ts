@@ -13,7 +13,10 @@ import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { mallocStats, memoryDoctor, memoryStats } from './memoryStats.ts';
 
-/** It does not count as an access, and tells of a key that has expired and is still there. */
+/**
+ * MEMORY USAGE. It does not count as an access, and it reports expired keys that have not been
+ * deleted yet.
+ */
 function usage(call: Call): Reply {
   const { argv } = call;
   let samples = USUAL_SAMPLES;

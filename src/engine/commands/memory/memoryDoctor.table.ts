@@ -1,6 +1,6 @@
-/** What redis-server 7.0.15 answers to MEMORY DOCTOR, to the letter. */
+/** The exact texts of MEMORY DOCTOR in redis-server 7.0.15. */
 
-/** Beginnings and ends of the report. */
+/** Opening and closing texts of the report. */
 export const VERDICTS = {
   fine: "Hi Sam, I can't find any memory issue in your instance. I can only account for what occurs on this base.\n",
   empty:

@@ -1,8 +1,9 @@
 /**
- * MEMORY STATS, DOCTOR and MALLOC-STATS. Their figures are read from INFO memory, so that all tell the same.
+ * MEMORY STATS, DOCTOR and MALLOC-STATS. They read their values from INFO memory, so that all
+ * agree.
  *
- * Differs from Redis: there is no allocator here, so nothing is ever fragmented.
- * Source: redis 7.0.15, object.c, memoryCommand, getMemoryOverheadData, getMemoryDoctorReport.
+ * Differs from Redis: there is no allocator here, so there is never any fragmentation. Source:
+ * redis 7.0.15, object.c, memoryCommand, getMemoryOverheadData, getMemoryDoctorReport.
  */
 import type { Database } from '../../keyspace/Database.ts';
 import { printDouble } from '../../keyspace/doubleText.ts';
@@ -13,7 +14,7 @@ import type { Reply } from '../../server/Reply.ts';
 import { memoryLines } from '../info/infoMemory.ts';
 import { ISSUES, VERDICTS } from './memoryDoctor.table.ts';
 
-/** The figure that has this name in INFO memory. */
+/** Looks up a field of INFO memory by name. */
 type Figures = (name: string) => number;
 
 function figuresOf({ world, server }: Call): Figures {
@@ -23,7 +24,7 @@ function figuresOf({ world, server }: Call): Figures {
   return (name) => Number(fields.get(name));
 }
 
-/** Names in MEMORY STATS and in INFO. */
+/** Pairs of a field's name in MEMORY STATS and in INFO. */
 const PARTS = [
   ['peak.allocated', 'used_memory_peak'],
   ['total.allocated', 'used_memory'],
@@ -109,7 +110,7 @@ export function memoryDoctor(call: Call): Reply {
   return { format: 'txt', text };
 }
 
-/** Of jemalloc's long report, the frame and the line with its sums. */
+/** Prints only the header, the totals line and the footer of jemalloc's long report. */
 export function mallocStats(call: Call): Reply {
   const of = figuresOf(call);
   const lines = [

@@ -1,16 +1,16 @@
-/** The watchers of commands: clients in MONITOR mode, and the log of slow commands. */
+/** State for command monitoring: the clients in MONITOR mode, and the slow log. */
 import type { Ring } from '../../../base/Ring.ts';
 
-/** One command that took long. */
+/** An entry of the slow log. */
 export interface SlowEntry {
   readonly id: number;
-  /** When it ended, Unix seconds. */
+  /** When the command finished, in Unix seconds. */
   readonly unix: number;
-  /** Virtual µs. */
+  /** Duration in virtual µs. */
   readonly durationUs: number;
-  /** Shortened. */
+  /** The command's arguments, truncated. */
   readonly argv: readonly string[];
-  /** `ip:port` of the caller, and its name. */
+  /** The client's `ip:port` and name. */
   readonly address: string;
   readonly name: string;
 }
@@ -18,14 +18,22 @@ export interface SlowEntry {
 export interface MonitoringSlice {
   /** Ids of clients in MONITOR mode, oldest first. */
   monitors: number[];
-  /** Oldest first. */
+  /** The slow log, oldest entry first. */
   slowlog: Ring<SlowEntry>;
   nextSlowId: number;
-  /** slowlog-log-slower-than: commands of this duration (µs) and more are logged; Infinity = none. */
+  /**
+   * slowlog-log-slower-than: commands that take at least this many µs are logged. Infinity disables
+   * the log.
+   */
   slowUs: number;
-  /** Shorter commands are no news to anybody here: the least of `slowUs`, `BUSY_US` and the latency monitor's threshold. */
+  /**
+   * Commands faster than this need no recording. It is the minimum of `slowUs`, `BUSY_US` and the
+   * latency monitor's threshold.
+   */
   longUs: number;
-  /** First keys of the latest commands: a ring, whose next place is `recentAt`. */
+  /**
+   * A ring buffer with the first key of each recent command. `recentAt` is the next index to write.
+   */
   recentKeys: string[];
   recentAt: number;
 }

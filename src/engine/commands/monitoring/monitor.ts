@@ -1,8 +1,10 @@
 /**
- * MONITOR: a client is shown every command that the server executes, with time, database and caller.
+ * MONITOR: streams every command that the server executes to a client, with its time, database and
+ * caller.
  *
- * Commands of the administrator are not shown, nor those that say so (scripts, whose own commands are).
- * Source: redis 7.0.15, replication.c, monitorCommand, replicationFeedMonitors; server.c, call.
+ * Admin commands are omitted, as are those flagged `skip_monitor` (scripts, although the commands
+ * that they call are shown). Source: redis 7.0.15, replication.c, monitorCommand,
+ * replicationFeedMonitors; server.c, call.
  */
 import { afterFailure } from '../../kernel/failure.ts';
 import type { Client } from '../../server/Client.ts';
@@ -37,7 +39,7 @@ function monitor(call: Call): Reply | NoReply {
   return OK;
 }
 
-/** The client is gone, or as new. */
+/** Ends MONITOR mode for a client that has disconnected or been reset. */
 export function forgetMonitor(server: ServerState, client: Client): void {
   if (!client.isMonitor) return;
   client.isMonitor = false;
@@ -45,13 +47,13 @@ export function forgetMonitor(server: ServerState, client: Client): void {
   monitoring.monitors = monitoring.monitors.filter((id) => id !== client.id);
 }
 
-/** A monitor that runs commands sees its own behind their answers. Never alive between events. */
+/** Lines for a monitor's own commands, which follow their replies. Always empty between events. */
 const ownLines: { client: Client; line: Reply }[] = [];
 afterFailure(() => {
   ownLines.length = 0;
 });
 
-/** Commands that administer a server may hold secrets, and are not shown. */
+/** Admin commands may contain secrets, so MONITOR omits them. */
 export function isShownByMonitor(spec: CommandSpec): boolean {
   return !hasFlag(spec, 'admin') && !hasFlag(spec, 'skip_monitor');
 }
@@ -69,18 +71,18 @@ export function feedMonitors(call: Call, spec: CommandSpec): void {
   }
 }
 
-/** Step after an answer. */
+/** Sends a monitor the lines for its own command, after the reply. */
 export function showOwnLines(server: ServerState): void {
   for (const { client, line } of ownLines) if (client.isMonitor) show(server, client, line);
   ownLines.length = 0;
 }
 
-/** Unlike a message, a line is an answer to CLIENT REPLY. */
+/** Unlike a pub/sub message, a MONITOR line is suppressed by CLIENT REPLY. */
 function show(server: ServerState, monitor: Client, line: Reply): void {
   if (!isSilent(monitor.replies)) addPush(server, monitor, line);
 }
 
-/** `1339518083.107412 [0 127.0.0.1:60866] "keys" "*"` */
+/** Formats a line such as `1339518083.107412 [0 127.0.0.1:60866] "keys" "*"`. */
 function lineOf(call: Call, spec: CommandSpec): string {
   const { world, server, client, argv } = call;
   const us = serverWallUs(world, server);
@@ -92,7 +94,7 @@ function lineOf(call: Call, spec: CommandSpec): string {
 
 const NO_KEYSPACE = error("ERR Replica can't interact with the keyspace");
 
-/** Gate: to Redis a monitor is a kind of replica. */
+/** Gate that rejects keyspace commands from a monitor, which Redis treats as a kind of replica. */
 export function monitorGate(call: Call, spec: CommandSpec): ErrorReply | null {
   if (!call.client.isMonitor) return null;
   const touches =

@@ -1,4 +1,7 @@
-/** MONITOR, SLOWLOG and LATENCY join a server; without a monitor a command costs them two comparisons and a store. */
+/**
+ * The server extension for MONITOR, SLOWLOG and LATENCY. Without a monitor, it costs each command
+ * two comparisons and a store.
+ */
 import { Ring } from '../../../base/Ring.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { configNumber } from '../../server/config.ts';
@@ -34,7 +37,7 @@ function noteLong(call: Call, spec: CommandSpec, durationUs: number): void {
   if (durationUs >= call.server.monitoring.slowUs) noteSlow(call, spec, durationUs);
 }
 
-/** Negative = nothing is logged. */
+/** The slow log threshold. A negative setting disables the log. */
 function slowUs(server: ServerState): number {
   const us = configNumber(server, 'slowlog-log-slower-than');
   return us < 0 ? Infinity : us;

@@ -1,6 +1,7 @@
 /**
- * The first keys of a server's latest commands, for who asks which keys are hot. Redis itself knows that under an LFU
- * policy only, and nothing of the server reads this. It is state, so that it is there at any moment that one goes to.
+ * Records the first key of a server's recent commands, for showing hot keys. Redis tracks that only
+ * under an LFU policy, and the server itself never reads this. It is part of the state so that it
+ * is available after any seek.
  */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import { keyPositions } from '../../server/commandKeys.ts';
@@ -8,7 +9,7 @@ import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import type { MonitoringSlice } from './MonitoringState.ts';
 
 const COMMANDS_KEPT = 500;
-/** Longer keys are known by their beginning: a key may have 512 MB. */
+/** Longer keys are truncated, because a key can be up to 512 MB. */
 const KEY_BYTES_MAX = 1024;
 
 export function noteKey(monitoring: MonitoringSlice, key: string): void {
@@ -17,7 +18,7 @@ export function noteKey(monitoring: MonitoringSlice, key: string): void {
   monitoring.recentAt = recentAt === COMMANDS_KEPT - 1 ? 0 : recentAt + 1;
 }
 
-/** Scripts count by the commands that they call. */
+/** Records a command's first key. For scripts, the commands that they call are recorded instead. */
 export function noteFirstKey({ server, argv }: Call, spec: CommandSpec): void {
   if (spec.flags.includes('no_mandatory_keys')) return;
   const key = argv[keyPositions(spec, argv)[0] ?? -1];

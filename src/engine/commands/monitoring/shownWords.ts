@@ -1,10 +1,11 @@
 /**
- * A command's words as MONITOR, the slow log and crash reports may show them: credentials are redacted.
+ * A command's arguments as MONITOR, the slow log and crash reports may show them, with credentials
+ * redacted.
  *
- * Differs from Redis: a real server redacts a word only when the command's own parser reaches it. Here credentials are
- * also redacted in commands with a syntax error, in TLS key passphrases, in SENTINEL commands, and in a command that is
- * the argument of another one.
- * Source: redis 7.0.15, networking.c, redactClientCommandArgument and its callers (authCommand, helloCommand,
+ * Differs from Redis: a real server redacts an argument only when the command's own parser reaches
+ * it. Here credentials are also redacted in commands with a syntax error, in TLS key passphrases,
+ * in SENTINEL commands, and in a command that is the argument of another one. Source: redis 7.0.15,
+ * networking.c, redactClientCommandArgument and its callers (authCommand, helloCommand,
  * migrateCommand, configSetCommand, aclCommand).
  */
 import { commandOf } from '../../server/dispatch.ts';
@@ -19,7 +20,7 @@ const REDACTED = '(redacted)';
 const SECRET_SETTINGS =
   /^(?:requirepass|master(?:auth|user)|tls-(?:client-)?key-file-pass|(?:auth|sentinel)-(?:pass|user))$/i;
 
-/** Commands that take another command as their argument, and where that begins. */
+/** Commands that take another command as their argument, with the index at which it starts. */
 const INNER_COMMAND_AT: ReadonlyMap<string, number> = new Map([
   ['acl|dryrun', 3],
   ['command|getkeys', 2],
@@ -36,7 +37,7 @@ const REDACTIONS: ReadonlyMap<string, (argv: Words) => Words> = new Map([
   ['sentinel|config', (argv) => redactSettings(argv, 3)],
 ]);
 
-/** @param name of the command as its row has it */
+/** @param name the command's name in the command table */
 export function shownWords(name: string, argv: Words): Words {
   let [inner, start] = [name, 0];
   for (let at; (at = INNER_COMMAND_AT.get(inner)) !== undefined;) {
@@ -47,7 +48,10 @@ export function shownWords(name: string, argv: Words): Words {
   return redact === undefined ? argv : [...argv.slice(0, start), ...redact(argv.slice(start))];
 }
 
-/** The same for words that have not been looked up: the command may be renamed on this server, or unknown. */
+/**
+ * Like `shownWords`, for a command that has not been looked up and may be renamed or unknown on
+ * this server.
+ */
 export function shownWordsAt(server: ServerState | null, argv: Words): Words {
   const spec = server === null ? null : commandOf(server, argv);
   return shownWords(spec === null || 'error' in spec ? nameAt(argv, 0) : spec.name, argv);
@@ -71,7 +75,7 @@ function redactHello(argv: Words): Words {
   return shown;
 }
 
-/** The search begins behind the key, which may have any name. */
+/** The search for AUTH starts after the key, which could have any name. */
 function redactMigrate(argv: Words): Words {
   const shown = argv.slice();
   for (let at = 4; at < shown.length && !isOption(shown[at], 'keys'); at++) {
@@ -81,7 +85,10 @@ function redactMigrate(argv: Words): Words {
   return shown;
 }
 
-/** Names and values alternate from `first` on. If one word is left over, a password may have been split at a space. */
+/**
+ * Redacts alternating names and values from `first` on. If one argument is left over, a password
+ * may have been split at a space.
+ */
 function redactSettings(argv: Words, first: number): Words {
   const isSecretName = (at: number): boolean => SECRET_SETTINGS.test(argv[at] ?? '');
   const firstSecret = argv.findIndex((_, at) => isSecretName(at));

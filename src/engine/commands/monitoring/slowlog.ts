@@ -1,8 +1,8 @@
 /**
- * SLOWLOG: the commands that took longest, by the virtual time that their execution cost.
+ * SLOWLOG: records slow commands by their virtual execution time.
  *
- * A command that waited (BLPOP) is logged when it is served, unless its time was up.
- * Source: redis 7.0.15, slowlog.c; server.c, slowlogPushCurrentCommand.
+ * A blocked command (BLPOP) is logged when it is served, but not if it timed out. Source: redis
+ * 7.0.15, slowlog.c; server.c, slowlogPushCurrentCommand.
  */
 import { configNumber } from '../../server/config.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
@@ -15,13 +15,16 @@ import { commandRow, containerRow, helpRow } from '../../server/table/commandRow
 import type { SlowEntry } from './MonitoringState.ts';
 import { shownWords } from './shownWords.ts';
 
-/** SLOWLOG_ENTRY_MAX_ARGC and SLOWLOG_ENTRY_MAX_STRING: words of an entry, bytes of a word. */
+/**
+ * SLOWLOG_ENTRY_MAX_ARGC and SLOWLOG_ENTRY_MAX_STRING: maximum arguments in an entry, and bytes in
+ * an argument.
+ */
 const WORDS_MAX = 32;
 const WORD_BYTES_MAX = 128;
-/** Entries that SLOWLOG GET shows unless told otherwise. */
+/** The default number of entries for SLOWLOG GET. */
 const SHOWN = 10;
 
-/** Hook: logs a command that took long enough. */
+/** Hook that logs a command that exceeded the threshold. */
 export function noteSlow(call: Call, spec: CommandSpec, durationUs: number): void {
   const { world, server, client, argv } = call;
   if (hasFlag(spec, 'skip_slowlog') || client.blocked !== null) return;
@@ -43,7 +46,10 @@ function trimSlowlog(server: ServerState): void {
   while (slowlog.length > most) slowlog.shift();
 }
 
-/** The last word tells of those left out, a long word's end of its bytes left out. */
+/**
+ * Truncates the arguments. The last one states how many were omitted, and a long one states how
+ * many bytes were.
+ */
 function shortened(argv: readonly string[]): string[] {
   const words = argv.slice(0, WORDS_MAX).map((word) => {
     const more = word.length - WORD_BYTES_MAX;

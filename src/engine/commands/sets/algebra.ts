@@ -1,9 +1,9 @@
 /**
- * Intersections, unions and differences, answered or stored.
+ * Set intersections, unions and differences, returned or stored.
  *
- * Every key is looked at, even when one that is missing has decided the outcome: a wrong type is always
- * refused. Results start packed and become hash tables as any set does.
- * Source: redis 7.0.15, t_set.c, sinterGenericCommand, sunionDiffGenericCommand.
+ * Every key is checked even if a missing key already determines the result, so a wrong type is
+ * always an error. Results start as intsets and convert to hash tables like any set. Source: redis
+ * 7.0.15, t_set.c, sinterGenericCommand, sunionDiffGenericCommand.
  */
 import { SetValue } from '../../keyspace/SetValue.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
@@ -15,10 +15,10 @@ import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import { intsetMax, setOf, storeSet } from './setKeys.ts';
 
-/** The sets at keys, undefined where there is none. */
+/** The sets at the given keys, with undefined for missing keys. */
 type Sets = readonly (SetValue | undefined)[];
 
-/** Makes a command's result out of the sets. */
+/** Computes a command's result from its sets. */
 type Combine = (call: Call, sets: Sets) => SetValue;
 
 function readSets(call: Call, keys: readonly string[]): Sets | ErrorReply {
@@ -35,7 +35,7 @@ function isRefusal(sets: Sets | ErrorReply): sets is ErrorReply {
   return 'error' in sets;
 }
 
-/** Members of all the sets, in the order of the smallest; at most `limit`. */
+/** The intersection, in the order of the smallest set, with at most `limit` members. */
 function common(call: Call, sets: Sets, limit = Infinity): string[] {
   if (sets.includes(undefined)) return [];
   const [smallest, ...others] = (sets as readonly SetValue[]).toSorted((a, b) => a.size - b.size);
@@ -62,8 +62,9 @@ const unite: Combine = (call, sets) => {
 };
 
 /**
- * The first set less the others, by whichever way is less work. It shows in the encoding: taking members
- * out of a copy leaves a hash table where adding those that stay would make an intset.
+ * The first set minus the others, using the cheaper of two algorithms. The choice affects the
+ * encoding: removing members from a copy leaves a hash table, whereas adding the remaining members
+ * may produce an intset.
  */
 const subtract: Combine = (call, sets) => {
   const [first, ...others] = sets;

@@ -1,5 +1,5 @@
 /**
- * Commands about the members of one set, and moving one to another set.
+ * Commands on the members of a single set, and SMOVE.
  *
  * Source: redis 7.0.15, t_set.c, saddCommand, sremCommand, smoveCommand, smembers as sinterCommand.
  */
@@ -106,7 +106,7 @@ const memberRows: readonly CommandSpec[] = [
   commandRow('sscan', sscan),
 ];
 
-/** Sets join a server. */
+/** The server extension for sets. */
 export const setsExtension: ServerExtension = {
   name: 'sets',
   commands: [...memberRows, ...randomMemberRows, ...algebraRows],

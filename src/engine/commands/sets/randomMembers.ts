@@ -1,8 +1,8 @@
 /**
- * SPOP and SRANDMEMBER: members at random, taken out or not.
+ * SPOP and SRANDMEMBER: random members, with or without removal.
  *
- * Replicas are told which members went: SREM for each, or DEL when a count took all of them.
- * Source: redis 7.0.15, t_set.c, spopCommand, spopWithCountCommand, srandmemberWithCountCommand.
+ * SPOP is propagated as SREM for each member, or as DEL if a count removed all of them. Source:
+ * redis 7.0.15, t_set.c, spopCommand, spopWithCountCommand, srandmemberWithCountCommand.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import { parseInteger64 } from '../../keyspace/integers.ts';
@@ -34,8 +34,8 @@ import {
 import { intsetMax, readSet, removeMembers, setOf } from './setKeys.ts';
 
 /**
- * SPOP_MOVE_STRATEGY_MUL: when at most a fifth as many members stay as go, those that stay are drawn, and
- * they make a new set, packed if it can be.
+ * SPOP_MOVE_STRATEGY_MUL: if at most a fifth as many members remain as are removed, the remaining
+ * ones are sampled into a new set, which is an intset if possible.
  */
 const KEEP_FACTOR = 5;
 
@@ -81,7 +81,7 @@ function popMany(call: Call): Reply {
 }
 
 function popAll(call: Call, key: string, set: SetValue): Reply {
-  // The members are read as SUNION would: this counts as a hit.
+  // The members are read as SUNION would read them, which counts as a keyspace hit.
   lookupKeyRead(call, key);
   const members = set.list();
   deleteKey(call, key);

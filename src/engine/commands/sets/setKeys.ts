@@ -1,5 +1,5 @@
 /**
- * Sets at keys: looking them up, changing them in place, storing new ones, with what that entails.
+ * Looks up, modifies and stores sets, with the resulting side effects.
  *
  * Source: redis 7.0.15, t_set.c; db.c, checkType, setKey.
  */
@@ -25,7 +25,7 @@ export function intsetMax(server: ServerState): number {
   return configNumber(server, 'set-max-intset-entries');
 }
 
-/** The set of a record; undefined = no such key. */
+/** The set in an entry, or undefined if the key does not exist. */
 export function setOf(entry: Entry | undefined): SetValue | undefined | ErrorReply {
   if (entry === undefined) return undefined;
   return entry.value instanceof SetValue ? entry.value : Errors.wrongType;
@@ -37,10 +37,10 @@ export function readSet(call: Call): SetValue | undefined | ErrorReply {
 }
 
 /**
- * Adds members to the set at a key, which is made if it is not there. Announces nothing.
+ * Adds members to the set at a key, creating it if necessary. Sends no notification.
  *
- * @param entry the key's record, which holds a set
- * @returns members that are new
+ * @param entry the key's entry, which holds a set
+ * @returns the number of new members
  */
 export function addMembers(
   call: Call,
@@ -56,7 +56,7 @@ export function addMembers(
     return set.size;
   }
   const held = entry.value as SetValue;
-  // A set that copies share is not made one's own for nothing.
+  // Avoid copying a shared set when nothing would change.
   if (members.every((member) => held.has(member))) return 0;
   const added = changeInPlace<SetValue, number>(call, key, entry, (own) => {
     const before = own.size;
@@ -68,11 +68,11 @@ export function addMembers(
 }
 
 /**
- * Takes members out of the set at a key; the key goes with the last one.
+ * Removes members from the set at a key, and deletes the key if the set becomes empty.
  *
- * @param entry the key's record, which holds a set
- * @param event its name, when any member was there
- * @returns members that were there
+ * @param entry the key's entry, which holds a set
+ * @param event the notification to send if any member was removed
+ * @returns the number of removed members
  */
 export function removeMembers(
   call: Call,
@@ -101,9 +101,9 @@ export function removeMembers(
 }
 
 /**
- * Puts a new set at a key, whatever was there; an empty one only deletes the key.
+ * Stores a new set at a key, replacing any value. An empty set only deletes the key.
  *
- * @returns members of the set
+ * @returns the size of the set
  */
 export function storeSet(call: Call, key: string, set: SetValue, event: string): number {
   const { world, server, client } = call;

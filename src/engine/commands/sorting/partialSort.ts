@@ -1,25 +1,25 @@
 /**
- * Sorts enough of an array that a range of positions is right: quicksort that leaves out the parts outside.
+ * Partial quicksort: sorts only as much of an array as is needed for a range of positions.
  *
- * Not stable; where elements are equal, their order is that of this very algorithm: Bentley and McIlroy's
- * split into less, equal and greater around a median of three or of nine, insertion below seven.
- * Source: redis 7.0.15, pqsort.c.
+ * The sort is not stable, so the order of equal elements depends on this exact algorithm: Bentley
+ * and McIlroy's three-way partition around a median of three or nine, with insertion sort below
+ * seven elements. Source: redis 7.0.15, pqsort.c.
  */
 
-/** Negative, zero or positive. */
+/** A comparator that returns a negative number, zero or a positive number. */
 type Compare<T> = (a: T, b: T) => number;
 
 const INSERTION_BELOW = 7;
 const NINE_ABOVE = 40;
 
-/** @param first and `last`, positions that will hold what a full sort puts there */
+/** @param first with `last`, the range of positions that will match a full sort */
 export function partialSort<T>(items: T[], compare: Compare<T>, first: number, last: number): void {
   const parts: [from: number, count: number][] = [[0, items.length]];
   for (let part; (part = parts.pop()) !== undefined;) {
     const [from, count] = part;
     const isOutside =
       (last < from && first < from) || (first >= from + count && last >= from + count);
-    // The whole is always sorted, even for a range beyond it.
+    // The top-level array is always partitioned, even if the range lies outside it.
     if (isOutside && count !== items.length) continue;
     if (count < INSERTION_BELOW) sortByInsertion(items, compare, from, count);
     else parts.push(...split(items, compare, from, count));
@@ -58,7 +58,7 @@ function pivotOf<T>(items: T[], compare: Compare<T>, from: number, count: number
   );
 }
 
-/** @returns the parts that are less and greater, where they have more than one element */
+/** @returns the lesser and the greater partition, if they have more than one element */
 function split<T>(
   items: T[],
   compare: Compare<T>,
@@ -67,7 +67,7 @@ function split<T>(
 ): [number, number][] {
   swap(items, from, pivotOf(items, compare, from, count));
   const end = from + count;
-  // Equal ones gather at both ends: [from, equalLow) and (equalHigh, end).
+  // Elements equal to the pivot collect at both ends: [from, equalLow) and (equalHigh, end).
   let equalLow = from + 1;
   let low = from + 1;
   let high = end - 1;

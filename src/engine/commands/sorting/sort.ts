@@ -1,13 +1,12 @@
 /**
- * SORT and SORT_RO of lists, sets and sorted sets.
+ * SORT and SORT_RO for lists, sets and sorted sets.
  *
- * Numbers that are equal, and so in no order, are put in that of their bytes; texts that are equal (by
- * weight, or up to a zero byte) stay as they were, unless only a part is sorted.
- * A number out of range spoils the reading of texts as numbers for as long as nobody resets `errno`: here only
- * that of the same command.
- * Differs from Redis: texts compare byte by byte, as in the locale C; a number out of range that an earlier
- * command read does not spoil a later SORT.
- * Source: redis 7.0.15, sort.c, sortCommandGeneric, sortCompare.
+ * Equal numbers are ordered by the elements' bytes. Equal strings (by weight, or up to a zero byte)
+ * keep their order, unless only a range is sorted. In Redis, parsing an out-of-range number sets
+ * `errno`, which makes later conversions fail until it is reset; here that lasts only for the same
+ * command. Differs from Redis: strings are compared bytewise, as in the C locale, and an
+ * out-of-range number in an earlier command does not affect a later SORT. Source: redis 7.0.15,
+ * sort.c, sortCommandGeneric, sortCompare.
  */
 import type { ServerExtension } from '../../server/Extension.ts';
 import { cString } from '../../../base/cString.ts';
@@ -34,13 +33,13 @@ import { readSortOptions, type SortOptions } from './sortOptions.ts';
 
 const NOT_NUMBERS = error("ERR One or more scores can't be converted into double");
 
-/** Positions of the output, both inclusive; `end` < `start` = none. */
+/** The inclusive range of positions to output. It is empty if `end` < `start`. */
 interface Bounds {
   readonly start: number;
   readonly end: number;
 }
 
-/** LIMIT within `size` elements. */
+/** Clamps LIMIT to `size` elements. */
 function boundsOf({ offset, count }: SortOptions, size: number): Bounds {
   const start = Math.min(Math.max(offset, 0), size);
   const limit = Math.min(Math.max(count, -1), size);
@@ -56,11 +55,14 @@ function isSortable(value: Value): value is Sortable {
 
 interface Found {
   readonly value: Sortable;
-  /** A number out of range was read on the way. */
+  /** Whether an out-of-range number was parsed, which leaves `errno` set. */
   readonly isSpoilt: boolean;
 }
 
-/** The collection at a key, or nothing; a small sorted set is unpacked for it and stays so. */
+/**
+ * The collection at a key, or an empty list if there is none. A listpack sorted set is permanently
+ * converted to a skiplist.
+ */
 function sortableAt(call: Call, key: string): Found | ErrorReply {
   const entry = lookupKeyRead(call, key);
   if (entry === undefined) return { value: createList(call.server), isSpoilt: false };
@@ -74,15 +76,15 @@ function sortableAt(call: Call, key: string): Found | ErrorReply {
   return { value: unpacked, isSpoilt: scores.some(isOutOfRange) };
 }
 
-/** Smallest double of full precision. */
+/** The smallest normal double. */
 const NORMAL_MIN = 2.2250738585072014e-308;
 
-/** Whether `strtod` complains of this number, which it reads all the same. */
+/** Whether `strtod` reports a range error for this number, although it still parses it. */
 function isOutOfRange(score: number): boolean {
   return score !== 0 && Math.abs(score) < NORMAL_MIN;
 }
 
-/** A part in the order of the collection, or in the reverse; a set has only one order. */
+/** A range of elements in the collection's order or in reverse. A set has only one order. */
 function stretchOf(value: Sortable, isReversed: boolean, { start, end }: Bounds): string[] {
   if (value instanceof SetValue) return value.list().slice(start, end + 1);
   const count = Math.max(0, end - start + 1);
@@ -92,15 +94,18 @@ function stretchOf(value: Sortable, isReversed: boolean, { start, end }: Bounds)
   return isReversed ? part.reverse() : part;
 }
 
-/** An element with what decides its place. */
+/** An element with its sort key. */
 interface Weighed {
   readonly element: string;
   readonly score: number;
-  /** Null: nothing there, which comes first. */
+  /** The string to sort by. Null means missing and sorts first. */
   readonly text: string | null;
 }
 
-/** null = something is no number, or nothing could be read as one but what is kept as an integer. */
+/**
+ * Computes the sort keys. Returns null if a weight is not a number, or if `errno` is set and a
+ * weight is not stored as an integer.
+ */
 function weigh(
   call: Call,
   elements: readonly string[],
@@ -125,14 +130,14 @@ function weigh(
   return isAllNumbers ? weighed : null;
 }
 
-/** Looking a key up, in elements walked over. */
+/** The cost of a key lookup, in units of visited elements. */
 const LOOKUP_COST = 4;
 
 function compareBytes(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Compares like `strcoll` in the locale C. */
+/** Compares like `strcoll` in the C locale. */
 function compareTexts(a: string, b: string): number {
   return compareBytes(cString(a), cString(b));
 }
@@ -148,7 +153,7 @@ function compareWeighed({ isAlpha, store }: SortOptions): (a: Weighed, b: Weighe
   };
 }
 
-/** Sorted elements within the bounds; null = something is no number. */
+/** The sorted elements within the bounds, or null if a weight is not a number. */
 function sortedPart(
   call: Call,
   { value, isSpoilt }: Found,
@@ -170,7 +175,7 @@ function sortedPart(
   return weighed.slice(start, end + 1).map(({ element }) => element);
 }
 
-/** The reply: each element itself, or the values that the patterns of GET name. */
+/** Builds the reply: each element itself, or the values that the GET patterns refer to. */
 function shown(call: Call, elements: string[], { gets }: SortOptions): (string | null)[] {
   if (gets.length === 0) return elements;
   chargeElements(call.server, LOOKUP_COST * elements.length * gets.length);
@@ -178,10 +183,13 @@ function shown(call: Call, elements: string[], { gets }: SortOptions): (string |
   return elements.flatMap((element) => lookups.map((lookup) => lookup(element)));
 }
 
-/** Limit of a node of a list that SORT makes, for as long as it lives, whatever list-max-listpack-size says. */
+/**
+ * The node size limit of a list created by SORT. It applies for the list's lifetime, regardless of
+ * list-max-listpack-size.
+ */
 const STORED_FILL = -2;
 
-/** Puts the result at a key as a list; nothing deletes the key. */
+/** Stores the result at a key as a list. An empty result deletes the key. */
 function store(call: Call, key: string, elements: readonly (string | null)[]): Reply {
   const { world, server, client } = call;
   if (elements.length > 0) {
@@ -204,7 +212,8 @@ function sort(call: Call, mayStore: boolean): Reply {
   const found = sortableAt(call, call.argv[1] as string);
   if ('error' in found) return found;
   const { value } = found;
-  // A stored result must be the same on replicas, whose hash tables differ; a script may store it, too.
+  // A stored result must be identical on replicas, whose hash table order differs. A script may
+  // also store the result.
   const mayBeStored = options.store !== null || isScriptClient(call.client);
   if (!options.isSorted && value instanceof SetValue && mayBeStored)
     Object.assign(options, { isSorted: true, isAlpha: true, by: null });
@@ -223,5 +232,5 @@ const sortRows: readonly CommandSpec[] = [
   commandRow('sort_ro', (call) => sort(call, false)),
 ];
 
-/** SORT joins a server. */
+/** The server extension for SORT. */
 export const sortingExtension: ServerExtension = { name: 'sorting', commands: sortRows };

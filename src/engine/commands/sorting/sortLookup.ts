@@ -1,5 +1,6 @@
 /**
- * Looks up the value that a pattern of SORT names for an element: a string key, or a field of a hash (`key_*->field`).
+ * Looks up the value that a SORT pattern refers to for an element: a string key, or a hash field
+ * (`key_*->field`).
  *
  * Source: redis 7.0.15, sort.c, lookupKeyByPattern.
  */
@@ -10,9 +11,12 @@ import type { Call } from '../../server/CommandSpec.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import { isConstant } from './sortOptions.ts';
 
-/** A function that finds the value for an element; null = there is none. Made once for each pattern. */
+/**
+ * Builds the lookup function for a pattern. It returns an element's value, or null if there is
+ * none.
+ */
 export function lookupBy(call: Call, pattern: string): (element: string) => string | null {
-  // As C strings: what follows a zero byte is not seen by the searches, but is part of names.
+  // As in C, the searches stop at a zero byte, but the bytes after it are still part of the names.
   const seen = cString(pattern);
   if (seen === '#') return (element) => element;
   if (isConstant(pattern)) return () => null;

@@ -1,5 +1,5 @@
 /**
- * The words of SORT and SORT_RO.
+ * Parses the arguments of SORT and SORT_RO.
  *
  * Source: redis 7.0.15, sort.c, sortCommandGeneric.
  */
@@ -11,21 +11,24 @@ import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { isClusterMode } from '../../database/keyspaceSlice.ts';
 
 export interface SortOptions {
-  /** Pattern of the weights; null = the elements themselves. */
+  /** The BY pattern, or null to sort by the elements themselves. */
   by: string | null;
   /** False after BY without an asterisk: elements stay in the order of the collection. */
   isSorted: boolean;
   isDescending: boolean;
   isAlpha: boolean;
-  /** LIMIT; a negative count = all. */
+  /** LIMIT. A negative count means all. */
   offset: number;
   count: number;
-  /** Patterns of GET; none = the elements. */
+  /** The GET patterns. If there are none, the elements are returned. */
   readonly gets: string[];
   store: string | null;
 }
 
-/** Patterns lead to keys of other slots, and to keys that the user may not read. */
+/**
+ * Rejects patterns where they could refer to keys in other slots, or to keys that the user may not
+ * read.
+ */
 function refusePattern(call: Call, option: 'BY' | 'GET'): ErrorReply | null {
   const denied = `ERR ${option} option of SORT denied`;
   if (isClusterMode(call.server)) return error(`${denied} in Cluster mode.`);
@@ -60,7 +63,11 @@ export function readSortOptions(call: Call, mayStore: boolean): SortOptions | Er
   return options;
 }
 
-/** Reads the option at a word. @returns how many words it takes */
+/**
+ * Parses the option at argument `at`.
+ *
+ * @returns the number of arguments consumed
+ */
 function readOption(
   call: Call,
   options: SortOptions,
@@ -109,7 +116,10 @@ function readLimit(
   return 3;
 }
 
-/** Once constant, always unsorted; weights are read by the last pattern. */
+/**
+ * Any constant BY pattern disables sorting for good. Otherwise the last pattern supplies the
+ * weights.
+ */
 function readBy(call: Call, options: SortOptions, pattern: string): number | ErrorReply {
   options.by = pattern;
   if (!isConstant(pattern)) return refusePattern(call, 'BY') ?? 2;

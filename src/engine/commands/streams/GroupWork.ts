@@ -1,9 +1,9 @@
 /**
- * What one command does to one consumer group, and the commands that tell replicas of it.
+ * One command's changes to a consumer group, and the commands that replicate them.
  *
- * Reading and claiming depend on the clock and on what waits, so neither is passed on as it came: each delivery becomes
- * an XCLAIM that states its outcome.
- * Source: redis 7.0.15, t_stream.c, streamReplyWithRange, streamPropagateXCLAIM, streamPropagateGroupID. Rules XS8, XS14.
+ * Reads and claims depend on the clock and on the pending entries, so they are not propagated
+ * verbatim. Each delivery becomes an XCLAIM that states its outcome. Source: redis 7.0.15,
+ * t_stream.c, streamReplyWithRange, streamPropagateXCLAIM, streamPropagateGroupID. Rules XS8, XS14.
  */
 import type { ConsumerGroup, Delivery } from '../../keyspace/stream/ConsumerGroup.ts';
 import type { Stream } from '../../keyspace/stream/Stream.ts';
@@ -15,7 +15,7 @@ import { changeGroup, notifyStream } from './streamKeys.ts';
 
 export type Effects = (readonly string[])[];
 
-/** Who acts: a consumer of a group of the stream at a key. */
+/** Identifies a consumer by stream key, group and name. */
 export interface Member {
   readonly key: string;
   readonly groupName: string;
@@ -25,13 +25,13 @@ export interface Member {
 export interface GroupWork extends Member {
   readonly call: Call;
   readonly stream: Stream;
-  /** May be changed. */
+  /** A writable copy of the group. */
   readonly group: ConsumerGroup;
   readonly nowMs: number;
   readonly effects: Effects;
 }
 
-/** Does work in a group that was found; what replicas need is added to `effects`. */
+/** Runs `work` on an existing group. Commands to propagate are added to `effects`. */
 export function workInGroup<T>(
   call: Call,
   { key, groupName, consumer }: Member,
@@ -44,7 +44,11 @@ export function workInGroup<T>(
   );
 }
 
-/** The consumer is seen now, and made if need be. @returns whether it is new */
+/**
+ * Updates the consumer's seen time, creating the consumer if necessary.
+ *
+ * @returns whether it is new
+ */
 export function seeConsumer({ call, key, group, consumer, nowMs }: GroupWork): boolean {
   if (!group.see(consumer, nowMs)) return false;
   call.server.dirty++;
@@ -52,10 +56,13 @@ export function seeConsumer({ call, key, group, consumer, nowMs }: GroupWork): b
   return true;
 }
 
-/** In small commands, measured on 7.0.15: an entry's places in two trees, and its XCLAIM. */
+/**
+ * The cost of a delivery (two tree insertions and an XCLAIM) relative to a small command, measured
+ * on 7.0.15.
+ */
 const DELIVERY_COST = 0.7;
 
-/** @param id as the replicas are to read it */
+/** @param id the ID as it is to be propagated */
 export function streamPropagateXCLAIM(work: GroupWork, id: string, delivery: Delivery): void {
   const { key, groupName, group } = work;
   const { consumer, atMs, count } = delivery;
@@ -70,7 +77,7 @@ export function streamPropagateGroupID({ key, groupName, group, effects }: Group
   effects.push(['XGROUP', 'SETID', key, groupName, ...place]);
 }
 
-/** The entry is pending with the consumer from now on. */
+/** Makes an entry pending for the consumer and propagates that. */
 export function handOver(
   work: GroupWork,
   id: StreamId,

@@ -1,5 +1,5 @@
 /**
- * Taking over one pending entry, as XCLAIM and XAUTOCLAIM do it.
+ * Claims one pending entry, for XCLAIM and XAUTOCLAIM.
  *
  * Source: redis 7.0.15, t_stream.c, xclaimCommand, xautoclaimCommand. Rule XS12.
  */
@@ -10,13 +10,13 @@ import { handOver, seeConsumer, streamPropagateXCLAIM, type GroupWork } from './
 import { entryReply } from './streamKeys.ts';
 
 export interface Claim {
-  /** 0 or less = any. */
+  /** Minimum idle time. A value of 0 or less accepts any entry. */
   idleMinMs: number;
   /** JUSTID: the entry is not sent, so no delivery is counted. */
   isIdOnly: boolean;
-  /** FORCE: also an entry that is not pending. */
+  /** FORCE: also claim an entry that is not pending. */
   isForced: boolean;
-  /** Wall ms to note for the delivery; null = now. */
+  /** The delivery time to record, in wall-clock ms; null for now. */
   atMs: number | null;
   /** RETRYCOUNT. */
   count: Counter | null;
@@ -26,10 +26,13 @@ export function plainClaim(idleMinMs: number): Claim {
   return { idleMinMs, isIdOnly: false, isForced: false, atMs: null, count: null };
 }
 
-/** `dropped`: the entry was deleted from the stream, and is pending no more. */
+/**
+ * The result of a claim. `dropped` means that the entry had been deleted from the stream and is no
+ * longer pending.
+ */
 export type Claimed = { readonly reply: Reply } | 'dropped' | 'left';
 
-/** @param word the ID as the client has spelled it, which replicas get */
+/** @param word the ID as the client spelled it, which is what is propagated */
 export function claim(work: GroupWork, how: Claim, id: StreamId, word = idText(id)): Claimed {
   const { call, stream, group, consumer, nowMs } = work;
   const former = group.pending.get(id);

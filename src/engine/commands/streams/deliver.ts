@@ -1,7 +1,9 @@
 /**
- * What a consumer of a group reads: entries that nobody of the group has had, or its own that are still pending.
+ * Delivers entries to a group's consumer: either entries that are new to the group, or the
+ * consumer's own pending entries.
  *
- * Source: redis 7.0.15, t_stream.c, streamReplyWithRange, streamReplyWithRangeFromConsumerPEL. Rules XS8, XS9.
+ * Source: redis 7.0.15, t_stream.c, streamReplyWithRange, streamReplyWithRangeFromConsumerPEL.
+ * Rules XS8, XS9.
  */
 import { plus } from '../../keyspace/stream/Counter.ts';
 import { advanceGroup } from '../../keyspace/stream/lag.ts';
@@ -10,13 +12,13 @@ import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';
 import { handOver, seeConsumer, streamPropagateGroupID, type GroupWork } from './GroupWork.ts';
 import { entriesReply, entryReply } from './streamKeys.ts';
 
-/** Stands for `>`. */
+/** Represents the special ID `>`. */
 export const UNDELIVERED = ID_MAX;
 
-/** @param after UNDELIVERED, or the ID after which the consumer's history is wanted */
+/** @param after `UNDELIVERED`, or the ID after which to read the consumer's history */
 export function deliver(work: GroupWork, after: StreamId, count: number, isNoAck: boolean): Reply {
   const { key, groupName, consumer } = work;
-  // Otherwise the first XCLAIM makes the consumer on a replica.
+  // Without NOACK, the first XCLAIM creates the consumer on a replica.
   if (seeConsumer(work) && isNoAck)
     work.effects.push(['XGROUP', 'CREATECONSUMER', key, groupName, consumer]);
   return after === UNDELIVERED
@@ -36,7 +38,10 @@ function deliverNew(work: GroupWork, count: number, isNoAck: boolean): Reply {
   return entriesReply(work.call, entries);
 }
 
-/** Replicas hear nothing of it. An entry that is deleted has its ID alone. */
+/**
+ * Redelivers pending entries, which is not propagated. A deleted entry is returned with only its
+ * ID.
+ */
 function deliverAgain(work: GroupWork, after: StreamId, count: number): Reply {
   const { stream, group, consumer, nowMs } = work;
   const own = group.consumers.get(consumer)?.pending;

@@ -1,5 +1,5 @@
 /**
- * XACK and XPENDING: entries that were delivered and are not done yet.
+ * XACK and XPENDING: entries that were delivered but not yet acknowledged.
  *
  * Source: redis 7.0.15, t_stream.c, xackCommand, xpendingCommand. Rule XS9.
  */
@@ -14,7 +14,10 @@ import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { readEnd, readIds, readStart } from './readId.ts';
 import { changeGroup, counterReply, groupIn, readStream } from './streamKeys.ts';
 
-/** In small commands, measured on 7.0.15: a pending entry that is listed; removing one is taken for the same. */
+/**
+ * The cost of listing a pending entry relative to a small command, measured on 7.0.15. Removing one
+ * is assumed to cost the same.
+ */
 const PENDING_COST = 0.3;
 
 export function xack(call: Call): Reply {
@@ -31,7 +34,7 @@ export function xack(call: Call): Reply {
 }
 
 interface Listing {
-  /** 0 = any, also one whose time is ahead of the clock. */
+  /** Minimum idle time. 0 accepts any entry, even one with a delivery time in the future. */
   readonly idleMinMs: number;
   readonly start: StreamId;
   readonly end: StreamId;

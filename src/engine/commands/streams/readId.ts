@@ -1,8 +1,8 @@
 /**
- * IDs and counters in a command's words.
+ * Parses stream IDs and counters in command arguments.
  *
- * Source: redis 7.0.15, t_stream.c, streamGenericParseIDOrReply, streamParseIntervalIDOrReply; util.c, string2ull.
- * Rule XS1.
+ * Source: redis 7.0.15, t_stream.c, streamGenericParseIDOrReply, streamParseIntervalIDOrReply;
+ * util.c, string2ull. Rule XS1.
  */
 import { cString } from '../../../base/cString.ts';
 import { isInteger64, parseInteger64 } from '../../keyspace/integers.ts';
@@ -23,7 +23,10 @@ import { error, type ErrorReply } from '../../server/Reply.ts';
 const INVALID_ID = error('ERR Invalid stream ID specified as stream command argument');
 const WORD_BYTES_MAX = 127;
 
-/** As C's strtoull reads it, blanks and signs included; only a plain negative number is refused. */
+/**
+ * Parses a number as C's strtoull does, allowing whitespace and signs. Only an ordinary negative
+ * number is rejected.
+ */
 function readHalf(text: string): Half | null {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   const [, sign, digits] = /^[\t-\r ]*([+-]?)(\d+)$/.exec(text) ?? [];
@@ -32,7 +35,7 @@ function readHalf(text: string): Half | null {
   return isInteger64(text) ? null : -BigInt(digits);
 }
 
-/** `ms-seq`, or `ms` alone, which gets `missingSeq`. */
+/** Parses `ms-seq`, or `ms` alone with `missingSeq` as the sequence number. */
 export function readId(word: string, missingSeq: Half = 0): StreamId | ErrorReply {
   if (word.length > WORD_BYTES_MAX) return INVALID_ID;
   const text = cString(word);
@@ -42,13 +45,13 @@ export function readId(word: string, missingSeq: Half = 0): StreamId | ErrorRepl
   return ms === null || seq === null ? INVALID_ID : streamId(ms, seq);
 }
 
-/** All of these, or the refusal: a command does nothing unless it can do everything. */
+/** Parses all IDs or returns an error, so that a command never applies only some of them. */
 export function readIds(words: readonly string[]): StreamId[] | ErrorReply {
   const ids = words.map((word) => readId(word));
   return ids.every((id) => typeof id === 'string') ? ids : INVALID_ID;
 }
 
-/** As `readId`, and `-` and `+` for the least and the greatest. */
+/** Like `readId`, but also accepts `-` and `+` for the smallest and the greatest ID. */
 export function readLooseId(word: string, missingSeq: Half = 0): StreamId | ErrorReply {
   const text = word.length > WORD_BYTES_MAX ? '' : cString(word);
   if (text === '-') return ID_MIN;
@@ -57,7 +60,7 @@ export function readLooseId(word: string, missingSeq: Half = 0): StreamId | Erro
 
 const isExclusive = (word: string): boolean => word.length > 1 && word.startsWith('(');
 
-/** The first ID of an interval; `(` leaves out the one that is named. */
+/** Parses the start of an interval. A leading `(` excludes the given ID. */
 export function readStart(word: string): StreamId | ErrorReply {
   if (!isExclusive(word)) return readLooseId(word);
   const id = readId(word.slice(1));
@@ -65,7 +68,10 @@ export function readStart(word: string): StreamId | ErrorReply {
   return id === ID_MAX ? error('ERR invalid start ID for the interval') : streamIncrID(id);
 }
 
-/** The last ID of an interval; milliseconds alone mean all of their entries. */
+/**
+ * Parses the end of an interval. An ID without a sequence number includes all entries of that
+ * millisecond.
+ */
 export function readEnd(word: string): StreamId | ErrorReply {
   if (!isExclusive(word)) return readLooseId(word, HALF_MAX);
   const id = readId(word.slice(1), HALF_MAX);

@@ -1,4 +1,4 @@
-/** The words of XREAD and XREADGROUP. Source: redis 7.0.15, t_stream.c, xreadCommand. */
+/** Parses the arguments of XREAD and XREADGROUP. Source: redis 7.0.15, t_stream.c, xreadCommand. */
 import { deadlineAfter } from '../../database/blockedOnKeys.ts';
 import { parseInteger } from '../../keyspace/integers.ts';
 import type { Call } from '../../server/CommandSpec.ts';
@@ -13,14 +13,14 @@ export interface Reader {
 }
 
 export interface ReadWords {
-  /** Null: XREAD. */
+  /** The group and consumer, or null for XREAD. */
   reader: Reader | null;
   isNoAck: boolean;
-  /** Entries of each stream; 0 = all. */
+  /** Maximum entries for each stream, or 0 for all. */
   count: number;
-  /** Virtual µs; null = without BLOCK. */
+  /** The BLOCK deadline in virtual µs, or null without BLOCK. */
   deadlineUs: number | null;
-  /** Place of the first key; as many IDs follow the keys. */
+  /** Index of the first key. The keys are followed by the same number of IDs. */
   keysAt: number;
 }
 
@@ -32,7 +32,7 @@ const onlyInGroups = (option: string): ErrorReply =>
 
 export function readReadWords(call: Call): ReadWords | ErrorReply {
   const { argv } = call;
-  // So Redis tells the two apart, whatever rename-command has made of them.
+  // Redis distinguishes the two commands by the length of the name, even after rename-command.
   const isGroup = (argv[0] as string).length === 'xreadgroup'.length;
   const words: ReadWords = { reader: null, isNoAck: false, count: 0, deadlineUs: null, keysAt: 0 };
   for (let at = 1; at < argv.length && words.keysAt === 0;) {
@@ -46,7 +46,7 @@ export function readReadWords(call: Call): ReadWords | ErrorReply {
     : words;
 }
 
-/** @returns the place of the next option */
+/** @returns the index of the next option */
 function takeOption(
   call: Call,
   at: number,

@@ -1,5 +1,5 @@
 /**
- * XTRIM and XDEL. Neither touches what groups have pending, nor deletes the key.
+ * XTRIM and XDEL. Neither changes the groups' pending entries or deletes the key.
  *
  * Source: redis 7.0.15, t_stream.c, xtrimCommand, xdelCommand. Rules XS4, XS6, XS7.
  */
@@ -17,11 +17,18 @@ import { readIds } from './readId.ts';
 import { changeStream, findStream, notifyStream } from './streamKeys.ts';
 import { decideTrim, makeExact, readTrimWords } from './trimWords.ts';
 
-/** Costs in small commands: a node that is freed, as measured on 7.0.15; a walk through half a node to an entry. */
+/**
+ * Costs relative to a small command: freeing a node (measured on 7.0.15), and scanning half a node
+ * for an entry.
+ */
 const NODE_COST = 0.2;
 const DELETE_COST = 1;
 
-/** Trims the stream that was found at a key. @returns how many entries went */
+/**
+ * Trims the existing stream at a key.
+ *
+ * @returns the number of removed entries
+ */
 export function trimAndTell(call: Call, key: string, trim: Trim): number {
   const removed = changeStream(call, key, (stream) => {
     const nodes = stream.nodes.size;

@@ -1,4 +1,4 @@
-/** Streams and their groups at keys: looking them up, making and changing them, and how they stand in replies. */
+/** Looks up, creates and modifies streams and their groups, and formats them for replies. */
 import { changeInPlace } from '../../database/collections.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { lookupKeyRead, lookupKeyWrite, setKey } from '../../database/lookup.ts';
@@ -13,7 +13,7 @@ import type { Call } from '../../server/CommandSpec.ts';
 import { Errors, shownWord } from '../../server/errors.ts';
 import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
 
-/** To look at only; undefined = no such key. */
+/** The read-only result of a lookup; undefined if the key does not exist. */
 export type Found = Stream | undefined | ErrorReply;
 
 function streamOf(entry: Entry | undefined): Found {
@@ -21,7 +21,7 @@ function streamOf(entry: Entry | undefined): Found {
   return entry.value instanceof Stream ? entry.value : Errors.wrongType;
 }
 
-/** Counted as a hit or miss. */
+/** Looks up a stream for reading, which counts as a keyspace hit or miss. */
 export function readStream(call: Call, key: string): Found {
   return streamOf(lookupKeyRead(call, key));
 }
@@ -30,7 +30,10 @@ export function findStream(call: Call, key: string): Found {
   return streamOf(lookupKeyWrite(call, key));
 }
 
-/** An empty stream at a key that is free. Unlike other collections it stays when it is empty. */
+/**
+ * Creates an empty stream at an unused key. Unlike other collections, an empty stream is not
+ * deleted.
+ */
 export function createStream(call: Call, key: string): Stream {
   const stream = new Stream();
   setKey(call, key, undefined, stream, NO_EXPIRE);
@@ -38,12 +41,12 @@ export function createStream(call: Call, key: string): Stream {
   return stream;
 }
 
-/** Changes the stream that was found at a key. */
+/** Modifies the existing stream at a key. */
 export function changeStream<T>(call: Call, key: string, change: (stream: Stream) => T): T {
   return changeInPlace(call, key, selected(call).get(key) as Entry, change);
 }
 
-/** Changes a group that was found. */
+/** Modifies an existing group. */
 export function changeGroup<T>(
   call: Call,
   key: string,
@@ -55,7 +58,7 @@ export function changeGroup<T>(
   );
 }
 
-/** The group of that name in what was found, or the refusal, which ends in `more`. */
+/** Returns the named group of a stream, or an error that ends with `more`. */
 export function groupIn(
   found: Found,
   key: string,
@@ -69,7 +72,7 @@ export function groupIn(
   );
 }
 
-/** The refusal of XGROUP and XINFO, which know that the key is there. */
+/** The error of XGROUP and XINFO for a missing group of an existing key. */
 export function noSuchGroup(key: string, name: string): ErrorReply {
   return error(
     `NOGROUP No such consumer group '${shownWord(name)}' for key name '${shownWord(key)}'`,
@@ -80,11 +83,14 @@ export function notifyStream(call: Call, event: string, key: string): void {
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.stream, event, call.client.db, key);
 }
 
-/** Costs in small commands, measured on 7.0.15: an entry in a reply, and each of its words. */
+/**
+ * Costs relative to a small command, measured on 7.0.15: an entry in a reply, and each of its
+ * fields and values.
+ */
 const ENTRY_COST = 0.25;
 const WORD_COST = 0.05;
 
-/** An entry as clients get it; the server pays for unpacking it. */
+/** Formats an entry for a reply and charges the CPU time for decoding it. */
 export function entryReply({ server }: Call, { id, pairs }: StreamEntry): Reply {
   charge(server, ENTRY_COST + pairs.length * WORD_COST);
   return [idText(id), pairs];

@@ -1,4 +1,4 @@
-/** Streams join a server. */
+/** The server extension for streams. */
 import type { ServerExtension } from '../../server/Extension.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { xack, xpending } from './pending.ts';

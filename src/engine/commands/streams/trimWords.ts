@@ -1,7 +1,8 @@
 /**
- * The options that XADD and XTRIM share, and what replicas get of them.
+ * The trimming options of XADD and XTRIM, and how they are propagated.
  *
- * Source: redis 7.0.15, t_stream.c, streamParseAddOrTrimArgsOrReply, streamRewriteTrimArgument. Rules XS6, XS7.
+ * Source: redis 7.0.15, t_stream.c, streamParseAddOrTrimArgsOrReply, streamRewriteTrimArgument.
+ * Rules XS6, XS7.
  */
 import type { Stream } from '../../keyspace/stream/Stream.ts';
 import { ID_MAX, idText, type StreamId } from '../../keyspace/stream/streamId.ts';
@@ -14,19 +15,19 @@ import { readId } from './readId.ts';
 
 export interface TrimWords {
   bound: Trim['bound'] | null;
-  /** Place of the bound among the words. */
+  /** Argument index of the threshold. */
   boundAt: number;
   isApproximate: boolean;
   limit: number | null;
   /** NOMKSTREAM. */
   mustExist: boolean;
-  /** Place of the first word that is no option. */
+  /** Index of the first argument that is not an option. */
   end: number;
 }
 
 const syntax = (text: string): ErrorReply => error(`ERR syntax error, ${text}`);
 
-/** Reads options as far as there are any. */
+/** Parses options up to the first argument that is not one. */
 export function readTrimWords(argv: readonly string[], isAdd: boolean): TrimWords | ErrorReply {
   const words: TrimWords = {
     bound: null,
@@ -77,13 +78,13 @@ const NODES_AT_ONCE = 100;
 const LIMIT_WITHOUT_NODE_SIZE = 10_000;
 const LIMIT_MAX = 1_000_000;
 
-/** What the options ask for together; null = no trimming. */
+/** Combines the options into a trim request, or returns null if there is no trimming. */
 export function decideTrim(call: Call, words: TrimWords, isAdd: boolean): Trim | null | ErrorReply {
   const { bound, isApproximate, limit } = words;
   if (bound === null && (limit ?? 0) > 0)
     return syntax('LIMIT cannot be used without specifying a trimming strategy');
   if (bound === null && !isAdd) return syntax('XTRIM must be called with a trimming strategy');
-  // A master, or a file, has made its `~` exact: its LIMIT means nothing any more.
+  // In commands from a master or an AOF, `~` has been made exact, so LIMIT is ignored.
   const mustObey = call.client.kind === 'master';
   if (!mustObey && limit !== null && !isApproximate)
     return syntax('LIMIT cannot be used without the special ~ option');
@@ -97,7 +98,9 @@ export function decideTrim(call: Call, words: TrimWords, isAdd: boolean): Trim |
   };
 }
 
-/** Writes what `~` came to into the command, since a replica's nodes may be cut otherwise. */
+/**
+ * Rewrites `~` to the exact result for propagation, because a replica's node boundaries may differ.
+ */
 export function makeExact(argv: string[], { bound, boundAt }: TrimWords, stream: Stream): void {
   const [first = ID_MAX] = stream.nodes.list(({ ids }) => ids[0] as StreamId, 1);
   argv[boundAt - 1] = '=';

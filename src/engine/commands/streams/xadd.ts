@@ -1,5 +1,5 @@
 /**
- * XADD. Replicas get the ID that it came to.
+ * XADD. It is propagated with the generated ID.
  *
  * Source: redis 7.0.15, t_stream.c, xaddCommand, streamAppendItem. Rules XS2, XS7.
  */
@@ -31,7 +31,10 @@ import { trimAndTell } from './remove.ts';
 import { changeStream, createStream, findStream, notifyStream } from './streamKeys.ts';
 import { decideTrim, makeExact, readTrimWords } from './trimWords.ts';
 
-/** What the client has left to the server: all of the ID (`*`), its sequence number (`5-*`), or nothing. */
+/**
+ * The requested ID and the part that the server must generate: all of it (`*`), the sequence number
+ * (`5-*`), or nothing.
+ */
 interface WantedId {
   readonly id: StreamId;
   readonly open: 'all' | 'seq' | 'nothing';
@@ -47,7 +50,7 @@ const NOT_GREATER = error(
 );
 const TOO_LARGE = error('ERR Elements are too large to be stored');
 
-/** In small commands, measured on 7.0.15: what it takes longer than SET. */
+/** XADD's extra cost over SET relative to a small command, measured on 7.0.15. */
 const APPEND_COST = 0.45;
 
 export function xadd(call: Call): Reply {
@@ -97,8 +100,8 @@ function readWantedId(word: string): WantedId | ErrorReply {
 }
 
 /**
- * Differs from Redis: when `5-*` finds the sequence numbers used up, the refusal there is either of two, by what
- * `errno` happens to hold.
+ * Differs from Redis: if `5-*` finds the sequence numbers exhausted, Redis returns one of two
+ * errors, depending on a stale `errno`.
  */
 function decideId(call: Call, wanted: WantedId, { lastId }: Stream): StreamId | ErrorReply {
   if (lastId === ID_MAX) return EXHAUSTED;

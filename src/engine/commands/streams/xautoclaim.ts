@@ -1,5 +1,5 @@
 /**
- * XAUTOCLAIM: a consumer takes over what has been pending for long, a stretch at a time.
+ * XAUTOCLAIM: a consumer claims long-pending entries, one batch at a time.
  *
  * Source: redis 7.0.15, t_stream.c, xautoclaimCommand. Rule XS12.
  */
@@ -16,13 +16,13 @@ import { readStart } from './readId.ts';
 import { groupIn, readStream } from './streamKeys.ts';
 
 const USUAL_COUNT = 100;
-/** It looks at so many pending entries for each that it may take. */
+/** Number of pending entries that are scanned for each entry that may be claimed. */
 const ATTEMPTS_FACTOR = 10;
-/** LONG_MAX by the 16 bytes of an ID. */
+/** LONG_MAX divided by the 16 bytes of an ID. */
 const COUNT_MAX = 2n ** 59n - 1n;
 /**
- * Redis reserves room for as many IDs as it may drop.
- * Differs from Redis: that fails only where it does on every machine, beyond 47 bits of addresses.
+ * Redis preallocates an array for the IDs that it may drop. Differs from Redis: here that fails
+ * only where it would on every machine, beyond a 47-bit address space.
  */
 const RESERVABLE_IDS = 2 ** 43;
 const NO_ROOM = error(
@@ -66,7 +66,7 @@ function readSweep(argv: readonly string[]): Sweep | ErrorReply {
   return sweep;
 }
 
-/** Where to go on (0-0 = it is through), what it took, and what it dropped. */
+/** Returns the next cursor (0-0 at the end), the claimed entries and the dropped IDs. */
 function runSweep(work: GroupWork, { how, start, count }: Sweep): Reply {
   const attempts = count * ATTEMPTS_FACTOR;
   const ids = work.group.pending.list((_delivery, id) => id, attempts + 1, start);

@@ -1,4 +1,7 @@
-/** XCLAIM: a consumer takes over the entries that it names. Source: redis 7.0.15, t_stream.c, xclaimCommand. Rule XS12. */
+/**
+ * XCLAIM: a consumer claims the named entries. Source: redis 7.0.15, t_stream.c, xclaimCommand.
+ * Rule XS12.
+ */
 import { ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
 import { serverMs } from '../../server/clock.ts';
 import type { Call } from '../../server/CommandSpec.ts';
@@ -15,7 +18,7 @@ const FIRST_ID = 5;
 const BAD_IDLE = 'ERR Invalid min-idle-time argument for XCLAIM';
 
 interface Options extends Claim {
-  /** LASTID: the group has read at least so far. */
+  /** LASTID: a lower bound for the group's last delivered ID. */
   lastId: StreamId;
 }
 
@@ -85,7 +88,7 @@ function takeValue(call: Call, options: Options, option: string, word: string): 
     return error(`ERR Invalid ${option.toUpperCase()} option argument for XCLAIM`);
   if (option === 'retrycount') options.count = Number(value) < 0 ? null : value;
   else {
-    // A time that cannot be is no mistake: the clocks of master and replica differ.
+    // An impossible time is not an error, because the clocks of master and replica differ.
     const nowMs = serverMs(call.world, call.server);
     const atMs = option === 'idle' ? nowMs - Number(value) : Number(value);
     options.atMs = atMs < 0 || atMs > nowMs ? null : atMs;

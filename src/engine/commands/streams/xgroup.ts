@@ -1,5 +1,6 @@
 /**
- * XGROUP: groups and their consumers come and go. None of it counts as a change of the key for WATCH.
+ * XGROUP: creates and deletes groups and consumers. None of this counts as a modification for
+ * WATCH.
  *
  * Source: redis 7.0.15, t_stream.c, xgroupCommand. Rules XS11, XS15.
  */
@@ -101,7 +102,7 @@ function destroy(call: Call): Reply {
   if (found.groups.get(name) === undefined) return 0;
   changeStream(call, key, (stream) => stream.removeGroup(name));
   announce(call, 'destroy');
-  // Who waits in the group is told that it is gone.
+  // Wake the group's blocked clients so that they get an error.
   signalKeyAsReady(call.server, call.client.db, key, found);
   return 1;
 }

@@ -23,7 +23,9 @@ import { counterReply, entriesReply, entryReply, noSuchGroup, readStream } from 
 
 type Facts = Readonly<Record<string, Reply>>;
 
-/** Entries, and pending entries of each group and consumer, that FULL lists unless it is told. */
+/**
+ * The default COUNT of FULL, for entries and for the pending entries of each group and consumer.
+ */
 const USUAL_COUNT = 10;
 
 const asMap = (facts: Facts): Reply => ({ map: Object.entries(facts).flat() });

@@ -1,5 +1,6 @@
 /**
- * XREAD and XREADGROUP: entries after an ID of each of some streams, or waiting for the first that gets any.
+ * XREAD and XREADGROUP: read entries after an ID from several streams, or block until one of them
+ * has some.
  *
  * Source: redis 7.0.15, t_stream.c, xreadCommand; blocked.c, serveClientsBlockedOnStreamKey,
  * unblockDeletedStreamReadgroupClients. Rules XS8 to XS11.
@@ -21,14 +22,14 @@ import { readId } from './readId.ts';
 import { readReadWords, type Reader, type ReadWords } from './readWords.ts';
 import { entriesReply, groupIn, readStream } from './streamKeys.ts';
 
-/** What a client reads, now or when it has waited. */
+/** A client's read request, which is served immediately or after blocking. */
 type Wanted = Pick<ReadWords, 'reader' | 'isNoAck' | 'count'> & {
   readonly keys: readonly string[];
-  /** For each key. */
+  /** For each key, the ID after which to read. */
   readonly after: readonly StreamId[];
 };
 
-/** XREAD_BLOCKED_DEFAULT_COUNT: who has waited gets no more, unless it asks for more. */
+/** XREAD_BLOCKED_DEFAULT_COUNT: the limit for a blocked client that gave no COUNT. */
 const COUNT_AFTER_WAITING = 1000;
 
 const NO_LAST_IN_GROUPS = error(
@@ -63,7 +64,7 @@ export function xread(call: Call): Reply | NoReply {
   return blockForKeys(call, 'stream', keys, deadlineUs, later);
 }
 
-/** The ID after which entries of this key are wanted. */
+/** Resolves the ID after which to read this key's entries. */
 function readAfter(
   call: Call,
   key: string,
@@ -100,7 +101,7 @@ function readNow(call: Call, wanted: Wanted, effects: Effects): KeyEntries[] {
   return found;
 }
 
-/** The entries for the key at this place. */
+/** Reads the entries for the key at index `at`. */
 function take(call: Call, wanted: Wanted, at: number, stream: Stream, effects: Effects): Reply {
   const { reader, count, isNoAck } = wanted;
   const after = wanted.after[at] as StreamId;
@@ -114,7 +115,10 @@ function byKey({ client }: Call, found: readonly KeyEntries[]): Reply {
   return client.resp === 2 ? found : { map: found.flat() };
 }
 
-/** A stream that a client waits for has changed; an earlier consumer of its group may have taken what was new. */
+/**
+ * Serves a blocked client after its stream changed. Another consumer of the group may already have
+ * taken the new entries.
+ */
 function serve(call: Call, key: string, entry: Entry, facts: object): Reply | NoReply {
   const wanted = facts as Wanted;
   const { reader } = wanted;
@@ -136,5 +140,5 @@ export function readersWaitingAt(server: ServerState, db: number, key: string): 
   );
 }
 
-// XREAD goes on waiting for a key that is gone; a group has gone with it.
+// If the key is deleted, XREAD keeps waiting, but XREADGROUP fails because its group is gone.
 serveWaiting('stream', serve, (facts) => (facts['reader'] === null ? NO_REPLY : KEY_GONE));

@@ -1,4 +1,7 @@
-/** XSETID: a stream's counters, as a rewritten file restores them. Source: redis 7.0.15, t_stream.c, xsetidCommand. */
+/**
+ * XSETID: sets a stream's counters, as a rewritten AOF does to restore them. Source: redis 7.0.15,
+ * t_stream.c, xsetidCommand.
+ */
 import type { Counter } from '../../keyspace/stream/Counter.ts';
 import { ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
 import type { Call } from '../../server/CommandSpec.ts';
@@ -10,7 +13,7 @@ import { changeStream, findStream, notifyStream } from './streamKeys.ts';
 
 interface Counters {
   added: Counter | null;
-  /** 0-0 leaves it as it is. */
+  /** 0-0 leaves the value unchanged. */
   maxDeletedId: StreamId;
 }
 

@@ -1,8 +1,8 @@
 /**
- * LCS: the longest common subsequence of two strings, and where in both its parts are.
+ * LCS: the longest common subsequence of two strings, and the positions of its parts.
  *
- * Only two rows of the usual table of lengths are kept, and for each cell one bit: which way back is longer.
- * Source: redis 7.0.15, t_string.c, lcsCommand.
+ * Only two rows of the usual length table are kept, plus one bit for each cell that records the
+ * direction for backtracking. Source: redis 7.0.15, t_string.c, lcsCommand.
  */
 import { isString, textOf, type Entry } from '../../keyspace/Entry.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
@@ -48,7 +48,7 @@ const NO_STRINGS = error('ERR The specified keys must contain string values');
 const TOO_LONG = error(
   'ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len',
 );
-/** Bytes of a cell of Redis's table. */
+/** Size of a cell in Redis's table, in bytes. */
 const CELL_BYTES = 4;
 
 function lcs(call: Call): Reply {
@@ -77,7 +77,10 @@ function textIn(entry: Entry | undefined): string | null {
 interface Table {
   /** Length of the longest common subsequence. */
   readonly length: number;
-  /** A bit for each cell: without the last character of `a` it is longer than without that of `b`. */
+  /**
+   * One bit for each cell, set if dropping the last character of `a` gives a longer result than
+   * dropping that of `b`.
+   */
   readonly ways: Uint8Array;
 }
 
@@ -103,14 +106,14 @@ function compare(a: string, b: string): Table {
   return { length: above[width - 1] as number, ways };
 }
 
-/** A stretch that both strings share; positions inclusive. */
+/** A substring that both strings share, with inclusive positions. */
 interface Match {
   readonly inA: number;
   readonly inB: number;
   readonly length: number;
 }
 
-/** The subsequence itself, and its stretches from the last to the first. */
+/** Backtracks to get the subsequence and its matches, from last to first. */
 function walkBack(a: string, b: string, { ways }: Table): { text: string; matches: Match[] } {
   const width = b.length + 1;
   const matches: Match[] = [];

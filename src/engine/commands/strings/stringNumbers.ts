@@ -1,5 +1,5 @@
 /**
- * Counters: INCR and its relatives, in 64-bit integers and in long doubles.
+ * INCR and its variants, using 64-bit integers and long doubles.
  *
  * Source: redis 7.0.15, t_string.c, incrDecrCommand, incrbyfloatCommand.
  */

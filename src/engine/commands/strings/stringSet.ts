@@ -1,8 +1,9 @@
 /**
- * SET and its relatives: one write path, many options.
+ * SET and its variants, which share one write path.
  *
- * Replicas get another form: times to live become absolute (`SET k v PXAT ms`), GET is dropped, SETEX and PSETEX
- * become SET. Source: redis 7.0.15, t_string.c, setGenericCommand, parseExtendedStringArgumentsOrReply.
+ * They are rewritten for propagation: TTLs become absolute (`SET k v PXAT ms`), GET is dropped, and
+ * SETEX and PSETEX become SET. Source: redis 7.0.15, t_string.c, setGenericCommand,
+ * parseExtendedStringArgumentsOrReply.
  */
 import { INT64_MAX, parseInteger64 } from '../../keyspace/integers.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
@@ -33,7 +34,7 @@ interface SetOptions {
   get: boolean;
   keepTtl: boolean;
   persist: boolean;
-  /** Unit and base of the time to live. */
+  /** The expiry option, which gives the unit and whether the time is absolute. */
   unit: 'EX' | 'PX' | 'EXAT' | 'PXAT' | '';
   amount: string;
 }
@@ -47,7 +48,7 @@ const PLAIN: Readonly<SetOptions> = {
   amount: '',
 };
 
-/** Options from word `from` on; null = syntax error. */
+/** Parses the options from argument `from` on. Returns null on a syntax error. */
 function parseOptions(
   argv: readonly string[],
   from: number,
@@ -76,7 +77,7 @@ function parseOptions(
   return options;
 }
 
-/** Absolute wall ms of a time to live, or the refusal. */
+/** Converts the expiry option to absolute wall-clock ms, or returns an error. */
 function expiryOf(call: Call, spec: string, options: SetOptions): number | ErrorReply {
   const amount = parseInteger64(options.amount);
   if (amount === null) return Errors.notInteger;
@@ -88,7 +89,10 @@ function expiryOf(call: Call, spec: string, options: SetOptions): number | Error
   return ms > INT64_MAX - base ? invalid : Number(ms + base);
 }
 
-/** The write itself; `absent` and `present` are the replies of SET and of SETNX. */
+/**
+ * Performs the write. `done` and `refused` are the replies for a met and an unmet condition, which
+ * differ between SET and SETNX.
+ */
 function setGeneric(
   call: Call,
   name: string,
@@ -123,7 +127,7 @@ function setGeneric(
   return options.get ? before : done;
 }
 
-/** Notifications, and what replicas get instead of the words sent. */
+/** Sends the keyspace notifications and rewrites the command for propagation. */
 function announceSet(
   call: Call,
   key: string,
@@ -167,7 +171,7 @@ function getset(call: Call): Reply {
   const [, key, value] = call.argv as [string, string, string];
   const held = lookupKeyRead(call, key);
   if (held !== undefined && !isString(held.value)) return Errors.wrongType;
-  // Read before the write: the key's record is changed in place.
+  // Read the old value first, because the write modifies the entry in place.
   const before = held === undefined ? null : textOf(held.value);
   setKey(call, key, lookupKeyWrite(call, key), storedValue(value), NO_EXPIRE);
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.string, 'set', call.client.db, key);
@@ -191,7 +195,10 @@ function getex(call: Call): Reply {
   return textOf(held.value);
 }
 
-/** Source: redis 7.0.15, t_string.c, getexCommand: a moment in the past deletes. */
+/**
+ * Applies GETEX's expiry option. A time in the past deletes the key. Source: redis 7.0.15,
+ * t_string.c, getexCommand.
+ */
 function changeExpiry(call: Call, key: string, options: SetOptions, expireMs: number): void {
   const { world, server, client } = call;
   const isAbsolute = options.unit === 'EXAT' || options.unit === 'PXAT';

@@ -1,5 +1,5 @@
 /**
- * Reading strings and changing them in place.
+ * Commands that read strings or modify them in place.
  *
  * Source: redis 7.0.15, t_string.c.
  */
@@ -91,7 +91,10 @@ function setrange(call: Call): Reply {
   return Math.max(lengthOf(held), offset + patch.length);
 }
 
-/** Writes over a string's bytes from `offset` on; a short string is made anew, a long one has pieces. */
+/**
+ * Overwrites a string's bytes from `offset` on. A short string is rebuilt, and a long one is stored
+ * in pieces.
+ */
 function writeInPlace(
   call: Call,
   key: string,
@@ -110,7 +113,8 @@ function writeInPlace(
     return signalModifiedKey(call.server, db, key);
   }
   const expireMs = old?.expireMs ?? NO_EXPIRE;
-  // Appending to a JavaScript string copies nothing, so it may stay one however long it grows.
+  // Appending to a JavaScript string copies nothing, so the value can remain a string at any
+  // length.
   if (isAppended) return setKey(call, key, old, textOf(held) + patch, expireMs, true);
   const bytes = bytesOf(held);
   bytes.write(offset, patch);

@@ -6,12 +6,12 @@ import { SortedSet } from '../../keyspace/SortedSet.ts';
 export interface Source {
   readonly size: number;
   readonly weight: number;
-  /** Undefined: not a member. */
+  /** A member's score, or undefined if it is not a member. */
   readonly score: (member: string) => number | undefined;
   readonly each: (visit: (member: string, score: number) => void) => void;
 }
 
-/** The input at a key; null when the value is of another type. */
+/** The input at a key, or null if the value has the wrong type. */
 export function sourceOf(entry: Entry | undefined, weight: number): Source | null {
   if (entry === undefined)
     return { size: 0, weight, score: () => undefined, each: () => undefined };

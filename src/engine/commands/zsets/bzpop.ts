@@ -1,8 +1,8 @@
 /**
- * BZPOPMIN, BZPOPMAX and BZMPOP: as the plain ones, but they wait for a member.
+ * BZPOPMIN, BZPOPMAX and BZMPOP: like the non-blocking commands, but they wait for a member.
  *
- * Replicas get ZPOPMIN or ZPOPMAX, with a count after BZMPOP.
- * Source: redis 7.0.15, t_zset.c, blockingGenericZpopCommand; blocked.c, serveClientsBlockedOnSortedSetKey.
+ * They are propagated as ZPOPMIN or ZPOPMAX, with a count for BZMPOP. Source: redis 7.0.15,
+ * t_zset.c, blockingGenericZpopCommand; blocked.c, serveClientsBlockedOnSortedSetKey.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
@@ -16,14 +16,14 @@ import { lookupKeyWrite } from '../../database/lookup.ts';
 import { scoreReply } from './scoreReply.ts';
 import { multiPopReply, pop, popCommand, readMultiPop, type End } from './zpop.ts';
 
-/** The wish of a blocked client. */
+/** The pop that a blocked client has requested. */
 interface Wish {
   readonly end: End;
-  /** Null: one member, answered flat (BZPOPMIN and BZPOPMAX). */
+  /** Number of members, or null for one member in a flat reply (BZPOPMIN and BZPOPMAX). */
   readonly count: number | null;
 }
 
-/** Takes what is wished for; tells replicas by `propagate`. */
+/** Performs the requested pop and passes the command for replicas to `propagate`. */
 function grant(
   call: Call,
   key: string,

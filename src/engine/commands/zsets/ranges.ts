@@ -1,5 +1,6 @@
 /**
- * Ranges of a sorted set by rank, by score and by the bytes of the members: from two words to a run of ranks.
+ * Converts two range arguments (by rank, by score or lexicographic) to a run of ranks in a sorted
+ * set.
  *
  * Source: redis 7.0.15, t_zset.c, zslParseRange, zslParseLexRange, genericZrangebyrankCommand,
  * genericZrangebyscoreCommand, genericZrangebylexCommand.
@@ -9,19 +10,19 @@ import type { SortedSet } from '../../keyspace/SortedSet.ts';
 import { error, type ErrorReply } from '../../server/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 
-/** `count` members from rank `from` on; `from` means nothing when there are none. */
+/** `count` members starting at rank `from`. `from` is meaningless if `count` is 0. */
 export interface Run {
   readonly from: number;
   readonly count: number;
 }
 
-/** The part of a range that is taken. */
+/** The part of a range to return, as given by LIMIT and the direction. */
 export interface Window {
-  /** Members skipped; a negative number skips all. */
+  /** Number of members to skip. A negative number skips all. */
   readonly offset: number;
-  /** Members taken at most; a negative number takes all. */
+  /** Maximum number of members. A negative number means all. */
   readonly limit: number;
-  /** Counted from the end of the order. */
+  /** Whether the window is counted from the end. */
   readonly isReverse: boolean;
 }
 
@@ -29,14 +30,16 @@ export const WHOLE: Window = { offset: 0, limit: -1, isReverse: false };
 
 export type Range = (zset: SortedSet, window: Window) => Run;
 
-/** Reads the lower and the upper bound, or says why not. */
+/** Parses the lower and upper bound, or returns an error. */
 export type RangeKind = (min: string, max: string) => Range | ErrorReply;
 
 const NO_RUN: Run = { from: 0, count: 0 };
 const NOT_FLOATS = error('ERR min or max is not a float');
 const NOT_LEX = error('ERR min or max not valid string range item');
 
-/** Ranks, negative ones from the end; for ranks a window has only a direction. */
+/**
+ * A range by rank, in which negative ranks count from the end. Only the window's direction applies.
+ */
 export const byRank: RangeKind = (min, max) => {
   const first = readInteger(min);
   if (typeof first !== 'number') return first;
@@ -72,7 +75,7 @@ export const byScore: RangeKind = (minWord, maxWord) => {
   };
 };
 
-/** The part that a window shows of the ranks `start` until before `end`. */
+/** Applies a window to the ranks from `start` to `end` (exclusive). */
 function windowed(start: number, end: number, { offset, limit, isReverse }: Window): Run {
   if (offset < 0 || end - start <= offset) return NO_RUN;
   const left = end - start - offset;
@@ -85,7 +88,10 @@ interface LexRange {
   readonly isBelowMax: (member: string) => boolean;
 }
 
-/** One bound as a test; `side` is 1 for members above it, -1 for those below; null = not a bound. */
+/**
+ * Parses a bound as a predicate, or returns null if it is invalid. `side` is 1 for members above it
+ * and -1 for those below.
+ */
 function lexBound(word: string, side: 1 | -1): ((member: string) => boolean) | null {
   const text = word.slice(1);
   switch (word[0]) {
@@ -116,8 +122,9 @@ export const byLex: RangeKind = (min, max) => {
 };
 
 /**
- * A packed set is walked from its end, so what comes out is defined even when scores differ: the first member
- * within the near bound, the offset from there unseen, then all until one is beyond the far bound.
+ * A listpack is scanned from one end, so the result is defined even if scores differ. The scan
+ * finds the first member within the near bound, skips the offset without checks, and then takes
+ * members until one is beyond the far bound.
  */
 function walkPacked(zset: SortedSet, range: LexRange, window: Window): Run {
   const { offset, limit, isReverse } = window;

@@ -1,7 +1,8 @@
 /**
- * Scores and members with their scores as replies.
+ * Formats scores and member-score pairs for replies.
  *
- * Source: redis 7.0.15, networking.c, addReplyDouble; t_zset.c: pairs are flat in RESP2 and nested in RESP3.
+ * Source: redis 7.0.15, networking.c, addReplyDouble; t_zset.c: pairs are flat in RESP2 and nested
+ * in RESP3.
  */
 import { printDouble } from '../../keyspace/doubleText.ts';
 import type { Call } from '../../server/CommandSpec.ts';
@@ -11,7 +12,7 @@ export function scoreReply(score: number): DoubleReply {
   return { double: printDouble(score) };
 }
 
-/** Members each with its score: nested in RESP3, flat in RESP2. */
+/** Member-score pairs: nested in RESP3, flat in RESP2. */
 export function pairsReply(
   call: Call,
   members: readonly string[],

@@ -1,5 +1,5 @@
 /**
- * ZADD and ZINCRBY: members added, scores changed.
+ * ZADD and ZINCRBY: add members and change scores.
  *
  * Source: redis 7.0.15, t_zset.c, zaddGenericCommand, zsetAdd.
  */
@@ -33,7 +33,7 @@ interface Options {
   incr: boolean;
 }
 
-/** The outcome for the members; `score` is the last one's, null when it was left alone. */
+/** The result of a ZADD. `score` is the last member's, or null if that member was skipped. */
 interface Tally {
   added: number;
   updated: number;
@@ -41,7 +41,7 @@ interface Tally {
   isNaN: boolean;
 }
 
-/** ZADD for any words; GEOADD makes its own. */
+/** Runs ZADD with the given arguments. GEOADD builds its own. */
 export function zaddWords(call: Call, argv: readonly string[], isIncrement = false): Reply {
   const options: Options = {
     nx: false,
@@ -63,7 +63,7 @@ export function zaddWords(call: Call, argv: readonly string[], isIncrement = fal
   return addAll(call, argv, from, scores, options);
 }
 
-/** @returns position of the first score */
+/** @returns the index of the first score */
 function readOptions(argv: readonly string[], options: Options): number {
   for (let i = 2; i < argv.length; i++) {
     const word = argv[i] as string;

@@ -15,7 +15,7 @@ import { packedLimits, storeZset } from './zsetKeys.ts';
 
 type Pairs = readonly (readonly [member: string, score: number])[];
 
-/** Two scores of one member as one; opposite infinities add up to 0. */
+/** Aggregates two scores of one member. Opposite infinities add up to 0. */
 function combine(how: Aggregate, a: number, b: number): number {
   if (how === 'min') return b < a ? b : a;
   if (how === 'max') return b > a ? b : a;
@@ -29,7 +29,10 @@ function weighted(score: number, weight: number): number {
   return Number.isNaN(product) ? 0 : product;
 }
 
-/** Sources from the smallest on: the order in which scores are added up shows in their last digits. */
+/**
+ * Sorts the sources by size, smallest first. The order of addition affects the last digits of the
+ * scores.
+ */
 function bySize(sources: readonly Source[]): Source[] {
   return sources.toSorted((a, b) => a.size - b.size);
 }
@@ -46,7 +49,7 @@ function union({ sources, aggregate }: Operands): Pairs {
   return [...scores];
 }
 
-/** @param limit members after which it stops; 0 = none */
+/** @param limit the maximum number of members, or 0 for no limit */
 function intersection({ sources, aggregate, limit }: Operands): Pairs {
   const [first, ...others] = bySize(sources) as [Source, ...Source[]];
   const found: [string, number][] = [];
@@ -82,7 +85,7 @@ const COMPUTE: Readonly<Record<Operation, (operands: Operands) => Pairs>> = {
   diff: difference,
 };
 
-/** The result as a new sorted set; each member comes once. */
+/** Computes the result as a new sorted set. */
 function compute(call: Call, operands: Operands): SortedSet {
   chargeSources(call, operands);
   return SortedSet.of(COMPUTE[operands.operation](operands)) ?? new SortedSet(false);

@@ -1,5 +1,5 @@
 /**
- * The words of ZUNION and its relatives: keys, weights, how scores are combined, what is answered.
+ * Parses the arguments of ZUNION and its variants: keys, weights, aggregation and reply options.
  *
  * Source: redis 7.0.15, t_zset.c, zunionInterDiffGenericCommand.
  */
@@ -14,7 +14,7 @@ import { sourceOf, type Source } from './Source.ts';
 
 export type Operation = 'union' | 'inter' | 'diff';
 export type Aggregate = 'sum' | 'min' | 'max';
-/** The use that the command makes of the result. */
+/** Whether the command returns, stores or counts the result. */
 export type Purpose = 'show' | 'store' | 'count';
 
 export interface Operands {
@@ -22,7 +22,7 @@ export interface Operands {
   readonly sources: readonly Source[];
   readonly aggregate: Aggregate;
   readonly withScores: boolean;
-  /** ZINTERCARD: 0 = unlimited. */
+  /** The LIMIT of ZINTERCARD; 0 means unlimited. */
   readonly limit: number;
 }
 

@@ -1,8 +1,8 @@
 /**
- * ZPOPMIN, ZPOPMAX and ZMPOP: members taken from one end.
+ * ZPOPMIN, ZPOPMAX and ZMPOP: remove members from one end.
  *
- * ZMPOP reaches replicas as ZPOPMIN or ZPOPMAX with the number of members that it took.
- * Source: redis 7.0.15, t_zset.c, genericZpopCommand, zpopMinMaxCommand, zmpopGenericCommand.
+ * ZMPOP is propagated as ZPOPMIN or ZPOPMAX with the number of members that it removed. Source:
+ * redis 7.0.15, t_zset.c, genericZpopCommand, zpopMinMaxCommand, zmpopGenericCommand.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
@@ -18,13 +18,13 @@ import { removeStretch, zsetOf } from './zsetKeys.ts';
 
 export type End = 'min' | 'max';
 
-/** Members in the order taken, each with its score. */
+/** The popped members in order, with their scores. */
 export interface Popped {
   readonly members: readonly string[];
   readonly scores: readonly number[];
 }
 
-/** Takes at most `count` members, at least one, from the end of the sorted set that `entry` holds. */
+/** Removes between one and `count` members from one end of the sorted set in `entry`. */
 export function pop(call: Call, key: string, entry: Entry, end: End, count: number): Popped {
   const zset = entry.value as SortedSet;
   const taken = Math.min(count, zset.size);
@@ -38,7 +38,7 @@ export function pop(call: Call, key: string, entry: Entry, end: End, count: numb
   return popped;
 }
 
-/** ZMPOP's answer: the key and nested pairs, in either protocol. */
+/** ZMPOP's reply: the key and nested pairs, in both RESP2 and RESP3. */
 export function multiPopReply(key: string, { members, scores }: Popped): Reply {
   return [key, members.map((member, i) => [member, scoreReply(scores[i] as number)])];
 }
@@ -71,7 +71,7 @@ export interface MultiPop {
   readonly count: number;
 }
 
-/** Reads `numkeys key … MIN|MAX [COUNT n]` from word `at` on. */
+/** Parses `numkeys key … MIN|MAX [COUNT n]`, starting at argument `at`. */
 export function readMultiPop(argv: readonly string[], at: number): MultiPop | ErrorReply {
   const numkeys = readInteger(
     argv[at] as string,
@@ -105,7 +105,7 @@ function readCount(argv: readonly string[], from: number): number | ErrorReply {
   return count;
 }
 
-/** The command by which replicas learn of a pop. */
+/** The command that propagates a pop. */
 export function popCommand(end: End, key: string, count: number | null): string[] {
   const words = [end === 'min' ? 'ZPOPMIN' : 'ZPOPMAX', key];
   return count === null ? words : [...words, String(count)];

@@ -1,9 +1,9 @@
 /**
- * ZRANDMEMBER: members chosen at random.
+ * ZRANDMEMBER: random members.
  *
- * Which ones is free; the order is not: all of a set come from its end, and a few out of a big packed one keep
- * its order.
- * Source: redis 7.0.15, t_zset.c, zrandmemberWithCountCommand.
+ * The selection is random, but the order follows Redis: a whole set is returned from its end, and a
+ * few members of a large listpack keep its order. Source: redis 7.0.15, t_zset.c,
+ * zrandmemberWithCountCommand.
  */
 import { INT64_MAX } from '../../keyspace/integers.ts';
 import type { Below } from '../../keyspace/randomKey.ts';
@@ -21,7 +21,7 @@ import { readZset } from './zsetKeys.ts';
 const OUT_OF_RANGE = error('ERR value is out of range');
 
 interface Request {
-  /** Negative: members may come more than once. */
+  /** A negative count allows repeated members. */
   readonly count: number;
   readonly withScores: boolean;
 }
@@ -37,7 +37,7 @@ function readRequest(argv: readonly string[]): Request | ErrorReply {
   return { count: Number(count), withScores };
 }
 
-/** `count` different ranks, in the order drawn. */
+/** Samples `count` distinct ranks, in sampling order. */
 function distinctRanks(below: Below, size: number, count: number): number[] {
   const moved = new Map<number, number>();
   const ranks: number[] = [];
@@ -49,7 +49,7 @@ function distinctRanks(below: Below, size: number, count: number): number[] {
   return ranks;
 }
 
-/** Ranks of the members to answer with. */
+/** The ranks of the members to return. */
 function chooseRanks(below: Below, zset: SortedSet, count: number): number[] {
   const { size } = zset;
   if (count < 0) return Array.from({ length: Math.min(-count, PICKS_MAX) }, () => below(size));

@@ -1,5 +1,5 @@
 /**
- * ZRANGE and its older relatives, and ZRANGESTORE.
+ * ZRANGE, its older variants, and ZRANGESTORE.
  *
  * Source: redis 7.0.15, t_zset.c, zrangeGenericCommand, zrangeResultFinalizeStore.
  */
@@ -20,11 +20,11 @@ const LIMIT_BY_RANK = error(
 );
 const SCORES_BY_LEX = error('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
 
-/** The options that a command's name fixes; null = its options say. */
+/** The options implied by the command's name. Null means that the arguments decide. */
 interface Form {
   readonly kind: RangeKind | null;
   readonly isReverse: boolean | null;
-  /** Position of the source's key. */
+  /** Argument index of the source key. */
   readonly source: number;
 }
 
@@ -39,7 +39,7 @@ interface Options {
   withScores: boolean;
 }
 
-/** Reads the words after the bounds. */
+/** Parses the arguments after the bounds. */
 function readOptions(argv: readonly string[], form: Form): Options | ErrorReply {
   const { kind, isReverse } = form;
   const options: Options = { kind, isReverse, offset: 0, limit: -1, withScores: false };
@@ -83,7 +83,7 @@ function readRequest(argv: readonly string[], form: Form): Request | ErrorReply 
   const isReverse = options.isReverse ?? false;
   const first = argv[form.source + 1] as string;
   const last = argv[form.source + 2] as string;
-  // A reversed range by score or bytes names its greater bound first.
+  // A reversed score or lexicographic range gives its greater bound first.
   const isByRank = kind === null || kind === byRank;
   const isSwapped = isReverse && !isByRank;
   const range = (kind ?? byRank)(isSwapped ? last : first, isSwapped ? first : last);
@@ -91,7 +91,7 @@ function readRequest(argv: readonly string[], form: Form): Request | ErrorReply 
   return { range, window: { offset, limit, isReverse }, withScores, isByRank };
 }
 
-/** The members that a request asks for, in the order asked for. */
+/** The requested members, in the requested order. */
 function take(call: Call, zset: SortedSet, { range, window }: Request): Stretch {
   const { from, count } = range(zset, window);
   const stretch = zset.stretch(from, count);
@@ -123,14 +123,14 @@ function zrangestore(call: Call): Reply {
   if (zset !== undefined && !(zset instanceof SortedSet)) return zset;
   const limits = packedLimits(call.server);
   const taken = zset === undefined ? { members: [], scores: [] } : take(call, zset, request);
-  // A range by rank knows its length beforehand; the others begin small.
+  // A range by rank knows its length in advance. Other ranges start as a listpack.
   const isPacked = !request.isByRank || taken.members.length <= limits.entries;
   const result = setOf(taken, limits, isPacked);
   storeZset(call, argv[1] as string, result, 'zrangestore', 1);
   return result.size;
 }
 
-/** @param isPacked encoding to begin with */
+/** @param isPacked whether the set starts as a listpack */
 function setOf({ members, scores }: Stretch, limits: PackedLimits, isPacked: boolean): SortedSet {
   const set = new SortedSet(isPacked);
   for (let i = 0; i < members.length; i++)

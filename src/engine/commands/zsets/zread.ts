@@ -1,5 +1,5 @@
 /**
- * Questions about single members and counts.
+ * Commands that query single members or count members.
  *
  * Source: redis 7.0.15, t_zset.c, zcardCommand, zscoreCommand, zmscoreCommand, zrankGenericCommand,
  * zcountCommand, zlexcountCommand, zscanCommand.
@@ -14,7 +14,9 @@ import { byLex, byScore, WHOLE, type RangeKind } from './ranges.ts';
 import { scoreReply } from './scoreReply.ts';
 import { readZset } from './zsetKeys.ts';
 
-/** A command that asks one sorted set; `missing` is the answer when there is none. */
+/**
+ * Builds a command that queries one sorted set. `missing` is the reply if the key does not exist.
+ */
 function asks(missing: Reply, ask: (zset: SortedSet, call: Call) => Reply): CommandSpec['run'] {
   return (call) => {
     const zset = readZset(call, call.argv[1] as string);

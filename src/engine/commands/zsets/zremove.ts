@@ -1,5 +1,5 @@
 /**
- * Members taken out by name and by range.
+ * Commands that remove members by name or by range.
  *
  * Source: redis 7.0.15, t_zset.c, zremCommand, zremrangeGenericCommand.
  */

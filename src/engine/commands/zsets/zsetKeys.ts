@@ -1,5 +1,5 @@
 /**
- * Sorted sets at keys: looking them up, changing them in place, storing new ones, all with what that entails.
+ * Looks up, modifies and stores sorted sets, with the resulting side effects.
  *
  * Source: redis 7.0.15, t_zset.c; db.c, checkType, setKey.
  */
@@ -21,7 +21,10 @@ import {
 } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 
-/** By their names: each change asks, and a look-up by a variable takes as long as the change. */
+/**
+ * Reads the limits by literal name, because every change needs them and a dynamic lookup would take
+ * as long as the change.
+ */
 export function packedLimits({ numbers }: ServerState): PackedLimits {
   return {
     entries: numbers['zset-max-listpack-entries'] ?? 0,
@@ -29,7 +32,7 @@ export function packedLimits({ numbers }: ServerState): PackedLimits {
   };
 }
 
-/** The sorted set of a record; undefined = no such key. */
+/** The sorted set in an entry, or undefined if the key does not exist. */
 export function zsetOf(entry: Entry | undefined): SortedSet | undefined | ErrorReply {
   if (entry === undefined) return undefined;
   return entry.value instanceof SortedSet ? entry.value : Errors.wrongType;
@@ -40,7 +43,10 @@ export function readZset(call: Call, key: string): SortedSet | undefined | Error
   return zsetOf(lookupKeyRead(call, key));
 }
 
-/** Takes members out by rank; both bounds within the set. Announces it, and the key's end if it was all. */
+/**
+ * Removes a range of ranks, which must lie within the set. Sends the notification and deletes the
+ * key if it is empty.
+ */
 export function removeStretch(
   call: Call,
   key: string,
@@ -54,7 +60,10 @@ export function removeStretch(
   announceRemoval(call, key, count, event);
 }
 
-/** `removed` members, at least one, are gone: the event, `del` when none is left, the count of changes. */
+/**
+ * Completes the removal of at least one member: sends the event, deletes an empty key and counts
+ * the changes.
+ */
 export function announceRemoval(call: Call, key: string, removed: number, event: string): void {
   const { world, server, client } = call;
   const db = selected(call);
@@ -68,9 +77,9 @@ export function announceRemoval(call: Call, key: string, removed: number, event:
 }
 
 /**
- * Puts a new sorted set at a key, whatever was there; an empty one only deletes the key.
+ * Stores a new sorted set at a key, replacing any value. An empty set only deletes the key.
  *
- * @param changes what it adds to `server.dirty`
+ * @param changes the amount to add to `server.dirty`
  */
 export function storeZset(
   call: Call,

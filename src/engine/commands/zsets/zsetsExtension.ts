@@ -1,4 +1,4 @@
-/** Sorted sets join a server. */
+/** The server extension for sorted sets. */
 import type { ServerExtension } from '../../server/Extension.ts';
 import { bzpopRows } from './bzpop.ts';
 import { zaddRows } from './zadd.ts';
