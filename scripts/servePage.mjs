@@ -1,35 +1,35 @@
 import { networkInterfaces } from 'node:os';
+import { parseArgs } from 'node:util';
 import { startStaticServer } from './staticServer.mjs';
 
 const FIRST_PORT = 4173;
 const PORTS_TRIED = 50;
 const PORT_MAX = 65_535;
 const THIS_MACHINE = '127.0.0.1';
+const ALL_ADDRESSES = '0.0.0.0';
 
 /**
- * @typedef {object} Wishes
- * @property {string} [port] the first to try, as somebody typed it
- * @property {string | true} [host] whom to let in: an address of this machine; true = all that others can open
+ * @typedef {object} ServeOptions
+ * @property {string} [port] the first port to try, as it was typed
+ * @property {string} [host] an address of this machine to listen on besides the loopback; 0.0.0.0 means all of them
  */
 
 /**
  * @param {readonly string[]} args such as `--port 8080 --host`
- * @returns {Wishes | string} a text: what is not understood
+ * @returns {ServeOptions | string} the options, or the argument that is invalid
  */
-export function readWishes(args) {
-  /** @type {Wishes} */
-  const wishes = {};
-  for (let at = 0; at < args.length; at++) {
-    const word = args[at] ?? '';
-    const [flag, given] = /^(--\w+)=(.*)$/.exec(word)?.slice(1) ?? [word];
-    const next = args[at + 1];
-    const value = given ?? (next?.startsWith('-') === false ? next : undefined);
-    if (flag === '--port' && value !== undefined) wishes.port = value;
-    else if (flag === '--host') wishes.host = value ?? true;
-    else return word;
-    if (given === undefined && value !== undefined) at++;
-  }
-  return wishes;
+export function readServeOptions(args) {
+  // `parseArgs` has no optional values, so `--host` alone gets its default first.
+  const completed = args.map((arg, at) =>
+    arg === '--host' && args[at + 1]?.startsWith('-') !== false ? `--host=${ALL_ADDRESSES}` : arg,
+  );
+  const options = /** @type {const} */ ({ port: { type: 'string' }, host: { type: 'string' } });
+  const { values, tokens } = parseArgs({ args: completed, options, strict: false, tokens: true });
+  const invalid = tokens.find(
+    (token) =>
+      token.kind !== 'option' || !Object.hasOwn(options, token.name) || token.value === undefined,
+  );
+  return invalid ? String(args[invalid.index]) : /** @type {ServeOptions} */ ({ ...values });
 }
 
 /**
@@ -48,16 +48,16 @@ export function openAddresses(interfaces = networkInterfaces()) {
  * Serves a built page until Ctrl-C, and prints where: to this machine, and with `host` to others.
  *
  * @param {string} folder
- * @param {Wishes} [wishes]
+ * @param {ServeOptions} [options]
  */
 export async function servePage(folder, { port: wanted, host } = {}) {
   const first = wanted ?? process.env['PORT'] ?? String(FIRST_PORT);
   if (!/^\d{1,5}$/.test(first) || Number(first) > PORT_MAX)
     return giveUp(`the port must be a number from 0 to ${PORT_MAX}, not '${first}'`, 2);
-  const isAll = host === true || host === '0.0.0.0' || host === '::';
+  const isAll = host === ALL_ADDRESSES || host === '::';
   const others = isAll ? openAddresses() : host === undefined ? [] : [host];
   if (isAll && others.length === 0)
-    return giveUp('this machine is in no network: nobody else could open the page', 1);
+    return giveUp('--host needs a network address, and this machine has none', 1);
   const hosts = [...new Set([THIS_MACHINE, ...others])];
   const server = await serveFrom(folder, Number(first), hosts);
   console.log(`\n${sayWhere(server.urls, others)}\n  Ctrl-C stops it.\n`);
@@ -72,7 +72,7 @@ export async function servePage(folder, { port: wanted, host } = {}) {
 function sayWhere(urls, others) {
   if (others.length === 0) return `  Slotscope is at ${urls[0]}`;
   const open = urls.filter((url) => others.includes(new URL(url).hostname));
-  return `  Slotscope is at ${open.join('\n               or ')}\n  Open it there yourself, too: its QR codes then lead others to the same place.`;
+  return `  Slotscope is at ${open.join('\n               or ')}\n  Use that address yourself too, so that the page's QR codes work for other devices.`;
 }
 
 /**
@@ -105,7 +105,7 @@ export async function serveFrom(folder, port, hosts) {
       if (code !== 'EADDRINUSE') throw error;
     }
   }
-  return giveUp(`ports ${port} to ${last} are all taken; PORT names another to begin with`, 1);
+  return giveUp(`ports ${port} to ${last} are all in use; choose another with --port`, 1);
 }
 
 /**

@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { endWithNpm } from './endWithNpm.mjs';
 import { ROOT, run } from './run.mjs';
-import { readWishes, servePage } from './servePage.mjs';
+import { readServeOptions, servePage } from './servePage.mjs';
 
-const HELP = `slotscope                   serves the page to this machine and prints where
-slotscope --port 8080       begins to look for a free port there (4173)
-slotscope --host            lets others in your network open the page, and prints their addresses
-slotscope bridge [flags]    simulated Redis nodes behind real TCP ports; bridge --help lists the flags
-slotscope try QUESTION      answers a question of the page's Many runs; try --help lists the flags
+const HELP = `slotscope                   serve the page on this machine and print its address
+slotscope --port 8080       use this port, or the next free one (default 4173)
+slotscope --host            also serve the page to other devices in your network
+slotscope bridge [flags]    run simulated Redis nodes on real TCP ports (see bridge --help)
+slotscope try QUESTION      run an experiment from the page's Many runs (see try --help)
 slotscope --version
 `;
 
@@ -29,9 +29,9 @@ if (word === 'bridge') {
 } else if (word === '--version' || word === '-v') {
   console.log(JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).version);
 } else {
-  const wishes = readWishes(process.argv.slice(2));
-  if (typeof wishes === 'string') {
-    console.error(`slotscope: '${wishes}' is not understood\n\n${HELP}`);
+  const options = readServeOptions(process.argv.slice(2));
+  if (typeof options === 'string') {
+    console.error(`slotscope: '${options}' is not a valid argument\n\n${HELP}`);
     process.exitCode = 2;
-  } else await servePage(join(ROOT, 'dist'), wishes);
+  } else await servePage(join(ROOT, 'dist'), options);
 }

@@ -1,23 +1,5 @@
-import { createReadStream, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { extname, join, normalize, sep } from 'node:path';
-import { pipeline } from 'node:stream';
-import { constants, createBrotliCompress, createGzip } from 'node:zlib';
-
-/** Content types of what a build contains; anything else is served as bytes. */
-const TYPES = /** @type {Record<string, string>} */ ({
-  '.css': 'text/css; charset=utf-8',
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json',
-  '.map': 'application/json',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml',
-  '.txt': 'text/plain; charset=utf-8',
-  '.wasm': 'application/wasm',
-  '.webmanifest': 'application/manifest+json',
-  '.woff2': 'font/woff2',
-});
+import { findFile, sendFile } from '../src/bridge/ui/staticFiles.mjs';
 
 /**
  * Serves a folder as any static host would, under a path of choice, and unless told otherwise to this machine only.
@@ -55,36 +37,11 @@ function answer(folder, basePath, request, response) {
   const path = decodePath(request.url ?? '/');
   if (path === undefined) return end(response, 400);
   if (`${path}/` === basePath) return end(response, 301, { Location: basePath });
-  const file = path.startsWith(basePath) ? fileOf(folder, path.slice(basePath.length)) : undefined;
+  const file = path.startsWith(basePath)
+    ? findFile(folder, path.slice(basePath.length))
+    : undefined;
   if (!file) return end(response, 404);
-  const type = TYPES[extname(file.path)] ?? 'application/octet-stream';
-  const packing = /^(text|application)\//.test(type) ? packingOf(request) : undefined;
-  response.writeHead(200, {
-    'Content-Type': type,
-    ...(packing ? { 'Content-Encoding': packing.name } : { 'Content-Length': file.size }),
-    Vary: 'Accept-Encoding',
-    // Names under assets/ carry a hash of their content.
-    'Cache-Control': path.includes('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
-    'X-Content-Type-Options': 'nosniff',
-  });
-  if (request.method === 'HEAD') return void response.end();
-  const bytes = createReadStream(file.path);
-  // A reader that goes away, or a file that does, ends the answer; the server goes on.
-  if (packing) pipeline(bytes, packing.start(), response, () => {});
-  else pipeline(bytes, response, () => {});
-}
-
-/**
- * The best packing that the browser takes, at the speed of a local network.
- *
- * @param {import('node:http').IncomingMessage} request
- */
-function packingOf(request) {
-  const taken = String(request.headers['accept-encoding'] ?? '');
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 5 };
-  if (/\bbr\b/.test(taken)) return { name: 'br', start: () => createBrotliCompress({ params }) };
-  if (/\bgzip\b/.test(taken)) return { name: 'gzip', start: () => createGzip() };
-  return undefined;
+  sendFile(file, request, response);
 }
 
 /**
@@ -97,22 +54,6 @@ function decodePath(url) {
   } catch {
     return undefined;
   }
-}
-
-/**
- * @param {string} folder
- * @param {string} path relative, '/'-separated, not trusted
- * @returns {{ path: string, size: number } | undefined}
- */
-function fileOf(folder, path) {
-  if (path.includes('\0')) return undefined;
-  const root = normalize(folder + sep);
-  const wanted = normalize(
-    join(root, path.endsWith('/') || path === '' ? `${path}index.html` : path),
-  );
-  if (!wanted.startsWith(root)) return undefined;
-  const stats = statSync(wanted, { throwIfNoEntry: false });
-  return stats?.isFile() ? { path: wanted, size: stats.size } : undefined;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The bridge's command line: every flag checked, every refusal says what is allowed. */
+import { parseArgs } from 'node:util';
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
 import { reading } from '../formats/InputError.ts';
@@ -104,26 +105,35 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
 type Values = ReadonlyMap<Flag, readonly string[]>;
 
 function readFlags(args: readonly string[]): Values {
+  const options = Object.fromEntries(
+    FLAGS.map((flag) => [flag.slice(2), { type: 'string' } as const]),
+  );
+  const { tokens } = parseArgs({
+    args: args.map(withDefault),
+    options,
+    strict: false,
+    tokens: true,
+  });
   const values = new Map<Flag, string[]>();
-  const left = [...args];
-  for (let arg = left.shift(); arg !== undefined; arg = left.shift()) {
-    const equals = arg.startsWith('--') ? arg.indexOf('=') : -1;
-    const name = equals < 0 ? arg : arg.slice(0, equals);
+  for (const token of tokens) {
+    const name = token.kind === 'option' ? token.rawName : args[token.index];
     const flag = FLAGS.find((each) => each === name);
-    if (flag === undefined)
-      throw new BadFlag(`there is no flag ${arg}; there are ${FLAGS.join(' ')} --help`);
-    const [following] = left;
-    let value = equals < 0 ? undefined : arg.slice(equals + 1);
-    if (value === undefined && following !== undefined && !following.startsWith('--')) {
-      value = left.shift();
-    }
-    value ??= OPTIONAL[flag];
-    if (value === undefined) throw new BadFlag(`${flag} needs a value`);
+    if (flag === undefined || token.kind !== 'option')
+      throw new BadFlag(`there is no flag ${name}; there are ${FLAGS.join(' ')} --help`);
+    const { value, inlineValue } = token;
+    if (value === undefined || (!inlineValue && value.startsWith('--')))
+      throw new BadFlag(`${flag} needs a value`);
     const known = values.get(flag) ?? [];
     if (known.length > 0 && flag !== '--config') throw new BadFlag(`${flag} was given twice`);
     values.set(flag, [...known, value]);
   }
   return values;
+}
+
+/** `parseArgs` has no optional values, so a flag that was given without one gets its default first. */
+function withDefault(arg: string, at: number, args: readonly string[]): string {
+  const hasValue = args[at + 1]?.startsWith('--') === false;
+  return hasValue || !Object.hasOwn(OPTIONAL, arg) ? arg : `${arg}=${OPTIONAL[arg]}`;
 }
 
 function readOptions(values: Values): Options {

@@ -1,4 +1,5 @@
-/** `--name value` and `--flag` words of a command line, checked against what is allowed. */
+/** Reads the flags of a command line and checks their values. */
+import { parseArgs } from 'node:util';
 
 export interface OptionSpec {
   readonly kind: 'number' | 'text' | 'flag';
@@ -9,50 +10,80 @@ export interface OptionSpec {
 
 export type Options = Readonly<Record<string, string | number | boolean>>;
 
-/**
- * Reads a program's own words. It ends there for `--help`, which prints what is allowed, and for words that are
- * not, with a sentence that names them.
- */
-export function readOptions(
-  words: readonly string[],
-  specs: Readonly<Record<string, OptionSpec>>,
-): Options {
-  if (words.includes('--help') || words.includes('-h')) {
+type Specs = Readonly<Record<string, OptionSpec>>;
+
+interface CommandLine {
+  readonly options: Options;
+  readonly positionals: readonly string[];
+}
+
+/** Like `readCommandLine`, for a program that takes only flags. */
+export function readOptions(args: readonly string[], specs: Specs): Options {
+  return readCommandLine(args, specs, 0).options;
+}
+
+/** Ends the process for `--help`, after listing the flags, and with exit code 2 for an invalid argument. */
+export function readCommandLine(
+  args: readonly string[],
+  specs: Specs,
+  positionalsMax: number,
+): CommandLine {
+  if (args.includes('--help') || args.includes('-h')) {
     for (const [name, spec] of Object.entries(specs))
-      console.log(`  --${name} ${valueOf(spec)}`.trimEnd());
+      console.log(`  --${name} ${describeValue(spec)}`.trimEnd());
     process.exit(0);
   }
   try {
-    return parseWords(words, specs);
+    return parseCommandLine(args, specs, positionalsMax);
   } catch (problem) {
     console.error((problem as Error).message);
     process.exit(2);
   }
 }
 
-function valueOf({ kind, values, min = 0, max = 1e9 }: OptionSpec): string {
+function describeValue({ kind, values, min = 0, max = 1e9 }: OptionSpec): string {
   if (kind === 'flag') return '';
   return kind === 'number' ? `${min}..${max}` : (values?.join('|') ?? 'TEXT');
 }
 
-/** A problem is thrown as an Error whose message says what is allowed. */
-function parseWords(
-  words: readonly string[],
-  specs: Readonly<Record<string, OptionSpec>>,
-): Options {
+/** @throws an Error whose message says what is allowed */
+function parseCommandLine(
+  args: readonly string[],
+  specs: Specs,
+  positionalsMax: number,
+): CommandLine {
+  const types = Object.entries(specs).map(
+    ([name, { kind }]) => [name, { type: kind === 'flag' ? 'boolean' : 'string' }] as const,
+  );
+  const { tokens, positionals } = parseArgs({
+    args: [...args],
+    options: Object.fromEntries(types),
+    strict: false,
+    tokens: true,
+  });
+  const unknown = (arg: string): Error =>
+    new Error(`unknown option ${arg}; known: ${types.map(([name]) => `--${name}`).join(' ')}`);
   const options: Record<string, string | number | boolean> = {};
-  const known = Object.keys(specs).map((key) => `--${key}`);
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] ?? '';
-    const name = word.replace(/^--/, '');
-    const spec = word.startsWith('--') ? specs[name] : undefined;
-    if (spec === undefined) throw new Error(`unknown option ${word}; known: ${known.join(' ')}`);
-    options[name] = spec.kind === 'flag' ? true : readValue(name, spec, words[++at]);
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue;
+    const spec = Object.hasOwn(specs, token.name) ? specs[token.name] : undefined;
+    if (spec === undefined) throw unknown(token.rawName);
+    options[token.name] = readValue(token.name, spec, token.value);
   }
-  return options;
+  const extra = positionals[positionalsMax];
+  if (extra !== undefined) throw unknown(extra);
+  return { options, positionals };
 }
 
-function readValue(name: string, spec: OptionSpec, text: string | undefined): string | number {
+function readValue(
+  name: string,
+  spec: OptionSpec,
+  text: string | undefined,
+): string | number | true {
+  if (spec.kind === 'flag') {
+    if (text !== undefined) throw new Error(`--${name} takes no value`);
+    return true;
+  }
   if (text === undefined) throw new Error(`--${name} needs a value`);
   if (spec.values !== undefined && !spec.values.includes(text)) {
     throw new Error(`--${name} is ${text}; allowed: ${spec.values.join(' ')}`);

@@ -19,7 +19,7 @@ import { readQuestionFile, readQuestionLink } from '../formats/questions/questio
 import { passwordsOf } from '../formats/questions/redactQuestion.ts';
 import { redact } from '../formats/redact.ts';
 import { inquiryRows } from '../analysis/experiments/runRows.ts';
-import { readOptions } from './arguments.ts';
+import { readCommandLine } from './arguments.ts';
 import { answerJson, answerText, invalidText } from './try/answerText.ts';
 import { servePlans, Threads } from './try/Threads.ts';
 import '../engine/lua.ts';
@@ -73,15 +73,11 @@ async function readQuestion(source: string): Promise<Question> {
 
 async function main(words: readonly string[]): Promise<void> {
   if (words.includes('--help') || words.includes('-h')) return console.log(HELP);
-  const at = words.findIndex(
-    (word, index) =>
-      !word.startsWith('--') && !/^--(?:seeds|workers)$/.test(words[index - 1] ?? ''),
-  );
-  const options = readOptions(at < 0 ? words : words.toSpliced(at, 1), SPECS);
+  const { options, positionals } = readCommandLine(words, SPECS, 1);
   if (options['json'] && options['csv']) refuse('--json and --csv cannot both be written');
   for (const name of ['seeds', 'workers'])
     if (!Number.isInteger(options[name] ?? 1)) refuse(`--${name} must be a whole number`);
-  const question = await readQuestion(words[at] ?? refuse(`which question?\n\n${HELP}`));
+  const question = await readQuestion(positionals[0] ?? refuse(`which question?\n\n${HELP}`));
   const inquiry = taken(
     planExperiment({ ...question, seeds: Number(options['seeds'] ?? question.seeds) }),
   );

@@ -88,6 +88,8 @@ test.each([
   ['--nodes 3', 'there is no flag --nodes; there are --mode --masters'],
   ['7000', 'there is no flag 7000'],
   ['--port', '--port needs a value'],
+  ['--token --ui', '--token needs a value'],
+  ['--tokne=secret', 'there is no flag --tokne;'],
   ['--port 65536', "--port must be a whole number from 0 to 65535, not '65536'"],
   ['--failover-timeout 9', '--failover-timeout is about Sentinels'],
   ['--port 65533', '6 nodes from port 65533 on end at 65538; 65535 is the last'],

@@ -24,15 +24,24 @@ const installed = join(folder, 'node_modules/slotscope');
 const project = join(folder, 'project');
 const started: ChildProcess[] = [];
 
+/** On Windows `npm` is a batch file, which cannot be started without a shell. */
+function npm(args: readonly string[]): Promise<unknown> {
+  const cli = process.platform === 'win32' ? process.env['npm_execpath'] : undefined;
+  const options = { timeoutMs: 300_000 };
+  return cli
+    ? runProgram(process.execPath, [cli, ...args], options)
+    : runProgram('npm', args, options);
+}
+
 test.beforeAll(async () => {
-  await runProgram('npm', ['pack', '--pack-destination', folder], { timeoutMs: 300_000 });
+  await npm(['pack', '--pack-destination', folder]);
   const [packed = ''] = readdirSync(folder);
   const args = ['install', '--offline', '--prefix', folder, join(folder, packed)];
-  await runProgram('npm', args);
+  await npm(args);
   cpSync(join(installed, 'examples'), project, { recursive: true });
   mkdirSync(join(project, 'node_modules'));
   for (const name of ['ioredis', 'redis', 'vitest', '@types'])
-    symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
+    symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name), 'junction');
 });
 
 test.afterAll(() => {
@@ -42,7 +51,12 @@ test.afterAll(() => {
 
 /** Runs the installed command until it prints such a line. */
 function slotscope(args: readonly string[], line: RegExp): Promise<string> {
-  const program = spawn(join(folder, 'node_modules/.bin/slotscope'), args, { cwd: folder });
+  const program =
+    process.platform === 'win32'
+      ? spawn(process.execPath, [join(installed, 'scripts/slotscope.mjs'), ...args], {
+          cwd: folder,
+        })
+      : spawn(join(folder, 'node_modules/.bin/slotscope'), args, { cwd: folder });
   started.push(program);
   return lineOf(program, line);
 }

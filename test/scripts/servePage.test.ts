@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { openAddresses, readWishes, serveFrom } from '../../scripts/servePage.mjs';
+import { openAddresses, readServeOptions, serveFrom } from '../../scripts/servePage.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -12,15 +12,15 @@ writeFileSync(join(folder, 'index.html'), 'here');
 
 test.each([
   [[], {}],
-  [['--host'], { host: true }],
+  [['--host'], { host: '0.0.0.0' }],
   [['--host', '127.0.0.2', '--port', '8080'], { host: '127.0.0.2', port: '8080' }],
-  [['--port=8080', '--host'], { host: true, port: '8080' }],
+  [['--port=8080', '--host'], { host: '0.0.0.0', port: '8080' }],
   [['--host=127.0.0.2'], { host: '127.0.0.2' }],
   [['--hots'], '--hots'],
   [['--port'], '--port'],
   [['8080'], '8080'],
-])('%j is read as %j', (args, wishes) => {
-  expect(readWishes(args)).toEqual(wishes);
+])('%j is read as %j', (args, options) => {
+  expect(readServeOptions(args)).toEqual(options);
 });
 
 test('others can open what is neither the loopback nor of a single link', () => {
@@ -37,21 +37,25 @@ test('others can open what is neither the loopback nor of a single link', () => 
   expect(openAddresses({ lo: [lo], eth0: [link, lan], gone: undefined })).toEqual(['192.168.1.20']);
 });
 
-test('each address has the page at the same port, the first that is free on all of them', async () => {
-  const taken = createServer();
-  await new Promise<void>((resolve) => {
-    taken.listen(0, '127.0.0.2', resolve);
-  });
-  const address = taken.address();
-  const port = typeof address === 'object' && address !== null ? address.port : 0;
-  const server = await serveFrom(folder, port, ['127.0.0.1', '127.0.0.2']);
-  const texts = await Promise.all(server.urls.map(async (url) => (await fetch(url)).text()));
-  await server.close();
-  taken.close();
+// macOS has no 127.0.0.2 unless it is configured.
+test.skipIf(process.platform === 'darwin')(
+  'each address has the page at the same port, the first that is free on all of them',
+  async () => {
+    const taken = createServer();
+    await new Promise<void>((resolve) => {
+      taken.listen(0, '127.0.0.2', resolve);
+    });
+    const address = taken.address();
+    const port = typeof address === 'object' && address !== null ? address.port : 0;
+    const server = await serveFrom(folder, port, ['127.0.0.1', '127.0.0.2']);
+    const texts = await Promise.all(server.urls.map(async (url) => (await fetch(url)).text()));
+    await server.close();
+    taken.close();
 
-  const ports = server.urls.map((url) => Number(new URL(url).port));
-  expect(server.urls.map((url) => new URL(url).hostname)).toEqual(['127.0.0.1', '127.0.0.2']);
-  expect(ports[0]).toBeGreaterThan(port);
-  expect(ports[1]).toBe(ports[0]);
-  expect(texts).toEqual(['here', 'here']);
-});
+    const ports = server.urls.map((url) => Number(new URL(url).port));
+    expect(server.urls.map((url) => new URL(url).hostname)).toEqual(['127.0.0.1', '127.0.0.2']);
+    expect(ports[0]).toBeGreaterThan(port);
+    expect(ports[1]).toBe(ports[0]);
+    expect(texts).toEqual(['here', 'here']);
+  },
+);

@@ -58,7 +58,7 @@ describe('npm test with arguments', () => {
 });
 
 describe('the command that repeats a test', () => {
-  it('means the same to a shell and to npm test', () => {
+  it.skipIf(process.platform === 'win32')('means the same to a shell and to npm test', () => {
     const name = 'it\'s "$HOME" \\ `a` 5 % of | all';
     const [, , , ...args] = spawnSync(
       'sh',

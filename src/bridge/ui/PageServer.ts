@@ -4,6 +4,7 @@
  * Only this machine may, unless there is a token: then everybody must show it. A page of another site
  * cannot attach from its reader's browser: host and origin must be ours.
  */
+import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -12,7 +13,8 @@ import { isLoopback, sameToken } from '../access.ts';
 import type { Life } from '../beginWorld.ts';
 import { whyNot } from '../Doors.ts';
 import type { Starts } from '../Starts.ts';
-import { ATTACH_PATH, PageFiles } from './PageFiles.ts';
+import { ATTACH_PATH, attachableHtml } from './attachableHtml.ts';
+import { findFile, sendFile } from './staticFiles.mjs';
 import { PageSocket } from './PageSocket.ts';
 
 export interface PageAccess {
@@ -39,7 +41,7 @@ export class PageServer {
   private readonly life: Shown;
   private readonly starts: Starts;
   private readonly access: PageAccess;
-  private readonly files: PageFiles;
+  private readonly folder: string;
   private readonly server: Server;
   private readonly sockets: WebSocketServer;
   private readonly pages = new Set<PageSocket>();
@@ -48,7 +50,7 @@ export class PageServer {
     this.life = life;
     this.starts = starts;
     this.access = access;
-    this.files = new PageFiles(folder);
+    this.folder = folder;
     this.server = createServer((request, response) => this.answer(request, response));
     this.sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
     this.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) =>
@@ -59,7 +61,7 @@ export class PageServer {
   /** Rejects with a plain reason when the port cannot be had or there is no page. @returns the port */
   open(): Promise<number> {
     const { host, port } = this.access;
-    if (!this.files.isThere)
+    if (findFile(this.folder, '/') === undefined)
       return Promise.reject(new Error('the page is not built; npm run build builds it'));
     return new Promise((resolve, reject) => {
       this.server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
@@ -98,18 +100,19 @@ export class PageServer {
     if (request.method !== 'GET' && request.method !== 'HEAD')
       return end(response, 405, 'GET or HEAD.');
     if (url.pathname === '/workload.txt') return this.sendWorkload(url, response);
-    const file = this.files.find(url.pathname, url.host);
-    if (file === null) return end(response, 404, 'Not found.');
-    if (file.type.startsWith('text/html') && !this.hasToken(url))
-      return end(response, 403, TOKEN_WANTED);
+    const file = findFile(this.folder, url.pathname);
+    if (file === undefined) return end(response, 404, 'Not found.');
+    if (!file.type.startsWith('text/html')) return sendFile(file, request, response);
+    if (!this.hasToken(url)) return end(response, 403, TOKEN_WANTED);
+    const body = Buffer.from(attachableHtml(readFileSync(file.path, 'utf8'), url.host));
     response.writeHead(200, {
       'Content-Type': file.type,
-      'Content-Length': file.body.length,
+      'Content-Length': body.length,
       'Cache-Control': 'no-cache',
       'X-Content-Type-Options': 'nosniff',
       'Referrer-Policy': 'no-referrer',
     });
-    response.end(request.method === 'HEAD' ? undefined : file.body);
+    response.end(request.method === 'HEAD' ? undefined : body);
   }
 
   private sendWorkload(url: URL, response: ServerResponse): void {

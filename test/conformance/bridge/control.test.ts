@@ -97,7 +97,12 @@ test('an endless word is refused before it fills the memory', async () => {
 /** What redis-cli prints into a terminal. */
 async function inTerminal(...words: string[]): Promise<string> {
   const command = ['redis-cli', '-p', String(bridge.controlPort), ...words].join(' ');
-  const { stdout } = await runProgram('script', ['-qec', command, '/dev/null']);
+  // The BSD `script` of macOS takes its command after the file.
+  const args =
+    process.platform === 'darwin'
+      ? ['-q', '/dev/null', 'sh', '-c', command]
+      : ['-qec', command, '/dev/null'];
+  const { stdout } = await runProgram('script', args);
   return stdout.replaceAll('\r', '');
 }
 

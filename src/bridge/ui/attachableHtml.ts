@@ -1,0 +1,17 @@
+/** The path at which the page opens its WebSocket, relative to its own address. */
+export const ATTACH_PATH = 'attach';
+
+/** The preload of the recorded opening (`store/link/opening`), which a live world does not use. */
+const OPENING = /\s*<link rel="preload"[^>]*\/opening-[^>]*>/;
+
+/**
+ * Makes the built page attach to a live world, and lets its content security policy allow that.
+ *
+ * @param host the name and port by which the browser reaches this server
+ */
+export function attachableHtml(html: string, host: string): string {
+  return html
+    .replace(OPENING, '')
+    .replace('<head>', `<head><meta name="slotscope-live" content="${ATTACH_PATH}">`)
+    .replace('ws://127.0.0.1:*', `ws://${host}`);
+}

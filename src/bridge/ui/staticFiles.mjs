@@ -1,0 +1,81 @@
+/**
+ * Finds and sends the files of a built page, for `npm start`, the `slotscope` command and the bridge.
+ * This file is JavaScript because the first two run it without a build.
+ */
+import { createReadStream, statSync } from 'node:fs';
+import { extname, join, normalize, sep } from 'node:path';
+import { pipeline } from 'node:stream';
+import { constants, createBrotliCompress, createGzip } from 'node:zlib';
+
+/** @typedef {{ path: string, size: number, type: string }} StaticFile */
+
+/** Content types of what a build contains; anything else is served as bytes. */
+const TYPES = /** @type {Record<string, string>} */ ({
+  '.css': 'text/css; charset=utf-8',
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.json': 'application/json',
+  '.map': 'application/json',
+  '.png': 'image/png',
+  '.svg': 'image/svg+xml',
+  '.txt': 'text/plain; charset=utf-8',
+  '.wasm': 'application/wasm',
+  '.webmanifest': 'application/manifest+json',
+  '.woff2': 'font/woff2',
+});
+
+/**
+ * @param {string} folder
+ * @param {string} path decoded, separated by '/', and not trusted
+ * @returns {StaticFile | undefined} undefined if the folder has no such file
+ */
+export function findFile(folder, path) {
+  if (path.includes('\0')) return undefined;
+  const root = normalize(folder + sep);
+  const wanted = join(root, path.endsWith('/') || path === '' ? `${path}index.html` : path);
+  if (!wanted.startsWith(root)) return undefined;
+  const stats = statSync(wanted, { throwIfNoEntry: false });
+  if (!stats?.isFile()) return undefined;
+  return {
+    path: wanted,
+    size: stats.size,
+    type: TYPES[extname(wanted)] ?? 'application/octet-stream',
+  };
+}
+
+/**
+ * @param {StaticFile} file
+ * @param {import('node:http').IncomingMessage} request a GET or HEAD request
+ * @param {import('node:http').ServerResponse} response
+ */
+export function sendFile({ path, size, type }, request, response) {
+  const encoding = /^(text|application)\//.test(type) ? chooseEncoding(request) : undefined;
+  response.writeHead(200, {
+    'Content-Type': type,
+    ...(encoding ? { 'Content-Encoding': encoding.name } : { 'Content-Length': size }),
+    Vary: 'Accept-Encoding',
+    // File names under assets/ contain a hash of their content.
+    'Cache-Control': /^[^?]*\/assets\//.test(request.url ?? '')
+      ? 'max-age=31536000, immutable'
+      : 'no-cache',
+    'X-Content-Type-Options': 'nosniff',
+  });
+  if (request.method === 'HEAD') return void response.end();
+  const bytes = createReadStream(path);
+  // If the client disconnects or the file disappears, only this response ends.
+  if (encoding) pipeline(bytes, encoding.start(), response, () => {});
+  else pipeline(bytes, response, () => {});
+}
+
+/**
+ * The best compression that the browser accepts, at a level that is fast enough for a local network.
+ *
+ * @param {import('node:http').IncomingMessage} request
+ */
+function chooseEncoding(request) {
+  const accepted = String(request.headers['accept-encoding'] ?? '');
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 5 };
+  if (/\bbr\b/.test(accepted)) return { name: 'br', start: () => createBrotliCompress({ params }) };
+  if (/\bgzip\b/.test(accepted)) return { name: 'gzip', start: () => createGzip() };
+  return undefined;
+}
