@@ -12,10 +12,13 @@ import { repeatCommand } from './testPlan.mjs';
  */
 
 /**
- * `isAside`: something else prints meanwhile, so what it says follows when it ends. `stepsBack`: it leaves the
- * processors to others that want them.
- *
- * @typedef {{ files?: readonly string[], name?: string, isAside?: boolean, stepsBack?: boolean }} Choice
+ * @typedef {object} Choice
+ * @property {readonly string[]} [files] absent or empty: all files
+ * @property {readonly string[]} [excluded] files to leave out
+ * @property {string} [name] the one test to run
+ * @property {boolean} [isTraced] browser tests keep a trace when they fail, which doubles their time
+ * @property {boolean} [isAside] another stage is printing, so the output is held until the end
+ * @property {boolean} [stepsBack] run at a lower priority
  */
 
 /** A stage that could not run at all counts as one failure: silence must not look like success. */
@@ -32,7 +35,7 @@ const STACK_LINES = 4;
  * @returns {Promise<Tally>}
  */
 export async function tallyVitest(project, choice = {}) {
-  const { files = [], name } = choice;
+  const { files = [], excluded = [], name } = choice;
   const report = emptyReport(`vitest-${project}.json`);
   const errors = emptyReport(`vitest-${project}-errors.json`);
   const args = [
@@ -43,6 +46,7 @@ export async function tallyVitest(project, choice = {}) {
     '--reporter=./scripts/stallReporter.mjs',
     `--outputFile.json=${report}`,
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
+    ...excluded.map((file) => `--exclude=${file}`),
     ...files,
   ];
   const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors };
@@ -93,8 +97,7 @@ export async function tallyPlaywright(chromiumPath, choice = {}) {
   const args = [
     'test',
     '--reporter=list,json',
-    // Who repeats a test wants to see what it did.
-    ...(files.length === 0 ? [] : ['--trace=retain-on-failure']),
+    ...(choice.isTraced ? ['--trace=retain-on-failure'] : []),
     ...(name === undefined ? [] : ['-g', ` ${literally(name)}$`]),
     ...files.map((file) => `/${literally(file)}$`),
   ];

@@ -1,7 +1,9 @@
 /**
- * `npm test`: everything a change must pass, ending in one line, `N passed, N failed`.
+ * `npm test` runs the quick suite and ends with the line `N passed, N failed`. `--full` runs every test, and `--slow`
+ * only those that the quick suite leaves out.
  *
- * Arguments choose from it: stages (`unit`, `e2e`, `conformance`), files, folders, parts of their names; `-t` one test.
+ * Other arguments choose tests from all suites: stages (`unit`, `e2e`, `conformance`), files, folders or parts of their
+ * names, and with `-t` one test.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
@@ -10,7 +12,8 @@ import { ensurePageIsBuilt } from './buildPage.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { ROOT } from './run.mjs';
 import { BROKEN, printTally, tallyPlaywright, tallyVitest } from './tally.mjs';
-import { planOf } from './testPlan.mjs';
+import { isSlow } from './slowTests.mjs';
+import { planOf, stageOf } from './testPlan.mjs';
 
 const REDIS_VERSION = '7.0.15';
 
@@ -31,28 +34,43 @@ async function tallyBrowser(choice) {
   return chromiumPath ? tallyPlaywright(chromiumPath, choice) : BROKEN;
 }
 
-/** Real servers keep real time, and wait for it mostly: the rest runs beside them, and steps back for them. */
-async function tallyAll() {
-  const { stdout, error } = spawnSync('redis-server', ['--version'], { encoding: 'utf8' });
-  const hasRedis = !error && stdout.includes(`v=${REDIS_VERSION}`);
-  const beside = hasRedis ? tallyVitest('conformance', { isAside: true }) : undefined;
-  const choice = { stepsBack: hasRedis };
-  const tallies = [await tallyVitest('unit', choice), await tallyBrowser(choice)];
-  if (!beside) console.log(`left out: conformance, which needs redis-server ${REDIS_VERSION}`);
+/** @param {import('./testPlan.mjs').Suite} suite */
+async function tallySuite(suite) {
+  const isChosen = (/** @type {string} */ file) =>
+    suite === 'full' || isSlow(file) === (suite === 'slow');
+  const filesOf = (/** @type {string} */ stage) =>
+    testFiles().filter((file) => stageOf(file) === stage);
+  // Conformance tests mostly wait for real servers, so the others run beside them at a lower priority.
+  const beside = suite === 'quick' ? undefined : startConformance();
+  const stepsBack = beside !== undefined;
+  const slowUnits = filesOf('unit').filter(isSlow);
+  const units = { quick: { excluded: slowUnits }, slow: { files: slowUnits }, full: {} }[suite];
+  const tallies = [
+    await tallyVitest('unit', { ...units, stepsBack }),
+    await tallyBrowser({ files: filesOf('e2e').filter(isChosen), stepsBack }),
+  ];
   return beside ? [...tallies, await beside] : tallies;
+}
+
+function startConformance() {
+  const { stdout, error } = spawnSync('redis-server', ['--version'], { encoding: 'utf8' });
+  if (!error && stdout.includes(`v=${REDIS_VERSION}`))
+    return tallyVitest('conformance', { isAside: true });
+  console.log(`left out: conformance, which needs redis-server ${REDIS_VERSION}`);
+  return undefined;
 }
 
 /** @param {import('./testPlan.mjs').Plan} plan */
 async function tallyChosen({ stages, name }) {
   const tallies = [];
   for (const [stage, files] of stages) {
-    const choice = name === undefined ? { files } : { files, name };
+    const choice = { files, isTraced: files.length > 0, ...(name !== undefined && { name }) };
     tallies.push(await (stage === 'e2e' ? tallyBrowser(choice) : tallyVitest(stage, choice)));
   }
   return tallies;
 }
 
-/** Ends in a complaint where the arguments have no meaning. */
+/** Exits with 2 if an argument is invalid. */
 function readPlan() {
   try {
     return planOf(process.argv.slice(2), testFiles());
@@ -63,4 +81,4 @@ function readPlan() {
 }
 
 const plan = readPlan();
-printTally(await (plan.stages.size === 0 ? tallyAll() : tallyChosen(plan)));
+printTally(await (plan.stages.size === 0 ? tallySuite(plan.suite) : tallyChosen(plan)));

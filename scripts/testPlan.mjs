@@ -1,30 +1,41 @@
-/** What the arguments of `npm test` mean. */
+/** Interprets the arguments of `npm test`. */
 import { relative, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { ROOT } from './run.mjs';
 
 /**
- * Files of each stage that are asked for; none = all of it.
+ * `stages` has the chosen files of each stage; an empty list means the whole stage. Without any stage, `suite` applies.
  *
  * @typedef {'unit' | 'conformance' | 'e2e'} Stage
- * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined }} Plan
+ * @typedef {'quick' | 'slow' | 'full'} Suite
+ * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined, suite: Suite }} Plan
  */
 
 /** @type {readonly Stage[]} */
 export const STAGES = ['unit', 'conformance', 'e2e'];
-/** More would hide the question. */
+/** The most files that the error for an ambiguous name lists. */
 const CANDIDATES_SHOWN = 8;
+const OPTIONS = /** @type {const} */ ({
+  test: { type: 'string', short: 't' },
+  full: { type: 'boolean' },
+  slow: { type: 'boolean' },
+});
 
 /**
  * @param {readonly string[]} args stages, files, folders or parts of their names; `-t` and the name of one test
  * @param {readonly string[]} files all test files, from the project's root
- * @returns {Plan} throws an Error that tells a person what is wrong
+ * @returns {Plan}
+ * @throws an Error that says which argument is invalid
  */
 export function planOf(args, files) {
-  const at = args.indexOf('-t');
-  const name = at < 0 ? undefined : args[at + 1];
-  if (at >= 0 && !name) throw new Error('-t needs the name of a test');
-  const asked = args.filter((_, index) => at < 0 || (index !== at && index !== at + 1));
-  if (name && asked.length === 0) throw new Error('name the file, too, in which the test stands');
+  const { values, positionals: asked } = parseArgs({
+    args: [...args],
+    options: OPTIONS,
+    allowPositionals: true,
+  });
+  const { test: name, slow, full } = values;
+  if (name !== undefined && asked.length === 0)
+    throw new Error('-t also needs the file of the test');
   /** @type {Map<Stage, readonly string[]>} */
   const stages = new Map();
   for (const word of asked) {
@@ -38,11 +49,11 @@ export function planOf(args, files) {
         if (before?.length !== 0) stages.set(stage, [...new Set([...(before ?? []), file])]);
       }
   }
-  return { stages, name };
+  return { stages, name, suite: slow ? 'slow' : full ? 'full' : 'quick' };
 }
 
 /** @param {string} file */
-function stageOf(file) {
+export function stageOf(file) {
   return STAGES.find((stage) => file.startsWith(`test/${stage}/`)) ?? 'unit';
 }
 
@@ -71,10 +82,12 @@ function filesNamed(word, files) {
  * @param {string} [name]
  */
 export function repeatCommand(file, name) {
-  return name === undefined ? `npm test -- ${file}` : `npm test -- ${file} -t ${quoted(name)}`;
+  return name === undefined
+    ? `npm test -- ${file}`
+    : `npm test -- ${file} ${name.startsWith('-') ? '--test=' : '-t '}${quoted(name)}`;
 }
 
-/** For a shell. @param {string} word */
+/** Quotes a word for a POSIX shell. @param {string} word */
 function quoted(word) {
   return `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }

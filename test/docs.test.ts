@@ -12,6 +12,8 @@ const DOCUMENTS = [
   'README.md',
   'ARCHITECTURE.md',
   'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
   ...listFiles(['docs', 'src']).filter((path) => path.endsWith('.md')),
 ];
 

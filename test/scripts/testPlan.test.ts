@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { planOf, repeatCommand } from '../../scripts/testPlan.mjs';
+import { isSlow } from '../../scripts/slowTests.mjs';
 
 const FILES = [
   'test/conformance/bridge/sentinel.test.ts',
@@ -52,8 +53,26 @@ describe('npm test with arguments', () => {
     expect(() => chosen('link')).toThrow(
       'link may be any of 2 files:\n  test/e2e/link.test.ts\n  test/formats/runs/link.test.ts',
     );
-    expect(() => chosen('-t', 'a test')).toThrow('name the file, too');
-    expect(() => chosen('kill', '-t')).toThrow('-t needs the name of a test');
+    expect(() => chosen('-t', 'a test')).toThrow('-t also needs the file');
+    expect(() => chosen('kill', '-t')).toThrow('argument missing');
+  });
+});
+
+describe('the suites', () => {
+  it('are chosen by flags', () => {
+    const suites = [[], ['--full'], ['--full', '--slow']].map((args) => planOf(args, FILES).suite);
+
+    expect(suites).toEqual(['quick', 'full', 'slow']);
+  });
+
+  it('leave real servers and other browsers to the slow one', () => {
+    const files = [...FILES, 'test/e2e/browsers.test.ts', 'test/e2e/package.test.ts'];
+
+    expect(files.filter(isSlow)).toEqual([
+      'test/conformance/bridge/sentinel.test.ts',
+      'test/e2e/browsers.test.ts',
+      'test/e2e/package.test.ts',
+    ]);
   });
 });
 
@@ -71,6 +90,7 @@ describe('the command that repeats a test', () => {
     expect(planOf(args, FILES)).toEqual({
       stages: new Map([['e2e', ['test/e2e/kill.test.ts']]]),
       name,
+      suite: 'quick',
     });
   });
 });
