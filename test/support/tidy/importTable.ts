@@ -10,7 +10,7 @@ type FolderRule = {
 
 const NODE = 'node:*';
 
-/** ARCHITECTURE.md, "Layout", as data. A folder may always import itself. */
+/** The layers of ARCHITECTURE.md, as data. A folder may always import itself. */
 const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   base: { folders: [], packages: [] },
   protocol: { folders: [], vocabulary: ['base'], packages: [] },
