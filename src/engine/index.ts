@@ -1,4 +1,4 @@
-/** The engine's only door. Everything else in this folder is private to it. */
+/** The engine's only entry point. Everything else in this folder is private. */
 import { copyState, hashState } from '../base/stateCopy.ts';
 import { assembleEngine } from './assemble.ts';
 import type { TraceSink } from './kernel/TraceSink.ts';
@@ -21,19 +21,19 @@ export { createTraceSink } from './kernel/TraceSink.ts';
 export type { TraceSink };
 export type { World } from './kernel/World.ts';
 
-/** A copy that goes its own way; the trace's sink is shared, unless it gets one of its own. */
+/** Creates an independent copy of a world. It shares the trace sink unless it is given its own. */
 export function copyWorld(world: World, sink: TraceSink = world.trace): World {
   const copy = copyState(world);
   copy.trace = sink;
   return copy;
 }
 
-/** 16 hex digits over the whole state. */
+/** A hash of the whole state, as 16 hex digits. */
 export function hashWorld(world: World): string {
   return hashState(world);
 }
 
-// Observers: they look at a world and never change it.
+// Observers: read-only queries on a world.
 export {
   clusterStateAt,
   isFullyLinked,
@@ -74,7 +74,7 @@ export { nextArrivalUs } from './observers/packets.ts';
 export { whyUnsettled } from './observers/settled/whyUnsettled.ts';
 export { weighWorld } from './observers/weigh.ts';
 
-// RESP for whoever has bytes: the control port speaks it, too.
+// RESP encoding and parsing for byte streams, which the control port also uses.
 export { encodeReply } from './server/encodeReply.ts';
 export { parseCommand } from './server/parseCommand.ts';
 export { createQueryBuffer, feed, unparsedBytes } from './server/QueryBuffer.ts';
@@ -93,16 +93,16 @@ export function isMonitored(argv: readonly string[]): boolean {
   return isShown(argv);
 }
 
-/** Reads a line of a redis.conf as a node would. */
+/** Parses a line of redis.conf as a node would. */
 export function readDirective(name: string, value: string): ReturnType<typeof readOne> {
   assembleEngine();
   return readOne(name, value);
 }
 
 /**
- * English reason why a CONFIG directive cannot have this value at start; null = it can.
+ * Why a directive cannot have this value at startup, in English; null if it can.
  *
- * @param file all lines of the Sentinel's file in which it stands; absent = it stands in a redis.conf
+ * @param file all lines of the Sentinel configuration that contains it; omit for redis.conf
  */
 export function refuseConfig(
   name: string,
@@ -113,19 +113,19 @@ export function refuseConfig(
   return configRefusal(name, value, file);
 }
 
-/** English sentence if a CONFIG directive with this value is kept and changes nothing; null = it may. */
+/** An English notice if a directive with this value is stored but has no effect; otherwise null. */
 export function remarkOnConfig(name: string, value: string): string | null {
   assembleEngine();
   return configRemark(name, value);
 }
 
-/** The value that a directive has where nobody sets it; null = there is no such directive. */
+/** The default value of a directive, or null if there is no such directive. */
 export function initialOf(name: string): string | null {
   assembleEngine();
   return initial(name);
 }
 
-// Clients of the recorded experiments, and of benchmarks.
+// Clients for the recorded experiments and for benchmarks.
 export { addBoundClients, boundGroup, stopBoundClients } from './clients/BoundClients.ts';
 export { directClient, type DirectClient } from './clients/directClient.ts';
 export { keySlotOf } from './clients/keys.ts';
@@ -139,7 +139,7 @@ export {
 export { addPacedWriter, writerOutcomes } from './clients/PacedWriter.ts';
 export { writeHeld } from './observers/survivors.ts';
 
-// Judges of the simulation; they look, too.
+// Invariant checkers for simulation tests. They are read-only too.
 export { whoMissesSlots } from './checkers/disowned.ts';
 export { broken, excepted, type Finding } from './checkers/Finding.ts';
 export { ackedWrites, checkPromise, heldWrites } from './checkers/promises.ts';

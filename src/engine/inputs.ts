@@ -1,7 +1,8 @@
 /**
- * Applies people's inputs to a world: faults (`faults.ts`), commands, changes of the workload.
+ * Applies user inputs to a world: faults (`faults.ts`), commands and workload changes.
  *
- * An input is checked whole before anything changes; a refusal says what was wrong and what is allowed.
+ * An input is fully validated before anything changes. An error states what was wrong and what is
+ * allowed.
  */
 import { unreachable } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
@@ -29,7 +30,7 @@ import { addProcess } from './setup/addProcess.ts';
 
 type Outcome = Result<null, RequestError>;
 
-/** Carries out an input now. */
+/** Applies an input now. */
 export function giveInput(world: World, input: WorldInput): Outcome {
   const { cause } = world;
   const noted = world.servers.map((server) => (server === null ? null : activityOf(server)));
@@ -37,7 +38,7 @@ export function giveInput(world: World, input: WorldInput): Outcome {
   for (const server of world.servers) if (server !== null) markActive(server);
   const outcome = tryTo(world, input);
   if (outcome.ok) return outcome;
-  // A refusal is no part of the history: the world goes on as if nobody had asked.
+  // A rejected input is not part of the history, so undo its traces in the world.
   world.cause = cause;
   noted.forEach((before, index) => Object.assign(world.servers[index] ?? {}, before));
   return outcome;
@@ -52,7 +53,7 @@ function tryTo(world: World, input: WorldInput): Outcome {
   }
 }
 
-/** The process that an input works for: a node, else the one that talks to the nodes. */
+/** The process that an input is attributed to: a node, or else the relevant client process. */
 function ownerOf(input: WorldInput): number {
   if (input.type === 'files.give' || (isFault(input) && 'node' in input)) return input.node;
   return input.type.startsWith('outside.') ? OUTSIDE : CLIENTS;
@@ -93,7 +94,9 @@ function act(world: World, input: WorldInput): Outcome {
   }
 }
 
-/** Inputs that only a live world gets, from its own host, and the runs that were made of it. */
+/**
+ * Handles inputs that occur only in a live world, where the host supplies them, and in its replays.
+ */
 function onOutsideInput(world: World, input: OutsideInput): Outcome {
   if (input.type === 'clock.set') {
     const byUs = input.offsetUs - world.wallOffsetUs;

@@ -1,6 +1,6 @@
 /**
- * Loading this file gives the engine Lua. Every entry point for Node imports it. The page's worker fetches it when the first
- * script comes, so that the engine starts sooner.
+ * Importing this file adds Lua to the engine. Every Node entry point imports it. The page's worker
+ * loads it when the first script arrives, so that the engine starts sooner.
  */
 import { createLibrary, freeLibrary } from './scripting/running/createLibrary.ts';
 import { loadScript, runCommand } from './scripting/running/evalCommand.ts';

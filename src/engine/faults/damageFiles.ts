@@ -1,6 +1,6 @@
 /**
- * Damage to the files of a node that does not run: a torn tail, as a power cut leaves where a disk lies about fsync, or a
- * few bytes that are overwritten.
+ * Corrupts the files of a stopped node. It either truncates the tail, as a power failure does on a
+ * disk that does not honour fsync, or overwrites a few bytes.
  */
 import { diskOf, type Inode } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -10,7 +10,7 @@ import { overwriteWithBytes } from '../persistence/fileProvenance.ts';
 
 const GARBAGE = 'XXXX';
 
-/** Path of its newest increment, or of its dump; null = it has none. */
+/** Path of the node's newest incremental AOF or of its RDB file; null if it has none. */
 function fileOf(world: World, { host, index }: Process, kind: 'aof' | 'rdb'): string | null {
   const prefix = `${index}/`;
   const isWanted = kind === 'aof' ? /\/.*\.(\d+)\.incr\.aof$/ : /^\d+\/[^/]+$/;
@@ -26,13 +26,13 @@ function fileOf(world: World, { host, index }: Process, kind: 'aof' | 'rdb'): st
 
 const NAMES = { aof: 'append-only file', rdb: 'dump' } as const;
 
-/** Why there is nothing to damage; null = there is. */
+/** An error message if the node has no such file to corrupt; otherwise null. */
 export function lacksFile(world: World, process: Process, kind: 'aof' | 'rdb'): string | null {
   const isThere = fileOf(world, process, kind) !== null;
   return isThere ? null : `node ${process.name} has no ${NAMES[kind]}`;
 }
 
-/** Replaces the file's bytes by what `damage` makes of them. */
+/** Replaces the file's bytes with the result of `damage`. */
 function change(
   world: World,
   process: Process,
@@ -45,12 +45,12 @@ function change(
   overwriteWithBytes(world, process.host, path, text);
 }
 
-/** Cuts bytes off the end of the newest increment. */
+/** Truncates the newest incremental AOF by `bytes`. */
 export function tearFile(world: World, process: Process, bytes: number): void {
   change(world, process, 'aof', (text) => text.slice(0, -bytes));
 }
 
-/** Overwrites four bytes in the middle. */
+/** Overwrites four bytes in the middle of the file. */
 export function spoilFile(world: World, process: Process, kind: 'aof' | 'rdb'): void {
   change(world, process, kind, (text) => {
     const at = Math.floor(text.length / 2);

@@ -1,6 +1,6 @@
 /**
- * The effect of each fault on a world. The other half of a fault, all that is data, is its row in
- * `protocol/faults/faults.table.ts`; the compiler asks for a deed for every row.
+ * The handler that applies each fault to a world. A fault's data is its row in
+ * `protocol/faults/faults.table.ts`, and the compiler requires a handler for every row.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { FAULT_ROWS, type FaultInput } from '../../protocol/faults/faults.table.ts';
@@ -27,7 +27,10 @@ import { killServer, pauseServer, resumeServer } from '../server/process.ts';
 
 type Outcome = Result<null, RequestError>;
 
-/** Faults of a process or its machine: whether the process is in a state for it was asked before. */
+/**
+ * Faults of a process or its machine. The process's state has been validated before the handler
+ * runs.
+ */
 type NodeChange = Extract<FaultInput, { readonly node: NodeIndex }>;
 type LinkChange = Exclude<FaultInput, NodeChange>;
 
@@ -78,7 +81,7 @@ const NODE_DEEDS: {
   },
   'disk.tear': (world, process, { bytes }) => tearFile(world, process, bytes),
   'disk.spoil': (world, process, { file }) => spoilFile(world, process, file),
-  // Whoever looks a name up finds in `nodeFaults` that it is lost (`network/names.ts`).
+  // Nothing to do here: name lookups check `nodeFaults` (`network/names.ts`).
   'name.lose': () => undefined,
   'name.back': () => undefined,
   'clock.jump': (world, process, { byUs }) => moveClock(world, hostOf(world, process), byUs),
@@ -106,7 +109,7 @@ const LINK_DEEDS: {
 const BOTH_WAYS = { ways: 'both', clients: false } as const;
 const NO_NODE = -1;
 
-/** Gives a fault now, or says why it cannot be. */
+/** Applies a fault now, or returns why it cannot be applied. */
 export function giveFault(world: World, input: FaultInput): Outcome {
   const outcome = 'node' in input ? giveToNode(world, input) : changeLinks(world, input);
   if (outcome.ok) noteNetChange(world);
@@ -132,7 +135,7 @@ function giveToNode(world: World, input: NodeChange): Outcome {
   const refusal = whyNot(world, process, input);
   if (refusal !== null) return fail({ code: 'input.impossible', text: refusal });
   const { type: _type, node: _node, ...facts } = input;
-  // The others on the machine are concerned because this one is.
+  // A machine fault also affects the other processes on that machine.
   const concerned = isOfMachine === true ? onMachineOf(world, process) : [process];
   for (const { index } of concerned) {
     const seq = emit(world, index, trace, facts);
@@ -144,7 +147,7 @@ function giveToNode(world: World, input: NodeChange): Outcome {
   return ok(null);
 }
 
-/** Refusals that the row cannot know: a word that is no directive, a file that is not there. */
+/** Checks what the fault's row cannot, such as an unknown directive or a missing file. */
 function whyNot(world: World, process: Process, input: NodeChange): string | null {
   if (input.type === 'disk.tear') return lacksFile(world, process, 'aof');
   if (input.type === 'disk.spoil') return lacksFile(world, process, input.file);
@@ -154,7 +157,7 @@ function whyNot(world: World, process: Process, input: NodeChange): string | nul
   return input.address === 'new' ? whyNotMove(world, process, input.port) : null;
 }
 
-/** Keeps the list of what is in force on machines, as the rows say. */
+/** Updates the list of active machine faults, as the fault's row specifies. */
 function noteInForce(world: World, input: NodeChange): void {
   const { type, node } = input;
   const { lasts } = FAULT_ROWS[type];
@@ -193,7 +196,7 @@ function holds(world: World, process: Process, needs: Need): boolean {
   return states.includes(nodeState(world, process.index));
 }
 
-/** All processes that run where this one does, which comes first. */
+/** All processes on this process's machine, starting with the process itself. */
 function onMachineOf({ processes }: World, process: Process): readonly Process[] {
   const others = processes.filter((other) => other !== process && other.host === process.host);
   return [process, ...others];
@@ -237,7 +240,10 @@ export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceU
   return ok(null);
 }
 
-/** Remembers, for cause links, which fault concerned these nodes last. */
+/**
+ * Records the latest fault that affected these nodes, so that later trace events can cite it as
+ * their cause.
+ */
 function noteFault(world: World, nodes: readonly NodeIndex[], seq: number): number {
   for (const node of nodes) world.faultSeq[node] = seq;
   return seq;

@@ -1,8 +1,9 @@
 /**
- * Files of a real server take the place of a node's own: it ends without saving and starts with them.
+ * Replaces a node's files with those of a real server. The node exits without saving and restarts
+ * with them.
  *
- * They are read whole before anything changes, so that damaged ones cost nothing. A dump goes to a node that keeps an
- * append-only file as that file's base; an append-only folder makes the node keep one from now on.
+ * The files are fully parsed before anything changes, so corrupt ones have no effect. For a node
+ * with AOF enabled, an RDB file becomes the AOF's base. An AOF directory enables AOF on the node.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { FilesInput, GivenFile } from '../../protocol/WorldInput.ts';
@@ -22,7 +23,7 @@ import { killServer } from '../server/process.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { start } from './start.ts';
 
-/** The files as they will lie in the node's folder, each with its path there. */
+/** The files with their destination paths in the node's directory. */
 interface Placed {
   readonly isAof: boolean;
   readonly files: readonly GivenFile[];
@@ -48,7 +49,7 @@ export function giveFiles(world: World, process: Process, { files }: FilesInput)
   return ok(null);
 }
 
-/** Reads all of them; a refusal has the words of the real server. */
+/** Parses all files. Errors use the real server's messages. */
 function place(server: ServerState, files: readonly GivenFile[]): Result<Placed> {
   const manifest = files.find(({ name }) => name.endsWith('.manifest'));
   if (manifest !== undefined) return placeFolder(server, manifest, files);
@@ -60,7 +61,10 @@ function place(server: ServerState, files: readonly GivenFile[]): Result<Placed>
   return placeAlone(server, file);
 }
 
-/** A dump; or the only append-only file of an old server, which the node takes into its folder when it starts. */
+/**
+ * Places a single file: an RDB file, or an old server's single AOF, which the node moves into its
+ * AOF directory at startup.
+ */
 function placeAlone(server: ServerState, { text }: GivenFile): Result<Placed> {
   const dump = text.startsWith('REDIS') ? readRdbFile(server, text) : null;
   if (dump?.ok === false) return fail(dump.error.join(' '));
@@ -71,7 +75,10 @@ function placeAlone(server: ServerState, { text }: GivenFile): Result<Placed> {
   return reason === null ? ok({ isAof: true, files: [{ name, text }] }) : fail(reason);
 }
 
-/** Redis 4 to 6 began their append-only file with a dataset; what else stands behind one is not looked at. */
+/**
+ * Whether commands follow the RDB data, as in an AOF of Redis 4 to 6. Any other trailing bytes are
+ * ignored.
+ */
 function hasTail({ bytes, shared }: RdbImage, text: string): boolean {
   return shared.hasAofTail === true || /^[*#]/.test(text.slice(bytes, bytes + 1));
 }

@@ -1,6 +1,7 @@
 /**
- * A server that comes back elsewhere, as a container does that is started anew: same files, another IP; or another port,
- * where real programs connect, since all machines there have the one IP at which they are reached.
+ * Moves a server to a new address while keeping its files, like a restarted container. It gets
+ * another IP, or another port in a live world, where external clients reach all machines at a
+ * single IP.
  */
 import { hostIp } from '../../formats/setup/expandSetup.ts';
 import { endpointAt } from '../connections/endpoints.ts';
@@ -8,7 +9,7 @@ import { hostOf, listenerAt } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 
-/** @param port of a live world, see `whyNotMove` */
+/** @param port the new port in a live world; see `whyNotMove` */
 export function move(world: World, process: Process, port: number | undefined): void {
   if (port === undefined) return moveHost(world, process);
   process.port = port;
@@ -16,20 +17,20 @@ export function move(world: World, process: Process, port: number | undefined): 
 }
 
 /**
- * Gives the process's machine the first address that nobody has; one that was given up may be given again. Clients
- * know their servers by name, and try the new address like the others.
+ * Gives the process's machine the first unused IP, which may be one that was released earlier.
+ * Clients know their servers by name, so they try the new address like the others.
  */
 function moveHost(world: World, { host, port }: Process): void {
   const taken = new Set(world.hosts.map(({ ip }) => ip));
   let at = world.hosts.length;
   while (taken.has(hostIp(at))) at++;
   const ip = hostIp(at);
-  // A new list: where addresses lead is worked out once for each.
+  // Create a new array, because address lookups are cached for each hosts array.
   world.hosts = world.hosts.map((one) => (one.index === host ? { ...one, ip } : one));
   endpointAt(world.clients, ip, port);
 }
 
-/** Why it cannot have another address; null = it can. */
+/** Why the process cannot change its address, or null if it can. */
 export function whyNotMove(
   world: World,
   process: Process,

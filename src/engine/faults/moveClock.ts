@@ -1,16 +1,17 @@
 /**
- * A host's wall clock jumps. What Redis keeps as times of the wall clock (`mstime`, `time`) and this engine as
- * virtual µs moves along, so that it seems longer ago, or to be still to come. What Redis measures by its
- * monotonic clock - the timers of the event loop - stays.
+ * Makes a host's wall clock jump. Some times that Redis stores as wall-clock values (`mstime`,
+ * `time`) are stored here as virtual µs, so they are shifted to appear older or in the future.
+ * Event loop timers, which use the monotonic clock, are not affected.
  *
- * Differs from Redis: the age of a bus link and of a sample of INFO's rates is the time that really passed.
+ * Differs from Redis: the age of a bus link and of an INFO rate sample is the time that really
+ * passed.
  */
 import { touchAllPeers } from '../cluster/cron.ts';
 import type { Host } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** @param byUs ahead; negative = back */
+/** @param byUs positive moves the clock forward, negative back */
 export function moveClock(world: World, host: Host, byUs: number): void {
   if (byUs === 0) return;
   host.wallOffsetUs += byUs;

@@ -1,4 +1,4 @@
-/** How a process comes to life: as the run begins, and again after faults. */
+/** Starts processes, at the beginning of the run and after faults. */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { startServer } from '../server/process.ts';
@@ -7,7 +7,7 @@ import { directivesOf } from '../setup/directives.ts';
 /**
  * Starts the server with the run's directives.
  *
- * @param given on its command line, for this start alone
+ * @param given command-line directives, which apply to this start only
  */
 export function start(
   world: World,

@@ -1,8 +1,8 @@
-/** Every kind of event a world can hold. Arguments a, b, c are named beside each. */
+/** Every kind of event in a world. Each comment lists the meaning of the operands a, b and c. */
 export const EventKind = {
   /** A process runs its event loop: process, incarnation. */
   processWake: 1,
-  /** The deadline of a server's timer (serverCron) has come: process, incarnation. */
+  /** A server's timer (serverCron) is due: process, incarnation. */
   serverTimer: 2,
   /** A segment reaches the other end: direction, generation, segment. */
   netArrive: 3,
@@ -10,9 +10,9 @@ export const EventKind = {
   netSyn: 4,
   /** A SYN was not answered: connection, generation, attempt. */
   netSynRetry: 5,
-  /** The initiator learns how its connect ended: connection, generation, 1 = established. */
+  /** The initiator gets the result of its connect: connection, generation, 1 if established. */
   netConnected: 6,
-  /** The acceptor may take the connection: connection, generation. */
+  /** The connection is ready to be accepted: connection, generation. */
   netAccept: 7,
   /** FIN reaches the other end: direction, generation. */
   netFin: 8,
@@ -20,33 +20,36 @@ export const EventKind = {
   netReset: 9,
   /** Retransmission timer of a stalled direction: direction, generation. */
   netRetransmit: 10,
-  /** Data held back by Nagle may leave: direction, generation. */
+  /** Data held back by Nagle's algorithm may be sent: direction, generation. */
   netUnhold: 11,
   /** The sender may write again: direction, generation. */
   netWritable: 12,
   /** A client or workload timer: process, slot, stamp. */
   clientTimer: 13,
-  /** A disk operation ends: process, incarnation, ticket. */
+  /** A disk operation completes: process, incarnation, ticket. */
   diskDone: 14,
-  /** A forked child ends: process, incarnation, ticket. */
+  /** A forked child exits: process, incarnation, ticket. */
   childDone: 15,
   /** An operator's input: payload = WorldInput. */
   input: 16,
   /** A supervisor starts a process: process, incarnation. */
   processStart: 17,
-  /** A system call has waited long enough: process, incarnation, stamp. */
+  /** A blocking system call times out: process, incarnation, stamp. */
   callOver: 18,
-  /** A heartbeat of a link without sockets reaches the other end: receiver, sender, its row. */
+  /** A heartbeat on a link without sockets arrives: receiver, sender, heartbeat row. */
   beatArrive: 19,
-  /** One that was lost is sent again, and the way is open: its row. */
+  /** A lost heartbeat is retransmitted and can now get through: heartbeat row. */
   beatRetry: 20,
-  /** A link of the bus may be idle enough to give up its sockets: socket, generation, µs waited. */
+  /**
+   * A bus link is checked for being idle enough to release its sockets: socket, generation, µs
+   * waited.
+   */
   linkRest: 21,
-  /** A SYN of a link without sockets arrives, and the way is open: process, column. */
+  /** A SYN of a link without sockets can now get through and arrives: process, column. */
   linkRedial: 22,
   /** FIN reaches the end of a link without sockets: process, column, side. */
   linkFin: 23,
-  /** Links that lead nowhere are looked at anew. */
+  /** The network has changed, so links that could not get through are rechecked. */
   netChanged: 24,
   count: 25,
 } as const;

@@ -1,4 +1,6 @@
-/** A machine: an address, a clock of its own, power. Processes on it share its fate in a power cut. */
+/**
+ * A machine, with its own address, clock and power supply. A power failure stops all its processes.
+ */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { Process } from './Process.ts';
 import type { World } from './World.ts';
@@ -7,7 +9,7 @@ export interface Host {
   readonly index: number;
   readonly ip: string;
   isUp: boolean;
-  /** Its wall clock minus what it would be if only virtual time had passed, µs. */
+  /** Offset of the host's wall clock from the start time plus elapsed virtual time, in µs. */
   wallOffsetUs: number;
 }
 
@@ -17,14 +19,14 @@ declare module './World.ts' {
   }
 }
 
-/** Machine of a process. */
+/** The machine that a process runs on. */
 export function hostOf(world: World, process: Pick<Process, 'host'>): Host {
   return world.hosts[process.host] as Host;
 }
 
 /**
- * Process that belongs at an address, running or not; -1 = none. For displays and the trace only: whom a connection
- * reaches is for the network to find out.
+ * The process configured at an address, running or not; -1 if there is none. For display and the
+ * trace only, because the network decides what a connection reaches.
  */
 export function listenerAt(world: World, ip: string, port: number): number {
   return world.processes.findIndex(
@@ -32,7 +34,10 @@ export function listenerAt(world: World, ip: string, port: number): number {
   );
 }
 
-/** The same, but for Sentinels: nobody replicates them, and no cluster has them. */
+/**
+ * Like `listenerAt`, but excludes Sentinels, which are never replication sources or cluster
+ * members.
+ */
 export function serverAt(world: World, ip: string, port: number): number {
   const at = listenerAt(world, ip, port);
   return holdsData(world.processes[at]) ? at : -1;
@@ -43,7 +48,7 @@ export function wallUs(world: World, host: number, atUs: number): number {
   return world.startWallUs + atUs + (world.hosts[host] as Host).wallOffsetUs;
 }
 
-/** The same in whole ms, as Redis's `mstime()`. */
+/** A host's wall clock in whole ms, like Redis's `mstime()`. */
 export function wallMs(world: World, host: number, atUs: number): number {
   return Math.floor(wallUs(world, host, atUs) / 1000);
 }

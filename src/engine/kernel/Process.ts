@@ -1,9 +1,10 @@
 /**
- * One operating-system process: a single thread that sleeps until a socket is ready or a timer is due,
- * works for some virtual CPU time, and sleeps again.
+ * An operating system process: a single thread that sleeps until a socket is ready or a timer is
+ * due, works for some virtual CPU time, and sleeps again.
  *
- * The driver of its kind does the work. While `busyUntilUs` lies ahead nothing of it runs; what arrives
- * meanwhile waits in `ready`, in the order in which it became ready (as epoll reports it).
+ * The driver for its kind does the work. The process does not run again before `busyUntilUs`.
+ * Anything that arrives meanwhile waits in `ready`, in the order in which it became ready, as epoll
+ * reports it.
  */
 import { must } from '../../base/assert.ts';
 import { nameAt, type ProcessKind } from '../../protocol/deployment.ts';
@@ -18,52 +19,63 @@ export interface Process {
   readonly host: number;
   port: number;
   state: 'running' | 'paused' | 'dead';
-  /** Counts starts: events of an earlier life are ignored. */
+  /** Counts starts of the process. Events from an earlier incarnation are ignored. */
   incarnation: number;
   busyUntilUs: number;
-  /** A wake is scheduled for this moment; -1 = none. */
+  /** Time of the scheduled wake-up, or -1 if there is none. */
   wakeAtUs: number;
-  /** Socket ends (`connection * 2 + side`) with something to handle, and parcels. */
+  /**
+   * Sockets (`connection * 2 + side`) with pending events, and messages from links without sockets
+   * (see `PARCEL`).
+   */
   ready: number[];
-  /** The one that it waits for in a system call, busy `IN_CALL`; `NOT_WAITING` = none. */
+  /** The socket that a blocking system call is waiting for (see `IN_CALL`), or `NOT_WAITING`. */
   awaits: number;
 }
 
-/** From here on a number in `ready` is no socket: it stands for a message that came on a link that has none. */
+/**
+ * Values in `ready` from this one upwards are not sockets. They identify a message on a link
+ * without sockets.
+ */
 export const PARCEL = 0x2000_0000;
 
 export const NOT_WAITING = -1;
-/** `awaits` of a process that is in the middle of long work of its own, as of a script. */
+/**
+ * The value of `awaits` while a process is in the middle of long-running work, such as a script.
+ */
 export const OWN_WORK = -2;
-/** `busyUntilUs` of a process that waits in a system call: nobody knows how long. */
+/** The value of `busyUntilUs` while a process is blocked in a system call for an unknown time. */
 export const IN_CALL = Infinity;
 
 declare module './World.ts' {
   interface World {
     /** Nodes, numbered in the order in which they joined: 0, 1, 2, … */
     processes: Process[];
-    /** Processes that talk to the nodes from outside and are none, see `processAt`. */
+    /** The client processes, which talk to the nodes but are not nodes; see `processAt`. */
     clientProcesses: Process[];
   }
 }
 
-/** Numbers of the processes that are no nodes: they must not stand in the way of nodes that join later. */
+/**
+ * Indexes of the client processes. They are negative so that they never collide with nodes that
+ * join later.
+ */
 export const CLIENTS = -2;
 export const OUTSIDE = -3;
 
-/** The name that people give a node. */
+/** A node's display name. */
 export function nameOf({ processes }: World, node: number): string {
   return nameAt(processes, node);
 }
 
-/** The process of that number; there is none at -1. */
+/** The process with this index. Index -1 has none. */
 export function processAt(world: World, index: number): Process | undefined {
   return index >= 0 ? world.processes[index] : world.clientProcesses[CLIENTS - index];
 }
 
 /**
- * Runs one iteration of the process's event loop. `socket` became ready just now and is not in `ready`;
- * -1 = look there.
+ * Runs one iteration of the process's event loop. `socket` has just become ready and is not in
+ * `ready`; -1 means that `ready` has the work.
  */
 export type ProcessDriver = (world: World, process: Process, socket: number) => void;
 
@@ -76,7 +88,7 @@ const drivers: Record<ProcessKind, ProcessDriver | undefined> = {
   outside: undefined,
 };
 
-/** Names the function that runs one event-loop iteration of this kind of process. */
+/** Registers the function that runs one event loop iteration for this kind of process. */
 export function driveProcesses(kind: ProcessKind, driver: ProcessDriver): void {
   drivers[kind] = driver;
 }
@@ -103,7 +115,7 @@ export function createProcess(
   };
 }
 
-/** A socket of this process has something to handle: runs its loop now, or as soon as it is free. */
+/** Reports a socket event to a process, whose loop runs now or as soon as it is free. */
 export function notifyProcess(world: World, process: Process, socket: number): void {
   const isFree = process.state === 'running' && process.busyUntilUs <= world.nowUs;
   if (isFree && process.ready.length === 0 && process.kind === 'server' && running !== process)
@@ -112,7 +124,7 @@ export function notifyProcess(world: World, process: Process, socket: number): v
   wakeProcess(world, process, world.nowUs);
 }
 
-/** Makes the process run its loop at `atUs`, or when its work in hand is done if that is later. */
+/** Schedules the process's loop for `atUs`, or for the end of its current work if that is later. */
 export function wakeProcess(world: World, process: Process, atUs: number): void {
   if (process.state !== 'running') return;
   const at = Math.max(atUs, process.busyUntilUs);
@@ -129,12 +141,15 @@ type OnAwaited = (world: World, process: Process) => void;
 
 const awaited: { run: OnAwaited | null } = { run: null };
 
-/** Names what goes on when a process's system call has what it waited for. */
+/** Registers the function that resumes a process when its system call completes. */
 export function afterSystemCalls(run: OnAwaited): void {
   awaited.run = run;
 }
 
-/** Only the socket that it waits for wakes it. */
+/**
+ * Ends a blocking system call if the awaited socket is ready. Other sockets do not wake the
+ * process.
+ */
 function leaveCall(world: World, process: Process): void {
   const place = process.ready.indexOf(process.awaits);
   if (place < 0 || running === process) return;
@@ -151,12 +166,15 @@ export function onProcessWake(world: World, index: number, incarnation: number):
   if (process.incarnation !== incarnation || process.state !== 'running') return;
   if (process.wakeAtUs !== world.nowUs) return;
   process.wakeAtUs = -1;
-  // It may have run meanwhile, woken by a socket, and be at work still.
+  // A socket may have woken the process in the meantime, and it may still be busy.
   if (process.busyUntilUs > world.nowUs) wakeProcess(world, process, process.busyUntilUs);
   else runProcess(world, process, LISTED);
 }
 
-/** The process whose loop runs now; null between events. Whoever throws leaves it: that process has failed. */
+/**
+ * The process whose loop is running, or null between events. After an exception it identifies the
+ * failed process.
+ */
 let running: Process | null = null;
 afterFailure(() => {
   running = null;
@@ -166,7 +184,10 @@ export function runningProcess(): Process | null {
   return running;
 }
 
-/** A loop is not entered twice: what becomes ready while it runs waits for its next iteration. */
+/**
+ * Runs the loop, which is not re-entrant: sockets that become ready meanwhile wait for the next
+ * iteration.
+ */
 function runProcess(world: World, process: Process, socket: number): void {
   if (running === process) return;
   const outer = running;

@@ -11,15 +11,15 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 export interface TraceSink {
   /** Newest events, oldest first; the owner may drop old ones. */
   events: TraceEvent[];
-  /** False: `emit` only counts. */
+  /** If false, `emit` only advances the sequence number. */
   isOn: boolean;
-  /** The output of consoles, numbered within the run, so that a replayed answer is known. */
+  /** Console replies, numbered within the run so that replayed ones can be recognized. */
   replies: { readonly seq: number; readonly reply: ConsoleReply }[];
-  /** The events of connections from outside; absent = nobody listens. */
+  /** Events of external connections. Absent if there is no listener. */
   outside?: OutsideEvent[];
-  /** The commands of clients outside; absent = nobody records them. */
+  /** Commands from external clients. Absent if they are not being recorded. */
   commands?: SentCommand[] | undefined;
-  /** Their acknowledged writes; absent = no caller will ask for their names. */
+  /** Acknowledged writes of external clients. Absent if no caller needs to identify them. */
   writes?: AckedWrite[] | undefined;
 }
 

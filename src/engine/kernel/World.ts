@@ -18,24 +18,30 @@ export interface World {
   readonly random: RandomStreams;
   /** Wall clock (Unix epoch, µs) of a host without clock faults at virtual time 0. */
   readonly startWallUs: number;
-  /** The true wall clock has moved by so much since then, against virtual time. */
+  /** How far the true wall clock has since shifted relative to virtual time. */
   wallOffsetUs: number;
-  /** Trace event that led to what is being handled; -1 = none. */
+  /** The trace event that caused the current event, or -1 if there is none. */
   cause: number;
   traceSeq: number;
-  /** Console answers given so far. */
+  /** Number of console replies so far. */
   replySeq: number;
-  /** Trace event of the latest fault that concerned each node; for cause links only, nothing acts on it. */
+  /**
+   * For each node, the trace event of the latest fault that affected it. Used only to link causes
+   * in the trace.
+   */
   faultSeq: number[];
-  /** Trace event of the latest order that a Sentinel gave each node; for cause links only. */
+  /**
+   * For each node, the trace event of the latest command from a Sentinel. Used only to link causes
+   * in the trace.
+   */
   orderSeq: number[];
-  /** The faults that are in force on machines; for displays, nothing acts on them. */
+  /** The active machine faults. Only displays and name lookups read this list. */
   nodeFaults: NodeFault[];
   /** Not state: shared by copies, excluded from the hash. */
   trace: TraceSink;
 }
 
-/** 2026-01-01 00:00:00 UTC; the sub-day part is drawn from the seed. */
+/** 2026-01-01 00:00:00 UTC. The time of day is derived from the seed. */
 const BASE_WALL_US = 1_767_225_600_000_000;
 
 function drawStart(random: RandomStreams): number {
@@ -44,7 +50,7 @@ function drawStart(random: RandomStreams): number {
   return BASE_WALL_US + seconds * 1_000_000 + nextBelow(random, clock, 1_000_000);
 }
 
-/** The kernel's own slice; the caller adds the others before the first event. */
+/** Creates the kernel's slice of a world. The caller adds the others before the first event. */
 export function createKernel(seed: number, trace: TraceSink, startWallUs?: number): World {
   const random = createRandomStreams(seed);
   const drawnWallUs = drawStart(random);

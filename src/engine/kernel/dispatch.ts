@@ -1,7 +1,8 @@
 /**
- * Runs a world: takes events in order and hands each to the function of its kind.
+ * Runs a world by taking events in order and passing each to the handler for its kind.
  *
- * Functions live in this module's table, never in state; `assemble.ts` fills it once.
+ * Handlers are stored in this module's table, never in the state. `assemble.ts` fills the table
+ * once.
  */
 import { must } from '../../base/assert.ts';
 import { EventKind } from './EventKind.ts';
@@ -25,7 +26,8 @@ export function handleEvents(kind: number, handler: EventHandler): void {
 /**
  * Handles events up to and including `untilUs`, at most `maxEvents` of them.
  *
- * @returns events handled; fewer than `maxEvents` means that `nowUs` reached `untilUs`
+ * @returns the number of handled events; fewer than `maxEvents` means that `nowUs` reached
+ *   `untilUs`
  */
 export function runEvents(world: World, untilUs: number, maxEvents: number): number {
   const wheel = world.wheel;

@@ -1,15 +1,17 @@
 /**
- * Notes about a failure where it leaves the engine, and how that forgets what it was about.
+ * Records the context of an exception as it leaves the engine, and resets scratch data afterwards.
  *
- * Outside any state, like the lists and flags that are empty between events. What throws leaves something in those,
- * so whoever has one says here how it is emptied.
+ * This is not part of the state, like the lists and flags that are empty between events. An
+ * exception can leave data in those, so each module registers a cleanup function here.
  */
 
 interface Noted {
   readonly thrown: unknown;
-  /** Events that were handled before, in the same call of `runEvents`; null: it was an input that failed. */
+  /**
+   * Number of events already handled in the same call of `runEvents`, or null if an input failed.
+   */
   readonly handled: number | null;
-  /** Process that the input concerned; null: it was an event that failed. */
+  /** The process that the failed input targeted, or null if an event failed. */
   readonly owner: number | null;
 }
 
@@ -23,7 +25,7 @@ export function noteFailedInput(thrown: unknown, owner: number): void {
   noted = { thrown, handled: null, owner };
 }
 
-/** The note about this failure; null: it did not come through here. */
+/** Takes the context recorded for this exception, or returns null if there is none. */
 export function takeNoted(thrown: unknown): Noted | null {
   const found = noted !== null && noted.thrown === thrown ? noted : null;
   noted = null;
@@ -32,7 +34,7 @@ export function takeNoted(thrown: unknown): Noted | null {
 
 const emptyings: (() => void)[] = [];
 
-/** `empty` is called after something was thrown: it forgets what was meant for the event in hand. */
+/** Registers `empty` to be called after an exception, to clear the current event's scratch data. */
 export function afterFailure(empty: () => void): void {
   emptyings.push(empty);
 }

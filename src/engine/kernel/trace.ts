@@ -1,13 +1,14 @@
 /**
- * Typed events of a run, each linked to the one that led to it. Codes and numbers, never sentences.
+ * The typed events of a run, each linked to its cause. They hold codes and numbers, never
+ * sentences.
  *
- * Sequence numbers live in the state, so that a replayed stretch gets the same numbers.
+ * Sequence numbers are part of the state, so that a replay produces the same numbers.
  */
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';
 import type { World } from './World.ts';
 
-/** Appends an event caused by what is being handled now and returns its number. */
+/** Appends an event, by default caused by the current one, and returns its number. */
 export function emit(
   world: World,
   node: number,
@@ -22,7 +23,7 @@ export function emit(
   return seq;
 }
 
-/** Hands out what a console printed. */
+/** Emits a console's output. */
 export function emitReply(world: World, reply: ConsoleReply): void {
   const seq = world.replySeq++;
   if (world.trace.isOn) world.trace.replies.push({ seq, reply });

@@ -1,24 +1,24 @@
 /**
- * A long string that is changed in place: a bitmap, or one that SETRANGE patches.
+ * A long string that is modified in place, such as a bitmap or a target of SETRANGE.
  *
- * Pieces of 4096 bytes, shared between copies until one of them writes; a piece that holds only zeros up to
- * its end need not exist. Changing a bit costs the same whatever the length, and a bitmap with one bit far out
- * takes no room. Everywhere else such a value is a string like any other (`isString`, `textOf`).
+ * It is stored in copy-on-write pieces of 4096 bytes, and trailing zeros of a piece need not be
+ * allocated. Changing a bit therefore costs the same at any length, and a bitmap with one very high
+ * bit uses almost no memory. Other code treats it like any string (`isString`, `textOf`).
  */
 import type { Collection } from './Collection.ts';
 import { stringBytes } from './memory.ts';
 import { byteStringRdbBytes } from './rdbByteString.ts';
 import { rdbBlobBytes } from './rdbString.ts';
 
-/** Bytes of a piece. */
+/** Size of a piece. */
 export const PIECE_BYTES = 4096;
 
-/** Strings longer than this are worth their pieces when bits are set in them. */
+/** Strings longer than this are stored in pieces when their bits are modified. */
 const WORTHWHILE_BYTES = 256;
 
 /**
- * Longest string that can be shown as text.
- * Differs from Redis: 512 MB less 1 KB, what a JavaScript string holds; longer ones still have bits.
+ * The longest string that can be returned as text. Differs from Redis: the limit is 512 MB minus 1
+ * KB, which a JavaScript string can hold. Longer strings still support bit operations.
  */
 export const TEXT_BYTES_MAX = 536_870_912 - 1024;
 
@@ -26,14 +26,14 @@ export class ByteString implements Collection {
   readonly type = 'string';
   readonly encoding = 'raw';
   size: number;
-  /** Null: zeros. The bytes beyond a piece's end, up to the string's, are zeros too. */
+  /** A null piece is all zeros. The missing bytes of a short piece are zeros too. */
   private pieces: (Uint8Array | null)[] = [];
-  /** 1 = this copy alone has the piece and may change it. Not state. */
+  /** 1 for each piece that only this copy holds and may modify. Not part of the state. */
   #owned: Uint8Array = new Uint8Array(0);
-  /** Bytes in an RDB file; -1 = to be counted anew. Not state. */
+  /** Cached size in an RDB file, or -1 if it must be recomputed. Not part of the state. */
   #savedBytes = -1;
 
-  /** `size` zeros. */
+  /** Creates a string of `size` zero bytes. */
   constructor(size: number) {
     this.size = size;
   }
@@ -62,12 +62,12 @@ export class ByteString implements Collection {
     return Math.ceil(this.size / PIECE_BYTES);
   }
 
-  /** Bytes of a piece, shorter if the rest is zeros; null: all zeros. To look at only. */
+  /** A read-only piece, which may omit trailing zeros; null if it is all zeros. */
   piece(index: number): Uint8Array | null {
     return this.pieces[index] ?? null;
   }
 
-  /** Bytes of the string that lie in this piece. */
+  /** Number of the string's bytes in this piece. */
   pieceLength(index: number): number {
     return Math.min(PIECE_BYTES, this.size - index * PIECE_BYTES);
   }
@@ -82,7 +82,7 @@ export class ByteString implements Collection {
     this.own(index);
   }
 
-  /** 0 beyond the end. */
+  /** The byte at an index, or 0 beyond the end. */
   byteAt(at: number): number {
     return this.pieces[Math.floor(at / PIECE_BYTES)]?.[at % PIECE_BYTES] ?? 0;
   }
@@ -93,7 +93,7 @@ export class ByteString implements Collection {
     this.writable(index, (at % PIECE_BYTES) + 1)[at % PIECE_BYTES] = byte;
   }
 
-  /** Makes the string at least this long, with zeros. */
+  /** Pads the string with zeros to at least this length. */
   grow(size: number): void {
     if (size <= this.size) return;
     this.size = size;
@@ -112,7 +112,10 @@ export class ByteString implements Collection {
     }
   }
 
-  /** Bytes `from` to `to`, exclusive, within the string and at most TEXT_BYTES_MAX. */
+  /**
+   * Bytes `from` to `to` (exclusive). The range must be within the string and at most
+   * `TEXT_BYTES_MAX` long.
+   */
   slice(from: number, to: number): string {
     let text = '';
     for (let at = from; at < to;) {
@@ -138,12 +141,12 @@ export class ByteString implements Collection {
     return twin;
   }
 
-  /** The piece for writing, at least `length` long. */
+  /** Returns a writable piece of at least `length` bytes. */
   private writable(index: number, length: number): Uint8Array {
     this.#savedBytes = -1;
     const held = this.pieces[index] ?? null;
     if (held !== null && held.length >= length && this.#owned[index] === 1) return held;
-    // Room is doubled, so that growing byte by byte copies little.
+    // The capacity doubles, so that growing byte by byte copies little.
     const grown = Math.min(PIECE_BYTES, 2 ** (32 - Math.clz32(length - 1)));
     const own = new Uint8Array(held !== null && held.length >= length ? held.length : grown);
     if (held !== null) own.set(held);
@@ -166,7 +169,7 @@ function textOfBytes(piece: Uint8Array): string {
   return String.fromCharCode.apply(null, piece as unknown as number[]);
 }
 
-/** Bytes as they are stored: long ones in pieces. */
+/** The stored form of the bytes: pieces for a long string, otherwise an ordinary string. */
 export function storedBytes(bytes: ByteString): string | ByteString {
   return bytes.size > WORTHWHILE_BYTES ? bytes : bytes.text();
 }

@@ -1,19 +1,19 @@
 /**
- * A value of a collection type. Its class keeps elements in chunks that copies share; the keyspace hands
- * out a private copy for writing (see `Database.writable`).
+ * A value of a collection type. Its elements are in chunks that copies share, and the keyspace
+ * provides a private copy for writing (see `Database.writable`).
  */
 export interface Collection {
-  /** The word that TYPE prints. */
+  /** The name that TYPE prints. */
   readonly type: string;
-  /** The word that OBJECT ENCODING prints. */
+  /** The name that OBJECT ENCODING prints. */
   readonly encoding: string;
-  /** Elements, fields or members. */
+  /** Number of elements, fields or members. */
   readonly size: number;
-  /** Estimate of the memory it takes, beside its key. */
+  /** Estimated memory usage, excluding the key. */
   readonly memoryBytes: number;
-  /** Bytes in an RDB file, type and key excluded. */
+  /** Size in an RDB file, excluding the type and key. */
   readonly rdbBytes: number;
-  /** The same with `rdbcompression no`. */
+  /** Size in an RDB file with `rdbcompression no`. */
   readonly rdbPlainBytes: number;
   copy(): Collection;
 }

@@ -1,9 +1,9 @@
 /**
- * One numbered database: keys, times to live, counts by slot.
+ * One numbered database: its keys, TTLs and key counts by slot.
  *
- * A copy shares every chunk (see ChunkedMap); records and collections are copied on the first write after a
- * copy and changed in place from then on.
- * This class does its work without conditions: expiry rules, propagation and statistics are in `commands`.
+ * A copy shares every chunk (see ChunkedMap). Records and collections are copied on the first write
+ * after a copy, and modified in place from then on. This class is only storage: expiry rules,
+ * propagation and statistics are in `commands`.
  */
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -16,51 +16,63 @@ import { BUCKET_BYTES, bucketsFor, sdsBytes } from './memory.ts';
 import { packRecords } from './packRecords.ts';
 import { SlotIndex } from './SlotIndex.ts';
 
-/** dictEntry, and in cluster mode its two list pointers. */
+/** Size of a dictEntry, which has two extra list pointers in cluster mode. */
 const ENTRY_BYTES = 32;
 const CLUSTER_ENTRY_BYTES = 48;
 
-/** Keys that `#found` takes at most: 5 MB. */
+/** Maximum number of keys in the `#found` cache, which then uses 5 MB. */
 const FOUND_MAX = 131_072;
 
-/** `slotKeys` of all that have had no key yet: a thousand nodes would take 65 MB. Never written. */
+/**
+ * The shared, read-only `slotKeys` of all databases that never had a key. It saves 65 MB with a
+ * thousand nodes.
+ */
 const NO_SLOT_KEYS = new Int32Array(SLOT_COUNT);
 
 export class Database {
   readonly index: number;
-  /** Records change in place: `keys.sum` would not hear of it. */
+  /** Records are modified in place, so `keys.sum` would miss their changes. */
   keys = new ChunkedMap<KeyRecord>();
-  /** Key → expiry, wall ms: the keys with a time to live, for sampling. */
+  /** Expiry times in wall-clock ms of the keys that have a TTL, for sampling. */
   expires = new ChunkedMap<number>();
-  /** Buckets of the two tables (see mainTable). */
+  /** Bucket counts of the two tables (see mainTable). */
   keyBuckets = 0;
   expireBuckets = 0;
-  /** Limits of the tables' growth, as the server last said. */
+  /** Limits on the tables' growth, as last set by the server. */
   hasChild = false;
   roomBytes = Infinity;
-  /** Keys in each slot; null outside cluster mode. */
+  /** Number of keys in each slot; null outside cluster mode. */
   slotKeys: Int32Array | null;
-  /** Mean time to live, ms, as the expire cycle estimates it. */
+  /** Mean TTL in ms, as estimated by the expire cycle. */
   averageTtlMs = 0;
-  /** Place at which the expire cycle goes on. */
+  /** The position at which the expire cycle continues. */
   expireCursor = 0;
   private nextSeq = 1;
   /** Bytes of keys and values, without tables. */
   private contentBytes = 0;
-  /** Stamp of this copy's own records; the others are shared. Not state. */
+  /**
+   * Ownership stamp of the records that this copy may modify. Other records are shared. Not part of
+   * the state.
+   */
   #stamp: object = {};
-  /** Collections this copy may change in place; the others are shared. Not state: rebuilt as needed. */
+  /**
+   * Collections that this copy may modify in place. Others are shared. Not part of the state, and
+   * rebuilt as needed.
+   */
   #owned = new WeakSet<Collection>();
-  /** `slotKeys` is a copy's too: sliced before it is written. Not state. */
+  /**
+   * Whether `slotKeys` is shared with a copy and must be cloned before a write. Not part of the
+   * state.
+   */
   #sharesSlotKeys = false;
-  /** Keys by slot, made when first asked for. Not state. */
+  /** An index of keys by slot, built on first use. Not part of the state. */
   #slots: SlotIndex | null = null;
   /**
-   * Records that were asked for, by key. Not state. A Map takes the hash that a string remembers; `keys` works
-   * its own out, character by character, which takes longer than all else that a SET does.
+   * Lookup cache of records by key; not part of the state. A Map uses a string's cached hash,
+   * whereas `keys` hashes it character by character, which takes longer than the rest of a SET.
    */
   #found = new Map<string, KeyRecord>();
-  /** The same by the numbers that some clients' commands have for their keys. */
+  /** Lookup cache by key number, for clients whose commands number their keys. */
   #numbered: (KeyRecord | undefined)[] = [];
 
   constructor(index: number, isCluster: boolean) {
@@ -82,7 +94,10 @@ export class Database {
     return record;
   }
 
-  /** As `get`, of a key that always comes with the same number: nobody has to look at its name. */
+  /**
+   * Like `get`, for a key that always has the same number. A cache hit does not read the key's
+   * name.
+   */
   getNumbered(key: string, number: number): Entry | undefined {
     return number < this.#numbered.length
       ? (this.#numbered[number] ?? this.number(key, number))
@@ -104,9 +119,10 @@ export class Database {
   }
 
   /**
-   * As `set`, for callers that already have the key's present record; a new key is the newest of its slot.
+   * Like `set`, for callers that already have the key's current record. A new key becomes the
+   * newest of its slot.
    *
-   * @returns the key's record from now on: `old` itself, changed, unless a copy shares it
+   * @returns the key's new record, which is `old` modified in place unless a copy shares it
    */
   put(
     key: string,
@@ -160,7 +176,7 @@ export class Database {
     return made;
   }
 
-  /** The table may grow for a key that is in it already: Redis makes room before it looks. */
+  /** The table may grow even for an existing key, because Redis expands it before the lookup. */
   private setExpire(key: string, expireMs: number): void {
     if (this.expires.size >= this.expireBuckets)
       this.expireBuckets = bucketsToAdd(this.expireBuckets, this.expires.size, this);
@@ -203,8 +219,8 @@ export class Database {
   }
 
   /**
-   * The collection at `key`, which must be there, as one that may be changed in place. Afterwards call
-   * `resized` with the bytes it took before.
+   * Returns a writable version of the existing collection at `key`. After modifying it, call
+   * `resized` with its previous size.
    */
   writable<T extends Collection>(key: string, entry: Entry): T {
     const shared = entry.value as T;
@@ -215,12 +231,15 @@ export class Database {
     return own;
   }
 
-  /** A collection made for this database alone. */
+  /** Marks a new collection as owned only by this database. */
   own(value: Collection): void {
     this.#owned.add(value);
   }
 
-  /** A collection changed in place: `bytesBefore` is its `memoryBytes` from before. */
+  /**
+   * Updates the memory accounting after an in-place change. `bytesBefore` is the previous
+   * `memoryBytes`.
+   */
   resized(value: Collection, bytesBefore: number): void {
     this.contentBytes += value.memoryBytes - bytesBefore;
   }
@@ -231,24 +250,27 @@ export class Database {
     return this.#slots.newest(slot, count);
   }
 
-  /** It has no table, as most of a server's, and so nothing to look at. */
+  /** Whether the database has no table allocated, which is true for most databases of a server. */
   get isUntouched(): boolean {
     return this.keyBuckets === 0;
   }
 
-  /** The next key, or the next time to live, asks for a larger table. */
+  /** Whether adding a key or a TTL would need a larger table. */
   get isFull(): boolean {
     return isFull(this.keyBuckets, this.keys.size) || isFull(this.expireBuckets, this.expires.size);
   }
 
-  /** Nine tenths of a table's buckets are empty. */
+  /** Whether either table is less than a tenth full. */
   get isSparse(): boolean {
     return (
       isSparse(this.keyBuckets, this.keys.size) || isSparse(this.expireBuckets, this.expires.size)
     );
   }
 
-  /** Gives up the room of sparse tables, unless a child shares it. Source: redis 7.0.15, tryResizeHashTables. */
+  /**
+   * Shrinks sparse tables, unless a child process shares the memory. Source: redis 7.0.15,
+   * tryResizeHashTables.
+   */
   shrink(): void {
     if (this.hasChild) return;
     const { keys, expires } = this;
@@ -257,7 +279,7 @@ export class Database {
       this.expireBuckets = bucketsFor(Math.max(1, expires.size));
   }
 
-  /** Estimate of the memory all of it takes. */
+  /** Estimated total memory usage. */
   get memoryBytes(): number {
     return this.contentBytes + this.tableBytes + this.expires.size * ENTRY_BYTES;
   }
@@ -300,7 +322,7 @@ export class Database {
     [this.#numbered, other.#numbered] = [other.#numbered, this.#numbered];
   }
 
-  /** Shares all chunks; from now on both sides copy before they change one. */
+  /** Creates a copy that shares all chunks. Both sides copy a chunk before modifying it. */
   copy(): Database {
     const twin = new Database(this.index, false);
     twin.keys = this.keys.copy();
@@ -320,12 +342,19 @@ export class Database {
     return twin;
   }
 
-  /** Keeps what `present`, a later copy, no longer shares in less room. @returns whether there was any */
+  /**
+   * Compacts the data that `present`, a later copy, no longer shares.
+   *
+   * @returns whether there was any
+   */
   pack(present: Database, twins: Map<object, object>): boolean {
     return this.keys.pack(present.keys, twins, packRecords);
   }
 
-  /** As `copy`, for the place of `old` in its server: loaded, with tables made for what they hold. */
+  /**
+   * Like `copy`, for replacing `old` in its server. The tables are sized for their content, as
+   * after loading.
+   */
   copyFor(old: Database): Database {
     const isCluster = old.slotKeys !== null;
     const twin = isCluster === (this.slotKeys !== null) ? this.copy() : this.refilled(isCluster);
@@ -336,7 +365,7 @@ export class Database {
     return twin;
   }
 
-  /** The same keys in a database that counts them by slot, or does not. */
+  /** Copies the keys into a new database with or without slot counts. */
   private refilled(isCluster: boolean): Database {
     const fresh = new Database(this.index, isCluster);
     for (const [key, entry] of this.keys.entries())

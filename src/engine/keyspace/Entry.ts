@@ -1,6 +1,7 @@
 /**
- * One key's record, as commands see it until they write the key again: `Database` changes it then. What
- * checkpoints, forked children and full syncs hold never changes (see `KeyRecord`).
+ * A key's record as commands see it. It is valid until the key is next written, when `Database`
+ * modifies it. Records held by checkpoints, forked children and full syncs never change (see
+ * `KeyRecord`).
  */
 import { assert } from '../../base/assert.ts';
 import { ByteString } from './ByteString.ts';
@@ -9,9 +10,9 @@ import { LongInteger } from './LongInteger.ts';
 import { integerBytes, OBJECT_BYTES, stringBytes } from './memory.ts';
 
 /**
- * Strings that are integers (encoding `int`) are numbers, or LongIntegers if a double does not hold them; other
- * strings are binary strings, and ByteStrings if they are long and changed in place. Ask `isString` and
- * `textOf`, not `typeof`.
+ * A stored value. Integer strings (encoding `int`) are numbers, or LongIntegers if a double cannot
+ * hold them. Other strings are binary strings, or ByteStrings if they are long and modified in
+ * place. Use `isString` and `textOf` instead of `typeof`.
  */
 export type Value = number | string | Collection;
 
@@ -19,17 +20,17 @@ export type StringValue = number | string | LongInteger | ByteString;
 
 export interface Entry {
   readonly value: Value;
-  /** Wall ms at which it expires; NO_EXPIRE = never. */
+  /** Expiry time in wall-clock ms, or `NO_EXPIRE`. */
   readonly expireMs: number;
   /** Seconds of the LRU clock at the last access. */
   readonly lru: number;
-  /** Order of creation within the database: a later key has a greater one. */
+  /** Creation order within the database. Later keys have greater numbers. */
   readonly seq: number;
   /** Hash slot; -1 outside cluster mode. */
   readonly slot: number;
   /**
-   * A string built in place (APPEND, SETRANGE): never shown as `embstr` or `int`. A number: an object of its
-   * own, though small ones are shared by all keys.
+   * For a string: it was built in place (APPEND, SETRANGE) and is never shown as `embstr` or `int`.
+   * For a number: it is a separate object rather than a shared small integer.
    */
   readonly isRaw: boolean;
 }
@@ -40,7 +41,7 @@ export function isString(value: Value): value is StringValue {
   return typeof value !== 'object' || value instanceof ByteString || value instanceof LongInteger;
 }
 
-/** A string value as text; the caller has made sure that it is one. */
+/** A string value as text. The caller must have checked the type. */
 export function textOf(value: Value): string {
   if (typeof value === 'string') return value;
   if (typeof value === 'number') return String(value);
@@ -49,12 +50,12 @@ export function textOf(value: Value): string {
   return value.text();
 }
 
-/** A string as bytes that may be changed: its own pieces. */
+/** A string value as modifiable bytes. */
 export function bytesOf(value: StringValue): ByteString {
   return value instanceof ByteString ? value : ByteString.of(textOf(value));
 }
 
-/** Bytes of a string value. */
+/** Length of a string value in bytes. */
 export function lengthOf(value: StringValue): number {
   return typeof value === 'object' ? value.size : textOf(value).length;
 }
@@ -63,7 +64,7 @@ export function typeName(value: Value): string {
   return typeof value === 'object' ? value.type : 'string';
 }
 
-/** Bytes of memory of a value. */
+/** Memory used by a value, in bytes. */
 export function valueBytes(value: Value, isRaw: boolean): number {
   if (typeof value === 'string') return stringBytes(value.length, isRaw);
   if (typeof value === 'object') return value.memoryBytes;

@@ -1,6 +1,6 @@
 /**
- * A hash: fields in the order of their arrival while they are few and short (encoding `listpack`), else a
- * hash table, and then for good.
+ * A hash value. While its fields are few and short they are kept in insertion order (encoding
+ * `listpack`); otherwise it converts permanently to a hash table.
  *
  * Source: redis 7.0.15, t_hash.c, hashTypeSet, hashTypeDelete, hashTypeConvert.
  */
@@ -11,27 +11,27 @@ import { allocated, sdsBytes, tableBytes } from './memory.ts';
 import { keyAt, randomKey, type Below } from './randomKey.ts';
 import { rdbBlobBytes, rdbLengthBytes, rdbStringBytes } from './rdbString.ts';
 
-/** Up to where a hash is packed, inclusive. */
+/** The inclusive limits up to which a hash is a listpack. */
 export interface HashLimits {
-  /** hash-max-listpack-entries: fields. */
+  /** hash-max-listpack-entries: the number of fields. */
   readonly entries: number;
-  /** hash-max-listpack-value: bytes of a field or a value. */
+  /** hash-max-listpack-value: the length of a field or value in bytes. */
   readonly value: number;
 }
 
-/** robj, and with it the dict's header. */
+/** Size of a robj, and of a robj plus the dict header. */
 const OBJECT_BYTES = 16;
 const DICT_BYTES = 16 + 64;
-/** dictEntry. */
+/** Size of a dictEntry. */
 const ENTRY_BYTES = 32;
 
 export class Hash implements Collection {
   readonly type = 'hash';
   private packed: Map<string, string> | null = new Map();
   private fields: ChunkedMap<string> | null = null;
-  /** Bytes of fields and values as the encoding keeps them in memory. */
+  /** Memory used by the fields and values in the current encoding. */
   private contentBytes = 0;
-  /** Bytes in an RDB file while packed; -1 = to be counted anew. Not state. */
+  /** Cached RDB size of the listpack, or -1 if it must be recomputed. Not part of the state. */
   #savedBytes = -1;
 
   /** @param flat field, value, field, value, … */
@@ -73,7 +73,7 @@ export class Hash implements Collection {
     return bytes;
   }
 
-  /** The hash table that cursors walk; null while packed. */
+  /** The hash table for cursor scans, or null while the hash is a listpack. */
   get table(): ChunkedMap<string> | null {
     return this.fields;
   }
@@ -103,7 +103,7 @@ export class Hash implements Collection {
     return isNew;
   }
 
-  /** @returns whether it was there */
+  /** @returns whether the field existed */
   delete(field: string): boolean {
     const map = this.fields ?? (this.packed as Map<string, string>);
     const value = map.get(field);
@@ -114,7 +114,7 @@ export class Hash implements Collection {
     return true;
   }
 
-  /** All of it, in its order: field, value, field, value, … */
+  /** All pairs in order, as a flat list: field, value, field, value, … */
   flat(): string[] {
     const flat: string[] = [];
     const pairs = this.packed ?? (this.fields as ChunkedMap<string>).entries();
@@ -130,7 +130,7 @@ export class Hash implements Collection {
     return Array.from((this.packed ?? (this.fields as ChunkedMap<string>)).values());
   }
 
-  /** Any field, each equally likely; the hash is not empty. */
+  /** A uniformly random field. The hash must not be empty. */
   random(below: Below): string {
     if (this.fields !== null) return randomKey(this.fields, below);
     const packed = this.packed as Map<string, string>;

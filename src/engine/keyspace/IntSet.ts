@@ -1,22 +1,22 @@
 /**
- * Integers in ascending order, the packed form of small sets: all of one width, which grows with the
- * largest and never shrinks.
+ * An intset, the compact encoding of small sets: sorted integers of equal width. The width grows
+ * with the largest value and never shrinks.
  *
  * Source: redis 7.0.15, intset.c, intsetAdd, intsetSearch, intsetRemove.
  */
 import { isInteger64 } from './integers.ts';
 import { littleEndian, littleEndian64 } from './listpack.ts';
 
-/** An integer of 64 bits: a number if a double holds it exactly, else its digits. */
+/** A 64-bit integer: a number if a double holds it exactly, otherwise a decimal string. */
 export type Integer = number | string;
 
-/** Width of the integers, count. */
+/** Size of the header, which holds the integer width and the count. */
 const INTSET_FRAME_BYTES = 8;
 
-/** The integer that a member is; null when it is none in canonical form. */
+/** Parses a member as an integer, or returns null if it is not one in canonical form. */
 export function readMember(text: string): Integer | null {
   const code = text.charCodeAt(0);
-  // Digits, or a minus before digits: anything else is no integer.
+  // An integer must start with a digit or a minus sign.
   if (((code > 57 || code < 48) && code !== 45) || !isInteger64(text)) return null;
   const value = Number(text);
   return Number.isSafeInteger(value) ? value : text;
@@ -40,7 +40,7 @@ function widthOf(value: Integer): number {
 
 export class IntSet {
   private items: Integer[] = [];
-  /** Bytes of each integer. */
+  /** Size of each integer in bytes. */
   private width = 2;
 
   get size(): number {
@@ -55,7 +55,7 @@ export class IntSet {
     return this.find(value) >= 0;
   }
 
-  /** @returns whether it was not there */
+  /** @returns whether the value is new */
   add(value: Integer): boolean {
     const at = this.find(value);
     if (at >= 0) return false;
@@ -65,7 +65,7 @@ export class IntSet {
     return true;
   }
 
-  /** @returns whether it was there */
+  /** @returns whether the value was present */
   delete(value: Integer): boolean {
     const at = this.find(value);
     if (at < 0) return false;
@@ -73,7 +73,7 @@ export class IntSet {
     return true;
   }
 
-  /** The integer at a place, 0 the smallest, in digits. */
+  /** The integer at an index (0 is the smallest), as a decimal string. */
   at(place: number): string {
     return String(this.items[place]);
   }
@@ -89,7 +89,10 @@ export class IntSet {
     return twin;
   }
 
-  /** As Redis holds it in memory and in files: width, count, integers, all lowest byte first. */
+  /**
+   * Encodes the set as Redis does in memory and in files: width, count and integers, all
+   * little-endian.
+   */
   encode(): string {
     const { width } = this;
     let text = littleEndian(width, 4) + littleEndian(this.items.length, 4);
@@ -99,8 +102,8 @@ export class IntSet {
   }
 
   /**
-   * The reverse of `encode`; null when the bytes are not a set of integers in ascending order.
-   * Source: redis 7.0.15, intset.c, intsetValidateIntegrity.
+   * The inverse of `encode`. Returns null if the bytes are not a valid, sorted intset. Source:
+   * redis 7.0.15, intset.c, intsetValidateIntegrity.
    */
   static decode(bytes: string): IntSet | null {
     if (bytes.length < INTSET_FRAME_BYTES) return null;
@@ -120,7 +123,7 @@ export class IntSet {
     return set;
   }
 
-  /** Its place, or ~ the place where it belongs. */
+  /** The value's index, or the bitwise complement of its insertion index. */
   private find(value: Integer): number {
     const { items } = this;
     let low = 0;

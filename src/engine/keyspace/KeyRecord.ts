@@ -1,15 +1,15 @@
 /**
- * A key's record as its database holds it. Commands see it as an `Entry`.
+ * A key's record as its database stores it. Commands see it as an `Entry`.
  *
- * The one idea: a record belongs to the database that made it, until that database is copied. Its owner
- * changes it in place; whoever merely shares it makes a new one.
+ * A record is owned by the database that created it, until that database is copied. The owner
+ * modifies it in place, whereas a database that only shares it creates a new one.
  */
 import { valueBytes, type Entry, type Value } from './Entry.ts';
 import { stringBytes } from './memory.ts';
 
-/** Stands for the length of what is no text. */
+/** The cached length of a value that is not a JavaScript string. */
 const NO_TEXT = -1;
-/** Greater than all numbers. */
+/** Marks a record without a number. It is greater than every valid number. */
 const NO_NUMBER = 0x3fff_ffff;
 
 export class KeyRecord implements Entry {
@@ -19,11 +19,17 @@ export class KeyRecord implements Entry {
   readonly seq: number;
   readonly slot: number;
   isRaw: boolean;
-  /** Stamp of the database that may change it. Not state: copies and originals differ in it. */
+  /**
+   * Stamp of the database that may modify the record. Not part of the state, because it differs
+   * between copies.
+   */
   #owner: object | null;
-  /** Length of a text, so that nobody fetches an old one to weigh it; or `NO_TEXT`. Not state. */
+  /**
+   * Cached string length, or `NO_TEXT`. It avoids a cache miss on the old string for memory
+   * accounting. Not part of the state.
+   */
   #length: number;
-  /** Its number where a database remembers it by one. Not state. */
+  /** The record's index in a database's numbered cache. Not part of the state. */
   #number = NO_NUMBER;
 
   constructor(
@@ -53,23 +59,23 @@ export class KeyRecord implements Entry {
     this.#number = number;
   }
 
-  /** Bytes of memory of its value. */
+  /** Memory used by the value, in bytes. */
   get bytes(): number {
     if (this.#length !== NO_TEXT) return stringBytes(this.#length, this.isRaw);
     return valueBytes(this.value, this.isRaw);
   }
 
-  /** Whether the database with this stamp may change it. */
+  /** Whether the database with this stamp may modify the record. */
   isOf(owner: object): boolean {
     return this.#owner === owner;
   }
 
-  /** Whether this value surely takes as many bytes as its own. */
+  /** Whether `value` is certain to use as much memory as the current value. */
   weighs(value: Value, isRaw: boolean): boolean {
     return typeof value === 'string' && value.length === this.#length && isRaw === this.isRaw;
   }
 
-  /** Only by its owner. */
+  /** Modifies the record in place. Only its owner may call this. */
   change(value: Value, expireMs: number, lru: number, isRaw: boolean): void {
     this.value = value;
     this.expireMs = expireMs;
@@ -78,7 +84,7 @@ export class KeyRecord implements Entry {
     this.#length = typeof value === 'string' ? value.length : NO_TEXT;
   }
 
-  /** It is no longer in the database: nobody may change it. */
+  /** Marks the record as removed from the database, so that it can no longer be modified. */
   retire(): void {
     this.#owner = null;
   }

@@ -1,9 +1,10 @@
 /**
- * A list: Redis's quicklist, node by node, so that what DUMP writes and what a file takes come out the same.
+ * A list value. It mirrors Redis's quicklist node by node, so that DUMP output and file sizes are
+ * the same.
  *
- * Elements are binary strings. Positions count from 0 at the head; the caller resolves negative ones.
- * Differs from Redis: nodes in the middle are never compressed in memory (list-compress-depth).
- * Source: redis 7.0.15, quicklist.c.
+ * Elements are binary strings. Positions count from 0 at the head, and the caller resolves negative
+ * ones. Differs from Redis: nodes in the middle are never compressed in memory
+ * (list-compress-depth). Source: redis 7.0.15, quicklist.c.
  */
 import type { Collection } from './Collection.ts';
 import { insertBeside } from './listInsert.ts';
@@ -20,7 +21,7 @@ const HEADER_BYTES = 16 + 48;
 export class List implements Collection {
   readonly type = 'list';
   readonly encoding = 'quicklist';
-  /** Limit of a node; see `effectiveFill`. */
+  /** The node size limit; see `effectiveFill`. */
   readonly fill: number;
   private nodes = new ListNodes();
 
@@ -60,17 +61,17 @@ export class List implements Collection {
     for (const { elements } of this.nodes.all()) yield* elements;
   }
 
-  /** Elements of each node in order, or of each from the last node to the first. Not to be changed. */
+  /** The read-only elements of each node, from the first node to the last or in reverse. */
   *runs(isReversed = false): IterableIterator<readonly string[]> {
     for (const { elements } of this.nodes.all(isReversed)) yield elements;
   }
 
-  /** Nodes there are; for DEBUG OBJECT. */
+  /** Number of nodes, for DEBUG OBJECT. */
   get nodeCount(): number {
     return this.nodes.count;
   }
 
-  /** Appends a node as a file has it; an empty one is left out. */
+  /** Appends a node loaded from a file. An empty node is skipped. */
   appendRun(elements: readonly string[]): void {
     if (elements.length > 0) this.nodes.insert(null, elements.slice());
   }
@@ -85,7 +86,7 @@ export class List implements Collection {
     else elements.push(element);
   }
 
-  /** Removes and returns the element at an end; the list is not empty. */
+  /** Removes and returns the element at one end. The list must not be empty. */
   pop(end: ListEnd): string {
     const { nodes } = this;
     const place = (end === 'head' ? nodes.first : nodes.last) as Place;
@@ -100,13 +101,13 @@ export class List implements Collection {
     return element;
   }
 
-  /** 0 <= index < size. */
+  /** Requires 0 <= index < size. */
   get(index: number): string {
     const place = this.nodes.find(index);
     return this.nodes.nodeAt(place).elements[place.at] as string;
   }
 
-  /** 0 <= index < size. */
+  /** Requires 0 <= index < size. */
   set(index: number, element: string): void {
     const place = this.nodes.find(index);
     const old = this.nodes.nodeAt(place).elements[place.at] as string;
@@ -114,7 +115,7 @@ export class List implements Collection {
     this.nodes.edit(place, 0, bytes)[place.at] = element;
   }
 
-  /** `count` elements from `start` on; both within the list. */
+  /** Returns `count` elements starting at `start`. The range must be within the list. */
   slice(start: number, count: number): string[] {
     const found: string[] = [];
     if (count <= 0) return found;
@@ -128,7 +129,7 @@ export class List implements Collection {
     return found;
   }
 
-  /** Removes `count` elements from `start` on; both within the list. */
+  /** Removes `count` elements starting at `start`. The range must be within the list. */
   remove(start: number, count: number): void {
     const { nodes } = this;
     for (let left = count; left > 0;) {
@@ -144,15 +145,15 @@ export class List implements Collection {
     }
   }
 
-  /** Inserts beside the element at `index`. */
+  /** Inserts before or after the element at `index`. */
   insert(index: number, element: string, isAfter: boolean): void {
     insertBeside(this.nodes, this.fill, this.nodes.find(index), element, isAfter);
   }
 
   /**
-   * Removes elements that equal `element`, from the given end on.
+   * Removes elements that equal `element`, starting at the given end.
    *
-   * @param limit how many at most; Infinity = all
+   * @param limit the maximum number to remove, or Infinity for all
    * @returns how many were removed
    */
   removeEqual(element: string, limit: number, from: ListEnd): number {
@@ -169,7 +170,11 @@ export class List implements Collection {
     return removed;
   }
 
-  /** Removes elements of one node. @returns the place of the node that follows */
+  /**
+   * Removes elements from one node.
+   *
+   * @returns the position of the next node
+   */
   private removeAll(place: Place, gone: ReadonlySet<number>): Place | null {
     const { nodes } = this;
     const { elements } = nodes.nodeAt(place);

@@ -1,23 +1,23 @@
 /**
- * The nodes of a quicklist in order, in blocks that copies share.
+ * The ordered nodes of a quicklist, stored in blocks that copies share.
  *
- * A copy shares every block; the first write to a node after a copy clones its block's list of nodes and the
- * node alone. Finding an index walks blocks, then nodes: a million elements are some hundred blocks.
+ * The first write to a node after a copy clones only that node and its block's node list. Finding
+ * an index scans blocks and then nodes; a million elements make a few hundred blocks.
  */
 import { must } from '../../base/assert.ts';
 import { createNode, nodeMemoryBytes, type ListNode } from './listNode.ts';
 
-/** Nodes of a block; a fuller one is halved. */
+/** Maximum number of nodes in a block. A larger block is split. */
 const BLOCK_NODES_MAX = 128;
 
 interface Block {
   owner: object;
   nodes: ListNode[];
-  /** Elements of its nodes. */
+  /** Total number of elements in the block's nodes. */
   size: number;
 }
 
-/** A node, and an element within it. */
+/** The position of a node and of an element within it. */
 export interface Place {
   readonly block: number;
   readonly node: number;
@@ -25,9 +25,9 @@ export interface Place {
 }
 
 export class ListNodes {
-  /** Elements. */
+  /** Number of elements. */
   size = 0;
-  /** Nodes. */
+  /** Number of nodes. */
   count = 0;
   /** Memory of all nodes. */
   memoryBytes = 0;
@@ -54,7 +54,7 @@ export class ListNodes {
     }
   }
 
-  /** Place of an element; 0 <= index < size. */
+  /** The position of an element. Requires 0 <= index < size. */
   find(index: number): Place {
     const { blocks } = this;
     let block = 0;
@@ -101,7 +101,10 @@ export class ListNodes {
     return before === undefined ? null : { block: block - 1, node: before.nodes.length - 1, at: 0 };
   }
 
-  /** A node's elements for changing: the caller makes them `count` more that take `bytes` more. */
+  /**
+   * Returns a node's elements for modification. The caller must then add `count` elements and
+   * `bytes` bytes.
+   */
   edit(place: Place, count: number, bytes: number): string[] {
     const block = this.writable(place.block);
     const node = this.writableNode(block, place.node);
@@ -114,7 +117,7 @@ export class ListNodes {
     return node.elements;
   }
 
-  /** Adds a node before the one at `place`, or as the last. */
+  /** Adds a node before the one at `place`, or at the end if that is null. */
   insert(place: Place | null, elements: string[]): void {
     const node = createNode(this.stamp, elements);
     this.size += elements.length;
@@ -128,7 +131,10 @@ export class ListNodes {
     if (block.nodes.length > BLOCK_NODES_MAX) this.halve(at, place === null);
   }
 
-  /** At the end little stays behind, so that a list that is pushed to has full blocks. */
+  /**
+   * Splits a block. At the end of the list the first part stays full, so that repeated pushes
+   * produce full blocks.
+   */
   private halve(at: number, isAtEnd: boolean): void {
     const block = this.writable(at);
     const kept = isAtEnd ? BLOCK_NODES_MAX : BLOCK_NODES_MAX / 2;
@@ -138,7 +144,7 @@ export class ListNodes {
     this.blocks.splice(at + 1, 0, { owner: this.stamp, nodes, size });
   }
 
-  /** @returns the place of the node that followed */
+  /** @returns the position of the next node */
   remove(place: Place): Place | null {
     const block = this.writable(place.block);
     const [node] = block.nodes.splice(place.node, 1);
@@ -151,7 +157,10 @@ export class ListNodes {
     return this.placeFrom(place.block, place.node);
   }
 
-  /** The node there, or the first of the next block when the block ends before it. */
+  /**
+   * The position of that node, or of the next block's first node if the index is past the block's
+   * end.
+   */
   private placeFrom(block: number, node: number): Place | null {
     const here = this.blocks[block];
     if (here !== undefined && node < here.nodes.length) return { block, node, at: 0 };
@@ -165,7 +174,7 @@ export class ListNodes {
     return before;
   }
 
-  /** The node with so many before it. */
+  /** The position of the node with this ordinal. */
   placeOf(ordinal: number): Place | null {
     let block = 0;
     let node = ordinal;

@@ -1,7 +1,9 @@
 /**
- * A string value of encoding `int` that a double does not hold exactly: 2^53 and beyond, in digits.
+ * A string value with encoding `int` that a double cannot hold exactly (2^53 and beyond), stored as
+ * digits.
  *
- * Plain strings of the same digits are another thing: they have encoding `embstr` or `raw`.
+ * It is distinct from an ordinary string with the same digits, which has encoding `embstr` or
+ * `raw`.
  */
 import type { Collection } from './Collection.ts';
 import { OBJECT_BYTES } from './memory.ts';
@@ -23,7 +25,7 @@ export class LongInteger implements Collection {
     return OBJECT_BYTES;
   }
 
-  /** A length of one byte, and the digits. */
+  /** One length byte plus the digits. */
   get rdbBytes(): number {
     return 1 + this.text.length;
   }
@@ -32,7 +34,7 @@ export class LongInteger implements Collection {
     return this.rdbBytes;
   }
 
-  /** Nothing ever changes it. */
+  /** The value is immutable, so it is its own copy. */
   copy(): LongInteger {
     return this;
   }

@@ -1,8 +1,8 @@
 /**
- * A map whose keys, binary strings, stay in the order of their bytes: what Redis uses a radix tree for.
+ * A map that keeps its binary string keys in byte order. It replaces Redis's radix tree.
  *
- * Sorted chunks that copies share until one of them writes, so a copy of a million keys takes 8,000 pointers. Values
- * are shared too; `editable` hands out one that may be changed.
+ * It consists of sorted copy-on-write chunks, so copying a million keys copies 8,000 pointers.
+ * Values are shared too; `editable` returns one that may be modified.
  */
 
 const CHUNK_KEYS = 128;
@@ -19,7 +19,7 @@ export type Visit<V> = (value: V, key: string) => boolean | void;
 export class OrderedMap<V> {
   size = 0;
   private chunks: Chunk<V>[] = [];
-  /** Chunks and values that this copy alone has. Not state. */
+  /** Chunks and values that only this copy holds. Not part of the state. */
   #owned: WeakSet<object> | null = null;
 
   get firstKey(): string | undefined {
@@ -37,7 +37,7 @@ export class OrderedMap<V> {
     return at >= 0 && chunk.keys[at] === key ? chunk.values[at] : undefined;
   }
 
-  /** The greatest key that is not above this one. */
+  /** The greatest key that is less than or equal to `key`. */
   floorKey(key: string): string | undefined {
     const keys = this.chunks[this.chunkFor(key)]?.keys ?? [];
     return keys[countUpTo(keys, key) - 1];
@@ -61,7 +61,7 @@ export class OrderedMap<V> {
     this.chunks.splice(index + 1, 0, this.own(upper));
   }
 
-  /** @returns what the key had */
+  /** @returns the removed value */
   delete(key: string): V | undefined {
     const index = this.chunkFor(key);
     const held = this.chunks[index]?.keys ?? [];
@@ -75,7 +75,7 @@ export class OrderedMap<V> {
     return value;
   }
 
-  /** The value of a key that is there, as one that no copy shares. */
+  /** The value of an existing key, cloned first if a copy shares it. */
   editable<E extends V & { copy(): E }>(this: OrderedMap<E>, key: string): E {
     const held = this.get(key) as E;
     if (this.#owned?.has(held) === true) return held;
@@ -107,7 +107,7 @@ export class OrderedMap<V> {
     }
   }
 
-  /** What `make` makes of the first `count` keys from `from` on. */
+  /** Maps up to `count` entries, starting at `from`, through `make`. */
   list<T>(make: (value: V, key: string) => T, count = Infinity, from = ''): T[] {
     const made: T[] = [];
     if (count > 0) this.each((value, key) => made.push(make(value, key)) < count, from);
@@ -122,7 +122,7 @@ export class OrderedMap<V> {
     return twin;
   }
 
-  /** Keys that come in ascending order, as most do, fill their chunks. */
+  /** Appends a key that is greater than all others. This common case fills chunks completely. */
   private append(key: string, value: V): void {
     const last = this.chunks.length - 1;
     this.size++;
@@ -135,7 +135,7 @@ export class OrderedMap<V> {
     values.push(value);
   }
 
-  /** The last chunk that begins at or below the key, else the first. */
+  /** The last chunk that starts at or below the key, or else the first chunk. */
   private chunkFor(key: string): number {
     const { chunks } = this;
     let low = 0;
@@ -161,7 +161,7 @@ export class OrderedMap<V> {
   }
 }
 
-/** How many of these ascending keys are not above `key`. */
+/** How many of these ascending keys are less than or equal to `key`. */
 function countUpTo(keys: readonly string[], key: string): number {
   let low = 0;
   for (let high = keys.length; low < high;) {

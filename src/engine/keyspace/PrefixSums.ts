@@ -1,9 +1,12 @@
 /**
- * Sizes of chunks in a row, with the sum of all before one and the chunk of a place, both in logarithmic
- * time: a Fenwick tree.
+ * A Fenwick tree of chunk sizes. It gives prefix sums and finds the chunk of a position, both in
+ * logarithmic time.
  */
 export class PrefixSums {
-  /** tree[i] is the sum of the sizes from i minus its lowest bit until before i, counted from 1. */
+  /**
+   * With 1-based `i`, tree[i] is the sum of the sizes from index i minus its lowest bit up to, but
+   * excluding, index i.
+   */
   private readonly tree: Int32Array;
 
   private constructor(tree: Int32Array) {
@@ -32,7 +35,10 @@ export class PrefixSums {
     return sum;
   }
 
-  /** Index of the chunk that holds this place, and the place within it; the place must exist. */
+  /**
+   * The index of the chunk that holds a position, and the offset within it. The position must
+   * exist.
+   */
   find(place: number): [number, number] {
     const { tree } = this;
     let index = 0;

@@ -1,12 +1,12 @@
 /**
- * Reading RDB bytes from front to back. Bytes that make no sense give null, and everything after them too.
+ * A sequential reader of RDB bytes. Invalid bytes produce null, and so does everything after them.
  *
  * Source: redis 7.0.15, rdb.c, rdbLoadLenByRef, rdbGenericLoadStringObject, rdbLoadDoubleValue.
  */
 import { parseDouble } from './parseDouble.ts';
 import { lzfDecompress } from './lzf.ts';
 
-/** Longest string taken: what a JavaScript string holds. */
+/** The longest accepted string, which is the limit of a JavaScript string. */
 const STRING_BYTES_MAX = 536_870_888;
 
 export class RdbReader {
@@ -14,35 +14,35 @@ export class RdbReader {
   readonly #end: number;
   #at = 0;
 
-  /** @param end where the bytes that may be read end */
+  /** @param end the end of the readable bytes */
   constructor(bytes: string, end = bytes.length) {
     this.#bytes = bytes;
     this.#end = end;
   }
 
-  /** Bytes read. */
+  /** Number of bytes read so far. */
   get position(): number {
     return this.#at;
   }
 
-  /** Unsigned, 0..255. */
+  /** Reads an unsigned byte. */
   byte(): number | null {
     return this.#at < this.#end ? this.#bytes.charCodeAt(this.#at++) : null;
   }
 
-  /** `count` bytes as they are. */
+  /** Reads `count` raw bytes. */
   take(count: number): string | null {
     if (this.#at + count > this.#end) return null;
     this.#at += count;
     return this.#bytes.slice(this.#at - count, this.#at);
   }
 
-  /** Reads these bytes if they come next. */
+  /** Consumes these bytes if they come next. */
   skip(bytes: string): boolean {
     return this.#bytes.startsWith(bytes, this.#at) && this.take(bytes.length) !== null;
   }
 
-  /** A number of elements or bytes; null also for the mark of a string in a special encoding. */
+  /** Reads a length. Also returns null for the marker of a specially encoded string. */
   length(): number | null {
     const first = this.byte();
     if (first === null) return null;
@@ -65,7 +65,7 @@ export class RdbReader {
     return length === null || length > STRING_BYTES_MAX ? null : this.take(length);
   }
 
-  /** As digits, or `inf`, `-inf`, in the first form of sorted sets. */
+  /** Reads a score in the old sorted set format: decimal text, `inf` or `-inf`. */
   textDouble(): number | null {
     const length = this.byte();
     if (length === null || length === 253) return null;
@@ -100,7 +100,7 @@ export class RdbReader {
     return String(BigInt.asIntN(8 * width, value));
   }
 
-  /** A string that is a number, or compressed. */
+  /** Reads an integer-encoded or compressed string. */
   private special(mark: number): string | null {
     if (mark <= 0xc2) return this.signed(2 ** (mark - 0xc0));
     if (mark !== 0xc3) return null;

@@ -1,8 +1,6 @@
-/**
- * RDB bytes as they are made, gathered in pieces: a file of any size is never one string.
- */
+/** Collects RDB output in pieces, so that a file of any size never has to be a single string. */
 
-/** A text becomes a piece when it is as long. */
+/** Buffered output becomes a piece when it reaches this length. */
 const PIECE_BYTES = 65_536;
 
 export class RdbWriter {
@@ -20,7 +18,7 @@ export class RdbWriter {
       this.#pieces.push(text.slice(at, at + PIECE_BYTES));
   }
 
-  /** Whole pieces that were made since last asked. */
+  /** Returns the pieces completed since the last call. */
   take(): string[] {
     if (this.#pieces.length === 0) return NONE;
     const pieces = this.#pieces;
@@ -28,7 +26,7 @@ export class RdbWriter {
     return pieces;
   }
 
-  /** As `take`, and what is no whole piece yet. */
+  /** Like `take`, but includes the incomplete last piece. */
   takeAll(): string[] {
     this.#endPiece();
     return this.take();

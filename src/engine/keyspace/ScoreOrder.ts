@@ -1,20 +1,26 @@
 /**
- * Members in the order of (score, bytes of the member), in chunks of at most 128 that copies share.
+ * Members sorted by score and then by bytes, in copy-on-write chunks of at most 128.
  *
- * Two parallel arrays in each chunk and one array with the first score of every chunk: finding a place is a
- * binary search over chunks and one inside. Ranks come from a Fenwick tree of the chunks' sizes, built when
- * first asked for after the chunks changed. A copy shares every chunk until either side writes to it.
- * Source: redis 7.0.15, t_zset.c, zslInsert, zslGetRank (a skiplist with spans there).
+ * Each chunk has two parallel arrays, and another array holds the first score of every chunk, so a
+ * lookup is two binary searches. Ranks come from a Fenwick tree of the chunk sizes, which is
+ * rebuilt on demand after the chunks change. Source: redis 7.0.15, t_zset.c, zslInsert, zslGetRank
+ * (which use a skiplist with spans).
  */
 import { assert } from '../../base/assert.ts';
 import { PrefixSums } from './PrefixSums.ts';
 
-/** Few enough that making room is a short walk, many enough that a copy of a million is quick. */
+/**
+ * Maximum chunk size: small enough for cheap insertion, and large enough for a fast copy of a
+ * million members.
+ */
 const CHUNK_MAX = 128;
-/** Neighbours with no more than this together become one when either has shrunk to `SMALL`. */
+/**
+ * Two neighbouring chunks merge if either has shrunk to `SMALL` and their total size is at most
+ * this.
+ */
 const MERGED_MAX = 64;
 const SMALL = 16;
-/** Entries of a chunk in an order built at once: room for some more. */
+/** Chunk size for bulk construction, which leaves space for insertions. */
 const FILL = 96;
 
 interface Chunk {
@@ -23,7 +29,7 @@ interface Chunk {
   readonly members: string[];
 }
 
-/** A stretch of the order: member i has score i. */
+/** A range of members with their scores, as parallel arrays. */
 export interface Stretch {
   readonly members: string[];
   readonly scores: number[];
@@ -35,10 +41,10 @@ export class ScoreOrder {
   /** First score of each chunk. */
   private heads: number[] = [];
   private stamp: object = {};
-  /** Null when the chunks have changed since it was built. */
+  /** Prefix sums of the chunk sizes, or null if they must be rebuilt. */
   private sums: PrefixSums | null = null;
 
-  /** From members in order. */
+  /** Builds the order from sorted members. */
   static of(members: readonly string[], scores: readonly number[]): ScoreOrder {
     const order = new ScoreOrder();
     const { stamp: owner } = order;
@@ -51,7 +57,7 @@ export class ScoreOrder {
     return order;
   }
 
-  /** Adds a member that is not there. */
+  /** Adds a member that is not yet present. */
   insert(score: number, member: string): void {
     this.size++;
     if (this.chunks.length === 0) {
@@ -69,7 +75,7 @@ export class ScoreOrder {
     else this.sums?.add(at, 1);
   }
 
-  /** Takes out a member that is there with this score. */
+  /** Removes a member, which must be present with this score. */
   remove(score: number, member: string): void {
     const at = this.chunkFor(score, member);
     const place = placeIn(this.chunks[at] as Chunk, score, member);
@@ -77,7 +83,7 @@ export class ScoreOrder {
     this.cut(at, place, place + 1);
   }
 
-  /** Number of entries before this one, which need not be there. */
+  /** Number of entries before this one, which need not be present. */
   rank(score: number, member: string): number {
     if (this.size === 0) return 0;
     const at = this.chunkFor(score, member);
@@ -95,7 +101,7 @@ export class ScoreOrder {
     return this.before(at) + partition(scores.length, (i) => isLow(scores[i] as number));
   }
 
-  /** As `countBelow` for members by their bytes; meaningful when all scores are the same. */
+  /** Like `countBelow`, by the members' bytes. It is meaningful only if all scores are equal. */
   countBelowLex(isLow: (member: string) => boolean): number {
     const { chunks } = this;
     const at = partition(chunks.length, (i) => isLow((chunks[i] as Chunk).members[0] as string));
@@ -104,7 +110,7 @@ export class ScoreOrder {
     return this.before(at - 1) + partition(members.length, (i) => isLow(members[i] as string));
   }
 
-  /** `count` entries from rank `from` on, both within the order. */
+  /** Returns `count` entries starting at rank `from`. The range must be valid. */
   stretch(from: number, count: number): Stretch {
     if (count <= 0) return { members: [], scores: [] };
     let [at, place] = this.find(from);
@@ -122,13 +128,13 @@ export class ScoreOrder {
     return { members, scores };
   }
 
-  /** Takes out `count` entries from rank `from` on. */
+  /** Removes `count` entries starting at rank `from`. */
   removeStretch(from: number, count: number): void {
     if (count <= 0) return;
     const [at, place] = this.find(from);
     const inFirst = (this.chunks[at] as Chunk).members.length - place;
     if (count <= inFirst) return this.cut(at, place, place + count);
-    // Whole chunks go all at once, the parts of chunks at both ends after them.
+    // Remove the whole chunks first, then the partial chunks at both ends.
     const start = place === 0 ? at : at + 1;
     let left = place === 0 ? count : count - inFirst;
     let end = start;
@@ -139,7 +145,9 @@ export class ScoreOrder {
     if (place > 0) this.cut(at, place, place + inFirst);
   }
 
-  /** Rank of a member whose score is not known, by looking at every one; -1 = it is not there. */
+  /**
+   * Finds the rank of a member with an unknown score by linear search. Returns -1 if it is absent.
+   */
   search(member: string): number {
     let before = 0;
     for (const { members } of this.chunks) {
@@ -150,7 +158,7 @@ export class ScoreOrder {
     return -1;
   }
 
-  /** Every entry in order. */
+  /** Visits every entry in order. */
   each(visit: (member: string, score: number) => void): void {
     for (const { members, scores } of this.chunks) {
       for (let i = 0; i < members.length; i++) visit(members[i] as string, scores[i] as number);
@@ -172,7 +180,7 @@ export class ScoreOrder {
     return twin;
   }
 
-  /** Index of the chunk where this entry is or belongs; there must be a chunk. */
+  /** Index of the chunk that holds or would hold this entry. At least one chunk must exist. */
   private chunkFor(score: number, member: string): number {
     const { heads, chunks } = this;
     let low = 1;
@@ -207,7 +215,7 @@ export class ScoreOrder {
     this.sums = null;
   }
 
-  /** Takes the places from `from` until before `end` out of one chunk. */
+  /** Removes the indexes from `from` to `end` (exclusive) from one chunk. */
   private cut(at: number, from: number, end: number): void {
     this.size -= end - from;
     if (end - from === this.sizeOf(at)) {
@@ -225,7 +233,11 @@ export class ScoreOrder {
     if (chunk.members.length <= SMALL) this.merge(at);
   }
 
-  /** Takes out the chunks from `from` until before `end`. @returns how many entries they held */
+  /**
+   * Removes the chunks from `from` to `end` (exclusive).
+   *
+   * @returns how many entries they held
+   */
   private dropChunks(from: number, end: number): number {
     let dropped = 0;
     for (const { members } of this.chunks.splice(from, end - from)) dropped += members.length;
@@ -234,7 +246,7 @@ export class ScoreOrder {
     return dropped;
   }
 
-  /** 0 beyond the last chunk. */
+  /** The size of a chunk, or 0 beyond the last chunk. */
   private sizeOf(at: number): number {
     return this.chunks[at]?.members.length ?? 0;
   }
@@ -249,12 +261,12 @@ export class ScoreOrder {
     this.dropChunks(at + 1, at + 2);
   }
 
-  /** Entries in the chunks before this one. */
+  /** Number of entries in the chunks before this one. */
   private before(at: number): number {
     return at === 0 ? 0 : this.sizes().before(at);
   }
 
-  /** Chunk and place of a rank. */
+  /** The chunk and the index within it for a rank. */
   private find(rank: number): [number, number] {
     const first = this.chunks[0] as Chunk;
     if (rank < first.members.length) return [0, rank];
@@ -270,7 +282,8 @@ export class ScoreOrder {
   }
 }
 
-// Written out for either array: shared by both kinds the loops are half as fast, and `splice` allocates.
+// Each array has its own loop, because a loop shared by both element types is half as fast and
+// `splice` allocates.
 
 function insertInto(
   { scores, members }: Chunk,
@@ -295,7 +308,7 @@ function removeFrom({ scores, members }: Chunk, place: number): void {
   members.pop();
 }
 
-/** Place of this entry in a chunk, or where it belongs. */
+/** The index of this entry in a chunk, or its insertion index. */
 function placeIn({ scores, members }: Chunk, score: number, member: string): number {
   let low = 0;
   let high = scores.length;
@@ -308,7 +321,10 @@ function placeIn({ scores, members }: Chunk, score: number, member: string): num
   return low;
 }
 
-/** How many of 0 .. count-1, from the start, are low; once one is not, none after it is. */
+/**
+ * Binary search for the number of leading indexes in 0 .. count-1 that satisfy the monotonic
+ * predicate `isLow`.
+ */
 function partition(count: number, isLow: (i: number) => boolean): number {
   let low = 0;
   let high = count;

@@ -1,8 +1,8 @@
 /**
- * A set: integers in order while they are few (encoding `intset`), else a hash table.
+ * A set value: sorted integers while they are few (encoding `intset`), otherwise a hash table.
  *
- * The first member that is no integer, or one integer too many, makes it a hash table for good.
- * Source: redis 7.0.15, t_set.c, setTypeAdd, setTypeConvert.
+ * A non-integer member, or too many integers, converts it permanently to a hash table. Source:
+ * redis 7.0.15, t_set.c, setTypeAdd, setTypeConvert.
  */
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { Collection } from './Collection.ts';
@@ -11,22 +11,22 @@ import { allocated, sdsBytes, tableBytes } from './memory.ts';
 import { randomKey, type Below } from './randomKey.ts';
 import { rdbBlobBytes, rdbLengthBytes, rdbStringBytes } from './rdbString.ts';
 
-/** robj, and with it the dict's header. */
+/** Size of a robj, and of a robj plus the dict header. */
 const OBJECT_BYTES = 16;
 const DICT_BYTES = 16 + 64;
-/** dictEntry. */
+/** Size of a dictEntry. */
 const ENTRY_BYTES = 32;
 
-/** Integers that an intset holds at most, whatever set-max-intset-entries says. */
+/** Maximum size of an intset, regardless of set-max-intset-entries. */
 const INTSET_ENTRIES_MAX = 2 ** 30;
 
 export class SetValue implements Collection {
   readonly type = 'set';
   private integers: IntSet | null = new IntSet();
   private members: ChunkedMap<true> | null = null;
-  /** Bytes of a hash table's members in memory. */
+  /** Memory used by the hash table's members. */
   private contentBytes = 0;
-  /** Bytes in an RDB file while packed; -1 = to be counted anew. Not state. */
+  /** Cached RDB size of the intset, or -1 if it must be recomputed. Not part of the state. */
   #savedBytes = -1;
 
   /** @param intsetMax set-max-intset-entries */
@@ -36,7 +36,10 @@ export class SetValue implements Collection {
     return set;
   }
 
-  /** From integers as a file holds them; too many become a hash table. */
+  /**
+   * Builds a set from an intset loaded from a file, and converts it to a hash table if it is too
+   * large.
+   */
   static ofIntegers(integers: IntSet, intsetMax: number): SetValue {
     const set = new SetValue();
     set.integers = integers;
@@ -73,12 +76,12 @@ export class SetValue implements Collection {
     return bytes;
   }
 
-  /** The hash table that cursors walk; null while packed. */
+  /** The hash table for cursor scans, or null while the set is an intset. */
   get table(): ChunkedMap<true> | null {
     return this.members;
   }
 
-  /** The integers as Redis packs them; null once it is a hash table. */
+  /** The encoded intset, or null if the set is a hash table. */
   packed(): string | null {
     return this.integers?.encode() ?? null;
   }
@@ -91,7 +94,7 @@ export class SetValue implements Collection {
 
   /**
    * @param intsetMax set-max-intset-entries
-   * @returns whether it was not there
+   * @returns whether the member is new
    */
   add(member: string, intsetMax: number): boolean {
     const { integers } = this;
@@ -107,7 +110,7 @@ export class SetValue implements Collection {
     return true;
   }
 
-  /** @returns whether it was there */
+  /** @returns whether the member was present */
   delete(member: string): boolean {
     if (this.members !== null) {
       if (!this.members.delete(member)) return false;
@@ -120,14 +123,14 @@ export class SetValue implements Collection {
     return true;
   }
 
-  /** All members in the set's order: ascending integers, or that of the hash table. */
+  /** All members: in ascending order for an intset, otherwise in hash table order. */
   list(): string[] {
     return this.members === null
       ? (this.integers as IntSet).members()
       : Array.from(this.members.keys());
   }
 
-  /** Any member, each equally likely; the set is not empty. */
+  /** A uniformly random member. The set must not be empty. */
   random(below: Below): string {
     if (this.members !== null) return randomKey(this.members, below);
     const integers = this.integers as IntSet;

@@ -1,6 +1,6 @@
 /**
- * Keys by hash slot, in order of creation: a cache beside a database, made when someone first asks for a
- * slot's keys (resharding) and kept up to date from then on. Never part of the state.
+ * An index of keys by hash slot, in creation order. It is built when a slot's keys are first
+ * requested (for resharding) and maintained from then on. It is not part of the state.
  */
 import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { Entry } from './Entry.ts';
@@ -25,7 +25,7 @@ export class SlotIndex {
     this.slots.get(slot)?.delete(key);
   }
 
-  /** Newest first. */
+  /** Up to `count` keys of a slot, newest first. */
   newest(slot: number, count: number): string[] {
     const keys = [...(this.slots.get(slot) ?? [])];
     return keys.reverse().slice(0, count);

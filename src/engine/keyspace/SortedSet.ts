@@ -1,10 +1,11 @@
 /**
- * A sorted set: members by name and in the order of their scores.
+ * A sorted set, which indexes its members by name and by score.
  *
- * Small ones count as one listpack (encoding `listpack`), in which a score of -0 is 0; once too big they
- * become a hash table with an order (encoding `skiplist`) and stay so until they are stored anew. Up to
- * `SEARCHED_MAX` packed members are found by looking at each, so that a small set is one chunk and no more.
- * Source: redis 7.0.15, t_zset.c, zsetAdd, zsetConvert, zsetConvertToListpackIfNeeded.
+ * A small one counts as a listpack (encoding `listpack`), in which a score of -0 is 0. Once it is
+ * too big, it becomes a hash table with an ordered index (encoding `skiplist`) until it is stored
+ * afresh. Up to `SEARCHED_MAX` listpack members are found by linear search, so that a small set is
+ * just one chunk. Source: redis 7.0.15, t_zset.c, zsetAdd, zsetConvert,
+ * zsetConvertToListpackIfNeeded.
  */
 import { must } from '../../base/assert.ts';
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
@@ -18,16 +19,16 @@ import { ScoreOrder, type Stretch } from './ScoreOrder.ts';
 /** zset-max-listpack-entries and zset-max-listpack-value. */
 export interface PackedLimits {
   readonly entries: number;
-  /** Bytes of a member. */
+  /** Maximum length of a member in bytes. */
   readonly value: number;
 }
 
 const SEARCHED_MAX = 128;
 
 const OBJECT_BYTES = 16;
-/** zset, header of the dictionary, zskiplist and its first node, which has 32 levels. */
+/** Size of the zset, the dict header, the zskiplist and its first node, which has 32 levels. */
 const TABLED_BYTES = 16 + 64 + 32 + 640;
-/** dictEntry, and a node of a skiplist: 1.33 levels on average. */
+/** Size of a dictEntry and of a skiplist node, which has 1.33 levels on average. */
 const TABLED_ENTRY_BYTES = 32 + 160 / 3;
 const RDB_SCORE_BYTES = 8;
 
@@ -35,19 +36,19 @@ export class SortedSet implements Collection {
   readonly type = 'zset';
   private isPacked = true;
   private order = new ScoreOrder();
-  /** Scores by member; null while a packed set is small enough to be searched. */
+  /** Scores by member; null while a listpack is small enough for linear search. */
   private scores: ChunkedMap<number> | null = null;
-  /** Bytes of the listpack's entries, or of the members alone. */
+  /** Size of the listpack's entries or, in a skiplist, of the members alone. */
   private contentBytes = 0;
-  /** Bytes in an RDB file while packed; -1 = to be counted anew. Not state. */
+  /** Cached RDB size of the listpack, or -1 if it must be recomputed. Not part of the state. */
   #savedBytes = -1;
 
-  /** @param isPacked encoding of a set that is made for a first member */
+  /** @param isPacked whether the new set starts as a listpack */
   constructor(isPacked: boolean) {
     if (!isPacked) this.unpack();
   }
 
-  /** Encoding `skiplist`, from members in any order; null when one comes twice. */
+  /** Builds a `skiplist` set from members in any order. Returns null if a member occurs twice. */
   static of(pairs: readonly (readonly [member: string, score: number])[]): SortedSet | null {
     const set = new SortedSet(false);
     const table = must(set.scores, 'a set that is not packed has a table');
@@ -72,7 +73,7 @@ export class SortedSet implements Collection {
     return this.order.size;
   }
 
-  /** The hash table by member that cursors walk; null in the encoding `listpack`. */
+  /** The hash table for cursor scans, or null in the `listpack` encoding. */
   get table(): ChunkedMap<number> | null {
     return this.isPacked ? null : this.scores;
   }
@@ -83,7 +84,7 @@ export class SortedSet implements Collection {
     return rank < 0 ? undefined : this.order.stretch(rank, 1).scores[0];
   }
 
-  /** Adds a member that is not there; the set is unpacked first when it would pass a limit. */
+  /** Adds a new member. The set converts to a skiplist first if it would exceed a limit. */
   add(member: string, score: number, limits: PackedLimits): void {
     if (this.size >= limits.entries || member.length > limits.value) this.unpack();
     this.#savedBytes = -1;
@@ -91,7 +92,7 @@ export class SortedSet implements Collection {
     if (this.isPacked && this.scores === null && this.size > SEARCHED_MAX) this.tabulate();
   }
 
-  /** Gives a member that is there with score `old` another score. */
+  /** Changes an existing member's score from `old` to `score`. */
   update(member: string, old: number, score: number): void {
     this.#savedBytes = -1;
     this.order.remove(old, member);
@@ -100,7 +101,7 @@ export class SortedSet implements Collection {
     this.place(member, score);
   }
 
-  /** @returns whether the member was there */
+  /** @returns whether the member was present */
   delete(member: string): boolean {
     const score = this.score(member);
     if (score === undefined) return false;
@@ -109,14 +110,14 @@ export class SortedSet implements Collection {
     return true;
   }
 
-  /** Takes out `count` members from rank `from` on; both within the set. */
+  /** Removes `count` members starting at rank `from`. The range must be valid. */
   deleteStretch(from: number, count: number): void {
     const { members, scores } = this.order.stretch(from, count);
     this.order.removeStretch(from, count);
     for (let i = 0; i < count; i++) this.forget(members[i] as string, scores[i] as number);
   }
 
-  /** Number of members before this one; -1 = it is not there. */
+  /** Number of members before this one, or -1 if it is absent. */
   rank(member: string): number {
     if (this.scores === null) return this.order.search(member);
     const score = this.scores.get(member);
@@ -128,12 +129,12 @@ export class SortedSet implements Collection {
     return this.order.countBelow(score, isInclusive);
   }
 
-  /** Number of members that are low by their bytes, which must come first: all scores are the same. */
+  /** Number of leading members that satisfy `isLow`. All scores must be equal. */
   countBelowLex(isLow: (member: string) => boolean): number {
     return this.order.countBelowLex(isLow);
   }
 
-  /** `count` members from rank `from` on, in order; both within the set. */
+  /** Returns `count` members in order, starting at rank `from`. The range must be valid. */
   stretch(from: number, count: number): Stretch {
     return this.order.stretch(from, count);
   }
@@ -149,7 +150,7 @@ export class SortedSet implements Collection {
     return texts;
   }
 
-  /** A set that was made anew takes the small encoding if it fits. */
+  /** Converts a newly built set to a listpack if it fits. */
   packIfSmall(limits: PackedLimits): void {
     if (this.isPacked || this.size > limits.entries) return;
     const { members, scores } = this.order.stretch(0, this.size);
@@ -157,7 +158,7 @@ export class SortedSet implements Collection {
     this.isPacked = true;
     this.#savedBytes = -1;
     this.contentBytes = 0;
-    // Adding zero makes 0 of -0.
+    // Adding zero turns -0 into 0.
     this.order = ScoreOrder.of(
       members,
       scores.map((score) => score + 0),
@@ -213,7 +214,7 @@ export class SortedSet implements Collection {
     this.contentBytes -= this.isPacked ? packedBytes(member, score) : tabledBytes(member);
   }
 
-  /** Takes the encoding `skiplist`, for good. */
+  /** Converts the set to the `skiplist` encoding. */
   unpack(): void {
     if (!this.isPacked) return;
     this.isPacked = false;

@@ -1,14 +1,17 @@
 /**
- * When and how often a key was used: 24 bits of its record, read by the eviction policy.
+ * The 24 access bits of a key's record, which the eviction policy reads.
  *
- * LRU: the second of the last access. LFU: its minute (16 bits) and a counter (8 bits) that grows ever more
- * rarely, like a logarithm, and falls with time. The bits are not translated when the policy changes.
- * Source: redis 7.0.15, evict.c, getLRUClock, estimateObjectIdleTime, LFULogIncr, LFUDecrAndReturn.
+ * With LRU they hold the second of the last access. With LFU they hold its minute (16 bits) and a
+ * logarithmic counter (8 bits) that decays over time. The bits are not converted when the policy
+ * changes. Source: redis 7.0.15, evict.c, getLRUClock, estimateObjectIdleTime, LFULogIncr,
+ * LFUDecrAndReturn.
  */
 
 /** LRU_CLOCK_MAX. */
 const CLOCK_MAX = 2 ** 24 - 1;
-/** LFU_INIT_VAL: what a new key starts with, so that it is not evicted at once. */
+/**
+ * LFU_INIT_VAL: the initial counter of a new key, which keeps it from being evicted immediately.
+ */
 const LFU_INITIAL = 5;
 const COUNTER_MAX = 255;
 const MINUTES = 2 ** 16;
@@ -24,7 +27,7 @@ export function idleSeconds(lru: number, unixtime: number): number {
   return clock >= lru ? clock - lru : clock + CLOCK_MAX - lru;
 }
 
-/** The bits of a key that was idle for so long. */
+/** The LRU bits of a key that has been idle for `seconds`. */
 export function idleSince(seconds: number, unixtime: number): number {
   const at = lruClock(unixtime) - seconds;
   const wrapped = at < 0 ? at + CLOCK_MAX : at;
@@ -44,7 +47,10 @@ export function newFrequency(unixtime: number): number {
   return frequencyBits(LFU_INITIAL, unixtime);
 }
 
-/** The counter as it is now: one less for each `decayMinutes` without access (0 = it never falls). */
+/**
+ * The current counter, which drops by one for each `decayMinutes` without an access (0 disables
+ * decay).
+ */
 export function frequencyOf(lru: number, unixtime: number, decayMinutes: number): number {
   const counter = lru & COUNTER_MAX;
   if (decayMinutes === 0) return counter;
@@ -57,7 +63,7 @@ export function frequencyOf(lru: number, unixtime: number, decayMinutes: number)
 /**
  * The counter after one more access.
  *
- * @param draw uniform, 0 inclusive to 1 exclusive
+ * @param draw a uniform random number in [0, 1)
  */
 export function raisedFrequency(counter: number, draw: number, logFactor: number): number {
   if (counter >= COUNTER_MAX) return COUNTER_MAX;

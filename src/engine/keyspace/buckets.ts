@@ -1,18 +1,23 @@
 /**
- * The hash table that SCAN walks: buckets of a power-of-two table, visited in reverse-binary order, so
- * that a key present from start to end is seen even if the table grows or shrinks meanwhile.
+ * The virtual hash table that SCAN iterates. Its size is a power of two, and buckets are visited in
+ * reverse-binary order, so a key that exists throughout a scan is returned even if the table is
+ * resized.
  *
- * Buckets are imagined over a ChunkedMap, which spreads keys by the low bits of the same hash: each bucket
- * lies within one chunk. Differs from Redis: every server hashes alike (Redis draws a hash seed at start), and
- * the size of a collection's table follows the number of its elements at once; a database says its own.
- * Source: redis 7.0.15, dict.c, dictScan; db.c, scanGenericCommand.
+ * The buckets are overlaid on a ChunkedMap, which distributes keys by the low bits of the same
+ * hash, so each bucket lies within one chunk. Differs from Redis: every server uses the same hash
+ * (Redis picks a random seed at startup), and a collection's table size follows its element count
+ * immediately. A database tracks its own table size. Source: redis 7.0.15, dict.c, dictScan; db.c,
+ * scanGenericCommand.
  */
 import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import { fnv1a } from '../../base/fnv.ts';
 import type { Entries } from '../../base/SmallTable.ts';
 import { BUCKETS_MIN, bucketsFor } from './memory.ts';
 
-/** Buckets of a collection's table: at least one an element, and never more than one chunk a bucket. */
+/**
+ * The bucket count of a collection's table: at least one for each element, and enough that no
+ * bucket spans two chunks.
+ */
 export function bucketCount<V>(map: ChunkedMap<V>): number {
   return Math.max(BUCKETS_MIN, bucketsFor(map.size), 2 ** (32 - Math.clz32(map.chunkCount)));
 }
@@ -31,7 +36,7 @@ export function visitBucket<V>(
   }
 }
 
-/** The bucket after `cursor` in reverse-binary order; 0 = that was the last. */
+/** The bucket after `cursor` in reverse-binary order, or 0 after the last. */
 export function nextCursor(buckets: number, cursor: number): number {
   let next = cursor & (buckets - 1);
   for (let carry = buckets / 2; carry >= 1; carry /= 2) {
@@ -41,14 +46,14 @@ export function nextCursor(buckets: number, cursor: number): number {
   return 0;
 }
 
-/** Keys of the chunk under way and their buckets; only alive within one walk. */
+/** The keys of the current chunk and their buckets. Valid only during one iteration. */
 const walked = { keys: [] as string[], buckets: new Int32Array(512) };
 
 /**
- * Visits buckets from `cursor` on until `wanted` keys were met or `bucketsMax` buckets visited, whole buckets
- * only. Neighbours in this order mostly lie in one chunk, whose keys are hashed once.
+ * Visits whole buckets from `cursor` on, until it has seen `wanted` keys or `bucketsMax` buckets.
+ * Consecutive buckets are mostly in the same chunk, whose keys are hashed once.
  *
- * @returns the cursor to go on with; 0 = the walk is over
+ * @returns the next cursor, or 0 if the iteration is complete
  */
 export function walkBuckets<V>(
   map: ChunkedMap<V>,

@@ -1,16 +1,15 @@
 /**
- * Doubles as text, as C prints them: `%.17g` for scores, `%.Nf` for distances.
+ * Formats doubles as C does: `%.17g` for scores, `%.Nf` for distances.
  *
- * JavaScript's own digits are exact but for one thing: a number halfway between two decimals goes up, where C
- * goes to the even one.
+ * JavaScript's formatting is the same except for ties, which it rounds up whereas C rounds to even.
  * Source: redis 7.0.15, networking.c, addReplyDouble; util.c, d2string, double2ll.
  */
 
-/** Digits that `%.17g` prints at most; with them every double reads back as itself. */
+/** The maximum digits of `%.17g`, which are enough for every double to round-trip. */
 const DIGITS = 17;
-/** A number that is exactly halfway at 17 digits has 18 of them, so at most 25 binary places. */
+/** An exact tie at 17 digits has 18 digits, and therefore at most 25 binary places. */
 const HALFWAY_SCALE = 2 ** 25;
-/** Digits that tell an exact half from a number next to it. */
+/** Enough digits to distinguish an exact tie from a nearby number. */
 const DIGITS_EXACT = 60;
 
 /** `%.17g`; infinities as `inf` and `-inf`, a negative zero as `-0`. */
@@ -25,7 +24,7 @@ export function printDouble(value: number): string {
   return sign + placed(digits, exponent);
 }
 
-/** Digits d, d, d… worth d.dd × 10^exponent, in the shorter notation as `%g` chooses. */
+/** Formats d.dd… × 10^exponent in the notation that `%g` would choose. */
 function placed(digits: string, exponent: number): string {
   if (exponent < -4 || exponent >= DIGITS) {
     const fraction = digits.length > 1 ? `.${digits.slice(1)}` : '';
@@ -37,7 +36,7 @@ function placed(digits: string, exponent: number): string {
   return `${digits.slice(0, exponent + 1)}.${digits.slice(exponent + 1)}`;
 }
 
-/** 17 digits with their exponent, ties to even. */
+/** Formats 17 significant digits with an exponent, rounding ties to even. */
 function significant(value: number): string {
   const text = value.toExponential(DIGITS - 1);
   const magnitude = Math.abs(value);
@@ -51,7 +50,7 @@ function significant(value: number): string {
 }
 
 /**
- * `%.Nf`: exactly `decimals` of them, ties to even.
+ * `%.Nf` with exactly `decimals` decimals, rounding ties to even.
  *
  * @param decimals 0 to 20
  */
@@ -77,7 +76,7 @@ function parts(value: number): [bigint, number] {
   return exponent === 0 ? [fraction, -1074] : [fraction | (1n << 52n), exponent - 1075];
 }
 
-/** value / 2^places, to the nearest, ties to even. */
+/** value / 2^places, rounded to nearest with ties to even. */
 function halved(value: bigint, places: number): bigint {
   const shift = BigInt(places);
   const quotient = value >> shift;
@@ -91,8 +90,8 @@ function halved(value: bigint, places: number): bigint {
 const PACKED_INTEGER_MAX = 2 ** 62;
 
 /**
- * A score as a listpack holds it: whole numbers up to 2^62 in digits, others as `%.17g`. A negative zero
- * becomes 0.
+ * A score as a listpack stores it: integers up to 2^62 as digits, others as `%.17g`. A negative
+ * zero becomes 0.
  */
 export function packedScore(score: number): string {
   if (Number.isSafeInteger(score)) return String(score);

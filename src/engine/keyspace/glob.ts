@@ -1,11 +1,12 @@
 /**
- * Redis's glob patterns: `*`, `?`, `[a-z]`, `[^…]`, `\` quotes. Both texts are bytes.
+ * Redis's glob patterns: `*`, `?`, `[a-z]`, `[^…]` and `\` escapes. Pattern and text are binary
+ * strings.
  *
- * After a mismatch only the last star can help by taking more: what an earlier one would take more, that one
- * can take as well. So there is one place to go back to, and no recursion, however many stars there are.
- * Source: redis 7.0.15, util.c, stringmatchlen; its odd cases (no star matches an empty text, an unclosed
- * class, a trailing backslash, quotes in a class that heed case, ranges of signed bytes) are kept, and so is
- * the nesting limit that Debian's build has (CVE-2024-31228).
+ * After a mismatch only the last star needs to consume more, because it can absorb whatever an
+ * earlier star could. So there is a single backtracking point and no recursion. Source: redis
+ * 7.0.15, util.c, stringmatchlen. Its quirks are kept (a star does not match an empty text,
+ * unclosed classes, a trailing backslash, case-sensitive escapes in a class, ranges of signed
+ * bytes), and so is the nesting limit of Debian's build (CVE-2024-31228).
  */
 
 const STAR = 42;
@@ -19,7 +20,7 @@ const CARET = 94;
 /** Redis recurses at each run of stars that does not end the pattern, and reports no match beyond this depth. */
 const NESTING_MAX = 1000;
 
-/** Whether a pattern of KEYS or SCAN lets a name pass: `*` alone asks nobody. */
+/** Whether a name passes a KEYS or SCAN pattern. A lone `*` accepts everything without matching. */
 export function passesPattern(pattern: string, name: string): boolean {
   return pattern === '*' || matchGlob(pattern, name);
 }
@@ -28,7 +29,7 @@ export function passesPattern(pattern: string, name: string): boolean {
 export function matchGlob(pattern: string, text: string, ignoreCase = false): boolean {
   let at = 0;
   let read = 0;
-  /** Behind the last star, and where in the text what follows it was tried last. */
+  /** The pattern index after the last star, and the text index at which the rest was last tried. */
   let retryAt = -1;
   let retryRead = 0;
   let nesting = 0;
@@ -51,7 +52,7 @@ export function matchGlob(pattern: string, text: string, ignoreCase = false): bo
       read = ++retryRead;
     } else return false;
   }
-  // If the text ended too early here, it does so from every later place, too.
+  // If the text ended too early here, backtracking to a later position cannot help.
   return (text.length === 0 ? at : skipStars(pattern, at)) === pattern.length;
 }
 
@@ -61,7 +62,9 @@ function skipStars(pattern: string, from: number): number {
   return at;
 }
 
-/** Position behind what stands for one byte at `at`, or -1 when it does not stand for this one. */
+/**
+ * Matches the single-byte pattern element at `at`. Returns the index after it, or -1 on a mismatch.
+ */
 function matchByte(pattern: string, at: number, code: number, ignoreCase: boolean): number {
   const wanted = pattern.charCodeAt(at);
   if (wanted === QUESTION) return at + 1;
@@ -70,7 +73,7 @@ function matchByte(pattern: string, at: number, code: number, ignoreCase: boolea
   return isSame(pattern.charCodeAt(shown), code, ignoreCase) ? shown + 1 : -1;
 }
 
-/** The same for the class that is opened before `from`. */
+/** Like `matchByte`, for the character class whose content starts at `from`. */
 function matchClass(pattern: string, from: number, code: number, ignoreCase: boolean): number {
   const isNegated = pattern.charCodeAt(from) === CARET;
   let at = isNegated ? from + 1 : from;
@@ -88,7 +91,7 @@ function matchClass(pattern: string, from: number, code: number, ignoreCase: boo
   return isIn === isNegated ? -1 : Math.min(at + 1, pattern.length);
 }
 
-/** The ends are put in order as signed bytes, before their case is folded. */
+/** The range's ends are ordered as signed bytes before their case is folded. */
 function isInRange(a: number, b: number, code: number, ignoreCase: boolean): boolean {
   const first = signed(a) <= signed(b) ? a : b;
   const last = first === a ? b : a;
@@ -110,7 +113,7 @@ function signed(byte: number): number {
   return byte < 128 ? byte : byte - 256;
 }
 
-/** The result of glibc's `tolower` for such a `char`: an unsigned byte again, but for its end of file. */
+/** glibc's `tolower` of a signed `char`, which yields an unsigned byte except for -1 (EOF). */
 function folded(byte: number): number {
   return byte === 255 ? -1 : lower(byte);
 }

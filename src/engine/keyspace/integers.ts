@@ -1,7 +1,7 @@
 /**
- * 64-bit signed integers in text: what Redis accepts as an integer and how it adds them.
+ * Parses signed 64-bit integers with Redis's rules.
  *
- * Values that fit a double exactly are numbers; the rest are bigint only for the moment of arithmetic.
+ * Values that a double holds exactly are numbers. The rest become bigints only during arithmetic.
  * Source: redis 7.0.15, util.c, string2ll (no spaces, no plus, no leading zeros).
  */
 export const INT64_MIN = -(2n ** 63n);
@@ -31,8 +31,9 @@ function isCanonical(text: string): boolean {
 }
 
 /**
- * An argument as a number: null when it is not an integer of 64 bits. Beyond 2^53 the nearest double is
- * returned, which is enough for bounds and times; arithmetic on values uses `parseInteger64`.
+ * Parses an argument as a number, or returns null if it is not a 64-bit integer. Beyond 2^53 the
+ * nearest double is returned, which is enough for bounds and times. Arithmetic on values uses
+ * `parseInteger64`.
  */
 export function parseInteger(text: string): number | null {
   return isInteger64(text) ? Number(text) : null;

@@ -1,6 +1,6 @@
 /**
- * Inserting into the middle of a quicklist: into the node, into a neighbour with room, into a new node, or by
- * splitting a full one; then small neighbours become one again.
+ * Inserts into the middle of a quicklist: into the node itself, a neighbour with free space, or a
+ * new node, or by splitting a full node. Small neighbours are then merged.
  *
  * Source: redis 7.0.15, quicklist.c, _quicklistInsert, _quicklistSplitNode, _quicklistMergeNodes.
  */
@@ -8,7 +8,7 @@ import { bytesOf, mayInsert, mayMerge } from './listNode.ts';
 import type { ListNodes, Place } from './ListNodes.ts';
 import { LISTPACK_FRAME_BYTES, listpackEntryBytes } from './listpack.ts';
 
-/** @param place of the element beside which the new one goes */
+/** @param place the position of the element next to which the new one is inserted */
 export function insertBeside(
   nodes: ListNodes,
   fill: number,
@@ -32,7 +32,7 @@ export function insertBeside(
   } else nodes.insert(isAfter ? neighbour : place, [element]);
 }
 
-/** The new element begins (or ends) the part that the old node gives away. */
+/** Splits a full node. The new element starts (or ends) the part that moves to the new node. */
 function split(
   nodes: ListNodes,
   fill: number,
@@ -50,7 +50,10 @@ function split(
   mergeAround(nodes, fill, isAfter ? ordinal : ordinal + 1);
 }
 
-/** Tries, in this order: the two before, the two after, the one before with it, it with the one after. */
+/**
+ * Tries these merges in order: the two nodes before, the two after, the previous with the centre,
+ * and the centre with the next.
+ */
 function mergeAround(nodes: ListNodes, fill: number, center: number): void {
   let at = center;
   if (mergeWithNext(nodes, fill, at - 2)) at--;

@@ -1,32 +1,32 @@
 /**
- * A node of a quicklist: the elements that Redis keeps in one listpack, and how many fit.
+ * A quicklist node: the elements that Redis stores in one listpack, and the limits on their number.
  *
- * Limits of 1 to 5 below zero are bytes, others are numbers of elements. An element larger than a node's limit
- * has a node of its own.
- * Differs from Redis: elements of 1 GB and more (plain nodes) do not exist.
- * Source: redis 7.0.15, quicklist.c, _quicklistNodeAllowInsert, _quicklistNodeAllowMerge, quicklistSetFill.
+ * Limits from -1 to -5 select a size in bytes, and others are element counts. An element larger
+ * than the limit gets its own node. Differs from Redis: plain nodes, for elements of 1 GB and more,
+ * do not exist. Source: redis 7.0.15, quicklist.c, _quicklistNodeAllowInsert,
+ * _quicklistNodeAllowMerge, quicklistSetFill.
  */
 import { encodeListpack, LISTPACK_FRAME_BYTES, listpackEntryBytes } from './listpack.ts';
 import { allocated } from './memory.ts';
 import { rdbStringBytes } from './rdbString.ts';
 
 export interface ListNode {
-  /** The copy of the list that may change this node in place; others clone it. */
+  /** The copy of the list that may modify this node in place. Other copies clone it. */
   owner: object;
   elements: string[];
-  /** Bytes of its listpack. */
+  /** Size of the node's listpack. */
   bytes: number;
-  /** Bytes in an RDB file; -1 = not known. */
+  /** Cached size in an RDB file, or -1 if unknown. */
   rdbBytes: number;
 }
 
-/** optimization_level: bytes of a node at -1, -2, … */
+/** optimization_level: the maximum node size for the limits -1, -2, … */
 const BYTES_MAX = [4096, 8192, 16_384, 32_768, 65_536];
-/** SIZE_SAFETY_LIMIT: bytes of a node whose limit is a number of elements. */
+/** SIZE_SAFETY_LIMIT: the maximum size of a node whose limit is an element count. */
 const SAFE_BYTES_MAX = 8192;
-/** SIZE_ESTIMATE_OVERHEAD: what an element is taken to need beside its text. */
+/** SIZE_ESTIMATE_OVERHEAD: the assumed overhead of an element. */
 const OVERHEAD_BYTES = 8;
-/** The saving that Redis expects when two listpacks become one. */
+/** The bytes that Redis expects to save by merging two listpacks. */
 const MERGE_SAVES_BYTES = 11;
 const FILL_MIN = -5;
 const FILL_MAX = 32_767;
@@ -34,7 +34,7 @@ const FILL_MAX = 32_767;
 /** struct quicklistNode as allocated. */
 const NODE_STRUCT_BYTES = 48;
 
-/** The limit that Redis makes of list-max-listpack-size. */
+/** Clamps list-max-listpack-size to the range that Redis uses. */
 export function effectiveFill(configured: number): number {
   return Math.max(FILL_MIN, Math.min(FILL_MAX, configured));
 }
@@ -59,19 +59,19 @@ export function createNode(owner: object, elements: string[]): ListNode {
   return { owner, elements, bytes, rdbBytes: -1 };
 }
 
-/** Bytes that these elements take in a listpack. */
+/** Size of these elements in a listpack. */
 export function bytesOf(elements: readonly string[]): number {
   let bytes = 0;
   for (let i = 0; i < elements.length; i++) bytes += listpackEntryBytes(elements[i] as string);
   return bytes;
 }
 
-/** Bytes of memory: the node and its listpack. */
+/** Memory used by the node and its listpack. */
 export function nodeMemoryBytes(node: ListNode): number {
   return NODE_STRUCT_BYTES + allocated(node.bytes);
 }
 
-/** Bytes in an RDB file: kind of container and listpack. */
+/** Size in an RDB file: the container type and the listpack. */
 export function nodeRdbBytes(node: ListNode): number {
   if (node.rdbBytes < 0) node.rdbBytes = 1 + rdbStringBytes(encodeListpack(node.elements), true);
   return node.rdbBytes;

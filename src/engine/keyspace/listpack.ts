@@ -1,9 +1,10 @@
 /**
- * Listpack: the packed form of small collections and of the nodes of a list, byte for byte.
+ * The listpack format, used for small collections and list nodes. The encoding matches Redis byte
+ * for byte.
  *
- * A frame of 7 bytes (total bytes, count, end mark) around elements of encoding, data and back length.
- * Text that is a canonical 64-bit integer is stored as one.
- * Source: redis 7.0.15, listpack.c, lpEncodeGetType, lpEncodeBacklen, lpValidateIntegrity.
+ * A frame of 7 bytes (total size, count and end marker) surrounds the elements, each of which has
+ * an encoding, data and a back length. A string that is a canonical 64-bit integer is stored as an
+ * integer. Source: redis 7.0.15, listpack.c, lpEncodeGetType, lpEncodeBacklen, lpValidateIntegrity.
  */
 import { isInteger64 } from './integers.ts';
 
@@ -11,10 +12,10 @@ import { isInteger64 } from './integers.ts';
 export const LISTPACK_FRAME_BYTES = 7;
 const HEADER_BYTES = 6;
 const END = 0xff;
-/** The count when there are more elements than its 16 bits say. */
+/** The count that is stored if the number of elements does not fit in 16 bits. */
 const COUNT_UNKNOWN = 0xffff;
 
-/** Bytes that an element takes, its back length included. */
+/** Size of an element, including its back length. */
 export function listpackEntryBytes(element: string): number {
   const bytes = dataBytes(element);
   return bytes + backLengthBytes(bytes);
@@ -36,7 +37,7 @@ function integerBytes(text: string): number {
   return value >= -2_147_483_648 && value <= 2_147_483_647 ? 5 : 9;
 }
 
-/** The limits are those of the source, one below the full ranges of 14, 21 and 28 bits. */
+/** As in Redis's source, the limits are one below the full ranges of 14, 21 and 28 bits. */
 function backLengthBytes(bytes: number): number {
   if (bytes <= 127) return 1;
   if (bytes < 16_383) return 2;
@@ -91,7 +92,7 @@ function encodeBackLength(bytes: number): string {
   return text;
 }
 
-/** Two's complement, lowest byte first. */
+/** Encodes a number as little-endian two's complement. */
 export function littleEndian(value: number, bytes: number): string {
   let text = '';
   let rest = value;
@@ -107,7 +108,7 @@ export function littleEndian64(value: bigint): string {
   return littleEndian(Number(word & 0xffff_ffffn), 4) + littleEndian(Number(word >> 32n), 4);
 }
 
-/** The elements of a listpack; null when its bytes are not one. */
+/** The elements of a listpack, or null if the bytes are invalid. */
 export function decodeListpack(bytes: string): string[] | null {
   const end = bytes.length - 1;
   if (end < HEADER_BYTES || readUnsigned(bytes, 0, 4) !== bytes.length) return null;

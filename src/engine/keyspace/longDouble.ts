@@ -1,9 +1,10 @@
 /**
- * x87 80-bit floating point (C `long double`), as INCRBYFLOAT and HINCRBYFLOAT compute with: 64 bits of
- * mantissa, rounded to nearest even, printed with 17 decimals and without trailing zeros.
+ * x87 80-bit floating point (C `long double`), which INCRBYFLOAT and HINCRBYFLOAT use. The mantissa
+ * has 64 bits and is rounded to nearest even. Values are printed with 17 decimals and no trailing
+ * zeros.
  *
- * A number is mantissa × 2^exponent in exact integers; the exponent of an infinite one is Infinity.
- * Source: redis 7.0.15, util.c, string2ld and ld2string (LD_STR_HUMAN).
+ * A number is mantissa × 2^exponent in exact integers. An infinite number has the exponent
+ * Infinity. Source: redis 7.0.15, util.c, string2ld and ld2string (LD_STR_HUMAN).
  */
 export interface LongDouble {
   readonly mantissa: bigint;
@@ -15,11 +16,11 @@ const BITS = 64;
 const TOP_BIT_MAX = 16_384;
 /** Bits below this one are lost: the smallest number is 2^-16445. */
 const BOTTOM_BIT_MIN = -16_445;
-/** No number of more or fewer decimal digits before its point is both finite and not 0. */
+/** A number with more or fewer decimal digits before its point is either infinite or 0. */
 const DIGITS_MAX = 4933;
 const DIGITS_MIN = -4951;
 
-/** Digits that `strtold` is asked for at most; longer arguments are refused (MAX_LONG_DOUBLE_CHARS). */
+/** MAX_LONG_DOUBLE_CHARS: longer arguments are rejected without calling `strtold`. */
 const CHARS_MAX = 5 * 1024;
 
 const NUMBER = /^([+-]?)(\d*)\.?(\d*)(?:e([+-]?\d+))?$/i;
@@ -27,22 +28,22 @@ const HEXADECIMAL = /^([+-]?)0x([0-9a-f]*)\.?([0-9a-f]*)(?:p([+-]?\d+))?$/i;
 const INFINITY = /^[+-]?inf(inity)?$/i;
 
 const ZERO: LongDouble = { mantissa: 0n, exponent: 0 };
-/** Its sign is of no use: nothing is done with it but refusing. */
+/** The sign is irrelevant, because infinite values are always rejected. */
 const INFINITE: LongDouble = { mantissa: 1n, exponent: Infinity };
 
 export function isInfinite(value: LongDouble): boolean {
   return value.exponent === Infinity;
 }
 
-/** A finite number; null for anything else. */
+/** Parses a finite number, or returns null. */
 export function parseLongDouble(text: string): LongDouble | null {
   const value = readLongDouble(text);
   return value === null || isInfinite(value) ? null : value;
 }
 
 /**
- * A number as `strtold` reads a whole text: decimal, hexadecimal or `inf`; null for anything else, NaN
- * included, and when it is out of range: too great, or not 0 but rounded to 0.
+ * Parses a whole string as `strtold` does: decimal, hexadecimal or `inf`. Returns null for anything
+ * else, including NaN, overflow and underflow to 0.
  */
 export function readLongDouble(text: string): LongDouble | null {
   if (text.length === 0 || text.length >= CHARS_MAX) return null;
@@ -84,7 +85,7 @@ function inRange(value: LongDouble): LongDouble | null {
   return isInfinite(value) || value.mantissa === 0n ? null : value;
 }
 
-/** Infinite when either is, or when the sum is too great. */
+/** The sum, which is infinite if either operand is or if it overflows. */
 export function addLongDouble(a: LongDouble, b: LongDouble): LongDouble {
   if (isInfinite(a) || isInfinite(b)) return INFINITE;
   const exponent = Math.min(a.exponent, b.exponent);
@@ -92,7 +93,7 @@ export function addLongDouble(a: LongDouble, b: LongDouble): LongDouble {
   return rounded(sum, 1n, exponent);
 }
 
-/** The product with a whole number, rounded up to a whole number; 2^16384 when it is too great. */
+/** The product with an integer, rounded up to an integer; 2^16384 on overflow. */
 export function ceilOfProduct(value: LongDouble, factor: bigint): bigint {
   const product = rounded(value.mantissa * factor, 1n, value.exponent);
   const { mantissa, exponent } = product;
@@ -105,7 +106,10 @@ function shifted(value: LongDouble, exponent: number): bigint {
   return value.mantissa << BigInt(value.exponent - exponent);
 }
 
-/** numerator / denominator × 2^exponent, to the nearest 64-bit mantissa: fewer bits for the smallest numbers. */
+/**
+ * Rounds numerator / denominator × 2^exponent to the nearest 64-bit mantissa. Subnormal numbers
+ * have fewer bits.
+ */
 function rounded(numerator: bigint, denominator: bigint, exponent: number): LongDouble {
   if (numerator === 0n) return ZERO;
   const isNegative = numerator < 0n;
@@ -135,7 +139,7 @@ function bitLength(value: bigint): number {
 
 const DECIMALS = 17n;
 
-/** `%.17Lf` without trailing zeros; a whole number has no point. */
+/** Formats as `%.17Lf` without trailing zeros. An integer has no decimal point. */
 export function printLongDouble(value: LongDouble): string {
   const isNegative = value.mantissa < 0n;
   const magnitude = isNegative ? -value.mantissa : value.mantissa;

@@ -1,29 +1,32 @@
 /**
- * LZF, the compression of RDB strings: byte for byte what liblzf writes.
+ * LZF, the compression of RDB strings. The output matches liblzf byte for byte.
  *
- * Runs of literals (a control byte, at most 32 bytes) and references to an earlier place (two bytes, three
- * from 9 bytes on). A table remembers where a triple of bytes was seen last.
- * Differs from Redis: the table always starts empty. LZF leaves it as the stack was; on 7.0.15 no trace of an
- * earlier string was ever seen in a later one's bytes.
- * Source: redis 7.0.15, lzf_c.c, lzf_compress (VERY_FAST, HLOG 16); lzf_d.c, lzf_decompress.
+ * It consists of literal runs (a control byte and up to 32 bytes) and back references (two bytes,
+ * or three for a length of 9 or more). A hash table records where each three-byte sequence was last
+ * seen. Differs from Redis: the table always starts empty. liblzf leaves it uninitialized on the
+ * stack, but on 7.0.15 an earlier string was never seen to affect a later one's output. Source:
+ * redis 7.0.15, lzf_c.c, lzf_compress (VERY_FAST, HLOG 16); lzf_d.c, lzf_decompress.
  */
 const TABLE_BITS = 16;
 const LITERALS_MAX = 32;
 const OFFSET_MAX = 8192;
 const REFERENCE_MAX = 264;
-/** Comparisons of the unrolled loop. */
+/** Number of comparisons in liblzf's unrolled loop. */
 const UNROLLED = 16;
-/** Lengths that fit the first byte of a reference. */
+/** Lengths below this fit in the first byte of a reference. */
 const SHORT_RUN = 7;
 
-/** Positions of the last triple with this hash, counted through all calls so that old ones need no reset. */
+/**
+ * The last position of each hashed triple. Positions keep counting across calls, so the table needs
+ * no reset.
+ */
 const table = new Float64Array(1 << TABLE_BITS);
 let base = 1;
 
-/** The output under construction; kept between calls. Its length bounds no result: it grows. */
+/** The output buffer, which is reused between calls and grows as needed. */
 let out = new Uint8Array(1 << 16);
 
-/** @returns bytes, or 0 when compression would not save at least 4 of them */
+/** @returns the compressed size, or 0 if compression would save fewer than 4 bytes */
 export function lzfBytes(text: string): number {
   const { length } = text;
   if (length <= 4) return 0;
@@ -33,7 +36,7 @@ export function lzfBytes(text: string): number {
   return compress(text, start, length - 4);
 }
 
-/** The compressed bytes; null when that would not save at least 4 of them. */
+/** The compressed bytes, or null if compression would save fewer than 4 bytes. */
 export function lzfCompress(text: string): string | null {
   const size = lzfBytes(text);
   if (size === 0) return null;
@@ -45,10 +48,14 @@ export function lzfCompress(text: string): string | null {
   return packed;
 }
 
-/** Writes to `out`. @returns bytes, or 0 when they do not fit `room` */
+/**
+ * Compresses into `out`.
+ *
+ * @returns the compressed size, or 0 if it exceeds `room`
+ */
 function compress(text: string, start: number, room: number): number {
   const { length } = text;
-  // The control byte of the running literals is at `op - literals - 1`.
+  // The control byte of the current literal run is at `op - literals - 1`.
   let op = 1;
   let literals = 0;
   let at = 0;
@@ -72,14 +79,14 @@ function compress(text: string, start: number, room: number): number {
   return op + 3 > room ? 0 : finish(text, at, op, literals);
 }
 
-/** Ends the open run; an empty one gives its control byte back. */
+/** Ends the current literal run. An empty run releases its control byte. */
 function closeLiterals(op: number, literals: number): number {
   if (literals === 0) return op - 1;
   out[op - literals - 1] = literals - 1;
   return op;
 }
 
-/** @param more bytes of the run beyond the first two */
+/** @param more the length of the match minus two */
 function writeReference(from: number, offset: number, more: number): number {
   let op = from;
   if (more < SHORT_RUN) out[op++] = (offset >> 8) + (more << 5);
@@ -91,7 +98,7 @@ function writeReference(from: number, offset: number, more: number): number {
   return op;
 }
 
-/** The last bytes, too few for a reference. */
+/** Writes the last bytes, which are too few for a reference. */
 function finish(text: string, from: number, at: number, open: number): number {
   let op = at;
   let literals = open;
@@ -111,7 +118,10 @@ function tripleHash(text: string, at: number): number {
   return ((value >> (3 * 8 - TABLE_BITS)) - value * 5) & ((1 << TABLE_BITS) - 1);
 }
 
-/** Earlier place of the same three bytes within reach, or -1; notes this one. */
+/**
+ * Returns an earlier, reachable position of the same three bytes, or -1. Also records the current
+ * position.
+ */
 function findMatch(text: string, at: number, start: number): number {
   const hash = tripleHash(text, at);
   const before = (table[hash] as number) - start;
@@ -124,8 +134,9 @@ function findMatch(text: string, at: number, start: number): number {
 }
 
 /**
- * Bytes that agree, three of them known to. The first sixteen more are compared without regard to the
- * maximum when that is larger, as the unrolled loop does: a run may exceed it by two.
+ * The length of a match whose first three bytes are known to be equal. As in the unrolled loop, the
+ * next sixteen bytes are compared without checking the maximum if that is larger, so a match may
+ * exceed it by two.
  */
 function runLength(text: string, from: number, at: number): number {
   const max = Math.min(REFERENCE_MAX, text.length - at - 2);
@@ -139,13 +150,13 @@ function runLength(text: string, from: number, at: number): number {
   return run;
 }
 
-/** The two places before the next one are noted (VERY_FAST notes only these within a run). */
+/** Records the last two positions of a match, which are the only ones that VERY_FAST records. */
 function noteAfterRun(text: string, next: number, start: number): void {
   for (const at of [next - 2, next - 1])
     if (at + 2 < text.length) table[tripleHash(text, at)] = start + at;
 }
 
-/** The text that was compressed to `length` bytes; null when the bytes are not that. */
+/** Decompresses to `length` bytes, or returns null if the input is invalid. */
 export function lzfDecompress(packed: string, length: number): string | null {
   if (length > packed.length * REFERENCE_MAX) return null;
   const bytes = new Uint8Array(length);
@@ -162,7 +173,7 @@ export function lzfDecompress(packed: string, length: number): string | null {
     if (count === SHORT_RUN) count += packed.charCodeAt(at++);
     const from = size - ((control & 0x1f) << 8) - packed.charCodeAt(at++) - 1;
     count += 2;
-    // A missing byte makes these NaN, which no comparison holds for.
+    // A missing byte makes these NaN, which fails every comparison.
     if (!(from >= 0 && size + count <= length)) return null;
     for (let i = 0; i < count; i++) bytes[size++] = bytes[from + i] as number;
   }

@@ -1,28 +1,32 @@
 /**
- * How many buckets the hash tables of a database have, powers of two. Full ones double, but not under a child
- * that writes a snapshot (it shares the memory that moving entries would copy), nor when the new table
- * would not fit into maxmemory, unless chains get long. Only the cron makes them smaller.
+ * The bucket counts of a database's hash tables, which are powers of two. A full table doubles,
+ * except while a child is writing a snapshot (rehashing would copy shared memory) or if the new
+ * table would exceed maxmemory. Long chains override both exceptions. Only the cron shrinks tables.
  *
- * Differs from Redis: all entries move at once; there, both tables exist for a while.
- * Source: redis 7.0.15, dict.c, _dictExpandIfNeeded, dictResize; server.c, dictExpandAllowed, htNeedsResize.
+ * Differs from Redis: all entries move at once, whereas Redis keeps both tables for a while.
+ * Source: redis 7.0.15, dict.c, _dictExpandIfNeeded, dictResize; server.c, dictExpandAllowed,
+ * htNeedsResize.
  */
 import { BUCKETS_MIN, bucketsFor, tableBytes } from './memory.ts';
 
-/** dict_force_resize_ratio: whole entries a bucket, exceeded, that no child holds up. */
+/**
+ * dict_force_resize_ratio: above this integer load factor, a table grows even while a child is
+ * running.
+ */
 const FORCED_RATIO = 5;
-/** HASHTABLE_MAX_LOAD_FACTOR: entries a bucket that are borne for want of memory. */
+/** HASHTABLE_MAX_LOAD_FACTOR: the load factor that is tolerated when memory is short. */
 const LOAD_MAX = 1.618;
-/** HASHTABLE_MIN_FILL: percent of buckets. */
+/** HASHTABLE_MIN_FILL: the minimum fill, as a percentage of the buckets. */
 const FILL_PERCENT_MIN = 10;
 
 export interface TableLimits {
-  /** A child writes a snapshot. */
+  /** Whether a child is writing a snapshot. */
   readonly hasChild: boolean;
-  /** Bytes that a new table may take; Infinity = maxmemory is not set. */
+  /** Memory available for a new table; Infinity if maxmemory is not set. */
   readonly roomBytes: number;
 }
 
-/** Buckets of a table of `entries` when one more is about to be added. */
+/** The bucket count of a table with `entries` entries when one more is about to be added. */
 export function bucketsToAdd(buckets: number, entries: number, limits: TableLimits): number {
   if (buckets === 0) return BUCKETS_MIN;
   if (entries < buckets) return buckets;
@@ -33,12 +37,15 @@ export function bucketsToAdd(buckets: number, entries: number, limits: TableLimi
     : buckets;
 }
 
-/** Whether one more entry asks for a larger table; the first one's is always granted. */
+/**
+ * Whether one more entry needs a larger table. The first table is always allocated, so it does not
+ * count.
+ */
 export function isFull(buckets: number, entries: number): boolean {
   return buckets > 0 && entries >= buckets;
 }
 
-/** Whether the cron gives up room. */
+/** Whether the cron should shrink the table. */
 export function isSparse(buckets: number, entries: number): boolean {
   return buckets > BUCKETS_MIN && entries * 100 < buckets * FILL_PERCENT_MIN;
 }

@@ -1,11 +1,12 @@
 /**
- * Estimates of bytes: what jemalloc hands out for Redis's structures.
+ * Estimates the memory that jemalloc allocates for Redis's structures.
  *
- * Source: redis 7.0.15, dict.h (dictEntry 24 bytes, 16 more in cluster mode), object.c (robj 16 bytes,
- * embedded strings up to 44 bytes), sds.c headers; jemalloc's size classes (four to each doubling).
+ * Source: redis 7.0.15, dict.h (dictEntry 24 bytes, 16 more in cluster mode), object.c (robj 16
+ * bytes, embedded strings up to 44 bytes), sds.c headers; jemalloc's size classes (four to each
+ * doubling).
  */
 
-/** Bytes of the size class that serves a request, for requests of at least 1. */
+/** The size class that serves a request of at least 1 byte. */
 export function allocated(bytes: number): number {
   if (bytes <= 8) return 8;
   if (bytes <= 128) return (bytes + 15) & ~15;
@@ -13,7 +14,7 @@ export function allocated(bytes: number): number {
   return Math.ceil(bytes / step) * step;
 }
 
-/** Bytes of an sds string: header, text, final zero. */
+/** Allocated size of an sds string: header, text and terminating zero. */
 export function sdsBytes(length: number): number {
   return allocated(length + 1 + (length < 32 ? 1 : length < 256 ? 3 : length < 65_536 ? 5 : 9));
 }
@@ -21,16 +22,16 @@ export function sdsBytes(length: number): number {
 /** OBJ_ENCODING_EMBSTR_SIZE_LIMIT. */
 export const EMBEDDED_MAX = 44;
 
-/** robj. */
+/** Size of a robj. */
 export const OBJECT_BYTES = 16;
 
-/** Bytes of a string object beside its key. */
+/** Memory used by a string object, excluding its key. */
 export function stringBytes(length: number, isRaw: boolean): number {
   if (!isRaw && length <= EMBEDDED_MAX) return allocated(OBJECT_BYTES + 3 + length + 1);
   return OBJECT_BYTES + sdsBytes(length);
 }
 
-/** Bytes of an integer object: small ones are shared by all keys. */
+/** Memory used by an integer object. Small integers are shared and cost nothing. */
 export function integerBytes(value: number): number {
   return value >= 0 && value < 10_000 ? 0 : OBJECT_BYTES;
 }
@@ -40,14 +41,14 @@ export const BUCKETS_MIN = 4;
 /** A bucket is a pointer. */
 export const BUCKET_BYTES = 8;
 
-/** Buckets of the smallest hash table for so many entries: a power of two. */
+/** The bucket count of the smallest hash table for this many entries, which is a power of two. */
 export function bucketsFor(entries: number): number {
   if (entries === 0) return 0;
-  // Shifted, not raised to a power: this is asked at every change of a collection.
+  // A shift is faster than exponentiation, and this runs on every change of a collection.
   return Math.max(BUCKETS_MIN, (1 << (32 - Math.clz32(entries - 1))) >>> 0);
 }
 
-/** Bytes of that table. */
+/** Size of the smallest hash table for this many entries. */
 export function tableBytes(entries: number): number {
   return BUCKET_BYTES * bucketsFor(entries);
 }

@@ -1,10 +1,10 @@
 /**
- * What MEMORY USAGE tells of a key. Redis adds up the sizes of its structures, not what the allocator gave for them,
- * and judges a large collection by its first few elements: so this is not `memoryBytes`.
+ * The result of MEMORY USAGE for a key. It differs from `memoryBytes`, because Redis adds up struct
+ * sizes rather than allocation sizes, and estimates a large collection from its first few elements.
  *
- * Differs from Redis: what depends on a value's past or on dice is left out. A string that grew in place has no spare
- * room, a hash table is as large as its elements need, and each node of a skiplist is of average height.
- * Source: redis 7.0.15, object.c, objectComputeSize, memoryCommand.
+ * Differs from Redis: effects of a value's history and of randomness are ignored. A string that
+ * grew in place has no spare capacity, a hash table has the minimum size, and every skiplist node
+ * has the average height. Source: redis 7.0.15, object.c, objectComputeSize, memoryCommand.
  */
 import type { Collection } from './Collection.ts';
 import { valueBytes, type Entry } from './Entry.ts';
@@ -30,14 +30,14 @@ const QUICKLIST_BYTES = 40;
 const QUICKLIST_NODE_BYTES = 40;
 /** sizeof(zset) and zskiplist, and its first node, which has 32 levels. */
 const SKIPLIST_BYTES = 16 + 32 + 640;
-/** 48 bytes with one level, 16 more for each further one, which every fourth has. */
+/** 48 bytes with one level, plus 16 for each further level, which has a probability of 1/4. */
 const SKIPLIST_NODE_BYTES = 48 + 16 / 3;
 
-/** @param samples elements, or nodes of a list, to look at; Infinity = all */
+/** @param samples the number of elements or list nodes to sample; Infinity for all */
 export function memoryUsage(key: string, { value, isRaw, slot }: Entry, samples: number): number {
   const own = DICT_ENTRY_BYTES + (slot < 0 ? 0 : SLOT_LINK_BYTES) + sdsBytes(key.length);
   if (typeof value === 'object') return own + Math.floor(objectComputeSize(value, samples));
-  // Also an integer that all keys share.
+  // A shared integer is counted too.
   return own + (typeof value === 'number' ? OBJECT_BYTES : valueBytes(value, isRaw));
 }
 
@@ -72,7 +72,7 @@ function tabledBytes({ size }: Collection, elementBytes: number): number {
   return OBJECT_BYTES + DICT_BYTES + tableBytes(size) + (DICT_ENTRY_BYTES + elementBytes) * size;
 }
 
-/** Of the first `samples` items; there is at least one. */
+/** The mean size of the first `samples` items. There must be at least one. */
 function meanOf<Item>(
   items: Iterable<Item>,
   bytes: (item: Item) => number,

@@ -1,5 +1,6 @@
 /**
- * Packed forms of older versions, which 7.0 still reads: ziplist and zipmap. null = the bytes are not one.
+ * Decoders for ziplist and zipmap, the older compact formats that 7.0 still reads. They return null
+ * for invalid bytes.
  *
  * Source: redis 7.0.15, ziplist.c, ziplistValidateIntegrity; zipmap.c, zipmapValidateIntegrity.
  */
@@ -7,7 +8,7 @@ import { RdbReader } from './RdbReader.ts';
 
 const END = 0xff;
 const FAR = 0xfe;
-/** Total bytes, offset of the last entry, count. */
+/** Size of the header: total bytes, offset of the last entry, and count. */
 const ZIPLIST_HEADER_BYTES = 10;
 const COUNT_UNKNOWN = 0xffff;
 
@@ -36,11 +37,11 @@ export function decodeZiplist(bytes: string): string[] | null {
 
 interface ZiplistEntry {
   readonly text: string;
-  /** Bytes of the whole entry. */
+  /** Size of the whole entry. */
   readonly length: number;
 }
 
-/** @param before bytes of the entry before, which this one must name */
+/** @param before the size of the previous entry, which this entry must state */
 function ziplistEntry(bytes: string, before: number): ZiplistEntry | null {
   const reader = new RdbReader(bytes);
   const first = reader.byte();
@@ -50,7 +51,7 @@ function ziplistEntry(bytes: string, before: number): ZiplistEntry | null {
   return text === null ? null : { text, length: reader.position };
 }
 
-/** Bytes of an integer by its mark. */
+/** Size of an integer for each encoding byte. */
 const WIDTHS: Readonly<Record<number, number>> = { 0xc0: 2, 0xd0: 4, 0xe0: 8, 0xf0: 3, 0xfe: 1 };
 
 function ziplistText(reader: RdbReader): string | null {
@@ -70,7 +71,7 @@ function ziplistText(reader: RdbReader): string | null {
   return width === undefined ? null : reader.signed(width);
 }
 
-/** Fields and values of a zipmap, in turn. */
+/** The alternating fields and values of a zipmap. */
 export function decodeZipmap(bytes: string): string[] | null {
   const end = bytes.length - 1;
   if (end < 1 || bytes.charCodeAt(end) !== END) return null;

@@ -1,28 +1,32 @@
 /**
- * Records of keys as a checkpoint keeps them: in columns instead of an object each.
+ * Columnar storage for the key records of a checkpoint.
  *
- * After ten minutes of ten thousand commands a second a run's checkpoints hold three million records. As objects
- * they would be most of its memory, and keep the garbage collector busy while somebody waits for a seek.
+ * After ten minutes at ten thousand commands a second, a run's checkpoints hold three million
+ * records. As objects they would dominate its memory and keep the garbage collector busy while the
+ * user waits for a seek.
  */
 import type { Packed } from '../../base/ChunkedMap.ts';
 import { NO_EXPIRE, type Value } from './Entry.ts';
 import { KeyRecord } from './KeyRecord.ts';
 
-/** Texts that somebody makes by number and can make again: then the number is kept. */
+/** Strings that can be regenerated from a number, so that only the number needs to be stored. */
 export interface NumberedTexts {
-  /** A whole number below 2^32 - 1; -1 = it is none of these texts. */
+  /** The string's number, an integer below 2^32 - 1; -1 if it is not one of these strings. */
   numberOf(text: string): number;
   textOf(number: number, length: number): string;
 }
 
 const numbered: { texts: NumberedTexts | null } = { texts: null };
 
-/** Names who makes most of the texts that a keyspace holds. */
+/** Registers the generator of most strings in a keyspace. */
 export function recallTextsWith(texts: NumberedTexts): void {
   numbered.texts = texts;
 }
 
-/** Places of a record's numbers: its slot with `isRaw` as the lowest bit, `seq` in 32 bits (0 = a gap). */
+/**
+ * Offsets of a packed record's fields. `slot` has `isRaw` as its lowest bit, and `seq` has 32 bits
+ * (0 marks a gap).
+ */
 const Place = { lru: 0, seq: 1, slot: 2, text: 3, length: 4 } as const;
 const PLACES = 5;
 
@@ -30,9 +34,9 @@ type Records = readonly (KeyRecord | undefined)[];
 
 class PackedRecords implements Packed<KeyRecord> {
   private readonly numbers: Int32Array;
-  /** Values that no number stands for; null = there are none. */
+  /** Values that cannot be regenerated from a number, or null if there are none. */
   private readonly values: (Value | undefined)[] | null;
-  /** null = no key has a time to live. */
+  /** Expiry times, or null if no key has a TTL. */
   private readonly expireMs: Float64Array | null;
 
   constructor(records: Records) {
@@ -85,7 +89,10 @@ class PackedRecords implements Packed<KeyRecord> {
   }
 }
 
-/** Owner of unpacked records: a database that changes one makes its own, as of all that it shares. */
+/**
+ * The owner of unpacked records. No database matches it, so each copies a record before modifying
+ * it.
+ */
 const NOBODY = {};
 
 export function packRecords(records: Records): Packed<KeyRecord> {

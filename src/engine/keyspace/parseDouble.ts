@@ -1,34 +1,34 @@
 /**
- * Doubles out of text, as C's `strtod` reads them: decimal, hexadecimal, `inf`, `nan`; rounded to nearest.
+ * Parses doubles as C's `strtod` does: decimal, hexadecimal, `inf` and `nan`, rounded to nearest.
  *
  * Source: redis 7.0.15, util.c, string2d; object.c, getDoubleFromObject; t_zset.c, zslParseRange.
  */
 import { cString } from '../../base/cString.ts';
 
-/** Most scores look like this, and need no closer look. */
+/** Most scores have this form and need no further checks. */
 const PLAIN = /^-?\d{1,15}(?:\.\d{1,20})?$/;
 const SPACES = /^[ \t\n\v\f\r]+/;
 const DECIMAL = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?/i;
 const HEX = /^([+-]?)0x(?:([0-9a-f]+)\.?([0-9a-f]*)|\.([0-9a-f]+))(?:p([+-]?\d+))?/i;
 const WORD = /^([+-]?)(?:(inf(?:inity)?)|nan(?:\([0-9a-z_]*\))?)/i;
 
-/** The smallest double with all its digits. */
+/** The smallest normal double. */
 const NORMAL_MIN = 2 ** -1022;
 
 interface Prefix {
   readonly value: number;
-  /** Characters read; 0 = no number there. */
+  /** Number of characters consumed, or 0 if there is no number. */
   readonly length: number;
-  /** ERANGE: the number is too great, or not zero and too small. */
+  /** ERANGE: the number overflows or underflows. */
   readonly isOutOfRange: boolean;
 }
 
 const NOTHING: Prefix = { value: 0, length: 0, isOutOfRange: false };
 
-/** Digits of which every number is small. */
+/** Maximum number of digits that `parseSmall` handles. */
 const SMALL_DIGITS = 9;
 
-/** The number that a few digits make, without a look at what else they might be; -1 = it is something else. */
+/** Fast path for a short string of digits. Returns -1 for anything else. */
 function parseSmall(text: string): number {
   const { length } = text;
   if (length === 0 || length > SMALL_DIGITS) return -1;
@@ -41,7 +41,10 @@ function parseSmall(text: string): number {
   return value;
 }
 
-/** A score, weight or coordinate: a whole argument without spaces; null when refused, as NaN is. */
+/**
+ * Parses a score, weight or coordinate, which must fill the argument without spaces. Returns null
+ * for invalid input, including NaN.
+ */
 export function parseDouble(text: string): number | null {
   const small = parseSmall(text);
   if (small >= 0) return small;
@@ -52,8 +55,8 @@ export function parseDouble(text: string): number | null {
 }
 
 /**
- * The bound of a range. As a C string: what follows a zero byte is not looked at, leading spaces are fine
- * and nothing at all is 0; too great is infinite. null = not a number.
+ * Parses a range bound as a C string: anything after a zero byte is ignored, leading spaces are
+ * allowed, an empty string is 0, and overflow gives infinity. Returns null if it is not a number.
  */
 export function parseBound(text: string): number | null {
   if (PLAIN.test(text)) return Number(text);
@@ -67,8 +70,8 @@ export function parseBound(text: string): number | null {
 }
 
 /**
- * A weight of SORT: as a C string, read like a bound, but out of range is an error, also where a decimal
- * number keeps only part of its digits below 2^-1022. null = not a number.
+ * Parses a SORT weight like a range bound, except that a range error is rejected. That includes
+ * decimals below 2^-1022 that lose precision. Returns null if it is not a number.
  */
 export function parseSortScore(text: string): number | null {
   if (PLAIN.test(text)) return Number(text);
@@ -81,7 +84,7 @@ export function parseSortScore(text: string): number | null {
   return isCut || Number.isNaN(value) ? null : value;
 }
 
-/** `strtod` itself: the number that a text begins with. */
+/** The equivalent of `strtod`: parses the number at the start of a string. */
 export function readPrefix(text: string): Prefix {
   const hex = HEX.exec(text);
   if (hex !== null) return readHex(hex);
@@ -106,7 +109,7 @@ function readHex(parts: RegExpExecArray): Prefix {
   const [whole, sign, before = '', after = '', bare = '', power = '0'] = parts;
   const fraction = after + bare;
   const mantissa = BigInt(`0x${before}${fraction}`);
-  // Powers beyond any that matter are cut, so that the sum stays exact.
+  // Clamp extreme exponents so that the sum stays exact.
   const limited = Math.max(-1e12, Math.min(1e12, Number(power)));
   const magnitude = scaled(mantissa, limited - 4 * fraction.length);
   const isOutOfRange = magnitude === Infinity || (magnitude === 0 && mantissa !== 0n);
@@ -126,7 +129,7 @@ function scaled(mantissa: bigint, exponent: number): number {
   const dropped = lowest - exponent;
   if (dropped > bits + 1) return 0;
   const kept = dropped > 0 ? nearest(mantissa, BigInt(dropped)) : mantissa << BigInt(-dropped);
-  // Two steps: 2^-1074 alone is a double, but a factor between may not be.
+  // Scale in two steps: 2^-1074 is a double, but an intermediate factor may not be.
   return lowest > 0 ? Number(kept) * 2 ** lowest : Number(kept) / 2 ** 53 / 2 ** (-lowest - 53);
 }
 

@@ -1,6 +1,6 @@
 /**
- * A random key of a hash table, every one equally likely, at the same cost whatever its size: a random
- * place in a random chunk, and again if that place is empty.
+ * Picks a uniformly random key from a hash table in constant expected time. It tries random
+ * positions in random chunks until one is occupied.
  *
  * Differs from Redis: dictGetFairRandomKey favours keys of sparsely filled buckets slightly.
  */
@@ -8,13 +8,13 @@ import { assert } from '../../base/assert.ts';
 import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { Entries } from '../../base/SmallTable.ts';
 
-/** A whole number 0..bound-1 from some named stream. */
+/** Returns a random integer in 0..bound-1 from a named stream. */
 export type Below = (bound: number) => number;
 
-/** Chunks split so early that only colliding hashes fill one further. */
+/** Positions in a chunk. Chunks split early enough that only hash collisions can exceed this. */
 const PLACES = 256;
 
-/** @param map not empty */
+/** @param map must not be empty */
 export function randomKey<V>(map: ChunkedMap<V>, below: Below): string {
   assert(map.size > 0, 'something to choose from');
   const { chunkCount } = map;
@@ -26,7 +26,7 @@ export function randomKey<V>(map: ChunkedMap<V>, below: Below): string {
   }
 }
 
-/** The key at a place in the order of the map; it must be there. */
+/** The key at an index in the map's iteration order. The index must exist. */
 export function keyAt<V>(map: Entries<V>, place: number): string {
   let left = place;
   for (const key of map.keys()) if (left-- === 0) return key;

@@ -1,8 +1,8 @@
 /**
- * A string that is changed in place, as RDB bytes.
+ * RDB encoding of a string that is modified in place.
  *
- * Differs from Redis: above 16 MB each piece is compressed for itself. What comes out is a compressed string
- * like any other, a little longer, and a bitmap with one bit far out needs no room while it is written.
+ * Differs from Redis: above 16 MB each piece is compressed separately. The result is a valid,
+ * slightly longer compressed string, and a sparse bitmap needs little memory while it is written.
  */
 import { lzfCompress } from './lzf.ts';
 import {
@@ -15,17 +15,17 @@ import {
 import type { RdbWriter } from './RdbWriter.ts';
 
 const WHOLE_BYTES_MAX = 16_777_216;
-/** Bytes that compression must save at least. */
+/** Minimum number of bytes that compression must save. */
 const SAVED_BYTES_MIN = 4;
-/** Longest run of LZF literals, each with a byte before it. */
+/** Maximum length of an LZF literal run, which is preceded by a control byte. */
 const LITERALS_MAX = 32;
 
-/** A string as `ByteString` holds it: in pieces, some of which need not exist. */
+/** A string stored in pieces, as in `ByteString`. Some pieces may be unallocated. */
 export interface Pieced {
   readonly size: number;
   readonly pieceCount: number;
   text(): string;
-  /** Null: zeros. */
+  /** A piece, or null if it is all zeros. */
   piece(index: number): Uint8Array | null;
   pieceLength(index: number): number;
   pieceText(index: number): string;
@@ -60,10 +60,13 @@ function packedBytes(value: Pieced): number {
   return bytes;
 }
 
-/** Zeros of the length asked for last, compressed. Only a memory. */
+/** Cache of the compressed form of the most recently requested run of zeros. */
 const zeros = { length: 0, packed: '' };
 
-/** LZF of one piece. References reach no further back than its own start, so pieces can be strung together. */
+/**
+ * Compresses one piece. Its references stay within the piece, so compressed pieces can be
+ * concatenated.
+ */
 function packedPiece(value: Pieced, index: number): string {
   if (value.piece(index) !== null) return lzfOf(value.pieceText(index));
   const length = value.pieceLength(index);
@@ -78,7 +81,7 @@ function lzfOf(text: string): string {
   return lzfCompress(text) ?? literals(text);
 }
 
-/** Writes text that cannot be compressed as LZF all the same. */
+/** Encodes incompressible text as LZF literal runs. */
 function literals(text: string): string {
   let packed = '';
   for (let at = 0; at < text.length; at += LITERALS_MAX) {

@@ -1,12 +1,12 @@
 /**
- * Values out of RDB bytes: what 7.0 writes and the older forms that it still reads.
+ * Decodes values from RDB bytes, in the formats that 7.0 writes and the older ones that it still
+ * reads.
  *
- * Collections take the encoding that this server's limits ask for, as after loading a file. Bytes that are no
- * value, and a collection that names an element twice, give null; one without any element gives undefined, since a file
- * may hold some of an old server's and is loaded without them.
- * Differs from Redis: packed forms are always looked through whole (sanitize-dump-payload no trusts them);
- * values of modules are refused.
- * Source: redis 7.0.15, rdb.c, rdbLoadObject.
+ * Collections get the encoding that this server's limits require, as after loading a file. Invalid
+ * bytes and collections with duplicate elements give null. An empty collection gives undefined,
+ * because files of old servers may contain some, which are skipped. Differs from Redis: compact
+ * encodings are always fully validated (`sanitize-dump-payload no` would trust them), and module
+ * values are rejected. Source: redis 7.0.15, rdb.c, rdbLoadObject.
  */
 import type { Value } from './Entry.ts';
 import { Hash } from './Hash.ts';
@@ -21,7 +21,7 @@ import { SetValue } from './SetValue.ts';
 import { SortedSet } from './SortedSet.ts';
 import { loadStream } from './stream/rdbStream.ts';
 
-/** Directives that decide on encodings. */
+/** The directives that determine encodings. */
 export interface RdbLimits {
   readonly listNode: number;
   readonly hashEntries: number;
@@ -31,10 +31,10 @@ export interface RdbLimits {
   readonly zsetValue: number;
 }
 
-/** Null: no value; undefined: a collection without elements, which is none either. */
+/** A decoded value: null if it is invalid, or undefined for an empty collection. */
 type Decoded<T> = T | null | undefined;
 
-/** A string comes as its text. */
+/** Decodes one value. A string is returned as text, without integer encoding. */
 export function decodeRdbValue(type: number, reader: RdbReader, limits: RdbLimits): Decoded<Value> {
   switch (type) {
     case RdbType.string:
@@ -70,7 +70,7 @@ export function decodeRdbValue(type: number, reader: RdbReader, limits: RdbLimit
   }
 }
 
-/** The elements of a collection, however they are written; `each` strings count as one. */
+/** Reads a collection's strings in any of its formats. An element consists of `each` strings. */
 function texts(type: number, reader: RdbReader, each = 1): string[] | null {
   if (type <= RdbType.hash) return countedTexts(reader, each);
   const packed = reader.string();

@@ -1,5 +1,5 @@
 /**
- * Values as RDB version 10 writes them: a type's number and the bytes behind it.
+ * Encodes values in RDB version 10: a type number followed by the value's bytes.
  *
  * Source: redis 7.0.15, rdb.c, rdbSaveObjectType, rdbSaveObject.
  */
@@ -38,7 +38,7 @@ export const RdbType = {
   streamListpacks2: 19,
 } as const;
 
-/** A node of a quicklist that holds one large element, or a listpack of several. */
+/** The container type of a quicklist node: one large element, or a listpack of several. */
 export const NodeContainer = { plain: 1, packed: 2 } as const;
 
 type Known = List | Hash | SetValue | SortedSet | Stream;
@@ -85,7 +85,7 @@ export function putRdbValue(out: RdbWriter, value: Value, isCompressed: boolean)
   }
 }
 
-/** A small collection's own bytes; null when it is a table. */
+/** The compact encoding of a small collection, or null if it is a hash table. */
 function packedForm(held: Hash | SetValue | SortedSet): string | null {
   if (held instanceof Hash) return held.listpack();
   if (held instanceof SetValue) return held.packed();
@@ -104,10 +104,10 @@ function putMembers(out: RdbWriter, { table }: SetValue, isCompressed: boolean):
   for (const member of table?.keys() ?? []) out.put(rdbString(member, isCompressed));
 }
 
-/** Members looked up at once. */
+/** Number of members fetched at a time. */
 const STRETCH = 256;
 
-/** From the greatest score down, as they are quickest to load. */
+/** Writes members in descending score order, which is the fastest to load. */
 function putScored(out: RdbWriter, set: SortedSet, isCompressed: boolean): void {
   for (let end = set.size; end > 0; end -= STRETCH) {
     const from = Math.max(0, end - STRETCH);

@@ -1,5 +1,5 @@
 /**
- * A key and its value as an RDB file (version 10) holds them, and how many bytes that takes.
+ * Encodes a key and its value in RDB version 10, and computes the encoded size.
  *
  * Source: redis 7.0.15, rdb.c, rdbSaveKeyValuePair.
  */
@@ -16,11 +16,14 @@ import {
 } from './rdbString.ts';
 import type { RdbWriter } from './RdbWriter.ts';
 
-/** How a file is written; the configuration and the clock when it was begun. */
+/** Options for writing a file: the configuration and the clock when writing started. */
 export interface RdbOptions {
   /** rdbcompression. */
   readonly isCompressed: boolean;
-  /** The fact about each key's use that it holds, by maxmemory-policy: none, seconds idle, or the LFU counter. */
+  /**
+   * The access information stored for each key, by maxmemory-policy: none, idle seconds, or the LFU
+   * counter.
+   */
   readonly access: 'none' | 'idle' | 'frequency';
   readonly unixtime: number;
   /** lfu-decay-time. */
@@ -30,7 +33,7 @@ export interface RdbOptions {
 const EXPIRY_MS = 0xfc;
 const IDLE = 0xf8;
 const FREQUENCY = 0xf9;
-/** Type of an expiry and its 8 bytes. */
+/** Size of an expiry: the opcode and 8 bytes. */
 const EXPIRY_BYTES = 9;
 const FREQUENCY_BYTES = 2;
 
@@ -71,9 +74,9 @@ function idleOf({ lru }: Entry, { unixtime }: RdbOptions): number {
 const moment = new DataView(new ArrayBuffer(8));
 const momentByte = new Uint8Array(moment.buffer);
 
-/** 64 bits, lowest byte first. */
+/** Encodes a time as 64 bits, little-endian. */
 function rdbMoment(ms: number): string {
-  // The largest moments are rounded up beyond 64 bits as numbers.
+  // As doubles, the largest times round up beyond 64 bits.
   moment.setBigInt64(0, ms >= 2 ** 63 ? INT64_MAX : BigInt(ms), true);
   return String.fromCharCode.apply(null, momentByte as unknown as number[]);
 }

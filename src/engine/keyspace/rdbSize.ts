@@ -1,5 +1,5 @@
 /**
- * Bytes of a database in an RDB file (version 10), without writing one.
+ * Computes a database's size in an RDB file (version 10) without writing it.
  *
  * Source: redis 7.0.15, rdb.c, rdbSaveDb.
  */

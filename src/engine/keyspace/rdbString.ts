@@ -1,14 +1,15 @@
 /**
- * Strings and lengths as RDB version 10 writes them, and how many bytes that takes.
+ * Encodes strings and lengths in RDB version 10, and computes their encoded size.
  *
- * A string is a number if it is a short one, compressed if that is shorter, or as it is.
- * Source: redis 7.0.15, rdb.c, rdbSaveLen, rdbTryIntegerEncoding, rdbSaveRawString, rdbSaveLzfStringObject.
+ * A string is written as an integer if it is a short one, compressed if that is shorter, and
+ * otherwise verbatim. Source: redis 7.0.15, rdb.c, rdbSaveLen, rdbTryIntegerEncoding,
+ * rdbSaveRawString, rdbSaveLzfStringObject.
  */
 import { isInteger64 } from './integers.ts';
 import { littleEndian } from './listpack.ts';
 import { lzfBytes, lzfCompress } from './lzf.ts';
 
-/** Kinds of strings that are no plain bytes; with the two high bits set. */
+/** Markers of specially encoded strings, which have the two high bits set. */
 const INT8 = 0xc0;
 const INT16 = 0xc1;
 const INT32 = 0xc2;
@@ -21,7 +22,7 @@ const NUMBER_CHARS = 11;
 /** Strings up to this long are never compressed. */
 const COMPRESS_ABOVE = 20;
 
-/** Bytes of a length: 6 bits, 14 bits, 32 or 64. */
+/** Size of an encoded length, which has 6, 14, 32 or 64 bits. */
 export function rdbLengthBytes(length: number): number {
   if (length < 64) return 1;
   if (length < 16_384) return 2;

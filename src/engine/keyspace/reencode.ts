@@ -1,9 +1,9 @@
 /**
- * A collection as it comes out of a file: in the encoding that this server's limits ask for, which may be
- * another than the one it was written with.
+ * Re-encodes a collection as loading it from a file would. This server's limits may require a
+ * different encoding than the one it was written with.
  *
- * Tables grow and stay tables while they live; loaded anew, a table that has become small is packed again.
- * Source: redis 7.0.15, rdb.c, rdbLoadObject.
+ * A hash table never converts back while it is in memory, but one that has become small is loaded
+ * in the compact encoding. Source: redis 7.0.15, rdb.c, rdbLoadObject.
  */
 import type { Collection } from './Collection.ts';
 import { Hash } from './Hash.ts';
@@ -14,7 +14,10 @@ import { SetValue } from './SetValue.ts';
 import { SortedSet } from './SortedSet.ts';
 import { Stream } from './stream/Stream.ts';
 
-/** The same object when nothing changes, else a new one; the given one stays as it is. */
+/**
+ * Returns the same object if the encoding is unchanged, otherwise a new one. The argument is not
+ * modified.
+ */
 export function reencoded(value: Collection, limits: RdbLimits): Collection {
   if (value instanceof Hash) return reencodedHash(value, limits);
   if (value instanceof SetValue) return reencodedSet(value, limits);
@@ -26,7 +29,7 @@ export function reencoded(value: Collection, limits: RdbLimits): Collection {
 function reencodedHash(hash: Hash, { hashEntries, hashValue }: RdbLimits): Hash {
   const isPacked = hash.table === null;
   if (isPacked === hash.size <= hashEntries) return hash;
-  // Long fields are no reason to unpack what is packed, only to leave what is not.
+  // Long fields do not convert an existing listpack, but they keep a hash table from becoming one.
   const value = isPacked ? Infinity : hashValue;
   const made = Hash.of(hash.flat(), { entries: hashEntries, value });
   return made.encoding === hash.encoding ? hash : made;
@@ -48,7 +51,7 @@ function reencodedZset(set: SortedSet, { zsetEntries, zsetValue }: RdbLimits): S
   return own.encoding === set.encoding ? set : own;
 }
 
-/** Nodes stay as they were written; only those that come later follow another limit. */
+/** Existing nodes stay as they were written. Only later nodes follow the new limit. */
 function reencodedList(list: List, { listNode }: RdbLimits): List {
   if (list.fill === effectiveFill(listNode)) return list;
   const made = new List(listNode);

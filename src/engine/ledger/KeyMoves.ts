@@ -1,10 +1,13 @@
 /**
- * Follows a write's key through MIGRATE, RENAME and MOVE. It is an index of the write log, built when it is first
- * needed and no part of any state.
+ * Follows a write's key through MIGRATE, RENAME and MOVE. It is an index of the write log that is
+ * built on first use and is not part of the state.
  */
 import { EntryKind, type WriteLog } from './WriteLog.ts';
 
-/** One place where a write has been: under one key, in every data set that holds `since` and none of `ends`. */
+/**
+ * One location of a write: under one key, in every data set that contains `since` and none of
+ * `ends`.
+ */
 export interface Stay {
   readonly since: number;
   readonly key: number;
@@ -14,11 +17,11 @@ export interface Stay {
 }
 
 export interface Route {
-  /** The first is where the write was executed. */
+  /** The write's locations, starting with the one where it was executed. */
   readonly stays: readonly Stay[];
   /**
-   * The key no longer existed when its slot went to another master, which therefore has nothing to hold: the key's
-   * absence is the write's final result.
+   * True if the key no longer existed when its slot moved to another master. The key's absence
+   * there is then the write's correct result.
    */
   readonly isReleased: boolean;
 }
@@ -27,7 +30,7 @@ const indexes = new WeakMap<WriteLog, KeyMoves>();
 
 export function keyMovesOf(log: WriteLog): KeyMoves {
   let moves = indexes.get(log);
-  // An index that is mostly of retired entries is built again, so that it does not grow for ever.
+  // Rebuild an index that consists mostly of retired entries, so that it does not grow forever.
   if (moves === undefined || log.start - moves.start > log.end - log.start)
     indexes.set(log, (moves = new KeyMoves(log)));
   moves.catchUp();
@@ -63,7 +66,7 @@ export class KeyMoves {
     }
   }
 
-  /** Null: nothing has moved the key or the slot of this entry. */
+  /** The route of an entry, or null if neither its key nor its slot has moved. */
   routeOf(serial: number): Route | null {
     const { log } = this;
     if (serial > log.lastMove) return null;
@@ -76,7 +79,11 @@ export class KeyMoves {
     return { stays, isReleased };
   }
 
-  /** Finds the ends of a stay and adds the stays that come of it. @returns whether it was released */
+  /**
+   * Finds the ends of a stay and adds the stays that follow from it.
+   *
+   * @returns whether it was released
+   */
   private follow(stay: Stay, slot: number, stays: Stay[]): boolean {
     const { log } = this;
     const events = [...(this.byKey.get(stay.key) ?? []), ...(this.bySlot.get(slot) ?? [])];
@@ -98,7 +105,7 @@ export class KeyMoves {
     return false;
   }
 
-  /** Whether the data set in which an event happened had the write. */
+  /** Whether the data set in which an event happened contained the write. */
   private isPresentAt(event: number, { since, ends }: Stay): boolean {
     const { log } = this;
     const processOf = (serial: number): number => log.history(log.historyOf(serial)).process;

@@ -1,9 +1,11 @@
 /**
- * The ledger of acknowledged writes. It knows for each one whether it is safe, at risk or lost, and why it was lost.
+ * The ledger of acknowledged writes. It determines whether each write is safe, at risk or lost, and
+ * why it was lost.
  *
- * Servers report each write that changes a data set (`recordChanges.ts`), and clients report the replies that they get
- * (`acknowledgements.ts`). Every data set, in memory or in a file, knows its position in the log of those writes
- * (`server/provenance.ts`). The status of a write follows from these positions at any time (`WriteClassifier.ts`).
+ * Servers report each write that changes a data set (`recordChanges.ts`), and clients report the
+ * replies that they get (`acknowledgements.ts`). Every data set, in memory or in a file, records
+ * its position in the log of those writes (`server/provenance.ts`). The status of a write can be
+ * derived from these positions at any time (`WriteClassifier.ts`).
  *
  * The ledger never changes what servers or clients do.
  */
@@ -30,15 +32,15 @@ export interface Ledger {
   readonly watch: LossWatch;
 }
 
-/** Decides when the ledger looks for new losses to put in the trace, see `reportLosses.ts`. */
+/** Schedules the ledger's checks for new losses to put in the trace; see `reportLosses.ts`. */
 export interface LossWatch {
-  /** When a process last started, stopped, changed its role or replaced its data, virtual ms. */
+  /** When a process last started, stopped, changed its role or replaced its data, in virtual ms. */
   changedMs: number;
-  /** When the next check is due, virtual ms; -1 = none is needed. */
+  /** When the next check is due, in virtual ms; -1 if none is needed. */
   dueMs: number;
   /** The sum of `replacements` over all servers at the last tick. */
   replacements: number;
-  /** The trace has the totals since the last change. */
+  /** Whether the totals have been traced since the last change. */
   hasReportedTotals: boolean;
 }
 
@@ -48,7 +50,10 @@ declare module '../kernel/World.ts' {
   }
 }
 
-/** An empty ledger for `world.processes`; those that join later are admitted one by one. */
+/**
+ * Creates an empty ledger for `world.processes`. Processes that join later are added with
+ * `admitToLedger`.
+ */
 export function createLedger(world: World): void {
   world.ledger = {
     log: new WriteLog(),
@@ -64,7 +69,7 @@ export function createLedger(world: World): void {
   };
 }
 
-/** A process has joined the world. */
+/** Registers a process that has joined the world. */
 export function admitToLedger(world: World): void {
   admitToRoleTerms(world.ledger.terms);
 }

@@ -1,9 +1,10 @@
 /**
- * The ledger's record of each workload key `key:<n>`, for detecting stale reads. Low numbers stand in one table, high
- * ones in small chunks made when touched. Copies of a world share both until one of them writes.
+ * The ledger's record of each workload key `key:<n>`, for detecting stale reads. Low key numbers
+ * are in one dense table, and high ones in small chunks that are allocated on demand. Both are
+ * copy-on-write.
  */
 
-/** Offsets into one key's numbers; 0 = none. */
+/** Offsets of a key's fields. A field value of 0 means none. */
 export const KeyField = {
   /** Number of the write that was acknowledged last, unless it is known to be lost. */
   acked: 0,
@@ -14,7 +15,10 @@ export const KeyField = {
 } as const;
 
 const WIDTH = 4;
-/** Keys below this stand in the table: 1 MB at most, and one memory access away. */
+/**
+ * Keys below this number are in the dense table, which takes at most 1 MB and needs a single memory
+ * access.
+ */
 const DENSE = 65_536;
 const CHUNK_BITS = 5;
 const PER_CHUNK = 1 << CHUNK_BITS;

@@ -1,6 +1,6 @@
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 
-/** The acknowledged writes that are not safe, among some part of the write log. */
+/** Counts of the acknowledged writes that are not safe, in some part of the write log. */
 export interface LossCounts {
   atRisk: number;
   lost: number;

@@ -1,6 +1,7 @@
 /**
- * Decides which nodes' data clients can count on: the master that is in charge of a key or, while that master is down
- * or paused, its running replicas. A master that has been replaced is not among them, and neither are its replicas.
+ * Determines which nodes' data clients can rely on: the master that is responsible for a key or,
+ * while that master is down or paused, its running replicas. A replaced master and its replicas do
+ * not count.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { holdsData } from '../../protocol/deployment.ts';
@@ -44,7 +45,10 @@ export class ServingNodes {
     return this.owners[slot] ?? NO_OWNER;
   }
 
-  /** The running master that is in charge of a slot's writes, given the process that executed them; null = none. */
+  /**
+   * The running master that is responsible for a slot's writes, given the process that executed
+   * them; null if there is none.
+   */
   masterOf(slot: number, writer: number): ServerState | null {
     const { world } = this;
     const owner = world.servers[this.ownerOf(slot)] ?? null;
@@ -59,7 +63,7 @@ export class ServingNodes {
     return this.byOwner.has(this.ownerOf(slot)) || this.anySlot.some(isInShard);
   }
 
-  /** Whether no slot waits for a master. */
+  /** Whether every slot has a serving master. */
   get hasAllMasters(): boolean {
     const { world, owners, masters, shardMasters } = this;
     if (owners.length === 0) return shardMasters.size > 0;
@@ -85,10 +89,13 @@ export class ServingNodes {
     if (!isServing(world, world.servers[master] ?? null)) addTo(this.byOwner, master, process);
   }
 
-  /** Two clusters that have not met claim the same slots, and neither has replaced the other. */
+  /**
+   * Whether this master's slots are also claimed by a separate cluster. In that case neither master
+   * has replaced the other.
+   */
   private isOutbidByStranger({ process, cluster }: ServerState): boolean {
     const { world, owners } = this;
-    // Nearly always a node knows every other one, which spares the search through its slots.
+    // A node nearly always knows all others, in which case its slots need not be searched.
     if (!cluster || cluster.known.length >= world.servers.length) return false;
     const rivals = new Set(owners.filter((_, slot) => cluster.owner[slot] === cluster.myself));
     return [...rivals].some(
@@ -133,10 +140,13 @@ function knows(world: World, observer: number, node: number): boolean {
   return (flags & NodeFlag.known) !== 0;
 }
 
-/** Follows a chain of running replicas up to the first node that is a master or down; -1 = an unknown address. */
+/**
+ * Follows a chain of running replicas up to the first node that is a master or down. Returns -1 for
+ * an unknown address.
+ */
 function topOfChain(world: World, start: number): number {
   let node = start;
-  // Replicas can follow each other in a circle.
+  // Replicas can form a cycle, so the number of steps is bounded.
   for (let steps = 0; steps < world.servers.length; steps++) {
     if (world.servers[node]?.isReplica !== true) return node;
     node = masterNodeOf(world, node);

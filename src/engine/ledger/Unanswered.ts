@@ -4,7 +4,7 @@ import type { AckedWrite } from '../../protocol/Writes.ts';
 export interface Unanswered {
   /** By the workload's write number. A write that is sent again counts with its last execution. */
   readonly workload: Map<number, number>;
-  /** By console or recorded connection, each of which has one command under way. */
+  /** By console or recorded connection, each of which has one command in flight. */
   readonly simulated: Map<number, number[]>;
   /** By the connection of an external client, oldest first. */
   readonly external: Map<number, ExternalWrite[]>;

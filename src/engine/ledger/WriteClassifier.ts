@@ -1,12 +1,13 @@
 /**
- * The one definition of what has become of a write:
+ * The single definition of a write's status:
  *
  * - *safe*: a node that serves its key holds it (`ServingNodes.ts`);
  * - *at risk*: only a file, or a node that is down, paused or replaced, holds it;
  * - *lost*: no process and no file holds it.
  *
- * A data set holds a write if its content is the result of that write and later ones, so an overwritten, expired or
- * evicted key is no loss. A write to several keys has the worst status of any of them.
+ * A data set holds a write if its content is the result of that write and later ones, so an
+ * overwritten, expired or evicted key is not a loss. A write to several keys has the worst status
+ * of any of them.
  */
 import type { WriteStatus } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
@@ -15,10 +16,10 @@ import { keyMovesOf, type KeyMoves, type Route, type Stay } from './KeyMoves.ts'
 import { ServingNodes } from './ServingNodes.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 
-/** Stands for the owner of a write without a key, which any serving node may hold. */
+/** The owner value for a write without a key, which any serving node may hold. */
 const ANY_OWNER = -2;
 
-/** Classifies writes at one moment. It must not outlive a change of the world. */
+/** Classifies writes at one point in time. It must not be used after the world changes. */
 export class WriteClassifier {
   readonly copies: readonly DataCopy[];
   readonly serving: ServingNodes;
@@ -27,7 +28,7 @@ export class WriteClassifier {
   private readonly moves: KeyMoves;
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
-  /** The newest entry of each history that the nodes serving an owner's slots hold, by owner. */
+  /** For each owner, the newest entry of each history that its serving nodes hold. */
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();
 
@@ -51,7 +52,7 @@ export class WriteClassifier {
     return status;
   }
 
-  /** The places of a write that is not safe; none = it has never moved. */
+  /** The locations of a write that is not safe. The list is empty if its key never moved. */
   staysOf(serial: number): readonly Stay[] {
     const status = this.statusOf(serial);
     let part = serial;

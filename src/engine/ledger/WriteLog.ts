@@ -1,25 +1,26 @@
 /**
- * Every change of a data set that the ledger tracks, in order of execution across all servers.
+ * A log of every tracked change to a data set, in execution order across all servers.
  *
- * An entry's *serial* is its place in the log, from 1. Each entry belongs to a *history*: the entries that one server made
- * in a row, starting from the data set at the history's parent entry. Histories form a tree, so one serial describes a
- * whole data set: it holds that entry, the earlier entries of the same history, and everything that the parent holds.
+ * An entry's *serial* is its index in the log, starting at 1. Each entry belongs to a *history*:
+ * the consecutive entries of one server, starting from the data set at the history's parent entry.
+ * Histories form a tree, so one serial describes a whole data set: it holds that entry, the earlier
+ * entries of the same history, and everything that the parent holds.
  *
- * Entries are four integers each, in chunks that copies of a world share until one of them writes.
+ * Each entry is four integers, stored in copy-on-write chunks.
  */
 
 export const EntryKind = {
   /** A client's write, with its first key. */
   write: 0,
-  /** A further key of the write before it. */
+  /** An additional key of the preceding write. */
   moreKeys: 1,
-  /** The key's content went to another key, as by RENAME or MOVE; the detail is the new key. */
+  /** The key's content moved to another key, as with RENAME or MOVE. The detail is the new key. */
   rename: 2,
   /** MIGRATE sent the key. */
   send: 3,
-  /** The key arrived; the detail is the serial of the `send` entry. */
+  /** The key arrived at MIGRATE's target. The detail is the serial of the `send` entry. */
   restore: 4,
-  /** The same, in place of a value that the target had. */
+  /** Like `restore`, but it replaced a value on the target. */
   restoreOver: 5,
   /** MIGRATE deleted the key at its source. */
   remove: 6,
@@ -50,7 +51,7 @@ const CHUNK_BITS = 10;
 export const CHUNK_ENTRIES = 1 << CHUNK_BITS;
 
 export interface History {
-  /** Serial of the entry that the data set held last when this history began; 0 = it held none. */
+  /** Serial of the data set's last entry when this history began, or 0 if it had none. */
   readonly parent: number;
   readonly process: number;
   /** See `roleTerms.ts`. */
@@ -60,19 +61,22 @@ export interface History {
 interface Chunk {
   readonly owner: object;
   readonly numbers: Int32Array;
-  /** Counts changes, so that a result computed from the chunk can be recognised as current. */
+  /** Counts changes, so that cached results for the chunk can be validated. */
   version: number;
 }
 
 export class WriteLog {
   /** Serial of the next entry. */
   end = 1;
-  /** Serial of the newest entry that moves writes between data sets or drops them; 0 = none. */
+  /**
+   * Serial of the newest entry that moves writes between data sets or drops them; 0 if there is
+   * none.
+   */
   lastMove = 0;
-  /** By number; 0 is not used. */
+  /** Histories by number. Number 0 is unused. */
   private histories: History[] = [{ parent: 0, process: -1, term: 0 }];
   private chunks: Chunk[] = [];
-  /** Number of `chunks[0]`: earlier chunks are retired. */
+  /** The chunk number of `chunks[0]`. Earlier chunks are retired. */
   private firstChunk = 0;
   private stamp: object = {};
 
@@ -81,15 +85,15 @@ export class WriteLog {
     return Math.max(1, this.firstChunk * CHUNK_ENTRIES);
   }
 
-  /** @returns its number */
+  /** @returns the history's number */
   addHistory(history: History): number {
     return this.histories.push(history) - 1;
   }
 
   /**
    * @param bits the slot, and `EntryFlag`s
-   * @param detail of a write, the virtual ms of its execution
-   * @returns its serial
+   * @param detail for a write, its execution time in virtual ms
+   * @returns the entry's serial
    */
   append(history: number, kind: number, bits: number, key: number, detail: number): number {
     const serial = this.end++;
@@ -107,7 +111,7 @@ export class WriteLog {
     return serial;
   }
 
-  /** Number of the entry's history; 0 = the entry is retired, or the serial is 0. */
+  /** Number of the entry's history, or 0 if the entry is retired or the serial is 0. */
   historyOf(serial: number): number {
     return this.read(serial, Column.history);
   }
@@ -136,7 +140,7 @@ export class WriteLog {
     return (this.read(serial, Column.bits) & flag) !== 0;
   }
 
-  /** The recorded reason of a lost write, from 1; 0 = none. */
+  /** The recorded reason code of a lost write, starting at 1; 0 if there is none. */
   reasonCode(serial: number): number {
     return this.read(serial, Column.bits) >> REASON_SHIFT;
   }
@@ -154,7 +158,7 @@ export class WriteLog {
     return this.heldUpTo(position, this.historyOf(serial)) >= serial;
   }
 
-  /** The newest entry of a history that the data set at `position` holds; 0 = none. */
+  /** The newest entry of a history that the data set at `position` holds, or 0 if it holds none. */
   heldUpTo(position: number, history: number): number {
     // A history's parent belongs to an older history, which has a lower number.
     for (let at = position; ;) {
@@ -164,7 +168,7 @@ export class WriteLog {
     }
   }
 
-  /** Changes when an entry in the same chunk as `serial` does. */
+  /** A version that changes whenever an entry in the same chunk as `serial` changes. */
   versionAt(serial: number): number {
     return this.chunkOf(serial)?.version ?? 0;
   }
@@ -176,7 +180,7 @@ export class WriteLog {
 
   private chunkOf(serial: number): Chunk | undefined {
     const at = (serial >> CHUNK_BITS) - this.firstChunk;
-    // JavaScript looks a negative index up as a name, which is slow.
+    // JavaScript treats a negative index as a property name, which is slow.
     return at < 0 ? undefined : this.chunks[at];
   }
 

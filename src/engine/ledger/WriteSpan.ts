@@ -4,7 +4,7 @@ import type { WriteLossReason } from '../../protocol/Writes.ts';
 export interface WriteSpan {
   readonly history: number;
   readonly shard: number;
-  /** Null = at risk. */
+  /** Why the writes were lost, or null if they are at risk. */
   readonly reason: WriteLossReason | null;
   readonly first: number;
   last: number;

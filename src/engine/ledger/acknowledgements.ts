@@ -1,4 +1,7 @@
-/** Matches executed writes with their replies. A write is acknowledged when its client has a reply that is no error. */
+/**
+ * Matches executed writes with their replies. A write is acknowledged when its client has received
+ * a non-error reply.
+ */
 import type { ReplayEnd, WriteObserver } from '../clients/writeObserver.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import type { World } from '../kernel/World.ts';
@@ -8,7 +11,10 @@ import { KeyField } from './LedgerKeys.ts';
 import { watchForLateAck } from './reportLosses.ts';
 import { checkRead } from './staleReads.ts';
 
-/** The key of a client in `Unanswered.external` or `Unanswered.simulated`; null = it will get no reply that counts. */
+/**
+ * A client's key in `Unanswered.external` or `Unanswered.simulated`, or null if its replies are not
+ * tracked.
+ */
 export function senderOf({ world: { net, clients }, client }: Call): number | null {
   if (client.socket < 0 || client.replies !== 'on') return null;
   const row = (client.socket ^ 1) * SOCKET_WORDS;
@@ -22,7 +28,7 @@ export function senderOf({ world: { net, clients }, client }: Call): number | nu
   return conn.use === ConnUse.replay ? conn.owner : null;
 }
 
-/** Consoles have negative numbers, recorded connections the others. */
+/** Consoles use negative keys, and recorded connections non-negative ones. */
 function consoleSender(console: number): number {
   return -1 - console;
 }
@@ -63,7 +69,7 @@ function onSimulatedReply(world: World, sender: number, end: ReplayEnd): void {
   simulated.delete(sender);
 }
 
-/** An external client was sent `pieces`, after `before` earlier bytes. */
+/** Handles `pieces` that were sent to an external client after `before` earlier bytes. */
 function onBytesSent(world: World, conn: number, before: number, pieces: readonly string[]): void {
   const { external } = world.ledger.unanswered;
   const waiting = external.get(conn);

@@ -1,15 +1,16 @@
 /**
- * Counts the acknowledged writes that depend on a single master: those at risk, and those of a master whose replicas have
- * not received its writes for more than a second. Lessons use it to show the danger before a failover makes it real.
+ * Counts the acknowledged writes that depend on a single master: those at risk, and those of a
+ * master whose replicas have not received its writes for more than a second. Lessons use it to show
+ * the risk before a failover loses the writes.
  */
 import type { World } from '../kernel/World.ts';
 import { countIfAny } from './countWrites.ts';
 import { nowMs } from './roleTerms.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
-/** A healthy replica is at most this far behind. */
+/** The maximum replication lag of a healthy replica. */
 const LAG_MS = 1_000;
-/** Only so many of the newest log entries are searched, because every summary pays for it. */
+/** Only this many recent log entries are searched, because the search runs for every summary. */
 const ENTRIES_MAX = 65_536;
 
 export function countUnreplicated(world: World, counts = countIfAny(world)): number {

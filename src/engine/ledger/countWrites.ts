@@ -1,6 +1,7 @@
 /**
- * Counts the writes of each status. The counts of a chunk of the write log are reused for as long as nothing has changed
- * that could affect them, so a long run costs no more to count than a short one. That cache is no part of any state.
+ * Counts the writes of each status. The counts for a chunk of the write log are cached until
+ * something changes that could affect them, so a long run costs no more to count than a short one.
+ * The cache is not part of the state.
  */
 import type { LedgerSummary } from '../../protocol/Summary.ts';
 import type { UnsafeWrite, WriteLossReason } from '../../protocol/Writes.ts';
@@ -39,7 +40,10 @@ export function summarizeLedger(world: World, counts = countIfAny(world)): Ledge
   return { acked, safe: acked - atRisk - lost, atRisk, lost, staleReads, lostByReason };
 }
 
-/** @returns null before the first acknowledged write, which spares an idle cluster the classification */
+/**
+ * @returns null before the first acknowledged write, so that an idle cluster skips the
+ *   classification
+ */
 export function countIfAny(world: World): WriteCounts | null {
   return world.ledger.acked === 0 ? null : countWrites(world);
 }
@@ -89,7 +93,8 @@ function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier
   for (const [at, { position }] of now.copies.entries()) {
     const earlier = (before.classifier.copies[at] as DataCopy).position;
     if (position === earlier) continue;
-    // A copy that has only advanced gains newer entries. But a move among them affects older writes too.
+    // A copy that has only advanced just gains newer entries, unless they include a key move, which
+    // affects older writes too.
     if (!log.holds(position, earlier) || log.lastMove > earlier) return 0;
     until = Math.min(until, earlier + 1);
   }

@@ -1,4 +1,6 @@
-/** Lists every copy of data that exists now: in the memory of processes, in files, and on its way to a replica. */
+/**
+ * Lists every current copy of the data: in process memory, in files, and in transit to a replica.
+ */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { NONE, SOCKET_TIMES, SOCKET_WORDS, SocketBit, Time, Word } from '../network/Network.ts';
@@ -12,7 +14,7 @@ import type { StreamPayload } from '../replication/wire.ts';
 import type { Disk } from '../disk/Disk.ts';
 
 export interface DataCopy extends Provenance {
-  /** The process whose memory or folder has it. */
+  /** The process whose memory or directory holds the copy. */
   readonly process: number;
   readonly medium: 'memory' | 'file' | 'transfer';
 }
@@ -36,12 +38,15 @@ export function dataCopies(world: World): readonly DataCopy[] {
 
 interface DataFile {
   readonly process: number;
-  /** The path of its folder. */
+  /** The path of the file's directory. */
   readonly folder: string;
   readonly held: Provenance;
 }
 
-/** The files of an append-only folder are loaded together, so one that a later file continues is no copy of its own. */
+/**
+ * Lists the data files on a disk. The files of an AOF directory are loaded together, so a file that
+ * a later one continues is not a separate copy.
+ */
 function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
   const files = [...names]
     .filter(([path, inode]) => isOfRedis(path, inode))
@@ -63,8 +68,9 @@ function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
 }
 
 /**
- * A master that has stopped may have sent writes that its replica has yet to execute. While segments are still on their
- * way, all that the master had counts as in flight, so that a write is never reported lost shortly before it arrives.
+ * A stopped master may have sent writes that its replica has not executed yet. While segments are
+ * in flight, everything that the master had counts as in flight, so that a write is never reported
+ * lost just before it arrives.
  */
 function streamInFlight(world: World, { replication }: ServerState): Provenance | undefined {
   const { master, socket } = replication;
@@ -95,7 +101,7 @@ export function unreadRestores(world: World): ReadonlySet<number> {
   return stamps;
 }
 
-/** A reset discards them. */
+/** The commands waiting in a socket's receive buffer. A connection reset discards them. */
 function unreadCommands({ net }: World, socket: number): readonly Command[] {
   if (((net.words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.reset) !== 0) return [];
   const payloads: (Partial<StreamPayload> | null)[] = [];

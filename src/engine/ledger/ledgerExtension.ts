@@ -15,14 +15,16 @@ export function listenToWrites(): void {
   onEveryTick(onLedgerTick);
 }
 
-/** The last of all gates: a command that gets here is executed next. */
+/** The last gate. A command that reaches it is executed next. */
 function onExecuting(call: Call, spec: CommandSpec): null {
   if (call.world.ledger.refusals.sent.size > 0) noteArrival(call, spec);
   noteRestoreTarget(call);
   return null;
 }
 
-/** It is the last of a server's extensions, so that roles are settled when its hooks run. */
+/**
+ * The ledger is a server's last extension, so that role changes are complete when its hooks run.
+ */
 export const ledgerExtension: ServerExtension = {
   name: 'ledger',
   gates: [{ at: 1000, gate: onExecuting }],

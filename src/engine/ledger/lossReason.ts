@@ -1,4 +1,7 @@
-/** Explains a lost write from the server that executed it, what became of that server, and the slot's present master. */
+/**
+ * Explains a lost write, based on the server that executed it, what happened to that server, and
+ * the slot's current master.
+ */
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -11,7 +14,10 @@ import { masterNodeOf } from '../topology/identity.ts';
 
 export interface LossExplanation {
   readonly reason: WriteLossReason;
-  /** False: the write's shard has no master yet, and the reason may become more exact when it has one. */
+  /**
+   * False if the write's shard has no master yet. The reason may become more specific once it has
+   * one.
+   */
   readonly isFinal: boolean;
 }
 
@@ -78,7 +84,10 @@ function reasonWithMaster(
   return clusterReason(world, write, term, successor);
 }
 
-/** The present master, or the master that it replicated, came back from a restart without the write. */
+/**
+ * Checks whether the current master, or the master that it replicated from, restarted without the
+ * write.
+ */
 function reasonInRestart(
   world: World,
   write: ExecutedWrite,
@@ -110,7 +119,7 @@ function clusterReason(
   const wasReplaced = successor.startMs <= atMs;
   // The slot may also have been migrated to that master, while the demoted one follows its own former replica.
   const followsOwner = masterNodeOf(world, term.process) === successor.process;
-  // A promoted replica can also lose to its old master, in a collision of epochs.
+  // A promoted replica can also lose to its old master in an epoch collision.
   const wasStranger = term.began !== 'promoted' && followsOwner;
   if (term.ended === 'demoted' && wasStranger && wasAlwaysMaster(world, successor))
     return 'clustersMet';
@@ -135,7 +144,9 @@ function heldAtExit({ ledger }: World, process: number, { serial }: ExecutedWrit
   return ledger.log.holds(ledger.terms.exitPositions[process] ?? 0, serial);
 }
 
-/** The server's files lacked everything, or the writes that had not reached the disk. */
+/**
+ * The reason for a loss in a restart: the files lacked either all data or only the unsynced writes.
+ */
 function restartReason({ aof }: ServerState): WriteLossReason {
   return aof?.hasLoaded === true ? 'notOnDisk' : 'emptyRestart';
 }

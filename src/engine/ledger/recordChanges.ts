@@ -1,4 +1,7 @@
-/** Puts the changes of data sets into the write log: writes of clients, and keys that move by MIGRATE, RENAME or MOVE. */
+/**
+ * Records changes to data sets in the write log: client writes, and keys moved by MIGRATE, RENAME
+ * or MOVE.
+ */
 import { KeyCommand } from '../clients/keys.ts';
 import { database } from '../database/keyspaceSlice.ts';
 import type { World } from '../kernel/World.ts';
@@ -35,7 +38,7 @@ function recordWorkloadWrite({ world, server }: Call, { key, write, slot }: KeyC
   noteWorkloadWrite(world.ledger, key, write);
 }
 
-/** A script is one write, with every key that it changed. */
+/** Records a script as one write with every key that it changed. */
 export function recordScript(call: Call, spec: CommandSpec): void {
   const { server, client } = call;
   const { scriptKeys } = server.provenance;
@@ -44,15 +47,22 @@ export function recordScript(call: Call, spec: CommandSpec): void {
   recordWrite(call, scriptKeys, scriptKeys[0]?.[1] ?? '');
 }
 
-/** Stands for the key of a command without any. No database has this number. */
+/** The placeholder key for a command without keys. No database has this number. */
 const KEYLESS: DatabaseKey = [-1, ''];
 
-/** When one of these commands leaves nothing under its first key, the earlier writes to that key live on in the target. */
+/**
+ * If one of these commands leaves its first key empty, the earlier writes to that key survive in
+ * the target key.
+ */
 const MOVING: ReadonlySet<string> = new Set(
   'rename renamenx move lmove blmove rpoplpush brpoplpush smove'.split(' '),
 );
 
-/** Records what a command does to its keys besides writing them. @returns the keys that hold its result */
+/**
+ * Records a command's effects on its keys other than writing them.
+ *
+ * @returns the keys that hold its result
+ */
 function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): DatabaseKey[] {
   const keys = keyPositions(spec, argv).map((at): DatabaseKey => [client.db, argv[at] ?? '']);
   if (spec.name === 'flushall' || (spec.name === 'flushdb' && client.db === 0))
@@ -85,10 +95,13 @@ function recordWrite(call: Call, keys: readonly DatabaseKey[], shownKey: string)
   awaitReply(call, sender, serial, shownKey);
 }
 
-/** Whether the RESTORE that passed the gates last found its key there. It has no meaning between events. */
+/**
+ * Whether the key of the RESTORE that last passed the gates already existed. It has no meaning
+ * between events.
+ */
 let isRestoringOver = false;
 
-/** A command has passed all gates and is executed next. */
+/** Records whether a RESTORE that is about to execute will overwrite a key. */
 export function noteRestoreTarget({ server, client, command, argv }: Call): void {
   if (!command.stamp || client.kind !== 'normal') return;
   isRestoringOver = database(server, client.db).get(argv[1] ?? '') !== undefined;
@@ -132,7 +145,7 @@ function append(
   detail: number,
 ): number {
   const { provenance, isReplica } = server;
-  // The writes of a writable replica are no part of its master's history.
+  // The writes of a writable replica are not part of its master's history.
   provenance.history ||= addHistory(world, server, isReplica ? 0 : provenance.position);
   const serial = world.ledger.log.append(provenance.history, kind, bits, key, detail);
   if (isReplica) setLocalPosition(world, server, serial);

@@ -1,9 +1,11 @@
 /**
- * Counts the errors that programs get over and over instead of being served, from whom, and whether they act on them.
+ * Tracks errors that clients get repeatedly instead of being served: which node sends them, and
+ * whether the clients react.
  *
- * Real programs, consoles and simulated clients count alike. MOVED and ASK are no trouble to whoever goes where they
- * point, as simulated clients do: only those count after which nobody came there. `ERR` is about one command, and
- * tells nothing of how a program takes to its server.
+ * External clients, consoles and simulated clients all count. MOVED and ASK are harmless to a
+ * client that follows them, as simulated clients do, so they count only if the client does not
+ * arrive at the target. `ERR` is ignored, because it concerns one command and says nothing about
+ * how a client uses its server.
  */
 import { laidOut } from '../../base/stateCopy.ts';
 import { ConnUse } from '../connections/Connection.ts';
@@ -14,17 +16,17 @@ import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { keyPositions } from '../server/commandKeys.ts';
 import { nowMs } from './roleTerms.ts';
 
-/** One error word of one node, without a longer break. */
+/** A series of errors with one code from one node, without a long gap. */
 export interface Refusal {
   readonly node: number;
-  /** First word of the error. */
+  /** The error code, such as `MOVED`. */
   readonly error: string;
   readonly sinceMs: number;
   lastMs: number;
   times: number;
 }
 
-/** Somebody was sent elsewhere, and has not come there yet. */
+/** A redirection whose client has not arrived at the target yet. */
 interface Redirection {
   readonly node: number;
   readonly error: string;
@@ -32,28 +34,34 @@ interface Redirection {
 }
 
 export interface Refusals {
-  /** By node and word. */
+  /** Error series by node and error code. */
   known: Map<string, Refusal>;
-  /** By slot. */
+  /** Pending redirections by slot. */
   sent: Map<number, Redirection>;
 }
 
-/** After such a break, ms, it is another story. */
+/** After a gap of this many ms, a new series starts. */
 const BREAK_MS = 5_000;
-/** Whoever follows has done so by then; whoever asks again so soon had not heard the answer. */
+/**
+ * A client that follows a redirection does so within `FOLLOWING_MS`. A command repeated within
+ * `HEARING_MS` was sent before the reply arrived.
+ */
 const FOLLOWING_MS = 1_000;
 const HEARING_MS = 50;
-/** Less is told of by chance, or learnt from. */
+/** A series with fewer errors or a shorter duration is incidental, or the client has adapted. */
 const TIMES_MIN = 5;
 const LASTS_MIN_MS = 2_000;
-/** A program that has not been refused for so long may be served again, ms. */
+/** A series counts as over after this many ms without an error. */
 const OVER_MS = 2_000;
 
 export function createRefusals(): Refusals {
   return { known: new Map(), sent: new Map() };
 }
 
-/** Programs as such: not what a client library or an operator's program does by itself. */
+/**
+ * Connections that carry application traffic, as opposed to a client library's or an operator
+ * program's own commands.
+ */
 const PROGRAMS: ReadonlySet<number> = new Set([
   ConnUse.workload,
   ConnUse.console,
@@ -63,12 +71,17 @@ const PROGRAMS: ReadonlySet<number> = new Set([
   ConnUse.mixed,
 ]);
 
-/** Errors that no waiting ends: after all others simulated clients try again a little later, as they should. */
+/**
+ * Errors that waiting does not resolve. Simulated clients correctly retry all others after a delay.
+ */
 const LASTING: ReadonlySet<string> = new Set(['NOAUTH', 'NOPERM', 'CROSSSLOT']);
 
 type Caller = 'person' | 'simulated' | 'none';
 
-/** A person's program may follow redirections or not; simulated clients all do. */
+/**
+ * Classifies the caller. A user's client may or may not follow redirections, whereas simulated
+ * clients always do.
+ */
 function callerOf({ world, client }: Call): Caller {
   if (client.outside !== null) return 'person';
   const { net, clients } = world;
@@ -79,7 +92,7 @@ function callerOf({ world, client }: Call): Caller {
   return PROGRAMS.has(use) ? 'simulated' : 'none';
 }
 
-/** A server refuses a command. */
+/** Records that a server rejected a command. */
 export function noteRefusal(call: Call, text: string): void {
   const [error = '', slot = ''] = text.split(' ', 2);
   if (error === 'ERR' || error === 'EXECABORT') return;
@@ -104,7 +117,10 @@ function noteRedirection(world: World, node: number, error: string, slot: number
   sent.set(slot, laidOut({ node, error, atMs: now }));
 }
 
-/** A command is executed: if its program was sent here, it has followed. */
+/**
+ * Called when a command executes. If its client was redirected here, the redirection counts as
+ * followed.
+ */
 export function noteArrival(call: Call, spec: CommandSpec): void {
   const { world, server, argv } = call;
   const { sent } = world.ledger.refusals;
@@ -127,7 +143,7 @@ function count(world: World, node: number, error: string): void {
   }
 }
 
-/** Those that go on now, and that nobody has learnt from. */
+/** The error series that are ongoing and that the client has not adapted to. */
 export function standingRefusals(world: World): readonly Refusal[] {
   const now = nowMs(world);
   return [...world.ledger.refusals.known.values()].filter(

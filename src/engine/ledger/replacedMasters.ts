@@ -1,4 +1,7 @@
-/** Outside a cluster, finds the nodes that must not be taken for the master although they may still act as one. */
+/**
+ * Outside a cluster, finds the nodes that have been replaced as master although they may still act
+ * as one.
+ */
 import type { World } from '../kernel/World.ts';
 import { getCurrentMasterAddress, nodeAt } from '../sentinel/addresses.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
@@ -6,8 +9,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import { shardOf } from '../topology/identity.ts';
 
 /**
- * Where Sentinels run, the one with the newest configuration decides. Elsewhere the master that was promoted last has
- * replaced the others of its shard.
+ * With Sentinels, the one with the newest configuration decides. Otherwise the most recently
+ * promoted master has replaced the others in its shard.
  *
  * @param running the servers that are up
  */
@@ -34,12 +37,14 @@ export function replacedMasters(
 }
 
 /**
- * For each monitored name, the record with the greatest configuration epoch among all Sentinels. A promotion counts from
- * the moment at which its leader has seen it and announces it: until then the failover can still be aborted.
+ * For each monitored name, the record with the greatest configuration epoch among all Sentinels. A
+ * promotion counts once its leader has seen and announced it, because until then the failover can
+ * still be aborted.
  */
 function newestRecords(world: World): Iterable<Master> {
   const newest = new Map<string, Master>();
-  // Two failovers can end with the same epoch. Then the record counts whose node really is a master.
+  // Two failovers can end with the same epoch. In that case, prefer the record whose node really is
+  // a master.
   const namesMaster = (record: Master): boolean =>
     world.servers[currentMaster(world, record)]?.isReplica === false;
   const isNewer = (record: Master, known: Master): boolean =>
@@ -58,7 +63,7 @@ function currentMaster(world: World, record: Master): number {
   return nodeAt(world, getCurrentMasterAddress(record));
 }
 
-/** By shard, the running master that was promoted last. */
+/** For each shard, the running master that was promoted last. */
 function latestPromotions(
   world: World,
   running: readonly ServerState[],

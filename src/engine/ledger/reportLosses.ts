@@ -1,6 +1,6 @@
 /**
- * Puts losses into the trace. Counts are exact whenever they are asked for; the event `write.lost` follows when the reason
- * is final, which is when a master runs without the write.
+ * Reports losses in the trace. Counts are always exact on request, but the `write.lost` event is
+ * emitted only once the reason is final, which is when a master runs without the write.
  */
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
 import { armTick } from '../connections/connections.ts';
@@ -15,12 +15,14 @@ import { CHUNK_ENTRIES } from './WriteLog.ts';
 /** For this long after a change the ledger checks at every tick, and later once a second. */
 const ALERT_MS = 10_000;
 const CHECK_MS = 1_000;
-/** The log keeps 32 MiB. Older writes keep the status that they had when they left it. */
+/**
+ * The log is limited to 32 MiB. Older writes keep the status that they had when they were retired.
+ */
 const LOG_ENTRIES_MAX = 2 ** 21;
 /** Chunks are retired in batches, because each retirement needs a count. */
 const RETIRED_CHUNKS = 32;
 
-/** Something has happened that may have put writes at risk or lost them. */
+/** Starts checking for losses, after an event that may have endangered or lost writes. */
 export function watchForLosses(world: World): void {
   const { watch, log } = world.ledger;
   if (log.end === 1) return;
@@ -29,14 +31,21 @@ export function watchForLosses(world: World): void {
   armTick(world, world.clients);
 }
 
-/** A reply can reach its client after the server that sent it has stopped, and the write with it. */
+/**
+ * Schedules a check for a late reply, which can reach its client after the server has stopped and
+ * lost the write.
+ */
 export function watchForLateAck(world: World, serial: number): void {
   const { watch, log } = world.ledger;
   if (watch.dueMs < 0 && log.detail(serial) <= watch.changedMs) watch.dueMs = nowMs(world);
   armTick(world, world.clients);
 }
 
-/** Runs ten times a second. @returns whether it needs further ticks */
+/**
+ * Runs ten times a second.
+ *
+ * @returns whether further ticks are needed
+ */
 export function onLedgerTick(world: World): boolean {
   const { watch, log } = world.ledger;
   if (log.end === 1) return false;
@@ -68,7 +77,7 @@ function check(world: World): void {
 interface Loss {
   readonly shard: number;
   readonly reason: WriteLossReason;
-  /** The trace event that began the term of the slot's present master. */
+  /** The trace event that began the term of the slot's current master. */
   readonly cause: number;
   writes: number;
 }

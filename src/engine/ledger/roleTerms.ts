@@ -1,7 +1,9 @@
 /**
- * Records the roles that each process has had. A *term* is a period of one life of a process in one role.
+ * Records the roles that each process has had. A *term* is a period in one role within one
+ * incarnation of a process.
  *
- * It also records, ten times a second, which processes are paused. The ledger needs both to explain a lost write.
+ * It also records, ten times a second, which processes are paused. The ledger needs both to explain
+ * a lost write.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,23 +14,28 @@ import { cellOf } from '../cluster/BusTable.ts';
 export interface RoleTerm {
   readonly number: number;
   readonly process: number;
-  /** `start`: the process's first life; `boot`: a later one began in this role. */
+  /**
+   * How the term began. `start` is the process's first start, and `boot` is a restart in this role.
+   */
   readonly began: 'start' | 'boot' | 'promoted' | 'demoted';
   readonly isMaster: boolean;
-  /** It won by counting votes of an earlier election (`isStaleWinner`). */
+  /** Whether the node won by counting votes from an earlier election (`isStaleWinner`). */
   readonly isStale: boolean;
-  /** Process whose data it was promoted with: its last master; -1 = it never had any, or began otherwise. */
+  /**
+   * The process whose data the node had when it was promoted, which is its last master; -1 if it
+   * never had one or was not promoted.
+   */
   readonly promotedFrom: number;
   readonly startMs: number;
-  /** Trace event that led to it. */
+  /** The trace event that caused this term. */
   readonly cause: number;
   endMs: number;
   ended: 'no' | 'died' | 'demoted' | 'promoted';
 }
 
-/** A write that was executed: in which term, when, and whether that master was cut off. */
+/** An executed write: its term, its time, and whether its master was partitioned. */
 export interface ExecutedWrite {
-  /** Its entry in the write log. */
+  /** The write's entry in the write log. */
   readonly serial: number;
   readonly term: number;
   readonly atMs: number;
@@ -36,17 +43,17 @@ export interface ExecutedWrite {
 }
 
 export interface RoleTerms {
-  /** Running term of each process; 0 = it is down. */
+  /** The current term of each process, or 0 if it is down. */
   current: number[];
   known: Map<number, RoleTerm>;
   next: number;
-  /** When each process was last seen paused, virtual ms; -1 = never. */
+  /** When each process was last seen paused, in virtual ms; -1 if never. */
   pausedMs: number[];
-  /** The position of each process's data set when its previous life ended. */
+  /** The position of each process's data set when it last exited. */
   exitPositions: number[];
 }
 
-/** Terms remembered; older ones explain nothing any more. */
+/** Number of retained terms. Older ones can no longer be used to explain a loss. */
 const TERMS_MAX = 4096;
 
 export function createRoleTerms(processes: number): RoleTerms {
@@ -61,14 +68,14 @@ export function createRoleTerms(processes: number): RoleTerms {
   return terms;
 }
 
-/** One more process, which has not started yet. */
+/** Adds a process that has not started yet. */
 export function admitToRoleTerms({ current, pausedMs, exitPositions }: RoleTerms): void {
   current.push(0);
   pausedMs.push(-1);
   exitPositions.push(0);
 }
 
-/** The process begins a term; the one before, if any, ends for the reason given. */
+/** Begins a new term for a process and ends its previous one, if any. */
 export function beginTerm(
   world: World,
   server: ServerState,
@@ -118,7 +125,10 @@ export function notePausedProcesses(world: World): void {
     if (state === 'paused') pausedMs[index] = nowMs(world);
 }
 
-/** Whether a cut separates this process's host from another redis-server's or the clients', either way. */
+/**
+ * Whether a partition separates this process's host from another server or from the clients, in
+ * either direction.
+ */
 export function isCutOff(world: World, process: number): boolean {
   if (world.net.faults.length === 0) return false;
   const host = world.processes[process]?.host ?? -1;
@@ -127,7 +137,10 @@ export function isCutOff(world: World, process: number): boolean {
   return false;
 }
 
-/** Each write asks. The answer holds for as long as no process is added. */
+/**
+ * Cache of the hosts that each fault partitions, which every write needs. It is valid until a
+ * process is added.
+ */
 const knownCuts = new WeakMap<
   NetworkFault,
   { readonly processes: number; readonly hosts: ReadonlySet<number> }
@@ -155,8 +168,8 @@ export function nowMs(world: World): number {
 }
 
 /**
- * A replica that just became master although a running master claims its slots with an epoch at least as
- * great: it counted votes of an earlier election.
+ * Whether a newly promoted replica won with votes from an earlier election. The sign is that a
+ * running master claims its slots with an equal or greater epoch.
  */
 function isStaleWinner(world: World, server: ServerState): boolean {
   const { cluster } = server;

@@ -9,7 +9,10 @@ import type { ServerState } from '../server/ServerState.ts';
 import type { Ledger } from './Ledger.ts';
 import { KeyField, LedgerKeys } from './LedgerKeys.ts';
 
-/** A read can only meet a late write that was under way at about the same time. */
+/**
+ * The number of late writes to keep. A read can only encounter one that was in flight at about the
+ * same time.
+ */
 const LATE_WRITES_MAX = 4_096;
 
 export function noteWorkloadWrite({ keys, lateWrites }: Ledger, key: number, write: number): void {
@@ -20,7 +23,7 @@ export function noteWorkloadWrite({ keys, lateWrites }: Ledger, key: number, wri
     lateWrites.delete(lateWrites.keys().next().value as number);
 }
 
-/** Another client changed the key, so the workload can expect nothing of its value. */
+/** Drops the expected value of a key that another client has changed. */
 export function forgetKey({ keys }: Ledger, id: number): void {
   if (id >= 0 && keys.get(id, KeyField.acked) !== 0) keys.set(id, KeyField.acked, 0);
 }
@@ -43,12 +46,18 @@ export function checkRead(world: World, key: number, expected: number, value: st
     ledger.staleReads++;
 }
 
-/** A write that was sent earlier but executed later has rightly overwritten the expected one. */
+/**
+ * Whether a value is older than expected. A write that was sent earlier but executed later is a
+ * valid overwrite.
+ */
 export function isOlder({ lateWrites }: Ledger, write: number, expected: number): boolean {
   return write >= 0 && write < expected && (lateWrites.get(write) ?? 0) < expected;
 }
 
-/** The write that made a value; -1 = no write of the workload. A short value stands for the newest write that fits. */
+/**
+ * The write that produced a value, or -1 if it is not a workload value. A short value maps to the
+ * newest matching write.
+ */
 function writeOfValue({ keys }: Ledger, key: number, value: string): number {
   const parsed = writeIn(key, value);
   if (parsed < 0) return parsed;
@@ -57,7 +66,10 @@ function writeOfValue({ keys }: Ledger, key: number, value: string): number {
   return parsed + Math.max(0, laps) * modulus;
 }
 
-/** The write whose value a server has for a workload key, expired or not: 0 = none, -1 = another client's value. */
+/**
+ * The write whose value a server has for a workload key, expired or not; 0 if there is none, or -1
+ * for another client's value.
+ */
 export function storedWrite(world: World, server: ServerState, key: number): number {
   const entry = server.keyspace.databases[0]?.get(keyText(key));
   if (entry === undefined) return 0;

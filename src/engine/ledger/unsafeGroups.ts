@@ -5,7 +5,7 @@ import type { WriteCounts } from './countWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
 
-/** Every summary carries this many groups of each status at most. */
+/** Maximum number of groups of each status in a summary. */
 const GROUPS_MAX = 3;
 
 /** The largest groups of lost writes, then those of writes at risk. Writes that have left the log are in no group. */
@@ -39,7 +39,10 @@ function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): Un
   };
 }
 
-/** A data set that holds the last write of a history also holds the earlier ones. */
+/**
+ * Finds what holds a span. A data set that holds the last write of a history also holds the earlier
+ * ones.
+ */
 function holderOf(
   { ledger: { log } }: World,
   classifier: WriteClassifier,

@@ -9,7 +9,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
 import { shardOf } from '../topology/identity.ts';
 
-/** Whether a running Sentinel names this server as the master, or is promoting it. */
+/** Whether a running Sentinel reports this server as the master, or is promoting it. */
 export function isMasterToSentinels(world: World, { process }: ServerState): boolean {
   const isThere = (one: Address | null): boolean => one !== null && nodeAt(world, one) === process;
   return world.servers.some((other) =>
@@ -18,8 +18,8 @@ export function isMasterToSentinels(world: World, { process }: ServerState): boo
 }
 
 /**
- * @param term in which the write was executed
- * @param owner term of the present master
+ * @param term the term in which the write was executed
+ * @param owner the current master's term
  */
 export function watchedLossReason(
   world: World,
@@ -50,7 +50,8 @@ function firstSuccessor(
     (other.began === 'promoted' || other === owner) &&
     other.startMs <= atMs &&
     (other.ended === 'no' || other.endMs >= term.startMs) &&
-    // The master that it had replaced itself does not count, unless Sentinels went back to that one.
+    // The master that the writer itself replaced does not count, unless the Sentinels failed back
+    // to it.
     (term.began !== 'promoted' ||
       other.number > term.number ||
       (other === owner && term.ended === 'demoted'));

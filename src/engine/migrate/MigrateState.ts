@@ -1,17 +1,17 @@
-/** The state of MIGRATE: connections to other servers that it may use again, and the one that is at work. */
+/** The state of MIGRATE: its cached connections to other servers, and the migration in progress. */
 import type { ConnectionTable } from '../connections/ConnectionTable.ts';
 
-/** A connection that is kept for a while. */
+/** A cached connection to a target. */
 export interface CachedTarget {
   readonly address: string;
-  /** Place in the table of connections. */
+  /** Index in the connection table. */
   readonly conn: number;
-  /** The database selected there; -1 = not known. */
+  /** The database selected on the target, or -1 if unknown. */
   db: number;
   lastUseS: number;
 }
 
-/** One MIGRATE, from its first byte to its answer. */
+/** One MIGRATE command in progress. */
 export interface Migration {
   readonly client: number;
   readonly ip: string;
@@ -22,17 +22,17 @@ export interface Migration {
   readonly timeoutUs: number;
   readonly isCopy: boolean;
   readonly isReplacing: boolean;
-  /** Words of AUTH; none = no password. */
+  /** The arguments of AUTH; empty if there is no password. */
   readonly password: readonly string[];
   /** Keys that are sent, in order. */
   keys: readonly string[];
-  /** Answers to AUTH and SELECT that are to come first. */
+  /** Number of replies to AUTH and SELECT that precede those for the keys. */
   preamble: number;
   answered: number;
   moved: string[];
   /** The first error that the target sent. */
   refusal: string | null;
-  /** AUTH or SELECT was refused. */
+  /** Whether AUTH or SELECT failed. */
   isRefused: boolean;
   mayRetry: boolean;
 }

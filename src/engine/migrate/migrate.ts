@@ -1,8 +1,9 @@
 /**
- * MIGRATE: moves keys to another server. The source does nothing else until the target has answered for each key.
+ * MIGRATE: moves keys to another server. The source blocks until the target has replied for every
+ * key.
  *
- * Differs from Redis: inside a transaction it is refused.
- * Source: redis 7.0.15, cluster.c, migrateCommand. Rules MG1-MG5.
+ * Differs from Redis: it is rejected inside a transaction. Source: redis 7.0.15, cluster.c,
+ * migrateCommand. Rules MG1-MG5.
  */
 import { isIp } from '../network/ip.ts';
 import { SocketBit } from '../network/Network.ts';
@@ -84,7 +85,7 @@ export function migrateCommand(call: Call): Reply | NoReply {
   return NO_REPLY;
 }
 
-/** Writes everything in one go, and waits. */
+/** Sends all commands in one write and blocks for the replies. */
 function send(world: World, server: ServerState, migration: Migration): void {
   const state = server.migrate;
   const target = migrateGetSocket(world, server, migration.ip, migration.port);
@@ -119,7 +120,7 @@ function wait(world: World, server: ServerState, { timeoutUs }: Migration, conn:
   awaitSocket(world, server, conn.socket, timeoutUs);
 }
 
-/** The target's socket has something, or its time is up. */
+/** Resumes the migration when the target's socket is ready or the timeout has expired. */
 function goOn(world: World, server: ServerState, isOver: boolean): void {
   const state = server.migrate;
   const migration = state.current;
@@ -148,7 +149,7 @@ function goOn(world: World, server: ServerState, isOver: boolean): void {
   finish(world, server, migration, isDone ? null : where);
 }
 
-/** Keys that the target took are deleted here, and in every replica. */
+/** Completes the migration. Keys that the target accepted are deleted here and on every replica. */
 function finish(
   world: World,
   server: ServerState,
@@ -177,7 +178,7 @@ function onReply(world: World, conn: Connection, _tag: number, reply: Reply): vo
   const place = migration.answered++ - migration.preamble;
   if (isError(reply)) {
     migration.refusal ??= reply.error;
-    // Then every further answer counts for an error, too.
+    // If AUTH or SELECT failed, every later reply counts as an error too.
     if (place < 0) migration.isRefused = true;
   }
   if (place < 0 || isError(reply) || migration.isRefused || migration.isCopy) return;
@@ -193,7 +194,7 @@ function drop(world: World, server: ServerState, db: Database, key: string): voi
   server.dirty++;
 }
 
-/** Also of one that is kept and not in use. */
+/** Removes a closed connection from the cache, whether or not it was in use. */
 function onDown(world: World, { process, index }: Connection): void {
   const migrate = world.servers[process]?.migrate;
   if (migrate) migrate.targets = migrate.targets.filter(({ conn }) => conn !== index);

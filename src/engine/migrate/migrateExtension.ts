@@ -1,4 +1,4 @@
-/** Joins MIGRATE to a server. */
+/** The server extension for MIGRATE. */
 import { onConnectionSocket } from '../connections/connections.ts';
 import { CronOrder, SocketRole, type ServerExtension } from '../server/Extension.ts';
 import { serverNowUs } from '../server/ServerState.ts';
@@ -11,7 +11,7 @@ export const migrateExtension: ServerExtension = {
   commands: [commandRow('migrate', migrateCommand)],
   create: (_world, server) => createMigrate(server),
   roles: [SocketRole.caller],
-  // One that is kept and not in use: its target has closed it.
+  // Handles events on an idle cached connection, such as the target closing it.
   onSocket: (world, server, socket, bits) =>
     onConnectionSocket(world, server.migrate.connections, socket, bits, serverNowUs(server)),
   cron: [

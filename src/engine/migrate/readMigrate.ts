@@ -1,4 +1,7 @@
-/** The words of MIGRATE. Source: redis 7.0.15, cluster.c, migrateCommand, its first half. Rule MG1. */
+/**
+ * Parses the arguments of MIGRATE. Source: redis 7.0.15, cluster.c, migrateCommand, its first half.
+ * Rule MG1.
+ */
 import { resolveName } from '../network/names.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { Errors } from '../server/errors.ts';
@@ -40,7 +43,7 @@ export function readMigrate({ world, argv }: Call): MigrateOrder | ErrorReply {
   if (typeof db !== 'number') return db;
   return {
     ...options,
-    // Differs from Redis: a name that takes long to look up holds nobody up.
+    // Differs from Redis: a slow name lookup does not block the server.
     ip: resolveName(world, host).ip,
     port: portNamed(port),
     db,
@@ -49,12 +52,12 @@ export function readMigrate({ world, argv }: Call): MigrateOrder | ErrorReply {
 }
 
 /**
- * The port that a word leads to; -1 = none. If a number is beyond 65,535, its first five digits count, and of these the
- * lower 16 bits. Source: redis 7.0.15, anet.c, anetTcpGenericConnect.
+ * Parses a port, or returns -1 if it is invalid. For a number beyond 65,535, the lower 16 bits of
+ * its first five digits are used. Source: redis 7.0.15, anet.c, anetTcpGenericConnect.
  */
 function portNamed(word: string): number {
   const whole = atoi(word);
-  // The greatest number that C reads has all bits set: as a port it is -1.
+  // On overflow C yields the maximum long, whose low bits are all set, so the port becomes -1.
   const number = whole > Number.MAX_SAFE_INTEGER ? -1 : whole | 0;
   return number < 0 ? -1 : Number(String(number).slice(0, 5)) & 0xffff;
 }

@@ -1,7 +1,9 @@
 /**
- * Connections to the servers that keys go to: at most 64, each kept for ten seconds after its last use.
+ * Cached connections to MIGRATE's targets: at most 64, each kept for ten seconds after its last
+ * use.
  *
- * Source: redis 7.0.15, cluster.c, migrateGetSocket, migrateCloseSocket, migrateCloseTimedoutSockets. Rule MG3.
+ * Source: redis 7.0.15, cluster.c, migrateGetSocket, migrateCloseSocket,
+ * migrateCloseTimedoutSockets. Rule MG3.
  */
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { createConnectionTable } from '../connections/ConnectionTable.ts';
@@ -22,7 +24,10 @@ export function createMigrate(server: ServerState): void {
   };
 }
 
-/** One that stands already, or a new one, which is connecting. Source: cluster.c, migrateGetSocket. */
+/**
+ * Returns the cached connection to a target, or starts a new one. Source: cluster.c,
+ * migrateGetSocket.
+ */
 export function migrateGetSocket(
   world: World,
   server: ServerState,
@@ -36,7 +41,7 @@ export function migrateGetSocket(
     known.lastUseS = server.unixtime;
     return known;
   }
-  // Redis gives up any one; here it is the oldest.
+  // Redis closes a random connection. Here the oldest is closed.
   if (state.targets.length === TARGETS_MAX)
     migrateCloseSocket(world, server, state.targets[0] as CachedTarget);
   const { connections } = state;
@@ -59,7 +64,9 @@ export function migrateCloseSocket(world: World, server: ServerState, target: Ca
   releaseConnection(world, state.connections, connectionOf(server, target), serverNowUs(server));
 }
 
-/** Step of the cron. Source: cluster.c, migrateCloseTimedoutSockets. */
+/**
+ * Cron step that closes idle cached connections. Source: cluster.c, migrateCloseTimedoutSockets.
+ */
 export function migrateCloseTimedoutSockets(world: World, server: ServerState): void {
   for (const target of server.migrate.targets)
     if (server.unixtime - target.lastUseS > KEPT_S) migrateCloseSocket(world, server, target);

@@ -1,10 +1,11 @@
 /**
  * The network's state: TCP connections as records of numbers.
  *
- * A connection has two sides, 0 = the one that connected, 1 = the one that accepted; a *socket* is
- * `connection * 2 + side`, and the *direction* of the same number carries what that side sends. Bytes
- * travel as segments `{bytes, payload}`: one write of the application each, in order, never lost while
- * the connection lives. What reality does to bytes (buffers, Nagle, retransmission) happens to segments.
+ * A connection has two sides: 0 connected and 1 accepted. A *socket* is `connection * 2 + side`,
+ * and the *direction* with the same number carries what that side sends. Data travels as segments
+ * `{bytes, payload}`, one for each application write. Segments arrive in order and are never lost
+ * while the connection is open. Buffering, Nagle's algorithm and retransmission are modelled on
+ * whole segments.
  */
 import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -13,10 +14,10 @@ import type { LinkFault } from '../../protocol/WorldInput.ts';
 
 export const ConnState = { free: 0, connecting: 1, established: 2 } as const;
 
-/** Bits of a socket. */
+/** Flag bits of a socket. */
 export const SocketBit = {
   open: 1,
-  /** In its process's ready list. */
+  /** The socket is in its process's ready list. */
   listed: 2,
   connected: 4,
   connectFailed: 8,
@@ -29,50 +30,57 @@ export const SocketBit = {
   pingpong: 256,
   acceptPending: 512,
   writable: 1024,
-  /** Set on both ends of a connection: one of them is the clients'. */
+  /** Set on both ends if either belongs to the simulated clients. */
   withClients: 2048,
-  /** Likewise: one of them is a program's outside the simulation. */
+  /** Set on both ends if either belongs to an external client. */
   withOutside: 4096,
-  /** Its owner will write to it at the end of this iteration of its loop. */
+  /** The socket's owner will write to it at the end of the current loop iteration. */
   owed: 8192,
 } as const;
 
 /**
- * Words of a socket's record, one cache line: a message touches most of them, and at a thousand nodes
- * two million sockets do not fit any cache.
+ * Offsets of the 32-bit fields in a socket's record. The record is one cache line, because a
+ * message touches most fields and the two million sockets of a thousand nodes do not fit in any
+ * cache.
  */
 export const Word = {
   process: 0,
   bits: 1,
-  /** The use that the owner of this end makes of it; the meaning is the owner's. */
+  /** What the owner uses this socket for. The owner defines the values of `role` and `ref`. */
   role: 2,
   ref: 3,
-  /** Received and unread segments. */
+  /** The queue of received, unread segments. */
   recvHead: 4,
   recvTail: 5,
   /** Bytes of the first unread segment already consumed. */
   recvOffset: 6,
-  /** Written and not yet on the wire. */
+  /** The queue of segments that are written but not yet transmitted. */
   heldHead: 7,
   heldTail: 8,
-  /** Segments written in the second `sentSecond` and in the one before it: for displays. */
+  /**
+   * For display: the number of segments written in the second `sentSecond` and in the one before
+   * it.
+   */
   sentSecond: 9,
   sentThisSecond: 10,
   sentLastSecond: 11,
   /** State of the connection; kept in the record of side 0. */
   state: 12,
   generation: 13,
-  /** Bytes written and not yet read by the other application. */
+  /** Bytes written but not yet read by the peer application. */
   queuedBytes: 14,
-  /** While `owed`: where its owner has put what it will write. */
+  /** While `owed` is set: the index at which the owner has queued its pending write. */
   owedAt: 15,
 } as const;
 export const SOCKET_WORDS = 16;
 
-/** Times of a socket's record; those of a direction belong to its sending socket. */
+/** Offsets of the times in a socket's record. A direction's times belong to its sending socket. */
 export const Time = {
   lastArrivalUs: 0,
-  /** Nagle: moment at which everything sent so far is acknowledged; Infinity while unknown. */
+  /**
+   * For Nagle's algorithm: when everything sent so far will be acknowledged; Infinity while
+   * unknown.
+   */
   ackDueUs: 1,
   lastSentUs: 2,
   lastReceivedUs: 3,
@@ -88,65 +96,82 @@ export interface NetworkOptions {
   sites?: SitesSetup;
 }
 
-/** A direction that is not getting through: the kernel retransmits with doubling waits. */
+/**
+ * A direction whose packets are not getting through. The kernel retransmits with exponential
+ * back-off.
+ */
 export interface Stall {
   sinceUs: number;
-  /** The first time-out; no acknowledgement comes that could tell the kernel of a changed round trip. */
+  /**
+   * The initial retransmission timeout. It stays fixed, because no ACK arrives to update the
+   * round-trip time.
+   */
   timeoutUs: number;
   tries: number;
-  /** Segments that got through and whose acknowledgements did not. */
+  /** Number of segments that were delivered but whose ACKs were lost. */
   passed: number;
   /** Segments in flight when the path broke, in order. */
   lost: number[];
-  /** The path works again: retransmission waits until what is on its way has arrived, µs; -1 = it does not. */
+  /**
+   * Once the path works again: the time in µs until which retransmission waits for data in flight.
+   * Otherwise -1.
+   */
   resumedUs: number;
 }
 
-/** A fault as the network sees it: it names nodes, and concerns the machines on which they ran when it came. */
+/**
+ * A network fault. It names nodes, and affects the hosts on which they were running when it was
+ * injected.
+ */
 export interface NetworkFault extends LinkFault {
   readonly fromHosts: readonly number[];
   readonly toHosts: readonly number[];
-  /** The same by host: bits of `Side`. */
+  /** For each host, its `Side` bits in this fault. */
   readonly sides: Uint8Array;
 }
 
 export interface Network {
   options: NetworkOptions;
   stream: number;
-  /** Listening process of `host * 65536 + port`; `~process` once it has ended. */
+  /**
+   * Maps `host * 65536 + port` to the listening process, or to `~process` after that has exited.
+   */
   listeners: Map<number, number>;
-  /** IPs that were ever connected to, and their places in this list. */
+  /** Every IP that was ever connected to, and the index of each in this list. */
   ips: string[];
   ipNumbers: Map<string, number>;
   faults: NetworkFault[];
   nextFault: number;
-  /** Host of the workload's clients: never behind inter-node latency. */
+  /** The host of the workload's clients. Inter-node latency does not apply to it. */
   clientHost: number;
-  /** Host of the connections from outside, whose real network has delayed them already; -2 = none. */
+  /**
+   * The host of external connections, which the real network has already delayed; -2 if there is
+   * none.
+   */
   outsideHost: number;
-  /** `ip:port` from which a connection (by number) really comes, where that is not its host's. */
+  /** The real source `ip:port` of each connection whose address differs from its host's. */
   callers: Map<number, string>;
-  /** Moment each host's link is free again (bandwidth). */
+  /** When each host's link will be free again, for the bandwidth limit. */
   linkFreeUs: Float64Array;
 
   used: number;
   freeHead: number;
-  /** `SOCKET_WORDS` whole numbers a socket, see `Word`. */
+  /** `SOCKET_WORDS` integers for each socket; see `Word`. */
   words: Int32Array;
-  /** `SOCKET_TIMES` numbers a socket, see `Time`. */
+  /** `SOCKET_TIMES` numbers for each socket; see `Time`. */
   times: Float64Array;
-  /** When each connection was begun. */
+  /** Creation time of each connection. */
   createdUs: Float64Array;
   stalls: Map<number, Stall>;
 
   segNext: Int32Array;
   segBytes: Int32Array;
-  /** Moment at which it left (last, if it was retransmitted). */
+  /** When each segment was sent, or last retransmitted. */
   segSentUs: Float64Array;
   segPayload: unknown[];
   segUsed: number;
   segFree: number;
-  /** Segments ever sent: a counter for displays and checks. */
+  /** Total number of segments sent, for display and checks. */
   segmentsSent: number;
 }
 
@@ -157,10 +182,10 @@ declare module '../kernel/World.ts' {
 }
 
 export const NONE = -1;
-/** No host at all, not even the unknown one. */
+/** A host number that matches no host, not even the unknown host `NONE`. */
 const NOWHERE = -2;
 
-/** Room for the link of one more host, which is free. */
+/** Adds an idle link for a new host. */
 export function giveHostLink({ net, hosts }: World): void {
   const links = new Float64Array(hosts.length + 1);
   links.set(net.linkFreeUs);

@@ -1,9 +1,10 @@
 /**
- * Opening a connection: SYN, its retries into a black hole, refusal, acceptance.
+ * Opens connections: SYN, its retries when packets are dropped, refusal and acceptance.
  *
- * Everything is asynchronous, also on one machine: a refused connect is learnt one round trip later. A
- * paused process still accepts (its kernel does); a dead one refuses. The host that an address leads to is found out by
- * each SYN anew: it may be somebody else than expected, or nobody, who answers as little as a black hole.
+ * Everything is asynchronous, even on one machine, so a refusal arrives one round trip later. A
+ * paused process still accepts connections (its kernel does), and a dead one refuses them. Each SYN
+ * resolves its address again. It may reach an unexpected host, or no host, in which case there is
+ * no response.
  */
 import type { CutPlane } from '../../protocol/WorldInput.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -18,27 +19,35 @@ import { generationOf, isOpen, raise } from './sockets.ts';
 import { freeConnection, takeConnection } from './table.ts';
 import { releaseHeld } from './transmit.ts';
 
-/** Wait for the answer to a SYN. */
+/** The initial timeout of a SYN. */
 const SYN_TIMEOUT_US = 1_000_000;
 /**
- * SYNs repeated after this same wait before it doubles (net.ipv4.tcp_syn_linear_timeouts, Linux 6.5 and
- * later): they leave 1, 2, 3, 4, 5, 7, 11 s after the first and a bit, as timers ring late. Older kernels
- * double at once: 1, 3, 7 s.
+ * Number of SYN retries at the initial timeout before it starts doubling
+ * (net.ipv4.tcp_syn_linear_timeouts, Linux 6.5 and later). Retries are sent slightly more than 1,
+ * 2, 3, 4, 5, 7 and 11 s after the first SYN, because timers fire late. Older kernels double
+ * immediately: 1, 3, 7 s.
  */
 const SYN_LINEAR = 4;
-/** Doubling retries besides (net.ipv4.tcp_syn_retries): the last SYN leaves after 67 s, the end comes after 131 s. */
+/**
+ * Total retries, including the doubling ones (net.ipv4.tcp_syn_retries). The last SYN is sent after
+ * 67 s, and the connect fails after 131 s.
+ */
 const SYN_RETRIES = SYN_LINEAR + 6;
 
 export interface ConnectOptions {
-  /** The caller's use of the socket; comes back with its events. */
+  /** What the caller uses the socket for. It is returned with the socket's events. */
   readonly role: number;
   readonly ref: number;
-  /** True: TCP_NODELAY. */
+  /** Whether TCP_NODELAY is set. */
   readonly noDelay: boolean;
   readonly atUs: number;
 }
 
-/** Starts a non-blocking connect to an address and returns the caller's socket. @param ip `` = there is none */
+/**
+ * Starts a non-blocking connect to an address and returns the caller's socket.
+ *
+ * @param ip empty if the name could not be resolved
+ */
 export function connect(
   world: World,
   process: Process,
@@ -47,13 +56,13 @@ export function connect(
   options: ConnectOptions,
 ): number {
   const socket = beginConnection(world.net, process, ip, port, options);
-  // A name that nobody has: no SYN leaves.
+  // The name did not resolve, so no SYN is sent.
   if (ip === '') refuseAtOnce(world, socket >> 1, options.atUs);
   else sendSyn(world, socket >> 1, 0, options.atUs);
   return socket;
 }
 
-/** The same for a connect that began in the past, and none of whose SYNs has arrived so far. */
+/** Like `connect`, for a connect that began in the past and whose SYNs have all been lost. */
 export function resumeConnect(
   world: World,
   process: Process,
@@ -67,7 +76,7 @@ export function resumeConnect(
   return socket;
 }
 
-/** The first SYN of such a connect that arrives from now on. */
+/** The next SYN to arrive for a connect that began at `sinceUs`. */
 export function nextSyn(
   world: World,
   from: number,
@@ -86,7 +95,7 @@ function synAgainUs(atUs: number, attempt: number): number {
   return kernelTimerUs(atUs, SYN_TIMEOUT_US * 2 ** Math.max(0, attempt - SYN_LINEAR));
 }
 
-/** What a SYN would meet with. A refusal that is long on its way counts as `other`. */
+/** The response that a SYN would get. A refusal with a long latency counts as `other`. */
 export const Answer = { silence: 0, refusal: 1, other: 2 } as const;
 const PROMPT_US = 20_000;
 
@@ -110,7 +119,10 @@ function acceptorAt({ processes, net }: World, host: number, port: number): Proc
   return listener?.state === 'dead' ? undefined : listener;
 }
 
-/** A connection between two processes that was made at that moment. Its ends are for the caller to open. */
+/**
+ * Creates a connection between two processes, as if established at `sinceUs`. The caller opens its
+ * ends.
+ */
 export function establish(net: Network, from: number, to: number, sinceUs: number): number {
   const socket = takeConnection(net, sinceUs) * 2;
   net.words[socket * SOCKET_WORDS + Word.state] = ConnState.established;
@@ -134,7 +146,7 @@ function beginConnection(
   net.words[socket * SOCKET_WORDS + Word.ref] = options.ref;
   net.words[socket * SOCKET_WORDS + Word.bits] =
     SocketBit.open | (options.noDelay ? 0 : SocketBit.nagle) | company(net, process.host, NONE);
-  // While connecting, the passive end's `role` and `ref` hold the address wanted.
+  // While connecting, the passive end's `role` and `ref` hold the destination address.
   net.words[(socket + 1) * SOCKET_WORDS + Word.role] = ipNumber(net, ip);
   net.words[(socket + 1) * SOCKET_WORDS + Word.ref] = port;
   return socket;
@@ -145,7 +157,7 @@ function refuseAtOnce({ net, wheel }: World, conn: number, atUs: number): void {
   wheel.push(atUs, EventKind.netConnected, conn, generation, 0);
 }
 
-/** Host that has the address wanted now. */
+/** The host that currently has the destination address. */
 function wantedHost(world: World, from: Process, conn: number): number {
   const { ips, words } = world.net;
   const wanted = (conn * 2 + 1) * SOCKET_WORDS;
@@ -153,7 +165,7 @@ function wantedHost(world: World, from: Process, conn: number): number {
   return hostAt(world, from.host, ip, words[wanted + Word.ref] as number);
 }
 
-/** Bits that tell whose connection it is. */
+/** The socket bits that mark a connection with simulated or external clients. */
 function company(net: Network, from: number, to: number): number {
   if (from === net.outsideHost || to === net.outsideHost) return SocketBit.withOutside;
   return from === net.clientHost || to === net.clientHost ? SocketBit.withClients : 0;
@@ -245,7 +257,7 @@ export function onNetAccept(world: World, conn: number, generation: number): voi
   raise(world, conn * 2 + 1, SocketBit.acceptPending);
 }
 
-/** Gives up a connect or a connection at once: its row is freed if nobody else holds it. */
+/** Aborts a connect in progress and frees its row. */
 export function abandon(net: Network, socket: number): void {
   if (net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.state] === ConnState.connecting)
     freeConnection(net, socket >> 1);

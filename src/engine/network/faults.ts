@@ -1,8 +1,9 @@
 /**
- * Which hosts can reach which, and how slowly. Faults overlap; each heals separately.
+ * Network faults: which hosts can reach each other, and with what delay. Faults can overlap, and
+ * each heals separately.
  *
- * Fault groups name nodes and concern their hosts. A cut drops packets silently (nothing is refused); connections stay open and
- * find out by their own timers.
+ * A fault names groups of nodes and affects their hosts. A partition drops packets silently, so
+ * connections stay open until their own timers detect it.
  */
 import { NONE, SOCKET_WORDS, Word } from './Network.ts';
 import type { World } from '../kernel/World.ts';
@@ -24,14 +25,14 @@ export function addFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>)
   return id;
 }
 
-/** The faults in force, as they were ordered. */
+/** The active faults, as they were requested. */
 export function linkFaults(world: World): readonly LinkFault[] {
   return world.net.faults.map(
     ({ fromHosts: _from, toHosts: _to, sides: _sides, ...fault }) => fault,
   );
 }
 
-/** Removes one fault, or all; false when there was none. */
+/** Removes one fault, or all. Returns false if there was none. */
 export function healFault(world: World, id: number | 'all'): boolean {
   const { net } = world;
   const before = net.faults.length;
@@ -39,7 +40,7 @@ export function healFault(world: World, id: number | 'all'): boolean {
   return net.faults.length < before;
 }
 
-/** Plane of a connection: what its initiator uses it for. */
+/** A connection's plane (cluster bus or data), determined by its initiator's use. */
 export function planeOf(net: Network, conn: number): CutPlane {
   return net.words[conn * 2 * SOCKET_WORDS + Word.role] === BUS_ROLE ? 'bus' : 'data';
 }
@@ -59,17 +60,17 @@ export function isReachable(world: World, from: number, to: number, plane: CutPl
   return true;
 }
 
-/** Whether a packet gets to a host and its answer back. */
+/** Whether a packet reaches a host and its reply gets back. */
 export function passesBothWays(world: World, from: number, to: number, plane: CutPlane): boolean {
   return isReachable(world, from, to, plane) && isReachable(world, to, from, plane);
 }
 
-/** Whether some hosts may be further apart than others. */
+/** Whether some pairs of hosts may have different network conditions than others. */
 export function isUneven({ faults, options }: Network): boolean {
   return faults.length > 0 || options.sites !== undefined;
 }
 
-/** The way from one site to another, µs; clients are near to all. */
+/** One-way latency between the sites of two hosts, in µs. Clients are close to all sites. */
 function distanceUs(
   { options: { sites }, clientHost, outsideHost }: Network,
   from: number,
@@ -81,7 +82,7 @@ function distanceUs(
   return isClient ? 0 : sites.latencyUs;
 }
 
-/** Delay that their sites and `slow` faults add between two hosts, µs. */
+/** The delay that sites and `slow` faults add between two hosts, in µs. */
 export function addedLatencyUs(net: Network, from: number, to: number): number {
   let added = distanceUs(net, from, to);
   for (const fault of net.faults) {
@@ -90,7 +91,9 @@ export function addedLatencyUs(net: Network, from: number, to: number): number {
   return added;
 }
 
-/** Loss between two hosts, permille: the network's own or the worst fault's. */
+/**
+ * Packet loss between two hosts in permille: the higher of the network's own and the worst fault's.
+ */
 export function lossPermille(net: Network, from: number, to: number): number {
   let loss = net.options.lossPermille;
   for (const fault of net.faults) {
@@ -107,7 +110,7 @@ function isBetween(net: Network, fault: NetworkFault, from: number, to: number):
   return fault.ways === 'both' && (here & Side.to) !== 0 && (there & Side.from) !== 0;
 }
 
-/** The clients' host stands on the `to` side of a fault that includes the clients. */
+/** A host's sides in a fault. If the fault includes the clients, their host is on the `to` side. */
 function sidesOf(net: Network, { sides, clients }: NetworkFault, host: number): number {
   if (host === net.clientHost || host === net.outsideHost) return clients ? Side.to : 0;
   return host >= 0 && host < sides.length ? (sides[host] as number) : 0;

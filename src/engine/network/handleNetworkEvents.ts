@@ -1,4 +1,4 @@
-/** Names who handles each event of the network; once a thread is enough. */
+/** Registers the handlers of network events. One call for each thread is enough. */
 import { handleEvents } from '../kernel/dispatch.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { onNetAccept, onNetConnected, onNetSyn, onNetSynRetry } from './connect.ts';

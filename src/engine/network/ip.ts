@@ -1,4 +1,4 @@
-/** IP addresses as text. Source: inet_pton, which knows no names and no leading zeros. */
+/** Validates IP addresses. Source: inet_pton, which accepts neither names nor leading zeros. */
 export function isIp(text: string): boolean {
   return isIpV4(text) || isIpV6(text);
 }

@@ -1,9 +1,9 @@
 /**
- * One-way delay of a segment: median latency, a right-skewed spread, added latency, queueing on a slow
- * link, and retransmission of lost segments.
+ * The one-way delay of a segment: median latency, right-skewed jitter, added latency, queueing on a
+ * slow link, and retransmission of lost segments.
  *
- * The spread is an inverse distribution table in 1/256 of the configured jitter: a light left tail and an
- * exponential-like right tail, as measured on loopback and LAN links.
+ * Jitter comes from an inverse distribution table in 1/256 of the configured value. It has a light
+ * left tail and an exponential-like right tail, as measured on loopback and LAN links.
  */
 import { nextUint32 } from '../../base/random.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
@@ -17,13 +17,13 @@ const SPREAD = [
   56, 74, 96, 122, 154, 196, 256, 350, 520, 900,
 ];
 
-/** Packets from outside have had their delay on the real network. */
+/** External packets have already been delayed by the real network. */
 const OUTSIDE_US = 1;
 
-/** Linux's least wait for an acknowledgement before data is sent again. */
+/** Linux's minimum retransmission timeout. */
 export const RTO_MIN_US = 200_000;
 
-/** Draws the delay of one segment of `bytes` from `from` to `to`, whole µs, at least 1. */
+/** Samples the delay of one segment of `bytes` from `from` to `to`, in whole µs and at least 1. */
 export function drawDelayUs(world: World, from: number, to: number, bytes: number): number {
   const { net } = world;
   if (from === net.outsideHost || to === net.outsideHost)
@@ -39,12 +39,12 @@ export function drawDelayUs(world: World, from: number, to: number, bytes: numbe
   return delay;
 }
 
-/** The same between two nodes without spread, queues and losses. */
+/** The delay between two nodes without jitter, queueing or loss. */
 export function medianDelayUs(net: Network, from: number, to: number): number {
   return net.options.latencyUs + (isUneven(net) ? addedLatencyUs(net, from, to) : 0);
 }
 
-/** Delay of one segment of `bytes` that this socket sends, as `drawDelayUs`. */
+/** Samples the delay of one segment of `bytes` sent on this socket, like `drawDelayUs`. */
 export function drawSocketDelayUs(world: World, socket: number, bytes: number): number {
   const { net } = world;
   const { options, words } = net;
@@ -60,7 +60,7 @@ export function drawSocketDelayUs(world: World, socket: number, bytes: number): 
   return drawSpreadUs(world, isClient ? options.clientLatencyUs : options.latencyUs);
 }
 
-/** Latency with its spread, at least 1 µs. */
+/** Samples a latency with jitter, of at least 1 µs. */
 function drawSpreadUs(world: World, baseUs: number): number {
   const { net } = world;
   const draw = nextUint32(world.random, net.stream);
@@ -77,9 +77,9 @@ function queueingUs(world: World, from: number, bytes: number): number {
 }
 
 /**
- * A lost segment is late by this much at most, µs. Each further loss doubles its lateness, but on a link that
- * loses some segments and not others the acknowledgements of later ones make Linux send the lost one again
- * within a round trip; and what was drawn here would outlive the fault.
+ * The maximum delay of a lost segment, in µs. Each further loss doubles the delay, but on a link
+ * that loses only some segments, the ACKs of later ones make Linux retransmit within a round trip.
+ * A longer delay sampled here would also outlast the fault.
  */
 const LATE_MAX_US = 1_600_000;
 

@@ -1,6 +1,7 @@
 /**
- * Names of machines. All ask the same directory, and who asks does nothing else until the answer comes, as with
- * getaddrinfo. A name can be lost while its machine goes on, or ends (`name.lose`). Rule NT22.
+ * Host name resolution. All hosts use the same resolver, and a lookup blocks its caller, like
+ * getaddrinfo. A name can stop resolving whether or not its machine is running (`name.lose`). Rule
+ * NT22.
  */
 import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
 import { hostOf } from '../kernel/Host.ts';
@@ -9,15 +10,15 @@ import type { World } from '../kernel/World.ts';
 import { isIp } from './ip.ts';
 
 export interface Resolved {
-  /** `` = nobody has that name now. */
+  /** The address, or empty if the name does not resolve. */
   readonly ip: string;
-  /** How long the answer takes, µs. */
+  /** Duration of the lookup, in µs. */
   readonly waitUs: number;
 }
 
 const LOOPBACK = '127.0.0.1';
 
-/** The address that a name, or an address as text, stands for now. */
+/** Resolves a host name or IP address string. */
 export function resolveName(world: World, name: string): Resolved {
   const named = isIp(name) ? undefined : processNamed(world, name);
   const lost = world.nodeFaults.find(
@@ -29,8 +30,8 @@ export function resolveName(world: World, name: string): Resolved {
 }
 
 /**
- * The address of the machine of that name, whether anybody still finds it or not: for the trace and for displays. Any
- * other name stays as it is.
+ * The address of the named machine, even if the name no longer resolves. For the trace and for
+ * display. Any other name is returned unchanged.
  */
 export function addressNamed(world: World, name: string): string {
   if (isIp(name)) return name;

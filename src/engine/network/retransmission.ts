@@ -1,6 +1,7 @@
 /**
- * When the kernel sends again what was not acknowledged. Linux first probes (tail loss probe) and then waits for a time-out
- * that doubles: 0.2, 0.2, 0.4, 0.8 … s, so attempts fall about 0.2 · 2^k s after the loss.
+ * The kernel's retransmission schedule. Linux first sends a tail loss probe and then uses a
+ * doubling timeout: 0.2, 0.2, 0.4, 0.8 … s. Attempts therefore occur about 0.2 · 2^k s after the
+ * loss.
  */
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
@@ -8,7 +9,9 @@ import { kernelTimerUs } from './kernelTimer.ts';
 import type { Stall } from './Network.ts';
 import { generationOf } from './sockets.ts';
 
-/** Attempts before a connection is given up: a probe and 15 retransmissions (net.ipv4.tcp_retries2). */
+/**
+ * Attempts before a connection is aborted: a probe and 15 retransmissions (net.ipv4.tcp_retries2).
+ */
 export const RETRIES_MAX = 16;
 const RTO_MAX_US = 120_000_000;
 
@@ -22,7 +25,7 @@ export function retryLater(world: World, socket: number, { tries, timeoutUs }: S
 }
 
 /**
- * The first attempt from now on for a segment that has not got through so far.
+ * The next retransmission of a segment whose attempts have all failed so far.
  *
  * @returns `atUs` is Infinity if the kernel has given up
  */
@@ -38,7 +41,10 @@ export function nextAttempt(
   return { atUs, tries };
 }
 
-/** The direction has been stalled on this segment since then, and all its attempts were in vain. */
+/**
+ * Restores the state of a direction that has been retransmitting this segment since `sinceUs`
+ * without success.
+ */
 export function resumeStall(
   world: World,
   socket: number,

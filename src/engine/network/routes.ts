@@ -1,24 +1,24 @@
-/**
- * Leads connections to hosts: a process connects to an IP and a port, and the network finds the host that has them now.
- * Rule NT21.
- */
+/** Routes connections: finds the host that currently has a given IP and port. Rule NT21. */
 import type { Host } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { NONE, type Network } from './Network.ts';
 
 interface Directory {
-  /** Hosts it was made of: more may have come since. */
+  /** Number of hosts when the directory was built. More may have been added since. */
   readonly count: number;
   readonly byIp: ReadonlyMap<string, readonly number[]>;
 }
 
-/** Follows from `world.hosts`, so it is no state. A host changes its IP by a new list of hosts. */
+/**
+ * A cache derived from `world.hosts`, and not part of the state. Changing a host's IP replaces the
+ * hosts array.
+ */
 const directories = new WeakMap<readonly Host[], Directory>();
 
 /**
- * Host that a packet from `from` to this address reaches now; `NONE` = nobody has the IP, and it vanishes.
- * The loopback network is the sender's own host. Several hosts may share an IP (nodes reached from outside): then
- * it is the one that listens at the port, or did so last.
+ * The host that a packet from `from` to this address reaches, or `NONE` if no host has the IP and
+ * the packet is dropped. A loopback address is the sender's own host. If several hosts share an IP
+ * (nodes reached by external clients), it is the one that listens, or last listened, on the port.
  */
 export function hostAt(world: World, from: number, ip: string, port: number): number {
   const hosts = hostsWith(world, ip);
@@ -47,7 +47,7 @@ export function isLoopback(ip: string): boolean {
   return ip.startsWith('127.') || ip === '::1';
 }
 
-/** Number of an IP in this network's list: sockets hold numbers. */
+/** Interns an IP, because socket records hold only numbers. */
 export function ipNumber({ ips, ipNumbers }: Network, ip: string): number {
   const known = ipNumbers.get(ip);
   if (known !== undefined) return known;

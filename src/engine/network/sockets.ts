@@ -1,8 +1,8 @@
 /**
- * TCP as an application sees it: listen, read, close, and the state of a socket.
+ * The application's view of TCP: listen, read, close, and the state of a socket.
  *
- * Writing is in `transmit.ts`, connecting in `connect.ts`. A process whose socket has something to handle
- * is notified once; it then asks what happened (`takeEvents`).
+ * Writing is in `transmit.ts` and connecting in `connect.ts`. A process is notified once when its
+ * socket has events, and then reads them with `takeEvents`.
  */
 import { EventKind } from '../kernel/EventKind.ts';
 import { notifyProcess, processAt, type Process } from '../kernel/Process.ts';
@@ -25,7 +25,10 @@ import { freeConnection, freeSegment } from './table.ts';
 const ONCE =
   SocketBit.connected | SocketBit.connectFailed | SocketBit.acceptPending | SocketBit.writable;
 
-/** Kernel socket buffers, sender's and receiver's together; measured on the reference machine: about 4 MB. */
+/**
+ * Combined size of the sender's and receiver's kernel socket buffers, measured on the reference
+ * machine: about 4 MB.
+ */
 export const SOCKET_BUFFER_BYTES = 4_194_304;
 
 export function listen(world: World, process: Process, port: number): void {
@@ -49,7 +52,7 @@ export function peerHost(world: World, socket: number): number {
   return process === undefined ? NONE : process.host;
 }
 
-/** Marks a socket's event bits and makes its process look, once. */
+/** Sets a socket's event bits and notifies its process, unless it is already on the ready list. */
 export function raise(world: World, socket: number, bits: number): void {
   const { words } = world.net;
   const row = socket * SOCKET_WORDS;
@@ -112,7 +115,7 @@ export function readSegments(
   return budget - left;
 }
 
-/** Bits that tell of more than that data came. */
+/** Bits for events other than incoming data. */
 const EVENTFUL =
   SocketBit.connected |
   SocketBit.connectFailed |
@@ -121,7 +124,7 @@ const EVENTFUL =
   SocketBit.acceptPending |
   SocketBit.writable;
 
-/** The unread segment of an open socket on which nothing else has happened, if it is alone; else `NONE`. */
+/** An open socket's only unread segment, if it has no other events; otherwise `NONE`. */
 export function loneSegment({ words }: Network, socket: number): number {
   const row = socket * SOCKET_WORDS;
   const bits = words[row + Word.bits] as number;
@@ -133,7 +136,7 @@ export function loneSegment({ words }: Network, socket: number): number {
   return isLone ? seg : NONE;
 }
 
-/** Reads that segment, as `takeEvents` and `readSegments` would. */
+/** Reads the segment from `loneSegment`, as `takeEvents` and `readSegments` would. */
 export function takeLoneSegment(world: World, socket: number, seg: number): unknown {
   const { net } = world;
   const { words } = net;
@@ -147,7 +150,7 @@ export function takeLoneSegment(world: World, socket: number, seg: number): unkn
   return payload;
 }
 
-/** Reads the first unread segment whole and returns its payload; there must be one (`hasUnread`). */
+/** Reads the whole first unread segment and returns its payload. One must exist (`hasUnread`). */
 export function takeSegmentUnread(world: World, socket: number): unknown {
   const { net } = world;
   const row = socket * SOCKET_WORDS;
@@ -159,7 +162,7 @@ export function takeSegmentUnread(world: World, socket: number): unknown {
   return payload;
 }
 
-/** Tells tenants of a connection's row apart. */
+/** The generation, which distinguishes successive connections in the same row. */
 export function generationOf(net: Network, socket: number): number {
   return net.words[(socket & ~1) * SOCKET_WORDS + Word.generation] as number;
 }
@@ -174,7 +177,7 @@ function popUnread(net: Network, socket: number, seg: number): void {
   freeSegment(net, seg);
 }
 
-/** The window opens by what was read; a sender that waits for room learns of it one latency later. */
+/** Opens the window by the bytes read. A blocked sender finds out one latency later. */
 export function acknowledgeRead(world: World, socket: number, bytes: number): void {
   const { words } = world.net;
   const row = (socket ^ 1) * SOCKET_WORDS;
@@ -203,8 +206,8 @@ export function onNetWritable(world: World, socket: number, generation: number):
 }
 
 /**
- * Closes one end. What was written before still travels; then the peer reads end-of-file. With unread
- * data the peer is reset instead, as TCP does.
+ * Closes one end. Data already written is still delivered, and then the peer reads end-of-file. If
+ * this end has unread data, the peer gets a reset instead, as in TCP.
  */
 export function closeSocket(world: World, socket: number, atUs = world.nowUs): void {
   const { net } = world;
@@ -216,8 +219,8 @@ export function closeSocket(world: World, socket: number, atUs = world.nowUs): v
   if (!peerOpen) return freeConnection(net, socket >> 1);
   const isEstablished =
     net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.state] === ConnState.established;
-  // The end that connects may give up and free the row. The other end may not, for the first still uses it:
-  // its kernel answers with a reset.
+  // The connecting end may abort and free the row. The accepting end may not, because the initiator
+  // still uses it, so its kernel replies with a reset.
   const isInitiator = (socket & 1) === 0;
   if (!isEstablished && isInitiator) return freeConnection(net, socket >> 1);
   if (net.words[socket * SOCKET_WORDS + Word.heldHead] !== NONE) return;
@@ -225,7 +228,7 @@ export function closeSocket(world: World, socket: number, atUs = world.nowUs): v
   sendEnd(world, socket, isReset ? EventKind.netReset : EventKind.netFin, atUs);
 }
 
-/** Schedules FIN or RST behind everything sent so far. */
+/** Schedules FIN or RST after everything sent so far. */
 export function sendEnd(world: World, socket: number, kind: number, atUs: number): void {
   const { net } = world;
   const process = processAt(
@@ -243,7 +246,10 @@ export function sendEnd(world: World, socket: number, kind: number, atUs: number
 
 const END_RETRY_US = 1_000_000;
 
-/** The socket was closed at that moment, and its FIN has not got through so far. */
+/**
+ * Restores the state of a socket that was closed at `closedUs` and whose FIN has not got through
+ * yet.
+ */
 export function resumeFin(world: World, socket: number, closedUs: number): void {
   const { net, nowUs } = world;
   const firstUs =
@@ -262,7 +268,7 @@ export function onNetEnd(world: World, socket: number, generation: number, bit: 
     net.words[socket * SOCKET_WORDS + Word.process] as number,
   ) as Process;
   const reaches = isReachable(world, from.host, peerHost(world, socket), planeOf(net, socket >> 1));
-  // Behind data that is still being retransmitted, it waits for its turn.
+  // It must wait behind data that is still being retransmitted.
   if (!reaches || net.stalls.has(socket)) {
     const kind = bit === SocketBit.eof ? EventKind.netFin : EventKind.netReset;
     // Differs from Redis: a FIN that is lost is retried every second instead of with the kernel's back-off.
@@ -273,7 +279,10 @@ export function onNetEnd(world: World, socket: number, generation: number, bit: 
   raise(world, peer, bit);
 }
 
-/** A process is gone: the kernel closes every socket it had. `silent`: the host lost power, nothing is sent. */
+/**
+ * Closes every socket of a process that has exited. If `silent` is set, the host lost power and
+ * nothing is sent.
+ */
 export function closeAllSockets(world: World, process: Process, silent: boolean): void {
   const { net } = world;
   for (const [key, owner] of net.listeners)
@@ -287,7 +296,10 @@ export function closeAllSockets(world: World, process: Process, silent: boolean)
   process.ready = [];
 }
 
-/** The end vanishes without a packet; the peer finds out when it next sends something (see `onNetArrive`). */
+/**
+ * Drops this end without sending a packet. The peer finds out when it next sends (see
+ * `onNetArrive`).
+ */
 function dropSilently(net: Network, socket: number): void {
   net.words[socket * SOCKET_WORDS + Word.bits] =
     (net.words[socket * SOCKET_WORDS + Word.bits] as number) & ~SocketBit.open;

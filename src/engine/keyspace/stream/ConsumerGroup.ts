@@ -1,5 +1,5 @@
 /**
- * A consumer group: how far it has read, and which of its consumers has yet to acknowledge what.
+ * A consumer group: its read position and each consumer's unacknowledged entries.
  *
  * Source: redis 7.0.15, stream.h, streamCG, streamConsumer, streamNACK.
  */
@@ -8,21 +8,24 @@ import { OrderedMap } from '../OrderedMap.ts';
 import type { Counter } from './Counter.ts';
 import type { StreamId } from './streamId.ts';
 
-/** SCG_INVALID_ENTRIES_READ: deletions have made it unknown how many entries a group has read. */
+/**
+ * SCG_INVALID_ENTRIES_READ: the number of entries that a group has read is unknown because of
+ * deletions.
+ */
 export const UNKNOWN_READ = -1;
 
-/** An entry that was delivered and is not acknowledged. */
+/** An entry that was delivered but not yet acknowledged. */
 export interface Delivery {
   readonly consumer: string;
-  /** Wall ms of the last delivery. */
+  /** Time of the last delivery, in wall-clock ms. */
   readonly atMs: number;
   readonly count: Counter;
 }
 
 export class Consumer {
-  /** Wall ms at which it was last served. */
+  /** When the consumer was last seen, in wall-clock ms. */
   seenMs: number;
-  /** Its part of the group's pending entries. */
+  /** This consumer's part of the group's pending entries. */
   readonly pending: OrderedMap<Delivery>;
 
   constructor(seenMs: number, pending = new OrderedMap<Delivery>()) {
@@ -36,18 +39,19 @@ export class Consumer {
 }
 
 /**
- * Memory as `used_memory` of 7.0.15 shows it: a group or consumer with its empty trees and its place in the one above;
- * a pending entry with its places in two trees, of entries that came hundreds to a millisecond.
+ * Sizes as `used_memory` of 7.0.15 shows them. A group or consumer includes its empty trees and its
+ * slot in the parent tree. A pending entry includes its slots in two trees, measured with hundreds
+ * of entries per millisecond.
  */
 const GROUP_BYTES = 176;
 const CONSUMER_BYTES = 128;
 const PENDING_BYTES = 84;
 
 export class ConsumerGroup {
-  /** The last entry that was delivered to anybody. */
+  /** ID of the last entry that was delivered to any consumer. */
   lastId: StreamId;
   entriesRead: Counter;
-  /** By ID. To look at only, as are the consumers. */
+  /** Pending entries by ID. Callers must not modify this map or `consumers`. */
   pending = new OrderedMap<Delivery>();
   consumers = new OrderedMap<Consumer>();
   private consumerBytes = 0;
@@ -61,7 +65,11 @@ export class ConsumerGroup {
     return GROUP_BYTES + this.consumerBytes + this.pending.size * PENDING_BYTES;
   }
 
-  /** Notes that a consumer is there. @returns whether it is new */
+  /**
+   * Updates a consumer's seen time, creating it if necessary.
+   *
+   * @returns whether it is new
+   */
   see(name: string, nowMs: number): boolean {
     const known = this.consumers.get(name);
     if (known === undefined) {
@@ -71,13 +79,13 @@ export class ConsumerGroup {
     return known === undefined;
   }
 
-  /** Removes a consumer that is there. Its pending entries are nobody's any more, and are never delivered again. */
+  /** Removes an existing consumer. Its pending entries are dropped and never redelivered. */
   streamDelConsumer(name: string): void {
     this.consumers.delete(name)?.pending.each((_delivery, id) => void this.pending.delete(id));
     this.consumerBytes -= CONSUMER_BYTES + sdsBytes(name.length);
   }
 
-  /** The entry is pending with this consumer, which exists, and with no other. */
+  /** Makes an entry pending for this consumer, which must exist, and removes it from any other. */
   deliver(id: StreamId, delivery: Delivery): void {
     const former = this.pending.get(id)?.consumer;
     if (former !== undefined && former !== delivery.consumer)

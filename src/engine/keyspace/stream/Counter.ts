@@ -1,6 +1,7 @@
 /**
- * A stream's counters are signed integers of 64 bits that clients may set to anything: entries added and read,
- * deliveries. One is a number, or its digits where a double does not hold it; so equal counters are `===`.
+ * A stream counter, such as entries added, entries read or deliveries. Clients may set it to any
+ * signed 64-bit integer. It is a number, or a decimal string if a double cannot hold it, so equal
+ * counters compare with `===`.
  */
 export type Counter = number | string;
 

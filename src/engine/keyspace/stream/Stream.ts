@@ -1,8 +1,9 @@
 /**
- * A stream: entries in the order of their IDs, node by node as Redis packs them, and its consumer groups.
+ * A stream: its entries in ID order, in nodes that match Redis's listpacks, and its consumer
+ * groups.
  *
- * A copy shares nodes and groups until one side changes them.
- * Source: redis 7.0.15, t_stream.c, streamAppendItem, streamIteratorGetID, streamDeleteItem. Rules XS3, XS4.
+ * Copies share nodes and groups until one side modifies them. Source: redis 7.0.15, t_stream.c,
+ * streamAppendItem, streamIteratorGetID, streamDeleteItem. Rules XS3, XS4.
  */
 import type { Collection } from '../Collection.ts';
 import { OrderedMap } from '../OrderedMap.ts';
@@ -25,11 +26,14 @@ export interface StreamEntry {
   readonly pairs: Pairs;
 }
 
-/** STREAM_LISTPACK_MAX_SIZE: no node is longer, and so no entry. */
+/** STREAM_LISTPACK_MAX_SIZE: the maximum size of a node, and therefore of an entry. */
 export const NODE_BYTES_MAX = 2 ** 30;
 /** STREAM_LISTPACK_MAX_PRE_ALLOCATE. */
 const ROOM_IN_ADVANCE = 4096;
-/** The object, struct stream and an empty tree, as allocated; and what the tree takes for a node. */
+/**
+ * Allocated size of the object, struct stream and an empty tree; and the tree's overhead for each
+ * node.
+ */
 const HEADER_BYTES = 16 + 80 + 32 + 8;
 const TREE_BYTES = 40;
 
@@ -39,16 +43,16 @@ type VisitEntry = (node: StreamNode, at: number) => boolean;
 export class Stream implements Collection {
   readonly type = 'stream';
   readonly encoding = 'stream';
-  /** Entries that are not deleted. */
+  /** Number of entries that are not deleted. */
   size = 0;
-  /** The greatest ID that it ever gave; the entry may be gone. */
+  /** The greatest ID ever assigned. That entry may have been deleted. */
   lastId = ID_MIN;
-  /** 0-0 while it is empty. */
+  /** ID of the first entry, or 0-0 while the stream is empty. */
   firstId = ID_MIN;
   /** The greatest ID that XDEL has deleted. */
   maxDeletedId = ID_MIN;
   entriesAdded: Counter = 0;
-  /** By their first ID. To look at only, as are the groups. */
+  /** Nodes by their first ID. Callers must not modify this map or `groups`. */
   nodes = new OrderedMap<StreamNode>();
   groups = new OrderedMap<ConsumerGroup>();
   memoryBytes = HEADER_BYTES;
@@ -61,16 +65,16 @@ export class Stream implements Collection {
     return this.savedBytes(false);
   }
 
-  /** What an RDB file holds between its nodes and its groups. */
+  /** The counters that an RDB file stores between the nodes and the groups. */
   rdbCounters(): string {
     const ids = rdbId(this.lastId) + rdbId(this.firstId) + rdbId(this.maxDeletedId);
     return rdbLength(this.size) + ids + rdbWideLength(this.entriesAdded);
   }
 
   /**
-   * @param id above `lastId`
-   * @param pairs becomes the stream's
-   * @param textBytes their length together
+   * @param id must be greater than `lastId`
+   * @param pairs the stream takes ownership of this array
+   * @param textBytes the total length of the pairs
    */
   streamAppendItem(id: StreamId, pairs: string[], textBytes: number, limits: NodeLimits): void {
     const { lastKey } = this.nodes;
@@ -112,7 +116,11 @@ export class Stream implements Collection {
     return this.range(ID_MIN, ID_MAX, 1, edge === 'last')[0]?.id;
   }
 
-  /** Marks an entry as deleted; a node goes with its last one. @returns whether it was there */
+  /**
+   * Marks an entry as deleted. A node is removed with its last entry.
+   *
+   * @returns whether the entry existed
+   */
   streamDeleteItem(id: StreamId): boolean {
     const places: (readonly [StreamNode, number])[] = [];
     this.walk(id, id, (node, at) => places.push([node, at]) < 1);
@@ -123,7 +131,9 @@ export class Stream implements Collection {
     return true;
   }
 
-  /** It replaces one with the same first ID, which can only hold deleted entries. */
+  /**
+   * Adds a node. It replaces any node with the same first ID, which can hold only deleted entries.
+   */
   addNode(node: StreamNode): void {
     this.removeNode(node.masterId);
     this.nodes.set(node.masterId, node);
@@ -143,7 +153,7 @@ export class Stream implements Collection {
     return outcome;
   }
 
-  /** Adds a group whose name is free. */
+  /** Adds a group. Its name must be unused. */
   addGroup(name: string, group: ConsumerGroup): void {
     this.groups.set(name, group);
     this.memoryBytes += group.memoryBytes;
@@ -153,7 +163,7 @@ export class Stream implements Collection {
     this.memoryBytes -= this.groups.delete(name)?.memoryBytes ?? 0;
   }
 
-  /** Changes a group that is there. */
+  /** Modifies an existing group. */
   changeGroup<T>(name: string, change: (group: ConsumerGroup) => T): T {
     const group = this.groups.editable(name);
     const before = group.memoryBytes;
@@ -169,7 +179,9 @@ export class Stream implements Collection {
     return twin;
   }
 
-  /** As COPY makes it or a file gives it: without the room that the last node has taken in advance. */
+  /**
+   * Copies the stream as COPY or loading a file would, without the last node's preallocated space.
+   */
   streamDup(): Stream {
     const twin = this.copy();
     const { lastKey } = twin.nodes;
@@ -182,7 +194,10 @@ export class Stream implements Collection {
     this.memoryBytes += sign * (roomBytes + TREE_BYTES);
   }
 
-  /** A node is looked through from its start: after XSETID its deleted entries may be above those that follow. */
+  /**
+   * Scans each node from its start, because after XSETID deleted entries may have greater IDs than
+   * later ones.
+   */
   private walk(start: StreamId, end: StreamId, visit: VisitEntry): void {
     this.nodes.each((node) => {
       const { ids } = node;
@@ -224,7 +239,10 @@ export class Stream implements Collection {
   }
 }
 
-/** Deleted entries count, and of the new one only its texts. */
+/**
+ * Whether a new entry fits in the last node. Deleted entries count, and only the new entry's
+ * strings do.
+ */
 function fits(tail: StreamNode, textBytes: number, { bytes, entries }: NodeLimits): boolean {
   if (tail.bytes + textBytes >= Math.min(bytes || Infinity, NODE_BYTES_MAX)) return false;
   return entries === 0 || tail.ids.length < entries;

@@ -1,10 +1,10 @@
 /**
- * One listpack of a stream: some entries in a row, deleted ones among them.
+ * One listpack of a stream: consecutive entries, including deleted ones.
  *
- * It is kept unpacked and knows how long it would be. Packed, it begins with its counts and the fields of its first
- * entry; each entry then has flags, its ID as a distance from the first, its fields unless they are those, its values,
- * and the number of these elements.
- * Source: redis 7.0.15, t_stream.c, streamAppendItem, streamValidateListpackIntegrity. Rules XS3, XS4.
+ * It is stored decoded but tracks its encoded size. The encoding starts with the counts and the
+ * first entry's fields. Each entry then has flags, its ID as a delta from the first, its fields
+ * (unless they match the first entry's), its values, and the number of these elements. Source:
+ * redis 7.0.15, t_stream.c, streamAppendItem, streamValidateListpackIntegrity. Rules XS3, XS4.
  */
 import { isInteger64 } from '../integers.ts';
 import { encodeListpack, LISTPACK_FRAME_BYTES, listpackEntryBytes } from '../listpack.ts';
@@ -19,22 +19,24 @@ const DELETED = 1;
 const SAME_FIELDS = 2;
 
 export class StreamNode {
-  /** Its key in the tree: the ID that it began with. */
+  /** The node's key in the tree: the ID of its original first entry. */
   readonly masterId: StreamId;
   private readonly masterFields: readonly string[];
   ids: StreamId[] = [];
   pairs: Pairs[] = [];
   private flags: number[] = [];
-  /** Entries that are not deleted. */
+  /** Number of entries that are not deleted. */
   live = 0;
-  /** Bytes of the listpack, but for its two counts. */
+  /** Size of the listpack, excluding its two counts. */
   private bodyBytes: number;
-  /** Bytes that the allocator holds for it. */
+  /** Memory allocated for the listpack. */
   roomBytes: number;
-  /** Bytes in a compressed RDB file; -1 = to be counted anew. Not state. */
+  /**
+   * Cached size in a compressed RDB file, or -1 if it must be recomputed. Not part of the state.
+   */
   #savedBytes = -1;
 
-  /** @param roomBytes taken in advance */
+  /** @param roomBytes the preallocated size */
   constructor(masterId: StreamId, masterFields: readonly string[], roomBytes: number) {
     this.masterId = masterId;
     this.masterFields = masterFields;
@@ -42,7 +44,7 @@ export class StreamNode {
     this.roomBytes = allocated(roomBytes);
   }
 
-  /** The node whose listpack has these elements; null when they are none's. */
+  /** Builds a node from listpack elements, or returns null if they are invalid. */
   static of(masterId: StreamId, elements: readonly string[]): StreamNode | null {
     const [live, deleted, width] = [0, 1, 2].map((at) => countAt(elements, at));
     const end = 3 + (width as number);
@@ -65,12 +67,12 @@ export class StreamNode {
     return ((this.flags[at] as number) & DELETED) !== 0;
   }
 
-  /** @param pairs becomes the node's */
+  /** @param pairs the node takes ownership of this array */
   append(id: StreamId, pairs: string[]): void {
     const fields = this.masterFields;
     const isSame =
       pairs.length === 2 * fields.length && fields.every((field, at) => field === pairs[2 * at]);
-    // A million entries share the names of their fields.
+    // Share the field name strings, because there may be a million entries.
     if (isSame) for (let at = 0; at < fields.length; at++) pairs[2 * at] = fields[at] as string;
     this.add(id, pairs, isSame ? SAME_FIELDS : 0);
   }
@@ -93,7 +95,7 @@ export class StreamNode {
     return encodeListpack(elements);
   }
 
-  /** Bytes of its listpack in an RDB file. */
+  /** Size of the node's listpack in an RDB file. */
   rdbBytes(isCompressed: boolean): number {
     if (!isCompressed) return rdbBlobBytes(this.bytes);
     if (this.#savedBytes < 0) this.#savedBytes = rdbStringBytes(this.listpack(), true);
@@ -146,7 +148,11 @@ export class StreamNode {
     elements.push(String(elements.length - from));
   }
 
-  /** Adds the entry that begins at `from`. @returns where the next begins; -1 = it is none */
+  /**
+   * Adds the entry that starts at `from`.
+   *
+   * @returns the index of the next entry, or -1 if this one is invalid
+   */
   private takeEntry(elements: readonly string[], from: number): number {
     const flags = countAt(elements, from);
     const [ms = '', seq = ''] = elements.slice(from + 1, from + 3);
@@ -173,7 +179,9 @@ function bytesOf(elements: readonly string[]): number {
   return bytes;
 }
 
-/** NaN, which equals nothing, where there is no such element or it counts nothing. */
+/**
+ * The count at an index, or NaN (which equals nothing) if the element is missing or not a count.
+ */
 function countAt(elements: readonly string[], at: number): number {
   const text = elements[at] ?? '';
   return isInteger64(text) && !text.startsWith('-') ? Number(text) : NaN;

@@ -1,8 +1,8 @@
 /**
- * How many entries a group has read, and how many it has yet to. Nobody counts them: they follow from the stream's
- * counters, unless XDEL has left a gap in what matters.
+ * Computes how many entries a group has read, and its lag. Both are derived from the stream's
+ * counters, unless XDEL has left a gap in the relevant range.
  *
- * Source: redis 7.0.15, t_stream.c; the functions have their names from there. Rule XS13.
+ * Source: redis 7.0.15, t_stream.c, whose function names are kept. Rule XS13.
  */
 import { UNKNOWN_READ, type ConsumerGroup } from './ConsumerGroup.ts';
 import { minus, plus, type Counter } from './Counter.ts';
@@ -26,7 +26,7 @@ export function streamEstimateDistanceFromFirstEverEntry(stream: Stream, id: Str
   return plus(entriesAdded, (id === firstId ? 1 : 0) - size);
 }
 
-/** The group has read on to this entry. */
+/** Advances a group's read position to this entry. */
 export function advanceGroup(stream: Stream, group: ConsumerGroup, id: StreamId): void {
   if (group.entriesRead !== UNKNOWN_READ && !streamRangeHasTombstones(stream, id))
     group.entriesRead = plus(group.entriesRead, 1);
@@ -35,7 +35,7 @@ export function advanceGroup(stream: Stream, group: ConsumerGroup, id: StreamId)
   group.lastId = id;
 }
 
-/** Entries that wait for the group; null = unknown. */
+/** Number of entries that the group has not read yet, or null if unknown. */
 export function lagOf(stream: Stream, { entriesRead, lastId }: ConsumerGroup): Counter | null {
   if (stream.entriesAdded === 0) return 0;
   const isCounted = entriesRead !== UNKNOWN_READ && !streamRangeHasTombstones(stream, lastId);

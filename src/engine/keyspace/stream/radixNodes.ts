@@ -1,6 +1,7 @@
 /**
- * How many nodes Redis's radix tree has for some IDs. Keys of one length always make the same tree, in whatever order
- * they came and went: a leaf for each, a node wherever they part, and one for each run of bytes between these.
+ * Counts the nodes of Redis's radix tree for a set of IDs. Keys of equal length always produce the
+ * same tree, regardless of insertion and deletion order: a leaf for each key, a node at each fork,
+ * and a node for each run of bytes in between.
  *
  * Source: redis 7.0.15, rax.c, raxGenericInsert, raxRemove. Rule XS5.
  */
@@ -12,7 +13,7 @@ export function radixNodes(ids: OrderedMap<unknown>): number {
   let nodes = ids.size;
   /** Depths of the forks above the latest leaf. */
   const forks: number[] = [];
-  /** Counts what lies between the latest leaf and its fork at `depth`; -1 is above the root. */
+  /** Counts the nodes between the latest leaf and its fork at `depth`; -1 means above the root. */
   const climbTo = (depth: number): void => {
     let below = ID_BYTES;
     while ((forks.at(-1) ?? -1) > depth) {

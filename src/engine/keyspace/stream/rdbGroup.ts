@@ -1,5 +1,6 @@
 /**
- * A consumer group in an RDB file: its place, its pending entries, then each consumer with the IDs that are its own.
+ * A consumer group in an RDB file: its read position, its pending entries, and then each consumer
+ * with its pending IDs.
  *
  * Source: redis 7.0.15, rdb.c, rdbSaveStreamPEL, rdbSaveStreamConsumers, rdbLoadObject. Rule XS16.
  */
@@ -43,10 +44,14 @@ export function groupRdbBytes(group: ConsumerGroup, isCompressed: boolean): numb
   return bytes;
 }
 
-/** Pending entries whose consumers are still to be read. */
+/** Pending entries whose consumers have not been read yet. */
 type Unclaimed = Map<StreamId, Omit<Delivery, 'consumer'>>;
 
-/** Reads what follows a group's place into it. @returns false unless each pending entry has exactly one consumer */
+/**
+ * Reads a group's pending entries and consumers.
+ *
+ * @returns false unless each pending entry has exactly one consumer
+ */
 export function loadDeliveries(reader: RdbReader, group: ConsumerGroup): boolean {
   const unclaimed: Unclaimed = new Map();
   const isRead =
@@ -55,7 +60,11 @@ export function loadDeliveries(reader: RdbReader, group: ConsumerGroup): boolean
   return isRead && unclaimed.size === 0;
 }
 
-/** Reads a count, then so many things. @returns whether all were there */
+/**
+ * Reads a count and then that many items.
+ *
+ * @returns whether all were read
+ */
 export function readEach(reader: RdbReader, readOne: () => boolean): boolean {
   const count = reader.length();
   if (count === null) return false;

@@ -1,13 +1,16 @@
-/** Numbers of all 64 bits in RDB files, as only streams have them. Source: redis 7.0.15, rdb.c, rdbSaveLen. */
+/**
+ * Full 64-bit numbers in RDB files, which only streams use. Source: redis 7.0.15, rdb.c,
+ * rdbSaveLen.
+ */
 import type { RdbReader } from '../RdbReader.ts';
 import { rdbLength } from '../rdbString.ts';
 import type { Counter } from './Counter.ts';
 import { msOf, seqOf, streamId, type Half, type StreamId } from './streamId.ts';
 
-/** Mark of a length of 64 bits. */
+/** Marker of a 64-bit length. */
 const LENGTH_64 = '\x81';
 
-/** Negative ones are written without their sign, as C casts them. */
+/** Encodes a 64-bit length. Negative values are cast to unsigned, as in C. */
 export function rdbWideLength(value: Half | Counter): string {
   if (typeof value === 'number' && value >= 0) return rdbLength(value);
   return LENGTH_64 + streamId(BigInt(value), 0).slice(0, 8);

@@ -1,8 +1,8 @@
 /**
- * A stream in an RDB file: its nodes as listpacks, its counters, its groups.
+ * A stream in an RDB file: its nodes as listpacks, its counters and its groups.
  *
- * Redis 5 and 6 wrote fewer counters; the others are then worked out as far as can be.
- * Source: redis 7.0.15, rdb.c, rdbSaveObject, rdbLoadObject. Rule XS16.
+ * Redis 5 and 6 wrote fewer counters, so the missing ones are derived where possible. Source: redis
+ * 7.0.15, rdb.c, rdbSaveObject, rdbLoadObject. Rule XS16.
  */
 import { decodeListpack } from '../listpack.ts';
 import type { RdbReader } from '../RdbReader.ts';
@@ -30,7 +30,10 @@ export function putStream(out: RdbWriter, stream: Stream, isCompressed: boolean)
   });
 }
 
-/** @param isOld as Redis 5 and 6 wrote it @returns null when the bytes are no stream */
+/**
+ * @param isOld whether the format is that of Redis 5 and 6
+ * @returns null if the bytes are not a valid stream
+ */
 export function loadStream(reader: RdbReader, isOld: boolean): Stream | null {
   const stream = new Stream();
   const isRead =

@@ -1,14 +1,14 @@
 /**
- * The ID of a stream's entry: milliseconds and a sequence number, 64 bits each.
+ * The ID of a stream entry: milliseconds and a sequence number, 64 bits each.
  *
- * It is kept as Redis keys its radix trees: 16 bytes, the highest first. So IDs are compared with `<`, and stand in RDB
- * files as they are.
- * Source: redis 7.0.15, t_stream.c, streamEncodeID, streamIncrID, streamDecrID, streamNextID. Rule XS1.
+ * It is stored as 16 big-endian bytes, like Redis's radix tree keys, so IDs compare with `<` and
+ * are written to RDB files unchanged. Source: redis 7.0.15, t_stream.c, streamEncodeID,
+ * streamIncrID, streamDecrID, streamNextID. Rule XS1.
  */
 
 export type StreamId = string;
 
-/** One half of an ID: a number wherever a double holds it exactly. Never kept in state. */
+/** One half of an ID. It is a number if a double holds it exactly. Never stored in the state. */
 export type Half = number | bigint;
 
 export const ID_BYTES = 16;
@@ -17,13 +17,13 @@ export const ID_MIN: StreamId = '\0'.repeat(ID_BYTES);
 export const ID_MAX: StreamId = '\xff'.repeat(ID_BYTES);
 
 const WORD = 2 ** 32;
-/** With an upper word below this, a half is below 2^53. */
+/** A half is below 2^53 if its upper 32 bits are below this. */
 const SAFE_UPPER_WORD = 2 ** 21;
 
 const view = new DataView(new ArrayBuffer(ID_BYTES));
 const bytes = new Uint8Array(view.buffer);
 
-/** Halves beyond 64 bits wrap around. */
+/** Builds an ID. Halves beyond 64 bits wrap around. */
 export function streamId(ms: Half, seq: Half): StreamId {
   putHalf(0, ms);
   putHalf(8, seq);
@@ -55,30 +55,30 @@ export function seqOf(id: StreamId): Half {
   return halfAt(id, 8);
 }
 
-/** As clients see it: `1526919030474-55`. */
+/** Formats an ID as clients see it: `1526919030474-55`. */
 export function idText(id: StreamId): string {
   return `${msOf(id)}-${seqOf(id)}`;
 }
 
-/** The next ID; after the greatest comes 0-0. */
+/** The next ID. The greatest ID wraps around to 0-0. */
 export function streamIncrID(id: StreamId): StreamId {
   const seq = seqOf(id);
   if (typeof seq === 'number') return streamId(msOf(id), seq + 1);
   return seq === HALF_MAX ? streamId(BigInt(msOf(id)) + 1n, 0) : streamId(msOf(id), seq + 1n);
 }
 
-/** The ID before; before 0-0 comes the greatest. */
+/** The previous ID. 0-0 wraps around to the greatest ID. */
 export function streamDecrID(id: StreamId): StreamId {
   const seq = BigInt(seqOf(id));
   return streamId(BigInt(msOf(id)) - (seq === 0n ? 1n : 0n), seq - 1n);
 }
 
-/** The ID of an entry that comes now: it never goes back, whatever the clock does. */
+/** The ID for a new entry. IDs always increase, even if the clock goes back. */
 export function streamNextID(last: StreamId, nowMs: number): StreamId {
   return nowMs > msOf(last) ? streamId(nowMs, 0) : streamIncrID(last);
 }
 
-/** `half - base` as a signed integer of 64 bits, in digits. */
+/** `half - base` as a signed 64-bit integer, in decimal. */
 export function halfDistance(half: Half, base: Half): string {
   if (typeof half === 'number' && typeof base === 'number') return String(half - base);
   return String(BigInt.asIntN(64, BigInt(half) - BigInt(base)));

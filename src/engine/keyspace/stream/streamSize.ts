@@ -1,4 +1,4 @@
-/** What Redis reckons a stream takes: to keep, and to free. Rule XS18. */
+/** Redis's estimates of a stream's memory usage and of the effort to free it. Rule XS18. */
 import type { OrderedMap } from '../OrderedMap.ts';
 import { radixNodes } from './radixNodes.ts';
 import type { Stream } from './Stream.ts';
@@ -9,7 +9,7 @@ const STREAM_BYTES = 16 + 80;
 const GROUP_BYTES = 40;
 const CONSUMER_BYTES = 24;
 const PENDING_BYTES = 24;
-/** sizeof(raxNode), and 30 words that Redis guesses for what it holds. */
+/** sizeof(raxNode), plus the 30 machine words that Redis assumes for its content. */
 const RADIX_NODE_BYTES = 4 + 30 * 8;
 
 function streamRadixTreeMemoryUsage(ids: OrderedMap<unknown>): number {
@@ -19,7 +19,7 @@ function streamRadixTreeMemoryUsage(ids: OrderedMap<unknown>): number {
 /**
  * MEMORY USAGE of the value, without its key. Source: redis 7.0.15, object.c, objectComputeSize.
  *
- * @param samples nodes to look at, the first ones; Infinity = all
+ * @param samples the number of leading nodes to sample; Infinity for all
  */
 export function streamComputeSize({ nodes, groups }: Stream, samples: number): number {
   const sampled = nodes.list(({ roomBytes }) => roomBytes, samples);
@@ -37,7 +37,10 @@ export function streamComputeSize({ nodes, groups }: Stream, samples: number): n
   return STREAM_BYTES + streamRadixTreeMemoryUsage(nodes) + bytes;
 }
 
-/** Allocations to give back, as if all groups were like the first. Source: lazyfree.c, lazyfreeGetFreeEffort. */
+/**
+ * Number of allocations to free, assuming that all groups are like the first. Source: lazyfree.c,
+ * lazyfreeGetFreeEffort.
+ */
 export function streamFreeEffort({ nodes, groups }: Stream): number {
   const [pending = 0] = groups.list((group) => group.pending.size, 1);
   return radixNodes(nodes) + groups.size * (1 + pending);

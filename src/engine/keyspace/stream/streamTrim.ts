@@ -1,5 +1,6 @@
 /**
- * Removing a stream's oldest entries: whole nodes, then, if it is to be exact, entries of the first that stays.
+ * Removes a stream's oldest entries: whole nodes first and then, for an exact trim, entries of the
+ * first remaining node.
  *
  * Source: redis 7.0.15, t_stream.c, streamTrim. Rule XS6.
  */
@@ -12,7 +13,7 @@ export interface Trim {
   readonly bound: number | StreamId;
   /** `~`: whole nodes only. */
   readonly isApproximate: boolean;
-  /** Entries to remove at most; 0 = any number. */
+  /** Maximum number of entries to remove, or 0 for no limit. */
   readonly limit: number;
 }
 
@@ -37,7 +38,10 @@ export function streamTrim(stream: Stream, { bound, isApproximate, limit }: Trim
   return before - stream.size;
 }
 
-/** Marks its first entries as deleted: `count` at most, and only those `below` an ID if there is one. */
+/**
+ * Marks up to `count` leading entries as deleted, and only those before the ID `below` if it is
+ * given.
+ */
 function trimNode(node: StreamNode, count: number, below: StreamId | null): void {
   const liveAfter = node.live - count;
   for (let at = 0; at < node.ids.length && node.live > liveAfter; at++) {
