@@ -1,4 +1,4 @@
-/** Rooms of the connection and segment tables: taking, freeing, growing. No behaviour. */
+/** Row allocation for the connection and segment tables: taking, freeing and growing. */
 import {
   ConnState,
   NONE,
@@ -11,7 +11,10 @@ import {
 
 type Column = Int32Array | Float64Array;
 
-/** A free row, cleared; its generation tells events of former tenants apart. */
+/**
+ * Takes a free, cleared row. Its generation distinguishes it from events of the row's earlier
+ * connections.
+ */
 export function takeConnection(net: Network, nowUs: number): number {
   let conn = net.freeHead;
   if (conn === NONE) {

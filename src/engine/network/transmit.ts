@@ -1,12 +1,12 @@
 /**
- * How a written segment gets across: Nagle, the wire, black holes and the kernel's retransmissions.
+ * Transmits written segments: Nagle's algorithm, latency, dropped packets and the kernel's
+ * retransmissions.
  *
- * Acknowledgements are computed, not sent: `ackDueUs` of a direction is the moment at which its sender
- * knows that everything arrived. Linux delays an acknowledgement by up to 40 ms on a connection in
- * "pingpong" mode (the receiver usually answers at once), unless it sends data first; a delayed
- * acknowledgement that had to go out alone ends that mode. Redis's outgoing bus links do not set
- * TCP_NODELAY, so a second packet waits for the first one's acknowledgement: the 40 ms step of
- * rules NT3 and NT4 of SPEC.md.
+ * ACKs are computed rather than sent: a direction's `ackDueUs` is when its sender will know that
+ * everything arrived. In "pingpong" mode (the receiver usually replies immediately), Linux delays
+ * an ACK by up to 40 ms unless it sends data first. A delayed ACK that has to be sent alone ends
+ * that mode. Redis's outbound bus links do not set TCP_NODELAY, so a second packet waits for the
+ * ACK of the first. This causes the 40 ms step of rules NT3 and NT4 in SPEC.md.
  */
 import { isOutside } from '../../protocol/deployment.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -32,10 +32,12 @@ import { appendSegment, freeSegment, takeSegment } from './table.ts';
 
 /** Linux's delayed-acknowledgement time (TCP_DELACK_MIN = HZ/25). */
 export const DELAYED_ACK_US = 40_000;
-/** Segments that leave before the first of them is acknowledged (TCP_INIT_CWND). */
+/** Number of segments that may be sent before the first is acknowledged (TCP_INIT_CWND). */
 const WINDOW_SEGMENTS = 10;
 
-/** Whether another write is taken now; otherwise the socket is told when there is room. */
+/**
+ * Whether the socket accepts another write now. If not, it gets an event when it is writable again.
+ */
 export function canSend(net: Network, socket: number): boolean {
   const { words } = net;
   const row = socket * SOCKET_WORDS;
@@ -45,9 +47,10 @@ export function canSend(net: Network, socket: number): boolean {
 }
 
 /**
- * Writes one segment. Ask `canSend` first: a write is taken whole.
+ * Writes one segment. Call `canSend` first, because a write is always accepted in full.
  *
- * @param atUs moment of the write, not before `world.nowUs` (the process may be ahead by its CPU time)
+ * @param atUs the time of the write, at least `world.nowUs` (the process may be ahead by its CPU
+ *   time)
  */
 export function send(
   world: World,
@@ -69,7 +72,10 @@ export function send(
   else launch(world, socket, seg, atUs);
 }
 
-/** The second asked for last: a division less for each segment. Scratch, never state. */
+/**
+ * Cache of the last computed second, which saves a division for each segment. Not part of the
+ * state.
+ */
 let second = 0;
 let secondEndsUs = 0;
 
@@ -81,7 +87,7 @@ export function secondOf(us: number): number {
   return second;
 }
 
-/** Segments of this virtual second and of the one before it, for displays. */
+/** Counts the segments of the current and the previous virtual second, for display. */
 function countSent(words: Int32Array, row: number, atUs: number): void {
   const now = secondOf(atUs);
   const former = words[row + Word.sentSecond] as number;
@@ -94,7 +100,7 @@ function countSent(words: Int32Array, row: number, atUs: number): void {
   words[row + Word.sentThisSecond] = (words[row + Word.sentThisSecond] as number) + 1;
 }
 
-/** Data sent the other way carries the acknowledgement of what was received. */
+/** Outgoing data also carries the ACK for the data received so far. */
 function noteSent(world: World, socket: number, atUs: number): void {
   const { words, times } = world.net;
   const at = socket * SOCKET_TIMES;
@@ -110,7 +116,7 @@ function noteSent(world: World, socket: number, atUs: number): void {
   acknowledge(world, peer, atUs + baseLatencyUs(world, socket));
 }
 
-/** The sender of this direction will know at `atUs` that all arrived; held data leaves then. */
+/** Records that this direction's sender gets its ACK at `atUs`. Held data is sent then. */
 function acknowledge(world: World, direction: number, atUs: number): void {
   const { net } = world;
   const { times } = net;
@@ -123,7 +129,10 @@ function acknowledge(world: World, direction: number, atUs: number): void {
   world.wheel.push(at, EventKind.netUnhold, direction, generationOf(net, direction));
 }
 
-/** Waits for an acknowledgement that is on its way; one still unknown releases it when it gets known. */
+/**
+ * Holds a segment until the pending ACK arrives. If the ACK's time is still unknown, the release is
+ * scheduled later.
+ */
 function hold(world: World, socket: number, seg: number): void {
   const { net } = world;
   const isFirst = net.words[socket * SOCKET_WORDS + Word.heldHead] === NONE;
@@ -160,8 +169,9 @@ function launch(world: World, socket: number, seg: number, atUs: number): void {
 }
 
 /**
- * Bytes came for a socket that is closed. To programs outside the reset comes behind what was sent before:
- * they must not lose an error's text. Differs from Redis: inside it takes no time and overtakes.
+ * Replies with a reset to data for a closed socket. For external clients the reset follows the data
+ * sent earlier, so that they do not lose an error message. Differs from Redis: within the
+ * simulation the reset is instant and overtakes that data.
  */
 function answerWithReset(world: World, socket: number): void {
   const { net } = world;
@@ -170,12 +180,12 @@ function answerWithReset(world: World, socket: number): void {
   else sendEnd(world, socket ^ 1, EventKind.netReset, world.nowUs);
 }
 
-/** Nobody has broken anything, and nothing waits to be sent again. */
+/** Whether there are no network faults and no pending retransmissions. */
 function isQuiet({ faults, stalls }: Network): boolean {
   return faults.length === 0 && stalls.size === 0;
 }
 
-/** Bits of a socket on which there is more to do than to read what comes now. */
+/** Bits that mean that a socket has more to handle than the data arriving now. */
 const EVENTFUL =
   SocketBit.listed |
   SocketBit.connected |
@@ -185,7 +195,9 @@ const EVENTFUL =
   SocketBit.acceptPending |
   SocketBit.writable;
 
-/** Whether nothing waits in the socket or on its way: what arrives now can be read at once. */
+/**
+ * Whether nothing is waiting in or for the socket, so that arriving data can be read immediately.
+ */
 export function isClear(net: Network, socket: number): boolean {
   const row = socket * SOCKET_WORDS;
   const bits = net.words[row + Word.bits] as number;
@@ -196,7 +208,10 @@ export function isClear(net: Network, socket: number): boolean {
   );
 }
 
-/** A segment arrives at a socket, unless somebody had a short way for it: the handler of `netArrive` (`assemble.ts`) calls this last. */
+/**
+ * The general path for an arriving segment. The `netArrive` handler (`assemble.ts`) calls it if no
+ * fast path applies.
+ */
 export function onNetArrive(world: World, socket: number, generation: number, seg: number): void {
   const { net } = world;
   const { words } = net;
@@ -217,7 +232,7 @@ export function onNetArrive(world: World, socket: number, generation: number, se
   raise(world, peer, 0);
 }
 
-/** Whether a segment on a troubled network arrives now; otherwise it waits to be sent again. */
+/** Whether a segment on a faulty network is delivered now. If not, it waits for retransmission. */
 function getsThrough(world: World, socket: number, seg: number): boolean {
   const { net } = world;
   const from = processAt(
@@ -241,8 +256,8 @@ function getsThrough(world: World, socket: number, seg: number): boolean {
 }
 
 /**
- * Whether a direction of which nothing gets acknowledged still sends: until its window is full or its first time-out
- * comes (rule NT14). Nagle's algorithm waits for the first acknowledgement.
+ * Whether a direction that gets no ACKs can still send. It can until its window is full or its
+ * first timeout expires (rule NT14). With Nagle's algorithm it waits for the first ACK.
  */
 function isWithinWindow(net: Network, socket: number): boolean {
   const stalled = net.stalls.get(socket);
@@ -252,7 +267,9 @@ function isWithinWindow(net: Network, socket: number): boolean {
   return !isNagle && stalled.passed < WINDOW_SEGMENTS;
 }
 
-/** An earlier segment is lost: this one waits in the receiver's kernel until that one is there. */
+/**
+ * Whether an earlier segment was lost, so that this one must wait in the receiver's kernel for it.
+ */
 function isBehindLoss(net: Network, socket: number): boolean {
   const stalled = net.stalls.get(socket);
   return stalled !== undefined && stalled.lost.length > 0;
@@ -273,13 +290,13 @@ export function noteReceived(world: World, socket: number, peer: number): void {
   acknowledge(world, socket, ackLeavesUs(now, isDelayed) + baseLatencyUs(world, peer));
 }
 
-/** Whether this end has received something, and sent nothing since. */
+/** Whether this end has received data and sent nothing since. */
 export function isUnanswered({ times }: Network, socket: number): boolean {
   const heardUs = times[socket * SOCKET_TIMES + Time.lastReceivedUs] as number;
   return heardUs >= 0 && (times[socket * SOCKET_TIMES + Time.lastSentUs] as number) < heardUs;
 }
 
-/** When the acknowledgement of what came at this moment leaves, unless data takes it along. */
+/** When the ACK for data received at `atUs` is sent, unless outgoing data carries it first. */
 export function ackLeavesUs(atUs: number, isDelayed: boolean): number {
   return isDelayed ? Math.ceil((atUs + DELAYED_ACK_US) / JIFFY_US) * JIFFY_US : atUs;
 }
@@ -294,7 +311,7 @@ function baseLatencyUs(world: World, socket: number): number {
   return medianDelayUs(net, from.host, peerHost(world, socket));
 }
 
-/** The segment did not get through: it waits, in order, for a retransmission that does. */
+/** Queues a lost segment, in order, for retransmission. */
 function stall(world: World, socket: number, seg: number): void {
   startStall(world, socket).lost.push(seg);
 }
@@ -329,7 +346,8 @@ export function onNetRetransmit(world: World, socket: number, generation: number
   const plane = planeOf(net, socket >> 1);
   if (passesBothWays(world, from.host, toHost, plane)) {
     const last = net.times[socket * SOCKET_TIMES + Time.lastArrivalUs] as number;
-    // Segments that left later and are still on their way must not overtake: they queue up behind the lost ones.
+    // Later segments that are still in flight must not overtake, so they queue behind the lost
+    // ones.
     if (last >= world.nowUs && last > stalled.resumedUs) {
       stalled.resumedUs = last;
       world.wheel.push(last, EventKind.netRetransmit, socket, generation);
@@ -348,7 +366,8 @@ function resume(world: World, socket: number, stalled: Stall): void {
   const generation = generationOf(net, socket);
   if (net.words[(socket ^ 1) * SOCKET_WORDS + Word.process] !== NONE && !isOpen(net, socket ^ 1))
     raise(world, socket, SocketBit.reset);
-  // The reset may have closed this end, too: then the row may already belong to another connection.
+  // The reset may have closed this end too, in which case the row may already belong to another
+  // connection.
   if (generationOf(net, socket) !== generation) {
     for (const seg of stalled.lost) freeSegment(net, seg);
     return;
@@ -365,7 +384,7 @@ export function onNetUnhold(world: World, socket: number, generation: number): v
     releaseHeld(world, socket);
 }
 
-/** Sends everything held, in order; a socket closed meanwhile ends behind it. */
+/** Sends all held segments in order. If the socket was closed meanwhile, its close follows them. */
 export function releaseHeld(world: World, socket: number): void {
   const { net } = world;
   let seg = net.words[socket * SOCKET_WORDS + Word.heldHead] as number;

@@ -1,6 +1,6 @@
 /**
- * Suspicions (PFAIL) that stand, of nodes for whose silence no fault is known. Only their numbers are kept: a site that is
- * cut off suspects everybody else.
+ * The active PFAIL events about nodes whose unresponsiveness no known fault explains. Only the
+ * event numbers are stored, because a partitioned site marks every other node PFAIL.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -9,7 +9,7 @@ import type { BySeq } from './chainOf.ts';
 const NONE = -1;
 
 export class Doubts {
-  /** For each subject, the event of each observer. */
+  /** For each subject, the PFAIL event of each observer. */
   private readonly seqs = new Map<NodeIndex, Float64Array>();
   private readonly nodeCount: number;
   private readonly bySeq: BySeq;
@@ -30,7 +30,7 @@ export class Doubts {
     if (seqs !== undefined) seqs[observer] = NONE;
   }
 
-  /** Those of one subject, oldest first; they are forgotten here. */
+  /** Removes and returns the events about one subject, oldest first. */
   take(subject: NodeIndex): readonly TraceEvent[] {
     const seqs = [...(this.seqs.get(subject)?.sort() ?? [])];
     this.seqs.delete(subject);

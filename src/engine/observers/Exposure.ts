@@ -1,5 +1,5 @@
 import type { ExposedMaster } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
-/** Why one master could not be replaced, with what the sentence about it names. */
+/** Why a master could not be replaced, with the values that the explanation needs. */
 export type Exposure = Omit<ExposedMaster, 'masters'> & { readonly master: NodeIndex };

@@ -1,4 +1,4 @@
-/** What the trace has told of one time that a master was lost. */
+/** The trace events that belong to one failure of a master. */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { num } from './faultScene.ts';
@@ -12,7 +12,7 @@ export interface Attempt {
   started: TraceEvent | null;
   votes: number;
   votesNeeded: number;
-  /** The latest refusal of a vote. */
+  /** The latest denied vote. */
   denial: TraceEvent | null;
 }
 
@@ -21,16 +21,21 @@ export interface FailoverCase {
   readonly master: NodeIndex;
   readonly fault: TraceEvent;
   firstPfail: TraceEvent | null;
-  /** How many of those that found out themselves have each node-timeout, ms. */
+  /**
+   * For each node timeout in ms, how many nodes with that timeout detected the failure themselves.
+   */
   readonly timeoutsMs: Map<number, number>;
-  /** Observers that hold PFAIL or FAIL now. */
+  /** Observers that currently flag the master as PFAIL or FAIL. */
   readonly suspecting: Set<NodeIndex>;
   fail: TraceEvent | null;
   readonly attempts: Attempt[];
   won: TraceEvent | null;
-  /** The winner acted on CLUSTER FAILOVER. */
+  /** Whether the winner acted on CLUSTER FAILOVER. */
   isForced: boolean;
-  /** Last node that accepted the winner, and when all live ones had. */
+  /**
+   * The latest event of a node accepting the winner. `spread` is the event at which all running
+   * nodes had.
+   */
   lastAccepted: TraceEvent | null;
   readonly accepted: Set<NodeIndex>;
   spread: TraceEvent | null;
@@ -58,7 +63,7 @@ export function newCase(master: NodeIndex, fault: TraceEvent): FailoverCase {
   };
 }
 
-/** @param event its `failover.scheduled` */
+/** @param event the attempt's `failover.scheduled` event */
 export function newAttempt(event: TraceEvent): Attempt {
   return {
     candidate: event.node,

@@ -1,6 +1,7 @@
 /**
- * Who runs, who votes, who follows whom and who reaches whom, counted once for a summary. A cluster that has lost a site
- * asks for each of hundreds of masters, and each answer would else go through all pairs of nodes.
+ * A snapshot, computed once for each summary, of which nodes are running, vote, replicate from
+ * which master and can reach each other. After a site failure these questions are asked for
+ * hundreds of masters, and each answer would otherwise scan all pairs of nodes.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -11,18 +12,23 @@ import { clusterAt, everyNode, isAlive, isVoter, masterNodeOf } from '../topolog
 
 export class Roll {
   readonly world: World;
-  /** The nodes that may notice, vote and take over, as far as they run. */
+  /** The running nodes that can detect failures, vote or take over. */
   readonly running: readonly NodeIndex[];
   readonly voters: ReadonlySet<NodeIndex>;
-  /** Of each node; null = it is in no cluster, or has ended. */
+  /** Each node's cluster state, or null if it is not in a cluster or has exited. */
   readonly clusters: readonly (ClusterState | null)[];
-  /** How many of them have each node-timeout, ms. */
+  /** For each node timeout in ms, the number of running nodes that use it. */
   readonly timeoutsMs = new Map<number, number>();
-  /** Those that run and hold somebody for PFAIL or FAIL. */
+  /** Running nodes that flag some node as PFAIL or FAIL. */
   readonly suspicious: readonly NodeIndex[];
-  /** Those that run, by the master that they replicate by their own belief; -1 = none. */
+  /**
+   * Running nodes, grouped by the master that they replicate from in their own view (-1 for none).
+   */
   readonly followers = new Map<NodeIndex, NodeIndex[]>();
-  /** Nodes that every cut treats alike have one side; it is called after the first of them. */
+  /**
+   * Each node's side. Nodes that every partition treats alike share a side, identified by its first
+   * node.
+   */
   private readonly sideOf: readonly NodeIndex[];
   private readonly votersOfSide = new Map<NodeIndex, number>();
   private readonly reached = new Map<NodeIndex, number>();
@@ -49,7 +55,7 @@ export class Roll {
     for (const voter of this.voters) countUp(this.votersOfSide, this.sideOf[voter] as number);
   }
 
-  /** Whether the bus leads both ways between two nodes. */
+  /** Whether the cluster bus works in both directions between two nodes. */
   canTalk(a: NodeIndex, b: NodeIndex): boolean {
     const { world, sideOf, talks } = this;
     const [one, other] = [sideOf[a] as number, sideOf[b] as number];
@@ -63,7 +69,10 @@ export class Roll {
     return isOpen;
   }
 
-  /** Masters with slots that a running node can talk to, itself included, and one of them left out. */
+  /**
+   * Number of masters with slots that a running node can reach, including itself but excluding
+   * `without`.
+   */
   votersSeenBy(from: NodeIndex, without: NodeIndex): number {
     const own = this.sideOf[from] as number;
     let count = this.reached.get(own);
@@ -93,7 +102,8 @@ function sidesOf(world: World): readonly NodeIndex[] {
     const host = hostOf(world, node);
     let key = world.hosts[host]?.isUp === false ? 'down' : '';
     for (const [from, to] of cuts) {
-      // A host on both sides of a cut reaches itself, and not another of its kind.
+      // A host on both sides of a partition reaches itself but no other such host, so it gets its
+      // own side.
       if (from.has(host) && to.has(host)) key += `(${host})`;
       else key += from.has(host) ? 'f' : to.has(host) ? 't' : '-';
     }

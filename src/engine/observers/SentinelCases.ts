@@ -1,10 +1,11 @@
 /**
- * The failovers by Sentinels of a run, read from its trace: one case for each time that a master was lost, or that
- * somebody ordered a failover.
+ * Reads a run's Sentinel failovers from its trace. There is one case for each failure of a master
+ * and each manual failover.
  *
- * A case begins with what makes a watched master silent (kill, pause, power cut, a cut that parts it from most
- * Sentinels), or, where nothing of that kind is known, when most of them find it down. It gathers what Sentinels tell
- * about that master until all of them send clients to its successor.
+ * A case begins with the fault that makes a monitored master unreachable (kill, pause, power
+ * failure, or a partition from most Sentinels). If no such fault is known, it begins when most
+ * Sentinels mark the master as down. It collects the Sentinels' events about that master until all
+ * of them report its successor.
  */
 import { FAULT_BY_TRACE } from '../../protocol/faults/faults.table.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
@@ -22,9 +23,9 @@ export interface SentinelTry {
   elected: TraceEvent | null;
   chosen: TraceEvent | null;
   aborted: TraceEvent | null;
-  /** It was given up, or its Sentinel has ended. */
+  /** Whether the attempt was aborted or its Sentinel has exited. */
   isOver: boolean;
-  /** Sentinels that have joined since: they had no vote. */
+  /** Sentinels that joined after the attempt began and therefore had no vote. */
   readonly newcomers: Set<NodeIndex>;
 }
 
@@ -35,14 +36,14 @@ export interface SentinelCase {
   sdown: TraceEvent | null;
   odown: TraceEvent | null;
   readonly tries: SentinelTry[];
-  /** `+promoted-slave`: the replica has said that it is a master. */
+  /** `+promoted-slave`: the replica has reported the master role. */
   won: TraceEvent | null;
-  /** Replicas that were told to follow the winner, and those that do. */
+  /** Replicas that were told to replicate from the winner, and those that already do. */
   readonly told: Set<NodeIndex>;
   readonly following: Set<NodeIndex>;
   reconfigured: TraceEvent | null;
   readonly switched: Set<NodeIndex>;
-  /** All Sentinels that run have switched. */
+  /** The event at which all running Sentinels had switched. */
   spread: TraceEvent | null;
   recovered: TraceEvent | null;
   returned: TraceEvent | null;
@@ -60,28 +61,32 @@ export function abortOf({ aborted }: SentinelTry): FailoverAbort | null {
 
 export class SentinelCases {
   readonly list: SentinelCase[] = [];
-  /** Name of a master → its case that nobody has won yet. */
+  /** For each master name, its case that has no winner yet. */
   private readonly open = new Map<string, SentinelCase>();
   private readonly down = new Set<NodeIndex>();
   private readonly cuts = new Map<number, TraceEvent>();
   private readonly busy = new Map<NodeIndex, TraceEvent>();
-  /** Full and slow disks: a master that cannot write answers PING with an error, or not at all. */
+  /**
+   * Full and slow disks. A master that cannot write replies to PING with an error, or not at all.
+   */
   private readonly disks = new Map<NodeIndex, TraceEvent>();
-  /** Shards whose clients get no answer, or errors. */
+  /** Shards whose clients get errors or no reply. */
   private readonly failing = new Set<number>();
-  /** Name of a master → the Sentinels that find it down now, with the events that told of it. */
+  /**
+   * For each master name, the Sentinels that currently mark it as down, with their `+sdown` events.
+   */
   private readonly doubts = new Map<string, Map<NodeIndex, TraceEvent>>();
 
   private readonly watched: Map<string, NodeIndex>;
-  /** The present Sentinels: one that joins later has no part in what was before. */
+  /** The Sentinels seen so far. One that joins later plays no part in earlier events. */
   private readonly sentinels: Set<NodeIndex>;
   private readonly shardOf: readonly number[];
   private readonly bySeq: BySeq;
 
   /**
-   * @param watched the node that each name stands for before the first event
-   * @param shardOf of each node; a Sentinel's is negative
-   * @param atStart nodes that there were at the start of the run
+   * @param watched the node behind each master name before the first event
+   * @param shardOf each node's shard, which is negative for a Sentinel
+   * @param atStart the number of nodes at the start of the run
    */
   constructor(
     watched: Map<string, NodeIndex>,
@@ -161,7 +166,9 @@ export class SentinelCases {
       if (!this.down.has(one.master) && !this.isCutOff(one.master)) this.endUnnoticed(one, event);
   }
 
-  /** A Sentinel that ended doubts nobody when it starts again, and goes on with no try. */
+  /**
+   * A Sentinel that exits loses its SDOWN flags and does not resume its attempts after a restart.
+   */
   private forget(event: TraceEvent): void {
     for (const doubts of this.doubts.values()) doubts.delete(event.node);
     for (const one of this.open.values()) {
@@ -170,13 +177,18 @@ export class SentinelCases {
     }
   }
 
-  /** Back before any Sentinel found it down, or when none that did is left. */
+  /**
+   * Ends a case if the master returned before any Sentinel marked it as down, or none still does.
+   */
   private endUnnoticed(one: SentinelCase, event: TraceEvent): void {
     if (one.sdown === null && one.tries.length === 0) this.endReturned(one, event);
     else if (one.sdown !== null) this.endUndoubted(one, event);
   }
 
-  /** A failover that a Sentinel has begun goes on though the master is back. */
+  /**
+   * Ends a case unless the master is still failing or a failover is in progress, which continues
+   * even if the master is back.
+   */
   private endUndoubted(one: SentinelCase, event: TraceEvent): void {
     const isDoubted = (this.doubts.get(one.name)?.size ?? 0) > 0;
     const isTried = one.tries.some(({ isOver }) => !isOver);
@@ -189,7 +201,10 @@ export class SentinelCases {
     this.open.delete(one.name);
   }
 
-  /** A newcomer is told who the master is: for failovers until now it has nothing to learn. */
+  /**
+   * A new Sentinel is configured with the current master, so it counts as switched for all earlier
+   * failovers.
+   */
   private onJoined(node: NodeIndex): void {
     this.sentinels.add(node);
     for (const { switched, tries } of this.list) {
@@ -205,7 +220,7 @@ export class SentinelCases {
     const isAboutMaster = subject === this.watched.get(name) && isMasters(event);
     switch (told) {
       case '+monitor':
-        // A Sentinel that starts again may know an older address.
+        // A restarted Sentinel may have an older address.
         if (!this.watched.has(name)) this.watched.set(name, subject);
         return;
       case '+sdown':
@@ -223,7 +238,7 @@ export class SentinelCases {
     }
   }
 
-  /** One Sentinel alone may be wrong: it counts when most of them say so. */
+  /** A single Sentinel may be wrong, so SDOWN counts only when most of them report it. */
   private onSdown(name: string, event: TraceEvent): void {
     const doubts = this.doubts.get(name) ?? new Map<NodeIndex, TraceEvent>();
     this.doubts.set(name, doubts.set(event.node, event));
@@ -260,7 +275,7 @@ export class SentinelCases {
     });
   }
 
-  /** Notes a Sentinel's step in its own try. */
+  /** Records a step of a Sentinel's own attempt. */
   private onStep(name: string, event: TraceEvent, told: SentinelEvent): void {
     const one = this.list.findLast((each) => each.name === name);
     const attempt = one?.tries.findLast(({ sentinel }) => sentinel === event.node);
@@ -307,7 +322,10 @@ export class SentinelCases {
     if (isDone) one.spread = event;
   }
 
-  /** From now on only the winner takes writes: clients whom the old master served until then never failed. */
+  /**
+   * From now on only the winner accepts writes. Clients that the old master served until now had no
+   * outage.
+   */
   private onDemoted(event: TraceEvent): void {
     for (const one of this.list) {
       const isServed = !this.failing.has(this.shardOf[one.master] ?? -1);
@@ -315,7 +333,10 @@ export class SentinelCases {
     }
   }
 
-  /** Served once more by the master that is being lost: that was not the end of it. */
+  /**
+   * Tracks client recovery. If clients fail again, an earlier recovery through the old master does
+   * not count.
+   */
   private onClients(event: TraceEvent): void {
     if (event.kind === 'client.failing') this.failing.add(num(event, 'shard'));
     else this.failing.delete(num(event, 'shard'));
@@ -364,20 +385,29 @@ export class SentinelCases {
   }
 }
 
-/** Clients that miss a master as soon as it is a replica have not been served by the winner yet. */
+/**
+ * Clients that fail within this time after the old master's demotion have not been served by the
+ * winner yet.
+ */
 const MISSING_US = 5_000_000;
 
 function isSoonAfter(demotion: TraceEvent | null, { atUs }: TraceEvent): boolean {
   return demotion?.kind === 'role.replica' && atUs - demotion.atUs < MISSING_US;
 }
 
-/** Until now the old master alone can have served. */
+/**
+ * Records the chosen replica. Any recovery so far can only have come from the old master, so it is
+ * reset.
+ */
 function onChosen(one: SentinelCase, attempt: SentinelTry, event: TraceEvent): void {
   attempt.chosen = event;
   one.recovered = null;
 }
 
-/** Events about replicas and other Sentinels name the master, too. */
+/**
+ * Whether an event is about the master itself. Events about replicas and other Sentinels also
+ * contain its name.
+ */
 function isMasters({ facts }: TraceEvent): boolean {
   return String(facts['text']).startsWith('master ');
 }
@@ -385,6 +415,6 @@ function isMasters({ facts }: TraceEvent): boolean {
 function noteVote({ tries }: SentinelCase, vote: TraceEvent): void {
   const epoch = num(vote, 'epoch');
   const attempt = tries.findLast(({ sentinel }) => sentinel === num(vote, 'candidate'));
-  // One for an earlier try may be told only now.
+  // A vote for an earlier attempt may be reported late.
   if (attempt?.aborted === null && epoch >= num(attempt.started, 'epoch')) attempt.votes++;
 }

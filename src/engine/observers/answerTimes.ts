@@ -1,8 +1,10 @@
 /**
- * Nodes that run and take each other for failed, because answers take longer than they wait.
+ * Finds running nodes that mark each other as failed because the round-trip time is too long for
+ * their timeout.
  *
- * Whoever waits gives the connection up after half of its time-out, and the answer with it: so half of it decides.
- * Source: redis 7.0.15, cluster.c, clusterCron; sentinel.c, sentinelCheckSubjectivelyDown.
+ * A waiting node drops the connection after half of its timeout, which loses the reply, so half the
+ * timeout is the limit. Source: redis 7.0.15, cluster.c, clusterCron; sentinel.c,
+ * sentinelCheckSubjectivelyDown.
  */
 import type { TrustCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -13,7 +15,7 @@ import { addedLatencyUs } from '../network/faults.ts';
 import { configNumber } from '../server/config.ts';
 import { clusterAt, isAlive, isVoter, everyNode } from '../topology/identity.ts';
 
-/** The cluster's cron looks so often: an answer may be late by as much, ms. */
+/** The period of the cluster cron in ms. A reply may be this much later without being noticed. */
 const CRON_MS = 100;
 
 interface Wait {
@@ -27,9 +29,9 @@ export function trustCauses(
   world: World,
   sentinels: readonly SentinelView[],
 ): readonly StandingCause[] {
-  // A network that answers sooner than anybody can be told to wait for.
+  // The network is faster than any configurable timeout.
   if (world.net.options.latencyUs < CRON_MS * 250 && !isSlowed(world)) return [];
-  // Pairs of nodes are many: they are compared only where one of them could wait in vain.
+  // There are many node pairs, so compare them only if some timeout could be exceeded.
   if (slowestAnswerMs(world) <= shortestWaitMs(world, sentinels) / 2) return [];
   return [...amongNodes(world), ...bySentinels(world, sentinels)];
 }
@@ -38,7 +40,9 @@ function isSlowed({ net }: World): boolean {
   return net.options.sites !== undefined || net.faults.some(({ kind }) => kind === 'slow');
 }
 
-/** No answer takes longer: as if every slow link lay between the same two nodes. */
+/**
+ * An upper bound for the round-trip time, as if every slow link were between the same two nodes.
+ */
 function slowestAnswerMs({ net }: World): number {
   const added = net.faults.reduce(
     (sum, { kind, amount }) => sum + (kind === 'slow' ? amount : 0),
@@ -55,7 +59,7 @@ function shortestWaitMs(world: World, sentinels: readonly SentinelView[]): numbe
   );
 }
 
-/** There and back, by the median. */
+/** The median round-trip time between two nodes. */
 function answerMs(world: World, a: NodeIndex, b: NodeIndex): number {
   const { net, processes } = world;
   const [from, to] = [processes[a]?.host ?? -1, processes[b]?.host ?? -1];
@@ -64,7 +68,9 @@ function answerMs(world: World, a: NodeIndex, b: NodeIndex): number {
   return Math.round((2 * net.options.latencyUs + added) / 1_000);
 }
 
-/** The longest that two nodes wait for each other, ms, without a clock's own half of one. */
+/**
+ * The longest round-trip time between two running nodes, in ms, rounded to two significant digits.
+ */
 export function longestAnswerMs(world: World): number {
   const running = everyNode(world).filter((node) => isAlive(world, node));
   const longest = running.reduce(
@@ -74,7 +80,7 @@ export function longestAnswerMs(world: World): number {
   return Number(longest.toPrecision(2));
 }
 
-/** Members whom most of the masters would wait for in vain. */
+/** Members whose replies would be too late for most masters. */
 function amongNodes(world: World): readonly StandingCause[] {
   const members = everyNode(world).filter(
     (node) => isAlive(world, node) && clusterAt(world, node) !== null,
@@ -95,7 +101,7 @@ function lateness(world: World, from: NodeIndex, to: NodeIndex): Wait | null {
   return answer > timeoutMs / 2 + CRON_MS ? { from, to, answerMs: answer, timeoutMs } : null;
 }
 
-/** Masters that enough Sentinels would find down. */
+/** Masters that enough Sentinels would mark as down. */
 function bySentinels(world: World, views: readonly SentinelView[]): readonly StandingCause[] {
   const names = [...new Set(views.map(({ name }) => name))];
   return names.flatMap((name) => {

@@ -1,5 +1,6 @@
 /**
- * Votes among Sentinels: they travel as a command and its answer, like everything that one Sentinel asks another.
+ * Recognizes Sentinel votes on the wire. Like all queries between Sentinels, they are a command and
+ * its reply.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelAskMasterStateToOtherSentinels.
  */
@@ -8,19 +9,23 @@ import type { World } from '../kernel/World.ts';
 import type { Command } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';
 
-/** Sentinels say this when they only want to know whether others find the master down, too. */
+/**
+ * The candidate that a Sentinel sends when it only asks whether others also consider the master
+ * down.
+ */
 const NOBODY = '*';
 
 /**
- * @param to process that it is sent to
- * @returns undefined = it neither asks for the receiver's vote nor gives it one
+ * @param to the receiving process
+ * @returns undefined if the payload is neither a vote request nor a vote for the receiver
  */
 export function ballotKind(world: World, to: number, payload: unknown): number | undefined {
   if (typeof payload !== 'object' || payload === null) return undefined;
   if ('commands' in payload && (payload.commands as readonly Command[]).some(isRequest))
     return PacketKind.sentinelRequest;
   const { id, currentEpoch } = world.servers[to]?.sentinel ?? {};
-  // A Sentinel that does not vote now answers with its last vote, which may have been for the same one.
+  // A Sentinel that does not vote now replies with its last vote, which may have been for the same
+  // candidate.
   const isYes = (reply: Reply): boolean =>
     Array.isArray(reply) && reply.length === 3 && reply[1] === id && reply[2] === currentEpoch;
   const hasVote = 'replies' in payload && (payload.replies as readonly Reply[]).some(isYes);

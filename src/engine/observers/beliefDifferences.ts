@@ -1,9 +1,9 @@
 /**
- * The beliefs of a large cluster for its frames, without reading a million cells for each.
+ * Computes the node views of a large cluster for each frame without reading a million cells.
  *
- * What was read of a world is kept. A row is read again when its node counts other suspects, acquaintances or links than
- * it did, and else in its turn: while the run plays, a link that is about to connect may show late. A run
- * that stands still is read whole.
+ * Rows are cached for each world. A row is read again when its node's count of failing nodes, known
+ * nodes or links changes, and otherwise round-robin. While the run is playing, a newly connected
+ * link may therefore show late. A paused run is read in full.
  */
 import { differencesIn, packBeliefs } from '../../base/beliefLists.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
@@ -11,14 +11,17 @@ import type { World } from '../kernel/World.ts';
 import { fillBeliefRow } from './beliefs.ts';
 import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
-/** Cells read in their turn for one frame: each row of a thousand nodes comes within two seconds. */
+/**
+ * Number of cells refreshed round-robin in each frame. With a thousand nodes, every row is read
+ * within two seconds.
+ */
 const CELLS_IN_TURN = 10_000;
 
 interface Reading {
   readonly lists: (Uint16Array | null)[];
-  /** `countsOf` each row when it was read. */
+  /** The result of `countsOf` for each row when it was last read. */
   readonly counts: Float64Array;
-  /** The lists that rows have, by checksum: rows that are alike have the same. */
+  /** The rows' lists by checksum. Identical rows share one list. */
   known: Map<number, Uint16Array>;
   nextRow: number;
   packed: Uint16Array | null;
@@ -26,7 +29,7 @@ interface Reading {
 
 const readings = new WeakMap<World, Reading>();
 
-/** @param isWhole every row is read now */
+/** @param isWhole whether to read every row now */
 export function beliefDifferences(world: World, isWhole: boolean): Uint16Array {
   const nodes = nodeCountOf(world);
   const reading = readingOf(world, nodes);
@@ -60,7 +63,7 @@ function readingOf(world: World, nodes: number): Reading {
   return fresh;
 }
 
-/** Above every count of nodes. */
+/** Greater than any node count. */
 const BASE = 2_048;
 
 function countsOf(cluster: ClusterState | null): number {

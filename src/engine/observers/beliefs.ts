@@ -1,4 +1,7 @@
-/** The matrix of beliefs: row = observer, column = subject, as processes. */
+/**
+ * The matrix of each node's view of the others. Rows are observers and columns are subjects, both
+ * as processes.
+ */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_LINKED } from '../../protocol/Frame.ts';
 import { serverAt } from '../kernel/Host.ts';
@@ -9,8 +12,8 @@ import { isEstablished } from '../cluster/resting/Link.ts';
 import { clusterAt, columnAt, nodeCountOf } from '../topology/identity.ts';
 
 /**
- * Fills `cells` (nodeCount² of them). A process that runs nobody's row believes nothing. Where an observer
- * knows several identities of one process, the present one counts.
+ * Fills `cells`, which has nodeCount² entries. A process that is not a running cluster node has an
+ * unknown view. If an observer knows several node IDs of one process, the current one is used.
  */
 export function fillBeliefs(world: World, cells: Beliefs): void {
   const nodes = nodeCountOf(world);
@@ -18,7 +21,11 @@ export function fillBeliefs(world: World, cells: Beliefs): void {
     fillBeliefRow(world, row, cells.subarray(row * nodes, (row + 1) * nodes));
 }
 
-/** Fills a cell for each node. @returns whether the process believes anything */
+/**
+ * Fills one observer's cell for each node.
+ *
+ * @returns whether the process has a cluster view
+ */
 export function fillBeliefRow(world: World, row: number, cells: Beliefs): boolean {
   cells.fill(Belief.unknown);
   const cluster = clusterAt(world, row);

@@ -1,4 +1,4 @@
-/** How much the nodes of a cluster have talked among themselves, by the counters that CLUSTER INFO shows. */
+/** The volume of cluster bus traffic, from the counters that CLUSTER INFO shows. */
 import type { BusTraffic } from '../../protocol/Summary.ts';
 import { gossipEntriesWanted } from '../cluster/gossip.ts';
 import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageType } from '../cluster/message.ts';

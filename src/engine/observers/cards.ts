@@ -1,4 +1,4 @@
-/** Names of nodes and shards. */
+/** Summaries of nodes and shards, with their names. */
 import type { NodeCard, ShardCard } from '../../protocol/Summary.ts';
 import { nodeId } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
@@ -19,7 +19,7 @@ export function nodeCards(world: World): readonly NodeCard[] {
   });
 }
 
-/** Shards as they were at the start; a node without a shard of its own stands for itself. */
+/** The shards as they were at the start. A node without a shard forms its own. */
 export function shardCards(world: World): readonly ShardCard[] {
   const nodes: number[][] = [];
   world.shared.processes.forEach(({ shard }, index) => {

@@ -1,10 +1,13 @@
-/** From a fault to the end of what came of it: the milestones, and what led to each by its cause links. */
+/**
+ * The causal chain from a fault to its outcome: the milestones, and the events that led to each of
+ * them.
+ */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
-/** Finds an event of the trace by its number; undefined when it was dropped. */
+/** Finds a trace event by its number. Returns undefined if the event was dropped. */
 export type BySeq = (seq: number) => TraceEvent | undefined;
 
-/** @returns numbers of events, oldest first */
+/** @returns the event numbers, oldest first */
 export function chainOf(
   fault: TraceEvent,
   milestones: readonly (TraceEvent | null | undefined)[],

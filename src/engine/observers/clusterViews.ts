@@ -1,4 +1,7 @@
-/** Questions that an outside observer asks every node with CLUSTER NODES and INFO. Looks, never changes. */
+/**
+ * Read-only queries that match what an external observer would learn from CLUSTER NODES and INFO on
+ * each node.
+ */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { isEstablished } from '../cluster/resting/Link.ts';
@@ -13,21 +16,24 @@ import {
 } from '../cluster/BusTable.ts';
 import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
-/** `cluster_state` of a running node; null when it does not answer (dead or paused). */
+/** A node's `cluster_state`, or null if it is dead or paused. */
 export function clusterStateAt(world: World, node: number): 'ok' | 'fail' | null {
   if (world.processes[node]?.state !== 'running') return null;
   return clusterAt(world, node)?.state ?? null;
 }
 
-/** Process that `node` believes to own a slot; -1 = nobody, or no answer. */
+/**
+ * The process that owns a slot in the view of `node`; -1 if the slot is unassigned or the node is
+ * down.
+ */
 export function ownerSeenBy(world: World, node: number, slot: number): number {
   const column = clusterAt(world, node)?.owner[slot] ?? NOBODY;
   return column === NOBODY ? NOBODY : processOf(world, column);
 }
 
 /**
- * Process that `other` follows as `node` believes; `other` itself when it is taken for a master, -1 = unknown, or
- * `node` does not answer.
+ * The master of `other` in the view of `node`, or `other` itself if it is a master. Returns -1 if
+ * it is unknown or `node` is not running.
  */
 export function masterSeenBy(world: World, node: number, other: number): number {
   const cluster = world.processes[node]?.state === 'running' ? clusterAt(world, node) : null;
@@ -37,12 +43,12 @@ export function masterSeenBy(world: World, node: number, other: number): number 
   return master === NOBODY ? other : processOf(world, master);
 }
 
-/** Nodes that `node` knows, itself included. */
+/** Number of nodes that `node` knows, including itself. */
 export function knownCount(world: World, node: number): number {
   return clusterAt(world, node)?.known.length ?? 0;
 }
 
-/** Every known peer of `node` has a connected outgoing link. */
+/** Whether `node` has an established outbound link to every known peer. */
 export function isFullyLinked(world: World, node: number): boolean {
   const cluster = clusterAt(world, node);
   if (cluster === null) return false;
@@ -53,7 +59,7 @@ export function isFullyLinked(world: World, node: number): boolean {
   });
 }
 
-/** Some peer is PFAIL or FAIL in this node's table. */
+/** Whether this node flags any peer as PFAIL or FAIL. */
 function suspectsAnybody(world: World, node: number): boolean {
   const cluster = clusterAt(world, node);
   if (cluster === null) return false;
@@ -62,7 +68,10 @@ function suspectsAnybody(world: World, node: number): boolean {
   return cluster.known.some((column) => ((world.bus.flags[base + column] as number) & bad) !== 0);
 }
 
-/** All members run, say ok, are linked with everybody, suspect nobody, and every replica follows its master. */
+/**
+ * Whether all members are running, report ok, are fully linked and flag no node as failing, and
+ * every replica is connected to its master.
+ */
 export function isHealthy(world: World): boolean {
   for (let node = 0; node < nodeCountOf(world); node++) {
     if (isSentinel(world.processes[node])) continue;
@@ -74,7 +83,7 @@ export function isHealthy(world: World): boolean {
   return true;
 }
 
-/** A node's table gives every node it knows an epoch of its own. */
+/** Whether every node has a distinct epoch in this node's table. */
 export function seesDistinctEpochs(world: World, node: number): boolean {
   const cluster = clusterAt(world, node);
   if (cluster === null) return false;
@@ -83,7 +92,7 @@ export function seesDistinctEpochs(world: World, node: number): boolean {
   return new Set(epochs).size === epochs.length;
 }
 
-/** Messages of one type that a node has sent. Types as in `MessageType`. */
+/** Number of messages of one `MessageType` that a node has sent. */
 export function messagesSent(world: World, node: number, type: number): number {
   return messagesOf(world.bus, node, type, Traffic.sent);
 }

@@ -1,4 +1,7 @@
-/** Masters of a Cluster whose slots nobody would take over: too few could vote, or no replica would stand. */
+/**
+ * Finds Cluster masters that could not be failed over, because too few masters could vote or no
+ * replica would start an election.
+ */
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { ownBlock } from '../cluster/electionFacts.ts';
 import { quorum } from '../cluster/failure.ts';
@@ -20,9 +23,10 @@ export function exposedInCluster(roll: Roll): readonly Exposure[] {
 }
 
 /**
- * The first that a failover would meet.
+ * The first obstacle that a failover of this master would meet.
  *
- * @param hasOrphans a replica lives whose master does not: if the others can elect it, there is soon one voter more
+ * @param hasOrphans whether a running replica has a dead master; if it can be elected, there will
+ *   soon be one more voter
  */
 function exposureOf(roll: Roll, master: NodeIndex, hasOrphans: boolean): Exposure | null {
   const { world, voters } = roll;
@@ -44,7 +48,7 @@ function facts(master: NodeIndex): Omit<Exposure, 'id'> {
   return { master, ...nobody, have: 0, need: 0, keys: 0, ageUs: NOBODY };
 }
 
-/** None of the replicas would stand; null = one would, or is just getting its copy. */
+/** Why no replica would start an election; null if one would, or is completing its first sync. */
 function unwilling(
   world: World,
   master: NodeIndex,

@@ -1,6 +1,7 @@
 /**
- * Masters that run and could not be replaced if they failed now: the same reasons that keep a failover from happening,
- * found before there is one. What passes by itself within moments is left out.
+ * Finds running masters that could not be replaced if they failed now. It applies the checks that
+ * block a failover before one is needed, and ignores obstacles that are about to resolve
+ * themselves.
  */
 import type { ExposedMaster } from '../../protocol/Summary.ts';
 import { isSentinel } from '../../protocol/deployment.ts';

@@ -1,4 +1,7 @@
-/** Masters that Sentinels watch and could not replace: too few of them are there, or no replica may be promoted. */
+/**
+ * Finds monitored masters that the Sentinels could not replace, because too few Sentinels are
+ * available or no replica can be promoted.
+ */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { SentinelWait } from '../../protocol/Summary.ts';
@@ -26,7 +29,7 @@ export function exposedToSentinels(
   });
 }
 
-/** Every Sentinel is down: whoever is a master is on its own. */
+/** All Sentinels are down, so no master can be failed over. */
 function unwatched(world: World): readonly Exposure[] {
   const all = everyNode(world);
   const node = deadSentinel(world);
@@ -47,7 +50,7 @@ function exposureOf(
   const { view } = best;
   const about = facts(master, view.node, view.name);
   const obstacle = consentMissing(world, there, best);
-  // They get to know each other within seconds while the master answers.
+  // Sentinels discover each other within seconds as long as the master is reachable.
   if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
     return { ...about, ...consentOf(obstacle) };
   const { unfit, isHopeless } = unfitReplicas(world, master, view);

@@ -1,6 +1,6 @@
 /**
- * Real clients do not report their failures, as simulated ones do. For them, the end of a failover is the first write that
- * the new master acknowledged, which the ledger's log has.
+ * Real clients do not report their failures as simulated ones do. For them, a failover ends with
+ * the first write that the new master acknowledged, which is found in the ledger's log.
  */
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,7 +12,7 @@ interface Search {
   foundUs: number | undefined;
 }
 
-/** Each search goes on where the previous summary left it. This cache is no part of any state. */
+/** Each search resumes where the previous summary left it. This cache is not part of the state. */
 const searches = new WeakMap<WriteLog, Map<string, Search>>();
 
 export function withExternalWrite(world: World, failover: FailoverAnatomy): FailoverAnatomy {
@@ -37,7 +37,7 @@ function findWrite(log: WriteLog, failover: FailoverAnatomy, search: Search): nu
       log.history(log.historyOf(serial)).process === winner;
     if (isCandidate && log.has(serial, EntryFlag.acked))
       return Math.max(wonAtUs, log.detail(serial) * 1_000);
-    // A candidate's reply may still be on its way.
+    // The reply to a candidate write may still be in flight.
     if (!isCandidate && search.next >= serial) search.next = serial + 1;
   }
   return undefined;

@@ -1,4 +1,7 @@
-/** One case as the page shows it: moments, the attempt that counts, and the chain of causes. */
+/**
+ * A failover case in the form that the page shows: its timestamps, the decisive attempt and the
+ * causal chain.
+ */
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
 import type { Attempt, FailoverCase } from './FailoverCase.ts';
@@ -9,7 +12,7 @@ import { timeoutOfOthersMs } from './timeoutOfOthers.ts';
 import { shardOf } from '../topology/identity.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
 
-/** Time alone does not end these. */
+/** Obstacles that waiting does not resolve. */
 const IMPOSSIBLE: ReadonlySet<FailoverWait['kind']> = new Set([
   'noMajority',
   'apart',
@@ -77,7 +80,9 @@ function votingMastersOf({ world }: Roll, { fail }: FailoverCase): number {
   return witness?.cluster?.size ?? Math.max(0, 2 * needed - 1);
 }
 
-/** The winner's last attempt (none after TAKEOVER), or of those still running the one that is furthest. */
+/**
+ * The winner's last attempt (none after TAKEOVER), or else the most advanced attempt in progress.
+ */
 function attemptOf({ attempts, won }: FailoverCase): Attempt | undefined {
   if (won?.kind === 'failover.ordered') return undefined;
   if (won !== null) return attempts.findLast(({ candidate }) => candidate === won.node);

@@ -1,9 +1,10 @@
 /**
- * The failovers of a run, read from its trace: one case for each time that a master was lost.
+ * Reads a run's Cluster failovers from its trace, with one case for each failure of a master.
  *
- * A case begins with what makes a master silent (kill, pause, power cut, a cut that leaves it on the smaller side,
- * a command that takes longer than the others wait), or with the first suspicion when its FAIL has no such
- * explanation, and gathers what follows about that master.
+ * A case begins with the fault that makes a master unresponsive: a kill, pause or power failure, a
+ * partition that leaves it in the minority, or a command that outlasts the node timeout. If no such
+ * fault explains a FAIL, it begins with the first PFAIL. It then collects the later events about
+ * that master.
  */
 import { FAULT_BY_TRACE } from '../../protocol/faults/faults.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -28,18 +29,18 @@ export class FailoverCases {
   readonly list: FailoverCase[] = [];
   private readonly scene: FaultScene;
   private readonly doubts: Doubts;
-  /** Nodes that accept a winner. */
+  /** Number of nodes that must accept a winner. */
   private readonly members: number;
-  /** The cases that each node has won, and its attempts with theirs. */
+  /** For each node, the cases that it has won, and its attempts with their cases. */
   private readonly wins = new Map<NodeIndex, FailoverCase[]>();
   private readonly attempts = new Map<NodeIndex, (readonly [FailoverCase, Attempt])[]>();
   private readonly orderedUs = new Map<NodeIndex, number>();
-  /** The case of a master that is not closed yet. */
+  /** The open case of each master. */
   private readonly open = new Map<NodeIndex, FailoverCase>();
 
   /**
    * @param initialMasters nodes that own slots before the first event
-   * @param newcomers nodes that were added to the running cluster: until they start nobody waits for them
+   * @param newcomers nodes added to the running cluster, which are not waited for until they start
    */
   constructor(
     shardOf: readonly number[],
@@ -98,7 +99,7 @@ export class FailoverCases {
     }
   }
 
-  /** The command that keeps a node from everything else at this moment. */
+  /** The command that is blocking a node at this time, if any. */
   commandAt(node: NodeIndex, nowUs: number): string | undefined {
     const command = this.scene.busy.get(node);
     const isOver = command === undefined || command.atUs + num(command, 'lastsUs') <= nowUs;
@@ -153,12 +154,13 @@ export class FailoverCases {
   private onUp(event: TraceEvent): void {
     this.scene.down.delete(event.node);
     this.endUnnoticed(event.node, event);
-    // Its nodes.conf had kept whom it suspects.
+    // PFAIL and FAIL flags survive a restart in nodes.conf, so they end only if the files were
+    // lost.
     if (event.facts['files'] === 'lost')
       for (const master of this.open.keys()) this.endDoubt(master, event);
   }
 
-  /** Masters that the cut parts from the majority are lost from now on. */
+  /** Opens a case for each master that the partition separates from the majority. */
   private onCut(event: TraceEvent): void {
     this.noteLinkFault(event);
     for (const master of this.scene.masters)
@@ -179,7 +181,7 @@ export class FailoverCases {
         this.endUnnoticed(master, event);
   }
 
-  /** Back before anybody suspected it. */
+  /** Closes the case of a master that returned before any node marked it PFAIL. */
   private endUnnoticed(master: NodeIndex, event: TraceEvent): void {
     const one = this.open.get(master);
     if (one === undefined || one.firstPfail !== null || one.fail !== null) return;
@@ -187,7 +189,10 @@ export class FailoverCases {
     this.open.delete(master);
   }
 
-  /** In a transaction the command counts, which was told first. */
+  /**
+   * Records a blocking command. In a transaction, the inner command is traced first and takes
+   * precedence.
+   */
   private onBusy(event: TraceEvent): void {
     const { busy } = this.scene;
     if (busy.get(event.node)?.atUs !== event.atUs) busy.set(event.node, event);
@@ -199,7 +204,7 @@ export class FailoverCases {
       this.open.get(subject) ??
       this.beginByCommand(subject, event) ??
       this.beginByLink(subject, event);
-    // One node's suspicion alone is often a false alarm: it counts when a FAIL comes of it.
+    // A single PFAIL is often a false alarm, so it counts only if it leads to a FAIL.
     if (one === null) return this.doubts.add(subject, event);
     this.noteDoubt(one, event);
   }
@@ -212,7 +217,10 @@ export class FailoverCases {
     one.fail ??= event;
   }
 
-  /** Suspicion is over everywhere before anybody won: the master is back. */
+  /**
+   * Handles a cleared flag. If all nodes clear theirs before an election is won, the master has
+   * returned.
+   */
   private onCleared(event: TraceEvent): void {
     const subject = num(event, 'subject');
     this.doubts.clear(subject, event.node);
@@ -254,7 +262,7 @@ export class FailoverCases {
   }
 
   private attemptOf(candidate: NodeIndex): Attempt | undefined {
-    // It may have stood for another master before, whom nobody has replaced yet.
+    // The candidate may have an earlier attempt for another master that has not been replaced yet.
     return this.attempts
       .get(candidate)
       ?.findLast(([one]) => this.open.get(one.master) === one)?.[1];
@@ -280,7 +288,7 @@ export class FailoverCases {
   }
 
   private onAccepted(event: TraceEvent): void {
-    // Nodes that were joined by hand are masters from here on.
+    // Nodes that were added manually count as masters from here on.
     const winner = num(event, 'to');
     this.setMaster(winner, true);
     for (const one of this.wins.get(winner) ?? []) {
@@ -291,7 +299,7 @@ export class FailoverCases {
     }
   }
 
-  /** Everybody alive has accepted the winner. */
+  /** Records the point at which every running node has accepted the winner. */
   private noteSpread(one: FailoverCase, event: TraceEvent): void {
     if (one.won === null || one.spread !== null) return;
     const { shardOf, down } = this.scene;
@@ -302,7 +310,7 @@ export class FailoverCases {
     if (isSpread) one.spread = one.lastAccepted ?? event;
   }
 
-  /** Served once more by the master that is being lost: that was not the end of it. */
+  /** Clients are failing again, so an earlier recovery through the old master does not count. */
   private onFailing(event: TraceEvent): void {
     const shard = num(event, 'shard');
     for (const one of this.open.values())
@@ -316,14 +324,17 @@ export class FailoverCases {
     }
   }
 
-  /** A suspicion without a fault on the node itself: a link fault may explain it. */
+  /** Opens a case for a PFAIL that no fault on the node explains, if a network fault does. */
   private beginByLink(subject: NodeIndex, suspicion: TraceEvent): FailoverCase | null {
     if (!this.scene.masters.has(subject)) return null;
     const fault = linkFaultBehind(this.scene, subject, suspicion);
     return fault === undefined ? null : (this.reopen(subject, fault) ?? this.begin(subject, fault));
   }
 
-  /** It was healed before anybody had waited long enough, and somebody gives up all the same. */
+  /**
+   * Reopens a case whose fault healed before any timeout expired, because a node marked the master
+   * PFAIL anyway.
+   */
   private reopen(master: NodeIndex, fault: TraceEvent): FailoverCase | null {
     const one = this.list.findLast((each) => each.master === master && each.fault === fault);
     if (one === undefined || one.won !== null) return null;

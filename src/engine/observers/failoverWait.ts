@@ -1,5 +1,5 @@
 /**
- * Tells what keeps a failover from happening, for now or for good: the first true blocker
+ * Determines what is blocking a failover, temporarily or permanently. It reports the first obstacle
  * in the order in which Redis would meet them.
  */
 import { keyCount } from '../persistence/dataset.ts';
@@ -24,17 +24,20 @@ import { troubleOf } from './standingCauses.ts';
 
 const NEVER = -1;
 const NOBODY = -1;
-/** FAIL is told to everybody at once. A node without news after this long, µs, was away, and finds out itself. */
+/**
+ * FAIL is broadcast immediately. A node that has not received it after this many µs missed it and
+ * must detect the failure itself.
+ */
 const HEARING_US = 1_000_000;
 
 export function failoverWait(roll: Roll, one: FailoverCase): FailoverWait {
   const { world } = roll;
-  // Only another member that lives can miss an answer.
+  // Detecting the failure needs at least one other running member.
   if (roll.running.every((node) => node === one.master)) return wait('alone');
   const best = bestCandidate(roll, one.master);
   if (best === null) return wait('noReplica');
   const { candidate, have, need } = best;
-  // Without a cut every replica reaches the same voters.
+  // Without a partition, every replica reaches the same voters.
   if (
     have < need &&
     (world.net.faults.length === 0 || have + heirsSeenBy(roll, candidate, one.master) < need)
@@ -63,19 +66,22 @@ const NOTHING = {
   denier: NOBODY,
 } as const;
 
-/** Running processes that, by their own belief, replicate this master. */
+/** Running processes that replicate from this master in their own view. */
 function candidatesOf({ followers }: Roll, master: NodeIndex): readonly NodeIndex[] {
   return followers.get(master) ?? [];
 }
 
 interface Voters {
   readonly candidate: NodeIndex;
-  /** Masters with slots that it can talk to, and how many must agree. */
+  /**
+   * Number of masters with slots that the candidate can reach, and the number of votes that it
+   * needs.
+   */
   readonly have: number;
   readonly need: number;
 }
 
-/** The replica that can reach the most voters; null = there is none. */
+/** The replica that can reach the most voters, or null if there is no replica. */
 function bestCandidate(roll: Roll, master: NodeIndex): Voters | null {
   const all = candidatesOf(roll, master).map((candidate) => {
     const need = quorum(clusterAt(roll.world, candidate)?.size ?? 1);
@@ -84,7 +90,10 @@ function bestCandidate(roll: Roll, master: NodeIndex): Voters | null {
   return all.toSorted((a, b) => b.have - b.need - (a.have - a.need))[0] ?? null;
 }
 
-/** Other masters that are out and have a replica which can be elected: that one votes, too, as soon as it is. */
+/**
+ * Counts other failed masters that have an electable replica, which will also vote once it is
+ * elected.
+ */
 function heirsSeenBy(roll: Roll, from: NodeIndex, master: NodeIndex): number {
   return [...roll.followers.keys()].filter((other) => {
     if (other === NOBODY || other === master || isAlive(roll.world, other)) return false;
@@ -93,12 +102,18 @@ function heirsSeenBy(roll: Roll, from: NodeIndex, master: NodeIndex): number {
   }).length;
 }
 
-/** Enough masters reach each other to vote, though no replica of this one reaches them. */
+/**
+ * Whether a majority of masters can reach each other, although no replica of this master can reach
+ * them.
+ */
 function hasMajorityElsewhere(roll: Roll, master: NodeIndex, need: number): boolean {
   return [...roll.voters].some((node) => roll.votersSeenBy(node, master) >= need);
 }
 
-/** Running nodes that hold it for PFAIL or FAIL now, since whenever; a dead or frozen one tells nobody of its doubt. */
+/**
+ * Running nodes that currently flag the master as PFAIL or FAIL. Dead and paused nodes are
+ * excluded, because they send no reports.
+ */
 function doubtersOf({ world, suspicious }: Roll, master: NodeIndex): readonly NodeIndex[] {
   const { bus } = world;
   const column = columnAt(world, master);
@@ -108,22 +123,30 @@ function doubtersOf({ world, suspicious }: Roll, master: NodeIndex): readonly No
   );
 }
 
-/** It was suspected and is back; only nodes that no longer run have not taken their doubt back. */
+/**
+ * Whether a master that was marked PFAIL is back, and only nodes that are not running still flag
+ * it.
+ */
 export function isCleared(roll: Roll, { master, firstPfail }: FailoverCase): boolean {
   if (firstPfail === null || !isAlive(roll.world, master)) return false;
   const isHeard = roll.running.every((node) => roll.canTalk(master, node));
   return isHeard && doubtersOf(roll, master).length === 0;
 }
 
-/** No FAIL yet: either nobody suspects, or too few masters say so. */
+/**
+ * The obstacle before FAIL: either no node has marked the master PFAIL, or too few masters have.
+ */
 function detection(roll: Roll, one: FailoverCase, need: number): FailoverWait {
   const doubters = doubtersOf(roll, one.master);
   if (doubters.length === 0) return wait('pfail', { untilUs: firstPfailUs(roll, one.master) });
-  // A node that does not suspect it itself makes nothing of what others report.
+  // A node acts on failure reports only if it has marked the master PFAIL itself.
   return wait('agreement', { have: mostReports(roll, doubters, one.master), need });
 }
 
-/** The most masters that one of these nodes, which suspect the master, knows to do so, itself included. */
+/**
+ * The highest number of masters, including itself, that any of these nodes knows to be flagging the
+ * master.
+ */
 export function mostReports(
   { world, clusters, voters }: Roll,
   nodes: Iterable<NodeIndex>,
@@ -140,7 +163,7 @@ export function mostReports(
   return most;
 }
 
-/** The earliest moment at which some node may have waited long enough for an answer. */
+/** The earliest time at which some node's timeout for the master can expire. */
 function firstPfailUs({ world, running, clusters }: Roll, master: NodeIndex): number {
   let earliest = Infinity;
   const { bus } = world;
@@ -155,7 +178,7 @@ function firstPfailUs({ world, running, clusters }: Roll, master: NodeIndex): nu
   return earliest === Infinity ? NEVER : earliest;
 }
 
-/** FAIL is known somewhere: the candidate that is furthest tells. */
+/** The obstacle after FAIL, taken from the most advanced candidate. */
 function election(roll: Roll, one: FailoverCase): FailoverWait {
   const waits = candidatesOf(roll, one.master).map((node) => candidateWait(roll.world, one, node));
   const order = (a: FailoverWait, b: FailoverWait): number =>
@@ -163,7 +186,7 @@ function election(roll: Roll, one: FailoverCase): FailoverWait {
   return waits.toSorted(order)[0] ?? wait('schedule');
 }
 
-/** Nearest to victory first. */
+/** Orders obstacles so that the candidate closest to winning comes first. */
 function rankOf({ kind, block }: FailoverWait): number {
   if (kind === 'votes') return 0;
   if (kind === 'delay') return 1;
@@ -176,7 +199,8 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
   const cluster = clusterAt(world, candidate);
   if (cluster === null) return wait('schedule', { candidate });
   const block = electionBlock(world, server);
-  // Not having heard of the FAIL is at first a matter of one message; the other reasons stand.
+  // Right after the FAIL, the candidate may simply not have received it yet. Other reasons are real
+  // obstacles.
   const isFresh = world.nowUs - (one.fail?.atUs ?? world.nowUs) < HEARING_US;
   if (block === 'masterNotFail' && isFresh) return wait('schedule', { candidate });
   if (block !== 'none') return wait('blocked', { candidate, block, ...copyOf(world, server) });
@@ -186,7 +210,7 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
   return { ...attemptWait(world, server, cluster, candidate), ...denialOf(denial) };
 }
 
-/** The data that would be left if the replica were elected as it is. */
+/** The data that would remain if the replica were elected in its current state. */
 function copyOf(
   world: World,
   server: ServerState,
@@ -212,7 +236,7 @@ function attemptWait(
   const votes = { candidate, have: authSent ? authCount : 0, need: quorum(size) };
   if (world.nowUs > startsUs + timeoutUs)
     return wait('blocked', { ...votes, block: 'expired', untilUs: startsUs + 2 * timeoutUs });
-  // The delay may be over: votes are asked for at the next cron tick.
+  // Even if the delay is over, votes are requested only at the next cron tick.
   if (!authSent) return wait('delay', { candidate, untilUs: startsUs });
   return wait('votes', { ...votes, untilUs: startsUs + timeoutUs });
 }

@@ -1,36 +1,44 @@
 /**
- * The faults and long commands that are in force, as the trace alone tells; and whom they keep from the
- * others.
+ * The active faults and long-running commands, derived from the trace alone, and the nodes that
+ * they isolate.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export interface FaultScene {
-  /** Shard of each node; negative = it is a Sentinel, and accepts nobody's slots. */
+  /** Each node's shard. It is negative for a Sentinel, which does not track slot owners. */
   readonly shardOf: readonly number[];
-  /** Masters that own slots, however they came by them. */
+  /** Masters that own slots, however they acquired them. */
   readonly masters: Set<NodeIndex>;
   readonly down: Set<NodeIndex>;
-  /** Cuts, slow and lossy links in force, by fault number. */
+  /** Active partitions and slow or lossy links, by fault number. */
   readonly linkFaults: Map<number, TraceEvent>;
-  /** The same with those that have been healed, by event: who suspects somebody may have waited since before that. */
+  /**
+   * All link faults including healed ones, by event number. A PFAIL may result from a wait that
+   * began before the healing.
+   */
   readonly linkHistory: Map<number, TraceEvent>;
   /** Full and slow disks, by node. */
   readonly disks: Map<NodeIndex, TraceEvent>;
-  /** The latest command that kept each node from everything else. */
+  /** The latest command that blocked each node. */
   readonly busy: Map<NodeIndex, TraceEvent>;
-  /** Masters on the two sides of each fault that was asked about; to be emptied when `masters` changes. */
+  /**
+   * Cached number of masters on each side of a fault. It must be cleared when `masters` changes.
+   */
   readonly mastersOfSides: Map<TraceEvent, readonly number[]>;
 }
 
-/** One cut alone keeps it from most masters. */
+/** Whether a single partition separates a master from most masters. */
 export function isCutOff(scene: FaultScene, master: NodeIndex): boolean {
   return isKeptFromMost(scene.linkFaults.values(), master, scene.masters.size, (fault, side) =>
     mastersOn(scene, fault, side),
   );
 }
 
-/** One cut alone keeps a node from more than half of the voters, of whom it may be one. */
+/**
+ * Whether a single partition separates a node from more than half of the voters, which may include
+ * the node itself.
+ */
 export function isApart(
   linkFaults: Iterable<TraceEvent>,
   voters: ReadonlySet<NodeIndex>,
@@ -53,7 +61,9 @@ function isKeptFromMost(
   });
 }
 
-/** The node stands on the side of the fault that has fewer masters (both, when they are even). */
+/**
+ * Whether the node is on the side of the fault with fewer masters (either side, if they are equal).
+ */
 function isLostBy(scene: FaultScene, fault: TraceEvent, subject: NodeIndex): boolean {
   const side = sideOf(fault, subject);
   return side >= 0 && mastersOn(scene, fault, side) * 2 <= scene.masters.size;
@@ -73,12 +83,14 @@ function votersOn(voters: ReadonlySet<NodeIndex>, fault: TraceEvent, side: numbe
   return [...(sidesOf(fault)[side] ?? [])].filter((node) => voters.has(node)).length;
 }
 
-/** 0 = `from`, 1 = `to`, -1 = neither. */
+/** The node's side of a fault: 0 for `from`, 1 for `to`, or -1 for neither. */
 function sideOf(fault: TraceEvent, node: NodeIndex): number {
   return sidesOf(fault).findIndex((side) => side.has(node));
 }
 
-/** Every suspicion asks, and a side may be hundreds of numbers in a text. */
+/**
+ * Cache of parsed sides. Every PFAIL needs them, and a side may be a string of hundreds of numbers.
+ */
 const knownSides = new WeakMap<TraceEvent, readonly ReadonlySet<NodeIndex>[]>();
 
 function sidesOf(fault: TraceEvent): readonly ReadonlySet<NodeIndex>[] {
@@ -92,8 +104,8 @@ function sidesOf(fault: TraceEvent): readonly ReadonlySet<NodeIndex>[] {
 }
 
 /**
- * The fault of the network that a suspicion comes from: the one that the engine names, else the latest that stands and
- * could have led to it.
+ * The network fault behind a PFAIL: the one that the trace cites, or else the latest active fault
+ * that could have caused it.
  */
 export function linkFaultBehind(
   scene: FaultScene,
@@ -107,45 +119,51 @@ export function linkFaultBehind(
   );
 }
 
-/** Answers that are a little late worry nobody: a link is given up after half of the time-out. */
+/**
+ * Whether a fault can cause the PFAIL. A slow link does only if the round trip exceeds half of the
+ * timeout.
+ */
 function isLongEnough(fault: TraceEvent, suspicion: TraceEvent): boolean {
   const thereAndBackMs = (2 * num(fault, 'amount')) / 1_000;
   return fault.kind !== 'fault.slow' || thereAndBackMs > num(suspicion, 'timeoutMs') / 2;
 }
 
-/** The node whose disk keeps it from answering; undefined = it has room and time. */
+/** The slow-disk fault that keeps a node from replying, or undefined if there is none. */
 export function diskBehind({ disks }: FaultScene, subject: NodeIndex): TraceEvent | undefined {
   const disk = disks.get(subject);
   return disk?.kind === 'fault.diskSlow' ? disk : undefined;
 }
 
-/** A slow script is over: now it is known how long its node was busy. */
+/** Records the duration of a slow script, which is known only once it has finished. */
 export function noteFree(busy: Map<NodeIndex, TraceEvent>, { node, atUs }: TraceEvent): void {
   const begun = busy.get(node);
   if (begun !== undefined)
     busy.set(node, { ...begun, facts: { ...begun.facts, lastsUs: atUs - begun.atUs } });
 }
 
-/** The command that kept the node silent when somebody began to suspect it; undefined = none did. */
+/**
+ * The command that was blocking the node during the silence that led to a PFAIL, or undefined if
+ * there was none.
+ */
 export function commandBehind(
   { busy }: FaultScene,
   subject: NodeIndex,
   suspicion: TraceEvent,
 ): TraceEvent | undefined {
   const command = busy.get(subject);
-  // Whoever suspects it a little later has not been answered since.
+  // The PFAIL may come shortly after the command ended, if the observer got no reply in between.
   const silentUs = num(suspicion, 'silentMs') * 1_000;
   const isBehind =
     command !== undefined && command.atUs + num(command, 'lastsUs') > suspicion.atUs - silentUs;
   return isBehind ? command : undefined;
 }
 
-/** Since when a node has been out: a suspicion comes long after the last answer. */
+/** When a node became unresponsive. For a PFAIL, that is well before the event itself. */
 export function sinceUs(event: TraceEvent): number {
   return event.kind === 'node.pfail' ? event.atUs - num(event, 'silentMs') * 1_000 : event.atUs;
 }
 
-/** These silence nobody by themselves, or not at once. */
+/** Faults that do not make a node unresponsive by themselves, or not immediately. */
 export const CREEPING: ReadonlySet<string> = new Set([
   'fault.slow',
   'fault.lossy',
@@ -153,7 +171,9 @@ export const CREEPING: ReadonlySet<string> = new Set([
   'fault.diskSlow',
 ]);
 
-/** Since when a master has been out that was lost by `fault`: of what creeps the first suspicion tells. */
+/**
+ * When `fault` made a master unresponsive. For gradual faults this is derived from the first PFAIL.
+ */
 export function outSinceUs(fault: TraceEvent, firstPfail: TraceEvent | null): number {
   if (firstPfail === null || !CREEPING.has(fault.kind)) return sinceUs(fault);
   return Math.max(fault.atUs, sinceUs(firstPfail));

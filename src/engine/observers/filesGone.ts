@@ -4,8 +4,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, isAlive, everyNode, ownCell } from '../topology/identity.ts';
 
 /**
- * Whether it was somebody else before it started without its nodes.conf, and nobody has taken over who it was: the others
- * go on naming that one as the owner of its slots, or nobody owns any slot any more.
+ * Whether a node restarted without its nodes.conf and its old ID has not been replaced. Either
+ * other nodes still assign slots to the old ID, or no node owns any slot.
  */
 export function hasForgottenItself(world: World, { process, isReplica }: ServerState): boolean {
   const { bus, processes } = world;

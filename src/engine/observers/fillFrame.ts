@@ -1,4 +1,7 @@
-/** One frame of what the page draws; sections that nobody wants are left out. Changes nothing. */
+/**
+ * Builds one frame for the page to draw, omitting sections that were not requested. Has no side
+ * effects.
+ */
 import {
   FEW_NODES_MAX,
   FRAME_VERSION,
@@ -17,7 +20,7 @@ import { fillNodes } from './nodeFields.ts';
 import { packetsInFlight, type PacketList } from './packets.ts';
 import { fillSlotOwners } from '../topology/slotOwners.ts';
 
-/** Facts of the moment that only the host knows. */
+/** Playback state that only the host knows. */
 export interface FrameClock {
   readonly headUs: number;
   readonly pace: number;
@@ -27,7 +30,7 @@ export interface FrameClock {
 
 const NO_PACKETS: PacketList = { count: 0, next: -1, fields: new Float32Array(0) };
 
-/** @param take hands out a buffer of at least that many bytes; it comes back filled */
+/** @param take provides a buffer of at least the given size, which is filled and returned */
 export function fillFrame(
   world: World,
   wants: ViewWants,

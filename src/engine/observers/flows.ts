@@ -1,8 +1,8 @@
 /**
- * Flows: how many segments of a kind went from one end to another in the last full virtual second.
+ * Flows: the number of segments of each kind sent between two ends in the last full virtual second.
  *
- * They change once a second, so the last list of each world is kept. Beside the wire itself nothing is
- * counted twice: a second that is over stays what it was.
+ * They change once a second, so the last list of each world is cached. They come from the network's
+ * own counters, and a finished second never changes.
  */
 import { FlowField, PacketKind } from '../../protocol/Frame.ts';
 import { readSentKey } from '../cluster/resting/Resting.ts';
@@ -12,7 +12,7 @@ import { SocketRole } from '../server/Extension.ts';
 import { endOf, isReplication } from './packets.ts';
 
 const FLOWS_MAX = 2_000;
-/** Beyond this many flows the strongest cannot be told from the rest anyway. */
+/** With more flows than this, the strongest could not be distinguished from the rest. */
 const TOLD_APART_MAX = 20_000;
 
 export interface FlowList {
@@ -26,7 +26,7 @@ const kept = new WeakMap<
   { readonly second: number; readonly isListed: boolean; readonly flows: FlowList }
 >();
 
-/** @param isListed false = only the sum of messages is wanted */
+/** @param isListed if false, only the total number of messages is needed */
 export function flowsOfLastSecond(world: World, isListed: boolean): FlowList {
   const second = Math.floor(world.nowUs / 1_000_000);
   const known = kept.get(world);
@@ -73,7 +73,7 @@ function lastFullSecond(net: Network, socket: number, second: number): number {
     : 0;
 }
 
-/** The kind that a direction mostly carries: its own end tells. */
+/** The kind of packet that a direction mostly carries, derived from its sending socket's role. */
 function kindOf(world: World, socket: number): number {
   const role = world.net.words[socket * SOCKET_WORDS + Word.role];
   if (role === SocketRole.busOut) return PacketKind.ping;

@@ -5,10 +5,15 @@ import type { TracePast } from '../../protocol/TracePast.ts';
 import type { World } from '../kernel/World.ts';
 import { readTrace } from './readTrace.ts';
 
-/** Without Cluster there is no order in the trace: FAILOVER begins with the pause. */
+/**
+ * Collects the events of manual failovers. Without Cluster the trace has no `failover.ordered`
+ * event, so FAILOVER begins with the pause.
+ */
 class HandoverEvents {
   readonly kinds = new Set<TraceKind>(['failover.ordered', ...STEPS]);
-  /** Each list is an order, or where there was none a pause, and the events that follow it. */
+  /**
+   * Each list starts with a failover command, or else a pause, and holds the events that follow it.
+   */
   lists: TraceEvent[][] = [];
 
   take(event: TraceEvent): void {
@@ -22,7 +27,10 @@ class HandoverEvents {
   }
 }
 
-/** A second order to the same replica restarts a manual failover that has neither succeeded nor timed out. */
+/**
+ * A second command to the same replica restarts a manual failover that has neither succeeded nor
+ * timed out.
+ */
 function isRestartedBy([order, ...later]: readonly TraceEvent[], event: TraceEvent): boolean {
   if (order?.kind !== 'failover.ordered' || order.node !== event.node) return false;
   const hasWon =
@@ -43,7 +51,7 @@ const STEPS: ReadonlySet<TraceKind> = new Set([
   'role.replica',
 ]);
 
-/** Oldest first. */
+/** Lists the manual failovers, oldest first. */
 export function listHandovers({ traceSeq }: World, past: TracePast): readonly Handover[] {
   const begin = (): HandoverEvents => new HandoverEvents();
   return readTrace(past, 'handovers', traceSeq, '', begin).lists.flatMap(([first, ...later]) => {
@@ -57,7 +65,7 @@ export function listHandovers({ traceSeq }: World, past: TracePast): readonly Ha
 function clusterHandover(ordered: TraceEvent, later: readonly TraceEvent[]): Handover {
   const how = ordered.facts['how'] as Handover['how'];
   const master = Number(ordered.facts['master']);
-  // A master that still stands still for an earlier order is released before it is paused anew.
+  // A master that is still paused for an earlier failover is released before it is paused again.
   const pause = later.findIndex(({ kind, node }) => kind === 'failover.paused' && node === master);
   const since = pause < 0 ? [] : later.slice(pause);
   const hasStarted = momentOf(later, 'failover.started', ordered.node) <= ordered.atUs + TIMEOUT_US;
@@ -69,13 +77,16 @@ function clusterHandover(ordered: TraceEvent, later: readonly TraceEvent[]): Han
     orderedAtUs: ordered.atUs,
     pausedAtUs: since[0]?.atUs ?? -1,
     startedAtUs: momentOf(inTime, 'failover.started', ordered.node),
-    // A replica that is told TAKEOVER asks nobody for votes.
+    // With TAKEOVER the replica requests no votes.
     wonAtUs: how === 'takeover' ? ordered.atUs : momentOf(inTime, 'failover.won', ordered.node),
     releasedAtUs: momentOf(since, 'failover.released', master),
   };
 }
 
-/** Nobody votes: whoever has it all is promoted by its master. */
+/**
+ * A manual failover without Cluster. There is no vote: the master promotes a replica that has
+ * caught up.
+ */
 function plainHandover(paused: TraceEvent, later: readonly TraceEvent[]): Handover {
   const master = paused.node;
   const promoted = later.find(({ kind, node }) => kind === 'repl.promoted' && node !== master);
@@ -91,7 +102,7 @@ function plainHandover(paused: TraceEvent, later: readonly TraceEvent[]): Handov
   };
 }
 
-/** -1 = it has not come to that. */
+/** The time of a node's first event of this kind, or -1 if there is none. */
 function momentOf(events: readonly TraceEvent[], kind: TraceKind, node: number): number {
   return events.find((event) => event.kind === kind && event.node === node)?.atUs ?? -1;
 }

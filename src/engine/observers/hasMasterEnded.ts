@@ -1,14 +1,17 @@
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { World } from '../kernel/World.ts';
 
-/** Where no fault explains a failover, a restart up to two timeouts and this much before the first suspicion does. */
+/**
+ * If no fault explains a failover, a restart does if it happened within two timeouts plus this
+ * margin before the first PFAIL or SDOWN.
+ */
 const SUSPICION_LAG_MS = 2_000;
 
 /**
- * Whether a master's process was down at any time between the fault of its failover and the promotion. This goes by the
- * lives of the process, so it does not matter what ended one.
+ * Whether a master's process was down at any time between the fault and the promotion. This uses
+ * the process's incarnations, so the reason for the exit does not matter.
  *
- * @param won null = no replica has been promoted yet
+ * @param won null if no replica has been promoted yet
  */
 export function hasMasterEnded(
   world: World,

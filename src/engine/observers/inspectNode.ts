@@ -1,7 +1,8 @@
 /**
- * A node's knowledge, and the answers that it would give, read without asking it: no command, no time, no touch.
+ * Reads a node's state and the replies that it would give, without running a command, using time or
+ * touching keys.
  *
- * A process that does not run answers nothing; of its files it is shown what they hold.
+ * For a process that is not running, only the content of its files is available.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { InspectAnswer, InspectTopic } from '../../protocol/messages.ts';
@@ -56,8 +57,8 @@ export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic):
 }
 
 /**
- * A server whose caches may be refilled without a trace in the real one: CLUSTER NODES orders the
- * dictionary again when that is due.
+ * A shallow copy of a server whose caches can be refilled without affecting the original. CLUSTER
+ * NODES rebuilds a stale dictionary.
  */
 function withoutCaches(server: ServerState): ServerState {
   const { cluster } = server;
@@ -99,7 +100,7 @@ function sectionRows(world: World, server: ServerState, section: string): Rows {
   });
 }
 
-/** Facts of the replica's side that INFO does not print. */
+/** Replica-side details that INFO does not print. */
 function linkRows(server: ServerState): Rows {
   if (isSentinel(server)) return [];
   const { link, readOffset, appliedOffset, cachedMaster, masterHost } = server.replication;

@@ -1,4 +1,4 @@
-/** Finds a key's slot, and who somebody believes serves it. */
+/** Finds a key's slot and its owner in a node's view. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { SlotAnswer } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -6,7 +6,7 @@ import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
 import { fillSlotOwners } from '../topology/slotOwners.ts';
 
-/** @param seenBy -1 = god view */
+/** @param seenBy the observing node, or -1 for the actual state */
 export function inspectSlot(world: World, key: string, seenBy: NodeIndex): SlotAnswer {
   const owners = new Int16Array(SLOT_COUNT);
   fillSlotOwners(world, seenBy, owners);

@@ -1,4 +1,4 @@
-/** Describes the event handled last to a person who steps through a run. */
+/** Classifies the most recently handled event, for stepping through a run. */
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
@@ -16,7 +16,10 @@ export function wasStep(world: World, by: 'message' | 'tick'): boolean {
   );
 }
 
-/** The loop that ran just now set the cron's next deadline: a period after a moment within the loop. */
+/**
+ * Whether the last loop iteration ran the cron, which shows in a next deadline one period after a
+ * time within that iteration.
+ */
 function ranCron(world: World, node: number): boolean {
   const server = world.servers[node] ?? null;
   if (server === null || server.loopStartUs !== world.nowUs) return false;

@@ -1,4 +1,4 @@
-/** The facts of a live world's nodes that its control program and its doors need. */
+/** The node information that a live world's control port and TCP listeners need. */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { keyCount, memoryBytes } from '../persistence/dataset.ts';
 import type { TraceSink } from '../kernel/TraceSink.ts';
@@ -11,13 +11,13 @@ import type { ServerState } from '../server/ServerState.ts';
 import { ownCell } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
 
-/** A replica's link to its master: what its copy is worth. */
+/** The status of a replica's link to its master. */
 export interface CopyStatus {
-  /** `never`: it has not been in sync with the master that it follows now. */
+  /** `never` means that the replica has not been in sync with its current master. */
   readonly link: 'up' | 'syncing' | 'down' | 'never';
-  /** Bytes of its master's stream that it has not applied. */
+  /** Replication lag: the bytes of the master's stream that the replica has not applied. */
   readonly lagBytes: number;
-  /** How long the link has been down, s. */
+  /** How long the link has been down, in seconds. */
   readonly downSeconds: number;
 }
 
@@ -26,34 +26,37 @@ export interface NodeStatus {
   readonly name: string;
   readonly port: number;
   readonly state: NodeState;
-  /** By its own belief; of a dead node, what it last was is not known. */
+  /** The role in the node's own view. It is unknown for a dead node. */
   readonly role: 'master' | 'replica' | 'sentinel' | 'unknown';
-  /** Port of the master it replicates; -1 = none. */
+  /** Port of the node's master, or -1 if it has none. */
   readonly masterPort: number;
   readonly slots: number;
   readonly keys: number;
   readonly clients: number;
-  /** Its own cluster_state; null outside cluster mode and while it is down. */
+  /** The node's cluster_state; null outside cluster mode and while it is down. */
   readonly clusterState: 'ok' | 'fail' | null;
-  /** It answers LOADING. */
+  /** Whether the node replies with LOADING. */
   readonly isLoading: boolean;
-  /** Null = it is no replica. */
+  /** The replication status, or null if the node is not a replica. */
   readonly copy: CopyStatus | null;
 }
 
-/** False: a connect is refused, its process being dead; a machine without power is merely silent. */
+/**
+ * Returns false if a connect would be refused because the process is dead. A machine without power
+ * does not respond at all.
+ */
 export function isAccepting(world: World, node: number): boolean {
   const process = world.processes[node];
   if (process === undefined) return false;
   return process.state !== 'dead' || world.hosts[process.host]?.isUp === false;
 }
 
-/** The port at which each node listens, or did last. */
+/** The port on which each node listens or last listened. */
 export function nodePorts({ processes }: World): readonly number[] {
   return processes.map(({ port }) => port);
 }
 
-/** `used_memory` of each node; 0 = it is dead. */
+/** The `used_memory` of each node, or 0 if it is dead. */
 export function nodeMemory({ servers }: World): readonly number[] {
   return servers.map((server) => (server === null ? 0 : memoryBytes(server)));
 }
@@ -103,13 +106,14 @@ function copyOf(world: World, server: ServerState): CopyStatus {
   const downSeconds = downUnix === 0 ? 0 : server.unixtime - downUnix;
   const lagBytes = replicationLag(world, server).bytes;
   if (link === 'connected') return { link: 'up', lagBytes, downSeconds: 0 };
-  // A master that waits for further replicas (repl-diskless-sync-delay) answers PSYNC when the copy begins.
+  // A master that waits for more replicas (repl-diskless-sync-delay) replies to PSYNC only when the
+  // transfer begins.
   if (link === 'transfer' || link === 'receivePsync')
     return { link: 'syncing', lagBytes, downSeconds };
   return { link: downUnix === 0 ? 'never' : 'down', lagBytes, downSeconds };
 }
 
-/** `off`: its machine has no power. */
+/** A node's state. `off` means that its machine has no power. */
 export function nodeState(world: World, index: number): NodeState {
   const process = world.processes[index];
   if (process === undefined || process.state === 'dead')
@@ -125,7 +129,7 @@ export function nodeFaults(world: World): readonly NodeFault[] {
   return world.nodeFaults;
 }
 
-/** From now on the world writes its events there. */
+/** Makes the world write its events to `sink`. */
 export function attachSink(world: World, sink: TraceSink): void {
   world.trace = sink;
 }

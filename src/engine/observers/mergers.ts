@@ -1,8 +1,9 @@
 /**
- * Two clusters that met: each owned the slots, the newer epochs won, and the others' masters became replicas.
+ * Detects two clusters that merged: both owned the slots, the newer epochs won, and the losing
+ * masters became replicas.
  *
- * Told from a failover by who takes the slots: one that was a master before they knew each other, and to whom nobody
- * hands anything over. Source: redis 7.0.15, cluster.c, clusterUpdateSlotsConfigWith.
+ * Unlike in a failover, the node that takes the slots was already a master before the nodes met,
+ * and no slots were migrated to it. Source: redis 7.0.15, cluster.c, clusterUpdateSlotsConfigWith.
  */
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { Merger } from '../../protocol/Summary.ts';
@@ -13,10 +14,10 @@ import type { World } from '../kernel/World.ts';
 import { num } from './faultScene.ts';
 import { readTrace } from './readTrace.ts';
 
-/** Slots that are taken so long after the first belong to another story, µs. */
+/** Slots that are taken more than this many µs after the first belong to a separate merger. */
 const TOGETHER_US = 60_000_000;
 
-/** One number for two nodes, in whichever order. */
+/** A key for an unordered pair of nodes. */
 function pairOf(a: NodeIndex, b: NodeIndex): number {
   return Math.min(a, b) * 2 * NODES_MAX + Math.max(a, b);
 }
@@ -31,9 +32,9 @@ class Mergers {
   ]);
   list: Merger[] = [];
   private readonly met = new Set<number>();
-  /** They took over from the master that they had followed. */
+  /** Nodes that were promoted to replace their master. */
   private readonly promoted = new Set<NodeIndex>();
-  /** Pairs of nodes: one hands slots over to the other. */
+  /** Pairs of nodes between which slots are migrated. */
   private readonly given = new Set<number>();
 
   take(event: TraceEvent): void {
@@ -62,7 +63,7 @@ class Mergers {
   }
 }
 
-/** The last one, if there was any. */
+/** The most recent merger, if there was one. */
 export function lastMerger({ traceSeq }: World, past: TracePast): readonly Merger[] {
   return readTrace(past, 'mergers', traceSeq, '', () => new Mergers()).list.slice(-1);
 }

@@ -1,4 +1,4 @@
-/** The numbers of every node that change from frame to frame (see `NodeField`). */
+/** The per-node values that change from frame to frame (see `NodeField`). */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import {
@@ -48,16 +48,21 @@ const LINKS: Readonly<Record<LinkState, number>> = {
   connected: ReplLink.connected,
 };
 
-/** Nodes whose data and load are read for one frame of a run that plays: each of a thousand ten times a second. */
+/**
+ * Number of nodes whose data and load are read in each frame while playing. With a thousand nodes,
+ * each is read ten times a second.
+ */
 const READ_IN_TURN = 160;
 
-/** The last numbers of a world that has more nodes than that. */
+/** The previous values for worlds with more than `READ_IN_TURN` nodes. */
 const kept = new WeakMap<World, { readonly fields: Float64Array; readonly turn: number }>();
 
 /**
- * Fills `nodeCount` × `NodeField.size` numbers. States, roles, slots and elections are always of now.
+ * Fills `nodeCount` × `NodeField.size` numbers. States, roles, slots and elections are always
+ * current.
  *
- * @param isWhole so are offsets, lag, keys, memory and load; else they may be a few frames old
+ * @param isWhole whether offsets, lag, keys, memory and load must be current too; otherwise they
+ *   may be a few frames old
  */
 export function fillNodes(world: World, fields: Float64Array, isWhole = true): void {
   const turns = Math.ceil(nodeCountOf(world) / READ_IN_TURN);
@@ -88,7 +93,7 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
     if (server !== null && isRead) fillServer(world, server, fields, at);
     if (server?.cluster) fillCluster(world, server, server.cluster, fields, at);
     if (isAlive(world, node)) continue;
-    // The slots that the dead held last and nobody has taken yet.
+    // A dead node is shown with its last slots that no other node has taken yet.
     claimed ??= godSlotCounts(world);
     fields[at + NodeField.slots] = claimed[node] as number;
   }
@@ -104,7 +109,7 @@ function stateOf(world: World, node: number): number {
   return process.incarnation === 0 ? ProcessState.starting : ProcessState.killed;
 }
 
-/** A replica that serves old data meanwhile does not count as loading. */
+/** A replica that serves its old data while loading does not count as loading. */
 function isLoading(world: World, node: number): boolean {
   const server = world.servers[node];
   return server?.isLoading === true && server.persistence.loading?.isAsync !== true;
@@ -133,7 +138,7 @@ function fillServer(world: World, server: ServerState, fields: Float64Array, at:
   fields[at + NodeField.cpu] = cpuShare(world, server);
 }
 
-/** A Sentinel has none, and replicates nothing. */
+/** Fills the data and replication fields. A Sentinel has neither. */
 function fillData(world: World, server: ServerState, fields: Float64Array, at: number): void {
   const lag = replicationLag(world, server);
   fields[at + NodeField.replOffset] = replicationOffset(server);
@@ -158,13 +163,16 @@ function fillCluster(
   fields[at + NodeField.isBarred] = server.isReplica && ownBlock(server) !== 'none' ? 1 : 0;
   fields[at + NodeField.pfailSeen] = cluster.pfailFlags;
   fields[at + NodeField.failSeen] = cluster.failTimeMs.size;
-  // These lie side by side, and an earlier frame may have left them.
+  // The election fields are adjacent and may hold values from an earlier frame.
   if (fields[at + NodeField.election] !== ElectionPhase.none)
     fields.fill(0, at + NodeField.election, at + NodeField.votes + 1);
   fillElection(world, server, cluster, fields, at);
 }
 
-/** A candidate is a replica of a failed master with an attempt that has not expired. */
+/**
+ * Fills the election fields of a candidate: a replica of a failed master whose attempt has not
+ * expired.
+ */
 function fillElection(
   world: World,
   server: ServerState,
@@ -183,7 +191,7 @@ function fillElection(
   if (!isFailed || ageMs > timeoutMs) return;
   const { authSent, authCount } = cluster.election;
   const failedMs = cluster.failTimeMs.get(master) ?? authTimeMs;
-  // An attempt after the first is planned when the former one is given up, not when FAIL was set.
+  // A later attempt is scheduled when the previous one is abandoned, not when FAIL was set.
   const plannedMs = Math.max(
     failedMs,
     authTimeMs - LONGEST_DELAY_MS - cluster.election.authRank * 1_000,
@@ -194,7 +202,7 @@ function fillElection(
   fields[at + NodeField.votes] = authSent ? authCount : 0;
 }
 
-/** 500 ms fixed and less than 500 ms drawn, without rank. */
+/** The longest election delay at rank 0: 500 ms fixed plus up to 500 ms at random. */
 const LONGEST_DELAY_MS = 1_000;
 
 function opsPerSecond(world: World, server: ServerState): number {
@@ -204,7 +212,10 @@ function opsPerSecond(world: World, server: ServerState): number {
   return opsSecond === second - 1 ? opsThisSecond : 0;
 }
 
-/** Share of one CPU in the last second but for its end: it is counted once a second, by who is awake. */
+/**
+ * The fraction of one CPU used in the last measured second. Only a running server updates it, once
+ * a second.
+ */
 function cpuShare(world: World, { stats, cronRanUs }: ServerState): number {
   const isAwake = world.nowUs - cronRanUs < 1_000_000;
   return isAwake ? Math.min(1, stats.cpuLastSecondUs / 1_000_000) : 0;

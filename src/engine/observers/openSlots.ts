@@ -1,11 +1,17 @@
-/** Slots that somebody holds for migrating or importing, with what every master has of them. Changes nothing. */
+/**
+ * Lists the slots that some node has marked as migrating or importing, with each master's part in
+ * them. Has no side effects.
+ */
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 import { processOf } from '../cluster/BusTable.ts';
 import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, isMasterNode, everyNode } from '../topology/identity.ts';
 
-/** More are not listed: whoever has so many open has another problem than this slot or that. */
+/**
+ * Maximum number of listed slots. With more open slots than this, the individual slots are not the
+ * problem.
+ */
 const SLOTS_MAX = 256;
 const KEYS_SHOWN = 8;
 
@@ -24,18 +30,18 @@ export function openSlots(world: World): OpenSlot[] {
     .map((slot) => ({ slot, sides: slotSides(world, slot) }));
 }
 
-/** Masters that own the slot, hold it for open or have keys of it. */
+/** Masters that own the slot, have it open or hold keys in it. */
 export function slotSides(world: World, slot: number): readonly SlotSide[] {
   return mastersOf(world).flatMap((node) => sideOf(world, node, slot));
 }
 
-/** Masters in a cluster whose process has not ended. */
+/** The cluster masters whose process has not exited. */
 function mastersOf(world: World): number[] {
   const nodes = everyNode(world);
   return nodes.filter((node) => clusterAt(world, node) !== null && isMasterNode(world, node));
 }
 
-/** None if the node has nothing to do with the slot. */
+/** A node's part in a slot, or an empty list if it has none. */
 function sideOf(world: World, node: number, slot: number): readonly SlotSide[] {
   const server = world.servers[node];
   const cluster = clusterAt(world, node);

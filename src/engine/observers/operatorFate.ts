@@ -1,4 +1,4 @@
-/** The outcome of an operator's program, in a copy of the world that only it was run in. */
+/** The outcome of an operator program after a dry run in a copy of the world. */
 import type { Foresight } from '../../protocol/messages.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { dumpPayload } from '../commands/dump/dump.ts';
@@ -9,13 +9,13 @@ import type { ServerState } from '../server/ServerState.ts';
 import { slotSides } from './openSlots.ts';
 import { operatorViews } from './operatorViews.ts';
 
-/** Values that are weighed; of more, these stand for all. */
+/** Maximum number of values to measure. The total is extrapolated from them. */
 const WEIGHED_MAX = 2_000;
 
 /**
- * To be asked of such a copy only: weighing values takes time of the servers that hold them.
+ * Call this only on a dry-run copy, because measuring values uses CPU time on their servers.
  *
- * @param slots of which it tells who has them now
+ * @param slots the slots whose current owners are reported
  */
 export function operatorFate(
   world: World,
@@ -32,7 +32,7 @@ export function operatorFate(
   };
 }
 
-/** Keys of the slots that moved, and what their values are as MIGRATE sends them. */
+/** The number of keys in the moved slots, and the size of their values as MIGRATE sends them. */
 function weigh(
   world: World,
   transfers: readonly SlotTransfer[],

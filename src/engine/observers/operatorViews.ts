@@ -3,7 +3,10 @@ import type { World } from '../kernel/World.ts';
 import { answersSince } from '../operator/Operator.ts';
 import { clusterAt } from '../topology/identity.ts';
 
-/** Operators' programs: the last that moved slots and is over, then those that run. Changes nothing. */
+/**
+ * Lists operator programs: the last finished one that moved slots, then the running ones. Has no
+ * side effects.
+ */
 export function operatorViews(world: World): OperatorView[] {
   const { operators = [], formerOperator } = world.clients;
   const former: OperatorView[] =
@@ -26,7 +29,7 @@ export function operatorViews(world: World): OperatorView[] {
   return [...former, ...running];
 }
 
-/** By the belief of those who get them. */
+/** Number of slots that have been moved, in the view of their target nodes. */
 function doneOf(world: World, transfers: readonly SlotTransfer[]): number {
   let done = 0;
   for (const { first, last, target } of transfers) {

@@ -1,4 +1,4 @@
-/** The outcome of a run so far, in a few numbers that outlive changes of the state's form. */
+/** The outcome of a run so far, as a few numbers that do not depend on the layout of the state. */
 import type { RunOutcome } from '../../protocol/RunOutcome.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, isAlive, isMasterNode } from '../topology/identity.ts';

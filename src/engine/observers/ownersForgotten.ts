@@ -4,7 +4,7 @@ import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { isAlive, ownCell } from '../topology/identity.ts';
 
-/** Whether masters own slots and know it, while it knows nothing of them: it was told to forget them. */
+/** Whether this node has forgotten (CLUSTER FORGET) a running slot owner that still knows it. */
 export function hasForgottenOwners(world: World, server: ServerState): boolean {
   const { known, myself } = clusterOf(server);
   const { bus } = world;

@@ -1,4 +1,4 @@
-/** Names a segment on the wire for a person who watches it. */
+/** Classifies a segment in flight for display. */
 import { PacketKind } from '../../protocol/Frame.ts';
 import { NodeFlag, processOf } from '../cluster/BusTable.ts';
 import { ENTRY_COLUMN, lowestColumn, MessageType, type BusMessage } from '../cluster/message.ts';
@@ -17,7 +17,7 @@ const BUS_KINDS: Readonly<Record<number, number>> = {
   [MessageType.update]: PacketKind.update,
 };
 
-/** @param isReplication the connection is a replica's link to its master */
+/** @param isReplication whether the connection is a replica's link to its master */
 export function packetKind(payload: unknown, isReplication: boolean): number {
   const message = busMessageOf(payload);
   if (message !== null) return BUS_KINDS[message.type] ?? PacketKind.other;
@@ -27,12 +27,14 @@ export function packetKind(payload: unknown, isReplication: boolean): number {
   return 'commands' in payload ? PacketKind.request : PacketKind.other;
 }
 
-/** Bad news: a gossip entry with PFAIL or FAIL, or a FAIL message. */
+/** Whether a payload reports a failure: a gossip entry with PFAIL or FAIL, or a FAIL message. */
 export function isFlagged(payload: unknown): boolean {
   return Array.isArray(payload) && (payload as readonly BusMessage[]).some((one) => one.flagged);
 }
 
-/** The node that a FAIL message, or the first bad news in a heartbeat, is about; -1 = there is none. */
+/**
+ * The node that a FAIL message or a heartbeat's first failure entry is about; -1 if there is none.
+ */
 export function nodeInDoubt(world: World, payload: unknown): number {
   if (!isFlagged(payload)) return -1;
   const message = (payload as readonly BusMessage[]).find((one) => one.flagged) as BusMessage;
@@ -50,7 +52,9 @@ function badEntryOf({ entries, suspects }: BusMessage): number {
   return word < 0 ? -1 : lowestColumn(word, suspects?.bits[word] ?? 0);
 }
 
-/** The most telling message of a bus segment: a later one than a heartbeat if there is one. */
+/**
+ * The most significant message of a bus segment. Any other type takes precedence over a heartbeat.
+ */
 function busMessageOf(payload: unknown): BusMessage | null {
   if (!Array.isArray(payload)) return null;
   const messages = payload as readonly BusMessage[];

@@ -12,17 +12,17 @@ import { SocketRole } from '../server/Extension.ts';
 import { ballotKind } from './ballots.ts';
 import { isFlagged, nodeInDoubt, packetKind } from './packetKind.ts';
 
-/** More cannot be told apart on a screen. */
+/** Maximum number of packets. More could not be distinguished on a screen. */
 const PACKETS_MAX = 4_000;
 
-/** Scratch of one thread: filled and copied out within one look. */
+/** A per-thread scratch buffer that is filled and copied out within one query. */
 let scratch = new Float32Array(64 * PacketField.size);
 
 export interface PacketList {
   readonly count: number;
-  /** Place in the list of the next one that a node gets from a node; -1 = none is in flight. */
+  /** Index of the next node-to-node packet to arrive, or -1 if none is in flight. */
   readonly next: number;
-  /** `count` × `PacketField.size`; valid until the next call. */
+  /** `count` × `PacketField.size` numbers, valid until the next call. */
   readonly fields: Float32Array;
 }
 
@@ -43,7 +43,10 @@ export function packetsInFlight(world: World): PacketList {
   return { count, next, fields: scratch.subarray(0, count * PacketField.size) };
 }
 
-/** When a node next gets a message from a node, sent or about to be; Infinity = none is under way. */
+/**
+ * Arrival time of the next node-to-node message, whether sent or about to be; Infinity if there is
+ * none.
+ */
 export function nextArrivalUs(world: World): number {
   let next = Infinity;
   world.wheel.forEach((time, kind, socket, generation) => {
@@ -54,17 +57,20 @@ export function nextArrivalUs(world: World): number {
   return next;
 }
 
-/** Clients talk so much that one would hardly ever see the nodes talk. */
+/**
+ * Whether both ends are nodes. Client traffic is so frequent that it would hide the traffic between
+ * nodes.
+ */
 export function isBetweenNodes(world: World, socket: number): boolean {
   return endOf(world, socket) !== CLIENT_END && endOf(world, socket ^ 1) !== CLIENT_END;
 }
 
-/** Its connection is still the one on which it was sent. */
+/** Whether the connection on which a packet was sent still exists. */
 function isOpen({ net }: World, socket: number, generation: number): boolean {
   return net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.generation] === generation;
 }
 
-/** False: nothing that can be seen. */
+/** Writes a packet's fields. Returns false if there is nothing to show. */
 function writePacket(
   world: World,
   index: number,
@@ -76,7 +82,7 @@ function writePacket(
   const { net, nowUs } = world;
   if (!isOpen(world, socket, generation)) return false;
   const sentUs = net.segSentUs[seg] as number;
-  // A process may be ahead of the clock by its CPU time: what it wrote has not left yet.
+  // A process may be ahead of the clock by its CPU time, so its write has not been sent yet.
   if (sentUs > nowUs) return false;
   const at = index * PacketField.size;
   if (at + PacketField.size > scratch.length) grow();
@@ -95,7 +101,7 @@ function writePacket(
   return true;
 }
 
-/** The same for a heartbeat that left on a link without sockets. */
+/** Like `writePacket`, for a heartbeat on a link without sockets. */
 function writeBeat(
   world: World,
   index: number,
@@ -130,7 +136,7 @@ function areSentinels({ processes }: World, from: number, to: number): boolean {
   return isSentinel(processes[from]) && isSentinel(processes[to]);
 }
 
-/** Node index, or the clients' end. */
+/** The node index of a socket's owner, or `CLIENT_END` for a client. */
 export function endOf(world: World, socket: number): number {
   const process = world.net.words[socket * SOCKET_WORDS + Word.process] as number;
   return process < 0 ? CLIENT_END : process;

@@ -4,7 +4,7 @@ import { listenerAt } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Whether it would reach a majority of the masters if it looked for them where they are now. */
+/** Whether this node would reach a majority of the masters if it used their current addresses. */
 export function havePeersMoved(world: World, server: ServerState): boolean {
   const { bus, processes } = world;
   const { known, myself } = clusterOf(server);

@@ -1,4 +1,4 @@
-/** Programs that are answered the same error over and over: what they would have to do otherwise. */
+/** Finds clients that get the same error repeatedly, and what they need to change. */
 import {
   CAUSE_IDS,
   CAUSE_ROWS,
@@ -10,7 +10,9 @@ import { standingRefusals, type Refusal } from '../ledger/refusals.ts';
 import type { World } from '../kernel/World.ts';
 import { masterNodeOf } from '../topology/identity.ts';
 
-/** @param told why nodes refuse everybody: that is no program's fault */
+/**
+ * @param told the known causes for nodes that reject all clients, which are not a client's fault
+ */
 export function programCauses(
   world: World,
   told: readonly StandingCause[],
@@ -49,7 +51,7 @@ function causeOf(world: World, { error, node }: Refusal) {
   };
 }
 
-/** An ASK asks for the same as a MOVED. */
+/** ASK has the same remedy as MOVED. */
 function rowOf(error: string): ProgramCause {
   const word = error === 'ASK' ? 'MOVED' : error;
   const own = CAUSE_IDS.find((id) => {

@@ -1,4 +1,4 @@
-/** Looks at the connections of programs, real and simulated, for those that are not simply served. */
+/** Groups the real and simulated client connections that are not being served normally. */
 import { shorten } from '../../base/shorten.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { ProgramGroup, ProgramState } from '../../protocol/Programs.ts';
@@ -16,13 +16,13 @@ import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
 import { godSlotCounts } from '../topology/slotOwners.ts';
 
-/** A slow command, and a program's last one, are told for so long, s. */
+/** A slow command, and a client's last command, are shown for this many seconds. */
 const LATELY_S = 10;
 const CALLERS_MAX = 3;
 const CHANNELS_MAX = 4;
 const WORDS_MAX = 4;
 const ABOUT_CHARS_MAX = 80;
-/** More than anybody reads. */
+/** Maximum number of groups, which is more than a user would read. */
 const GROUPS_MAX = 200;
 
 const ORDER: readonly ProgramState[] = [
@@ -34,7 +34,7 @@ const ORDER: readonly ProgramState[] = [
   'subscribed',
 ];
 
-/** @param mayBeReplaced false = no master has ever been in doubt */
+/** @param mayBeReplaced false if no master has ever been flagged as failing */
 export function programGroups(
   world: World,
   views: readonly SentinelView[],
@@ -62,7 +62,10 @@ export function programGroups(
     .slice(0, GROUPS_MAX);
 }
 
-/** Replicas and Sentinels call from the machine of a node. */
+/**
+ * A server's application clients. Replicas and Sentinels are excluded because they connect from a
+ * node's machine.
+ */
 function programsAt(
   world: World,
   server: ServerState,
@@ -76,7 +79,10 @@ function programsAt(
   );
 }
 
-/** Those that hold themselves for masters, while a newer epoch has their slots or Sentinels name another. */
+/**
+ * Nodes that still act as masters although a newer epoch owns their slots or the Sentinels report
+ * another master.
+ */
 function replacedMasters(world: World, views: readonly SentinelView[]): readonly NodeIndex[] {
   const masters = everyNode(world).filter((node) => isMasterNode(world, node));
   if (views.length === 0) {
@@ -92,7 +98,7 @@ function replacedMasters(world: World, views: readonly SentinelView[]): readonly
   );
 }
 
-/** As redis-cli would have to be given them. */
+/** Quotes arguments as they would be typed into redis-cli. */
 function shown(words: readonly string[], between = ' '): string {
   const quoted = words.map((word) =>
     /^[!-~]+$/.test(word) ? word : quoteBytes(word.slice(0, ABOUT_CHARS_MAX)),
@@ -111,7 +117,7 @@ function behind(server: ServerState, programs: readonly Client[]): readonly Prog
   ];
 }
 
-/** The latest command in the slow log that others will have felt. */
+/** The latest recent slow log entry that was long enough to affect other clients. */
 function slowLately({ monitoring: { slowlog }, unixtime }: ServerState): SlowEntry | undefined {
   for (let at = slowlog.length - 1; at >= 0; at--) {
     const entry = slowlog.at(at) as SlowEntry;

@@ -1,4 +1,4 @@
-/** A server's streams and their consumer groups, for the inspector. Changes nothing. */
+/** A server's streams and their consumer groups, for the inspector. Has no side effects. */
 import { shorten } from '../../base/shorten.ts';
 import type { EntryView, GroupView, QueueView, QueueViews } from '../../protocol/QueueView.ts';
 import { readersWaitingAt } from '../commands/streams/xread.ts';
@@ -13,7 +13,7 @@ import { keyCount } from '../persistence/dataset.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 const STREAMS_SHOWN = 20;
-/** Of groups, consumers, pending entries, entries and their fields. */
+/** Maximum number of groups, consumers, pending entries, entries and fields to show. */
 const ROWS_SHOWN = 6;
 const WORD_BYTES = 90;
 
@@ -25,7 +25,10 @@ interface Held {
 
 const cut = (word: string): string => shorten(word, WORD_BYTES);
 
-/** Those with groups first, for they are what people look for; then by name. */
+/**
+ * Lists the streams. Those with groups come first, because users usually look for them, and then
+ * they are sorted by name.
+ */
 export function queueViews(world: World, server: ServerState): QueueViews {
   const held: Held[] = [];
   for (const { index: db, keys } of server.keyspace.databases) {

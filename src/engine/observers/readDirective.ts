@@ -1,4 +1,4 @@
-/** Reads a line of somebody's redis.conf as a node here would; the engine must be assembled. */
+/** Parses a line of a user's redis.conf as a simulated node would. The engine must be assembled. */
 import type { DirectiveVerdict } from '../../protocol/messages.ts';
 import { findConfig } from '../server/config.ts';
 import { parseConfig } from '../server/configValue.ts';
@@ -6,7 +6,7 @@ import { isFileLine } from '../server/fileLine.ts';
 import { kit } from '../server/kit.ts';
 import { lineRefusal } from './tableHelp.ts';
 
-/** Directives that name a node's place, its master and how others reach it: no two nodes have them alike. */
+/** Per-node directives, which set a node's address, directory, master or announced address. */
 const OF_ONE_NODE =
   /^(port|tls-port|bind|bind-source-addr|unixsocket|dir|replicaof|cluster-port|cluster-config-file|(cluster|replica)-announce-.*)$/;
 

@@ -1,32 +1,33 @@
 /**
- * Observers of a run's past take its events one by one, and keep what they made of them: the next summary costs what is
- * new. An observer that looks back, or finds the oldest events dropped, begins again, so that the same moment reads the
- * same; only a long past is not read again for what was dropped.
+ * Incremental trace readers. A reader consumes events one by one and keeps its result, so each
+ * summary costs only the new events. After a rewind, or after the oldest events were dropped, it
+ * starts over so that the same time always gives the same result. As an exception, a long trace is
+ * not reread because of dropped events.
  */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';
 
 interface Reader {
-  /** All that it wants; absent = every kind. */
+  /** The event kinds that the reader needs; all kinds if absent. */
   readonly kinds?: ReadonlySet<TraceKind>;
   take(event: TraceEvent): void;
 }
 
 interface Reading {
   readonly reader: Reader;
-  /** All that it depends on besides the events. */
+  /** A key for everything other than the events that the result depends on. */
   readonly key: string;
-  /** Number of the first event that was there for it. */
+  /** Number of the first event that was available to the reader. */
   readonly from: number;
-  /** Number of the next event that it takes. */
+  /** Number of the next event to read. */
   next: number;
 }
 
 /**
- * @param name the reader's own among all of this past
+ * @param name a name that is unique among this trace's readers
  * @param end number of the first event that has not happened yet
- * @param key another one means another reader
- * @returns a reader that has taken every kept event before `end`, and nothing else
+ * @param key a different key starts a new reader
+ * @returns a reader that has consumed exactly the retained events before `end`
  */
 export function readTrace<T extends Reader>(
   past: TracePast,

@@ -1,7 +1,8 @@
 /**
- * Finds masters that other nodes name by an address at which they do not listen.
+ * Finds masters that other nodes advertise at an address where they do not listen.
  *
- * Open connections keep working, so the workload may see no error, while every client that follows a MOVED fails.
+ * Open connections keep working, so the workload may see no error, while every client that follows
+ * a MOVED fails.
  */
 import type { StandingCause } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -20,7 +21,8 @@ export function redirectCauses(
   world: World,
   known: readonly StandingCause[],
 ): readonly StandingCause[] {
-  // Real programs may reach a live world through DNS or port forwarding, which the simulation cannot see.
+  // Real clients may reach a live world through DNS or port forwarding, which the simulation cannot
+  // see.
   if (world.shared.setup.live !== undefined) return [];
   const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
   const stride = Math.ceil(members.length / OBSERVERS_MAX);
@@ -36,13 +38,16 @@ export function redirectCauses(
   return nodes.length === 0 ? [] : [{ id: 'wrongAddress', stops: 'redirect', nodes, ...facts }];
 }
 
-/** Whether a MOVED from `observer` for the slots of `master` would name another address than the master's. */
+/**
+ * Whether a MOVED from `observer` for the slots of `master` would give an address other than the
+ * master's.
+ */
 function misdirects(world: World, observer: NodeIndex, master: NodeIndex): boolean {
   const column = columnAt(world, master);
   if (world.bus.numSlots[cellOf(world.bus, observer, column)] === 0) return false;
   const address = addressOf(world.bus, observer, column);
   const host = preferredEndpoint(world.servers[observer] as ServerState, address);
-  // An empty host means the host that the client asked.
+  // An empty host means the host that the client queried.
   const ip = host === '' ? ipOf(world, observer) : addressNamed(world, host);
   return ip !== ipOf(world, master) || address.port !== world.processes[master]?.port;
 }

@@ -1,6 +1,6 @@
 /**
- * How far a replica is behind its master, as only a god can know: bytes, and the age of the oldest byte
- * that it has not applied.
+ * A replica's true replication lag, which no single node can observe: the bytes that it has not
+ * applied, and the age of the oldest one.
  */
 import { SOCKET_TIMES, SOCKET_WORDS, Time, Word } from '../network/Network.ts';
 import type { World } from '../kernel/World.ts';
@@ -15,7 +15,10 @@ export interface Lag {
 
 const NO_LAG: Lag = { bytes: 0, us: 0 };
 
-/** No lag for a master, and for a replica whose master is gone: nobody knows more than it does. */
+/**
+ * The lag is zero for a master, and for a replica whose master is gone, because no node is ahead of
+ * it.
+ */
 export function replicationLag(world: World, server: ServerState): Lag {
   const { replication } = server;
   if (replication.masterHost === null) return NO_LAG;
@@ -27,8 +30,8 @@ export function replicationLag(world: World, server: ServerState): Lag {
 }
 
 /**
- * Departure of the oldest segment on the link that was not read; when the link is down, the moment
- * something was last heard.
+ * Send time of the oldest unread segment on the link or, if the link is down, the time of the last
+ * received data.
  */
 function oldestUnreadUs(world: World, server: ServerState): number {
   const { net } = world;
@@ -41,7 +44,7 @@ function oldestUnreadUs(world: World, server: ServerState): number {
   if (stalled !== undefined) return net.segSentUs[stalled] as number;
   const arrivesUs = net.times[sender * SOCKET_TIMES + Time.lastArrivalUs] as number;
   const sentUs = net.times[sender * SOCKET_TIMES + Time.lastSentUs] as number;
-  // Segments arrive in order: the next one left about one flight time ago.
+  // Segments arrive in order, so the next one was sent about one latency ago.
   return arrivesUs > world.nowUs ? world.nowUs - (arrivesUs - sentUs) : sentUs;
 }
 

@@ -1,10 +1,10 @@
-/** A node's dump and append-only files as they lie on its disk, with the bytes that a real server would find. */
+/** A node's RDB and AOF files on disk, with the bytes that a real server would find. */
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { fileText, isOfRedis } from '../persistence/aof/aofText.ts';
 
-/** Path below the node's folder, and bytes, one character each. */
+/** Returns each file's path within the node's directory and its content as a binary string. */
 export function savedFiles(world: World, node: number): (readonly [string, string])[] {
   const { host } = world.processes[node] as Process;
   const prefix = `${node}/`;

@@ -1,4 +1,4 @@
-/** nodes.conf of a process that does not run: what it will believe when it starts again. */
+/** The nodes.conf of a stopped process, which it will load when it restarts. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Address } from '../cluster/addresses.ts';
@@ -13,14 +13,14 @@ export function savedNodesText(world: World, node: NodeIndex): string {
   return saved === null ? '' : savedText(world, saved);
 }
 
-/** Lines as in the file; times of pings and pongs are not restored and shown as 0. */
+/** Formats the file's lines. Ping and pong times are not restored, so they are shown as 0. */
 export function savedText(world: World, saved: SavedConfig): string {
   const lines = saved.nodes.map((one) => savedLine(world, saved, one));
   const vars = `vars currentEpoch ${saved.currentEpoch} lastVoteEpoch ${saved.lastVoteEpoch}`;
   return [...lines, vars].map((line) => `${line}\n`).join('');
 }
 
-/** A replica's epoch is its master's. */
+/** Formats one node's line. A replica is shown with its master's epoch. */
 function savedLine(world: World, { myself, nodes }: SavedConfig, saved: SavedNode): string {
   const isMyself = saved.column === myself;
   const master = nodes.find(({ column }) => column === saved.master);

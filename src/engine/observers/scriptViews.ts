@@ -1,9 +1,9 @@
-/** A server's latest scripts and its libraries, for the inspector. Changes nothing. */
+/** A server's recent scripts and its libraries, for the inspector. Has no side effects. */
 import { shorten } from '../../base/shorten.ts';
 import type { ScriptViews } from '../../protocol/ScriptView.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Of libraries, and of the functions of each. */
+/** Maximum number of libraries to show, and of functions for each. */
 const NAMES_SHOWN = 12;
 const NAME_BYTES = 64;
 const TEXT_BYTES = 600;

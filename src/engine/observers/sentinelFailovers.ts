@@ -1,4 +1,7 @@
-/** Failovers by Sentinels as the page shows them: moments, the try that counts, and the chain of causes. */
+/**
+ * Sentinel failovers in the form that the page shows: their timestamps, the decisive attempt and
+ * the causal chain.
+ */
 import type { ReignCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { SentinelFailover } from '../../protocol/Summary.ts';
@@ -15,7 +18,7 @@ import { sentinelWait } from './sentinelWait.ts';
 import { shardOf } from '../topology/identity.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
 
-/** @param views what the Sentinels that run believe now */
+/** @param views the current views of the running Sentinels */
 export function sentinelFailovers(
   world: World,
   past: TracePast,
@@ -37,7 +40,7 @@ export function sentinelFailovers(
   });
 }
 
-/** Remembers who was replaced by the first switch of each name. */
+/** Records which node was replaced by the first switch of each master name. */
 class FirstSwitches {
   readonly from = new Map<string, NodeIndex>();
 
@@ -48,7 +51,10 @@ class FirstSwitches {
   }
 }
 
-/** The master of each name when the trace begins: a long run forgets how it began. */
+/**
+ * The master of each name at the start of the retained trace. A long run has dropped its earliest
+ * events.
+ */
 function watchedFirst(
   { traceSeq }: World,
   past: TracePast,
@@ -100,13 +106,18 @@ function failoverOf(
   };
 }
 
-/** If a fault silences nobody at once, the first Sentinel tells since when it has had no good answer. */
+/**
+ * When the master became unresponsive. For a gradual fault this is derived from the first SDOWN.
+ */
 function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number {
   if (sdown === null || !CREEPING.has(fault.kind)) return fault.atUs;
   return Math.max(fault.atUs, sdown.atUs - downAfterMs * 1_000);
 }
 
-/** That the old master takes no more writes tells of the winner's first one only where somebody would write to that. */
+/**
+ * When writes resumed. The old master's demotion implies a write to the winner only if some client
+ * would send one there.
+ */
 function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const { asksSentinels, cache, load } = world.clients;
   const winner = won === null ? -1 : num(won, 'subject');
@@ -116,10 +127,13 @@ function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   return recovered === null || isPresumed || !isKnown ? -1 : recovered.atUs;
 }
 
-/** Sentinels try to connect once a second, and a new master has to wait for its turn. */
+/** Sentinels try to connect once a second, so a new master may not be connected immediately. */
 const CONNECTING_US = 2_000_000;
 
-/** Found down right after it had won, though nothing befell it: nobody had got through to it yet. */
+/**
+ * Detects a master that was marked down right after its promotion without any fault, because no
+ * Sentinel had reached it yet.
+ */
 function unrestOf(
   { master, fault, won }: SentinelCase,
   before: SentinelCase | undefined,
@@ -137,7 +151,7 @@ function unrestOf(
     : null;
 }
 
-/** The winner's try, else the last one unless it was given up. */
+/** The winner's attempt or, if there is no winner, the last attempt. */
 function tryOf({ tries, won }: SentinelCase): SentinelTry | undefined {
   if (won === null) return tries.at(-1);
   return tries.findLast(({ sentinel }) => sentinel === won.node);
@@ -160,7 +174,7 @@ function settingsOf(
   };
 }
 
-/** Votes that an election needed which was held before some of the Sentinels joined that this one knows now. */
+/** The votes that an attempt needed, not counting Sentinels that joined after it began. */
 function votesNeeded(view: SentinelView, attempt: SentinelTry | undefined): number {
   const later = view.peers.filter(({ node }) => attempt?.newcomers.has(node) === true).length;
   if (later === 0) return view.votesNeeded;
@@ -179,7 +193,10 @@ type Moments = Pick<
   | 'switchedAtUs'
 >;
 
-/** If the try was given up, nothing counts but the agreement before it. */
+/**
+ * The timestamps of a failover's phases. For an aborted attempt, only those up to the agreement
+ * count.
+ */
 function momentsOf(one: SentinelCase, attempt: SentinelTry | undefined): Moments {
   const at = (event: TraceEvent | null | undefined): number => event?.atUs ?? -1;
   const current = attempt?.aborted === null ? attempt : undefined;

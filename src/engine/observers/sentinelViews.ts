@@ -1,4 +1,4 @@
-/** The beliefs of the Sentinels that run, for the page. Changes nothing. */
+/** The views of the running Sentinels, for the page. Has no side effects. */
 import type { PeerView, ReplicaView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { hostOf, whenWallShows } from '../kernel/Host.ts';
@@ -65,7 +65,10 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
   };
 }
 
-/** A vote concerns the election that is going on, and whoever stands gives up after some seconds. */
+/**
+ * Until when a vote is shown. It applies to the current election, which a candidate abandons after
+ * some seconds.
+ */
 function voteUntilUs(me: Sentinel, master: Master): number {
   const { leader, leaderEpoch, failoverStartMs } = master;
   if (leader === null || leaderEpoch !== me.state.currentEpoch) return -1;
@@ -97,7 +100,7 @@ function stepOf(
   };
 }
 
-/** A moment of the Sentinel's wall clock as virtual time; -1 = never. */
+/** Converts a time on the Sentinel's wall clock to virtual time; -1 means never. */
 function virtualUs({ world, server }: Sentinel, ms: number): number {
   const process = world.processes[server.process];
   return ms === 0 || process === undefined
@@ -115,7 +118,9 @@ function peerView({ world, state }: Sentinel, peer: Peer): PeerView {
   };
 }
 
-/** By its ID, which a dead one keeps in its file only; -1 = no Sentinel that runs has it. */
+/**
+ * Finds a running Sentinel by its ID, or returns -1. A dead Sentinel has its ID only in its file.
+ */
 function sentinelOf(world: World, id: string | null): NodeIndex {
   return id === null ? -1 : world.servers.findIndex((server) => server?.sentinel?.id === id);
 }

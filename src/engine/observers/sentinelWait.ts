@@ -1,6 +1,6 @@
 /**
- * Tells what keeps Sentinels from a failover, for now or for good: the first true blocker in
- * the order in which they would meet them.
+ * Determines what is blocking a Sentinel failover, temporarily or permanently. It reports the first
+ * obstacle in the order in which the Sentinels would meet them.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -18,7 +18,10 @@ import { unfitReplicas } from './unfitReplicas.ts';
 
 const NOBODY = -1;
 const NEVER = -1;
-/** An order that was carried out shows at once; what takes longer, µs, was refused. */
+/**
+ * A successful promotion command takes effect immediately. If it takes longer than this many µs, it
+ * was rejected.
+ */
 const OBEYING_US = 1_000_000;
 
 const NOTHING: Omit<SentinelWait, 'kind'> = {
@@ -43,7 +46,7 @@ function blocked(block: FailoverCause, facts: Facts): SentinelWait {
   return { ...NOTHING, ...facts, kind: 'blocked', block };
 }
 
-/** @param views what each Sentinel believes of this master */
+/** @param views each Sentinel's view of this master */
 export function sentinelWait(
   world: World,
   one: SentinelCase,
@@ -56,7 +59,7 @@ export function sentinelWait(
   if (best === undefined) return blocked('noSentinel', { missing: deadSentinel(world) });
   const isForced = one.tries.at(-1)?.started.facts['forced'] === 1;
   const obstacle = isForced && leader !== undefined ? null : consentMissing(world, there, best);
-  // The Sentinel that tried last has looked at the replicas.
+  // The Sentinel that made the last attempt has evaluated the replicas.
   const tried = there.find(({ node }) => node === one.tries.at(-1)?.sentinel);
   const view = leader ?? tried ?? best.view;
   const unfit =
@@ -67,14 +70,20 @@ export function sentinelWait(
   return BY_ORDER.has(found.block) ? { ...found, ...emptyHeir(world, view) } : found;
 }
 
-/** Obstacles that a SENTINEL FAILOVER would end: it takes whatever replica there is. */
+/**
+ * Obstacles that SENTINEL FAILOVER would bypass, because it needs no agreement and promotes any
+ * available replica.
+ */
 const BY_ORDER: ReadonlySet<SentinelWait['block']> = new Set([
   'tooFewAgree',
   'tooFewVote',
   'waitingRetry',
 ]);
 
-/** None of the replicas that could be promoted has had a copy since it started: an order would cost the rest. */
+/**
+ * Detects that no promotable replica has synced since it started, so a manual failover would lose
+ * the data.
+ */
 function emptyHeir(world: World, { replicas }: SentinelView): Partial<SentinelWait> {
   const heirs = replicas.flatMap(({ node, unfit }) => {
     const server = unfit === null && isAlive(world, node) ? world.servers[node] : null;
@@ -87,12 +96,15 @@ function emptyHeir(world: World, { replicas }: SentinelView): Partial<SentinelWa
 
 interface Reach {
   readonly view: SentinelView;
-  /** Sentinels that it knows and can talk to, itself included: those that run, and those of them that judge. */
+  /**
+   * Number of Sentinels that this one knows and can reach, including itself: those that are
+   * running, and those of them that evaluate the master.
+   */
   readonly awake: number;
   readonly judging: number;
 }
 
-/** The Sentinel that can reach the most others: it is the nearest to a failover. */
+/** The Sentinel that can reach the most others, which is the closest to completing a failover. */
 export function bestOf(world: World, there: readonly SentinelView[]): Reach | undefined {
   const all = reachesOf(world, there);
   return all.toSorted((a, b) => b.judging - a.judging || b.awake - a.awake)[0];
@@ -109,7 +121,7 @@ function reachesOf(world: World, there: readonly SentinelView[]): readonly Reach
   });
 }
 
-/** Too few can agree, or vote. */
+/** The obstacle if too few Sentinels can agree or vote; otherwise null. */
 export function consentMissing(
   world: World,
   there: readonly SentinelView[],
@@ -131,12 +143,15 @@ export function consentMissing(
   return blocked(awake < quorum ? 'tooFewAgree' : 'tooFewVote', facts);
 }
 
-/** Sentinels that it could talk to if it knew them, itself included. */
+/** Number of Sentinels that `from` could reach if it knew them, including itself. */
 function nearTo(world: World, from: NodeIndex, there: readonly SentinelView[]): number {
   return there.filter(({ node }) => canTalk(world, from, node)).length;
 }
 
-/** Until somebody leads, any Sentinel that finds enough others may: one that knows a good replica is enough. */
+/**
+ * Until a leader is elected, any Sentinel that reaches enough others may become it. The replicas
+ * are an obstacle only if none of those knows a usable one.
+ */
 function missingToAll(
   world: World,
   one: SentinelCase,
@@ -150,7 +165,7 @@ function missingToAll(
   return isKnown ? null : replicasMissing(world, one, first);
 }
 
-/** Nobody can be promoted, and time alone will not change it. */
+/** The obstacle if no replica can be promoted and waiting will not change that. */
 function replicasMissing(world: World, one: SentinelCase, view: SentinelView): SentinelWait | null {
   const { unfit, isHopeless } = unfitReplicas(world, one.master, view);
   const last = one.tries.at(-1);
@@ -161,7 +176,7 @@ function replicasMissing(world: World, one: SentinelCase, view: SentinelView): S
   return isStuck ? blocked('noGoodReplica', { sentinel, untilUs, unfit }) : null;
 }
 
-/** Nothing is in the way: it takes its time. */
+/** Describes the current wait when nothing is blocking the failover. */
 function patience(world: World, there: readonly SentinelView[]): SentinelWait {
   const leader = there.find(({ step }) => step !== 'none');
   if (leader !== undefined) {
@@ -182,7 +197,7 @@ function patience(world: World, there: readonly SentinelView[]): SentinelWait {
   return { ...wait('retry', facts), block: 'waitingRetry' };
 }
 
-/** A replica was chosen: does it become a master? */
+/** Describes the wait for a chosen replica to become a master. */
 function promotion(world: World, leader: SentinelView): SentinelWait {
   const { node: sentinel, promoted: candidate, step, stepSinceUs, stepUntilUs: untilUs } = leader;
   const facts = { sentinel, candidate, untilUs };
@@ -202,7 +217,10 @@ function masterSeen(world: World, { node, name }: SentinelView): Master | undefi
   return world.servers[node]?.sentinel?.masters.find((master) => master.name === name);
 }
 
-/** The master, or each replica that runs, wants a password which the Sentinel does not have. Users of their own may have any. */
+/**
+ * Whether the master, or every running replica, requires a password that the Sentinel lacks.
+ * Returns false with a dedicated ACL user, which may have any password.
+ */
 function lacksPassword(world: World, view: SentinelView): boolean {
   const master = masterSeen(world, view);
   if (master === undefined || master.authUser !== null) return false;
@@ -215,7 +233,7 @@ function lacksPassword(world: World, view: SentinelView): boolean {
   return isLocked(view.master) || (running.length > 0 && running.every(isLocked));
 }
 
-/** The earliest moment at which some Sentinel may have waited long enough for an answer. */
+/** The earliest time at which some Sentinel's timeout for the master can expire. */
 function sdownUs(world: World, there: readonly SentinelView[]): number {
   const moments = there.flatMap((view) => {
     const master = masterSeen(world, view);

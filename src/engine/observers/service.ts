@@ -1,4 +1,7 @@
-/** Describes who serves: the slots that one probe write can stand for, and the masters and replicas that run. */
+/**
+ * Describes who is serving: groups of slots that one probe write can represent, and the running
+ * masters and replicas.
+ */
 import { holdsData } from '../../protocol/deployment.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeState } from '../../protocol/faults/FaultRow.ts';
@@ -12,29 +15,35 @@ import { nodeState } from './liveNodes.ts';
 import { openSlots } from './openSlots.ts';
 import { sentinelViews } from './sentinelViews.ts';
 
-/** Slots that share their fate: every node believes the same of all of them. */
+/** A group of slots that every node assigns identically, so that they behave the same. */
 export interface SlotFate {
   readonly slots: readonly number[];
-  /** A key of one of them. */
+  /** A key in one of these slots. */
   readonly key: string;
-  /** The nodes that clients could ask first. */
+  /** The nodes that clients could contact first. */
   readonly entries: readonly NodeIndex[];
 }
 
-/** The nodes that serve, and those that should copy. */
+/** The nodes that are serving, and those that should be replicating. */
 export interface Standing {
   readonly masters: readonly NodeIndex[];
-  /** Replicas that run and have no link to a master. */
+  /** Running replicas that have no link to a master. */
   readonly uncopied: readonly NodeIndex[];
   /** The state of every process. */
   readonly states: readonly NodeState[];
-  /** The master that each node follows by its own belief; -1 = none. */
+  /** Each node's master in its own view, or -1 for none. */
   readonly follows: readonly NodeIndex[];
-  /** Slots that are on their way, or were left there; of very many the first. */
+  /**
+   * Slots that are migrating or stuck in migration. If there are very many, only the first are
+   * listed.
+   */
   readonly openSlots: readonly number[];
 }
 
-/** Clients know several nodes: a slot counts as served if one of these leads to an answer. */
+/**
+ * Number of entry nodes to try. Clients know several, so a slot counts as served if any of them
+ * leads to a reply.
+ */
 const ENTRIES = 3;
 
 export function slotFates(world: World): readonly SlotFate[] {
@@ -62,7 +71,7 @@ function fatesInCluster(world: World, running: readonly NodeIndex[]): readonly S
   }));
 }
 
-/** Slots by the value that they share. */
+/** Groups the slots by their value. */
 function alike(values: ArrayLike<number>): ReadonlyMap<number, readonly number[]> {
   const groups = new Map<number, number[]>();
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
@@ -75,13 +84,13 @@ function alike(values: ArrayLike<number>): ReadonlyMap<number, readonly number[]
 }
 
 /**
- * The master that clients of a shard without Cluster write to: the one that they found, else the one that Sentinels
- * name, else the first that runs.
+ * The master that the clients of a non-Cluster shard write to: the one that they discovered, else
+ * the one that the Sentinels report, else the first running one.
  */
 function masterInUse(world: World, shard: number): NodeIndex {
   const { cache, load } = world.clients;
   const found = load.setup.clients > 0 ? nodeAt(world, cache.groups[shard]?.master ?? -1) : -1;
-  // Clients of our own ask anew at the first READONLY.
+  // The built-in clients look for the master again after the first READONLY error.
   const isLeft =
     load.setup.library === undefined &&
     load.setup.fixedAddress !== true &&
@@ -110,7 +119,7 @@ export function standingOf(world: World): Standing {
   };
 }
 
-/** Outside a cluster every master has all of them. */
+/** Whether a node owns slots. Outside a cluster every master serves all slots. */
 function holdsSlots(world: World, node: NodeIndex): boolean {
   const cluster = clusterAt(world, node);
   return cluster === null || cluster.owner.includes(cluster.myself);

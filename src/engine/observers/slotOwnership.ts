@@ -1,4 +1,7 @@
-/** Lists who owns each slot, which slots two masters claim, and what each side of a partition believes. */
+/**
+ * Lists each slot's owner, the slots that two masters claim, and the view of each side of a
+ * partition.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClaimedRange, SideView, SlotOwnership } from '../../protocol/SlotOwnership.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
@@ -19,11 +22,11 @@ export function slotOwnership(world: World, faults: readonly LinkFault[]): SlotO
 /** For each slot, the running master with the lowest epoch that claims it. */
 function weakestClaims(world: World): Int16Array {
   const running = slotClaims(world).filter(({ node }) => isAlive(world, node));
-  // Equal epochs are decided by the node's number, so that is reversed too.
+  // Ties between equal epochs are broken by node number, so that order is reversed too.
   const reversed = running.map((one) => ({ ...one, epoch: one.node / SLOT_COUNT - one.epoch }));
   const weakest = new Int16Array(SLOT_COUNT).fill(NONE);
   fillStrongestClaims(world, reversed, () => true, weakest);
-  // The target of a migration claims its slot a moment before the source gives it up.
+  // The target of a migration claims its slot shortly before the source releases it.
   for (const { node } of running)
     for (const slot of clusterAt(world, node)?.migratingTo.keys() ?? [])
       if (weakest[slot] === node) weakest[slot] = NONE;

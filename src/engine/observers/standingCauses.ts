@@ -1,6 +1,6 @@
 /**
- * The reasons why replicas are not in sync, masters take no writes, nodes do not trust each other and programs are not
- * served, now. Every summary tells them.
+ * The current reasons why replicas are not in sync, masters reject writes, nodes mark each other as
+ * failed, and clients are not served. Every summary includes them.
  */
 import {
   CAUSE_IDS,
@@ -34,10 +34,13 @@ import { programCauses } from './programCauses.ts';
 import { redirectCauses } from './redirectCauses.ts';
 import { replicationLag } from './replicationLag.ts';
 
-/** The command that a node is busy with now; undefined = it answers. */
+/** The command that is blocking a node, or undefined if the node is responsive. */
 export type CommandOf = (node: NodeIndex) => string | undefined;
 
-/** One entry for each reason, with all whom it concerns; what explains others comes first. */
+/**
+ * Returns one entry for each reason, with all affected nodes. Reasons that explain others come
+ * first.
+ */
 export function standingCauses(
   world: World,
   commandOf: CommandOf,
@@ -66,8 +69,8 @@ export function standingCauses(
 const RANK: readonly StandingCause['stops'][] = ['trust', 'write', 'redirect', 'program', 'sync'];
 
 /**
- * Why a replica is not in sync, once an attempt has failed; null = it is, or is on its way. When its master dies
- * the reason stays that for which it had no copy before.
+ * Why a replica is not in sync after a failed attempt; null if it is in sync or making progress. If
+ * its master dies, the earlier reason is kept.
  */
 export function troubleOf(world: World, server: ServerState): SyncCause | null {
   const { link, trouble } = server.replication;
@@ -77,11 +80,12 @@ export function troubleOf(world: World, server: ServerState): SyncCause | null {
   return cause !== null && isKnown(cause) ? trouble : cause;
 }
 
-/** A master pings so often, and a little later is late, s. */
+/** The margin, in seconds, after which a master's periodic ping counts as late. */
 const LATE_SECONDS = 2;
 
 /**
- * Its master runs and could be reached, and nothing comes: what a cut kept is sent again when TCP has waited long enough.
+ * Whether nothing arrives although the master is running and reachable. Data lost in a partition is
+ * resent only when TCP's back-off expires.
  */
 function isStalled(world: World, server: ServerState): boolean {
   const master = masterNodeOf(world, server.process);
@@ -124,7 +128,10 @@ function writeCause(
   return (cause as WriteCause | undefined) ?? null;
 }
 
-/** Outside Cluster every master is, and whoever was one when its clients came; inside it those that own slots. */
+/**
+ * Whether clients write to this node. In a Cluster, that is every master with slots. Otherwise it
+ * is every master, and any node that was one when its clients connected.
+ */
 function isWrittenTo(world: World, server: ServerState): boolean {
   const { process, isReplica } = server;
   if (isReplica) return isWrittenInVain(world, process);
@@ -132,7 +139,7 @@ function isWrittenTo(world: World, server: ServerState): boolean {
   return cell < 0 || (world.bus.numSlots[cell] as number) > 0 || hasForgottenItself(world, server);
 }
 
-/** Clients that know one address only take this replica for a master. */
+/** Whether clients with a single fixed address are still writing to this replica. */
 function isWrittenInVain(world: World, node: NodeIndex): boolean {
   const { cache, asksSentinels, load } = world.clients;
   const { library, fixedAddress, readPercent } = load.setup;

@@ -1,4 +1,7 @@
-/** How replicas stand to their masters' streams, for the page. Changes nothing. */
+/**
+ * The position of replicas in their masters' replication streams, for the page. Has no side
+ * effects.
+ */
 import { holdsData } from '../../protocol/deployment.ts';
 import type {
   FollowerView,
@@ -17,10 +20,12 @@ import { outputLimit } from '../server/outputLimits.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { readTrace } from './readTrace.ts';
 
-/** More than anybody looks at; a large cluster would pay for each. */
+/**
+ * Maximum number of masters. A user would not look at more, and each adds cost in a large cluster.
+ */
 const MASTERS_MAX = 40;
 
-/** Steps of full copies, by the node that takes part: a replica's own, and a master's saves. */
+/** Collects the steps of full syncs by node: a replica's own steps, and a master's saves. */
 class SyncSteps {
   readonly kinds = STEPS;
   private readonly steps = new Map<number, TraceEvent[]>();
@@ -32,7 +37,7 @@ class SyncSteps {
     else known.push(event);
   }
 
-  /** The first of a kind from a moment on. */
+  /** A node's first step of this kind at or after `fromUs`. */
   first(node: number, kind: TraceKind, fromUs: number): TraceEvent | undefined {
     const steps = this.steps.get(node) ?? [];
     const before = steps.findLastIndex(({ atUs }) => atUs < fromUs);
@@ -47,7 +52,9 @@ const STEPS: ReadonlySet<TraceKind> = new Set([
   'repl.saveStarted',
 ]);
 
-/** @param shard its masters are among them, wherever they stand in the list */
+/**
+ * @param shard a shard whose masters are always included, regardless of their position in the list
+ */
 export function streamViews(world: World, past: TracePast, shard?: number): readonly StreamView[] {
   const steps = readTrace(past, 'fullSyncs', world.traceSeq, '', () => new SyncSteps());
   const masters = world.servers.filter(
@@ -60,7 +67,7 @@ export function streamViews(world: World, past: TracePast, shard?: number): read
     .map((server) => viewOf(world, server, steps));
 }
 
-/** A replica in the middle of a chain has a stream, too. */
+/** Whether a server has replicas. A replica in the middle of a chain has a stream too. */
 function isFollowed({ replication }: ServerState): boolean {
   return replication.backlog !== null && replication.replicas.length > 0;
 }
@@ -109,7 +116,7 @@ function followerView(
   };
 }
 
-/** Its moments are in the trace; what is under way is read from the replica. */
+/** Describes a full sync. Its timestamps come from the trace, and its progress from the replica. */
 function fullSyncView(
   world: World,
   master: number,

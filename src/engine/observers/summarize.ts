@@ -1,4 +1,7 @@
-/** The summary that the page gets ten times a second: names, failovers, clients, ledger. Changes nothing. */
+/**
+ * The summary that the page gets ten times a second: names, failovers, clients and the ledger. Has
+ * no side effects.
+ */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
@@ -34,12 +37,15 @@ import { countUnreplicated } from '../ledger/countUnreplicated.ts';
 import { slotOwnership } from './slotOwnership.ts';
 import { withExternalWrite } from './externalWrites.ts';
 
-/** Older failovers are on the timeline only. A large cluster may lose half of its masters at once. */
+/**
+ * Maximum number of failovers in a summary; older ones appear only on the timeline. A large cluster
+ * may lose half of its masters at once.
+ */
 function failoversMax({ servers }: World): number {
   return Math.max(50, servers.length >> 1);
 }
 
-/** The workload's results in the virtual second before the one in which the world stands. */
+/** The workload's results in the last full virtual second. */
 export function clientSecond(world: World): ClientSecond {
   const { okPerSecond, errorsPerSecond, redirectsPerSecond, ...clients } = summarizeClients(world);
   return {
@@ -53,9 +59,9 @@ export function clientSecond(world: World): ClientSecond {
 }
 
 /**
- * @param trace every event of this branch that is kept, without gaps: a list up to now, or one that is read on from
- * summary to summary
- * @param streamsOf a shard whose streams it has in any case
+ * @param trace all retained events of this branch, without gaps: either a list up to now, or a
+ *   trace that is read incrementally across summaries
+ * @param streamsOf a shard whose replication streams are always included
  */
 export function summarize(
   world: World,
@@ -126,13 +132,13 @@ function failoversOf(roll: Roll, cases: FailoverCases, bySeq: BySeq): RunSummary
     .map((one) => failoverAnatomy(roll, one, bySeq));
 }
 
-/** A node that is given slots later shows in the trace. */
+/** Whether a process owns slots at the start. Slots assigned later appear in the trace. */
 function ownsFirstSlots(process: ProcessSetup | undefined): boolean {
   const conf = process?.files?.nodesConf;
   return conf !== undefined && conf !== 'alone' && conf.slots !== undefined;
 }
 
-/** A master without slots serves nobody: there is nothing to take over. */
+/** A master without slots serves no clients, so there is nothing to fail over. */
 function isServing(world: World, one: FailoverCase): boolean {
   if (one.fail !== null || one.attempts.length > 0) return true;
   const cell = ownCell(world, one.master);

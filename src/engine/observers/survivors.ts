@@ -1,9 +1,15 @@
-/** Which acknowledged writes a data set still holds. Looks, never changes: no lazy expiry, no LRU touch. */
+/**
+ * Finds which acknowledged writes a data set still holds. It is read-only: no lazy expiry and no
+ * LRU update.
+ */
 import type { World } from '../kernel/World.ts';
 import { keyText, writeOf } from '../clients/keys.ts';
 import { database } from '../database/keyspaceSlice.ts';
 
-/** The write (number) that a node's data set holds for a workload key; -1 = none, or the node is down. */
+/**
+ * The number of the write that a node holds for a workload key; -1 if there is none or the node is
+ * down.
+ */
 export function writeHeld(world: World, node: number, key: number): number {
   const server = world.servers[node];
   if (!server) return -1;

@@ -1,4 +1,7 @@
-/** The command table for completion, and directives for checks; the engine must be assembled. */
+/**
+ * The command table for completion, and the directives for validation. The engine must be
+ * assembled.
+ */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { nearestWord } from '../../base/nearestWord.ts';
 import { userRefusal } from '../acl/configuredUsers.ts';
@@ -19,7 +22,7 @@ export interface CommandHelp {
   readonly summary: string;
 }
 
-/** Every command and subcommand in capitals, in order. */
+/** Every command and subcommand in upper case, sorted. */
 export function commandHelp(): readonly CommandHelp[] {
   return [...kit.commands.values()]
     .map((spec) => {
@@ -29,25 +32,28 @@ export function commandHelp(): readonly CommandHelp[] {
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Null = there is no such directive. */
+/** The default value of a directive, or null if there is no such directive. */
 export function initialOf(name: string): string | null {
   return findConfig(kit.configs, name)?.initial ?? null;
 }
 
-/** English sentence if this value will change nothing at a node; null = it may. */
+/** An English notice if this value has no effect on a node; otherwise null. */
 export function configRemark(name: string, value: string): string | null {
   const spec = findConfig(kit.configs, name);
   const parsed = spec === undefined ? undefined : parseConfig(spec, value);
   return spec !== undefined && parsed?.ok === true ? remarkOn(spec, parsed.value) : null;
 }
 
-/** False for commands that MONITOR keeps to itself, such as CONFIG SET; what is no command counts as shown. */
+/**
+ * Returns false for commands that MONITOR omits, such as CONFIG SET. Unknown commands count as
+ * shown.
+ */
 export function isMonitored(argv: readonly string[]): boolean {
   const spec = findCommand(argv);
   return 'error' in spec || isShownByMonitor(spec);
 }
 
-/** English reason why a directive cannot have this value at start, as Redis gives it; null = it can. */
+/** Redis's English error if a directive cannot have this value at startup; otherwise null. */
 export function configRefusal(
   name: string,
   value: string,
@@ -67,7 +73,7 @@ export function configRefusal(
   return parsed.ok ? null : parsed.error;
 }
 
-/** The same of a line that several may begin like. */
+/** Like `configRefusal`, for directives that can occur several times (`rename-command`, `user`). */
 export function lineRefusal(name: string, value: string, kind: NodeKind = 'server'): string | null {
   if (isRenameLine(name)) return renameRefusal(name, value);
   return userRefusal(kind, name.slice('user '.length), value);

@@ -1,8 +1,14 @@
-/** The node-timeout that decides how soon a master's silence is noticed: that of the others, not its own. */
+/**
+ * The node timeout that determines how soon a master's failure is detected, which is that of the
+ * other nodes rather than its own.
+ */
 import type { FailoverCase } from './FailoverCase.ts';
 import type { Roll } from './Roll.ts';
 
-/** A majority has to agree, so the median counts. As it was when they found out; until then as it is now. */
+/**
+ * Uses the median, because a majority must agree. The values are those at detection time, or the
+ * current ones before detection.
+ */
 export function timeoutOfOthersMs(
   roll: Roll,
   { master, timeoutsMs }: Pick<FailoverCase, 'master' | 'timeoutsMs'>,
@@ -16,7 +22,7 @@ export function timeoutOfOthersMs(
   return 0;
 }
 
-/** How many have each. */
+/** The number of other nodes that currently use each timeout. */
 function timeoutsNowMs(
   { timeoutsMs, clusters }: Roll,
   master: number,

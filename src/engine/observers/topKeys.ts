@@ -1,4 +1,4 @@
-/** The hottest and the biggest keys of a server, for the inspector. Changes nothing. */
+/** A server's hottest and biggest keys, for the inspector. Has no side effects. */
 import { shorten } from '../../base/shorten.ts';
 import type { BigKey, HotKey, TopKeys } from '../../protocol/TopKeys.ts';
 import { isClusterMode } from '../database/keyspaceSlice.ts';
@@ -37,7 +37,10 @@ interface Candidate {
   readonly weight: number;
 }
 
-/** Chosen by the bytes that each record knows of itself, in one pass; only these few are then measured as Redis does. */
+/**
+ * Selects candidates in one pass by each record's own size estimate, and then measures only those
+ * as Redis does.
+ */
 function biggestKeys(server: ServerState): BigKey[] {
   const best: Candidate[] = [];
   let least = -1;

@@ -1,4 +1,7 @@
-/** Why replicas of a lost master cannot be promoted: as the Sentinel finds them, and those that it does not know. */
+/**
+ * Why the replicas of a failed master cannot be promoted: the Sentinel's reasons for those it
+ * knows, and the replicas that it does not know.
+ */
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { UnfitReplica } from '../../protocol/Summary.ts';
 import type { PromotionCause } from '../../protocol/causes/causes.table.ts';
@@ -6,12 +9,15 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import { isAlive, masterNodeOf, everyNode } from '../topology/identity.ts';
 
-/** The next answer may end these: what is asked for every second comes within five. */
+/**
+ * Reasons that the next reply may resolve, because a query that is sent every second is answered
+ * within five.
+ */
 const PASSING: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
 
 export interface Unfit {
   readonly unfit: readonly UnfitReplica[];
-  /** None is left that could be promoted in a moment. */
+  /** Whether no replica remains that could be promoted soon. */
   readonly isHopeless: boolean;
 }
 
@@ -30,7 +36,7 @@ export function unfitReplicas(world: World, master: NodeIndex, view: SentinelVie
   return { unfit, isHopeless };
 }
 
-/** Running processes that, by their own belief, replicate this master. */
+/** Running processes that replicate from this master in their own view. */
 function followersOf(world: World, master: NodeIndex): readonly NodeIndex[] {
   const all = everyNode(world);
   return all.filter((node) => isAlive(world, node) && masterNodeOf(world, node) === master);

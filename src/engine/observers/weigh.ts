@@ -1,26 +1,28 @@
 /**
- * About how many bytes one more copy of a world costs, for keeping checkpoints within bounds.
+ * Estimates the memory of one more copy of a world, to keep checkpoints within a budget.
  *
- * An estimate: tables as they are, the rest by its number of things, each as long as in a browser, whose
- * pointers are half as long as Node's. Taken as if nothing were shared with other copies but values: so it is
- * after some seconds of writes all over the key space.
+ * Tables are measured directly. Everything else is counted and multiplied by its size in a browser,
+ * whose pointers are half as long as Node's. Only values are assumed to be shared with other
+ * copies, which is true after a few seconds of writes across the key space.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
 import type { World } from '../kernel/World.ts';
 
-/** Numbers of a packed record, its value's place; numbers of the ledger. */
+/** A packed record's numbers, its value reference, and the ledger's numbers. */
 const BYTES_PER_KEY = 56;
-/** Command of a stream, as numbers. */
+/** A command of a replication stream, stored as numbers. */
 const BYTES_PER_COMMAND = 20;
 const BYTES_PER_SEGMENT = 200;
 const BYTES_PER_SERVER = 110_000;
-/** A record by itself, not packed. */
+/** An unpacked record. */
 const BYTES_PER_SAVED_KEY = 200;
 
 export interface WorldWeight {
   readonly bytes: number;
-  /** Immutable files, which copies of the world have in common, with the bytes that each costs once. */
+  /**
+   * Immutable files that copies of the world share, with the size of each, which counts only once.
+   */
   readonly files: ReadonlyMap<unknown, number>;
 }
 
@@ -48,14 +50,14 @@ export function weighWorld(world: World): WorldWeight {
   return { bytes: own, files: snapshotsOf(world) };
 }
 
-/** Commands that append-only files hold. */
+/** Number of commands in all append-only files. */
 function appendedCommands({ disks }: World): number {
   let count = 0;
   for (const { names } of disks) for (const { tail } of names.values()) count += tail?.count ?? 0;
   return count;
 }
 
-/** Keys of former datasets that RDB files keep: nothing else may hold them any more. */
+/** The sizes of the datasets in RDB files, whose keys may no longer be held anywhere else. */
 function snapshotsOf({ disks }: World): WorldWeight['files'] {
   const files = new Map<unknown, number>();
   for (const { names, durableNames } of disks)

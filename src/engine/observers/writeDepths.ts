@@ -1,6 +1,7 @@
 /**
- * How deep each write lies: in a process, in its kernel's page cache, on the medium. Told on the time of the master's
- * stream, and as what each kind of end would take. Rows are `DEPTH_FIELDS`.
+ * How durable each write is: in a process's memory, in the kernel's page cache, or on disk. It is
+ * reported in the time of the master's stream, and as the writes that each kind of failure would
+ * lose. Rows are `DEPTH_FIELDS`.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { writtenBack } from '../disk/appending.ts';
@@ -20,9 +21,9 @@ import type { StreamEntries } from '../server/StreamEntries.ts';
 import { masterNodeOf, virtualUs } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
 
-/** Words in a stream that are no writes of anybody. */
+/** Commands in a replication stream that are not client writes. */
 const FRAMING = new Set(['SELECT', 'MULTI', 'EXEC', 'PING', 'REPLCONF']);
-/** Longer stretches are counted with their framing. */
+/** Ranges with more commands than this are counted without excluding `FRAMING`. */
 const COUNTED_MAX = 20_000;
 
 const POLICIES = ['always', 'everysec', 'no'];
@@ -37,7 +38,7 @@ interface Depth {
   readonly syncsUs: readonly number[];
 }
 
-/** The master that `node` is or follows, and everybody who follows it. */
+/** Returns rows for the master of `node` (or `node` itself) and all its replicas. */
 export function writeDepths(world: World, node: number): (readonly number[])[] {
   const own = masterNodeOf(world, node);
   const master = own < 0 ? node : own;
@@ -64,7 +65,7 @@ function rowOf(world: World, server: ServerState, master: ServerState | null): r
     server.process,
     Number(depth.hasAof),
     executedUs,
-    // The writes that a replica does now left its master a lag ago.
+    // The writes that a replica executes now left its master `lagUs` ago.
     depth.writtenUs - lagUs,
     Math.max(0, depth.durableUs - lagUs),
     missing + depth.afterStop,
@@ -75,7 +76,7 @@ function rowOf(world: World, server: ServerState, master: ServerState | null): r
   ];
 }
 
-/** Writes of the master's stream that have not been executed here. */
+/** Number of writes in the master's stream that this server has not executed. */
 function missingWrites(master: ServerState, server: ServerState): number {
   const { backlog } = master.replication;
   const offset = replicationOffset(server);
@@ -120,7 +121,10 @@ function unsyncedWrites(tail: Tail, nowUs: number): number {
   return writesFrom(tail.items as StreamEntries, count, tail.count);
 }
 
-/** Only the last dump is on the disk; an orderly stop writes another one if there are save rules. */
+/**
+ * Durability with only an RDB file on disk. A clean shutdown writes a new one if there are save
+ * rules.
+ */
 function dumpDepth(world: World, server: ServerState): Depth {
   const { dirty, process, persistence } = server;
   const { host } = world.processes[process] as Process;

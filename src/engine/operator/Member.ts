@@ -1,4 +1,4 @@
-/** A node as redis-cli remembers it: what CLUSTER NODES said of it, and what is planned for it. */
+/** redis-cli's record of a node: what CLUSTER NODES reported, and the changes planned for it. */
 import { atoi } from '../../base/atoi.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { BUS_PORT_OFFSET } from '../cluster/addresses.ts';
@@ -7,23 +7,25 @@ export interface Member {
   readonly ip: string;
   readonly port: number;
   busPort: number;
-  /** Connection to it; -1 = none. */
+  /** The connection to the node, or -1 if there is none. */
   line: number;
   id: string;
   flags: readonly string[];
   epoch: number;
   isReplica: boolean;
-  /** Somebody calls it failed or without an address: nobody works with it. */
+  /**
+   * Whether some node reports it as failed or without an address, in which case redis-cli skips it.
+   */
   isUnusable: boolean;
-  /** Master that it follows, or is to follow. */
+  /** ID of the node's current or planned master. */
   follows: string | null;
-  /** Has plans that it has not been told of. */
+  /** Whether the node has planned changes that have not been sent to it. */
   isDirty: boolean;
   readonly slots: Uint8Array;
-  /** Number of slots as loaded or planned; slots moved since do not change it. */
+  /** Number of slots as loaded or planned. Later moves do not update it. */
   slotCount: number;
   replicas: number;
-  /** Slot → identity of the other side. */
+  /** Maps each open slot to the ID of the other node. */
   readonly migrating: Map<number, string>;
   readonly importing: Map<number, string>;
   weight: number;
@@ -59,7 +61,10 @@ export function placeOf({ ip, port }: Member): string {
   return `${ip}:${port}`;
 }
 
-/** `ip:port`, behind which `@busport` and a hostname may stand; null = it has no port. */
+/**
+ * Parses `ip:port`, optionally followed by `@busport` and a hostname. Returns null if there is no
+ * port.
+ */
 export function readAddress(text: string): { ip: string; port: number; busPort: number } | null {
   const at = text.lastIndexOf('@');
   const address = at < 0 ? text : text.slice(0, at);
@@ -97,7 +102,10 @@ export function readNodes(text: string): NodesLine[] {
   });
 }
 
-/** Takes over what a node says of itself, or another one of it: whoever was called a replica once remains one. */
+/**
+ * Updates a member from a CLUSTER NODES line of any node. A node once reported as a replica remains
+ * one.
+ */
 export function describe(member: Member, line: NodesLine): void {
   member.id = line.id;
   member.flags = line.flags;
@@ -124,7 +132,7 @@ export function takeSlots(member: Member, ranges: readonly string[]): void {
   }
 }
 
-/** `[0-99],[200]`. */
+/** Formats slots as `[0-99],[200]`. */
 export function slotsText(slots: Uint8Array): string {
   const ranges: string[] = [];
   for (let slot = 0; slot < SLOT_COUNT; slot++) {

@@ -1,4 +1,7 @@
-/** A program at work on a console, as plain data: what it has heard, and what those who watch are told of it. */
+/**
+ * The plain-data state of an operator program running in a console: the answers it has received,
+ * and its progress for display.
+ */
 import type { AnswerCounts, SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { World } from '../kernel/World.ts';
 import type { Answer } from './Program.ts';
@@ -6,25 +9,31 @@ import type { Answer } from './Program.ts';
 export interface Operator {
   readonly console: number;
   readonly argv: readonly string[];
-  /** The answers that the program has had; copies of a world share the list and know how much of it is theirs. */
+  /**
+   * The program's answers so far. Copies of a world share the list, and `count` says how much of it
+   * is theirs.
+   */
   answers: { shared: Answer[]; count: number };
-  /** Its connections, in the order in which they were opened: rows; -1 = closed. */
+  /** The rows of the program's connections in the order of opening; -1 if closed. */
   readonly lines: number[];
-  /** The event that it waits for: an answer on the line of this number, or one of the others. */
+  /**
+   * What the program is waiting for: a reply on the connection with this number, a timer, or user
+   * input.
+   */
   waitsFor: number | 'time' | 'typing';
-  /** Typed and not read yet. */
+  /** Input lines that have not been read yet. */
   readonly typed: string[];
-  /** Told to stop: it hears nothing until it may go on. */
+  /** Whether the program is suspended. It gets no answers until it is resumed. */
   isStopped: boolean;
-  /** An answer that came meanwhile: the program waits for one thing at a time. */
+  /** An answer that arrived while the program was suspended. There is at most one. */
   unheard: { readonly answer: Answer } | null;
   readonly startedAtUs: number;
-  /** The workload's clients until then. */
+  /** The workload's reply counts when the program started. */
   readonly countsBefore: AnswerCounts;
   transfers: readonly SlotTransfer[];
 }
 
-/** The last program that set out to move slots, when it is over. */
+/** The last finished program that planned to move slots. */
 export interface FormerOperator {
   readonly console: number;
   readonly argv: readonly string[];
@@ -36,7 +45,7 @@ export interface FormerOperator {
 
 declare module '../clients/ClientsState.ts' {
   interface ClientsState {
-    /** Absent until somebody starts one. */
+    /** Absent until the first program is started. */
     operators?: Operator[];
     formerOperator?: FormerOperator;
   }
@@ -62,7 +71,7 @@ export function operatorOf(world: World, console: number): Operator | undefined 
   return world.clients.operators?.find((one) => one.console === console);
 }
 
-/** Answers to the workload's clients, all in all or since these counts. */
+/** Counts of the replies to the workload's clients, in total or since `before`. */
 export function answersSince(
   { clients }: World,
   before: AnswerCounts = { ok: 0, moved: 0, ask: 0, errors: 0 },
@@ -76,7 +85,7 @@ export function answersSince(
   };
 }
 
-/** Takes it off the list; if it moved slots, those who watch still want to know how far it came. */
+/** Removes a program from the list. If it moved slots, its progress is kept for display. */
 export function forgetOperator(world: World, operator: Operator): void {
   const { clients, nowUs } = world;
   clients.operators = clients.operators?.filter((one) => one !== operator) ?? [];

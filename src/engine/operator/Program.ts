@@ -1,6 +1,6 @@
 /**
- * A program that an operator runs against a cluster: it talks to servers, prints, sleeps and reads what is typed,
- * each by yielding a step, and does nothing else. So the same answers always lead it to the same place.
+ * A program that an operator runs against a cluster. It talks to servers, prints, sleeps and reads
+ * input only by yielding steps, so the same answers always lead to the same state.
  */
 import { bulkText, type Reply } from '../server/Reply.ts';
 import type { Member } from './Member.ts';
@@ -13,7 +13,7 @@ export type Step =
   | { readonly do: 'sleep'; readonly ms: number }
   | { readonly do: 'read' }
   | { readonly do: 'draw'; readonly below: number }
-  /** Tells those who watch what it sets out to move. */
+  /** Announces the planned moves, for display. */
   | { readonly do: 'plan'; readonly moves: readonly PlannedMove[] };
 
 export interface PlannedMove {
@@ -23,8 +23,8 @@ export interface PlannedMove {
 }
 
 /**
- * The result of a step. `connect`: the line's number, or an error; `ask`: the reply, undefined when the line is dead;
- * `read`: what was typed; `draw`: a random number.
+ * The result of a step. `connect`: the connection's number, or an error. `ask`: the reply, or
+ * undefined if the connection is dead. `read`: the input line. `draw`: a random number.
  */
 export type Answer = Reply | undefined;
 
@@ -43,7 +43,7 @@ export function isFine(answer: Answer): answer is Reply {
   return answer !== undefined && errorIn(answer) === null;
 }
 
-/** Text of a bulk or verbatim string; empty = it is neither. */
+/** Text of a bulk or verbatim string, or empty for any other answer. */
 export function textIn(answer: Answer): string {
   return bulkText(answer) ?? '';
 }

@@ -1,4 +1,4 @@
-/** One run of redis-cli with `--cluster`: what it was told to do and what it knows of the cluster. */
+/** One run of `redis-cli --cluster`: its options and its view of the cluster. */
 import { placeOf, type Member } from './Member.ts';
 import { errorIn, print, type Answer, type Program } from './Program.ts';
 
@@ -12,13 +12,13 @@ export interface Options {
   readonly weights: readonly string[] | null;
   readonly slots: number;
   readonly timeoutMs: number;
-  /** Keys of one MIGRATE. */
+  /** Number of keys in one MIGRATE. */
   readonly pipeline: number;
   readonly threshold: number;
   readonly isYes: boolean;
   readonly isSimulated: boolean;
   readonly isReplacing: boolean;
-  /** The node to add is to be a replica. */
+  /** Whether the node to add becomes a replica. */
   readonly isReplica: boolean;
   readonly usesEmptyMasters: boolean;
   readonly searchesOwners: boolean;
@@ -32,19 +32,19 @@ export interface Session {
   readonly options: Options;
   readonly isFixing: boolean;
   members: Member[];
-  /** Problems that a check has found. */
+  /** Number of problems that a check has found. */
   errors: number;
   unreachableMasters: number;
 }
 
-/** redis-cli ends at once, in the middle of whatever it does. */
+/** Thrown to exit redis-cli immediately. */
 export class Exit extends Error {}
 
 export function* ask(member: Member, ...argv: readonly string[]): Program<Answer> {
   return yield { do: 'ask', line: member.line, argv };
 }
 
-/** Whether all is well; an error is printed, a dead connection is not. */
+/** Whether a command succeeded. An error reply is printed, but a dead connection is not. */
 export function* expectFine(member: Member, answer: Answer): Program<boolean> {
   const error = errorIn(answer);
   if (error !== null) yield* tellError(member, error);
@@ -55,7 +55,7 @@ export function* tellError(member: Member, error: string): Program<void> {
   yield* print(`Node ${placeOf(member)} replied with error:\n${error}\n`);
 }
 
-/** Asks for what has no answer but success. */
+/** Sends a command whose reply only indicates success or failure. */
 export function* order(member: Member, ...argv: readonly string[]): Program<boolean> {
   return yield* expectFine(member, yield* ask(member, ...argv));
 }
@@ -64,7 +64,7 @@ export function mastersOf({ members }: Session): Member[] {
   return members.filter(({ isReplica }) => !isReplica);
 }
 
-/** @param isAlwaysAsked also with --cluster-yes */
+/** @param isAlwaysAsked whether to prompt even with --cluster-yes */
 export function* confirm(
   { options }: Session,
   question: string,
@@ -75,7 +75,7 @@ export function* confirm(
   return isYes(yield { do: 'read' });
 }
 
-/** redis-cli reads four bytes and looks at three. */
+/** redis-cli reads four bytes and compares three. */
 export function isYes(typed: Answer): boolean {
   return typeof typed === 'string' && typed.startsWith('yes');
 }

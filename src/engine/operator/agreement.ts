@@ -1,4 +1,4 @@
-/** Whether all nodes tell the same of who owns which slots. */
+/** Checks whether all nodes agree on the slot owners. */
 import { placeOf, readAddress, readNodes, type Member } from './Member.ts';
 import { isFine, print, textIn, type Program } from './Program.ts';
 import { ask, expectFine, type Session } from './Session.ts';
@@ -17,7 +17,10 @@ export function* doAgree({ members }: Session): Program<boolean> {
   return true;
 }
 
-/** Every owner with its slots, sorted as text; null = the node does not tell, or knows of no owner. */
+/**
+ * A node's view of every owner and its slots, as sorted text; null if it does not reply or knows no
+ * owner.
+ */
 function* signatureOf(member: Member): Program<string | null> {
   const answer = yield* ask(member, 'CLUSTER', 'NODES');
   if (!isFine(answer)) return null;

@@ -1,5 +1,6 @@
 /**
- * `--cluster check` and `fix`: do the nodes agree, is a slot open, has every slot an owner, has one several.
+ * `--cluster check` and `fix`: checks that the nodes agree, that no slot is open, and that every
+ * slot has exactly one owner.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerCheckCluster.
  */
@@ -14,7 +15,7 @@ import { mastersOf, type Session } from './Session.ts';
 import { showMembers } from './show.ts';
 import { countKeys } from './slotOrders.ts';
 
-/** Whether all was well, or is now. */
+/** Returns whether the cluster was healthy or has been fixed. */
 export function* checkCluster(session: Session, isQuiet = false): Program<boolean> {
   const [first] = session.members;
   if (first === undefined) return false;
@@ -71,7 +72,7 @@ function* checkCoverage(session: Session, wasWell: boolean): Program<boolean> {
   return session.isFixing && (yield* fixCoverage(session, uncovered));
 }
 
-/** Nodes that hold keys of a slot count as its owners, too. */
+/** Checks for slots with several owners. Nodes that hold keys of a slot count as owners too. */
 function* checkOwners(session: Session, wasWell: boolean): Program<boolean> {
   yield* print('>>> Check for multiple slot owners...\n');
   let isWell = wasWell;

@@ -1,4 +1,4 @@
-/** Reaching a node, and what it says of itself. */
+/** Connects to a node and loads its view of the cluster. */
 import {
   describe,
   createMember,
@@ -28,7 +28,7 @@ export function* hangUp(member: Member): Program<void> {
   member.line = -1;
 }
 
-/** Says why not, and hangs up. */
+/** Checks that a node is in cluster mode. If not, prints the reason and disconnects. */
 export function* expectCluster(member: Member): Program<boolean> {
   const answer = yield* ask(member, 'INFO');
   if (isFine(answer) && /^cluster_enabled:1\r?$/m.test(textIn(answer))) return true;
@@ -56,7 +56,10 @@ export function* expectEmpty(member: Member): Program<boolean> {
   return false;
 }
 
-/** Reads CLUSTER NODES; gives back the others that the node knows, or null when it does not tell. */
+/**
+ * Reads CLUSTER NODES and returns the other nodes that this one knows. On failure it returns the
+ * error, or null if there was no reply.
+ */
 export function* loadMember(member: Member): Program<Member[] | null | string> {
   const answer = yield* ask(member, 'CLUSTER', 'NODES');
   if (!isFine(answer)) return errorIn(answer);
@@ -81,7 +84,7 @@ export function* loadMember(member: Member): Program<Member[] | null | string> {
   return friends;
 }
 
-/** Connects to a node and to all that it knows. */
+/** Connects to a node and to every node that it knows. */
 export function* loadCluster(session: Session, first: Member): Program<boolean> {
   if (first.line < 0 && !(yield* connectMember(session, first))) return false;
   if (!(yield* expectCluster(first))) return false;

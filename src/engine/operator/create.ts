@@ -1,5 +1,5 @@
 /**
- * `--cluster create`: shares slots and replicas out, tells every node its part and introduces them to each other.
+ * `--cluster create`: assigns slots and replicas, configures every node, and joins them with MEET.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerCommandCreate.
  */
@@ -43,9 +43,10 @@ export function* create(session: Session, addresses: readonly string[]): Program
 }
 
 /**
- * Also for `add-node`: a cluster node without keys that knows nobody; null after saying what it is instead.
+ * Loads a cluster node that has no keys and knows no other nodes. Otherwise prints the problem and
+ * returns null. Also used by `add-node`.
  *
- * @param regret also printed when nobody answers there
+ * @param regret an extra message to print if the node is unreachable
  */
 export function* loadEmptyNode(
   session: Session,
@@ -87,7 +88,7 @@ function* plan({ members, options }: Session, count: number): Program<void> {
   const masters = inTurn.slice(0, count);
   yield* shareSlots(masters);
   const [first, ...others] = inTurn.slice(count);
-  // Rotated, fewer replicas start out beside their master.
+  // Rotating the list puts fewer replicas on their master's machine.
   const free = first === undefined ? [] : [...others, first];
   yield* shareReplicas(masters, free, options.replicas);
   if (free.length === 0) return;
@@ -95,7 +96,7 @@ function* plan({ members, options }: Session, count: number): Program<void> {
   yield* shareReplicas(masters, free, 1);
 }
 
-/** One of each machine after the other. */
+/** Interleaves the nodes, taking one from each machine in turn. */
 function takeInTurn(members: readonly Member[]): Member[] {
   const machines = new Map<string, Member[]>();
   for (const member of members)
@@ -106,7 +107,7 @@ function takeInTurn(members: readonly Member[]): Member[] {
   return inTurn;
 }
 
-/** Rounded as redis-cli does with 32-bit floats. */
+/** Divides the slots among the masters, rounding with 32-bit floats as redis-cli does. */
 function* shareSlots(masters: readonly Member[]): Program<void> {
   const each = Math.fround(SLOT_COUNT / masters.length);
   let first = 0;
@@ -123,7 +124,7 @@ function* shareSlots(masters: readonly Member[]): Program<void> {
   }
 }
 
-/** Takes them out of `free`: those of other machines first. */
+/** Assigns replicas from `free` to the masters, preferring those on other machines. */
 function* shareReplicas(masters: readonly Member[], free: Member[], each: number): Program<void> {
   for (const master of masters) {
     for (let given = 0; given < each && free.length > 0; given++) {
@@ -137,9 +138,10 @@ function* shareReplicas(masters: readonly Member[], free: Member[], each: number
 }
 
 /**
- * A replica may not know its master yet: then it is told once more after the nodes have met.
+ * Sends each node its configuration. A replica may not know its master yet, so it is configured
+ * again after the nodes have met.
  *
- * @param isFirst before they have met
+ * @param isFirst true before the nodes have met
  */
 function* tellPlans({ members }: Session, isFirst: boolean): Program<boolean> {
   for (const member of members) {
@@ -180,7 +182,7 @@ function* join(session: Session): Program<boolean> {
   return true;
 }
 
-/** The bus's port is named only where it is not the usual one. */
+/** The arguments of CLUSTER MEET. The bus port is included only if it is not the default. */
 export function meetWords({ ip, port, busPort }: Member): string[] {
   return [ip, String(port), ...(busPort === port + BUS_PORT_OFFSET ? [] : [String(busPort)])];
 }

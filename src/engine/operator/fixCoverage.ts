@@ -1,5 +1,6 @@
 /**
- * `--cluster fix` of slots that nobody owns: a node that has keys of them gets them, any master where nobody has.
+ * `--cluster fix` for unassigned slots. A slot goes to a node that has keys in it, or to any master
+ * if none has.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerFixSlotsCoverage.
  */
@@ -15,7 +16,7 @@ interface Uncovered {
   readonly holders: readonly Member[];
 }
 
-/** Whether a slot got an owner, and none failed to. */
+/** Returns whether at least one slot was assigned and none failed. */
 export function* fixCoverage(session: Session, slots: readonly number[]): Program<boolean> {
   yield* refuseWithoutMasters(session, 'slots coverage');
   yield* print('>>> Fixing slots coverage...\n');
@@ -39,7 +40,7 @@ export function* fixCoverage(session: Session, slots: readonly number[]): Progra
   return fixed > 0;
 }
 
-/** Slots of masters that are only out of reach would be given away. */
+/** Refuses to run if masters are unreachable, because their slots would be reassigned. */
 export function* refuseWithoutMasters(session: Session, what: string): Program<void> {
   const { unreachableMasters, options } = session;
   if (unreachableMasters === 0 || options.fixesWithoutMasters) return;
@@ -116,7 +117,7 @@ function* coverWithFullest(session: Session, { slot, holders }: Uncovered): Prog
   if (target === null || !(yield* cover(session, slot, target, 'moving keys'))) return false;
   for (const source of holders) {
     if (source === target) continue;
-    // Whoever imports a slot is not redirected when it sends the keys away.
+    // A node that imports a slot is not redirected when it migrates the keys away.
     for (const state of ['NODE', 'IMPORTING'] as const) {
       const told = yield* setSlot(source, slot, state, target, true);
       if (!told.isDone) return false;

@@ -1,5 +1,6 @@
 /**
- * `--cluster fix` of a slot that a migration has left open: who has a claim, then one of four cases.
+ * `--cluster fix` for a slot that a migration left open. It finds the nodes involved and then
+ * handles one of four cases.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerFixOpenSlot.
  */
@@ -10,7 +11,7 @@ import { refuseWithoutMasters } from './fixCoverage.ts';
 import { ask, expectFine, mastersOf, type Session } from './Session.ts';
 import { closeSlot, countKeys, dropSlot, fullest, giveSlot, setSlot } from './slotOrders.ts';
 
-/** The nodes that have to do with an open slot. */
+/** The nodes that are involved in an open slot. */
 interface Claims {
   readonly slot: number;
   owner: Member | null;
@@ -83,7 +84,7 @@ function* chooseOwner(session: Session, claims: Claims): Program<Member | null> 
   return owner;
 }
 
-/** All others who claim the slot import it from now on. */
+/** Keeps one owner and sets the slot to importing on all other claimants. */
 function* leaveOneOwner(session: Session, claims: Claims, owner: Member): Program<boolean> {
   const { slot, owners } = claims;
   if (owners.length <= 1) return true;
@@ -126,7 +127,7 @@ function* closeByCase(session: Session, claims: Claims, owner: Member): Program<
   return yield* closeSlot(source, slot);
 }
 
-/** Case 2: nodes import, nobody migrates; all their keys go to the owner. */
+/** Case 2: some nodes are importing and none is migrating. All their keys move to the owner. */
 function* gather(session: Session, claims: Claims, owner: Member): Program<boolean> {
   const { slot, importing } = claims;
   yield* print(`>>> Case 2: Moving all the ${slot} slot keys to its owner ${placeOf(owner)}\n`);
@@ -146,7 +147,10 @@ function* gather(session: Session, claims: Claims, owner: Member): Program<boole
   return true;
 }
 
-/** Case 3: several import, none has keys; null = one has, and redis-cli does not know what to do. */
+/**
+ * Case 3: several nodes are importing and none has keys. Returns null if one has keys, which
+ * redis-cli cannot handle.
+ */
 function* followTarget(
   session: Session,
   { slot, importing }: Claims,

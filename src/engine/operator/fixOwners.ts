@@ -1,4 +1,7 @@
-/** `--cluster fix` of a slot that several nodes own or hold keys of: whoever has most of them gets it. */
+/**
+ * `--cluster fix` for a slot that several nodes own or hold keys in. The node with the most keys
+ * gets it.
+ */
 import { placeOf, type Member } from './Member.ts';
 import { print, type Program } from './Program.ts';
 import { mastersOf, type Session } from './Session.ts';

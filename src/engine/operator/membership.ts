@@ -41,7 +41,10 @@ export function* addNode(session: Session, added: Place, known: Place): Program<
   return true;
 }
 
-/** Null: it will be a master itself; undefined: the one that was named does not exist. */
+/**
+ * The master for a new node: null if it will be a master itself, or undefined if the named master
+ * does not exist.
+ */
 function* masterToBe(session: Session): Program<Member | null | undefined> {
   const { isReplica, masterId } = session.options;
   if (!isReplica) return null;
@@ -63,7 +66,7 @@ function leastReplicas(session: Session): Member {
   return mastersOf(session).reduce((least, one) => (one.replicas < least.replicas ? one : least));
 }
 
-/** A new master gets the functions that all others have. */
+/** Copies the cluster's functions to a new master. */
 function* copyFunctions(from: Member, to: Member): Program<boolean> {
   yield* print('>>> Getting functions from cluster\n');
   const dump = yield* ask(from, 'FUNCTION', 'DUMP');
@@ -76,7 +79,8 @@ function* copyFunctions(from: Member, to: Member): Program<boolean> {
   }
   const place = placeOf(to);
   yield* print(`>>> Send FUNCTION LIST to ${place} to verify there is no functions in it\n`);
-  // Differs from Redis: without any function nothing more is asked, so that such runs keep their times.
+  // Differs from Redis: if there are no functions, no further commands are sent, so that such runs
+  // keep their timing.
   if (textIn(dump).length === FOOTER_BYTES) {
     yield* print(`>>> Send FUNCTION RESTORE to ${place}\n`);
     return true;

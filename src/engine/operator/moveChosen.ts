@@ -1,6 +1,7 @@
 /**
- * `move-slots`: gives chosen slots to one master. `redis-cli --cluster reshard` always takes the lowest of a source, so
- * this is what people write a script for; it sends the commands that redis-cli sends, in the same order.
+ * `move-slots`: moves chosen slots to one master. `redis-cli --cluster reshard` always takes a
+ * source's lowest slots, so operators write scripts for this. It sends the same commands as
+ * redis-cli, in the same order.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { checkCluster } from './check.ts';
@@ -17,7 +18,7 @@ import type { Credentials } from '../acl/Credentials.ts';
 const USAGE =
   'Usage: move-slots <ip:port of any node> <ID of the master that gets them> <slot or first-last> ...\n';
 
-/** Gives back the status with which it ends. */
+/** Returns the exit status. */
 export function* runMoveSlots(
   argv: readonly string[],
   credentials: Credentials | null,
@@ -40,7 +41,10 @@ export function* runMoveSlots(
   }
 }
 
-/** In the order given, each once; null = one is no range of slots, or there is none. */
+/**
+ * Parses slot ranges into distinct slots, in the given order. Returns null if a range is invalid or
+ * there is none.
+ */
 export function readSlots(ranges: readonly string[]): readonly number[] | null {
   const slots = new Set<number>();
   for (const range of ranges) {
@@ -74,7 +78,7 @@ function* moveChosen(
   return yield* moveAll(session, moves);
 }
 
-/** None if the target has it already. */
+/** The move for a slot, or an empty list if the target already owns it. */
 function moveOf(session: Session, slot: number, target: Member): readonly PlannedMove[] {
   const source = mastersOf(session).find(({ slots }) => slots[slot] === 1);
   return source === undefined || source === target ? [] : [{ slot, source, target }];

@@ -1,5 +1,6 @@
 /**
- * Moves one slot with its keys: opens it on both sides, migrates what is in it, and tells everybody of its new owner.
+ * Moves one slot with its keys: opens it on both nodes, migrates the keys, and announces the new
+ * owner to all masters.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerMoveSlot, clusterManagerMigrateKeysInSlot.
  */
@@ -13,19 +14,19 @@ export interface Move {
   readonly slot: number;
   readonly source: Member;
   readonly target: Member;
-  /** Prints a dot for each key. */
+  /** Whether to print a dot for each key. */
   readonly hasDots: boolean;
-  /** Only keys move: the nodes have been told already. */
+  /** Whether to move only the keys, because the slot state is already set on the nodes. */
   readonly isCold?: boolean;
-  /** Remembers the new owner. */
+  /** Whether to record the new owner in redis-cli's own view. */
   readonly isNoted?: boolean;
   readonly isQuiet?: boolean;
-  /** Errors are handed back, not printed. */
+  /** Whether errors are returned instead of printed. */
   readonly isAsked?: boolean;
 }
 
 const FAILED: Outcome = { isDone: false, error: null };
-/** The source has lost its last slot and follows the target already. */
+/** The error from a source that has lost its last slot and already replicates the target. */
 const NO_MASTER_ANY_MORE = 'ERR Please use SETSLOT only with masters.';
 
 export function* moveSlot(session: Session, move: Move): Program<Outcome> {
@@ -52,7 +53,10 @@ export function* moveSlot(session: Session, move: Move): Program<Outcome> {
   return DONE;
 }
 
-/** The target first: if it died before it knew, the slot would have no owner. */
+/**
+ * Announces the new owner, to the target first. If the target died before being told, the slot
+ * would have no owner.
+ */
 function* tellOwner(
   session: Session,
   { slot, source, target }: Move,
@@ -131,7 +135,10 @@ function* sendKeys(
   );
 }
 
-/** Keys that are there already may be replaced by the same, or by order. */
+/**
+ * Keys that already exist on the target may be replaced if their values are equal, or with
+ * --cluster-replace.
+ */
 function* mayReplace(session: Session, move: Move, keys: readonly string[]): Program<boolean> {
   yield* print('\n*** Target key exists\n');
   if (!session.options.isReplacing) {
@@ -164,7 +171,7 @@ function* tellDiffering({ source, target }: Move, keys: readonly string[]): Prog
 
 const ABSENT = '0'.repeat(40);
 
-/** Keys that both have, with different values; null = one of them did not tell. */
+/** The keys whose values differ between source and target; null if either did not reply. */
 function* compareValues(
   { source, target }: Move,
   keys: readonly string[],

@@ -1,8 +1,10 @@
 /**
- * Runs operators' programs (`redis-cli --cluster …` typed in a console) on the clients' process, one for each console.
+ * Runs operator programs (`redis-cli --cluster …` in a console) on the clients' process, one for
+ * each console.
  *
- * A program is code under way, which no copy of a world can hold. Its state is the list of answers that it got: where a
- * copy goes on, the program starts anew and hears them again without doing anything.
+ * A running program is a generator, which cannot be copied with a world. Its state is therefore the
+ * list of answers that it has received. In a copy, the program restarts and replays those answers
+ * without side effects.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -34,7 +36,9 @@ import { programResult } from './programResult.ts';
 
 const programs = new WeakMap<Operator, Program<number>>();
 
-/** Whether what was typed is for a program: it starts one, or one runs in this console. */
+/**
+ * Whether a console line is for a program, because it starts one or one is running in this console.
+ */
 export function isForOperator(world: World, { console, argv }: ConsoleCommand): boolean {
   return isOperatorLine(argv) || operatorOf(world, console) !== undefined;
 }
@@ -48,13 +52,13 @@ export function onOperatorLine(world: World, { console, argv }: ConsoleCommand):
   flushConnections(world);
 }
 
-/** Ctrl-C: the program ends where it is, and leaves the cluster as it is. */
+/** Ctrl-C: ends the program immediately and leaves the cluster as it is. */
 export function interruptOperator(world: World, console: number): void {
   const running = operatorOf(world, console);
   if (running !== undefined) end(world, running);
 }
 
-/** Ctrl-Z and `fg`: the program stands still where it is, and goes on. */
+/** Ctrl-Z and `fg`: suspends or resumes the program. */
 export function stopOperator(
   world: World,
   console: number,
@@ -85,7 +89,7 @@ function runProgram(world: World, [name, ...argv]: readonly string[]): Program<n
   return name === MOVE_SLOTS ? runMoveSlots(argv, credentials) : runRedisCli(argv, credentials);
 }
 
-/** The program gets its answer and goes on, unless it is stopped. */
+/** Passes an answer to the program, or holds it while the program is suspended. */
 function hear(world: World, operator: Operator, answer: Answer): void {
   if (operator.isStopped) operator.unheard = { answer };
   else goOn(world, operator, answer);
@@ -97,7 +101,7 @@ function goOn(world: World, operator: Operator, answer: Answer): void {
   follow(world, operator, program, program.next(answer));
 }
 
-/** Takes the program's steps until it has to wait, or ends. */
+/** Runs the program's steps until it has to wait or exits. */
 function follow(
   world: World,
   operator: Operator,
@@ -148,20 +152,22 @@ function take(world: World, operator: Operator, step: Step): Answer | typeof WAI
   }
 }
 
-/** Printing, hanging up and telling a plan need no answer. */
+/**
+ * Whether a step has an answer to record. Printing, disconnecting and announcing a plan have none.
+ */
 function isRemembered({ do: what }: Step): boolean {
   return what !== 'print' && what !== 'hangUp' && what !== 'plan';
 }
 
 function remember({ answers }: Operator, answer: Answer): void {
-  // Another copy has gone its own way from here: this one needs a list of its own.
+  // Another copy has diverged from here, so this one needs its own list.
   if (answers.shared.length > answers.count)
     answers.shared = answers.shared.slice(0, answers.count);
   answers.shared.push(answer);
   answers.count++;
 }
 
-/** The program, at the step whose answer it waits for. */
+/** The program's generator, positioned at the step that awaits an answer. */
 function programOf(world: World, operator: Operator): Program<number> {
   const known = programs.get(operator);
   if (known !== undefined) return known;
@@ -251,5 +257,5 @@ function onDown(world: World, conn: Connection, reason: DownReason): void {
   hear(world, operator, isRefused ? { error: connectError(world, conn) } : undefined);
 }
 
-// A kernel ends a connect that nobody answers; replies are waited for as long as it takes.
+// The kernel ends a connect that gets no response. Replies have no timeout.
 serveConnections(ConnUse.operator, { onUp, onReply, onDown, timeoutUs: 0 });

@@ -1,4 +1,4 @@
-/** What an operator's program has achieved when it ends. */
+/** The result of an operator program when it exits. */
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt } from '../topology/identity.ts';
@@ -18,7 +18,10 @@ export function programResult(
     : { ...unread, hasFailed: true };
 }
 
-/** If a node of the first transfer has died, a fault has interrupted the program, which had begun its work. */
+/**
+ * Whether the program has started moving slots. If a node of the first transfer has died, a fault
+ * interrupted work that had begun.
+ */
 function hasMovedSlot(world: World, { transfers: [transfer] }: Operator): boolean {
   if (transfer === undefined) return false;
   const [source, target] = [clusterAt(world, transfer.source), clusterAt(world, transfer.target)];

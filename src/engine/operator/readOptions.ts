@@ -1,5 +1,5 @@
 /**
- * The words behind `redis-cli`: a subcommand of `--cluster`, what it is about, and options.
+ * Parses the arguments of `redis-cli`: a `--cluster` subcommand, its operands and the options.
  *
  * Source: redis 7.0.15, redis-cli.c, parseOptions.
  */
@@ -46,7 +46,7 @@ const VALUES: Readonly<Record<string, (options: Mutable, value: string) => void>
     (options.threshold = Math.fround(Number.parseFloat(value) || 0)),
 };
 
-/** An error is what redis-cli prints before it ends. */
+/** The error is the message that redis-cli prints before it exits. */
 export function readOptions(argv: readonly string[]): Result<Order, string> {
   const options: Mutable = { ...DEFAULTS };
   let command: string | null = null;

@@ -1,5 +1,5 @@
 /**
- * `--cluster rebalance`: brings every master to its share of the slots, by weight.
+ * `--cluster rebalance`: gives every master a number of slots in proportion to its weight.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerCommandRebalance.
  */
@@ -53,7 +53,10 @@ function* takeWeights({ options, members }: Session): Program<boolean> {
   return true;
 }
 
-/** Sets how many slots each has too many; whether anybody is further off than the threshold, in per cent. */
+/**
+ * Computes each master's surplus of slots, and returns whether any deviates by more than the
+ * threshold percentage.
+ */
 function weigh(involved: readonly Member[], total: number, threshold: number): boolean {
   let isOff = false;
   let sum = 0;
@@ -66,7 +69,7 @@ function weigh(involved: readonly Member[], total: number, threshold: number): b
     const off = Math.fround(Math.abs(100 - (100 * expected) / slotCount));
     if (slotCount > 0 ? off > threshold : expected > 1) isOff = true;
   }
-  // Slots left over by rounding go to those who have too few.
+  // Slots left over from rounding go to masters that have too few.
   while (isOff && sum > 0) {
     for (const member of involved) {
       if (member.balance > 0 || sum === 0) continue;
@@ -93,7 +96,7 @@ function* evenOut(session: Session, sorted: readonly Member[]): Program<boolean>
   return true;
 }
 
-/** From whoever has most too many to whoever has most too few. */
+/** Plans transfers from the master with the largest surplus to the one with the largest deficit. */
 function planGifts(sorted: readonly Member[]): Gift[] {
   const gifts: Gift[] = [];
   const left = new Map(sorted.map((member) => [member, member.slots.slice()]));

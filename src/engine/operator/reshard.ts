@@ -1,7 +1,9 @@
 /**
- * `--cluster reshard`: moves a number of slots to one node, each source giving in proportion to what it has.
+ * `--cluster reshard`: moves a number of slots to one node. Each source contributes in proportion
+ * to its slots.
  *
- * Source: redis 7.0.15, redis-cli.c, clusterManagerCommandReshard, clusterManagerComputeReshardTable.
+ * Source: redis 7.0.15, redis-cli.c, clusterManagerCommandReshard,
+ * clusterManagerComputeReshardTable.
  */
 import { atoi } from '../../base/atoi.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -44,7 +46,7 @@ export function* reshard(session: Session, known: Place): Program<boolean> {
   return yield* moveAll(session, moves);
 }
 
-/** One after the other; the first that fails ends it. */
+/** Moves the slots one by one and stops at the first failure. */
 export function* moveAll(session: Session, moves: readonly PlannedMove[]): Program<boolean> {
   yield { do: 'plan', moves };
   for (const planned of moves) {
@@ -83,7 +85,7 @@ function* tellUnknown(id: string): Program<void> {
   yield* print(`*** The specified node (${id}) ${what}\n`);
 }
 
-/** Null = one that was named is no master. */
+/** Finds the source masters. Returns null if a named node is not a master. */
 function* findSources(session: Session, target: Member): Program<Member[] | null> {
   const named = session.options.from?.split(',').filter((id) => id !== '');
   const sources: Member[] = [];
@@ -111,7 +113,10 @@ function* findSources(session: Session, target: Member): Program<Member[] | null
   }
 }
 
-/** Rounded as redis-cli does with 32-bit floats: the largest gives up to one slot more than its share. */
+/**
+ * Plans the moves, rounding with 32-bit floats as redis-cli does. The largest source gives up to
+ * one slot more than its proportion.
+ */
 export function planMoves(
   sources: readonly Member[],
   target: Member,

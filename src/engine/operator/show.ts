@@ -20,7 +20,7 @@ export function* showMembers({ members }: Session): Program<void> {
   for (const member of members) yield* print(`${memberText(member)}\n`);
 }
 
-/** Keys, slots and replicas of each master. */
+/** Prints the keys, slots and replicas of each master. */
 export function* showCluster(session: Session): Program<void> {
   const masters = mastersOf(session).filter(({ id }) => id !== '');
   let keys = 0;

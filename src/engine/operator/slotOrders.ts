@@ -1,9 +1,9 @@
-/** Single commands about one slot, and who is told what becomes of it. */
+/** Single commands on one slot, with their error reporting. */
 import type { Member } from './Member.ts';
 import { errorIn, isFine, listIn, type Program } from './Program.ts';
 import { ask, expectFine, order, tellError, type Session } from './Session.ts';
 
-/** Whether a step worked, and why not. */
+/** Whether a step succeeded, and its error if not. */
 export interface Outcome {
   readonly isDone: boolean;
   readonly error: string | null;
@@ -13,7 +13,7 @@ export const DONE: Outcome = { isDone: true, error: null };
 
 export type SlotState = 'importing' | 'migrating' | 'node' | 'NODE' | 'IMPORTING';
 
-/** @param isTold errors are printed, not handed back */
+/** @param isTold whether errors are printed instead of returned */
 export function* setSlot(
   at: Member,
   slot: number,
@@ -32,13 +32,13 @@ export function* closeSlot(at: Member, slot: number): Program<boolean> {
   return yield* order(at, 'CLUSTER', 'SETSLOT', String(slot), 'STABLE');
 }
 
-/** Keys in a slot; null = the node did not say. */
+/** Number of keys in a slot, or null if the query failed. */
 export function* countKeys(at: Member, slot: number): Program<number | null> {
   const answer = yield* ask(at, 'CLUSTER', 'COUNTKEYSINSLOT', String(slot));
   return (yield* expectFine(at, answer)) && typeof answer === 'number' ? answer : null;
 }
 
-/** Whether a node knows no owner of the slot. An error counts as an answer, and is printed. */
+/** Whether a node has no owner for the slot. An error is printed and counts as false. */
 export function* isUnowned(session: Session, at: Member, slot: number): Program<boolean> {
   const answer = yield* ask(at, 'CLUSTER', 'SLOTS');
   if (!(yield* expectFine(at, answer))) return false;
@@ -50,7 +50,7 @@ export function* isUnowned(session: Session, at: Member, slot: number): Program<
   });
 }
 
-/** Takes a slot away from a node; that it had none is no error. */
+/** Removes a slot from a node. It is not an error if the slot was unassigned. */
 export function* dropSlot(session: Session, at: Member, slot: number): Program<boolean> {
   const answer = yield* ask(at, 'CLUSTER', 'DELSLOTS', String(slot));
   const error = errorIn(answer);
@@ -60,7 +60,7 @@ export function* dropSlot(session: Session, at: Member, slot: number): Program<b
   return false;
 }
 
-/** Gives a slot to a node with a new epoch, in one transaction: only ADDSLOTS may not fail in it. */
+/** Assigns a slot to a node with a new epoch, in one transaction. Only ADDSLOTS must succeed. */
 export function* giveSlot(
   session: Session,
   to: Member,
@@ -79,7 +79,7 @@ export function* giveSlot(
   return error === null;
 }
 
-/** The master with the most keys in a slot, the first of several; null = one did not answer. */
+/** The first master with the most keys in a slot, or null if one did not reply. */
 export function* fullest(members: readonly Member[], slot: number): Program<Member | null> {
   let found: Member | null = null;
   let most = 0;

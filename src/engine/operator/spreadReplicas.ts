@@ -1,14 +1,15 @@
 /**
- * Which node follows which master in a new cluster, on as many machines as possible: a swap of two replicas that makes
- * things no worse stays.
+ * Anti-affinity for a new cluster: spreads each master and its replicas over as many machines as
+ * possible. A swap of two replicas is kept if it does not worsen the score.
  *
- * Source: redis 7.0.15, redis-cli.c, clusterManagerGetAntiAffinityScore, clusterManagerOptimizeAntiAffinity.
+ * Source: redis 7.0.15, redis-cli.c, clusterManagerGetAntiAffinityScore,
+ * clusterManagerOptimizeAntiAffinity.
  */
 import type { Member } from './Member.ts';
 import { print, type Program } from './Program.ts';
 
 const TRIES_PER_NODE = 500;
-/** A replica beside its master is so much worse than two replicas side by side. */
+/** The penalty for a replica on its master's machine, relative to two replicas on one machine. */
 const BESIDE_MASTER = 10_000;
 
 interface Score {

@@ -15,7 +15,7 @@ import { showCluster } from './show.ts';
 import type { Credentials } from '../acl/Credentials.ts';
 
 interface Subcommand {
-  /** Words behind it: exactly so many, or at least (negative). */
+  /** Number of arguments: exact if positive, a minimum if negative. */
   readonly arity: number;
   readonly run: (session: Session, words: readonly string[]) => Program<boolean>;
 }
@@ -35,10 +35,10 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   call: { arity: -2, run: at(call, 1) },
   'set-timeout': { arity: 2, run: at(setTimeouts, 1) },
 };
-/** They read or write files, or a server outside the cluster. */
+/** Subcommands that use files or a server outside the cluster. */
 const ELSEWHERE: readonly string[] = ['backup', 'import', 'help'];
 
-/** Gives back the status with which redis-cli ends. */
+/** Returns redis-cli's exit status. */
 export function* runRedisCli(
   argv: readonly string[],
   credentials: Credentials | null,
@@ -76,7 +76,10 @@ export function* runRedisCli(
 const INVALID =
   '[ERR] Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or space separated IP and port (ie. 120.0.0.1 7000)\n';
 
-/** @param count words that name the place; without it all do: `ip:port` or `ip port` */
+/**
+ * @param count the number of arguments that form the address; by default all (`ip:port` or `ip
+ *   port`)
+ */
 function at(
   run: (session: Session, place: Place, rest: readonly string[]) => Program<boolean>,
   count?: number,
@@ -89,7 +92,7 @@ function at(
   };
 }
 
-/** Null = it names no place. */
+/** Parses an address, or returns null if it is invalid. */
 export function placeIn([ip = '', port]: readonly string[]): Place | null {
   const place = port === undefined ? readAddress(ip) : { ip, port: atoi(port) };
   return place === null || place.ip === '' || place.port === 0 ? null : place;

@@ -1,7 +1,9 @@
 /**
- * Persistence's slice of a server: the running child, the save rules and their outcome, the load under way.
+ * A server's persistence state: the running child, the save rules and their results, and the load
+ * in progress.
  *
- * Immutable big values hang on fields called `shared`: copies of the world carry them over as they are.
+ * Large immutable values are in fields called `shared`, which copies of the world share by
+ * reference.
  */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -21,19 +23,22 @@ export interface RdbContent {
   /** ctime, Unix seconds. */
   readonly createdUnix: number;
   readonly usedMemory: number;
-  /** rdbchecksum: without it the checksum is zeros. */
+  /** rdbchecksum. If it is off, the checksum is all zeros. */
   readonly isChecked: boolean;
-  /** The RDB is the base of an append-only file. */
+  /** Whether the RDB is the base of an append-only file. */
   readonly isAofBase: boolean;
-  /** An old server's append-only file begins with it, and commands follow. */
+  /** Whether the RDB is the preamble of an old server's AOF and is followed by commands. */
   readonly hasAofTail?: boolean;
-  /** Version of the server that wrote it; null = it does not say, nor when. */
+  /**
+   * Version of the server that wrote the file; null if the file has neither a version nor a
+   * creation time.
+   */
   readonly madeBy: string | null;
-  /** Keys without a value that an old server's file named. */
+  /** Keys with empty values in an old server's file. */
   readonly emptyKeys?: readonly string[];
 }
 
-/** An RDB with its size in bytes: as a file, or on its way to replicas. */
+/** An RDB with its size in bytes, either as a file or in transfer to replicas. */
 export interface RdbImage {
   readonly bytes: number;
   readonly shared: RdbContent;
@@ -41,13 +46,13 @@ export interface RdbImage {
 
 export interface ForkedChild {
   readonly ticket: number;
-  /** `aof`: the base of a new append-only file. */
+  /** Where the child writes. `aof` is the base of a new append-only file. */
   readonly target: 'disk' | 'socket' | 'aof';
   readonly startedUs: number;
   readonly startedUnix: number;
   readonly image: RdbImage;
   readonly dirtyAtFork: number;
-  /** Time the child needs to serialise everything, µs. */
+  /** Time that the child needs to serialise everything, in µs. */
   readonly workUs: number;
   hasExited: boolean;
   outcome: 'ok' | 'error' | 'killed';
@@ -56,7 +61,7 @@ export interface ForkedChild {
 export interface Loading {
   readonly image: RdbImage;
   readonly purpose: 'boot' | 'sync' | 'socket';
-  /** The old data is served meanwhile (repl-diskless-load swapdb). */
+  /** Whether the old data is served during the load (repl-diskless-load swapdb). */
   readonly isAsync: boolean;
   readonly startedUs: number;
   readonly startedUnix: number;
@@ -67,19 +72,24 @@ export interface Loading {
 export interface PersistenceState {
   child: ForkedChild | null;
   nextTicket: number;
-  /** Parsed `save`: seconds, changes. */
+  /** The parsed `save` directive, as pairs of seconds and changes. */
   savePoints: readonly (readonly [number, number])[];
   lastSaveUnix: number;
   lastBgsaveOk: boolean;
   lastBgsaveTryUnix: number;
-  /** When it last warned that it applies what it cannot keep, wall ms. */
+  /**
+   * When the server last warned that it applies writes that it cannot persist, in wall-clock ms.
+   */
   warnedMs: number;
-  /** Seconds the last BGSAVE took; -1 = none yet. */
+  /** Duration of the last BGSAVE in seconds, or -1 if there has been none. */
   lastBgsaveSeconds: number;
   isBgsaveScheduled: boolean;
-  /** Turn of the cron that noticed a child's end last; -1 = none yet. */
+  /** The cron tick that last reaped a child, or -1 if none has. */
   reapedLoop: number;
-  /** The dump was written for replicas while rdb-del-sync-files was on (RDBGeneratedByReplication). */
+  /**
+   * Whether the RDB file was written for replicas while rdb-del-sync-files was on
+   * (RDBGeneratedByReplication).
+   */
   isFileForReplicas: boolean;
   saves: number;
   loading: Loading | null;
@@ -114,21 +124,24 @@ export function createPersistence(_world: World, server: ServerState): void {
   server.aof = null;
 }
 
-/** Callbacks by which replication follows persistence. Functions live in the module, never in state. */
+/**
+ * Callbacks that notify replication of persistence events. They are stored in the module, never in
+ * the state.
+ */
 export interface PersistenceWatcher {
-  /** Fields for the header of an RDB written now; null = none. */
+  /** The replication fields for an RDB written now, or null if there are none. */
   readonly rdbFields: (server: ServerState) => ReplicationAux | null;
   /** The child was reaped; `server.persistence.child` is null again. */
   readonly childReaped: (world: World, server: ServerState, child: ForkedChild) => void;
   /** A socket child wrote to its pipe, or has nothing more to write. */
   readonly pipeReadable: (world: World, server: ServerState) => void;
-  /** A load goes on: called before each part but the first. */
+  /** Called during a load, before each part but the first. */
   readonly loadGoesOn: (world: World, server: ServerState) => void;
-  /** Whether a server that boots is a replica, before it has heard of anyone. */
+  /** Whether a starting server is a replica according to its own configuration. */
   readonly bootsAsReplica: (server: ServerState) => boolean;
-  /** A boot's load has ended; `image` is null when there was no file. */
+  /** Called when the startup load has finished. `image` is null if there was no file. */
   readonly booted: (world: World, server: ServerState, image: RdbImage | null) => void;
-  /** A full synchronisation's load has ended. */
+  /** Called when a full sync's load has finished. */
   readonly synced: (world: World, server: ServerState, image: RdbImage) => void;
   /** A master found this key expired while loading. */
   readonly expiredWhileLoading: (

@@ -1,9 +1,10 @@
 /**
- * Forked children: at most one at a time. The fork freezes the main thread; the child then works beside
- * it; its end is noticed by the cron.
+ * Forked children, of which there is at most one at a time. The fork blocks the main thread, the
+ * child then runs in parallel, and the cron notices its exit.
  *
- * Differs from Redis: a child dies with its parent, where a real one finishes its file as an orphan.
- * Source: redis 7.0.15, server.c, redisFork and checkChildrenDone; rdb.c, rdbSaveBackground.
+ * Differs from Redis: a child dies with its parent, whereas a real one finishes its file as an
+ * orphan. Source: redis 7.0.15, server.c, redisFork and checkChildrenDone; rdb.c,
+ * rdbSaveBackground.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { diskOf, pathOf, renameFile, syncDirectory, syncFile, writeFile } from '../disk/Disk.ts';
@@ -21,9 +22,9 @@ import { persistenceWatcher, type ForkedChild, type RdbImage } from './Persisten
 import { captureRdb, saveWorkUs } from './rdbImage.ts';
 
 /**
- * From a killed or finished child's last instruction to its being a zombie, µs: tearing down its memory.
- * Chosen so that a replica's first acknowledgement wins the race of rule RP22 as often as measured: 9 of
- * 12 empty data sets and 6 of 12 with 1000 keys lose it, none with 100 000.
+ * Time in µs from a child's last instruction until it is a zombie, spent tearing down its memory.
+ * Tuned so that a replica's first ACK wins the race of rule RP22 as often as measured: it loses in
+ * 9 of 12 runs with an empty data set, in 6 of 12 with 1000 keys, and never with 100 000.
  */
 const EXIT_MIN_US = 50;
 const EXIT_SPREAD_US = 2_400;
@@ -31,9 +32,9 @@ const EXIT_SPREAD_US = 2_400;
 const WORD = { chunk: 'chunk', exit: 'exit' } as const;
 
 /**
- * Forks a child that saves the dataset as it is now. The caller checked that none is running.
+ * Forks a child that saves the current dataset. The caller must check that no child is running.
  *
- * @param isEmpty it leaves out every key
+ * @param isEmpty whether the child omits all keys
  */
 export function forkRdbChild(
   world: World,
@@ -72,12 +73,12 @@ export function forkRdbChild(
   return child;
 }
 
-/** The child will have exited at `atUs`. */
+/** Schedules the child's exit for `atUs`. */
 export function endChildAt(world: World, server: ServerState, atUs: number): void {
   schedule(world, server, atUs, WORD.exit);
 }
 
-/** The child will have filled its pipe at `atUs`. */
+/** Schedules the child's next write to its pipe for `atUs`. */
 export function fillPipeAt(world: World, server: ServerState, atUs: number): void {
   schedule(world, server, atUs, WORD.chunk);
 }
@@ -89,7 +90,7 @@ function schedule(world: World, server: ServerState, atUs: number, word: string)
   world.wheel.push(at, EventKind.childDone, process.index, process.incarnation, ticket, word);
 }
 
-/** Time a child takes to disappear after its work, µs. */
+/** Samples the time that a child takes to exit after its work, in µs. */
 export function drawExitUs(world: World, server: ServerState): number {
   const stream = randomStream(world.random, `child:${server.process}`);
   if (machineProfile(server.machine).forkUs === 0) return 1;
@@ -97,8 +98,8 @@ export function drawExitUs(world: World, server: ServerState): number {
 }
 
 /**
- * SIGUSR1 to a child that saves: it exits soon, without a result and without counting as a failure.
- * Source: rdb.c, killRDBChild.
+ * Sends SIGUSR1 to a saving child. It exits soon without a result, which does not count as a
+ * failure. Source: rdb.c, killRDBChild.
  */
 export function killRdbChild(world: World, server: ServerState): void {
   const { child } = server.persistence;
@@ -129,12 +130,15 @@ export function onChildDone(
   child.hasExited = true;
 }
 
-/** Differs from Redis: pages that parent and child write to are not counted. */
+/** Differs from Redis: copy-on-write pages are not counted. */
 export function logCopied(world: World, server: ServerState): void {
   log(world, server, 'notice', 'Fork CoW for RDB: current 0 MB, peak 0 MB, average 0 MB');
 }
 
-/** temp file, fsync, rename, fsync of the directory: a crash leaves the old file intact. */
+/**
+ * Writes a temp file, fsyncs it, renames it and fsyncs the directory, so a crash leaves the old
+ * file intact.
+ */
 export function storeImage(world: World, server: ServerState, image: RdbImage): boolean {
   const { host, index } = world.processes[server.process] as Process;
   const temp = pathOf(index, `temp-${index}.rdb`);
@@ -146,10 +150,10 @@ export function storeImage(world: World, server: ServerState, image: RdbImage): 
   return true;
 }
 
-/** A C library gathers so many bytes before it writes: a smaller file fails only when it is flushed. */
+/** The C library buffers this many bytes, so a smaller file fails only when it is flushed. */
 const STREAM_BYTES = 4_096;
 
-/** `rdbSave`, but for the time it takes. False when the disk is full. */
+/** `rdbSave` without its time cost. Returns false if the disk is full. */
 export function saveImage(world: World, server: ServerState, image: RdbImage): boolean {
   const isSaved = storeImage(world, server, image);
   if (isSaved) log(world, server, 'notice', 'DB saved on disk');
@@ -161,15 +165,15 @@ export function saveImage(world: World, server: ServerState, image: RdbImage): b
   return isSaved;
 }
 
-/** Time that a slow disk adds to a save, µs: the file and its folder are synced. */
+/** Time that a slow disk adds to a save for syncing the file and its directory, in µs. */
 export function addedSaveUs(world: World, server: ServerState): number {
   const { host } = world.processes[server.process] as Process;
   return diskOf(world, host).addedSyncUs * 2;
 }
 
 /**
- * waitpid without waiting: handles a child that saved and has exited; true when there was one.
- * Source: server.c, checkChildrenDone; rdb.c, backgroundSaveDoneHandler.
+ * A non-blocking waitpid. Handles a saving child that has exited, and returns whether there was
+ * one. Source: server.c, checkChildrenDone; rdb.c, backgroundSaveDoneHandler.
  */
 export function checkChildrenDone(world: World, server: ServerState): boolean {
   const { persistence } = server;
@@ -193,7 +197,10 @@ function logChildEnd(world: World, server: ServerState, { target, outcome }: For
   else log(world, server, 'warning', `${what} terminated by signal 10`);
 }
 
-/** A save for replication counts like any other; of a socket transfer only its time is noted. */
+/**
+ * Updates the save statistics. A save for replication counts like any other, but a socket transfer
+ * records only its duration.
+ */
 function countSave(server: ServerState, child: ForkedChild): void {
   const { persistence } = server;
   if (child.outcome === 'error') persistence.lastBgsaveOk = false;

@@ -1,6 +1,6 @@
 /**
- * The keyspace as persistence and replication use it: a frozen copy with its sizes, loading one back,
- * emptying.
+ * The keyspace operations that persistence and replication need: taking a snapshot with its sizes,
+ * loading one, and clearing the data.
  */
 import { loadSnapshot, mergeSnapshot, snapshotKeyspace, usedMemory } from '../database/snapshot.ts';
 import type { KeyspaceSnapshot } from '../database/snapshot.ts';
@@ -21,16 +21,16 @@ import {
   type Provenance,
 } from '../server/provenance.ts';
 
-/** An immutable copy of every database, and of the libraries. */
+/** An immutable copy of every database and of the function libraries. */
 export interface DatasetSnapshot {
   readonly keys: number;
-  /** The code of each library of functions. */
+  /** The code of each function library. */
   readonly libraries: readonly string[];
-  /** Bytes of the libraries, keys and values as an RDB holds them, without its header and trailer. */
+  /** Size of the libraries, keys and values in an RDB, excluding its header and trailer. */
   readonly rdbBytes: number;
-  /** The writes that it holds. Absent in files from outside. */
+  /** The writes that the snapshot contains. Absent in uploaded files. */
   readonly provenance?: Provenance;
-  /** The keyspace's own copy; nobody writes to it. */
+  /** The read-only keyspace snapshot. */
   readonly shared: KeyspaceSnapshot;
 }
 
@@ -40,7 +40,7 @@ export interface ExpiredKey {
   readonly key: string;
 }
 
-/** @param isEmpty a copy without any key, whatever there is */
+/** @param isEmpty if true, the snapshot has no keys regardless of the keyspace */
 export function takeSnapshot(server: ServerState, isEmpty = false): DatasetSnapshot {
   const dataset = datasetOf(snapshotKeyspace(server, isEmpty), libraryCodes(server));
   return isEmpty ? dataset : { ...dataset, provenance: provenanceOf(server) };
@@ -57,13 +57,16 @@ export function loadDataset(server: ServerState, snapshot: DatasetSnapshot): voi
   replaceProvenance(server, snapshot.provenance ?? NO_PROVENANCE);
 }
 
-/** Loads a copy beside what is there; a key that is in both becomes the copy's. */
+/** Merges a snapshot into the current data. The snapshot wins for keys that are in both. */
 export function mergeDataset(server: ServerState, snapshot: DatasetSnapshot): void {
   mergeSnapshot(server, snapshot.shared);
   restoreLibraries(server, snapshot.libraries, 'replace');
 }
 
-/** Why an RDB cannot be loaded beside what is there: a key that is in both; null = there is none. */
+/**
+ * The first key that is in both the snapshot and the keyspace, which prevents a merge; null if
+ * there is none.
+ */
 export function firstInBoth(server: ServerState, { shared }: DatasetSnapshot): string | null {
   for (const { index, keys } of shared.databases) {
     const database = server.keyspace.databases[index];
@@ -77,7 +80,7 @@ export function duplicatedKey(key: string, db: number): string {
   return `RDB has duplicated key '${key}' in DB ${db}`;
 }
 
-/** A master leaves out what had expired before it loaded it (rule PS10). */
+/** Drops the keys that had already expired, as a master does while loading (rule PS10). */
 export function dropExpired(world: World, server: ServerState): ExpiredKey[] {
   const nowMs = serverMs(world, server);
   const found: ExpiredKey[] = [];
@@ -101,7 +104,7 @@ export function keyCount(server: ServerState): number {
   return keys;
 }
 
-/** The same number as INFO used_memory, bytes. */
+/** INFO's used_memory, in bytes. */
 export function memoryBytes(server: ServerState): number {
   return usedMemory(server);
 }

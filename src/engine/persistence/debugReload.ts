@@ -1,8 +1,8 @@
 /**
- * DEBUG RELOAD: the dataset through a file and back, as a restart would take it.
+ * DEBUG RELOAD: saves the dataset and loads it again, as a restart would.
  *
- * Differs from Redis: with NOFLUSH alone a key that is there already is replaced, where Redis ends.
- * Source: redis 7.0.15, debug.c, debugCommand.
+ * Differs from Redis: with NOFLUSH alone an existing key is replaced, whereas Redis exits. Source:
+ * redis 7.0.15, debug.c, debugCommand.
  */
 import { restoreLibraries } from '../scripting/libraries.ts';
 import type { DebugCommand } from '../server/DebugCommand.ts';

@@ -1,4 +1,7 @@
-/** Which writes a dump or a file of the append-only folder holds, also after it was turned into bytes to be damaged. */
+/**
+ * Tracks which writes an RDB or AOF file contains, even after it was converted to raw bytes to be
+ * corrupted.
+ */
 import { diskOf, writeFile, type Inode } from '../disk/Disk.ts';
 import type { World } from '../kernel/World.ts';
 import { NO_PROVENANCE, type Provenance } from '../server/provenance.ts';
@@ -20,7 +23,10 @@ export function rawProvenance({ stamps }: RawFile): Provenance {
   return { position: stamps?.at(-1)?.stamp ?? 0, localPositions: [] };
 }
 
-/** Replaces a file by changed bytes. It keeps the stamps of the commands that still end within those bytes. */
+/**
+ * Replaces a file with modified bytes. It keeps the stamps of the commands that still end within
+ * those bytes.
+ */
 export function overwriteWithBytes(world: World, host: number, path: string, text: string): void {
   const inode = diskOf(world, host).names.get(path);
   const stamps = inode === undefined ? [] : stampsIn(inode).filter(({ end }) => end <= text.length);

@@ -1,9 +1,9 @@
 /**
- * Loading a dataset: the main thread works through the file and looks after its sockets only every 2 MiB,
- * so that replies (`-LOADING`) come in bursts; no cron runs meanwhile.
+ * Loads a dataset. The main thread serves its sockets only every 2 MiB, so replies (`-LOADING`)
+ * come in bursts, and no cron runs meanwhile.
  *
- * Each part is one loop iteration of CPU time; the next one is woken when it ends.
- * Source: redis 7.0.15, rdb.c, rdbLoadProgressCallback; networking.c, processEventsWhileBlocked.
+ * Each part takes the CPU time of one loop iteration and then wakes the next. Source: redis 7.0.15,
+ * rdb.c, rdbLoadProgressCallback; networking.c, processEventsWhileBlocked.
  */
 import { pathOf, readFile } from '../disk/Disk.ts';
 import { wakeProcess, type Process } from '../kernel/Process.ts';
@@ -22,8 +22,7 @@ import { loadWorkUs } from './rdbImage.ts';
 import { logHeader, logLoaded } from './rdbLog.ts';
 
 /**
- * The process starts: whatever file there is will be loaded before the first cron.
- * Source: server.c, loadDataFromDisk.
+ * Loads the AOF or RDB file at startup, before the first cron. Source: server.c, loadDataFromDisk.
  */
 export function loadDataFromDisk(world: World, server: ServerState): void {
   if (!loadManifestFromDisk(world, server)) return;
@@ -39,7 +38,10 @@ export function loadDataFromDisk(world: World, server: ServerState): void {
   wakeProcess(world, world.processes[server.process] as Process, world.nowUs + 1);
 }
 
-/** The file on the disk; null = there is none, or it is damaged and the server has ended. */
+/**
+ * The RDB file on disk. Returns null if there is none, or if it is corrupt and the server has
+ * exited.
+ */
 export function savedImage(world: World, server: ServerState): RdbImage | null {
   const { index, host } = world.processes[server.process] as Process;
   const file = readFile(world, host, pathOf(index, configText(server, 'dbfilename')));
@@ -49,15 +51,15 @@ export function savedImage(world: World, server: ServerState): RdbImage | null {
     : (file as RdbImage);
 }
 
-/** Starts a load and does its first part at once. */
+/** Starts a load and processes its first part immediately. */
 export function beginLoading(world: World, server: ServerState, image: RdbImage): void {
   startLoading(world, server, image, 'sync');
   continueLoading(world, server);
 }
 
 /**
- * `socket`: whoever reads it there says when it goes on and ends. `isAsync`: old data is served meanwhile.
- * Source: rdb.c, startLoading.
+ * Enters the loading state. With purpose `socket`, the socket's reader drives the load. With
+ * `isAsync`, the old data is served meanwhile. Source: rdb.c, startLoading.
  */
 export function startLoading(
   world: World,
@@ -85,7 +87,7 @@ export function startLoading(
   return loading;
 }
 
-/** Step before sleep: the next part of a load under way. */
+/** Before-sleep step that processes the next part of a load. */
 export function continueLoading(world: World, server: ServerState): void {
   const { loading } = server.persistence;
   if (loading === null || loading.purpose === 'socket') return;
@@ -98,7 +100,10 @@ export function continueLoading(world: World, server: ServerState): void {
   goOnLoading(world, server);
 }
 
-/** It is over, whatever came of it: timers go on. Source: rdb.c, stopLoading. */
+/**
+ * Leaves the loading state, whatever the result, and resumes the timers. Source: rdb.c,
+ * stopLoading.
+ */
 export function stopLoading(server: ServerState): void {
   server.persistence.loading = null;
   leaveLoading(server);

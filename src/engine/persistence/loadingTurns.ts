@@ -1,5 +1,6 @@
 /**
- * The common parts of every load: turns of the event loop without a cron, and a server that is ready at the end.
+ * The parts that all loads share: event loop iterations without a cron, and making the server ready
+ * at the end.
  *
  * Source: redis 7.0.15, networking.c, processEventsWhileBlocked; server.c, main.
  */
@@ -8,7 +9,7 @@ import type { World } from '../kernel/World.ts';
 import { kitOf } from '../server/kit.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 
-/** A cron deadline that does not come: timers stand still while loading. */
+/** A cron deadline that never comes, because timers are suspended while loading. */
 const NEVER_US = Number.MAX_SAFE_INTEGER;
 
 export const READY = 'Ready to accept connections';
@@ -17,7 +18,7 @@ export function haltTimers(server: ServerState): void {
   server.cronAtUs = NEVER_US;
 }
 
-/** Clients have been looked after: the next part follows, and no cron comes between. */
+/** Schedules the next part after clients have been served, with no cron in between. */
 export function goOnLoading(world: World, server: ServerState): void {
   haltTimers(server);
   wakeProcess(world, world.processes[server.process] as Process, serverNowUs(server) + 1);
@@ -28,7 +29,7 @@ export function leaveLoading(server: ServerState): void {
   if (server.cronAtUs === NEVER_US) server.cronAtUs = serverNowUs(server);
 }
 
-/** The data is there: whoever has to look at it does, then clients may come. */
+/** Runs the post-load hooks and then starts accepting clients. */
 export function welcomeClients(world: World, server: ServerState): void {
   for (const extension of kitOf(server).extensions) {
     extension.onBootLoaded?.(world, server);

@@ -1,4 +1,4 @@
-/** Snapshots as a part of a server: commands, directives, gates, steps. Rules PS. */
+/** The server extension for persistence: commands, directives, gates and steps. Rules PS. */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { handleEvents } from '../kernel/dispatch.ts';
@@ -41,10 +41,10 @@ import {
 } from './save.ts';
 import { bgsaveCommand, lastsaveCommand, saveCommand } from './saveCommands.ts';
 
-/** Nothing has been appended, and nothing is to be done for what was. */
+/** Whether the AOF has no buffered data and no pending work. */
 const isAofIdle = ({ aof }: ServerState): boolean => aof === null || !aof.hasWork;
 
-/** A step that works for the append-only file. */
+/** Wraps a step so that it runs only when the AOF has work. */
 function forAof(step: ServerStep): Pick<PlacedStep, 'step' | 'isIdle'> {
   return {
     step: (world, server) => {
@@ -56,7 +56,7 @@ function forAof(step: ServerStep): Pick<PlacedStep, 'step' | 'isIdle'> {
 
 const hasNoChild = ({ persistence }: ServerState): boolean => persistence.child === null;
 
-/** Not even time can make a rule due. */
+/** Whether there are too few changes for any save rule to become due over time. */
 function mayNotSaveByRule({ persistence, dirty }: ServerState): boolean {
   for (const point of persistence.savePoints) if (dirty >= point[1]) return false;
   return true;
@@ -64,15 +64,18 @@ function mayNotSaveByRule({ persistence, dirty }: ServerState): boolean {
 
 const AOF_DIRECTIVE = /^(append|aof-|auto-aof|no-append)/;
 
-/** After everything of the iteration: the next part of a load. */
+/** The phase of the load step, which is last in the iteration. */
 const LOAD_STEP = 95;
-/** After replication's cron, which may want to fork first. */
+/** Scheduled saves run after replication's cron, which may need to fork first. */
 const SCHEDULED_SAVE_CRON = CronOrder.replication + 5;
 
-/** `save`: pairs of seconds (at least 1) and changes; nothing turns saving by rule off. */
+/**
+ * Validates `save`: pairs of seconds (at least 1) and changes. An empty value disables automatic
+ * saving.
+ */
 function checkSave(value: string): Result<string> {
   const split = splitAtSpaces(value);
-  // A single word that is empty as a C string is none.
+  // A single argument that is an empty C string counts as no argument.
   const words = split.length === 1 && value.startsWith('\0') ? [] : split;
   const numbers = words.map(readCLong);
   const isValid = numbers.every(
@@ -91,7 +94,7 @@ function checkFileName(value: string): Result<string> {
   return value.includes('/') ? fail("dbfilename can't be a path, just a filename") : ok(value);
 }
 
-/** For tests: µs that each key takes longer. */
+/** A test directive that adds µs of work for each key. */
 const delay = (name: string): ConfigSpec => ({
   ...int(name, 0, -2_147_483_648),
   isHidden: true,
@@ -183,7 +186,7 @@ export const persistenceExtension: ServerExtension = {
   },
 };
 
-/** Names the handlers of persistence's events; the assembly calls it once. */
+/** Registers the handlers of persistence events. Called once when the engine is assembled. */
 export function handlePersistenceEvents(): void {
   appendWith(feedAppendOnlyFile);
   handleEvents(EventKind.diskDone, (world, process, incarnation, _ticket, payload) => {

@@ -1,4 +1,4 @@
-/** A dump whose bytes came from outside, or were damaged: read when a server opens it. */
+/** Parses an uploaded or corrupted RDB file when a server opens it. */
 import type { World } from '../kernel/World.ts';
 import { exitFatally } from '../server/fatalExit.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
@@ -7,7 +7,10 @@ import type { RdbImage } from './PersistenceState.ts';
 import { readRdbFile } from './readRdbFile.ts';
 import { rawProvenance } from './fileProvenance.ts';
 
-/** Reads the file. Null: it is damaged, and the server has ended with Redis's last words. */
+/**
+ * Parses the file. If it is corrupt, the server exits with Redis's error messages and the result is
+ * null.
+ */
 export function openRawRdb(world: World, server: ServerState, file: RawFile): RdbImage | null {
   const read = readRdbFile(server, file.text);
   if (read.ok) {
@@ -19,7 +22,7 @@ export function openRawRdb(world: World, server: ServerState, file: RawFile): Rd
   return null;
 }
 
-/** Logs these lines and ends the server. */
+/** Logs these lines and makes the server exit. */
 export function endWith(world: World, server: ServerState, lines: readonly string[]): void {
   for (const line of lines.slice(0, -1)) log(world, server, 'warning', line);
   exitFatally(world, server, lines.at(-1) ?? '');

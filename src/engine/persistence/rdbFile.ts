@@ -1,5 +1,5 @@
 /**
- * The bytes of an RDB file, version 10, in pieces: what a real redis-server loads.
+ * Serializes an RDB file (version 10) in pieces, so that a real redis-server can load it.
  *
  * Source: redis 7.0.15, rdb.c, rdbSaveRio, rdbSaveInfoAuxFields, rdbSaveDb.
  */
@@ -21,12 +21,12 @@ const END = '\xff';
 const CHECKSUM_BYTES = 8;
 const NO_CHECKSUM = '\0'.repeat(CHECKSUM_BYTES);
 
-/** Bytes of the whole file. */
+/** Size of the whole file. */
 export function rdbFileBytes(content: RdbContent): number {
   return rdbHeader(content).length + content.dataset.rdbBytes + END.length + CHECKSUM_BYTES;
 }
 
-/** The file from front to back. Each piece is some 64 KB long, the last ones are shorter. */
+/** Yields the file in order, in pieces of about 64 KB. The last ones are shorter. */
 export function* rdbFilePieces(content: RdbContent): IterableIterator<string> {
   const checksum = new Crc64();
   for (const piece of checkedPieces(content)) {

@@ -1,7 +1,7 @@
 /**
- * An RDB as the simulation knows it: a frozen dataset with the exact fields of its header, and its size.
- * Its bytes are made only where they leave the simulation (`rdbFile.ts`).
- * Source: redis 7.0.15, rdb.c, rdbSaveRio, rdbSaveInfoAuxFields.
+ * The simulation's form of an RDB: a frozen dataset with its exact header fields and size. It is
+ * serialized only when it leaves the simulation (`rdbFile.ts`). Source: redis 7.0.15, rdb.c,
+ * rdbSaveRio, rdbSaveInfoAuxFields.
  */
 import { configNumber, configText } from '../server/config.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
@@ -12,10 +12,10 @@ import { persistenceWatcher, type RdbContent, type RdbImage } from './Persistenc
 import { rdbFileBytes } from './rdbFile.ts';
 
 /**
- * A copy of the dataset as an RDB would hold it now.
+ * Captures the current dataset as an RDB.
  *
- * @param isEmpty without any key: what a program that asks for functions alone is given
- * @param isAofBase for an append-only file, which restores no place in a replication stream
+ * @param isEmpty omit all keys, for a client that asks only for functions
+ * @param isAofBase the RDB is an AOF base, which has no replication fields
  */
 export function captureRdb(server: ServerState, isEmpty = false, isAofBase = false): RdbImage {
   const shared: RdbContent = {
@@ -30,7 +30,7 @@ export function captureRdb(server: ServerState, isEmpty = false, isAofBase = fal
   return { bytes: rdbFileBytes(shared), shared };
 }
 
-/** Time to serialise, µs: by keys and by kilobytes. */
+/** Time to serialise an RDB in µs, from its keys and kilobytes. */
 export function saveWorkUs(server: ServerState, image: RdbImage): number {
   const profile = machineProfile(server.machine);
   const kilobytes = image.bytes / 1024;
@@ -42,10 +42,10 @@ export function saveWorkUs(server: ServerState, image: RdbImage): number {
   );
 }
 
-/** Opening a file, its header and clearing up cost as much as this many keys. */
+/** The fixed cost of a load (opening the file, the header and cleanup), as a number of keys. */
 const LOAD_OVERHEAD_KEYS = 500;
 
-/** Time to load, µs. */
+/** Time to load an RDB, in µs. */
 export function loadWorkUs(server: ServerState, image: RdbImage): number {
   const profile = machineProfile(server.machine);
   const kilobytes = image.bytes / 1024;
@@ -54,7 +54,7 @@ export function loadWorkUs(server: ServerState, image: RdbImage): number {
   return work + kilobytes * profile.loadPerKilobyteUs + keys * delayUs(server, 'key-load-delay');
 }
 
-/** Time by which a test lengthens the work on each key, µs; a negative number shares a µs among as many keys. */
+/** The per-key delay that a test directive adds, in µs. A negative value -n means 1/n µs. */
 function delayUs(server: ServerState, name: string): number {
   const set = configNumber(server, name);
   return set < 0 ? -1 / set : set;

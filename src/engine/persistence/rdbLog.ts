@@ -3,10 +3,10 @@ import type { World } from '../kernel/World.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import type { RdbImage } from './PersistenceState.ts';
 
-/** Keys without a value that are named one by one. */
+/** Maximum number of empty keys that are logged individually. */
 const NAMED_MAX = 10;
 
-/** Logs the fields of an RDB's header; those of old servers have none. */
+/** Logs the fields of an RDB's header. Files from old servers have none. */
 export function logHeader(world: World, server: ServerState, { shared }: RdbImage): void {
   const { madeBy, createdUnix, usedMemory, hasAofTail, isAofBase } = shared;
   if (madeBy !== null) {
@@ -20,7 +20,7 @@ export function logHeader(world: World, server: ServerState, { shared }: RdbImag
   if (isAofBase) log(world, server, 'notice', 'RDB is base AOF');
 }
 
-/** It has been read to its end. */
+/** Logs the summary after an RDB has been fully read. */
 export function logLoaded(world: World, server: ServerState, { shared }: RdbImage): void {
   const { lastLoadKeys, lastLoadExpired } = server.persistence;
   const emptyKeys = shared.emptyKeys ?? [];

@@ -1,8 +1,8 @@
 /**
- * An RDB file's bytes as a dataset: versions 1 to 10, as real servers write them.
+ * Parses an RDB file into a dataset. It supports versions 1 to 10 as real servers write them.
  *
- * Differs from Redis: what modules keep refuses the whole file.
- * Source: redis 7.0.15, rdb.c, rdbLoadRioWithLoadingCtx, rdbReportError.
+ * Differs from Redis: a file with module data is rejected. Source: redis 7.0.15, rdb.c,
+ * rdbLoadRioWithLoadingCtx, rdbReportError.
  */
 import { Crc64 } from '../../base/crc64.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -23,7 +23,7 @@ import type { RdbContent, RdbImage, ReplicationAux } from './PersistenceState.ts
 
 /** RDB_VERSION. */
 const VERSION_MAX = 10;
-/** Since this version a checksum of 8 bytes ends the file. */
+/** From this version on, the file ends with an 8-byte checksum. */
 const CHECKED_VERSION = 5;
 const HEADER_BYTES = 9;
 const CHECKSUM_BYTES = 8;
@@ -40,7 +40,7 @@ const Opcode = {
   end: 0xff,
 } as const;
 
-/** Types of values that are not simulated, and what they are. */
+/** Descriptions of the value types that are not simulated. */
 const ABSENT: Readonly<Record<number, string>> = {
   6: 'a value of a module',
   7: 'a value of a module',
@@ -49,7 +49,7 @@ const ABSENT: Readonly<Record<number, string>> = {
   [Opcode.moduleAux]: 'data of a module',
 };
 
-/** Lines of rdb.c that reports name. */
+/** An error message with the rdb.c line number that Redis reports for it. */
 const SHORT = ['Short read or OOM loading DB. Unrecoverable error, aborting now.', 3249] as const;
 
 /** The parts that have been read so far. */
@@ -59,7 +59,7 @@ interface Reading {
   readonly limits: RdbLimits;
   readonly databases: Database[];
   readonly aux: Map<string, string>;
-  /** Collections without elements, which old servers could leave behind: passed over. */
+  /** Keys of empty collections, which old servers could leave behind. They are skipped. */
   readonly emptyKeys: string[];
   readonly libraries: string[];
   db: number;
@@ -68,8 +68,8 @@ interface Reading {
 }
 
 /**
- * The dataset, or the lines with which redis-server refuses to start. Its `bytes` end where the dataset does: commands of
- * an append-only file may follow.
+ * Returns the dataset, or the log lines with which redis-server refuses to start. Its `bytes` cover
+ * only the dataset, because AOF commands may follow.
  */
 export function readRdbFile(server: ServerState, text: string): Result<RdbImage, string[]> {
   const reader = new RdbReader(text);
@@ -89,7 +89,7 @@ export function readRdbFile(server: ServerState, text: string): Result<RdbImage,
   return ok({ bytes: reader.position, shared: contentOf(reading, checked.value) });
 }
 
-/** Last words of a server whose dump is a file of another kind. */
+/** The fatal error of a server whose dump is not an RDB file. */
 export const NO_RDB = 'Fatal error loading the DB: Invalid argument. Exiting.';
 
 function invalid(reason: string): Result<never, string[]> {
@@ -100,7 +100,7 @@ function short(server: ServerState, position: number): string[] {
   return [SHORT[0], report(server, position, SHORT[1], 'Unexpected EOF reading RDB file')];
 }
 
-/** Bytes are counted whenever clients have been looked after. */
+/** Formats a load error. The reported offset advances only each time clients are served. */
 function report(server: ServerState, position: number, line: number, reason: string): string {
   const interval = configNumber(server, 'loading-process-events-interval-bytes');
   const offset = Math.floor(position / interval) * interval;
@@ -116,7 +116,7 @@ function beginReading(server: ServerState, reader: RdbReader): Reading {
   return { reader, server, limits, databases, aux, ...nothing };
 }
 
-/** Everything up to the end mark; the refusal if there is no getting there. */
+/** Reads everything up to the end marker. Returns the error lines if that fails. */
 function readAll(reading: Reading): string[] | null {
   const { reader, server } = reading;
   for (;;) {
@@ -131,7 +131,11 @@ function readAll(reading: Reading): string[] | null {
   }
 }
 
-/** Reads a mark between keys. @returns false: the bytes make no sense; a text: why the file is refused */
+/**
+ * Reads an opcode between keys.
+ *
+ * @returns false for invalid bytes, or a message if the file is rejected
+ */
 function readMark(reading: Reading, type: number): boolean | string {
   const { reader, server } = reading;
   switch (type) {
@@ -196,7 +200,7 @@ function readKey(reading: Reading, type: number): boolean | string {
   return true;
 }
 
-/** @returns whether the file lacks no checksum that it should have */
+/** @returns whether the file has a checksum wherever one is expected */
 function check(server: ServerState, text: string, reader: RdbReader): Result<boolean, string[]> {
   const end = reader.position;
   const found = reader.take(CHECKSUM_BYTES);
@@ -212,7 +216,7 @@ function check(server: ServerState, text: string, reader: RdbReader): Result<boo
   ]);
 }
 
-/** 64 bits, lowest byte first. */
+/** Formats a little-endian 64-bit number as hex. */
 function hex(bytes: string): string {
   const digits = Array.from(bytes)
     .toReversed()
@@ -235,7 +239,7 @@ function contentOf(reading: Reading, isChecked: boolean): RdbContent {
   };
 }
 
-/** All three fields, or none. */
+/** The replication fields of the header, or null unless all three are present. */
 function replicationOf(aux: ReadonlyMap<string, string>): ReplicationAux | null {
   const [db, replId, offset] = ['repl-stream-db', 'repl-id', 'repl-offset'].map((name) =>
     aux.get(name),

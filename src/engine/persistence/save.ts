@@ -1,6 +1,6 @@
 /**
- * Saving: in the foreground, in a child, by rule from the cron.
- * Source: redis 7.0.15, rdb.c, rdbSave, saveCommand, bgsaveCommand; server.c, serverCron.
+ * RDB saving: in the foreground, in a child, and from the cron by save rule. Source: redis 7.0.15,
+ * rdb.c, rdbSave, saveCommand, bgsaveCommand; server.c, serverCron.
  */
 import { isFlush } from '../commands/keys/flush.ts';
 import type { World } from '../kernel/World.ts';
@@ -14,11 +14,11 @@ import { log, type ServerState } from '../server/ServerState.ts';
 import { addedSaveUs, forkRdbChild, killRdbChild, checkChildrenDone, saveImage } from './child.ts';
 import { captureRdb, savePointsOf, saveWorkUs } from './rdbImage.ts';
 
-/** Seconds after a failed BGSAVE before the cron tries again (CONFIG_BGSAVE_RETRY_DELAY). */
+/** Seconds after a failed BGSAVE before the cron retries (CONFIG_BGSAVE_RETRY_DELAY). */
 const RETRY_SECONDS = 5;
-/** Between warnings about what a replica cannot keep. */
+/** Minimum interval between warnings that a replica cannot persist its data. */
 const WARNING_MS = 10_000;
-/** Process number that log lines show for children; real ones mean nothing here. */
+/** The placeholder PID that log lines show for child processes. */
 const CHILD_PID = 4242;
 
 const AOF_MISCONF = error('MISCONF Errors writing to the AOF file: No space left on device');
@@ -29,7 +29,10 @@ const MISCONF = error(
     'the Redis logs for details about the RDB error.',
 );
 
-/** Saves in the main thread; everybody waits. False when the disk fails. Source: rdb.c, rdbSave. */
+/**
+ * Saves in the main thread, which blocks all clients. Returns false on a disk error. Source: rdb.c,
+ * rdbSave.
+ */
 export function rdbSave(world: World, server: ServerState): boolean {
   const { persistence } = server;
   const image = captureRdb(server);
@@ -41,7 +44,10 @@ export function rdbSave(world: World, server: ServerState): boolean {
   return true;
 }
 
-/** Forks a child that saves to disk; false when one is running or the disk fails. Source: rdb.c, rdbSaveBackground. */
+/**
+ * Forks a child that saves to disk. Returns false if one is running or on a disk error. Source:
+ * rdb.c, rdbSaveBackground.
+ */
 export function rdbSaveBackground(world: World, server: ServerState): boolean {
   const { persistence } = server;
   if (persistence.child !== null) return false;
@@ -50,29 +56,35 @@ export function rdbSaveBackground(world: World, server: ServerState): boolean {
   return true;
 }
 
-/** Hook after each call: FLUSHALL's file must not bring the old data back (rule PS9). */
+/** Hook that saves after FLUSHALL, so that the RDB file cannot restore the old data (rule PS9). */
 export function saveAfterFlush({ world, server, argv }: Call, spec: CommandSpec): void {
   if (spec.name !== 'flushall' || !isFlush(argv)) return;
   killRdbChild(world, server);
   if (server.persistence.savePoints.length > 0) rdbSave(world, server);
 }
 
-/** Cron: notices a child's end. */
+/** Cron step that reaps an exited child. */
 export function reapInCron(world: World, server: ServerState): void {
   if (checkChildrenDone(world, server)) server.persistence.reapedLoop = server.cronLoops;
 }
 
-/** A turn of the cron that found a child, or its end, begins neither a save by rule nor a rewrite for growth. */
+/**
+ * Whether an automatic save or rewrite may start. It may not while a child exists, or in the cron
+ * tick that reaped one.
+ */
 export function mayFork({ persistence, cronLoops }: ServerState): boolean {
   return persistence.child === null && persistence.reapedLoop !== cronLoops;
 }
 
-/** After a save that failed the next one waits. */
+/** Whether the retry delay after a failed save has passed. */
 function mayRetry({ persistence, unixtime }: ServerState): boolean {
   return persistence.lastBgsaveOk || unixtime - persistence.lastBgsaveTryUnix > RETRY_SECONDS;
 }
 
-/** Cron: the first rule that is due starts a save. Strictly more seconds, at least the changes. */
+/**
+ * Cron step that starts a save for the first due rule. A rule needs strictly more than its seconds
+ * and at least its changes.
+ */
 export function saveByRule(world: World, server: ServerState): void {
   const { persistence } = server;
   if (!mayFork(server) || server.isLoading || !mayRetry(server)) return;
@@ -85,19 +97,19 @@ export function saveByRule(world: World, server: ServerState): void {
   }
 }
 
-/** Cron, after replication had its turn: a scheduled save. */
+/** Cron step that starts a scheduled save, after replication's step. */
 export function startScheduledSave(world: World, server: ServerState): void {
   const { persistence } = server;
   if (!persistence.isBgsaveScheduled || persistence.child !== null || !mayRetry(server)) return;
   if (rdbSaveBackground(world, server)) persistence.isBgsaveScheduled = false;
 }
 
-/** `save` was set, or the process starts. */
+/** Parses the save rules at startup and when `save` is set. */
 export function readSavePoints(_world: World, server: ServerState): void {
   server.persistence.savePoints = savePointsOf(server);
 }
 
-/** Snapshots are wanted, the last one failed, and that is to stop the writes. */
+/** Whether writes must be rejected because snapshots are enabled and the last one failed. */
 export function isMisconfigured(server: ServerState): boolean {
   const { lastBgsaveOk, savePoints } = server.persistence;
   return (
@@ -105,14 +117,14 @@ export function isMisconfigured(server: ServerState): boolean {
   );
 }
 
-/** The last write to the append-only file has failed. */
+/** Whether the last write to the AOF failed. */
 export function isAofStuck({ aof }: ServerState): boolean {
   return aof?.lastWriteOk === false && aof.state !== 'off';
 }
 
 /**
- * MISCONF: writes, and PING, while snapshots are wanted and the last one failed. What the master sends cannot
- * be refused: a replica would rather die than hold data that it cannot keep.
+ * Gate that rejects writes and PING with MISCONF after a failed save. A master's commands cannot be
+ * rejected, so a replica exits rather than hold data that it cannot persist.
  */
 export function diskErrorGate(call: Call, spec: CommandSpec): ErrorReply | Held | null {
   const { world, server, client } = call;

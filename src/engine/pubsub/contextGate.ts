@@ -1,6 +1,6 @@
 /**
- * A RESP2 connection that subscribes cannot tell messages from replies: until it has left every channel it
- * may do little else.
+ * A subscribed RESP2 connection cannot distinguish messages from replies, so it is limited to a few
+ * commands until it unsubscribes.
  *
  * Source: redis 7.0.15, server.c, processCommand.
  */

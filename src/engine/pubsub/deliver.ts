@@ -1,6 +1,6 @@
 /**
- * A message reaches the clients of this server: those of its channel first, then those of each pattern
- * that fits. A client hears it once for each of its subscriptions that fit.
+ * Delivers a message to this server's clients: the channel's subscribers first, then those of each
+ * matching pattern. A client gets it once for each matching subscription.
  *
  * Source: redis 7.0.15, pubsub.c, pubsubPublishMessageInternal, addReplyPubsubMessage.
  */
@@ -10,10 +10,14 @@ import { machineProfile } from '../server/MachineProfile.ts';
 import type { PushReply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** A message for one client, as a share of what a command costs. */
+/** The cost of delivering a message to one client, relative to a command. */
 const RECEIVER_COST = 0.25;
 
-/** To plain channels and patterns. @returns how often it was handed to a client */
+/**
+ * Delivers a message to ordinary channels and patterns.
+ *
+ * @returns the number of deliveries
+ */
 export function deliver(server: ServerState, channel: string, text: string): number {
   const { channels, patterns } = server.pubsub;
   let receivers = push(server, channels.get(channel), ['message', channel, text]);
@@ -25,7 +29,11 @@ export function deliver(server: ServerState, channel: string, text: string): num
   return receivers;
 }
 
-/** To a shard channel. @returns how often it was handed to a client */
+/**
+ * Delivers a message to a shard channel.
+ *
+ * @returns the number of deliveries
+ */
 export function deliverToShard(server: ServerState, channel: string, text: string): number {
   const listeners = server.pubsub.shardChannels.get(channel);
   return push(server, listeners, ['smessage', channel, text]);

@@ -1,5 +1,5 @@
 /**
- * Keyspace notifications: what happened to a key, as messages to the clients of this server only.
+ * Publishes keyspace notifications, to this server's clients only.
  *
  * Source: redis 7.0.15, notify.c, notifyKeyspaceEvent.
  */
@@ -9,7 +9,7 @@ import type { KeyspaceEvent } from '../server/Extension.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { deliver } from './deliver.ts';
 
-/** The event on the key's channel, then the key on the event's. */
+/** Publishes the event on the key's channel, then the key on the event's channel. */
 export function publishEvent(_world: World, server: ServerState, happened: KeyspaceEvent): void {
   const { channels, patterns } = server.pubsub;
   if (channels.size === 0 && patterns.size === 0) return;

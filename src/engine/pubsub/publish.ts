@@ -1,6 +1,6 @@
 /**
- * PUBLISH and SPUBLISH: to the clients of this server, and to other servers. Without a cluster the
- * replicas get the command in their stream; a cluster passes it on itself (`onPublish`).
+ * PUBLISH and SPUBLISH deliver to this server's clients and to other servers. Outside a cluster the
+ * command is replicated; a cluster forwards it over the bus (`onPublish`).
  *
  * Source: redis 7.0.15, pubsub.c, publishCommand, spublishCommand.
  */

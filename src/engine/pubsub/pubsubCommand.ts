@@ -1,5 +1,5 @@
 /**
- * PUBSUB: which channels have listeners on this server, and how many.
+ * PUBSUB: lists the channels with subscribers on this server, and counts them.
  *
  * Source: redis 7.0.15, pubsub.c, pubsubCommand, channelList.
  */

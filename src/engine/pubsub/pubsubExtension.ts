@@ -1,4 +1,4 @@
-/** Joins pub/sub to a server: SUBSCRIBE, PUBLISH, PUBSUB, keyspace notifications. */
+/** The server extension for pub/sub: SUBSCRIBE, PUBLISH, PUBSUB and keyspace notifications. */
 import { GateOrder, type ServerExtension } from '../server/Extension.ts';
 import { unsubscribeFromAll } from '../server/subscriptions.ts';
 import { contextGate } from './contextGate.ts';
@@ -10,7 +10,7 @@ import { subscribeRows } from './subscribeCommands.ts';
 export const pubsubExtension: ServerExtension = {
   name: 'pubsub',
   commands: [...subscribeRows, ...publishRows, ...pubsubRows],
-  // An ordinary client listens to nothing.
+  // An ordinary client has no subscriptions.
   gates: [{ at: GateOrder.pubsubContext, gate: contextGate, isIdle: () => true }],
   onClientClosed: (_world, server, client) => unsubscribeFromAll(server, client),
   onClientReset: unsubscribeFromAll,

@@ -1,5 +1,6 @@
 /**
- * Shard channels live with their slot: when the shard loses it, their listeners are told to go.
+ * A shard channel belongs to its slot. When the shard loses the slot, the subscribers are
+ * unsubscribed.
  *
  * Source: redis 7.0.15, cluster.c, removeChannelsInSlot; pubsub.c, pubsubUnsubscribeShardChannels.
  */

@@ -1,5 +1,6 @@
 /**
- * SUBSCRIBE, PSUBSCRIBE, SSUBSCRIBE and their opposites: one message back for each name.
+ * SUBSCRIBE, PSUBSCRIBE, SSUBSCRIBE and the matching unsubscribe commands. Each replies with one
+ * message for each name.
  *
  * Source: redis 7.0.15, pubsub.c, subscribeCommand, pubsubUnsubscribeAllChannelsInternal.
  */
@@ -16,7 +17,7 @@ import {
   type SubscriptionKind,
 } from '../server/subscriptions.ts';
 
-/** First letter of the words about each kind. */
+/** The prefix of the command and message names for each kind of subscription. */
 const LETTER: Readonly<Record<SubscriptionKind, string>> = {
   channels: '',
   patterns: 'p',
@@ -27,7 +28,7 @@ const NOT_IN_EXEC = error("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING clie
 
 function join(call: Call, kind: SubscriptionKind): ErrorReply | NoReply {
   const { server, client, argv } = call;
-  // Inside EXEC the other two are let through.
+  // Inside EXEC only SSUBSCRIBE is rejected.
   if (kind === 'shardChannels' && client.multi !== null) return NOT_IN_EXEC;
   const word = `${LETTER[kind]}subscribe`;
   for (let i = 1; i < argv.length; i++) {
@@ -38,7 +39,10 @@ function join(call: Call, kind: SubscriptionKind): ErrorReply | NoReply {
   return NO_REPLY;
 }
 
-/** Without a name, leaves every channel, oldest first, and sends one message that says so if there was none. */
+/**
+ * Unsubscribes from the named channels, or from all of them, oldest first. If there are none, it
+ * still sends one message.
+ */
 function leave(call: Call, kind: SubscriptionKind): NoReply {
   const { server, client, argv } = call;
   const names = argv.length > 1 ? argv.slice(1) : [...(client.subscriptions?.[kind] ?? [])];
@@ -47,7 +51,7 @@ function leave(call: Call, kind: SubscriptionKind): NoReply {
   return NO_REPLY;
 }
 
-/** Ends one subscription, if there is one, and tells the client what it is left with. */
+/** Ends one subscription, if it exists, and sends the client its remaining count. */
 export function leaveOne(
   server: ServerState,
   client: Client,
@@ -68,7 +72,7 @@ function sayLeft(
   addPush(server, client, { push: [`${LETTER[kind]}unsubscribe`, name, left] });
 }
 
-/** Shard channels hash like keys, by the same positions. */
+/** Shard channels are hashed like keys and use the key positions. */
 function shardRow(name: string, run: CommandSpec['run']): CommandSpec {
   const row = commandRow(name, run);
   return { ...row, shardChannels: row.keys };

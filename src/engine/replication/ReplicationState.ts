@@ -1,6 +1,7 @@
 /**
- * Replication's slice of a server: who it is in the history of writes, the backlog, its replicas, and its
- * link to a master. Plain data. Names are Redis's: `replid2`, `master_repl_offset` → `masterReplOffset`.
+ * A server's replication state: its replication IDs and offset, the backlog, its replicas, and its
+ * link to a master. This is plain data. Names follow Redis, so `master_repl_offset` is
+ * `masterReplOffset`.
  */
 import { nextHex } from '../../base/random.ts';
 import type { SyncCause } from '../../protocol/causes/causes.table.ts';
@@ -29,7 +30,9 @@ export type LinkState =
   | 'transfer'
   | 'connected';
 
-/** SLAVE_STATE_*: the master's side. `none`: a client that has not asked for synchronisation. */
+/**
+ * SLAVE_STATE_*: the master's side of the link. `none` is a client that has not requested a sync.
+ */
 export type ReplicaState = 'none' | 'waitBgsaveStart' | 'waitBgsaveEnd' | 'sendBulk' | 'online';
 
 /** The part of the dataset that a replica asked for (REPLCONF rdb-filter-only). */
@@ -38,39 +41,49 @@ export type RdbFilter = 'everything' | 'functions' | 'nothing';
 /** A master's record of a client that is, or prepares to be, a replica. */
 export interface ReplicaOfUs {
   state: ReplicaState;
-  /** REPLCONF listening-port, ip-address, capa, rdb-only. */
+  /** Values from REPLCONF listening-port, ip-address, capa and rdb-only. */
   port: number;
   ip: string;
   hasEof: boolean;
   hasPsync2: boolean;
   isRdbOnly: boolean;
   wants: RdbFilter;
-  /** Only SYNC, never PSYNC: does not acknowledge. */
+  /** Whether the replica used SYNC instead of PSYNC, in which case it sends no ACKs. */
   isPrePsync: boolean;
   ackOffset: number;
   ackUnix: number;
-  /** Unix second of the last thing heard before it came online. */
+  /** Unix second of the replica's last message before it came online. */
   askedUnix: number;
-  /** Offset of the snapshot it was given. */
+  /** Replication offset of the snapshot that the replica gets. */
   initialOffset: number;
-  /** Entry of the stream to send next; -1 = nothing is kept for it yet. */
+  /** Number of the next stream entry to send, or -1 if nothing is buffered for the replica yet. */
   nextSeq: number;
   /** Stream offset of the next byte to send. */
   nextOffset: number;
-  /** Bytes of the next entry that it already has (PSYNC to the middle of a command). */
+  /**
+   * Bytes of the next entry that the replica already has, after a PSYNC to the middle of a command.
+   */
   skipBytes: number;
-  /** Online after a diskless transfer, but the stream waits for an acknowledgement (rule RP22). */
+  /**
+   * Whether the replica is online after a diskless transfer but the stream is waiting for its ACK
+   * (rule RP22).
+   */
   isHeld: boolean;
-  /** The file it is being sent, and how much of it left. */
+  /** The RDB file being sent, and how much of it has been sent. */
   bulk: RdbImage | null;
   bulkSent: number;
-  /** Since when it has not taken a byte of a diskless transfer, Unix seconds; 0 = it takes them. */
+  /**
+   * Since when the replica has not read from a diskless transfer, in Unix seconds; 0 if it is
+   * reading.
+   */
   stuckUnix: number;
-  /** Since when its output exceeds the soft limit, Unix seconds; 0 = it does not. */
+  /**
+   * Since when the output buffer has exceeded the soft limit, in Unix seconds; 0 if it does not.
+   */
   softLimitUnix: number;
-  /** The numbers that were compared when it asked to go on: for the trace and for displays. */
+  /** The values that were compared for the replica's PSYNC. For the trace and for display. */
   verdict: SyncVerdict | null;
-  /** Trace event that led to its present state. */
+  /** The trace event that caused the replica's current state. */
   cause: number;
 }
 
@@ -80,36 +93,45 @@ declare module '../server/Client.ts' {
   }
 }
 
-/** A master we lost and may continue with, or ourselves as our future master sees us. */
+/**
+ * The cached state of a lost master for a partial resync, or our own state when we become a
+ * replica.
+ */
 export interface CachedMaster {
   replId: string;
-  /** Executed bytes of its stream. */
+  /** The offset up to which its stream was executed. */
   offset: number;
   db: number;
 }
 
-/** The file that is coming in. */
+/** An incoming RDB transfer. */
 export interface Transfer {
-  /** Target of the bytes: a file first, or straight into memory, in place of the old data or beside it. */
+  /**
+   * Where the bytes go: to a file first, or directly into memory, either replacing the old data or
+   * alongside it.
+   */
   target: 'disk' | 'memory' | 'swap';
-  /** The image that the parts belong to, once the first one is here. */
+  /** The image that the parts belong to, known once the first part has arrived. */
   source: RdbImage | null;
-  /** From a socket: until when what has come is being worked through; else since when the file is loaded. Virtual µs. */
+  /**
+   * In virtual µs. For a load from the socket, when the received data will have been parsed.
+   * Otherwise, when loading the file began.
+   */
   parsedUs: number;
-  /** Bytes announced; -1 before the first line, 0 while streamed with an end mark. */
+  /** The announced size: -1 before the first line, or 0 for a transfer with an EOF marker. */
   size: number;
   received: number;
   image: RdbImage | null;
   lastIoUnix: number;
 }
 
-/** A diskless transfer: the child fills a pipe, the parent empties it into all sockets alike. */
+/** A diskless transfer. The child fills a pipe, and the parent copies it to all replica sockets. */
 export interface Pipe {
   readonly image: RdbImage;
   readonly partBytes: number;
   readonly partUs: number;
   sentBytes: number;
-  /** A part lies in the pipe. */
+  /** Whether a part is waiting in the pipe. */
   isReady: boolean;
 }
 
@@ -117,21 +139,21 @@ export interface Pipe {
 export interface ShutdownPlan {
   readonly save: 'yes' | 'no' | 'byRule';
   readonly isForced: boolean;
-  /** Wall ms at which it stops waiting. */
+  /** The deadline, in wall-clock ms. */
   readonly endMs: number;
 }
 
-/** A FAILOVER under way on a master. */
+/** A FAILOVER in progress on a master. */
 export interface Failover {
   /** FAILOVER_WAIT_FOR_SYNC, FAILOVER_IN_PROGRESS. */
   state: 'waitForSync' | 'inProgress';
-  /** Wall ms at which it stops waiting for the replica; 0 = never. */
+  /** The deadline for the replica to catch up, in wall-clock ms; 0 for none. */
   readonly endMs: number;
   readonly isForced: boolean;
-  /** Null: whoever has everything first. */
+  /** The target's host, or null for the first replica that catches up. */
   host: string | null;
   port: number;
-  /** Trace event that it began with. */
+  /** The trace event that started the failover. */
   readonly cause: number;
 }
 
@@ -141,65 +163,78 @@ export interface ReplicationState {
   secondReplOffset: number;
   masterReplOffset: number;
   backlog: Backlog | null;
-  /** Database of the last command in the stream; -1 = the next one says SELECT first. */
+  /** Database of the last command in the stream; -1 if the next one needs a SELECT. */
   selectedDb: number;
   replicas: Client[];
   /** Unix second at which the last replica left, or the time without replicas began. */
   noReplicasUnix: number;
   goodReplicas: number;
   cronLoops: number;
-  /** A WAIT blocked in this iteration: ask for acknowledgements before sleeping. */
+  /** Whether a WAIT blocked in this iteration, so that ACKs must be requested before sleeping. */
   isAckWanted: boolean;
-  /** The snapshot that a child is writing straight to replicas' sockets. */
+  /** The snapshot that a child is writing directly to the replicas' sockets. */
   pipe: Pipe | null;
-  /** Segments made lately, shared by replicas that are equally far. */
+  /** Recently built segments, shared by replicas at the same offset. */
   recent: { shared: StreamPayload[] };
 
-  /** Null: we are a master. */
+  /** Our master's host, or null if we are a master. */
   masterHost: string | null;
   masterPort: number;
   link: LinkState;
-  /** Socket of the link; -1 = none. */
+  /** Socket of the link to our master, or -1 if there is none. */
   socket: number;
   /** Unix second of the last byte during connect and handshake. */
   linkIoUnix: number;
-  /** Replies received and not yet looked at by the handshake. */
+  /** Replies that the handshake has received but not yet processed. */
   inbox: Reply[];
-  /** The note that the master's trace put beside its last line. */
+  /** The trace annotation that came with the master's last reply. */
   note: string;
   /** Replication id and offset that +FULLRESYNC announced. */
   initialId: string;
   initialOffset: number;
   transfer: Transfer | null;
   master: Client | null;
-  /** Id of the history `master` feeds us; replaced by +CONTINUE. */
+  /** The replication ID of our master's stream. +CONTINUE can replace it. */
   masterId: string;
-  /** Bytes received and bytes executed of the master's stream (rule RP29). */
+  /** Offsets up to which the master's stream has been received and executed (rule RP29). */
   readOffset: number;
   appliedOffset: number;
   masterIoUnix: number;
-  /** Commands of an open MULTI of the master's. */
+  /** The commands of the master's open MULTI. */
   openUnit: Command[];
   outbox: Command[];
   cachedMaster: CachedMaster | null;
-  /** Unix second at which the link went down; 0 = it never was up. */
+  /** Unix second at which the link went down, or 0 if it was never up. */
   downUnix: number;
   newlineUnix: number;
-  /** Process whose data it has had since it was told whom to follow, -1 = none; kept when it is promoted. For the ledger. */
+  /**
+   * For the ledger: the process that this replica has synced with since its master was set, or -1.
+   * It is kept after a promotion.
+   */
   syncedWith: number;
-  /** It deleted keys without telling its replicas, and has loaded nobody's data since. For the checkers. */
+  /**
+   * For the checkers: the server deleted keys without propagating that, and has not loaded another
+   * node's data since.
+   */
   lacksKeys: boolean;
-  /** Set by cluster mode: boots as a replica although nobody told it a master yet. */
+  /**
+   * Set by cluster mode: the server starts as a replica although no master has been configured yet.
+   */
   bootsAsReplica: boolean;
   shutdown: ShutdownPlan | null;
   failover: Failover | null;
-  /** Connects refused since the last one that was not: the trace tells only of the first. */
+  /** Number of consecutive refused connects. Only the first is traced. */
   refusals: number;
-  /** Why the last attempts failed, as the trace told it; null = it is in sync, or nothing stands in the way. */
+  /**
+   * The traced reason why the last attempts failed; null if the replica is in sync or nothing is
+   * blocking it.
+   */
   trouble: SyncCause | null;
-  /** When each process was last closed for the output that it left unread, Unix seconds. */
+  /**
+   * When each process was last disconnected for exceeding its output buffer limit, in Unix seconds.
+   */
   overflows: Map<number, number>;
-  /** Trace event that began the present attempt. */
+  /** The trace event that started the current attempt. */
   cause: number;
 }
 
@@ -258,7 +293,7 @@ export function createReplication(world: World, server: ServerState): void {
   };
 }
 
-/** A client's replica facts, made on first use. */
+/** A client's replica record, created on first use. */
 export function replicaOf(client: Client): ReplicaOfUs {
   client.replica ??= laidOut<ReplicaOfUs>({
     state: 'none',
@@ -287,7 +322,7 @@ export function replicaOf(client: Client): ReplicaOfUs {
   return client.replica;
 }
 
-/** Since it started, with the master that it follows or another. */
+/** Whether the server has been in sync with any master since it started. */
 export function wasEverInSync({ replication }: ServerState): boolean {
   return replication.link === 'connected' || replication.downUnix !== 0;
 }

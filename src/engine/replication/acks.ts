@@ -1,4 +1,7 @@
-/** REPLCONF ACK: the replica tells how far it executed. Source: redis 7.0.15, replication.c, replicationSendAck. */
+/**
+ * REPLCONF ACK: the replica reports the offset that it has executed. Source: redis 7.0.15,
+ * replication.c, replicationSendAck.
+ */
 import { send } from '../network/transmit.ts';
 import type { World } from '../kernel/World.ts';
 import type { Client } from '../server/Client.ts';
@@ -9,8 +12,8 @@ import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { commandOf } from './wire.ts';
 
 /**
- * An acknowledgement of everything executed so far leaves when the loop sleeps.
- * Source: replication.c, replicationSendAck.
+ * Queues an ACK of everything executed so far. It is sent when the loop sleeps. Source:
+ * replication.c, replicationSendAck.
  */
 export function sendAck(server: ServerState): void {
   const { replication } = server;
@@ -19,7 +22,7 @@ export function sendAck(server: ServerState): void {
   queueWrite(server, replication.master);
 }
 
-/** Writer of clients of kind `master`. */
+/** The output writer for clients of kind `master`. */
 export function writeAcks(world: World, server: ServerState, client: Client): void {
   const commands = server.replication.outbox;
   if (commands.length === 0) return;

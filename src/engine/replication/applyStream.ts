@@ -1,8 +1,8 @@
 /**
- * Executing the master's stream: its commands run like any client's, past the gates that exempt it; the
- * offset advances by each command's bytes, at EXEC for a whole transaction; then the same commands go on
- * to our own replicas and backlog.
- * Source: redis 7.0.15, networking.c, commandProcessed; replication.c, replicationFeedStreamFromMasterStream.
+ * Executes the master's stream. Its commands run like any client's, apart from the gates that
+ * exempt it. The offset advances by each command's size, or at EXEC for a whole transaction. The
+ * commands are then forwarded to our own replicas and backlog. Source: redis 7.0.15, networking.c,
+ * commandProcessed; replication.c, replicationFeedStreamFromMasterStream.
  */
 import type { World } from '../kernel/World.ts';
 import { readSegments } from '../network/sockets.ts';
@@ -15,7 +15,7 @@ import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { appendToStream } from './feed.ts';
 import type { LinkPayload } from './wire.ts';
 
-/** Reads and executes what one read brings. */
+/** Reads once from the master's socket and executes the commands. */
 export function readStream(world: World, server: ServerState): void {
   const { replication } = server;
   const { master } = replication;
@@ -42,7 +42,7 @@ function takeCommands(payload: unknown): void {
   for (let i = 0; i < commands.length; i++) queue.push(commands[i] as Command);
 }
 
-/** Runs what is there of the master's stream, until a pause holds it. */
+/** Executes the master's queued commands until a pause blocks them. */
 export function executeQueue(world: World, server: ServerState, master: Client): void {
   const { replication } = server;
   const { queue } = master;
@@ -51,17 +51,18 @@ export function executeQueue(world: World, server: ServerState, master: Client):
     const command = queue[done++] as Command;
     runCommand(world, server, master, command);
     if (world.servers[server.process] !== server) return;
-    // Postponed, not executed: the end of the pause puts it back.
+    // The command was postponed, and the end of the pause will requeue it.
     if (master.blocked !== null) break;
-    // The command may have ended our replication (REPLICAOF in a stream has no meaning, but can be).
+    // The command may have ended replication. REPLICAOF makes no sense in a stream, but it can
+    // occur.
     if (replication.master === master) commandProcessed(world, server, master, command);
   }
   dropFirst(queue, done);
 }
 
 /**
- * Counts the command as executed and passes it on; inside MULTI both wait for EXEC.
- * Source: networking.c, commandProcessed.
+ * Counts the command as executed and forwards it. Inside MULTI, both wait for EXEC. Source:
+ * networking.c, commandProcessed.
  */
 function commandProcessed(
   world: World,

@@ -1,10 +1,11 @@
 /**
- * The backlog: the newest stretch of the stream, kept so that a replica that was away can continue.
+ * The replication backlog: the most recent part of the stream, kept so that a disconnected replica
+ * can do a partial resync.
  *
- * Redis keeps it in blocks that replicas' outputs share; trimming drops whole blocks, so the history
- * overshoots its size by up to one block, and a slow replica pins what it has not been sent. Here the
- * commands stand in a queue; blocks only keep the books.
- * Source: redis 7.0.15, replication.c, feedReplicationBuffer, incrementalTrimReplicationBacklog.
+ * Redis stores it in blocks that the replicas' output buffers share. Trimming drops whole blocks,
+ * so the backlog exceeds its size by up to one block, and a slow replica pins the data that it has
+ * not been sent. Here the commands are in a queue, and blocks serve only for accounting. Source:
+ * redis 7.0.15, replication.c, feedReplicationBuffer, incrementalTrimReplicationBacklog.
  */
 import { laidOut } from '../../base/stateCopy.ts';
 import type { Command } from '../server/Command.ts';
@@ -12,7 +13,7 @@ import { StreamEntries } from '../server/StreamEntries.ts';
 
 export interface Block {
   readonly id: number;
-  /** Stream offset of its first byte. */
+  /** Stream offset of the block's first byte. */
   readonly start: number;
   readonly size: number;
   used: number;
@@ -23,7 +24,7 @@ export interface Block {
 
 export interface Backlog {
   entries: StreamEntries;
-  /** Number of the oldest entry kept; counts from 0. */
+  /** Number of the oldest retained entry, counting from 0. */
   firstSeq: number;
   blocks: Block[];
   nextBlock: number;
@@ -33,7 +34,7 @@ export interface Backlog {
 
 /** PROTO_REPLY_CHUNK_BYTES. */
 const BLOCK_BYTES_MIN = 16_384;
-/** RUN_ID etc. aside: sizeof(replBufBlock). */
+/** sizeof(replBufBlock). */
 const BLOCK_HEADER_BYTES = 40;
 /** sizeof(listNode) + sizeof(replBufBlock): what a block costs beyond its payload. */
 const BLOCK_OVERHEAD_BYTES = 64;
@@ -60,14 +61,15 @@ export function nextSeqOf(backlog: Backlog): number {
 /**
  * Appends one command.
  *
- * @returns false: it did not fit into the last block, the caller calls `growBlocks`
+ * @returns false if it did not fit into the last block, in which case the caller must call
+ *   `growBlocks`
  */
 export function appendEntry(backlog: Backlog, command: Command): boolean {
   const { blocks } = backlog;
   const { bytes } = command;
   backlog.entries.push(command);
   backlog.histlen += bytes;
-  // Place -1 of an empty list is no place to an engine but a name, and code that asks for names is slow.
+  // JavaScript treats index -1 of an empty array as a property name, which is slow.
   const tail = blocks.length === 0 ? undefined : blocks[blocks.length - 1];
   if (tail === undefined || tail.used + bytes > tail.size) return false;
   tail.used += bytes;
@@ -75,11 +77,11 @@ export function appendEntry(backlog: Backlog, command: Command): boolean {
 }
 
 /**
- * Fills the last block and begins new ones until the entry appended last has a place. Afterwards is the
- * moment for trimming and for judging replicas' outputs.
+ * Fills the last block and adds new ones until the last appended entry fits. The caller should then
+ * trim the backlog and check the replicas' output limits.
  *
- * @param bytes of that entry
- * @param offset stream offset before it (`masterReplOffset`)
+ * @param bytes the size of that entry
+ * @param offset the stream offset before it (`masterReplOffset`)
  * @param limit repl-backlog-size
  */
 export function growBlocks(backlog: Backlog, bytes: number, offset: number, limit: number): void {
@@ -91,7 +93,7 @@ export function growBlocks(backlog: Backlog, bytes: number, offset: number, limi
   for (let left = bytes - room; left > 0;) {
     const size = blockBytes(left, limit);
     const used = Math.min(size, left);
-    // The entry begins here only if nothing of it lies in the block before.
+    // The entry starts in this block only if no part of it is in the previous one.
     const isStart = start === offset + 1;
     const block: Block = {
       id: backlog.nextBlock++,
@@ -107,7 +109,10 @@ export function growBlocks(backlog: Backlog, bytes: number, offset: number, limi
   }
 }
 
-/** Payload of a new block: bounded by the backlog's size, rounded up to jemalloc's size class. */
+/**
+ * Payload size of a new block: bounded by the backlog's size and rounded up to jemalloc's size
+ * class.
+ */
 export function blockBytes(left: number, limit: number): number {
   const most = Math.max(Math.floor(limit / 16), BLOCK_BYTES_MIN);
   const wanted = Math.min(Math.max(left, BLOCK_BYTES_MIN), most) + BLOCK_HEADER_BYTES;
@@ -115,16 +120,20 @@ export function blockBytes(left: number, limit: number): number {
   return Math.ceil(wanted / spacing) * spacing - BLOCK_HEADER_BYTES;
 }
 
-/** Whether the history is no longer than `limit`, or would be shorter without its oldest block. */
+/**
+ * Whether the backlog would be no longer than `limit` without its oldest block, so that nothing can
+ * be trimmed.
+ */
 export function isWithin(backlog: Backlog, limit: number): boolean {
   return backlog.histlen - (backlog.blocks[0]?.used ?? 0) <= limit;
 }
 
 /**
- * Drops oldest blocks while the history stays longer than `limit` without them.
- * Source: replication.c, incrementalTrimReplicationBacklog.
+ * Drops the oldest blocks as long as the backlog stays longer than `limit` without them. Source:
+ * replication.c, incrementalTrimReplicationBacklog.
  *
- * @param pinnedOffset lowest offset that some replica has yet to be sent; Infinity = none
+ * @param pinnedOffset the lowest offset that some replica still has to be sent; Infinity if there
+ *   is none
  */
 export function incrementalTrimBacklog(
   backlog: Backlog,
@@ -150,7 +159,7 @@ export function incrementalTrimBacklog(
   backlog.firstSeq = oldest.firstSeq;
 }
 
-/** Finds the byte at `offset`: the entry that holds it and how much of that entry lies before. */
+/** Finds the entry that contains the byte at `offset`, and the byte's position within it. */
 export function findEntry(backlog: Backlog, offset: number): { seq: number; skip: number } {
   const { blocks } = backlog;
   const at = Math.max(
@@ -168,12 +177,12 @@ export function findEntry(backlog: Backlog, offset: number): { seq: number; skip
   }
 }
 
-/** Memory of a replica that has yet to be sent everything from `offset` on. */
+/** The output buffer size of a replica that still has to be sent everything from `offset` on. */
 export function outputBytes(backlog: Backlog, offset: number): number {
   return unsentBlocks(backlog, offset).bytes;
 }
 
-/** Blocks from that of `offset` on: how many, and their memory. */
+/** The number and total memory of the blocks from the one that contains `offset` on. */
 export function unsentBlocks(backlog: Backlog, offset: number): { nodes: number; bytes: number } {
   const { blocks } = backlog;
   const last = blocks[blocks.length - 1];
@@ -185,14 +194,14 @@ export function unsentBlocks(backlog: Backlog, offset: number): { nodes: number;
   return { nodes, bytes: last.start + last.size - from.start + BLOCK_OVERHEAD_BYTES * nodes };
 }
 
-/** All of its memory. */
+/** Total memory of the backlog. */
 export function backlogBytes(backlog: Backlog | null): number {
   return backlog === null ? 0 : outputBytes(backlog, backlog.firstByteOffset);
 }
 
 /**
- * The part of these bytes that is due to replicas which do not take the stream: no keys are evicted for it.
- * Source: redis 7.0.15, evict.c, freeMemoryGetNotCountedMemory.
+ * The part of `bytes` that is due to lagging replicas. It does not count towards eviction. Source:
+ * redis 7.0.15, evict.c, freeMemoryGetNotCountedMemory.
  */
 export function uncountedBytes(bytes: number, limit: number): number {
   if (bytes <= limit) return 0;

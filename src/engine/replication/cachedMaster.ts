@@ -1,5 +1,5 @@
 /**
- * The master we are connected to, and the memory of it that lets us continue after a loss.
+ * The client for our master, and its cached state that allows a partial resync after a disconnect.
  * Source: redis 7.0.15, replication.c, replicationCreateMasterClient, replicationCacheMaster,
  * replicationCacheMasterUsingMyself, replicationResurrectCachedMaster.
  */
@@ -16,8 +16,8 @@ import { announceAndConnect } from './masterAttempt.ts';
 import { causeNow, masterProcess, processOf } from './masterProcess.ts';
 
 /**
- * The link's socket becomes a client whose commands we execute.
- * Source: replication.c, replicationCreateMasterClient.
+ * Turns the link's socket into a client whose commands we execute. Source: replication.c,
+ * replicationCreateMasterClient.
  */
 export function createMasterClient(
   world: World,
@@ -42,14 +42,14 @@ export function createMasterClient(
   replication.trouble = null;
   replication.downUnix = 0;
   replication.masterIoUnix = server.unixtime;
-  // Clients set TCP_NODELAY; the handshake's connection had not.
+  // Client sockets set TCP_NODELAY, which the handshake connection did not.
   const { words } = world.net;
   const bits = replication.socket * SOCKET_WORDS + Word.bits;
   words[bits] = (words[bits] as number) & ~SocketBit.nagle;
   return client;
 }
 
-/** The connection to the master is lost: it is closed as a client, which caches it. */
+/** Handles a lost master connection by closing its client, which caches the master. */
 export function loseMaster(world: World, server: ServerState, reason: string): void {
   const { replication } = server;
   const { master } = replication;
@@ -60,8 +60,8 @@ export function loseMaster(world: World, server: ServerState, reason: string): v
 }
 
 /**
- * Hook: the master's client was closed, by whatever cause.
- * Source: replication.c, replicationCacheMaster, replicationHandleMasterDisconnection.
+ * Hook that runs when the master's client is closed for any reason. Source: replication.c,
+ * replicationCacheMaster, replicationHandleMasterDisconnection.
  */
 export function onMasterClosed(world: World, server: ServerState, client: Client): void {
   const { replication } = server;
@@ -83,14 +83,16 @@ export function onMasterClosed(world: World, server: ServerState, client: Client
   replication.socket = -1;
   replication.link = 'connect';
   replication.downUnix = server.unixtime;
-  // It was the master that hung up, and nothing keeps the replica from coming back for the same to happen.
+  // The master closed the link for an output buffer overflow, which will recur when the replica
+  // reconnects.
   if (syncCause(world, server) === 'outputOverflow') noteTrouble(world, server);
   if (replication.masterHost !== null) announceAndConnect(world, server, 'Reconnecting to');
 }
 
 /**
- * A future replica offers its own history (rule RP9), also one that a restart took from its dump (rule RP38).
- * Source: replication.c, replicationCacheMasterUsingMyself.
+ * Caches our own replication state, so that we can offer it for a partial resync as a replica (rule
+ * RP9). This includes state restored from an RDB file (rule RP38). Source: replication.c,
+ * replicationCacheMasterUsingMyself.
  *
  * @param db the database that the stream had selected
  */

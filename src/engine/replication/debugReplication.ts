@@ -1,5 +1,5 @@
 /**
- * DEBUG CHANGE-REPL-ID, and RESTART, which ends the process as SHUTDOWN NOW does.
+ * DEBUG CHANGE-REPL-ID, and DEBUG RESTART, which stops the process as SHUTDOWN NOW does.
  *
  * Source: redis 7.0.15, debug.c, debugCommand; server.c, restartServer.
  */
@@ -21,7 +21,7 @@ function changeReplId({ world, server }: Call): Reply {
 
 const FAILED = error('ERR failed to restart the server. Check server logs.');
 
-/** Saves if there are rules for saving, ends, and starts again after so many ms. */
+/** Saves if there are save rules, exits, and restarts after the given ms. */
 function restart({ world, server, argv }: Call): Reply | NoReply {
   const delayMs = argv.length > 2 ? readInteger(argv[2] as string) : 0;
   if (typeof delayMs !== 'number') return delayMs;

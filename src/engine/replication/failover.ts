@@ -1,9 +1,10 @@
 /**
- * FAILOVER: a master hands its office to one of its replicas. It takes no writes until that replica has acknowledged
- * all it wrote, then follows it; the replica is promoted by the request itself, `PSYNC … FAILOVER`.
+ * FAILOVER: a master hands its role to one of its replicas. It pauses writes until that replica has
+ * acknowledged everything, and then replicates from it. The replica is promoted by that request,
+ * `PSYNC … FAILOVER`.
  *
- * Source: redis 7.0.15, replication.c, failoverCommand, updateFailoverStatus, abortFailover, clearFailoverState.
- * Rules FV1-FV9.
+ * Source: redis 7.0.15, replication.c, failoverCommand, updateFailoverStatus, abortFailover,
+ * clearFailoverState. Rules FV1-FV9.
  */
 import { isOption, readInteger } from '../server/table/arguments.ts';
 import { emit } from '../kernel/trace.ts';
@@ -37,7 +38,7 @@ const NOT_ONLINE = error('ERR FAILOVER target replica is not online.');
 const BAD_TIMEOUT = error('ERR FAILOVER timeout must be greater than 0');
 
 interface Order {
-  /** 0 = none given. */
+  /** The TIMEOUT option, or 0 if not given. */
   timeoutMs: number;
   isForced: boolean;
   host: string | null;
@@ -71,7 +72,7 @@ function abortByHand(world: World, server: ServerState): Reply {
   return OK;
 }
 
-/** Each option once; a second TIMEOUT or TO is a syntax error, as in Redis. */
+/** Parses the options. As in Redis, a repeated TIMEOUT or TO is a syntax error. */
 function readOrder(argv: readonly string[]): Order | ErrorReply {
   const order: Order = { timeoutMs: 0, isForced: false, host: null, port: 0 };
   for (let at = 1; at < argv.length; at++) {
@@ -117,8 +118,8 @@ function begin(world: World, server: ServerState, order: Order, target: Client |
 }
 
 /**
- * Each loop and each cron: the replica has everything, or the time is over.
- * Source: replication.c, updateFailoverStatus.
+ * Checks, in each loop iteration and cron, whether the replica has caught up or the timeout has
+ * expired. Source: replication.c, updateFailoverStatus.
  */
 export function updateFailoverStatus(world: World, server: ServerState): void {
   const { failover, masterReplOffset, replicas } = server.replication;
@@ -151,7 +152,10 @@ function follow(world: World, server: ServerState, failover: Failover): void {
 const TO_MASTER = error("ERR PSYNC FAILOVER can't be sent to a master.");
 const OTHER_HISTORY = error('ERR PSYNC FAILOVER replid must match my replid.');
 
-/** Our master asks to be our replica (FAILOVER): we are promoted, and serve it like any other. */
+/**
+ * Handles our master's request to become our replica (FAILOVER). We are promoted and serve it like
+ * any other replica.
+ */
 export function acceptFailoverRequest(
   { world, server, client, argv }: Call,
   id: string,
@@ -175,8 +179,8 @@ const ABORT_TEXTS = {
 } as const;
 
 /**
- * Gives it up; who followed its successor already is a master again, with a new history.
- * Source: replication.c, abortFailover.
+ * Aborts the failover. A master that already follows its successor becomes a master again, with a
+ * new replication ID. Source: replication.c, abortFailover.
  */
 export function abortFailover(
   world: World,
@@ -197,8 +201,8 @@ export function abortFailover(
 }
 
 /**
- * It has succeeded or was given up: clients go on, and find a replica if it has succeeded.
- * Source: replication.c, clearFailoverState.
+ * Ends a successful or aborted failover and unpauses the clients. After a success they find this
+ * node to be a replica. Source: replication.c, clearFailoverState.
  */
 export function clearFailoverState(world: World, server: ServerState): void {
   const { failover } = server.replication;

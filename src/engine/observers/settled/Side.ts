@@ -1,4 +1,7 @@
-/** The nodes that can carry on together: they run, and each reaches every other. Without a cut, all that run. */
+/**
+ * The largest group of running nodes that can all reach each other. Without a partition, that is
+ * every running node.
+ */
 import type { World } from '../../kernel/World.ts';
 import { canTalk, everyNode, isAlive, isMasterNode } from '../../topology/identity.ts';
 
@@ -19,19 +22,22 @@ export class Side {
     return this.members.has(node);
   }
 
-  /** It does not run, or nobody of this side gets an answer from it. */
+  /** Whether a node is not running or cannot be reached from this side. */
   isGone(node: number): boolean {
     const { world } = this;
     return !isAlive(world, node) || !this.nodes.some((one) => canTalk(world, one, node));
   }
 
-  /** People know nodes by their ports. */
+  /** Names a node by its port, which is how users know it. */
   name(node: number): string {
     return String(this.world.processes[node]?.port ?? 'nobody');
   }
 }
 
-/** Leaves out whoever misses most others, until nobody misses anybody; of two alike, a master stays. */
+/**
+ * Repeatedly removes the node that reaches the fewest others, until all can reach each other. In a
+ * tie, a master is kept.
+ */
 function largestGroup(world: World, running: readonly number[]): readonly number[] {
   const missed = new Map(
     running.map((node) => [node, new Set(running.filter((one) => !canTalk(world, node, one)))]),
@@ -48,7 +54,7 @@ function largestGroup(world: World, running: readonly number[]): readonly number
   }
 }
 
-/** The first reason that one of them gives; null = none does. */
+/** The first non-null reason for any item, or null if there is none. */
 export function firstReason<T>(all: Iterable<T>, why: (one: T) => string | null): string | null {
   for (const one of all) {
     const reason = why(one);

@@ -1,4 +1,4 @@
-/** A Cluster is at rest when all its members would tell a client the same, and that is true. */
+/** A Cluster has converged when all its members would give a client the same, correct answer. */
 import { isAlive, members, type Member } from '../../checkers/members.ts';
 import { cellOf, NOBODY, NodeFlag, processOf } from '../../cluster/BusTable.ts';
 import { announcedOffset } from '../../cluster/slotsReply.ts';
@@ -21,7 +21,10 @@ export function whySlotsDisputed(side: Side): string | null {
     : firstReason(others, (one) => whyOtherOwners(side, one, first));
 }
 
-/** Who knows nobody and owns nothing waits for an operator. */
+/**
+ * The members on this side. A node that knows no others and owns no slots is excluded, because it
+ * needs an operator.
+ */
 function membersOf(side: Side): readonly Member[] {
   return members(side.world).filter(
     (one) => side.has(one.process) && (!one.isStranger || one.cluster.owner.includes(one.column)),
@@ -61,7 +64,7 @@ function whyMistaken(side: Side, one: Member, other: Member): string | null {
   return isListed ? null : say('leaves out of CLUSTER SLOTS its member');
 }
 
-/** Until a node is flagged FAIL, clients are sent to it. */
+/** Until a node is flagged FAIL, clients are still redirected to it. */
 function whyUnnoticed(side: Side, { cluster, process }: Member): string | null {
   const { world } = side;
   return firstReason(cluster.known, (column) => {

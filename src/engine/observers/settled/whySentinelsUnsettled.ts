@@ -1,4 +1,4 @@
-/** Sentinels are at rest when all name the true master, and could replace it now. */
+/** Sentinels have converged when all of them report the actual master and could replace it now. */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import { isMasterNode, masterNodeOf } from '../../topology/identity.ts';
@@ -42,7 +42,10 @@ function whyMistaken(side: Side, { node: sentinel, replicas, peers }: SentinelVi
   );
 }
 
-/** It knows the other Sentinels and all replicas, and these follow the master that it names. */
+/**
+ * Checks that a Sentinel knows all other Sentinels and replicas, and that the replicas follow the
+ * master that it reports.
+ */
 function whyIncomplete(side: Side, view: SentinelView): string | null {
   const { world } = side;
   const known = new Set([...view.replicas, ...view.peers].map(({ node }) => node));

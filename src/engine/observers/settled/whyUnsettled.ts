@@ -1,7 +1,9 @@
 /**
- * Whether a deployment has come to rest and serves: what a test waits for before it breaks something, and after.
+ * Whether a deployment has converged and is serving. Tests wait for this before and after injecting
+ * a fault.
  *
- * Nodes that are dead, paused or cut off may stay so; the others must have noticed it, and have replaced them.
+ * Dead, paused or partitioned nodes may stay that way, but the others must have detected and
+ * replaced them.
  */
 import type { World } from '../../kernel/World.ts';
 import { isStillLoading, syncCause } from '../../replication/linkNow.ts';
@@ -12,7 +14,10 @@ import { whyClusterUnsettled, whySlotsDisputed } from './whyClusterUnsettled.ts'
 import { whySentinelsUnsettled } from './whySentinelsUnsettled.ts';
 import { firstReason, Side } from './Side.ts';
 
-/** The first thing that is still to come, in English, with nodes called by their ports; null = nothing is. */
+/**
+ * The first unmet condition, in English and with nodes named by port; null if the deployment has
+ * converged.
+ */
 export function whyUnsettled(world: World): string | null {
   const side = new Side(world);
   if (side.nodes.length === 0) return 'no node runs';
@@ -23,7 +28,7 @@ export function whyUnsettled(world: World): string | null {
     whyClusterUnsettled(side) ??
     whySentinelsUnsettled(side) ??
     firstReason(side.nodes, (node) => whyBehind(side, node)) ??
-    // Last, for it takes longest.
+    // This check is last because it is the slowest.
     whySlotsDisputed(side)
   );
 }

@@ -11,31 +11,31 @@ import { NO_FILES, type Manifest } from './manifest.ts';
 import type { Replay } from './Replay.ts';
 
 export interface AofState {
-  /** `waitRewrite`: switched on, but what was there before is still being written. */
+  /** `waitRewrite` means that AOF is enabled but the initial rewrite has not finished. */
   state: 'off' | 'on' | 'waitRewrite';
   manifest: Manifest;
-  /** Name of the file that is open to append to; null = none. */
+  /** Name of the file that is open for appending, or null if there is none. */
   file: string | null;
-  /** Appended by commands and not written yet. */
+  /** Commands that have been appended but not yet written. */
   buffer: Command[];
   bufferBytes: number;
-  /** When the first command in it was executed, µs. */
+  /** When the first buffered command was executed, in µs. */
   bufferedUs: number;
-  /** Database of the last command in the file; -1 = the next one needs a SELECT. */
+  /** Database of the last command in the file; -1 if the next one needs a SELECT. */
   selectedDb: number;
-  /** Bytes of base and increments. */
+  /** Total size of the base and incremental files. */
   currentSize: number;
-  /** The same after the last rewrite. */
+  /** The value of `currentSize` after the last rewrite. */
   rewriteBaseSize: number;
   lastIncrSize: number;
-  /** Bytes of the last increment for which fsync has been asked. */
+  /** Bytes of the last incremental file for which an fsync has been requested. */
   lastIncrFsyncOffset: number;
   lastFsyncUnix: number;
-  /** The thread that syncs the file once a second is busy until then, virtual µs. */
+  /** The virtual time in µs until which the background fsync thread is busy. */
   syncEndsUs: number;
-  /** An fsync of the file that is open is under way until then. */
+  /** The time until which an fsync of the open file is in progress. */
   fileSyncEndsUs: number;
-  /** Since when a write waits for an fsync, Unix seconds; 0 = none does. */
+  /** Since when a write has been postponed for an fsync, in Unix seconds; 0 if none is. */
   postponedUnix: number;
   /** aof_delayed_fsync. */
   delayedFsyncs: number;
@@ -43,38 +43,41 @@ export interface AofState {
   lastErrorLogUnix: number;
   isRewriteScheduled: boolean;
   rewrites: number;
-  /** In a row. */
+  /** Number of consecutive failed rewrites. */
   rewriteFailures: number;
   lastRewriteOk: boolean;
-  /** -1 = none yet. */
+  /** Duration of the last rewrite, or -1 if there has been none. */
   lastRewriteSeconds: number;
-  /** After repeated failures: minutes of the present delay and its end; 0 = none. */
+  /**
+   * The back-off after repeated failures: its length in minutes and its end time; 0 if there is
+   * none.
+   */
   delayMinutes: number;
   nextRewriteUnix: number;
   /** Unix second of the last annotation (aof-timestamp-enabled). */
   stampedUnix: number;
-  /** The load at the start. */
+  /** The load in progress at startup. */
   replay: Replay | null;
-  /** The server started with what it held. */
+  /** Whether the server loaded its data from the AOF at startup. */
   hasLoaded: boolean;
-  /** The loop or the cron may have something to do for it. */
+  /** Whether the loop or the cron may have AOF work to do. */
   hasWork: boolean;
 }
 
 declare module '../../server/ServerState.ts' {
   interface ServerSlices {
-    /** Null until it has to do with one. */
+    /** The AOF state, or null until it is first needed. */
     aof: AofState | null;
   }
 }
 
-/** The server's state of its append-only file, made when it is first needed. */
+/** Returns the server's AOF state, creating it on first use. */
 export function aofOf(server: ServerState): AofState {
   server.aof ??= createAof(server);
   return server.aof;
 }
 
-/** The state of a server that has never had such a file. */
+/** The initial AOF state of a server that has never had an AOF. */
 export function createAof({ unixtime }: ServerState): AofState {
   return {
     state: 'off',

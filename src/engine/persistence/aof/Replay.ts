@@ -1,13 +1,13 @@
-/** The append-only file on its way into memory: plain data, as it stands between two turns of the event loop. */
+/** The progress of loading an AOF, as plain data that is kept between event loop iterations. */
 import type { Client } from '../../server/Client.ts';
 import type { RdbImage } from '../PersistenceState.ts';
 import type { AofText } from './readAofText.ts';
 
-/** Immutable. */
+/** The immutable content of one AOF file. */
 export interface AofContent {
-  /** The dataset that it begins with. */
+  /** The RDB dataset at the start of the file, if any. */
   readonly base: RdbImage | null;
-  /** Commands behind it, if the file is kept as bytes. */
+  /** The commands after it, if the file is stored as bytes. */
   readonly text: AofText;
 }
 
@@ -16,15 +16,18 @@ export interface OpenFile {
   readonly name: string;
   readonly startedUs: number;
   readonly shared: AofContent;
-  /** Parts of the dataset that are still to be read. */
+  /** Number of parts of the dataset that remain to be read. */
   partsLeft: number;
-  /** Commands and annotations that have been read. */
+  /** Number of commands and annotations read so far. */
   commands: number;
-  /** Place at which the next command begins. */
+  /** Offset of the next command. */
   at: number;
-  /** Place at which a torn tail is cut off: behind the last command that has run; a dataset in front does not count. */
+  /**
+   * The offset at which a truncated tail is cut off: after the last executed command, not counting
+   * an RDB preamble.
+   */
   validUpTo: number;
-  /** The same when the last MULTI came. */
+  /** The value of `validUpTo` at the last MULTI. */
   validBeforeMulti: number;
 }
 
@@ -32,12 +35,12 @@ export interface Replay {
   readonly startedUs: number;
   readonly startedUnix: number;
   readonly totalBytes: number;
-  /** Bytes of the base, before anything is cut off. */
+  /** Size of the base file before any truncation. */
   readonly baseBytes: number;
   loadedBytes: number;
   /** Files that have not been opened yet. */
   names: string[];
   file: OpenFile | null;
-  /** Runs the commands; it has no connection. */
+  /** The fake client that runs the commands. It has no connection. */
   client: Client;
 }

@@ -8,7 +8,7 @@ import { flushAppendOnlyFile } from './flushAppendOnlyFile.ts';
 import { growthOf, aofRewriteLimited, isRewriteDue } from './growth.ts';
 import { backgroundRewriteDoneHandler, rewriteAppendOnlyFileBackground } from './rewrite.ts';
 
-/** Before anybody else may fork. */
+/** Starts a scheduled rewrite or reaps a finished one. It runs before any other step may fork. */
 export function startOrReapRewrite(world: World, server: ServerState): void {
   const aof = aofOf(server);
   const isFree = server.persistence.child === null;
@@ -17,7 +17,7 @@ export function startOrReapRewrite(world: World, server: ServerState): void {
   backgroundRewriteDoneHandler(world, server);
 }
 
-/** After the save rules: growth, a write that was put off, a write that failed. */
+/** Runs after the save rules. It handles automatic rewrites, postponed writes and failed writes. */
 export function aofCron(world: World, server: ServerState): void {
   const aof = aofOf(server);
   if (mayFork(server) && isRewriteDue(server, aof) && !aofRewriteLimited(world, server, aof)) {

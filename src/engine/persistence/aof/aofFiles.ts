@@ -1,5 +1,5 @@
 /**
- * The folder of the append-only file: names, sizes, and the manifest on the disk.
+ * The AOF directory: file names, sizes, and the manifest on disk.
  *
  * Source: redis 7.0.15, aof.c, persistAofManifest, aofDelHistoryFiles, getAppendOnlyFileSize.
  */
@@ -20,16 +20,16 @@ import { log, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { getAofManifestAsString, type Manifest } from './manifest.ts';
 
-/** The system's text for errno 28. */
+/** The system's message for errno 28. */
 export const NO_SPACE = 'No space left on device';
-/** Last words of a server that cannot start with its files. */
+/** The fatal error of a server that cannot write its manifest at startup. */
 export const UNWRITTEN_MANIFEST = 'The manifest of the append-only file cannot be written';
 
-/** A file whose bytes are kept as they are: from outside, or damaged. */
+/** A file that is stored as raw bytes, because it was uploaded or corrupted. */
 export interface RawFile {
-  /** One character for each byte. */
+  /** The content as a binary string. */
   readonly text: string;
-  /** In order of their place in the text. Absent in files from outside. */
+  /** Stamps in order of their offset. Absent in uploaded files. */
   readonly stamps?: readonly StampAt[];
 }
 
@@ -47,7 +47,7 @@ export function aofPath(server: ServerState, name: string): string {
   return pathOf(server.process, `${configText(server, 'appenddirname')}/${name}`);
 }
 
-/** A file that has the name of an old server's only one is taken for that. */
+/** A file with the name of an old server's single AOF is treated as one. */
 export function isOldStyle(server: ServerState, name: string): boolean {
   return name === configText(server, 'appendfilename');
 }
@@ -56,14 +56,14 @@ export function manifestName(server: ServerState): string {
   return `${configText(server, 'appendfilename')}.manifest`;
 }
 
-/** Size of a file of the folder; a missing one has none. */
+/** Size of a file in the AOF directory, or 0 if it is missing. */
 export function aofFileSize(world: World, server: ServerState, name: string): number {
   return fileSize(world, hostOfServer(world, server), aofPath(server, name)) ?? 0;
 }
 
 /**
- * temp file, fsync, rename, fsync of the folder. False: the disk is full, and the old manifest holds.
- * Source: aof.c, persistAofManifest.
+ * Writes the manifest: temp file, fsync, rename, and fsync of the directory. Returns false if the
+ * disk is full, in which case the old manifest stays valid. Source: aof.c, persistAofManifest.
  */
 export function persistAofManifest(world: World, server: ServerState, manifest: Manifest): boolean {
   const host = hostOfServer(world, server);
@@ -81,7 +81,7 @@ export function persistAofManifest(world: World, server: ServerState, manifest: 
   return true;
 }
 
-/** Deletes what a rewrite has made needless. Source: aof.c, aofDelHistoryFiles. */
+/** Deletes the files that a rewrite has made obsolete. Source: aof.c, aofDelHistoryFiles. */
 export function delHistoryFiles(world: World, server: ServerState): void {
   const aof = aofOf(server);
   const { history } = aof.manifest;

@@ -24,7 +24,7 @@ export function aofLines(server: ServerState): string[] {
   ];
 }
 
-/** Told only while the configuration asks for the file. */
+/** These lines are shown only while `appendonly` is enabled. */
 export function aofSizeLines(server: ServerState): string[] {
   if (!configBool(server, 'appendonly')) return [];
   const aof = server.aof ?? createAof(server);

@@ -1,5 +1,5 @@
 /**
- * Files of the append-only folder as bytes: what a real redis-server would find.
+ * Serializes the files of the AOF directory as a real redis-server would find them.
  *
  * Source: redis 7.0.15, aof.c, catAppendOnlyGenericCommand.
  */
@@ -12,7 +12,7 @@ import { rdbFilePieces } from '../rdbFile.ts';
 import { isRaw } from './aofFiles.ts';
 import { ANNOTATION } from './feedAppendOnlyFile.ts';
 
-/** Bytes of a file of Redis's, one character each; null when there is none. */
+/** The content of a Redis data file as a binary string, or null if it does not exist. */
 export function fileText(world: World, host: number, path: string): string | null {
   const inode = diskOf(world, host).names.get(path);
   if (inode === undefined) return null;
@@ -20,7 +20,10 @@ export function fileText(world: World, host: number, path: string): string | nul
   return valueText(inode.cached) + appended.map(commandText).join('');
 }
 
-/** A dump, or a file of the append-only folder: not what this simulation keeps in its own form. */
+/**
+ * Whether a file is an RDB or part of the AOF directory, rather than one that the simulation stores
+ * in its own format.
+ */
 export function isOfRedis(path: string, { cached, tail }: Inode): boolean {
   const { shared } = cached;
   if (tail !== null || isRaw(shared)) return !path.includes('/temp-');

@@ -20,8 +20,8 @@ export function baseFormat(server: ServerState): 'rdb' | 'aof' {
 }
 
 /**
- * Writes the dataset into a file of this name, durably; false when there is no room.
- * Source: aof.c, rewriteAppendOnlyFile.
+ * Durably writes the dataset to a file with this name. Returns false if the disk is full. Source:
+ * aof.c, rewriteAppendOnlyFile.
  */
 export function rewriteAppendOnlyFile(
   world: World,

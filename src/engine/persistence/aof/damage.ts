@@ -1,7 +1,8 @@
 /**
- * The last words of a redis-server that refuses to start with an append-only file.
+ * The fatal log messages of a redis-server that cannot start from its AOF.
  *
- * Source: redis 7.0.15, aof.c, aofLoadManifestFromFile, getAppendOnlyFileSize, loadSingleAppendOnlyFile.
+ * Source: redis 7.0.15, aof.c, aofLoadManifestFromFile, getAppendOnlyFileSize,
+ * loadSingleAppendOnlyFile.
  */
 import { fileSize } from '../../disk/appending.ts';
 import type { World } from '../../kernel/World.ts';
@@ -15,7 +16,7 @@ export function manifestFault({ fault, line, text }: ManifestFault): string[] {
   return ['*** FATAL AOF MANIFEST FILE ERROR ***', ...place, fault];
 }
 
-/** The manifest names a file that is not there; null = all are. */
+/** The error if the manifest names a missing file, or null if all exist. */
 export function missingFile(
   world: World,
   server: ServerState,
@@ -27,7 +28,7 @@ export function missingFile(
   return [`Unable to obtain the AOF file ${name} length. stat: No such file or directory`];
 }
 
-/** A dataset in front that is none, or of a later version. */
+/** The error for an RDB base or preamble that is invalid or from a later version. */
 export function unreadable(server: ServerState, name: string): string[] {
   const part = isOldStyle(server, name) ? 'preamble of the AOF' : 'base';
   return [

@@ -1,8 +1,8 @@
 /**
- * DEBUG LOADAOF: the dataset is dropped and made anew from the append-only files, as a restart would make it.
+ * DEBUG LOADAOF: drops the dataset and reloads it from the AOF, as a restart would.
  *
- * Differs from Redis: other clients wait meanwhile, instead of being told LOADING.
- * Source: redis 7.0.15, debug.c, debugCommand.
+ * Differs from Redis: other clients wait during the load instead of getting LOADING. Source: redis
+ * 7.0.15, debug.c, debugCommand.
  */
 import type { Call } from '../../server/CommandSpec.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
@@ -18,7 +18,7 @@ function loadaof({ world, server }: Call): Reply | NoReply {
   if (world.servers[server.process] !== server) return NO_REPLY;
   clearDataset(server);
   const { keepsAof } = server;
-  // What is read is not written again.
+  // The loaded commands must not be appended to the AOF again.
   server.keepsAof = false;
   server.isLoading = true;
   if (!loadManifestFromDisk(world, server) || !loadAtOnce(world, server)) return NO_REPLY;

@@ -1,6 +1,6 @@
 /**
- * SHUTDOWN's duties to the append-only file: what is in the buffer is written and synced, a rewrite is given up, unless
- * it is the one that makes the file.
+ * The AOF steps of SHUTDOWN: write and sync the buffer, and abort a running rewrite unless it is
+ * the initial one.
  *
  * Source: redis 7.0.15, server.c, finishShutdown.
  */
@@ -10,7 +10,10 @@ import { aofOf } from './AofState.ts';
 import { flushAppendOnlyFile, syncNow } from './flushAppendOnlyFile.ts';
 import { killAppendOnlyChild } from './switching.ts';
 
-/** @returns false: without the file that is being made the data would be lost, so the server goes on */
+/**
+ * @returns false if the initial rewrite is unfinished, so that shutting down would lose data and
+ *   the server keeps running
+ */
 export function endAof(world: World, server: ServerState, isForced: boolean): boolean {
   const aof = aofOf(server);
   if (server.persistence.child?.target === 'aof') {

@@ -1,5 +1,6 @@
 /**
- * Commands on their way into the append-only file: the same as replicas are sent, behind SELECTs of its own.
+ * Appends commands to the AOF buffer. They are the commands that replicas get, with the AOF's own
+ * SELECTs.
  *
  * Source: redis 7.0.15, aof.c, feedAppendOnlyFile, genAofTimestampAnnotationIfNeeded.
  */
@@ -10,10 +11,13 @@ import { configBool } from '../../server/config.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, type AofState } from './AofState.ts';
 
-/** Begins a line that is no command, as does nothing else. */
+/** The prefix of an annotation line. No command starts with it. */
 export const ANNOTATION = '#';
 
-/** A command was executed; `server.keepsAof` said that it is to be kept. Source: aof.c, feedAppendOnlyFile. */
+/**
+ * Appends an executed command. Called only if `server.keepsAof` is set. Source: aof.c,
+ * feedAppendOnlyFile.
+ */
 export function feedAppendOnlyFile(
   _world: World,
   server: ServerState,
@@ -21,7 +25,7 @@ export function feedAppendOnlyFile(
   command: Command,
 ): void {
   const aof = aofOf(server);
-  // Switching the file on starts a rewrite, which will hold all that was written before it begins.
+  // Enabling the AOF starts a rewrite, which will contain everything written before it begins.
   if (aof.buffer.length === 0) aof.bufferedUs = serverNowUs(server);
   const isBegun = aof.state === 'waitRewrite' && server.persistence.child?.target === 'aof';
   const isKept = aof.state === 'on' || isBegun;
@@ -43,7 +47,10 @@ function add(aof: AofState, command: Command): void {
   aof.bufferBytes += command.bytes;
 }
 
-/** A line with the time, for who wants the data as it was then. Source: aof.c, genAofTimestampAnnotationIfNeeded. */
+/**
+ * A timestamp annotation, which allows point-in-time recovery. Source: aof.c,
+ * genAofTimestampAnnotationIfNeeded.
+ */
 export function annotation(unix: number): Command {
   const line = `${ANNOTATION}TS:${unix}`;
   return { argv: [line], bytes: line.length + 2 };

@@ -1,9 +1,10 @@
 /**
- * Writing the buffer before the loop sleeps, so before any reply leaves, and the three policies of fsync.
+ * Writes the AOF buffer before the loop sleeps, and therefore before any reply is sent. Implements
+ * the three fsync policies.
  *
- * With `everysec` a write waits for the fsync in the background, for two seconds at most: then it is done anyway, and
- * the whole server waits for the disk. Rules AO3-AO7.
- * Source: redis 7.0.15, aof.c, flushAppendOnlyFile.
+ * With `everysec` a write is postponed while a background fsync is running, for two seconds at
+ * most. Then it is done anyway, and the whole server blocks on the disk. Rules AO3-AO7. Source:
+ * redis 7.0.15, aof.c, flushAppendOnlyFile.
  */
 import { appendToFile, unsyncedBytes } from '../../disk/appending.ts';
 import { diskOf, syncFile } from '../../disk/Disk.ts';
@@ -18,25 +19,31 @@ import { aofOf, hostOfServer, type AofState } from './AofState.ts';
 import { aofPath, NO_SPACE } from './aofFiles.ts';
 import { isRewriteDue } from './growth.ts';
 
-/** Seconds for which a write may wait for an fsync. */
+/** Maximum number of seconds for which a write is postponed by an fsync. */
 const POSTPONED_MAX = 2;
-/** Seconds between lines about the same error (AOF_WRITE_LOG_ERROR_RATE). */
+/** Minimum number of seconds between log lines about the same error (AOF_WRITE_LOG_ERROR_RATE). */
 const ERROR_LOG_SECONDS = 30;
-/** A child that writes a file syncs it every 4 MiB (REDIS_AUTOSYNC_BYTES): an fsync beside it waits for as much. */
+/**
+ * A child syncs its file every 4 MiB (REDIS_AUTOSYNC_BYTES), so a concurrent fsync waits for up to
+ * that much data.
+ */
 const CHILD_DIRTY_BYTES_MAX = 4_194_304;
 
 const BUSY_DISK =
   'Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF buffer without waiting for ' +
   'fsync to complete, this may slow down Redis.';
 
-/** Step before sleep, and of the cron while something is left to do. Source: aof.c, flushAppendOnlyFile. */
+/**
+ * Flushes the AOF buffer. It runs before sleep, and from the cron while work remains. Source:
+ * aof.c, flushAppendOnlyFile.
+ */
 export function flushAppendOnlyFile(world: World, server: ServerState, isForced = false): void {
   const aof = aofOf(server);
   if (aof.state !== 'off' && aof.file !== null) flush(world, server, aof, isForced);
   if (world.servers[server.process] === server) noteWork(server, aof);
 }
 
-/** Whether anything may have to be done without a further command. */
+/** Records whether there may be AOF work to do even without another command. */
 function noteWork(server: ServerState, aof: AofState): void {
   const isSynced =
     aof.lastIncrFsyncOffset === aof.lastIncrSize || configText(server, 'appendfsync') === 'no';
@@ -72,7 +79,7 @@ function isSyncInProgress(server: ServerState, aof: AofState): boolean {
   return aof.syncEndsUs > serverNowUs(server);
 }
 
-/** The buffer stays where it is; replies go out all the same. */
+/** Decides whether to postpone the write. The buffer is then kept, but replies are still sent. */
 function mayWait(world: World, server: ServerState, aof: AofState): boolean {
   if (aof.postponedUnix === 0) aof.postponedUnix = server.unixtime;
   if (server.unixtime - aof.postponedUnix < POSTPONED_MAX) return true;
@@ -81,7 +88,7 @@ function mayWait(world: World, server: ServerState, aof: AofState): boolean {
   return false;
 }
 
-/** One write(2). While an fsync of the file is under way, the kernel lets it wait. */
+/** One write(2). The kernel blocks it while an fsync of the file is in progress. */
 function write(world: World, server: ServerState, aof: AofState): boolean {
   const { writeUs, perKilobyteUs } = machineProfile(server.machine);
   waitForSync(server, aof);
@@ -104,7 +111,10 @@ function waitForSync(server: ServerState, aof: AofState): void {
   server.cpuUs += Math.max(0, aof.fileSyncEndsUs - serverNowUs(server));
 }
 
-/** Replies that have left cannot be taken back: with `always` the server ends; else it refuses further writes. */
+/**
+ * Handles a failed write. With `always` the server exits, because its replies cannot be taken back;
+ * otherwise it rejects further writes.
+ */
 function onWriteError(world: World, server: ServerState, aof: AofState, policy: string): void {
   if (server.unixtime - aof.lastErrorLogUnix > ERROR_LOG_SECONDS) {
     aof.lastErrorLogUnix = server.unixtime;
@@ -137,7 +147,7 @@ function sync(
   aof.lastFsyncUnix = server.unixtime;
 }
 
-/** fsync in the main thread: everybody waits. */
+/** Runs fsync in the main thread, which blocks all clients. */
 export function syncNow(world: World, server: ServerState, aof: AofState): void {
   if (aof.file === null) return;
   waitForSync(server, aof);
@@ -147,7 +157,7 @@ export function syncNow(world: World, server: ServerState, aof: AofState): void 
   aof.lastFsyncUnix = server.unixtime;
 }
 
-/** fsync by a thread of its own: what is in the file now is durable when it ends. */
+/** Runs fsync in a background thread. The file's current content is durable when it completes. */
 function syncInBackground(world: World, server: ServerState, aof: AofState): void {
   if (aof.file === null) return;
   aof.syncEndsUs = syncLater(world, server, aof, aof.syncEndsUs);
@@ -156,8 +166,9 @@ function syncInBackground(world: World, server: ServerState, aof: AofState): voi
 }
 
 /**
- * The open file is synced and closed by a thread of its own, for which nobody waits: neither the once-a-second job nor
- * what is written to the next file. Source: redis 7.0.15, aof.c, aof_background_fsync_and_close, aofFsyncInProgress.
+ * Syncs and closes the open file in a background thread. Neither the once-a-second fsync nor writes
+ * to the next file wait for it. Source: redis 7.0.15, aof.c, aof_background_fsync_and_close,
+ * aofFsyncInProgress.
  */
 export function closeInBackground(world: World, server: ServerState, aof: AofState): void {
   if (aof.file !== null) {
@@ -168,7 +179,7 @@ export function closeInBackground(world: World, server: ServerState, aof: AofSta
   aof.fileSyncEndsUs = 0;
 }
 
-/** @returns when it will have ended; it does not begin before `freeUs` */
+/** @returns when the fsync will complete; it does not start before `freeUs` */
 function syncLater(world: World, server: ServerState, aof: AofState, freeUs: number): number {
   const durationUs = Math.ceil(syncUs(world, server, aof));
   const endsUs = Math.max(world.nowUs, serverNowUs(server), freeUs) + durationUs;
@@ -177,7 +188,7 @@ function syncLater(world: World, server: ServerState, aof: AofState, freeUs: num
   return endsUs;
 }
 
-/** Time that an fsync of the open file takes now, µs. */
+/** The duration of an fsync of the open file now, in µs. */
 function syncUs(world: World, server: ServerState, { file }: AofState): number {
   const { appendSyncUs, syncPerKilobyteUs } = machineProfile(server.machine);
   const host = hostOfServer(world, server);

@@ -1,5 +1,6 @@
 /**
- * Decides when the append-only file is rewritten by itself, and how long repeated failures put that off.
+ * Decides when the AOF is rewritten automatically, and how long to back off after repeated
+ * failures.
  *
  * Source: redis 7.0.15, server.c, serverCron; aof.c, aofRewriteLimited.
  */
@@ -8,16 +9,16 @@ import { configNumber } from '../../server/config.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import type { AofState } from './AofState.ts';
 
-/** Failures in a row that are let pass (AOF_REWRITE_LIMITE_THRESHOLD). */
+/** Number of consecutive failures after which back-off starts (AOF_REWRITE_LIMITE_THRESHOLD). */
 const FAILURES_MAX = 3;
 const DELAY_MINUTES_MAX = 60;
 
-/** Percent by which the file has grown since the last rewrite. */
+/** The file's growth since the last rewrite, in percent. */
 export function growthOf({ currentSize, rewriteBaseSize }: AofState): number {
   return Math.floor((currentSize * 100) / (rewriteBaseSize || 1)) - 100;
 }
 
-/** The file is as large, and has grown as much, as the directives say. */
+/** Whether the file has reached the size and growth that the auto-rewrite directives set. */
 export function isRewriteDue(server: ServerState, aof: AofState): boolean {
   const percentage = configNumber(server, 'auto-aof-rewrite-percentage');
   return (
@@ -28,7 +29,10 @@ export function isRewriteDue(server: ServerState, aof: AofState): boolean {
   );
 }
 
-/** After three failures in a row the next tries come 1, 2, 4, … 60 minutes later. Source: aof.c, aofRewriteLimited. */
+/**
+ * After three consecutive failures, further attempts are delayed by 1, 2, 4, … 60 minutes. Source:
+ * aof.c, aofRewriteLimited.
+ */
 export function aofRewriteLimited(world: World, server: ServerState, aof: AofState): boolean {
   if (aof.rewriteFailures < FAILURES_MAX) {
     aof.delayMinutes = 0;

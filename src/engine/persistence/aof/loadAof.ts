@@ -1,8 +1,9 @@
 /**
- * A start with the append-only file: base, then increments, command by command. A dump is not looked at.
+ * Loads the AOF at startup: the base and then the incremental files, command by command. The RDB
+ * file is ignored.
  *
- * Clients are looked after every 1024 commands and every 2 MiB of the base.
- * Source: redis 7.0.15, aof.c, loadAppendOnlyFiles, loadSingleAppendOnlyFile; server.c, loadDataFromDisk.
+ * Clients are served every 1024 commands and every 2 MiB of the base. Source: redis 7.0.15, aof.c,
+ * loadAppendOnlyFiles, loadSingleAppendOnlyFile; server.c, loadDataFromDisk.
  */
 import type { World } from '../../kernel/World.ts';
 import { AOF_CLIENT_ID, createClient, type Client } from '../../server/Client.ts';
@@ -28,7 +29,9 @@ import { endFile } from './truncate.ts';
 
 const COMMANDS_PER_TURN = 1024;
 
-/** The process starts, and its configuration says `appendonly yes`. Source: aof.c, loadAppendOnlyFiles. */
+/**
+ * Starts the load when a process starts with `appendonly yes`. Source: aof.c, loadAppendOnlyFiles.
+ */
 export function loadAppendOnlyFiles(world: World, server: ServerState): void {
   const aof = aofOf(server);
   if (!upgradePrepare(world, server, aof)) return;
@@ -47,7 +50,11 @@ export function loadAppendOnlyFiles(world: World, server: ServerState): void {
   goOnLoading(world, server);
 }
 
-/** The same without turns for clients, in a server that runs. @returns false: it has ended */
+/**
+ * Loads the AOF in a running server, without serving clients in between.
+ *
+ * @returns false if the server has exited
+ */
 export function loadAtOnce(world: World, server: ServerState): boolean {
   const names = namesOf(aofOf(server).manifest);
   const missing = missingFile(world, server, names);
@@ -78,14 +85,16 @@ function beginReplay(
   return { startedUs, startedUnix, ...sizes, names, file: null, client };
 }
 
-/** Runs the commands of one file. They are obeyed as a master's are, and nothing is answered. */
+/**
+ * Creates the client that runs a file's commands. It is trusted like a master and gets no replies.
+ */
 function createReader(nowUs: number): Client {
   const client = createClient(AOF_CLIENT_ID, -1, nowUs);
   client.kind = 'master';
   return client;
 }
 
-/** Step before sleep: the next part of a load under way. */
+/** Before-sleep step that loads the next part of the AOF. */
 export function continueReplay(world: World, server: ServerState): void {
   const { replay } = aofOf(server);
   if (replay === null) return;
@@ -96,7 +105,7 @@ export function continueReplay(world: World, server: ServerState): void {
   goOnLoading(world, server);
 }
 
-/** The file that is being loaded, or the next one; null after the last. */
+/** The file being loaded, or the next one; null after the last. */
 function currentFile(world: World, server: ServerState, replay: Replay): OpenFile | null {
   const name = replay.names[0];
   if (replay.file === null && name !== undefined) {
@@ -107,7 +116,7 @@ function currentFile(world: World, server: ServerState, replay: Replay): OpenFil
   return replay.file;
 }
 
-/** @returns false: the server has ended */
+/** @returns false if the server has exited */
 function loadPart(world: World, server: ServerState, replay: Replay, file: OpenFile): boolean {
   if (file.partsLeft > 0) {
     return loadBase(world, server, replay, file);
@@ -128,7 +137,7 @@ function keyDelayUs(server: ServerState): number {
   return Math.max(0, configNumber(server, 'key-load-delay'));
 }
 
-/** @returns false: the server has ended */
+/** @returns false if the server has exited */
 function loadBase(world: World, server: ServerState, replay: Replay, file: OpenFile): boolean {
   const base = file.shared.base as RdbImage;
   const { loadPerKeyUs, loadPerKilobyteUs } = machineProfile(server.machine);
@@ -169,7 +178,9 @@ function logEnd(world: World, server: ServerState, startedUs: number): void {
   log(world, server, 'notice', `DB loaded from append only file: ${seconds} seconds`);
 }
 
-/** An append-only file restores no place in a replication stream: everybody synchronises anew. */
+/**
+ * Finishes the load. An AOF restores no replication offset, so a full sync is needed afterwards.
+ */
 function onReplayed(world: World, server: ServerState): void {
   if (!openIfNeededOnServerStart(world, server)) return;
   persistenceWatcher().booted(world, server, null);

@@ -1,6 +1,6 @@
 /**
- * The manifest is read at each start, also without `appendonly`: whoever switches the file on later goes on with its
- * numbers, and what is there becomes history.
+ * Reads the manifest at every start, even without `appendonly`. If the AOF is enabled later, it
+ * continues the sequence numbers, and the existing files become history.
  *
  * Source: redis 7.0.15, aof.c, aofLoadManifestFromDisk.
  */
@@ -16,7 +16,7 @@ import { loadManifestFromFile } from './manifest.ts';
 /**
  * Source: aof.c, aofLoadManifestFromDisk.
  *
- * @returns false: it is damaged, and the server has ended
+ * @returns false if the manifest is corrupt and the server has exited
  */
 export function loadManifestFromDisk(world: World, server: ServerState): boolean {
   const path = aofPath(server, manifestName(server));

@@ -1,5 +1,6 @@
 /**
- * The manifest: which files make up the append-only file, in which order. Immutable; each change makes a new one.
+ * The AOF manifest, which lists the AOF's files in order. It is immutable, so each change creates a
+ * new one.
  *
  * Source: redis 7.0.15, aof.c, aofLoadManifestFromFile, getAofManifestAsString.
  */
@@ -13,7 +14,7 @@ export interface AofFile {
 
 export interface Manifest {
   readonly base: AofFile | null;
-  /** Rewritten, and not deleted yet. */
+  /** Files that a rewrite has replaced but that are not deleted yet. */
   readonly history: readonly AofFile[];
   readonly incrs: readonly AofFile[];
   readonly baseSeq: number;
@@ -22,7 +23,10 @@ export interface Manifest {
 
 export const NO_FILES: Manifest = { base: null, history: [], incrs: [], baseSeq: 0, incrSeq: 0 };
 
-/** A new base; the one before it is history. Source: aof.c, getNewBaseFileNameAndMarkPreAsHistory. */
+/**
+ * Adds a new base file and moves the previous one to the history. Source: aof.c,
+ * getNewBaseFileNameAndMarkPreAsHistory.
+ */
 export function withNewBase(
   manifest: Manifest,
   fileName: string,
@@ -46,8 +50,8 @@ export function withNewIncr(manifest: Manifest, fileName: string): Manifest {
 }
 
 /**
- * The new base holds what was in the increments: all, but the last if it is being written.
- * Source: aof.c, markRewrittenIncrAofAsHistory.
+ * Moves the rewritten incremental files to the history: all of them, except the last if it is being
+ * written. Source: aof.c, markRewrittenIncrAofAsHistory.
  */
 export function withoutRewritten(manifest: Manifest, isWriting: boolean): Manifest {
   const { incrs, history } = manifest;
@@ -65,14 +69,17 @@ export function getAofManifestAsString({ base, history, incrs }: Manifest): stri
   return [...bases, ...history.map(line('h')), ...incrs.map(line('i'))].join('');
 }
 
-/** An error in a manifest, and its place. */
+/** An error in a manifest, with its line. */
 export interface ManifestFault {
   readonly fault: string;
   readonly line: number;
   readonly text: string;
 }
 
-/** Lines as fgets takes them (MANIFEST_MAX_LINE): the rest of a longer one counts as a line of its own. */
+/**
+ * Splits lines as fgets does (MANIFEST_MAX_LINE): the rest of an overlong line counts as another
+ * line.
+ */
 const LINES = /[^\n]{0,1023}\n|[^\n]{1,1024}/g;
 
 /** Source: aof.c, aofLoadManifestFromFile. */
@@ -90,7 +97,7 @@ export function loadManifestFromFile(text: string): Manifest | ManifestFault {
 
 const BAD_FORMAT = 'Invalid AOF manifest file format';
 
-/** The manifest with one more file, or what is wrong with its line. */
+/** Adds a line's file to the manifest, or returns an error message. */
 function readLine(manifest: Manifest, line: string): Manifest | string {
   if (!line.endsWith('\n')) return 'The AOF manifest file contains too long line';
   const words = splitWords(line.trim());

@@ -1,6 +1,6 @@
 /**
- * The only append-only file of a server before 7.0: it lies beside the dump, and the first start takes it into the folder as
- * the base.
+ * Upgrades the single AOF of a server before 7.0. It is next to the RDB file, and the first start
+ * moves it into the AOF directory as the base.
  *
  * Source: redis 7.0.15, aof.c, loadAppendOnlyFiles, aofUpgradePrepare.
  */
@@ -15,7 +15,7 @@ import { aofPath, persistAofManifest, UNWRITTEN_MANIFEST } from './aofFiles.ts';
 /**
  * Source: aof.c, aofUpgradePrepare.
  *
- * @returns false: the disk is full, and the server has ended
+ * @returns false if the disk is full and the server has exited
  */
 export function upgradePrepare(world: World, server: ServerState, aof: AofState): boolean {
   const host = hostOfServer(world, server);
@@ -35,7 +35,10 @@ export function upgradePrepare(world: World, server: ServerState, aof: AofState)
   return true;
 }
 
-/** There is no newer file, or the server ended when it had written the manifest and not moved this one yet. */
+/**
+ * Whether the old file still has to be moved: either there is no newer file, or the server exited
+ * after writing the manifest but before moving it.
+ */
 function isAwaited(
   world: World,
   server: ServerState,

@@ -1,5 +1,5 @@
 /**
- * One file of the append-only folder, opened for loading.
+ * Opens one file of the AOF directory for loading.
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile.
  */
@@ -18,12 +18,12 @@ import { beginsWithRdb, readAofFile } from './readAofFile.ts';
 import { NO_TEXT } from './readAofText.ts';
 import type { AofContent, OpenFile } from './Replay.ts';
 
-/** Parts of a dataset between which clients are looked after. */
+/** Number of parts in which a dataset is loaded. Clients are served between parts. */
 export function partsOf(server: ServerState, { bytes }: RdbImage): number {
   return Math.ceil(bytes / configNumber(server, 'loading-process-events-interval-bytes'));
 }
 
-/** Null: its dataset is damaged, and the server has ended. */
+/** Opens a file, or returns null if its dataset is corrupt and the server has exited. */
 export function openFile(world: World, server: ServerState, name: string): OpenFile | null {
   const shared = contentOf(world, server, name);
   if (shared === null) return null;
@@ -57,7 +57,7 @@ function contentOf(world: World, server: ServerState, name: string): AofContent 
   return null;
 }
 
-/** The next command; undefined: there is no further whole one. */
+/** The next command, or undefined if no complete command remains. */
 export function commandAt(world: World, server: ServerState, file: OpenFile): Command | undefined {
   const { commands } = file.shared.text;
   if (file.commands < commands.length) return commands[file.commands];

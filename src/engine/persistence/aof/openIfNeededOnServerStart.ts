@@ -1,6 +1,6 @@
 /**
- * The append-only file is opened for writing when its data has been loaded. A server that finds none begins one, and
- * is empty, whatever its dump holds.
+ * Opens the AOF for writing once its data has been loaded. A server that finds no AOF creates one
+ * and starts empty, regardless of its RDB file.
  *
  * Source: redis 7.0.15, aof.c, aofOpenIfNeededOnServerStart.
  */
@@ -29,7 +29,7 @@ import { withNewBase, withNewIncr } from './manifest.ts';
 /**
  * Source: aof.c, aofOpenIfNeededOnServerStart.
  *
- * @returns false: the disk is full, and the server has ended
+ * @returns false if the disk is full and the server has exited
  */
 export function openIfNeededOnServerStart(world: World, server: ServerState): boolean {
   const aof = aofOf(server);
@@ -72,7 +72,10 @@ function refuse(world: World, server: ServerState, reason: string): false {
   return false;
 }
 
-/** Redis says nothing of it: people find out by their data. The trace tells. */
+/**
+ * Traces that an existing RDB file was ignored. Redis does not log this, so users notice it only
+ * from the missing data.
+ */
 function noteIgnoredDump(world: World, server: ServerState): void {
   const path = pathOf(server.process, configText(server, 'dbfilename'));
   const dump = readFile(world, hostOfServer(world, server), path);

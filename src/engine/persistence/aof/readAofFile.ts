@@ -1,6 +1,6 @@
 /**
- * The bytes of one file of the append-only folder: commands, behind a dataset or without one. Redis 4 to 6 wrote both into
- * their only file.
+ * Parses one file of the AOF directory: commands, optionally after an RDB preamble. Redis 4 to 6
+ * wrote both into a single file.
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile.
  */
@@ -15,7 +15,7 @@ export function beginsWithRdb(text: string): boolean {
   return text.startsWith('REDIS');
 }
 
-/** Its content, or the lines with which a server refuses to start. */
+/** Returns the file's content, or the log lines with which a server refuses to start. */
 export function readAofFile(
   server: ServerState,
   name: string,

@@ -1,5 +1,5 @@
 /**
- * Commands out of a file's bytes, as far as they make sense.
+ * Parses commands from a file's bytes, up to the first error.
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile.
  */
@@ -7,13 +7,13 @@ import type { Command } from '../../server/Command.ts';
 
 export interface AofText {
   readonly commands: readonly Command[];
-  /** The end of the text: behind a whole command, in the middle of one, or in bytes that are none. */
+  /** How the text ends: after a complete command, in the middle of one, or with invalid bytes. */
   readonly end: 'whole' | 'short' | 'malformed';
 }
 
 export const NO_TEXT: AofText = { commands: [], end: 'whole' };
 
-/** AOF_ANNOTATION_LINE_MAX_LEN: fgets takes one byte less. */
+/** AOF_ANNOTATION_LINE_MAX_LEN minus one, which is the most that fgets reads. */
 const LINE_BYTES_MAX = 1023;
 const CRLF_BYTES = 2;
 
@@ -36,7 +36,9 @@ export function readAofText(text: string): AofText {
   return { commands, end: 'whole' };
 }
 
-/** The next line with its end, or as much of it as fits; empty at the end of the file. */
+/**
+ * The next line including its terminator, or as much of it as fits; empty at the end of the file.
+ */
 function takeLine(place: Place): string {
   const end = place.text.indexOf('\n', place.at) + 1;
   const next = Math.min(end === 0 ? place.text.length : end, place.at + LINE_BYTES_MAX);
@@ -45,7 +47,7 @@ function takeLine(place: Place): string {
   return line;
 }
 
-/** Reads the digits in front, as strtol does. */
+/** Parses the leading digits, as strtol does. */
 function numberIn(line: string): number {
   return Number.parseInt(line.slice(1), 10) || 0;
 }
@@ -74,7 +76,7 @@ function readWord(place: Place): { readonly text: string } | Verdict {
   const end = place.at + length;
   if (length < 0 || end + CRLF_BYTES > place.text.length) return 'short';
   const text = place.text.slice(place.at, end);
-  // The two bytes there should be a line's end; nobody checks them.
+  // Skip the two bytes of the line terminator without checking them.
   place.at = end + CRLF_BYTES;
   return { text };
 }

@@ -1,8 +1,9 @@
 /**
- * Rewriting: a child writes the dataset as a new base, while commands go on into a new increment.
+ * AOF rewrite: a child writes the dataset as a new base while new commands go to a new incremental
+ * file.
  *
- * Source: redis 7.0.15, aof.c, rewriteAppendOnlyFileBackground, openNewIncrAofForAppend, backgroundRewriteDoneHandler,
- * bgrewriteaofCommand.
+ * Source: redis 7.0.15, aof.c, rewriteAppendOnlyFileBackground, openNewIncrAofForAppend,
+ * backgroundRewriteDoneHandler, bgrewriteaofCommand.
  */
 import { openToAppend } from '../../disk/appending.ts';
 import { removeFile, renameFile } from '../../disk/Disk.ts';
@@ -21,7 +22,7 @@ import { baseFormat, rewriteAppendOnlyFile } from './baseFile.ts';
 import { closeInBackground, flushAppendOnlyFile } from './flushAppendOnlyFile.ts';
 import { withNewBase, withNewIncr, withoutRewritten, type Manifest } from './manifest.ts';
 
-/** Process number that log lines show for children; real ones mean nothing here. */
+/** The placeholder PID that log lines show for child processes. */
 const CHILD_PID = 4242;
 const TEMP_BASE = `temp-rewriteaof-bg-${CHILD_PID}.aof`;
 
@@ -46,7 +47,10 @@ export function bgrewriteaofCommand({ world, server, client }: Call): Reply {
   return rewriteAppendOnlyFileBackground(world, server) ? STARTED : FAILED;
 }
 
-/** False: another child is running, or the disk is full. Source: aof.c, rewriteAppendOnlyFileBackground. */
+/**
+ * Starts a rewrite. Returns false if another child is running or the disk is full. Source: aof.c,
+ * rewriteAppendOnlyFileBackground.
+ */
 export function rewriteAppendOnlyFileBackground(world: World, server: ServerState): boolean {
   const aof = aofOf(server);
   if (server.persistence.child !== null) return false;
@@ -71,9 +75,8 @@ function tempIncrName(server: ServerState): string {
 }
 
 /**
- * Opens the file for commands that are not in the child's dataset any more. While it is being switched on it has no
- * number.
- * Source: aof.c, openNewIncrAofForAppend.
+ * Opens the incremental file for commands that are not in the child's dataset. During the initial
+ * rewrite it is a temporary file without a sequence number. Source: aof.c, openNewIncrAofForAppend.
  */
 function openNewIncrAofForAppend(world: World, server: ServerState, aof: AofState): boolean {
   const isTemp = aof.state === 'waitRewrite';
@@ -97,7 +100,10 @@ function openNewIncrAofForAppend(world: World, server: ServerState, aof: AofStat
   return true;
 }
 
-/** Cron: the child that rewrites has exited. Source: aof.c, backgroundRewriteDoneHandler. */
+/**
+ * Cron step that runs after the rewrite child has exited. Source: aof.c,
+ * backgroundRewriteDoneHandler.
+ */
 export function backgroundRewriteDoneHandler(world: World, server: ServerState): void {
   const { persistence } = server;
   const { child } = persistence;
@@ -120,7 +126,7 @@ export function backgroundRewriteDoneHandler(world: World, server: ServerState):
   persistenceWatcher().childReaped(world, server, child);
 }
 
-/** The new base, and the increment that was begun with it, become the append-only file. */
+/** Installs the new base, and the incremental file that was started with it, as the AOF. */
 function putInPlace(world: World, server: ServerState, aof: AofState): boolean {
   const fileName = configText(server, 'appendfilename');
   const withBase = withNewBase(aof.manifest, fileName, baseFormat(server));

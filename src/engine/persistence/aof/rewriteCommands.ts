@@ -1,5 +1,5 @@
 /**
- * The commands that make a dataset anew: the base of an append-only file without an RDB.
+ * Generates the commands that recreate a dataset, for an AOF base without an RDB preamble.
  *
  * Source: redis 7.0.15, aof.c, rewriteAppendOnlyFileRio, rewriteListObject and its siblings.
  */
@@ -15,7 +15,7 @@ import { asCommand, type Command } from '../../server/Command.ts';
 import type { DatasetSnapshot } from '../dataset.ts';
 import { rewriteStreamObject } from './rewriteStreamObject.ts';
 
-/** Elements of a collection in one command (AOF_REWRITE_ITEMS_PER_CMD). */
+/** Maximum number of a collection's elements in one command (AOF_REWRITE_ITEMS_PER_CMD). */
 const ITEMS_PER_COMMAND = 64;
 
 export function* rewriteCommands({
@@ -48,7 +48,7 @@ function* valueCommands(key: string, value: Value): IterableIterator<Command> {
     yield asCommand([name, key, ...words.slice(at, at + most)]);
 }
 
-/** The command, how many words belong to one element, and the words. */
+/** Returns the command name, the number of arguments for each element, and the arguments. */
 function wordsOf(
   value: List | Hash | SetValue | SortedSet,
 ): readonly [string, 1 | 2, readonly string[]] {

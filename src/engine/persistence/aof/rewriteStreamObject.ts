@@ -1,5 +1,5 @@
 /**
- * The commands that make a stream anew: its entries, its counters, its groups and what they have pending.
+ * Generates the commands that recreate a stream: its entries, counters, groups and pending entries.
  *
  * Source: redis 7.0.15, aof.c, rewriteStreamObject. Rule XS17.
  */
@@ -10,7 +10,7 @@ import { ID_MAX, ID_MIN, idText } from '../../keyspace/stream/streamId.ts';
 type Words = readonly string[];
 
 export function* rewriteStreamObject(key: string, stream: Stream): IterableIterator<Words> {
-  // An entry that is trimmed at once leaves an empty stream.
+  // Adding an entry that is trimmed immediately creates an empty stream.
   if (stream.size === 0) yield ['XADD', key, 'MAXLEN', '0', '0-1', 'x', 'y'];
   for (const { id, pairs } of stream.range(ID_MIN, ID_MAX))
     yield ['XADD', key, idText(id), ...pairs];

@@ -1,5 +1,5 @@
 /**
- * Runs one command of the append-only file: past all gates, unanswered, and nobody is told of it.
+ * Runs one command from the AOF. It bypasses all gates, gets no reply and is not propagated.
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile, createAOFClient.
  */
@@ -17,7 +17,7 @@ import { unknownWord } from './damage.ts';
 import { ANNOTATION } from './feedAppendOnlyFile.ts';
 import type { OpenFile, Replay } from './Replay.ts';
 
-/** @returns false: there is no such command, and the server has ended */
+/** @returns false if the command is unknown and the server has exited */
 export function runLoaded(
   world: World,
   server: ServerState,

@@ -1,8 +1,9 @@
 /**
- * Switching the append-only file on and off while the server runs. What is there is rewritten first, so nothing is
- * missing in it; a replica does both around each full synchronisation.
+ * Enables and disables the AOF at run time. Enabling starts a rewrite, so that the file contains
+ * the existing data. A replica does both around each full sync.
  *
- * Source: redis 7.0.15, aof.c, startAppendOnly, stopAppendOnly, killAppendOnlyChild; replication.c, restartAOFAfterSYNC.
+ * Source: redis 7.0.15, aof.c, startAppendOnly, stopAppendOnly, killAppendOnlyChild; replication.c,
+ * restartAOFAfterSYNC.
  */
 import type { World } from '../../kernel/World.ts';
 import { noteChild } from '../../database/keyspaceSlice.ts';
@@ -14,11 +15,11 @@ import { delHistoryFiles } from './aofFiles.ts';
 import { flushAppendOnlyFile, syncNow } from './flushAppendOnlyFile.ts';
 import { rewriteAppendOnlyFileBackground } from './rewrite.ts';
 
-/** Tries after a synchronisation, a second apart. */
+/** Number of attempts to restart the AOF after a sync, one second apart. */
 const TRIES = 10;
 const TRY_US = 1_000_000;
 
-/** A directive was set; the reason if that cannot be done. */
+/** Applies an AOF directive, and returns the reason if that fails. */
 export function applyAofConfig(world: World, server: ServerState, name: string): string | null {
   const aof = aofOf(server);
   aof.hasWork = true;
@@ -53,12 +54,12 @@ function schedule(world: World, server: ServerState, aof: AofState, when: string
   log(world, server, 'warning', text);
 }
 
-/** A client's messages are held back while its EXEC runs. */
+/** Whether an EXEC is running, which shows in a client's messages being held back. */
 function isInTransaction({ clients }: ServerState): boolean {
   return [...clients.values()].some(({ held }) => held !== null);
 }
 
-/** A rewrite that is under way does not keep what is written meanwhile. */
+/** Restarts the rewrite, because one that is already running does not capture concurrent writes. */
 function rewriteAnew(world: World, server: ServerState, aof: AofState): boolean {
   if (server.persistence.child !== null) {
     const text =
@@ -84,8 +85,8 @@ export function killAppendOnlyChild(world: World, server: ServerState): void {
 }
 
 /**
- * Switches the file off: all that was written is on the disk, and nothing more follows.
- * Source: aof.c, stopAppendOnly.
+ * Disables the AOF after flushing and syncing everything written so far. Source: aof.c,
+ * stopAppendOnly.
  */
 export function stopAppendOnly(world: World, server: ServerState): void {
   const aof = aofOf(server);
@@ -107,8 +108,8 @@ export function stopAppendOnly(world: World, server: ServerState): void {
 }
 
 /**
- * A replica has its master's data, or has become a master: its append-only file begins anew.
- * Source: replication.c, restartAOFAfterSYNC.
+ * Restarts the AOF after a replica has loaded its master's data or been promoted. Source:
+ * replication.c, restartAOFAfterSYNC.
  */
 export function restartAofAfterSync(world: World, server: ServerState): void {
   if (aofOf(server).state !== 'off') return;

@@ -1,6 +1,6 @@
 /**
- * The end of a file that is being loaded: behind a whole command, or torn. A torn tail is cut off, if that is allowed
- * and no other file follows; anything else ends the server.
+ * Handles the end of a file during loading, which is either complete or truncated. A truncated tail
+ * is cut off if that is allowed and no other file follows. Any other damage makes the server exit.
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile, loadAppendOnlyFiles.
  */
@@ -17,7 +17,7 @@ import { cutShort, malformed, NOT_THE_LAST } from './damage.ts';
 import type { OpenFile, Replay } from './Replay.ts';
 import { fileProvenance, overwriteWithBytes } from '../fileProvenance.ts';
 
-/** @returns false: the server has ended */
+/** @returns false if the server has exited */
 export function endFile(
   world: World,
   server: ServerState,
@@ -37,7 +37,7 @@ export function endFile(
     if (replay.names.length > 0) return refuse(world, server, [NOT_THE_LAST]);
   }
   takeFilePosition(world, server, name);
-  // A file without a byte is passed over.
+  // An empty file is skipped.
   if (file.at === 0 && end === 'whole') return true;
   const kind = aofOf(server).manifest.base?.name === name ? 'base' : 'incr';
   const seconds = ((serverNowUs(server) - file.startedUs) / 1_000_000).toFixed(3);
@@ -45,7 +45,10 @@ export function endFile(
   return true;
 }
 
-/** Commands that were read from bytes have no stamps, so the position comes from the file as a whole. */
+/**
+ * Commands that were parsed from bytes have no stamps, so the position comes from the file as a
+ * whole.
+ */
 function takeFilePosition(world: World, server: ServerState, name: string): void {
   const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(server, name));
   const position = inode === undefined ? 0 : fileProvenance(inode).position;

@@ -1,4 +1,4 @@
-/** Whether a server could start with the files of an append-only folder, found out without loading them. */
+/** Checks whether a server could start from an AOF directory, without loading it. */
 import { configBool } from '../../server/config.ts';
 import { commandOf } from '../../server/dispatch.ts';
 import type { ServerState } from '../../server/ServerState.ts';
@@ -13,8 +13,8 @@ interface File {
 }
 
 /**
- * The reason that the server would give before it ends; null: it would start. `files` come in the order of the
- * manifest.
+ * The error with which the server would exit, or null if it would start. `files` are in manifest
+ * order.
  */
 export function whyNotLoaded(server: ServerState, files: readonly File[]): string | null {
   for (const [at, { name, text }] of files.entries()) {
