@@ -1,10 +1,10 @@
 /**
- * Feeding the stream: what a master's commands append, what a replica passes on, and how it leaves.
+ * Feeds the replication stream: appends a master's commands, forwards a replica's, and sends them.
  *
- * Bytes exist only while there is a backlog, so a master that never had a replica stays at offset 0
- * (rule RP1). A replica's stream leaves when the loop sleeps, in segments of about 16 KB that equally
- * far replicas share.
- * Source: redis 7.0.15, replication.c, replicationFeedSlaves; networking.c, writeToClient.
+ * The stream exists only while there is a backlog, so a master that never had a replica stays at
+ * offset 0 (rule RP1). It is sent when the loop sleeps, in segments of about 16 KB that replicas at
+ * the same offset share. Source: redis 7.0.15, replication.c, replicationFeedSlaves; networking.c,
+ * writeToClient.
  */
 import type { World } from '../kernel/World.ts';
 import { canSend, send } from '../network/transmit.ts';
@@ -28,16 +28,16 @@ import { closeClientOnOutputBufferLimitReached } from './outputLimits.ts';
 import type { ReplicaOfUs } from './ReplicationState.ts';
 import { selectCommand, type StreamPayload } from './wire.ts';
 
-/** Blocks trimmed before each sleep: ten times the usual. */
+/** Maximum number of blocks trimmed before each sleep: ten times the normal limit. */
 const SLEEP_TRIM_BLOCKS = 10 * TRIM_BLOCKS;
-/** Bytes after which a segment is closed: what one read takes. */
+/** Size at which a segment is closed, which matches one read. */
 const SEGMENT_BYTES = 16_384;
-/** Segments remembered for other replicas. */
+/** Number of segments cached for other replicas. */
 const RECENT_MAX = 4;
 
 /**
- * Hook `onPropagate`: only the top of a chain makes stream, and only with a backlog.
- * Source: replication.c, replicationFeedSlaves.
+ * The `onPropagate` hook. Only a top-level master with a backlog generates a stream. Source:
+ * replication.c, replicationFeedSlaves.
  */
 export function feedReplicas(
   world: World,
@@ -54,14 +54,16 @@ export function feedReplicas(
   appendToStream(world, server, command);
 }
 
-/** A command the server itself adds (PING, GETACK): no SELECT before it. */
+/** Appends a command that the server generates itself (PING, GETACK), without a SELECT. */
 export function feedOwn(world: World, server: ServerState, command: Command): void {
   const { replication } = server;
   if (replication.backlog !== null && replication.masterHost === null)
     appendToStream(world, server, command);
 }
 
-/** Appends to backlog and replicas' outputs alike; the offset advances by its bytes. */
+/**
+ * Appends a command to the backlog and the replicas' output, and advances the offset by its size.
+ */
 export function appendToStream(world: World, server: ServerState, command: Command): void {
   const { replication } = server;
   const backlog = replication.backlog as Backlog;
@@ -79,15 +81,16 @@ export function appendToStream(world: World, server: ServerState, command: Comma
   trim(server, TRIM_BLOCKS);
 }
 
-/** Step before sleep, after the writes. */
+/** Before-sleep step that trims the backlog, after the writes. */
 export function trimBeforeSleep(_world: World, server: ServerState): void {
   if (!hasNothingToTrim(server)) trim(server, SLEEP_TRIM_BLOCKS);
 }
 
-/** The backlog is no longer than wanted, as far as whole blocks go. */
+/** Whether no whole block can be trimmed from the backlog. */
 export function hasNothingToTrim(server: ServerState): boolean {
   const { backlog } = server.replication;
-  // Read by name, not by `configNumber`: this is asked before every sleep.
+  // Read the setting directly instead of through `configNumber`, because this runs before every
+  // sleep.
   return backlog === null || isWithin(backlog, server.numbers['repl-backlog-size'] ?? 0);
 }
 
@@ -103,7 +106,7 @@ export function trim(server: ServerState, blocksMax: number): void {
   incrementalTrimBacklog(backlog, configNumber(server, 'repl-backlog-size'), pinned, blocksMax);
 }
 
-/** Writer of clients of kind `replica`: sends what the stream has beyond what was sent. */
+/** The output writer for clients of kind `replica`. It sends the unsent part of the stream. */
 export function writeStream(world: World, server: ServerState, client: Client): void {
   const { backlog } = server.replication;
   const { replica } = client;
@@ -151,14 +154,14 @@ function segmentFrom(
   }
   const segment = buildSegment(backlog, from, end);
   if (server.replication.replicas.length === 1) return segment;
-  // A new list: the old one may be shared with a copy of the world.
+  // Create a new array, because the old one may be shared with a copy of the world.
   server.replication.recent.shared = [segment, ...shared.slice(0, RECENT_MAX - 1)];
   return segment;
 }
 
 function buildSegment(backlog: Backlog, from: number, end: number): StreamPayload {
   const first = backlog.entries.at(from - backlog.firstSeq) as Command;
-  // A list of one is the smallest, and what most segments need.
+  // Most segments have one command, and a one-element literal is the smallest array.
   const commands = [first];
   let { bytes } = first;
   for (let seq = from + 1; seq < end && bytes < SEGMENT_BYTES; seq++) {
@@ -169,7 +172,10 @@ function buildSegment(backlog: Backlog, from: number, end: number): StreamPayloa
   return { commands, bytes, fromSeq: from };
 }
 
-/** The rest of a command whose head was not asked for: bytes that parse as nothing. */
+/**
+ * A segment with the tail of a command whose start was not requested. These bytes do not parse as a
+ * command.
+ */
 function tornSegment(backlog: Backlog, from: number, skip: number): StreamPayload {
   const whole = backlog.entries.at(from - backlog.firstSeq) as Command;
   const bytes = whole.bytes - skip;

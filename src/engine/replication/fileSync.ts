@@ -1,6 +1,7 @@
 /**
- * Snapshots that go by the master's disk: who joins a save under way, and the file on its way to each replica, at its
- * own speed. Source: redis 7.0.15, replication.c, syncCommand (cases 1 and 2), sendBulkToSlave.
+ * Disk-based full syncs: attaching replicas to a running save, and sending the file to each replica
+ * at its own speed. Source: redis 7.0.15, replication.c, syncCommand (cases 1 and 2),
+ * sendBulkToSlave.
  */
 import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -20,7 +21,9 @@ import { replicaPutOnline, replicaStartCommandStream } from './replicas.ts';
 import { replicaOf, type ReplicaOfUs } from './ReplicationState.ts';
 import { bulkHeaderBytes, isLastPart, type BulkPart } from './wire.ts';
 
-/** A child is running: shares its snapshot if that serves another replica like this one. */
+/**
+ * Attaches a replica to the running child's snapshot, if that is already serving a similar replica.
+ */
 export function joinBgsave(world: World, server: ServerState, client: Client): void {
   const replica = replicaOf(client);
   const target = server.persistence.child?.target;
@@ -56,7 +59,7 @@ function isSubset(other: ReplicaOfUs, mine: ReplicaOfUs): boolean {
   );
 }
 
-/** Step before sleep: the next part of the file to each replica that has room. */
+/** Before-sleep step that sends the next part of the file to each writable replica. */
 export function pumpFiles(world: World, server: ServerState): void {
   if (sendsNoFile(server)) return;
   let isMore = false;

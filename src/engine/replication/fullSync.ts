@@ -1,9 +1,10 @@
 /**
- * Snapshots for replicas: when a child is forked, who shares it, how the data gets to them.
+ * Snapshots for full syncs: when a child is forked, which replicas share it, and how the data
+ * reaches them.
  *
- * Diskless: child → pipe → parent → sockets; the slowest socket stops the pipe for all. Disk: the file
- * first, then the file to each replica at its own speed.
- * Source: redis 7.0.15, replication.c, startBgsaveForReplication, updateSlavesWaitingBgsave,
+ * Diskless: child → pipe → parent → sockets, where the slowest socket stalls the pipe for all.
+ * Disk-based: the file is written first and then sent to each replica at its own speed. Source:
+ * redis 7.0.15, replication.c, startBgsaveForReplication, updateSlavesWaitingBgsave,
  * rdbPipeReadHandler, sendBulkToSlave.
  */
 import { wakeProcess, type Process } from '../kernel/Process.ts';
@@ -37,17 +38,22 @@ import {
   type BulkPayload,
 } from './wire.ts';
 
-/** PROTO_IOBUF_LEN: what one read of the file or the pipe brings. */
+/** PROTO_IOBUF_LEN: the size of one read from the file or pipe. */
 const PART_BYTES_MIN = 16_384;
-/** Parts of one transfer at most: bigger data goes in bigger parts, with the same total cost. */
+/**
+ * Maximum number of parts in a transfer. Larger data uses larger parts, with the same total cost.
+ */
 const PARTS_MAX = 64;
-/** Copying a kilobyte from file or pipe to a socket, in units of the profile's cost of a kilobyte. */
+/**
+ * The cost of copying a kilobyte from a file or pipe to a socket, relative to the profile's cost
+ * per kilobyte.
+ */
 const COPY_WEIGHT = 3;
 const CHILD_PID = 4242;
 
 /**
- * Cron, and after a child's end: starts the save that replicas wait for, when it is time.
- * Source: replication.c, replicationStartPendingFork.
+ * Starts the save that replicas are waiting for, once it is due. Runs from the cron and after a
+ * child exits. Source: replication.c, replicationStartPendingFork.
  */
 export function startPendingFork(world: World, server: ServerState): void {
   if (server.persistence.child !== null) return;
@@ -72,9 +78,9 @@ function waitingFor(server: ServerState, wants: RdbFilter): Client[] {
 }
 
 /**
- * Forks now, for the replicas that wait and want this of the dataset: to sockets if all of them understand the end
- * mark. A part of the dataset goes to sockets only: it must not take the file's place.
- * Source: replication.c, startBgsaveForReplication.
+ * Forks a child for the waiting replicas that want this RDB filter. It writes to sockets if all of
+ * them support the EOF marker. A filtered dataset always goes to sockets, because it must not
+ * replace the RDB file. Source: replication.c, startBgsaveForReplication.
  */
 export function startBgsaveForReplication(
   world: World,
@@ -104,8 +110,8 @@ export function startBgsaveForReplication(
 }
 
 /**
- * Tells the replica its starting point; from here the stream is kept for it.
- * Source: replication.c, replicationSetupSlaveForFullResync.
+ * Sends the replica its starting offset, and buffers the stream for it from there. Source:
+ * replication.c, replicationSetupSlaveForFullResync.
  */
 export function setupReplicaForFullResync(
   world: World,
@@ -121,7 +127,7 @@ export function setupReplicaForFullResync(
     replica.nextSeq = nextSeqOf(replication.backlog);
     replica.nextOffset = replication.masterReplOffset + 1;
   }
-  // Everybody's next command says SELECT: this replica knows no database yet.
+  // Force a SELECT before the next command, because this replica has no database selected yet.
   replication.selectedDb = -1;
   if (!replica.isPrePsync)
     sendLine(
@@ -142,7 +148,7 @@ export function partBytesOf(image: RdbImage): number {
   return Math.max(1, parts) * PART_BYTES_MIN;
 }
 
-// Diskless
+// Diskless transfers
 
 function openPipe(world: World, server: ServerState, child: ForkedChild): void {
   const partBytes = partBytesOf(child.image);
@@ -157,7 +163,7 @@ function openPipe(world: World, server: ServerState, child: ForkedChild): void {
   fillPipeAt(world, server, child.startedUs + partUs);
 }
 
-/** The child has written a part. */
+/** Called when the child has written a part to the pipe. */
 export function onPipeReadable(world: World, server: ServerState): void {
   const { pipe } = server.replication;
   if (pipe === null) return;
@@ -166,8 +172,8 @@ export function onPipeReadable(world: World, server: ServerState): void {
 }
 
 /**
- * Step before sleep: empties the pipe into every socket, if all of them have room.
- * Source: replication.c, rdbPipeReadHandler.
+ * Before-sleep step that copies the pipe to every replica socket, if all are writable. Source:
+ * replication.c, rdbPipeReadHandler.
  */
 export function rdbPipeReadHandler(world: World, server: ServerState): void {
   const { pipe } = server.replication;
@@ -227,14 +233,17 @@ export function sendBulk(
   server.stats.replOutputBytes += bytes;
 }
 
-/** An acknowledgement arrived from a replica whose child may have ended meanwhile (rule RP22). */
+/** Handles an ACK from a replica whose child may already have exited (rule RP22). */
 export function onAckBeforeOnline(world: World, server: ServerState): void {
   checkChildrenDone(world, server);
 }
 
-// The child's end
+// After the child exits
 
-/** Watcher: the child was reaped. Source: replication.c, updateSlavesWaitingBgsave. */
+/**
+ * Persistence callback that runs when the child has been reaped. Source: replication.c,
+ * updateSlavesWaitingBgsave.
+ */
 export function updateReplicasWaitingBgsave(
   world: World,
   server: ServerState,
@@ -267,7 +276,7 @@ function onStreamedToSocket(world: World, server: ServerState, client: Client): 
   replicaPutOnline(world, server, client);
 }
 
-/** It wanted the dataset and no more (`redis-cli --rdb`). */
+/** Closes a client that wanted only the dataset (`redis-cli --rdb`). */
 export function endRdbOnly(world: World, server: ServerState, client: Client): void {
   const name = replicaName(world, client);
   const text = `RDB transfer completed, rdb only replica (${name}) should be disconnected asap`;

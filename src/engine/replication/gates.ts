@@ -1,6 +1,6 @@
 /**
- * Refusals that depend on replication, in Redis's order. Commands from our master are exempt.
- * Source: redis 7.0.15, server.c, processCommand.
+ * Gates that depend on replication, in Redis's order. Commands from our master are exempt. Source:
+ * redis 7.0.15, server.c, processCommand.
  */
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { configBool } from '../server/config.ts';
@@ -10,7 +10,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { callHasFlag, callLacksFlag } from '../server/transaction.ts';
 import { isMinReplicasOn } from './replicas.ts';
 
-/** Writes need enough good replicas, if any number is asked for. */
+/** Rejects writes if there are fewer good replicas than min-replicas-to-write requires. */
 export function minReplicasGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { server, client } = call;
   const { replication } = server;
@@ -31,7 +31,10 @@ export function readOnlyGate(call: Call, spec: CommandSpec): ErrorReply | null {
   return callHasFlag(call, spec, 'write') ? Errors.readOnly : null;
 }
 
-/** A replica without its master may be told to answer nothing but what is harmless. */
+/**
+ * A replica without a master link can be configured to reject all commands that could return stale
+ * data.
+ */
 export function masterDownGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { server } = call;
   const { masterHost, link } = server.replication;
@@ -46,7 +49,7 @@ export function isMasterThere({ replication }: ServerState): boolean {
 
 const NO_KEYSPACE = error("ERR Replica can't interact with the keyspace");
 
-/** A replica's connection that touches keys; the answer closes it. */
+/** Rejects keyspace commands on a replica's connection. The error closes the connection. */
 export function replicaKeyspaceGate(call: Call, spec: CommandSpec): ErrorReply | null {
   if (call.client.kind !== 'replica') return null;
   const touches =

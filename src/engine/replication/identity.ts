@@ -1,6 +1,6 @@
 /**
- * Replication ids: which history of writes this server's offsets count in.
- * Source: redis 7.0.15, replication.c, changeReplicationId, shiftReplicationId.
+ * Replication IDs, which identify the history of writes that a server's offsets refer to. Source:
+ * redis 7.0.15, replication.c, changeReplicationId, shiftReplicationId.
  */
 import { nextHex } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -8,7 +8,7 @@ import { log, type ServerState } from '../server/ServerState.ts';
 import { createReplicationBacklog } from './backlog.ts';
 import { NO_ID } from './ReplicationState.ts';
 
-/** A new history without a past. */
+/** Starts a new, unrelated history by generating a new replication ID. */
 export function changeReplicationId(world: World, server: ServerState): void {
   server.replication.replId = nextHex(world.random, server.random, 40);
 }
@@ -18,11 +18,14 @@ export function clearReplicationId2(server: ServerState): void {
   server.replication.secondReplOffset = -1;
 }
 
-/** A new history that continues the old one from here: replicas of the old may still follow. */
+/**
+ * Generates a new replication ID and keeps the old one as the second ID, so that its replicas can
+ * still do a partial resync.
+ */
 export function shiftReplicationId(world: World, server: ServerState): void {
   const { replication } = server;
   replication.replId2 = replication.replId;
-  // One past the last byte: the offset that a replica which has everything asks for.
+  // One past the last byte, which is the offset that a fully synced replica requests.
   replication.secondReplOffset = replication.masterReplOffset + 1;
   changeReplicationId(world, server);
   log(

@@ -1,11 +1,17 @@
-/** Outside a cluster a server's role ends with its process. Displays still show a dead replica as a replica. */
+/**
+ * Remembers a dead replica's master for display. Outside a cluster, a server's role is lost when
+ * its process exits.
+ */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { masterIndex } from './role.ts';
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** By process that was a replica when it last ended: its master's process, or -1 if that was unknown. */
+    /**
+     * For each process that was a replica when it last exited: its master's process, or -1 if that
+     * was unknown.
+     */
     lastMasters?: Map<number, number>;
   }
 }
@@ -16,7 +22,10 @@ export function noteLastMaster(world: World, server: ServerState): void {
   else world.lastMasters?.delete(server.process);
 }
 
-/** Undefined: the process runs, is in a cluster, or was no replica. */
+/**
+ * A dead replica's last master. Undefined if the process is running, is in a cluster, or was not a
+ * replica.
+ */
 export function lastMasterOf(world: World, node: number): number | undefined {
   return world.servers[node] ? undefined : world.lastMasters?.get(node);
 }

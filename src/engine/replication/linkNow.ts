@@ -1,7 +1,4 @@
-/**
- * A replica's link to its master as somebody sees it who knows both: for the trace and for displays. Nothing acts
- * on it.
- */
+/** Diagnoses a replica's link with knowledge of both ends. For the trace and for display only. */
 import { CAUSE_IDS, CAUSE_ROWS, type SyncCause } from '../../protocol/causes/causes.table.ts';
 import type { LinkNow } from '../../protocol/causes/CauseRow.ts';
 import { defaultUser } from '../acl/AclState.ts';
@@ -20,12 +17,15 @@ import { ownLinks } from '../server/ownLinks.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { masterProcess } from './masterProcess.ts';
 
-/** A process that does not come back to its loop for so long is busy, µs. */
+/** A process that does not return to its loop for this many µs counts as busy. */
 const BUSY_US = 100_000;
-/** A replica that was closed for its output comes back at once, and is closed again when the same happens; s. */
+/**
+ * For how many seconds an output buffer overflow counts as the cause. The replica reconnects
+ * immediately and is likely to overflow again.
+ */
 const OVERFLOW_SECONDS = 60;
 
-/** Why this replica is not in sync: the first row that holds; null = nothing stands in the way. */
+/** Why this replica is not in sync: the first matching cause, or null if nothing is blocking it. */
 export function syncCause(world: World, server: ServerState): SyncCause | null {
   const now = linkNow(world, server);
   const found = CAUSE_IDS.find((id) => {
@@ -91,18 +91,21 @@ function isBusy(world: World, { busyUntilUs }: Process): boolean {
   return busyUntilUs - world.nowUs > BUSY_US;
 }
 
-/** A small file is loaded in one go: by its own account the server is done before the time has passed. */
+/**
+ * Whether a node is still loading. A small file is loaded in one step, so the server's own flag is
+ * cleared before the time has passed.
+ */
 export function isStillLoading(world: World, node: number): boolean {
   const [server, process] = [world.servers[node] ?? null, world.processes[node]];
   if (server === null || process === undefined) return false;
   return server.isLoading || (server.cronLoops === 0 && isBusy(world, process));
 }
 
-/** Predicts what the master answers to AUTH, and to PSYNC after it. */
+/** Predicts the master's reply to AUTH and to the PSYNC that follows. */
 function loginNow(server: ServerState, master: ServerState): LinkNow['login'] {
   const given = configText(server, 'masterauth');
   const user = configText(server, 'masteruser');
-  // Without a password there is no AUTH, whoever the user is.
+  // Without a password no AUTH is sent, regardless of the user.
   const name = given === '' || user === '' ? DEFAULT_NAME : user;
   if (given === '' && master.needsLogin) return 'missing';
   if (given !== '' && user === '' && defaultUser(master).needsNoPassword) return 'needless';

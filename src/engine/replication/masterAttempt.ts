@@ -1,6 +1,5 @@
 /**
- * An attempt to reach the master: begun, spoken to, given up. What comes of it is for others to say
- * (`masterLink.ts`).
+ * Starts and aborts attempts to connect to the master. `masterLink.ts` handles the replies.
  *
  * Source: redis 7.0.15, replication.c, connectWithMaster, cancelReplicationHandshake.
  */
@@ -20,13 +19,16 @@ import { causeNow, masterProcess } from './masterProcess.ts';
 import { isStuck, noteTrouble } from './syncTrouble.ts';
 import { commandOf } from './wire.ts';
 
-/** Starts a non-blocking connect; stays in `connect` when even that fails. Source: replication.c, connectWithMaster. */
+/**
+ * Starts a non-blocking connect. The state stays `connect` if that fails immediately. Source:
+ * replication.c, connectWithMaster.
+ */
 function connectWithMaster(world: World, server: ServerState): void {
   const { replication } = server;
   const process = world.processes[server.process] as Process;
   const { ip, waitUs } = resolveName(world, replication.masterHost ?? '');
   server.cpuUs += waitUs;
-  // A name that nobody has: getaddrinfo's complaint is not modelled, only its effect.
+  // The name did not resolve. Only the effect is modelled, not getaddrinfo's error message.
   if (ip === '') {
     log(world, server, 'warning', 'Unable to connect to MASTER: Invalid argument');
     return noteTrouble(world, server);
@@ -54,7 +56,7 @@ function traceConnecting(world: World, server: ServerState): void {
   replication.cause = emit(world, server.process, 'repl.connecting', facts, cause);
 }
 
-/** Cron and loss: says where it goes and why, then connects. */
+/** Logs the master's address and connects. Used by the cron and after a lost link. */
 export function announceAndConnect(
   world: World,
   server: ServerState,
@@ -66,7 +68,7 @@ export function announceAndConnect(
   connectWithMaster(world, server);
 }
 
-/** Bytes left of the first unread segment, at most what one read takes. */
+/** The remaining bytes of the first unread segment, limited to one read. */
 export function headBytes(world: World, socket: number): number {
   const { net } = world;
   const seg = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
@@ -83,7 +85,7 @@ export function sendToMaster(world: World, server: ServerState, argv: readonly s
   send(world, server.replication.socket, command.bytes, payload, serverNowUs(server));
 }
 
-/** Gives up this attempt; the cron makes the next. */
+/** Abandons the current attempt. The cron starts the next one. */
 export function dropAttempt(world: World, server: ServerState): void {
   noteTrouble(world, server);
   endAttempt(world, server);
@@ -96,8 +98,8 @@ function endAttempt(world: World, server: ServerState): void {
 }
 
 /**
- * Stops connecting, handshake or transfer; `again`: tries at once. False when there was none.
- * Source: replication.c, cancelReplicationHandshake.
+ * Cancels a connect, handshake or transfer, and reconnects immediately if `again` is set. Returns
+ * false if none was in progress. Source: replication.c, cancelReplicationHandshake.
  */
 export function cancelReplicationHandshake(
   world: World,

@@ -1,8 +1,8 @@
 /**
- * The replica's link to its master, from the connection to PSYNC's answer: PING, AUTH, REPLCONF, PSYNC.
+ * The replica's handshake with its master: PING, AUTH, REPLCONF and PSYNC.
  *
- * One attempt at once when told to replicate or when the link is lost, else one a second from the cron.
- * Source: redis 7.0.15, replication.c, syncWithMaster.
+ * The replica connects immediately when its master is set or the link is lost, and otherwise once a
+ * second from the cron. Source: redis 7.0.15, replication.c, syncWithMaster.
  */
 import { emit } from '../kernel/trace.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -35,7 +35,7 @@ const LINK_ENDED = 'connection lost';
 const NO_PSYNC_REPLY = 'Master did not reply to PSYNC, will try later';
 const NO_REPLY = 'Master did not respond to command during SYNC handshake';
 
-/** Hook: the link's socket has events. */
+/** Hook for events on the socket of the master link. */
 export function onLinkSocket(
   world: World,
   server: ServerState,
@@ -49,7 +49,7 @@ export function onLinkSocket(
   const { transfer } = replication;
   if (transfer !== null && transfer.target !== 'disk')
     return loadFromSocket(world, server, transfer, bits);
-  // While loading nobody looks at the socket; the end of the load does.
+  // The socket is not read while loading. Its events are handled when the load ends.
   if (server.isLoading && replication.link === 'transfer') return;
   if ((bits & SocketBit.reset) !== 0) return loseLink(world, server, 'Connection reset by peer');
   if (hasUnread(world.net, socket)) readLink(world, server, socket);
@@ -79,7 +79,7 @@ function readLink(world: World, server: ServerState, socket: number): void {
   if (replication.link === 'connected') return readStream(world, server);
   if (replication.link === 'transfer') return readSyncBulkPayload(world, server);
   server.cpuUs += machineProfile(server.machine).readUs;
-  // One segment at a time: what follows PSYNC's answer belongs to the next state.
+  // Read one segment at a time, because the data after PSYNC's reply belongs to the next state.
   readSegments(world, socket, headBytes(world, socket), (payload) => {
     takeHandshake(server, payload as LinkPayload);
   });
@@ -93,7 +93,7 @@ function takeHandshake(server: ServerState, payload: LinkPayload): void {
   server.replication.note = (payload as ReplyPayload & { note?: string }).note ?? '';
 }
 
-/** Looks at the replies received, one after the other. */
+/** Processes the received replies in order. */
 function advance(world: World, server: ServerState): void {
   const { replication } = server;
   while (replication.inbox.length > 0 && replication.socket >= 0) {
@@ -103,7 +103,7 @@ function advance(world: World, server: ServerState): void {
   }
 }
 
-/** @returns false: give this attempt up */
+/** @returns false if the attempt must be abandoned */
 function onHandshakeReply(world: World, server: ServerState, reply: Reply): boolean {
   const { replication } = server;
   const problem =
@@ -153,7 +153,7 @@ function onPong(world: World, server: ServerState, problem: string | null): bool
   return true;
 }
 
-/** AUTH, port, address and capabilities leave without waiting for answers. */
+/** Sends AUTH, port, address and capabilities without waiting for the replies. */
 function sendHandshake(world: World, server: ServerState): void {
   const process = world.processes[server.process] as Process;
   const password = configText(server, 'masterauth');
@@ -167,7 +167,7 @@ function sendHandshake(world: World, server: ServerState): void {
   sendToMaster(world, server, ['REPLCONF', 'capa', 'eof', 'capa', 'psync2']);
 }
 
-/** The state after `link`, past the steps that this configuration leaves out. */
+/** The state after `link`, skipping the steps that this configuration does not need. */
 function nextState(server: ServerState, link: LinkState): LinkState {
   const order: LinkState[] = ['receivePing'];
   if (configText(server, 'masterauth') !== '') order.push('receiveAuth');
@@ -203,7 +203,7 @@ function sendPsync(world: World, server: ServerState): void {
   sendToMaster(world, server, request);
 }
 
-/** The link broke in whatever state it was. */
+/** Handles a broken link in any state. */
 function loseLink(world: World, server: ServerState, reason: string): void {
   const { replication } = server;
   const facts = { master: masterProcess(world, server), reason };
@@ -214,7 +214,7 @@ function loseLink(world: World, server: ServerState, reason: string): void {
     cancelReplicationHandshake(world, server, true);
     return;
   }
-  // An orderly end sets no error: Redis prints the text of none.
+  // An orderly close sets no errno, so Redis prints "Success".
   const problem = reason === LINK_ENDED ? 'Success' : reason;
   log(world, server, 'warning', `Failed to read response from the server: ${problem}`);
   const isPsync = replication.link === 'receivePsync';

@@ -1,6 +1,6 @@
 /**
- * Finds the process at the other end of a replication link, and what led to its present attempt: for the trace and for
- * displays.
+ * Finds the process at the other end of a replication link, and the cause of its current attempt.
+ * For the trace and for display.
  */
 import { serverAt } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -13,12 +13,12 @@ import type { Client } from '../server/Client.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { ReplicationState } from './ReplicationState.ts';
 
-/** The event that is being handled, or else the link's last one. */
+/** The current event's cause, or else the link's last one. */
 export function causeNow(world: World, replication: ReplicationState): number {
   return world.cause >= 0 ? world.cause : replication.cause;
 }
 
-/** Process that belongs at our master's address, for the trace; -1 = none. */
+/** The process at our master's address, or -1 if there is none. For the trace. */
 export function masterProcess(world: World, server: ServerState): number {
   const { masterHost, masterPort } = server.replication;
   const ip = addressNamed(world, masterHost ?? '');
@@ -28,12 +28,12 @@ export function masterProcess(world: World, server: ServerState): number {
   return serverAt(world, world.hosts[host]?.ip ?? '', masterPort);
 }
 
-/** Process number at the other end: for the trace only. */
+/** The process at the other end of a client's connection. For the trace only. */
 export function processOf(world: World, client: Client): number {
   return world.net.words[peerSocket(client.socket) * SOCKET_WORDS + Word.process] ?? -1;
 }
 
-/** The trace event behind a request: read from the asking server, for the trace alone. */
+/** The trace event that caused a request, read from the requesting server. For the trace only. */
 export function causeOfPeer(world: World, client: Client): number {
   return world.servers[processOf(world, client)]?.replication?.cause ?? -1;
 }

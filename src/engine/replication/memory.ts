@@ -1,9 +1,8 @@
 /**
- * Memory of the replication stream: the backlog and its replicas share its blocks.
+ * Memory used by the replication stream, whose blocks the backlog and the replicas share.
  *
- * Differs from Redis: the index over the blocks is not counted.
- * Source: redis 7.0.15, networking.c, getClientOutputBufferMemoryUsage; evict.c,
- * freeMemoryGetNotCountedMemory.
+ * Differs from Redis: the index over the blocks is not counted. Source: redis 7.0.15, networking.c,
+ * getClientOutputBufferMemoryUsage; evict.c, freeMemoryGetNotCountedMemory.
  */
 import type { BufferCounts } from '../server/buffers.ts';
 import type { Client } from '../server/Client.ts';

@@ -1,5 +1,5 @@
 /**
- * client-output-buffer-limit for replicas: a replica that does not take the stream is disconnected.
+ * client-output-buffer-limit for replicas: a replica that falls too far behind is disconnected.
  * Source: redis 7.0.15, networking.c, checkClientOutputBufferLimits.
  */
 import type { World } from '../kernel/World.ts';
@@ -12,8 +12,8 @@ import { outputBytes } from './backlog.ts';
 import { processOf } from './masterProcess.ts';
 
 /**
- * Closes the connection (before the next sleep) when the output is over a limit.
- * Source: networking.c, closeClientOnOutputBufferLimitReached.
+ * Closes the connection before the next sleep if its output buffer exceeds a limit. Source:
+ * networking.c, closeClientOnOutputBufferLimitReached.
  */
 export function closeClientOnOutputBufferLimitReached(
   world: World,

@@ -1,6 +1,6 @@
 /**
- * PSYNC and SYNC at the master: continue from the backlog, or hand out a snapshot.
- * Source: redis 7.0.15, replication.c, syncCommand, masterTryPartialResynchronization.
+ * PSYNC and SYNC on the master: a partial resync from the backlog, or a full sync. Source: redis
+ * 7.0.15, replication.c, syncCommand, masterTryPartialResynchronization.
  */
 import type { FullReason } from '../../protocol/replication/FullReason.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
@@ -93,8 +93,8 @@ function noteVerdict(
 }
 
 /**
- * Continues the client's stream at `offset` if we have it; otherwise says why not.
- * Source: replication.c, masterTryPartialResynchronization.
+ * Resumes the client's stream at `offset` if the backlog has it; otherwise returns the reason for a
+ * full sync. Source: replication.c, masterTryPartialResynchronization.
  */
 function masterTryPartialResynchronization(
   world: World,
@@ -165,7 +165,7 @@ function judgePartial(
   return offset < first ? 'beforeBacklog' : 'beyondBacklog';
 }
 
-/** The client will get a snapshot: of the save under way, of one started now, or of a later one. */
+/** Starts a full sync, using the running save, a new one, or a later one. */
 function startFullSync(world: World, server: ServerState, client: Client): void {
   const { replication } = server;
   server.stats.syncFull++;

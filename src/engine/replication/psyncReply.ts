@@ -1,5 +1,5 @@
 /**
- * Handles the master's answer to PSYNC. Source: redis 7.0.15, replication.c,
+ * Handles the master's reply to PSYNC. Source: redis 7.0.15, replication.c,
  * slaveTryPartialResynchronization.
  */
 import { emit } from '../kernel/trace.ts';
@@ -41,7 +41,7 @@ export function onPsyncReply(world: World, server: ServerState, reply: Reply): v
   beginTransfer(server);
 }
 
-/** The master cannot now, or said nothing. Whoever wanted to hand over its office keeps it. */
+/** Handles a rejected or unanswered PSYNC. During a FAILOVER, the old master keeps its role. */
 export function refusePsync(world: World, server: ServerState): void {
   if (server.replication.failover === null) dropAttempt(world, server);
   else abortFailover(world, server, 'rejected');
@@ -65,7 +65,10 @@ function onFullResync(world: World, server: ServerState, line: string): void {
   beginTransfer(server);
 }
 
-/** The master continues our history, perhaps under a new name. `newId` is empty from old masters. */
+/**
+ * Handles +CONTINUE, which may carry a new replication ID. Old masters send none, so `newId` is
+ * empty.
+ */
 function onContinue(world: World, server: ServerState, newId: string): void {
   const { replication } = server;
   const cached = replication.cachedMaster;

@@ -1,5 +1,6 @@
 /**
- * REPLCONF: what a replica tells of itself, and how far it is. Source: redis 7.0.15, replication.c, replconfCommand.
+ * REPLCONF: a replica's capabilities, address and acknowledged offset. Source: redis 7.0.15,
+ * replication.c, replconfCommand.
  */
 import { isOption, optionOf, readInteger } from '../server/table/arguments.ts';
 import type { World } from '../kernel/World.ts';
@@ -25,10 +26,10 @@ export function replconfCommand(call: Call): Reply | NoReply {
   return OK;
 }
 
-/** NET_HOST_STR_LEN, without its final zero. */
+/** NET_HOST_STR_LEN, without the terminating zero. */
 const ADDRESS_BYTES_MAX = 255;
 
-/** @returns null to go on with the next pair */
+/** @returns null to continue with the next pair */
 function setOption(call: Call, name: string, value: string): Reply | NoReply | null {
   const { world, server, client } = call;
   const replica = replicaOf(client);
@@ -43,7 +44,7 @@ function setOption(call: Call, name: string, value: string): Reply | NoReply | n
       replica.ip = value;
       return null;
     case 'capa':
-      // Capabilities nobody knows are ignored: newer replicas may have them.
+      // Unknown capabilities are ignored, because newer replicas may have them.
       if (isOption(value, 'eof')) replica.hasEof = true;
       else if (isOption(value, 'psync2')) replica.hasPsync2 = true;
       return null;
@@ -75,7 +76,7 @@ function setNumber(
   return null;
 }
 
-/** Notes the parts of the dataset that it wants: functions, of which there are none here, or nothing at all. */
+/** Records which parts of the dataset the replica wants: only functions, or nothing at all. */
 function setFilter(replica: ReplicaOfUs, text: string): ErrorReply | null {
   const parts = splitWords(shownWord(text));
   if (parts === null) return error('ERR Missing rdb-filter-only values');
@@ -88,7 +89,10 @@ function setFilter(replica: ReplicaOfUs, text: string): ErrorReply | null {
   return null;
 }
 
-/** Source: replconfCommand: offsets only grow; an acknowledgement may start a held stream. */
+/**
+ * Handles an ACK. The offset only increases, and an ACK may start a held stream. Source:
+ * replconfCommand.
+ */
 function onAck(world: World, server: ServerState, client: Client, value: string): void {
   const replica = replicaOf(client);
   const offset = readInteger(value);

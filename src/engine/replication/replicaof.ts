@@ -45,7 +45,7 @@ export function replicaofCommand(call: Call): Reply {
   return OK;
 }
 
-/** By the name that its connection has; for the trace alone. */
+/** Whether a client is a Sentinel, judging by its connection name. For the trace only. */
 function isSentinels({ name }: Client): boolean {
   return name.startsWith('sentinel-');
 }

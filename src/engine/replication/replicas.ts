@@ -1,6 +1,6 @@
 /**
- * The list of our replicas: coming, going, and how many of them are good.
- * Source: redis 7.0.15, replication.c, replicaPutOnline, refreshGoodSlavesCount, disconnectSlaves.
+ * The list of our replicas: attaching, detaching, and counting the good ones. Source: redis 7.0.15,
+ * replication.c, replicaPutOnline, refreshGoodSlavesCount, disconnectSlaves.
  */
 import { clientAddress } from '../server/clientLine.ts';
 import { emit } from '../kernel/trace.ts';
@@ -18,7 +18,7 @@ import { replicaOf, type ReplicaOfUs } from './ReplicationState.ts';
 import { trim } from './feed.ts';
 import { TRIM_BLOCKS } from './backlog.ts';
 
-/** The client becomes a replica in this state. */
+/** Makes a client a replica in the given state. */
 export function attachReplica(
   server: ServerState,
   client: Client,
@@ -31,7 +31,7 @@ export function attachReplica(
   return replica;
 }
 
-/** A line written to the socket at once, past the reply buffer (+FULLRESYNC, +CONTINUE). */
+/** Writes a line directly to the socket, bypassing the reply buffer (+FULLRESYNC, +CONTINUE). */
 export function sendLine(
   world: World,
   server: ServerState,
@@ -45,7 +45,7 @@ export function sendLine(
 }
 
 /**
- * It has the data and will be fed; the caller decides whether the stream starts now.
+ * Marks a replica as online once it has the data. The caller decides whether the stream starts now.
  * Source: replication.c, replicaPutOnline.
  */
 export function replicaPutOnline(world: World, server: ServerState, client: Client): void {
@@ -59,7 +59,7 @@ export function replicaPutOnline(world: World, server: ServerState, client: Clie
     'notice',
     `Synchronization with replica ${replicaName(world, client)} succeeded`,
   );
-  // A program outside is no node: it is named by its address.
+  // An external replica is not a node, so it is identified by its address.
   const who = client.outside === null ? processOf(world, client) : replicaName(world, client);
   const facts = { replica: who };
   replica.cause = emit(world, server.process, 'repl.online', facts, replica.cause);
@@ -80,7 +80,7 @@ export function replicaName(world: World, client: Client): string {
   return ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`;
 }
 
-/** The IP that the replica announced, or else the one that it calls from. */
+/** The IP that the replica announced, or else its connection's source IP. */
 export function replicaIp(world: World, client: Client): string {
   if (client.replica !== undefined && client.replica.ip !== '') return client.replica.ip;
   const address = clientAddress(world, client);
@@ -88,7 +88,7 @@ export function replicaIp(world: World, client: Client): string {
 }
 
 /**
- * Counts replicas heard of within min-replicas-max-lag; 0 while the feature is off.
+ * Counts the replicas whose last ACK is within min-replicas-max-lag; 0 while the feature is off.
  * Source: replication.c, refreshGoodSlavesCount.
  */
 export function refreshGoodReplicasCount(server: ServerState): void {
@@ -109,12 +109,12 @@ export function isMinReplicasOn(server: ServerState): boolean {
   );
 }
 
-/** Hook: an empty line, which a replica sends while it loads to show that it lives. */
+/** Hook for the empty line that a loading replica sends as a keep-alive. */
 export function onEmptyLine(server: ServerState, { kind, replica }: Client): void {
   if (kind === 'replica' && replica !== undefined) replica.ackUnix = server.unixtime;
 }
 
-/** Hook: a replica's connection is gone. */
+/** Hook that runs when a replica's connection closes. */
 export function onReplicaClosed(world: World, server: ServerState, client: Client): void {
   const { replication, persistence } = server;
   const at = replication.replicas.indexOf(client);
@@ -128,7 +128,10 @@ export function onReplicaClosed(world: World, server: ServerState, client: Clien
   trim(server, TRIM_BLOCKS);
 }
 
-/** A disk save that only it wanted is stopped, unless save rules want the file anyway (rule RP25). */
+/**
+ * Stops a disk save that no other replica needs, unless save rules would use the file anyway (rule
+ * RP25).
+ */
 function killUselessSave(world: World, server: ServerState): void {
   const isWanted = server.replication.replicas.some(
     ({ replica }) => replica?.state === 'waitBgsaveEnd',
@@ -137,8 +140,8 @@ function killUselessSave(world: World, server: ServerState): void {
 }
 
 /**
- * Closes every replica's connection: they come back and ask where they stand.
- * Source: networking.c, disconnectSlaves.
+ * Closes every replica's connection. They reconnect and send PSYNC. Source: networking.c,
+ * disconnectSlaves.
  */
 export function disconnectReplicas(world: World, server: ServerState): void {
   for (const client of server.replication.replicas.slice()) closeClient(world, server, client);
@@ -152,7 +155,7 @@ export function hasNobodyFlagged({ replication }: ServerState): boolean {
   return true;
 }
 
-/** Step before sleep: connections flagged for closing. */
+/** Before-sleep step that closes the connections that are flagged for closing. */
 export function closeFlagged(world: World, server: ServerState): void {
   if (hasNobodyFlagged(server)) return;
   const { replicas, master } = server.replication;

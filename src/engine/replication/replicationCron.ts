@@ -1,6 +1,6 @@
 /**
- * The once-a-second job: time-outs, another attempt, acknowledgement, pings, keep-alives, the backlog's
- * age, saves that replicas wait for. Source: redis 7.0.15, replication.c, replicationCron.
+ * The once-a-second replication job: timeouts, reconnects, ACKs, pings, keep-alives, backlog expiry
+ * and pending saves. Source: redis 7.0.15, replication.c, replicationCron.
  */
 import type { World } from '../kernel/World.ts';
 import { canSend, send } from '../network/transmit.ts';
@@ -23,10 +23,10 @@ import { removeRdbUsedToSyncReplicas } from './syncFiles.ts';
 import { NEWLINE, PING } from './wire.ts';
 
 export const REPLICATION_CRON_MS = 1_000;
-/** While a FAILOVER is under way (rule FV4). */
+/** The cron's period while a FAILOVER is in progress (rule FV4). */
 const FAILOVER_CRON_MS = 100;
 
-/** Step of serverCron. */
+/** The replication step of serverCron. */
 export function replicationCron(world: World, server: ServerState): void {
   const { replication } = server;
   const periodMs = replication.failover === null ? REPLICATION_CRON_MS : FAILOVER_CRON_MS;
@@ -41,7 +41,9 @@ export function replicationCron(world: World, server: ServerState): void {
   replication.cronLoops++;
 }
 
-/** Also a step before sleep: an acknowledgement may just have come. */
+/**
+ * Checks a FAILOVER's progress. It also runs before sleep, because an ACK may just have arrived.
+ */
 export function checkFailover(world: World, server: ServerState): void {
   if (!isNotFailingOver(server)) updateFailoverStatus(world, server);
 }
@@ -57,7 +59,10 @@ function masterLinkCron(world: World, server: ServerState): void {
   if (replication.master !== null) sendAck(server);
 }
 
-/** Whole seconds, strictly more: the delay is in (T, T + 2] seconds. */
+/**
+ * Timeouts compare whole seconds with a strict inequality, so the actual delay is in (T, T + 2]
+ * seconds.
+ */
 function checkTimeouts(world: World, server: ServerState): void {
   const { replication } = server;
   const timeout = configNumber(server, 'repl-timeout');
@@ -105,8 +110,8 @@ function replicasCron(world: World, server: ServerState): void {
 }
 
 /**
- * The offset must not move: in a failover of the cluster's by hand, or in a FAILOVER with a time-out. One without
- * pings on, ten times as often (rule FV5).
+ * Whether pings must stop to keep the offset fixed: during a Cluster manual failover, or a FAILOVER
+ * with a timeout. A FAILOVER without one keeps pinging, ten times as often (rule FV5).
  */
 function mustStandStill(server: ServerState): boolean {
   const { failover } = server.replication;
@@ -114,7 +119,7 @@ function mustStandStill(server: ServerState): boolean {
   return failover === null ? server.pauses.failover !== undefined : failover.endMs > 0;
 }
 
-/** A replica that waits for its snapshot gets a newline a second. */
+/** Sends a newline every second to a replica that is waiting for its snapshot. */
 function keepAlive(world: World, server: ServerState, client: Client): void {
   const state = client.replica?.state;
   const isPresync =
@@ -141,7 +146,10 @@ function dropIfSilent(world: World, server: ServerState, client: Client): void {
   closeClient(world, server, client);
 }
 
-/** A master without replicas forgets its backlog after repl-backlog-ttl, and its history with it. */
+/**
+ * A master without replicas frees its backlog after repl-backlog-ttl, and takes a new replication
+ * ID.
+ */
 function ageBacklog(world: World, server: ServerState): void {
   const { replication } = server;
   if (replication.backlog === null || replication.masterHost !== null) return;

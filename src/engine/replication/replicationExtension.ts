@@ -1,4 +1,4 @@
-/** Replication as a part of a server: commands, directives, gates, steps, hooks. */
+/** The server extension for replication: commands, directives, gates, steps and hooks. */
 import { ok, fail, type Result } from '../../base/Result.ts';
 import { commandRow } from '../server/table/commandRow.ts';
 import { runQueuesWith } from '../server/blocked.ts';
@@ -100,7 +100,10 @@ const BACKLOG_BYTES_MIN = 16_384;
 
 const PORT_MAX = 65_535n;
 
-/** `host port`, `no one`, or nothing. Source: redis 7.0.15, config.c, setConfigReplicaOfOption. */
+/**
+ * Validates `host port`, `no one`, or an empty value. Source: redis 7.0.15, config.c,
+ * setConfigReplicaOfOption.
+ */
 function checkReplicaof(value: string): Result<string> {
   const [host = '', portWord = '', ...more] = splitAtSpaces(value);
   if (host === '') return ok('');
@@ -164,9 +167,9 @@ watchPersistence({
   expiredWhileLoading: onExpiredWhileLoading,
 });
 
-/** SHUTDOWN ends the process: nothing of the same cron may follow. */
+/** The shutdown step is last, because no cron step may run after the process exits. */
 const SHUTDOWN_CRON = 1_000;
-/** After replies and before the backlog is trimmed. */
+/** Bulk transfers run after replies are written and before the backlog is trimmed. */
 const BULK_STEP = SleepOrder.writeReplies + 5;
 
 countBuffers('replication', replicationBuffers);
@@ -194,7 +197,7 @@ export const replicationExtension: ServerExtension = {
     { at: GateOrder.minReplicas, gate: minReplicasGate, isIdle: asksForNoReplicas },
     { at: GateOrder.readOnlyReplica, gate: readOnlyGate },
     { at: GateOrder.masterDown, gate: masterDownGate, isIdle: isMasterThere },
-    // An ordinary client is none.
+    // An ordinary client is not a replica.
     { at: GateOrder.replicaKeyspace, gate: replicaKeyspaceGate, isIdle: () => true },
   ],
   cron: [
@@ -260,7 +263,7 @@ export const replicationExtension: ServerExtension = {
   },
 };
 
-/** Smaller backlogs are accepted and silently made the smallest. */
+/** A smaller backlog size is accepted and silently raised to the minimum. */
 function raiseToMinimum(config: Map<string, string>, numbers: Record<string, number>): void {
   if ((numbers['repl-backlog-size'] ?? 0) >= BACKLOG_BYTES_MIN) return;
   numbers['repl-backlog-size'] = BACKLOG_BYTES_MIN;

@@ -41,7 +41,7 @@ function roleRow(world: World, client: Client): Reply {
   return [replicaIp(world, client), String(replica.port), String(replica.ackOffset)];
 }
 
-/** ROLE's name of the link's state. */
+/** The link state as ROLE prints it. */
 function roleWord(link: LinkState): string {
   switch (link) {
     case 'none':
@@ -93,7 +93,7 @@ function getFailoverStateString({ replication: { failover } }: ServerState): str
 
 function replicaLine(world: World, server: ServerState, client: Client, at: number): string {
   const replica = replicaOf(client);
-  // Fresh wall clock against the cached second of the acknowledgement, as in genRedisInfoString.
+  // As in genRedisInfoString, the current wall clock is compared with the ACK's cached second.
   const nowUnix = Math.floor(serverMs(world, server) / 1000);
   const lag = replica.state === 'online' ? nowUnix - replica.ackUnix : 0;
   const where = `ip=${replicaIp(world, client)},port=${replica.port}`;

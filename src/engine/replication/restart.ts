@@ -1,6 +1,6 @@
 /**
- * Restores a server's place in the history of writes at a restart: the replication fields of the dump.
- * Source: redis 7.0.15, server.c, loadDataFromDisk; rdb.c, rdbPopulateSaveInfo.
+ * Restores a server's replication ID and offset from its RDB file after a restart. Source: redis
+ * 7.0.15, server.c, loadDataFromDisk; rdb.c, rdbPopulateSaveInfo.
  */
 import type { World } from '../kernel/World.ts';
 import { configText } from '../server/config.ts';
@@ -12,15 +12,16 @@ import { appendToStream } from './feed.ts';
 import { commandOf, selectCommand } from './wire.ts';
 
 /**
- * Watcher: the fields of an RDB written now; only who has a history writes them.
- * Source: rdb.c, rdbPopulateSaveInfo.
+ * Persistence callback for the replication fields of a new RDB. A server without replication
+ * history writes none. Source: rdb.c, rdbPopulateSaveInfo.
  */
 export function rdbPopulateSaveInfo(server: ServerState): ReplicationAux | null {
   const { replication } = server;
   const { replId, masterReplOffset } = replication;
   if (replication.masterHost === null) {
     if (replication.backlog === null) return null;
-    // -1 would mean "no SELECT yet": a master that reloads it starts with SELECT anyway.
+    // -1 means that no SELECT was sent yet. 0 is safe, because a master that reloads the file
+    // starts with SELECT anyway.
     const streamDb = Math.max(0, replication.selectedDb);
     return { streamDb, replId, replOffset: masterReplOffset };
   }
@@ -28,7 +29,7 @@ export function rdbPopulateSaveInfo(server: ServerState): ReplicationAux | null 
   return streamDb === undefined ? null : { streamDb, replId, replOffset: masterReplOffset };
 }
 
-/** Boot: a replica by its configuration file. */
+/** At startup, makes the server a replica if its configuration says so. */
 export function bootReplication(world: World, server: ServerState): void {
   const { replication } = server;
   const [host, port] = configText(server, 'replicaof').split(' ');
@@ -40,12 +41,12 @@ export function bootReplication(world: World, server: ServerState): void {
   log(world, server, 'debug', `replicaof ${host} ${port}`);
 }
 
-/** Watcher. */
+/** Persistence callback: whether the server starts as a replica. */
 export function bootsAsReplica(server: ServerState): boolean {
   return server.replication.masterHost !== null || server.replication.bootsAsReplica;
 }
 
-/** Watcher: the boot's load has ended. */
+/** Persistence callback that runs when the startup load has finished. */
 export function onBooted(world: World, server: ServerState, image: RdbImage | null): void {
   const { replication } = server;
   const fields = image?.shared.replication ?? null;
@@ -56,7 +57,7 @@ export function onBooted(world: World, server: ServerState, image: RdbImage | nu
   replication.noReplicasUnix = server.unixtime;
 }
 
-/** We continue our master's history where the dump ends. */
+/** Restores a replica's state, so that it can resume its master's stream where the dump ends. */
 function continueAsReplica(
   world: World,
   server: ServerState,
@@ -69,7 +70,10 @@ function continueAsReplica(
   cacheMasterUsingMyself(world, server, streamDb);
 }
 
-/** A new history of ours that continues the dump's: replicas no further than it may follow. */
+/**
+ * Starts a new history that continues the dump's, so that replicas that are not ahead of it can do
+ * a partial resync.
+ */
 function continueAsMaster(server: ServerState, { replId, replOffset }: ReplicationAux): void {
   const { replication } = server;
   replication.replId2 = replId;
@@ -78,7 +82,10 @@ function continueAsMaster(server: ServerState, { replId, replOffset }: Replicati
   ensureBacklog(server);
 }
 
-/** Watcher: a key was expired in the dump; our replicas, who kept it, are told. */
+/**
+ * Persistence callback for a key that was expired in the dump. Our replicas still have it, so its
+ * deletion is propagated.
+ */
 export function onExpiredWhileLoading(
   world: World,
   server: ServerState,

@@ -1,6 +1,7 @@
 /**
- * Becoming a replica, following another master, becoming a master: for REPLICAOF, Sentinel and Cluster.
- * Source: redis 7.0.15, replication.c, replicationSetMaster, replicationUnsetMaster.
+ * Role changes for REPLICAOF, Sentinel and Cluster: becoming a replica, switching masters, and
+ * becoming a master. Source: redis 7.0.15, replication.c, replicationSetMaster,
+ * replicationUnsetMaster.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -17,9 +18,9 @@ import { disconnectReplicas } from './replicas.ts';
 import type { LinkState } from './ReplicationState.ts';
 
 /**
- * Makes the server a replica of `host:port`, or points it to another master. What it knows of the history
- * is offered to the new master, so that a partial resynchronisation is possible.
- * Source: replication.c, replicationSetMaster.
+ * Makes the server a replica of `host:port`, or switches it to that master. It offers its
+ * replication ID and offset, so that a partial resync is possible. Source: replication.c,
+ * replicationSetMaster.
  *
  * @param host IP address of a simulated host, `127.0.0.1` or `localhost`
  */
@@ -52,8 +53,8 @@ export function replicationSetMaster(
 }
 
 /**
- * Makes the server a master: a new history that continues the old one, replicas come back for it.
- * Source: replication.c, replicationUnsetMaster.
+ * Promotes the server to master. Its new replication ID continues the old history, and its replicas
+ * reconnect to get it. Source: replication.c, replicationUnsetMaster.
  */
 export function replicationUnsetMaster(world: World, server: ServerState): void {
   const { replication } = server;
@@ -74,13 +75,13 @@ export function replicationUnsetMaster(world: World, server: ServerState): void 
   for (const extension of kitOf(server).extensions) extension.onRoleChanged?.(world, server);
 }
 
-/** Like `replicationSetMaster`, and tells the trace, for callers that do not. */
+/** Like `replicationSetMaster`, but also emits the trace event, for callers that do not. */
 export function followTraced(world: World, server: ServerState, host: string, port: number): void {
   replicationSetMaster(world, server, host, port);
   emit(world, server.process, 'role.replica', { master: masterProcess(world, server) });
 }
 
-/** Tells the trace of a promotion that somebody ordered: an operator, unless it was a Sentinel. */
+/** Traces a promotion that an operator or a Sentinel requested. */
 export function tracePromotion(world: World, server: ServerState, isByHand = true): void {
   const { replId: replid, replId2: replid2, masterReplOffset: offset } = server.replication;
   const cause = emit(world, server.process, 'role.master');
@@ -88,7 +89,10 @@ export function tracePromotion(world: World, server: ServerState, isByHand = tru
   emit(world, server.process, 'repl.promoted', { replid, replid2, offset, byHand }, cause);
 }
 
-/** Clients blocked on a master hear that it is none any more, and are closed (rule RP15). */
+/**
+ * Unblocks and closes the clients that were blocked on this server while it was a master (rule
+ * RP15).
+ */
 function unblockAll(server: ServerState): void {
   for (const client of blockedClients(server)) {
     unblockClient(server, client, Errors.unblockedByRole);
@@ -105,7 +109,10 @@ export function isLinkUp(server: ServerState): boolean {
   return server.replication.link === 'connected';
 }
 
-/** `master_repl_offset`; on a replica the offset it has executed. Source: replication.c, replicationGetSlaveOffset. */
+/**
+ * `master_repl_offset` or, on a replica, the offset that it has executed. Source: replication.c,
+ * replicationGetSlaveOffset.
+ */
 export function replicationOffset(server: ServerState): number {
   const { replication } = server;
   if (replication.masterHost === null) return replication.masterReplOffset;
@@ -114,9 +121,9 @@ export function replicationOffset(server: ServerState): number {
 }
 
 /**
- * Age of what a replica knows, whole seconds: since it last heard from its connected master, else since
- * the link went down. A link that never was up is as old as the Unix epoch.
- * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover (data_age).
+ * The age of a replica's data in whole seconds: since the last data from its connected master, or
+ * else since the link went down. If the link was never up, it counts from the Unix epoch. Source:
+ * redis 7.0.15, cluster.c, clusterHandleSlaveFailover (data_age).
  */
 export function secondsSinceMasterInteraction(server: ServerState): number {
   const { replication } = server;
@@ -124,13 +131,15 @@ export function secondsSinceMasterInteraction(server: ServerState): number {
   return server.unixtime - sinceUnix;
 }
 
-/** A cluster node that boots as somebody's replica: its dump continues its master's history. */
+/**
+ * Marks a cluster node as starting as a replica, so that its dump continues its master's history.
+ */
 export function bootAsReplica(server: ServerState): void {
   server.replication.bootsAsReplica = true;
   server.isReplica = true;
 }
 
-/** Process that listens at our master's address; -1 = none. For displays. */
+/** The process that listens at our master's address, or -1 if there is none. For display. */
 export function masterIndex(world: World, server: ServerState): number {
   return server.replication.masterHost === null ? -1 : masterProcess(world, server);
 }

@@ -1,4 +1,4 @@
-/** A replica that has followed its master for long, without the handshake and the copy that led there. */
+/** Sets up a long-running replica directly, without the handshake and the full sync. */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { establish } from '../network/connect.ts';
@@ -13,10 +13,11 @@ import { ensureBacklog } from './identity.ts';
 import { attachReplica, refreshGoodReplicasCount } from './replicas.ts';
 
 /**
- * Both have just started, without data. Where a password or a renamed command may stand between them, the replica has the
- * master's history and no link yet: its first tick finds out whether it is let in.
+ * Connects a replica to its master. Both have just started without data. If a password or a renamed
+ * command could block the link, the replica gets only the master's replication ID and offset, and
+ * its first tick tries to connect.
  *
- * @param sinceUs when the link was made, before the run
+ * @param sinceUs when the link was established, before the start of the run
  */
 export function settleReplica(
   world: World,
@@ -48,7 +49,7 @@ function openEnd({ net: { words } }: World, socket: number, role: number, ref: n
   words[socket * SOCKET_WORDS + Word.ref] = ref;
 }
 
-/** The master's side. */
+/** Sets up the master's side of the link. */
 function admit(world: World, master: ServerState, server: ServerState, sinceUs: number): void {
   const { masterReplOffset: offset, backlog } = master.replication;
   const client = createClient(master.nextClientId++, server.replication.socket ^ 1, world.nowUs);

@@ -1,10 +1,11 @@
 /**
- * SHUTDOWN: waits for replicas that are behind, saves if save rules exist, exits. While a dataset is being
- * loaded nothing is saved, whatever was asked for: half of the data would replace all of it.
+ * SHUTDOWN: waits for lagging replicas, saves if there are save rules, and exits. During a load
+ * nothing is saved, regardless of the options, because partial data would replace the complete
+ * file.
  *
- * The wait compares acknowledgements with the offset that includes the question itself, so that even a
- * healthy replica satisfies it only with its next periodic acknowledgement.
- * Source: redis 7.0.15, server.c, prepareForShutdown, finishShutdown.
+ * The wait compares ACKs with an offset that includes the GETACK itself, so even a healthy replica
+ * satisfies it only with its next periodic ACK. Source: redis 7.0.15, server.c, prepareForShutdown,
+ * finishShutdown.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -35,7 +36,10 @@ export const NONE_IN_PROGRESS = error('ERR No shutdown in progress.');
 
 const WORDS = ['save', 'nosave', 'now', 'force', 'abort'];
 
-/** The options of SHUTDOWN; null = they contradict each other or are unknown. A Sentinel uses it, too. */
+/**
+ * Parses the options of SHUTDOWN, or returns null if they are unknown or contradictory. Sentinel
+ * uses it too.
+ */
 export function shutdownWords(argv: readonly string[]): ReadonlySet<string> | null {
   const words = new Set(argv.slice(1).map(optionOf));
   const isContradiction =
@@ -66,7 +70,7 @@ export function shutdownCommand(call: Call): Reply | NoReply {
   return NO_REPLY;
 }
 
-/** A dataset that is half read is not saved; a Sentinel has none. */
+/** A partially loaded dataset is not saved, and a Sentinel has no dataset. */
 function mayNotSave(server: ServerState): boolean {
   return server.isLoading || !holdsData(server);
 }
@@ -98,7 +102,9 @@ function cancelShutdown(world: World, server: ServerState): void {
   for (const client of blockedClients(server, 'shutdown')) unblockClient(server, client, FAILED);
 }
 
-/** Step of serverCron: everybody caught up, or the time is over. */
+/**
+ * Cron step that finishes the shutdown once all replicas have caught up or the timeout has expired.
+ */
 export function pollShutdown(world: World, server: ServerState): void {
   const plan = server.replication.shutdown;
   if (plan === null) return;
@@ -109,7 +115,7 @@ export function pollShutdown(world: World, server: ServerState): void {
 /**
  * Source: server.c, finishShutdown.
  *
- * @returns false when saving failed and nobody forced it: the server goes on
+ * @returns false if saving failed without FORCE, in which case the server keeps running
  */
 export function finishShutdown(world: World, server: ServerState, plan: ShutdownPlan): boolean {
   reportReplicas(world, server);
@@ -124,7 +130,7 @@ export function finishShutdown(world: World, server: ServerState, plan: Shutdown
     log(world, server, 'notice', 'Saving the final RDB snapshot before exiting.');
     if (!rdbSave(world, server) && !mayExitUnsaved(world, server, plan)) return false;
   }
-  // A last attempt to give replicas what is in their buffers.
+  // Make a last attempt to flush the replicas' output buffers.
   writePending(world, server);
   log(world, server, 'warning', 'Redis is now ready to exit, bye bye...');
   world.cause = emit(world, server.process, 'node.exited');

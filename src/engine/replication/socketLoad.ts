@@ -1,9 +1,11 @@
 /**
- * repl-diskless-load: the snapshot goes from the socket into memory, without a file. The server reads in blocking
- * mode: between two looks at its other sockets, one every 2 MiB, a slow master stops it altogether.
+ * repl-diskless-load: loads the snapshot from the socket into memory, without a file. The server
+ * reads in blocking mode and serves its other sockets only every 2 MiB, so a slow master blocks it
+ * completely.
  *
- * `on-empty-db` loads in place; `swapdb` beside the old data, which is served meanwhile if it is of the same history.
- * Source: redis 7.0.15, replication.c, readSyncBulkPayload; rdb.c, rdbLoadProgressCallback. Rules RP53-RP56.
+ * `on-empty-db` loads in place. `swapdb` loads alongside the old data, which is served meanwhile if
+ * it has the same replication history. Source: redis 7.0.15, replication.c, readSyncBulkPayload;
+ * rdb.c, rdbLoadProgressCallback. Rules RP53-RP56.
  */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -24,7 +26,7 @@ import { attachToNewMaster, sendNewlineToMaster, takePart } from './transfer.ts'
 
 const OVER = SocketBit.eof | SocketBit.reset;
 
-/** The link's socket has something, or the load goes on after others were served. */
+/** Continues the load when the link's socket has data, or after other clients have been served. */
 export function loadFromSocket(
   world: World,
   server: ServerState,
@@ -41,7 +43,7 @@ export function loadFromSocket(
     if (replication.transfer !== transfer) return;
     parse(server, loading, transfer);
     if (Math.floor(transfer.received / most) === turn) continue;
-    // Others have their turn; this socket is looked at again right after.
+    // Serve the other clients, and return to this socket right afterwards.
     sendNewlineToMaster(world, server);
     return raise(world, socket, bits & OVER);
   }
@@ -52,7 +54,10 @@ export function loadFromSocket(
   awaitSocket(world, server, socket, configNumber(server, 'repl-timeout') * 1_000_000);
 }
 
-/** Reading in parts had it listed for the rest, which is read by now: only news may end the wait. */
+/**
+ * Removes the socket from the ready list. Partial reads listed it for data that has now been read,
+ * and only new events may end the wait.
+ */
 function unlist(world: World, server: ServerState, socket: number): number {
   const bits = takeEvents(world.net, socket);
   if ((bits & SocketBit.listed) === 0) return bits;
@@ -61,7 +66,7 @@ function unlist(world: World, server: ServerState, socket: number): number {
   return bits;
 }
 
-/** The old data goes first, unless it is to be swapped. */
+/** Starts the load. The old data is flushed first, unless it will be swapped. */
 function begin(world: World, server: ServerState, transfer: Transfer): Loading {
   killRdbChild(world, server);
   if (transfer.target === 'memory') {
@@ -89,13 +94,13 @@ function read(world: World, server: ServerState, transfer: Transfer): void {
   transfer.lastIoUnix = server.unixtime;
 }
 
-/** Works through what has come since. */
+/** Charges the time for parsing the newly received bytes. */
 function parse(server: ServerState, loading: Loading, { received }: Transfer): void {
   server.cpuUs += (loading.durationUs * (received - loading.loadedBytes)) / loading.image.bytes;
   loading.loadedBytes = received;
 }
 
-/** It comes to nothing: old data that was to be swapped is still there. */
+/** Aborts the load. With `swapdb` the old data is kept. */
 function fail(world: World, server: ServerState, problem: string): void {
   const { transfer } = server.replication;
   const text = `Failed trying to load the MASTER synchronization DB from socket: ${problem}`;
@@ -107,12 +112,12 @@ function fail(world: World, server: ServerState, problem: string): void {
   else clearDataset(server);
 }
 
-/** The wait for the master is over. */
+/** Resumes the load after a blocking read from the master has returned or timed out. */
 function goOn(world: World, server: ServerState, isOver: boolean): void {
   const { transfer, socket } = server.replication;
   if (transfer === null) return;
   if (isOver) return fail(world, server, 'Connection timed out');
-  // It was at work, perhaps, when more came.
+  // The server may still have been parsing when more data arrived.
   server.cpuUs += Math.max(0, transfer.parsedUs - world.nowUs);
   loadFromSocket(world, server, transfer, takeEvents(world.net, socket));
 }

@@ -1,9 +1,9 @@
 /**
- * rdb-del-sync-files: dumps that were written only to bring replicas up to date are deleted, on both sides, where nobody
- * keeps any files.
+ * rdb-del-sync-files: if persistence is disabled, master and replica delete the RDB files that were
+ * written only for a full sync.
  *
- * Source: redis 7.0.15, replication.c, removeRDBUsedToSyncReplicas, startBgsaveForReplication, readSyncBulkPayload;
- * server.c, allPersistenceDisabled.
+ * Source: redis 7.0.15, replication.c, removeRDBUsedToSyncReplicas, startBgsaveForReplication,
+ * readSyncBulkPayload; server.c, allPersistenceDisabled.
  */
 import { pathOf, removeFile } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -12,7 +12,7 @@ import { configBool, configText } from '../server/config.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import type { ReplicaState } from './ReplicationState.ts';
 
-/** Replicas that the dump may still be for. */
+/** States of replicas that may still need the RDB file. */
 const WAITING: readonly ReplicaState[] = ['waitBgsaveStart', 'waitBgsaveEnd', 'sendBulk'];
 
 /** Source: server.c, allPersistenceDisabled. */
@@ -20,14 +20,14 @@ function allPersistenceDisabled({ persistence, aof }: ServerState): boolean {
   return persistence.savePoints.length === 0 && (aof === null || aof.state === 'off');
 }
 
-/** A save to the disk has begun that replicas asked for. */
+/** Records that a disk save was started for replicas. */
 export function noteFileForReplicas(server: ServerState): void {
   if (configBool(server, 'rdb-del-sync-files')) server.persistence.isFileForReplicas = true;
 }
 
 /**
- * Cron of a master. While the directive is off, what it made is forgotten.
- * Source: replication.c, removeRDBUsedToSyncReplicas.
+ * A master's cron step that deletes the sync file. Disabling the directive clears the pending
+ * deletion. Source: replication.c, removeRDBUsedToSyncReplicas.
  */
 export function removeRdbUsedToSyncReplicas(world: World, server: ServerState): void {
   const { persistence, replication } = server;
@@ -44,7 +44,7 @@ export function removeRdbUsedToSyncReplicas(world: World, server: ServerState): 
   if (removeDump(world, server, why)) persistence.isFileForReplicas = false;
 }
 
-/** A replica has loaded what its master sent. */
+/** Deletes the RDB file after a replica has loaded it from its master. */
 export function removeFileOfMaster(world: World, server: ServerState): void {
   if (!configBool(server, 'rdb-del-sync-files') || !allPersistenceDisabled(server)) return;
   removeDump(world, server, 'obtained from the master. This replica has persistence disabled');

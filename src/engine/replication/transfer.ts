@@ -1,5 +1,6 @@
 /**
- * Receiving a snapshot: socket → temp file → dump.rdb → memory. Without the file: `socketLoad.ts`.
+ * Receives a snapshot: socket → temp file → dump.rdb → memory. `socketLoad.ts` handles diskless
+ * loads.
  *
  * Source: redis 7.0.15, replication.c, readSyncBulkPayload, replicationAttachToNewMaster.
  */
@@ -27,7 +28,7 @@ import { removeFileOfMaster } from './syncFiles.ts';
 import { isLastPart, NEWLINE_REQUEST, type BulkPart, type LinkPayload } from './wire.ts';
 import { trackingInvalidateKeysOnFlush } from '../server/tracking/invalidate.ts';
 
-/** Bytes taken in one iteration at most, at the cost of reads of 16 KB each. */
+/** Maximum bytes read in one iteration. They are charged as reads of 16 KB each. */
 const BYTES_PER_LOOP = 262_144;
 const READ_BYTES = 16_384;
 
@@ -46,8 +47,8 @@ export function beginTransfer(server: ServerState): void {
 }
 
 /**
- * The link's socket has bytes of the transfer. Stops behind its last byte: the stream follows.
- * Source: replication.c, readSyncBulkPayload.
+ * Reads transfer data from the link's socket. It stops after the last byte, because the replication
+ * stream follows. Source: replication.c, readSyncBulkPayload.
  */
 export function readSyncBulkPayload(world: World, server: ServerState): void {
   const { replication } = server;
@@ -67,7 +68,7 @@ export function readSyncBulkPayload(world: World, server: ServerState): void {
   server.stats.netInputBytes += read;
   server.stats.replInputBytes += read;
   transfer.lastIoUnix = server.unixtime;
-  // The next iteration begins to load.
+  // The next iteration starts the load.
   if (transfer.target !== 'disk') return raise(world, socket, 0);
   if (transfer.received > 0 && isDiskFull(world, server)) return onNoRoom(world, server);
   if (transfer.image !== null) finishTransfer(world, server, transfer.image);
@@ -119,7 +120,7 @@ function isDiskFull(world: World, { process }: ServerState): boolean {
   return diskOf(world, (world.processes[process] as Process).host).isFull;
 }
 
-/** The old data stays; the next attempt begins at once. */
+/** Handles a full disk. The old data is kept, and the next attempt starts immediately. */
 function onNoRoom(world: World, server: ServerState): void {
   const text =
     'Write error or short write writing to the DB dump file needed for MASTER <-> REPLICA ' +
@@ -128,7 +129,10 @@ function onNoRoom(world: World, server: ServerState): void {
   cancelReplicationHandshake(world, server, true);
 }
 
-/** The old history ends here: nobody can go on with it. Source: replicationAttachToNewMaster. */
+/**
+ * Discards the old replication history, so that no replica can resume from it. Source:
+ * replicationAttachToNewMaster.
+ */
 export function attachToNewMaster(world: World, server: ServerState): void {
   discardCachedMaster(world, server);
   disconnectReplicas(world, server);
@@ -136,7 +140,10 @@ export function attachToNewMaster(world: World, server: ServerState): void {
   server.replication.lacksKeys = false;
 }
 
-/** Everything is here: old data goes, the file becomes our dump, the load begins. */
+/**
+ * Completes the transfer: flushes the old data, installs the file as our dump and starts loading
+ * it.
+ */
 function finishTransfer(world: World, server: ServerState, image: RdbImage): void {
   attachToNewMaster(world, server);
   log(world, server, 'notice', 'MASTER <-> REPLICA sync: Flushing old data');
@@ -159,8 +166,8 @@ function finishTransfer(world: World, server: ServerState, image: RdbImage): voi
 }
 
 /**
- * Watcher, and flushing: this takes time; the master shall see that we live.
- * Source: replication.c, replicationSendNewlineToMaster.
+ * Sends a keep-alive newline to the master during a long load or flush. Source: replication.c,
+ * replicationSendNewlineToMaster.
  */
 export function sendNewlineToMaster(world: World, server: ServerState): void {
   const { replication } = server;
@@ -169,7 +176,7 @@ export function sendNewlineToMaster(world: World, server: ServerState): void {
   send(world, replication.socket, 1, NEWLINE_REQUEST, serverNowUs(server));
 }
 
-/** The data that was loaded beside the old one has taken its place. */
+/** Swaps in the data that was loaded alongside the old data. */
 function noteSwap(world: World, server: ServerState): void {
   attachToNewMaster(world, server);
   log(world, server, 'notice', 'MASTER <-> REPLICA sync: Swapping active DB with loaded DB');
@@ -177,10 +184,14 @@ function noteSwap(world: World, server: ServerState): void {
   log(world, server, 'notice', 'MASTER <-> REPLICA sync: Discarding old DB in background');
 }
 
-/** Watcher: the snapshot is loaded; we are the master's replica at its offset. */
+/**
+ * Persistence callback that runs when the snapshot is loaded. The replica is then in sync at the
+ * snapshot's offset.
+ */
 export function onSynced(world: World, server: ServerState, image: RdbImage): void {
   const { replication } = server;
-  // Cluster may have given us another role or master meanwhile: this data belongs to no link any more.
+  // Cluster may have changed our role or master in the meantime, so this data no longer belongs to
+  // a link.
   if (replication.transfer === null) return;
   const { size, target, parsedUs } = replication.transfer;
   const wasStreamed = size === 0;
@@ -200,6 +211,6 @@ export function onSynced(world: World, server: ServerState, image: RdbImage): vo
   replication.cause = emit(world, server.process, 'repl.loaded', facts, replication.cause);
   log(world, server, 'notice', 'MASTER <-> REPLICA sync: Finished with success');
   if (wasStreamed) sendAck(server);
-  // Events of the socket during the load are handled now.
+  // Handle the socket events that occurred during the load.
   raise(world, replication.socket, 0);
 }

@@ -18,7 +18,7 @@ const ON_REPLICA = error(
 );
 
 interface WaitFacts {
-  /** Offset to be acknowledged, and by how many. */
+  /** The offset to be acknowledged, and the number of replicas that must do so. */
   readonly offset: number;
   readonly replicas: number;
 }
@@ -44,7 +44,10 @@ export function waitCommand(call: Call): Reply | NoReply {
   return NO_REPLY;
 }
 
-/** Replicas that are online and have acknowledged `offset`. Source: replication.c, replicationCountAcksByOffset. */
+/**
+ * Counts the online replicas that have acknowledged `offset`. Source: replication.c,
+ * replicationCountAcksByOffset.
+ */
 function countAcksByOffset(server: ServerState, offset: number): number {
   let count = 0;
   for (const { replica } of server.replication.replicas)
@@ -52,7 +55,10 @@ function countAcksByOffset(server: ServerState, offset: number): number {
   return count;
 }
 
-/** Step before sleep: answers those who have enough. Source: replication.c, processClientsWaitingReplicas. */
+/**
+ * Before-sleep step that unblocks the WAIT clients that have enough ACKs. Source: replication.c,
+ * processClientsWaitingReplicas.
+ */
 export function processClientsWaitingReplicas(_world: World, server: ServerState): void {
   if (server.blocking.clients.size === 0) return;
   for (const client of blockedClients(server, 'wait')) {
@@ -63,8 +69,8 @@ export function processClientsWaitingReplicas(_world: World, server: ServerState
 }
 
 /**
- * Step before sleep: one GETACK for all who began to wait in this iteration.
- * Source: server.c, sendGetackToReplicas.
+ * Before-sleep step that sends one GETACK for all clients that blocked in this iteration. Source:
+ * server.c, sendGetackToReplicas.
  */
 export function sendGetackToReplicas(world: World, server: ServerState): void {
   const { replication } = server;
@@ -73,7 +79,7 @@ export function sendGetackToReplicas(world: World, server: ServerState): void {
   if (replication.replicas.length > 0) feedOwn(world, server, GETACK);
 }
 
-/** Hook after each command: what this client wrote ends here. */
+/** Hook after each command that records the offset of the client's last write. */
 export function noteWriteOffset({ server, client }: Call, _spec: CommandSpec): void {
   client.writeOffset = server.replication.masterReplOffset;
 }

@@ -1,32 +1,34 @@
 /**
- * Payloads that cross a replication link, with their exact sizes (rules RP3, RP8, RP47).
+ * The payloads of a replication link, with their exact sizes (rules RP3, RP8, RP47).
  *
- * Towards the replica: replies of the handshake, then newlines that keep the link alive, parts of an RDB,
- * and the stream of commands. Towards the master: commands, and newlines while it loads.
+ * The replica receives handshake replies, keep-alive newlines, parts of an RDB, and the command
+ * stream. The master receives commands, and newlines while the replica loads.
  */
 import { commandBytes, type Command } from '../server/Command.ts';
 import type { ReplyPayload, RequestPayload } from '../server/clients.ts';
 import type { RdbImage } from '../persistence/PersistenceState.ts';
 
-/** A stretch of the stream; immutable, shared by every replica that is equally far. */
+/** An immutable segment of the stream, shared by all replicas at the same offset. */
 export interface StreamPayload {
   readonly commands: readonly Command[];
   readonly bytes: number;
-  /** Number of its first entry in the backlog that made it. */
+  /** Number of the segment's first entry in the source backlog. */
   readonly fromSeq: number;
-  /** The end of a command whose head was not asked for, as bytes; `commands` then has nothing to run. */
+  /**
+   * The raw tail of a command whose start was not requested. `commands` then has nothing to run.
+   */
   readonly tail?: string;
 }
 
-/** A part of an RDB on its way. */
+/** A part of an RDB in transit. */
 export interface BulkPayload {
   readonly bulk: BulkPart;
 }
 
 export interface BulkPart {
-  /** Bytes of the whole RDB; 0 = streamed, ended by a 40-byte mark. */
+  /** Size of the whole RDB, or 0 if it is streamed and ends with a 40-byte marker. */
   readonly announced: number;
-  /** RDB bytes before this part, and in it, without framing. */
+  /** The part's offset in the RDB and its length, without framing. */
   readonly from: number;
   readonly bytes: number;
   readonly shared: RdbImage;
@@ -44,14 +46,14 @@ export interface NewlinePayload {
 export type LinkPayload = ReplyPayload | StreamPayload | BulkPayload | NewlinePayload;
 
 export const NEWLINE: NewlinePayload = { newline: true };
-/** The same, as a master reads it from a replica: no command. */
+/** A newline as a master receives it from a replica: a request without commands. */
 export const NEWLINE_REQUEST: RequestPayload = { commands: [] };
 
-/** `$EOF:` and the 40-byte mark, CRLF. */
+/** Size of `$EOF:`, the 40-byte marker and CRLF. */
 export const EOF_HEADER_BYTES = 47;
 export const EOF_MARK_BYTES = 40;
 
-/** `$<length>` and CRLF. */
+/** Size of `$<length>` and CRLF. */
 export function bulkHeaderBytes(length: number): number {
   return 3 + String(length).length;
 }
@@ -65,7 +67,7 @@ export const GETACK = commandOf('REPLCONF', 'GETACK', '*');
 
 const SELECTS: Command[] = [];
 
-/** SELECT of a database; 23 bytes up to 9, 24 up to 99. */
+/** A SELECT command. It has 23 bytes up to database 9, and 24 up to 99. */
 export function selectCommand(db: number): Command {
   return (SELECTS[db] ??= commandOf('SELECT', String(db)));
 }

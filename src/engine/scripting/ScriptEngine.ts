@@ -1,6 +1,6 @@
 /**
- * All of scripting that needs Lua, as one record of functions. A page fetches it when its first script comes; commands
- * that only look at what is stored do without.
+ * The parts of scripting that need Lua, as one record of functions. The page loads it when the
+ * first script arrives. Commands that only read stored scripts do not need it.
  */
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/Result.ts';
@@ -11,23 +11,28 @@ import type { ServerState } from '../server/ServerState.ts';
 import type { Library } from './ScriptingState.ts';
 
 export interface ScriptEngine {
-  /** EVAL, EVALSHA, FCALL and their read-only forms. @param name of the command */
+  /**
+   * Runs EVAL, EVALSHA, FCALL or one of their read-only forms.
+   *
+   * @param name the command's name
+   */
   readonly runCommand: (call: Call, name: string) => Reply | NoReply;
   /** SCRIPT LOAD. */
   readonly loadScript: (server: ServerState, body: string) => Reply;
   /**
-   * Runs a library's code; its functions are not callable yet. The error is a reply's text without `ERR`.
+   * Runs a library's code without making its functions callable yet. The error is a reply's text
+   * without `ERR`.
    *
-   * @param isTaken whether a library may not have this name
+   * @param isTaken whether a library name is unavailable
    */
   readonly createLibrary: (
     server: ServerState,
     code: string,
     isTaken: (name: string) => boolean,
   ) => Result<Library, string>;
-  /** Lets go of a library's callbacks. */
+  /** Releases a library's callbacks. */
   readonly freeLibrary: (server: ServerState, library: Library) => void;
-  /** The script that is under way has its next turn. */
+  /** Runs the next time slice of the current script. */
   readonly goOn: (world: World, server: ServerState) => void;
 }
 

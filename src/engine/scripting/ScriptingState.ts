@@ -1,4 +1,4 @@
-/** What a server keeps of scripts and functions. */
+/** A server's state for scripts and functions. */
 import type { ScriptRecord } from '../../protocol/ScriptView.ts';
 import type { Command } from '../server/Command.ts';
 import type { Effects } from '../server/propagation.ts';
@@ -7,7 +7,7 @@ import type { ScriptClient } from '../server/scriptClient.ts';
 import type { LuaState } from './lua/LuaState.ts';
 import type { Proto } from './lua/values.ts';
 
-/** In the order in which FUNCTION LIST tells them. */
+/** Script flags, in the order in which FUNCTION LIST prints them. */
 export const SCRIPT_FLAGS = [
   'no-writes',
   'allow-oom',
@@ -17,14 +17,16 @@ export const SCRIPT_FLAGS = [
 ] as const;
 export type ScriptFlag = (typeof SCRIPT_FLAGS)[number];
 
-/** Null: a script without a shebang, which is judged command by command. */
+/**
+ * A script's flags, or null for a script without a shebang, whose commands are checked one by one.
+ */
 export type ScriptFlags = readonly ScriptFlag[] | null;
 
 export interface Script {
   readonly sha: string;
   readonly body: string;
   readonly flags: ScriptFlags;
-  /** Its code, which follows from `body`. */
+  /** The compiled code of `body`. */
   readonly shared: Proto;
 }
 
@@ -32,7 +34,7 @@ export interface LibraryFunction {
   readonly name: string;
   readonly description: string | null;
   readonly flags: readonly ScriptFlag[];
-  /** Key of its callback in the registry of the functions' Lua. */
+  /** Key of the function's callback in the Lua registry. */
   readonly reference: number;
 }
 
@@ -42,7 +44,7 @@ export interface Library {
   readonly functions: readonly LibraryFunction[];
 }
 
-/** How far EXEC had come when one of its scripts had to go on in a later event. */
+/** The progress of an EXEC whose script had to continue in a later event. */
 export interface ExecProgress {
   readonly commands: readonly Command[];
   done: number;
@@ -51,57 +53,61 @@ export interface ExecProgress {
   isWhole: boolean;
 }
 
-/** A script from its beginning to its end. Source: redis 7.0.15, script.h, scriptRunCtx. */
+/** One execution of a script. Source: redis 7.0.15, script.h, scriptRunCtx. */
 export interface ScriptRun {
   readonly record: ScriptRecord;
   readonly client: ScriptClient;
-  /** The command that began it, and its name in the table. */
+  /** The command that started the script, and its name in the command table. */
   readonly command: Command;
   readonly commandName: string;
   readonly isReadOnly: boolean;
   readonly mayCrossSlots: boolean;
-  /** Memory was short when it began, and it has no leave to go on all the same. */
+  /**
+   * Whether the server was out of memory at the start and the script is not allowed to ignore that.
+   */
   readonly isShortOfMemory: boolean;
-  /** The slot that its keys are in; -1 = none yet. */
+  /** The slot of the script's keys, or -1 if none is known yet. */
   slot: number;
-  /** Keys expire by this time, whatever it takes; wall ms. */
+  /** The frozen wall-clock ms that key expiry uses, however long the script runs. */
   readonly snapshotMs: number;
   /** `redis.set_repl`: 1 = the append-only file, 2 = replicas. */
   targets: number;
   hasWritten: boolean;
-  /** The trace has told that the server is busy. */
+  /** Whether the trace has reported that the server is busy. */
   isTold: boolean;
-  /** It has passed busy-reply-threshold. */
+  /** Whether the script has exceeded busy-reply-threshold. */
   isTimedOut: boolean;
   isKilled: boolean;
-  /** Its latest turn lasts until then, µs. */
+  /** End of the latest time slice, in µs. */
   turnEndUs: number;
-  /** What it has to pass on, kept between its turns. */
+  /** The effects to propagate, kept between time slices. */
   effects: Effects | null;
-  /** Estimated size of these effects, and the growth of the dataset after the first turn, bytes. */
+  /**
+   * Estimated size of the effects, and the dataset's growth after the first time slice, in bytes.
+   */
   writtenBytes: number;
   addedBytes: number;
   transaction: ExecProgress | null;
 }
 
 export interface ScriptingState {
-  /** By SHA1, and the same by text. */
+  /** Cached scripts by SHA1, and by body. */
   readonly scripts: Map<string, Script>;
   readonly byBody: Map<string, Script>;
   readonly libraries: Map<string, Library>;
-  /** By name in lower case. */
+  /** Functions by lower-case name. */
   readonly functions: Map<string, LibraryFunction>;
-  /** Scripts and functions have a Lua each, from their first use on. */
+  /** Scripts and functions have separate Lua states, each created on first use. */
   evalLua: LuaState | null;
   functionsLua: LuaState | null;
   references: number;
-  /** The 48 bits behind `math.random`, shared by both. */
+  /** The 48-bit state of `math.random`, which both Lua states share. */
   random: number;
   /** DEBUG SET-DISABLE-DENY-SCRIPTS. */
   allowsEveryCommand: boolean;
-  /** The script that has begun in an earlier event and is not over. */
+  /** The script that started in an earlier event and is still running. */
   running: ScriptRun | null;
-  /** Runs so far, and the latest of them, oldest first. */
+  /** The number of script runs so far, and the most recent runs, oldest first. */
   runs: number;
   readonly recent: ScriptRecord[];
 }

@@ -1,5 +1,5 @@
 /**
- * A script that takes long: what others are told meanwhile, and how it is killed.
+ * Long-running scripts: the BUSY error for other clients, and killing a script.
  *
  * Source: redis 7.0.15, server.c, processCommand; script.c, scriptKill; db.c, shutdownCommand.
  */
@@ -45,21 +45,21 @@ export function scriptKill({ scripting: { running } }: ServerState, isEval: bool
   return OK;
 }
 
-/** Characters of a SHA1 that tell it from others. */
+/** Number of leading SHA1 characters that identify a script for display. */
 const SHORT_SHA = 8;
 
 function shownName({ commandName, record: { name, isEval } }: ScriptRun): string {
   return `${commandName.toUpperCase()} ${name.slice(0, isEval ? SHORT_SHA : SHOWN_MAX)}`;
 }
 
-/** Says in the trace that the server is busy, once it has missed a tick. Nobody knows for how long. */
+/** Traces that the server is busy once it has missed a tick. The duration is not known yet. */
 export function noteScriptSlow(world: World, server: ServerState, run: ScriptRun): void {
   if (run.isTold || world.nowUs - run.record.startUs < BUSY_US) return;
   run.isTold = true;
   emit(world, server.process, 'node.busy', { command: shownName(run), lastsUs: UNTIL_FREE_US });
 }
 
-/** The script ends, or its process does. */
+/** Traces the end of a slow script, when it finishes or its process exits. */
 export function noteScriptOver(world: World, { process, scripting }: ServerState): void {
   const run = scripting.running;
   if (run?.isTold !== true) return;
@@ -67,7 +67,7 @@ export function noteScriptOver(world: World, { process, scripting }: ServerState
   emit(world, process, 'node.free', { command: shownName(run), lastsUs });
 }
 
-/** Goes on with a transaction whose script has given this answer at last. */
+/** Resumes a transaction with the final reply of its script. */
 type ExecResumer = (call: Call, progress: ExecProgress, reply: Reply) => Reply | NoReply;
 
 const transactions: { resume: ExecResumer | null } = { resume: null };

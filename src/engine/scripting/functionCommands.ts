@@ -25,7 +25,10 @@ import { SCRIPT_FLAGS, type Library, type LibraryFunction } from './ScriptingSta
 
 const ENGINE = 'LUA';
 
-/** The answer of a command that has changed the libraries unless it has a reason. */
+/**
+ * The reply of a command that changes the libraries: an error if `refusal` is set, otherwise
+ * `reply`.
+ */
 function changed({ server }: Call, refusal: string | null, reply: Reply = OK): Reply {
   if (refusal !== null) return error(`ERR ${refusal}`);
   server.dirty++;
@@ -61,7 +64,7 @@ function dump({ server }: Call): Reply {
   return withFooter(rdbLibraries(libraryCodes(server), server.numbers['rdbcompression'] !== 0));
 }
 
-/** Differs from Redis: the format of the release candidates of 7.0 is not read. */
+/** Differs from Redis: the format of the 7.0 release candidates is not supported. */
 function restore(call: Call): Reply {
   const { server, argv } = call;
   if (argv.length > 4) return badWords(argv);

@@ -1,8 +1,10 @@
 /**
- * The libraries of a server. They are part of its data: RDB files hold their code, and whoever loads one runs it anew.
+ * A server's function libraries. They are part of its data: RDB files contain their code, which is
+ * run again on load.
  *
- * Differs from Redis: libraries and functions are listed in the order of loading, there by a salted hash.
- * Source: redis 7.0.15, functions.c; rdb.c, rdbSaveFunctions, rdbFunctionLoad.
+ * Differs from Redis: libraries and functions are listed in load order, whereas Redis's order
+ * depends on a salted hash. Source: redis 7.0.15, functions.c; rdb.c, rdbSaveFunctions,
+ * rdbFunctionLoad.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { rdbString } from '../keyspace/rdbString.ts';
@@ -13,14 +15,17 @@ import { createScripting, type Library } from './ScriptingState.ts';
 /** RDB_OPCODE_FUNCTION2. */
 export const LIBRARY_OPCODE = 0xf5;
 
-/** What becomes of the libraries that are there: they stay, give way to those of their names, or all go. */
+/**
+ * What happens to existing libraries: they are kept, replaced by those with the same name, or all
+ * deleted.
+ */
 export type RestorePolicy = 'append' | 'replace' | 'flush';
 
 export function libraryCodes({ scripting }: Partial<ServerState>): string[] {
   return Array.from(scripting?.libraries.values() ?? [], ({ code }) => code);
 }
 
-/** Libraries as an RDB holds them. */
+/** Encodes libraries in RDB format. */
 export function rdbLibraries(codes: readonly string[], isCompressed: boolean): string {
   const opcode = String.fromCharCode(LIBRARY_OPCODE);
   return codes.map((code) => opcode + rdbString(code, isCompressed)).join('');
@@ -38,7 +43,7 @@ export function flushLibraries(server: ServerState): void {
     deleteLibrary(server, library);
 }
 
-/** The first function of `library` whose name one of `others` has, too. */
+/** The first function of `library` whose name is also used in `others`. */
 function clashOf(library: Library, others: readonly Library[]): string | null {
   const taken = new Set(
     others.flatMap(({ functions }) => functions.map(({ name }) => name.toLowerCase())),
@@ -47,7 +52,11 @@ function clashOf(library: Library, others: readonly Library[]): string | null {
   return clash === undefined ? null : `Function ${clash.name} already exists`;
 }
 
-/** Makes all of them callable, or none. @returns why not; null = they are. Source: functions.c, libraryJoin. */
+/**
+ * Registers either all of the libraries or none. Source: functions.c, libraryJoin.
+ *
+ * @returns an error message, or null on success
+ */
 export function libraryJoin(
   server: ServerState,
   added: readonly Library[],
@@ -90,7 +99,11 @@ function createAll(server: ServerState, codes: readonly string[]): Result<Librar
   return ok(created);
 }
 
-/** Loads all of these, or none. @returns why not; null = they are loaded */
+/**
+ * Loads either all of the libraries or none.
+ *
+ * @returns an error message, or null on success
+ */
 export function restoreLibraries(
   server: ServerState,
   codes: readonly string[],
@@ -104,7 +117,10 @@ export function restoreLibraries(
   return created.ok ? libraryJoin(server, created.value, policy) : created.error;
 }
 
-/** Why these cannot be loaded; null = they can. It is tried on a stand-in, so the server stays as it is. */
+/**
+ * Why these libraries cannot be loaded, or null if they can. It uses a temporary state, so the
+ * server is unchanged.
+ */
 export function refuseLibraries(server: ServerState, codes: readonly string[]): string | null {
   if (codes.length === 0) return null;
   return restoreLibraries({ ...server, scripting: createScripting(), log: [] }, codes, 'flush');

@@ -1,7 +1,8 @@
 /**
- * One Lua as part of a world: what it keeps from call to call, and the call that is under way.
+ * A Lua interpreter as part of a world's state: its persistent values and the call in progress.
  *
- * It copies and lists itself without recursion, for a script may have linked a million tables one behind the other.
+ * It is copied and enumerated without recursion, because a script may have chained a million
+ * tables.
  */
 import { Bytes, FIRST_OWN_ID, MEMORY_BYTES_MAX, meter, outOfMemory } from './meter.ts';
 import { Cell, Frame, LuaFunction, LuaTable, Machine, Thread } from './values.ts';
@@ -9,14 +10,14 @@ import { Cell, Frame, LuaFunction, LuaTable, Machine, Thread } from './values.ts
 type Part = LuaTable | LuaFunction | Cell | Frame | Thread | Machine;
 type Fields = Record<string, unknown>;
 
-/** Whether it belongs to one Lua alone, unlike code and the libraries' tables. */
+/** Whether a value belongs to a single Lua state, unlike code and the library tables. */
 function isOwn(value: unknown): value is Part {
   if (value instanceof LuaTable || value instanceof LuaFunction || value instanceof Thread)
     return value.id >= FIRST_OWN_ID;
   return value instanceof Cell || value instanceof Frame || value instanceof Machine;
 }
 
-/** The values and parts that it leads to. */
+/** The values and objects that an object references. */
 function contentsOf(part: Part): readonly (readonly unknown[])[] {
   if (part instanceof LuaTable) return [part.array, part.keys, part.values, [part.meta]];
   if (part instanceof LuaFunction) return [part.upvalues];
@@ -35,20 +36,20 @@ function shallowCopy(part: Part): Part {
   return Object.assign(new Machine(part.thread, part.globals, part.registry), part);
 }
 
-/** Garbage that may gather before what is held is measured again, bytes. */
+/** Bytes of garbage that may accumulate before the live memory is measured again. */
 const GARBAGE_BYTES_MIN = 4 * 1024 * 1024;
 
 export class LuaState {
   registry: LuaTable = Object.assign(new LuaTable(), { id: FIRST_OWN_ID });
   machine: Machine | null = null;
-  /** Bytes held when they were last measured. */
+  /** Live memory at the last measurement. */
   heldBytes = 0;
-  /** The meter's counts while another Lua has it. */
+  /** This state's saved meter counts, while another Lua state uses the meter. */
   private bytes = 0;
   private ids = FIRST_OWN_ID;
   private isNanPositive = false;
 
-  /** The meter counts for this Lua from now on. */
+  /** Switches the global meter to this Lua state. */
   enter(steps: number): void {
     meter.left = steps;
     meter.uncomputed = 0;
@@ -57,7 +58,11 @@ export class LuaState {
     meter.isNanPositive = this.isNanPositive;
   }
 
-  /** Takes its counts back. @throws FatalError if it holds too much */
+  /**
+   * Saves the meter's counts back into this state.
+   *
+   * @throws FatalError if the state holds too much memory
+   */
   leave(): void {
     if (meter.bytes > 2 * this.heldBytes + GARBAGE_BYTES_MIN) meter.bytes = this.measure();
     this.bytes = meter.bytes;
@@ -68,13 +73,13 @@ export class LuaState {
 
   measure(): number {
     let bytes = 0;
-    /** A long string that comes again is mostly the same one. */
+    /** A repeated long string is usually the same string, so it is counted once. */
     const lastOfLength = new Map<number, string>();
     const parts = this.walk((value) => {
       bytes += Bytes.item;
       if (typeof value !== 'string' || lastOfLength.get(value.length) === value) return;
       lastOfLength.set(value.length, value);
-      // Reading it makes one piece of a string that was joined from many, each of which takes room.
+      // Reading a character flattens a concatenated string, whose pieces each use memory.
       value.charCodeAt(0);
       bytes += value.length;
     });
@@ -82,7 +87,11 @@ export class LuaState {
     return this.heldBytes;
   }
 
-  /** Shows all that its parts hold. @returns all own parts, in an order that equal states share */
+  /**
+   * Visits every value reachable from this state.
+   *
+   * @returns all owned objects, in an order that is the same for equal states
+   */
   private walk(visit: (value: unknown) => void): Set<Part> {
     const parts = new Set<Part>([this.registry]);
     if (this.machine !== null) parts.add(this.machine);
@@ -109,7 +118,10 @@ export class LuaState {
     return state;
   }
 
-  /** With `length`, for `hashState`: all contents, each part by its place among them. */
+  /**
+   * Together with `length`, lets `hashState` enumerate all contents. Each object is represented by
+   * its index.
+   */
   *[Symbol.iterator](): Iterator<unknown> {
     const places = new Map<unknown, number>();
     for (const part of this.walk(() => {})) places.set(part, places.size);

@@ -1,4 +1,4 @@
-/** Calls and returns: each only changes which frame is the machine's. Source: Lua 5.1.5, ldo.c. */
+/** Calls and returns, which only change the machine's current frame. Source: Lua 5.1.5, ldo.c. */
 import { allocate, Bytes } from './meter.ts';
 import { rawGet } from './table.ts';
 import {
@@ -16,12 +16,14 @@ import {
   type Value,
 } from './values.ts';
 
-/** Lua doubles its room for calls, and fails when that passes LUAI_MAXCALLS, 20,000. */
+/**
+ * Maximum call depth. Lua doubles its call stack and fails when that exceeds LUAI_MAXCALLS, 20,000.
+ */
 export const DEPTH_MAX = 16_384;
 /** LUAI_MAXCCALLS. */
 export const NESTING_MAX = 200;
 
-/** The metatable of all strings; the string library fills it. */
+/** The metatable of all strings, which the string library fills. */
 export const STRING_META = new LuaTable();
 
 export function metatableOf(value: Value): LuaTable | null {
@@ -34,13 +36,16 @@ export function metamethod(value: Value, event: string): Value {
   return meta === null ? undefined : rawGet(meta, event);
 }
 
-/** @param what the variable that holds it, as `local 'x'`; empty = none does */
+/** @param what the variable that holds the value, such as `local 'x'`; empty if there is none */
 export function typeError(value: Value, action: string, what: string): LuaError {
   const kind = `a ${typeName(value)} value`;
   return runError(`attempt to ${action} ${what === '' ? kind : `${what} (${kind})`}`);
 }
 
-/** The machine's frame calls. Results reach it by `deliver`, at once or when the callee returns. */
+/**
+ * Calls a function from the current frame. `deliver` passes it the results, immediately or when the
+ * callee returns.
+ */
 export function call(
   machine: Machine,
   callee: Value,
@@ -61,7 +66,11 @@ export function call(
   if (results !== null) deliver(machine.frame, results);
 }
 
-/** A call as C makes it: nothing yields across it. @param into see `Frame.into` */
+/**
+ * A call as C code makes it, across which a coroutine cannot yield.
+ *
+ * @param into see `Frame.into`
+ */
 export function callNested(machine: Machine, callee: Value, args: Value[], into: number): void {
   const { frame, thread } = machine;
   if (thread.nesting + frame.nesting + 1 === NESTING_MAX) throw runError('C stack overflow');
@@ -97,13 +106,17 @@ function pushFrame(machine: Machine, proto: Proto, registers: Value[], nesting: 
   return frame;
 }
 
-/** A library function that calls back goes on in a frame of its own. @returns what the function returns then */
+/**
+ * Continues a library function that calls back into Lua in its own frame.
+ *
+ * @returns the value for that function to return
+ */
 export function enterSteps(machine: Machine, steps: Proto, registers: Value[]): null {
   pushFrame(machine, steps, registers, machine.nativeNesting);
   return null;
 }
 
-/** The code of such a frame. */
+/** Builds the code for a frame of `enterSteps`. */
 export function stepsOf(code: readonly Instruction[], catchAt = -1): Proto {
   const nothing = { lines: [], callNames: new Map(), registers: NONE, parameters: 0 };
   return { code, source: null, ...nothing, isVararg: false, catchAt };
@@ -114,7 +127,7 @@ export function deliver(frame: Frame, results: Value[]): void {
   else frame.registers[frame.into] = results[0];
 }
 
-/** The machine's frame returns. */
+/** Returns from the current frame. */
 export function leave(machine: Machine, results: Value[]): void {
   machine.frame = machine.frame.caller as Frame;
   deliver(machine.frame, results);

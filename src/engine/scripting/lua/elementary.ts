@@ -1,8 +1,10 @@
 /**
- * Powers, logarithms and angles that are the same in every JavaScript engine: summed as pairs of doubles and rounded
- * once, which is nearly always what C's library gives.
+ * Powers, logarithms and inverse trigonometric functions that give the same results in every
+ * JavaScript engine. They are summed as pairs of doubles and rounded once, which nearly always
+ * matches the C library.
  *
- * Differs from Redis: glibc's `sinh`, `cosh`, `tanh` and `log10` are less exact, and often a last bit away.
+ * Differs from Redis: glibc's `sinh`, `cosh`, `tanh` and `log10` are less accurate and often differ
+ * in the last bit.
  */
 import {
   add,
@@ -20,7 +22,7 @@ const LN_2: Pair = { high: Math.LN2, low: 2.3190468138462996e-17 };
 const LN_10: Pair = { high: Math.LN10, low: -2.1707562233822494e-16 };
 const PI: Pair = { high: Math.PI, low: 1.2246467991473532e-16 };
 
-/** Terms of each series: enough for some 75 bits. */
+/** Number of terms in each series, which is enough for about 75 bits. */
 const TERMS = 17;
 const INVERSES = Array.from({ length: 2 * TERMS + 2 }, (_, n) => inverse(n));
 
@@ -53,7 +55,7 @@ export function ldexp(x: number, exponent: number): number {
   return fraction * powerOfTwo(half) * powerOfTwo(total - half);
 }
 
-/** x as a fraction from 1/2 to below 1, and a power of two. */
+/** Splits x into a fraction in [1/2, 1) and a power of two. */
 export function frexp(x: number): [fraction: number, exponent: number] {
   if (x === 0 || !Number.isFinite(x)) return [x, 0];
   const lift = Math.abs(x) < 1e-300 ? 64 : 0;
@@ -73,7 +75,7 @@ function scaledExp(x: Pair): [Pair, number] {
   return [sum, twos];
 }
 
-/** Beyond this e^x is infinite, or 0. */
+/** Beyond this magnitude, e^x is infinite or 0. */
 const EXP_LIMIT = 800;
 
 function expOf(x: Pair): number {
@@ -112,7 +114,7 @@ export const log10 = (x: number): number => logTo(LN_10, x);
 
 export function pow(x: number, y: number): number {
   if (x === 1 || y === 0 || (x === -1 && Math.abs(y) === Infinity)) return 1;
-  // These the standard of JavaScript fixes, and as C's does.
+  // The JavaScript standard specifies these cases, and its results match C's.
   if (x === 0 || !Number.isFinite(x) || !Number.isFinite(y)) return x ** y;
   if (x < 0) return Number.isInteger(y) ? (y % 2 === 0 ? 1 : -1) * pow(-x, y) : NaN;
   if (y === 2) return x * x;
@@ -124,10 +126,14 @@ export function pow(x: number, y: number): number {
   return expOf(Math.abs(rough) > EXP_LIMIT ? pair(rough) : multiply(logarithm, pair(y)));
 }
 
-/** Below this the odd functions here equal their argument. */
+/** Below this magnitude, the odd functions in this file equal their argument. */
 const TINY = 1e-9;
 
-/** e^x and e^-x, both divided by the same power of two. @param x 0 to `EXP_LIMIT` */
+/**
+ * e^x and e^-x, both divided by the same power of two.
+ *
+ * @param x from 0 to `EXP_LIMIT`
+ */
 function bothExps(x: number): [up: Pair, down: Pair, twos: number] {
   const [up, twos] = scaledExp(pair(x));
   return [up, multiply(divide(ONE, up), pair(ldexp(1, -2 * twos))), twos];
@@ -151,10 +157,10 @@ export function tanh(x: number): number {
   return Math.sign(x) * divide(add(up, negated(down)), add(up, down)).high;
 }
 
-/** The angle of the point (x, y), y not negative, neither beyond 1 by much, not both 0. */
+/** The angle of the point (x, y). Requires y >= 0, magnitudes not much above 1, and not both 0. */
 function angleOf(y: Pair, x: Pair): Pair {
   if (x.high < 0) return add(PI, negated(angleOf(y, negated(x))));
-  // Each step to the right by the distance from the origin halves the angle.
+  // Moving right by the distance from the origin halves the angle.
   let right = x;
   for (let halvings = 0; halvings < 3; halvings++)
     right = add(right, root(add(multiply(right, right), multiply(y, y))));
@@ -174,7 +180,7 @@ export function atan2(y: number, x: number): number {
   return sign * angleOf(scaled(Math.abs(y)), scaled(x)).high;
 }
 
-/** The other side of a right triangle whose longest is 1. */
+/** The other leg of a right triangle with hypotenuse 1. */
 function otherSide(x: number): Pair {
   return root(multiply(sumOf(1, x), sumOf(1, -x)));
 }

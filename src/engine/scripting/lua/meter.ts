@@ -1,41 +1,56 @@
 /**
- * Counts the work and the memory of the Lua that is running. A machine lends it its own counts for each turn
- * (`run.ts`), so nothing here has a meaning between events.
+ * Counts the work and memory of the running Lua state. A state loads its own counts for each time
+ * slice (`run.ts`), so nothing here has a meaning between events.
  */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import { limitError } from '../../../base/simulationLimit.ts';
 
-/** Objects with a lower number are the libraries' own: read-only, and shared by all machines. */
+/**
+ * Objects with a lower ID belong to the libraries. They are read-only and shared by all machines.
+ */
 export const FIRST_OWN_ID = 1024;
 
-/** Bytes that a machine may hold. Differs from Redis: there only the operating system sets a limit. */
+/**
+ * Maximum memory of a machine. Differs from Redis: there only the operating system sets a limit.
+ */
 export const MEMORY_BYTES_MAX = 128 * 1024 * 1024;
 
-/** Steps that one call of a library may take beyond the end of a turn: nothing can interrupt it. */
+/**
+ * Maximum steps that one library call may take beyond the end of a time slice, because it cannot be
+ * interrupted.
+ */
 const OVERTIME_STEPS_MAX = 100_000_000;
-/** The same for steps that only take virtual time: 400 seconds. */
+/** The limit for steps that take only virtual time, which equals 400 seconds. */
 const UNCOMPUTED_STEPS_MAX = 100_000_000_000;
 
-/** Bytes that are copied in the time of one step. */
+/** Number of bytes that can be copied in one step. */
 const BYTES_PER_STEP = 16;
 
 export const meter = {
-  /** Steps until the turn is over. One is an instruction, or about as much work in a library. */
+  /**
+   * Steps left in the time slice. A step is one instruction, or about as much work in a library.
+   */
   left: Infinity,
-  /** Steps of this turn that were charged without being computed. */
+  /** Steps of this time slice that were charged without being executed. */
   uncomputed: 0,
-  /** Bytes held when they were last measured, and all that were allocated since. */
+  /** Live bytes at the last measurement, plus all allocations since. */
   bytes: 0,
-  /** Number of the latest object. */
+  /** ID of the latest object. */
   ids: 0,
-  /** JavaScript has one NaN, C has two. Differs from Redis: all have the sign of the one that was made last. */
+  /**
+   * JavaScript has one NaN, whereas C has two signs. Differs from Redis: every NaN has the sign of
+   * the most recently created one.
+   */
   isNanPositive: false,
 };
 
-/** No `pcall` catches it: it ends the process that runs the script, as any failure of the engine does. */
+/**
+ * An error that `pcall` cannot catch. It crashes the process that runs the script, like any engine
+ * failure.
+ */
 export class FatalError extends Error {}
 
-/** A real server would go on. */
+/** The error for exceeding a simulator limit, at which a real server would continue. */
 export function beyondLimit(limit: string): FatalError {
   return new FatalError(limitError(limit));
 }
@@ -46,7 +61,10 @@ export function spend(steps: number): void {
     throw tooSlow();
 }
 
-/** Charges steps that a real server takes, and that Lua does not compute here: a command, or a match whose result is known. */
+/**
+ * Charges steps that a real server would take but that are not executed here: a command, or a match
+ * with a known result.
+ */
 export function spendUncomputed(steps: number): void {
   meter.left -= steps;
   meter.uncomputed += steps;
@@ -57,7 +75,10 @@ function tooSlow(): FatalError {
   return beyondLimit('a script spends too long in one call of a library function');
 }
 
-/** Call it before the memory is taken. Garbage counts until the turn is over, hence the slack. */
+/**
+ * Accounts for memory, and must be called before it is allocated. The limit has slack because
+ * garbage counts until the time slice ends.
+ */
 export function allocate(bytes: number): void {
   meter.bytes += bytes;
   if (bytes > MEMORY_BYTES_MAX || meter.bytes > 4 * MEMORY_BYTES_MAX) throw outOfMemory();
@@ -68,19 +89,22 @@ export function outOfMemory(): FatalError {
   return beyondLimit(`a script needs more than ${MEMORY_BYTES_MAX / 1024 / 1024} MB of memory`);
 }
 
-/** About what things take, bytes. */
+/** Approximate sizes in bytes. */
 export const Bytes = { object: 96, item: 16, node: 56, string: 24 } as const;
 
-/** A string that was just made, counted. */
+/** Accounts for a newly created string and returns it. */
 export function counted(text: string): string {
   allocate(Bytes.string + text.length);
   return text;
 }
 
-/** A part of a longer string would keep all of that alive, unseen by the meter. */
+/**
+ * Substrings of longer strings are copied, because they would keep the whole string alive without
+ * the meter counting it.
+ */
 const SHARED_BYTES_MAX = 1024;
 
-/** Part of a string, counted. */
+/** Returns a substring and accounts for its memory. */
 export function partOf(text: string, from: number, to: number): string {
   const part = text.slice(from, to);
   return counted(text.length > SHARED_BYTES_MAX ? ownCopy(part) : part);

@@ -1,16 +1,19 @@
-/** Numbers to text and back, and to whole numbers, as C does it on x86-64. */
+/** Converts numbers to and from text, and to integers, as C does on x86-64. */
 import { cString } from '../../../base/cString.ts';
 import { readPrefix } from '../../keyspace/parseDouble.ts';
 import { meter, spend } from './meter.ts';
 import type { Value } from './values.ts';
 
-/** Steps that printing a number takes, and reading one. */
+/** The cost in steps of printing and of parsing a number. */
 const PRINT_STEPS = 100;
 const READ_STEPS = 20;
-/** Decimals that JavaScript prints at most; they tell an exact half from a number next to it. */
+/**
+ * The most decimals that JavaScript prints, which are enough to distinguish an exact tie from a
+ * nearby number.
+ */
 const DECIMALS_MAX = 100;
 
-/** JavaScript writes these as C does, if they have no more than 14 digits. */
+/** JavaScript formats these numbers as C does, if they have at most 14 digits. */
 const SHORT_FRACTION = /^-?(?!0\.0000)\d+\.\d+$/;
 
 /** `%.14g`, as Lua prints every number. */
@@ -22,12 +25,12 @@ export function numberText(value: number): string {
   return (isNegative(value) ? '-' : '') + printGeneral(Math.abs(value), 14);
 }
 
-/** Whether its sign bit is set. */
+/** Whether a number's sign bit is set. */
 export function isNegative(value: number): boolean {
   return Number.isNaN(value) ? !meter.isNanPositive : value < 0 || Object.is(value, -0);
 }
 
-/** `%.Ne` of a finite number without a sign: its N + 1 digits and its exponent. A tie goes to the even digit. */
+/** The N + 1 digits and the exponent of `%.Ne` for a finite magnitude. Ties round to even. */
 function digitsOf(magnitude: number, decimals: number): [digits: string, exponent: number] {
   let text = magnitude.toExponential(decimals);
   if (magnitude.toExponential(decimals + 1).includes('5e')) {
@@ -43,14 +46,23 @@ function exponentText(exponent: number): string {
   return `e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
 }
 
-/** `%.Ne` without the sign. @param decimals 0 to 99 */
+/**
+ * `%.Ne` without the sign.
+ *
+ * @param decimals 0 to 99
+ */
 export function printExponential(magnitude: number, decimals: number, hasPoint: boolean): string {
   const [digits, exponent] = digitsOf(magnitude, decimals);
   const point = decimals > 0 || hasPoint ? '.' : '';
   return digits.slice(0, 1) + point + digits.slice(1) + exponentText(exponent);
 }
 
-/** `%.Ng` without the sign. @param precision 1 to 99 @param keepsZeros the flag `#` */
+/**
+ * `%.Ng` without the sign.
+ *
+ * @param precision 1 to 99
+ * @param keepsZeros the `#` flag
+ */
 export function printGeneral(magnitude: number, precision: number, keepsZeros = false): string {
   if (!Number.isFinite(magnitude)) return Number.isNaN(magnitude) ? 'nan' : 'inf';
   const [digits, exponent] = digitsOf(magnitude, precision - 1);
@@ -64,7 +76,7 @@ export function printGeneral(magnitude: number, precision: number, keepsZeros = 
 const WHOLE = /^-?\d{1,15}$/;
 const FIRST_WORD = /^[ \t-\r]*([^ \t-\r]+)[ \t-\r]*$/;
 
-/** `strtod`: the number at the beginning of a text, and its length; 0 = there is none. */
+/** `strtod`: the number at the start of a string, and its length (0 if there is none). */
 export function readNumber(text: string): { readonly value: number; readonly length: number } {
   const found = readPrefix(text);
   if (Number.isNaN(found.value)) meter.isNanPositive = !text.startsWith('-');
@@ -81,13 +93,13 @@ export function parseNumber(text: string): number | undefined {
   return length === word.length ? value : undefined;
 }
 
-/** A number, or a string that is one. */
+/** Converts a number or numeric string to a number. */
 export function toNumber(value: Value): number | undefined {
   if (typeof value === 'number') return value;
   return typeof value === 'string' ? parseNumber(value) : undefined;
 }
 
-/** A string, or a number as one. */
+/** Converts a string or number to a string. */
 export function toText(value: Value): string | undefined {
   if (typeof value === 'string') return value;
   return typeof value === 'number' ? numberText(value) : undefined;
@@ -95,18 +107,20 @@ export function toText(value: Value): string | undefined {
 
 const LONG_LIMIT = 2 ** 63;
 
-/** `(long)`: what does not fit becomes the lowest. */
+/** The C cast `(long)`. A value out of range becomes the minimum. */
 export function toLong(value: number): number {
   return Math.abs(value) < LONG_LIMIT ? Math.trunc(value) + 0 : -LONG_LIMIT;
 }
 
-/** `(unsigned long)`. */
+/** The C cast `(unsigned long)`. */
 export function toUnsignedLong(value: number): bigint {
   if (value >= 2 * LONG_LIMIT) return 0n;
   return BigInt.asUintN(64, BigInt(value >= LONG_LIMIT ? value : toLong(value)));
 }
 
-/** The result of an operation on numbers: a NaN that the processor makes is negative. */
+/**
+ * Returns an operation's result and tracks the sign of NaN. A NaN that the CPU creates is negative.
+ */
 export function computed(result: number, a: number, b = 0): number {
   if (Number.isNaN(result) && !Number.isNaN(a) && !Number.isNaN(b)) meter.isNanPositive = false;
   return result;

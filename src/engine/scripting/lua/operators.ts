@@ -1,9 +1,10 @@
 /**
- * Operators for any operands, metamethods included. Each leaves its result in a register of the machine's frame: at once,
- * or when a metamethod returns. `what` names an operand for the message of an error (see `typeError`).
+ * Operators for any operands, including metamethods. Each stores its result in a register of the
+ * current frame, immediately or when a metamethod returns. `what` names an operand for error
+ * messages (see `typeError`).
  *
- * Differs from Redis: strings are ordered by their bytes, as in the locale C; there by the server's locale.
- * Source: Lua 5.1.5, lvm.c.
+ * Differs from Redis: strings are compared bytewise, as in the C locale, whereas Redis uses the
+ * server's locale. Source: Lua 5.1.5, lvm.c.
  */
 import { callNested, enterSteps, leave, metamethod, stepsOf, typeError } from './calls.ts';
 import { pow } from './elementary.ts';
@@ -56,7 +57,7 @@ export function assign(m: Machine, first: Value, key: Value, value: Value, what:
   throw runError('loop in settable');
 }
 
-/** Steps that a power takes. */
+/** The cost of exponentiation in steps. */
 const POWER_STEPS = 12;
 
 export const ARITHMETIC = {
@@ -77,7 +78,7 @@ export const ARITHMETIC = {
 
 export type ArithmeticEvent = keyof typeof ARITHMETIC;
 
-/** By operator. */
+/** The metamethod name for each operator. */
 export const EVENTS: Readonly<Record<string, ArithmeticEvent>> = {
   '+': '__add',
   '-': '__sub',
@@ -90,7 +91,7 @@ export const EVENTS: Readonly<Record<string, ArithmeticEvent>> = {
 /** The names of both operands. */
 export type Names = readonly [string, string];
 
-/** @returns false: neither has such a metamethod */
+/** @returns false if neither operand has the metamethod */
 function callEither(m: Machine, into: number, event: string, a: Value, b: Value): boolean {
   const handler = metamethod(a, event) ?? metamethod(b, event);
   if (handler !== undefined) callNested(m, handler, [a, b], into);
@@ -124,20 +125,22 @@ export function concatenate(m: Machine, into: number, a: Value, b: Value, names:
   }
 }
 
-/** Only userdata could have `__len`. */
+/** The length operator. It ignores `__len`, which only userdata could have. */
 export function measure(value: Value, what: string): number {
   if (value instanceof LuaTable) return lengthOf(value);
   if (typeof value === 'string') return value.length;
   throw typeError(value, 'get length of', what);
 }
 
-/** Registers: the metamethod, its operands, and which truth of its result gives `true`. */
+/**
+ * Registers: the metamethod, its operands, and the truth value of its result that yields `true`.
+ */
 const COMPARISON = stepsOf([
   (r, _frame, m) => callNested(m, r[0], [r[1], r[2]], 0),
   (r, _frame, m) => leave(m, [isTrue(r[0]) === r[3]]),
 ]);
 
-/** @returns false: they do not have the same metamethod */
+/** @returns false if the operands do not have the same metamethod */
 function callShared(
   m: Machine,
   into: number,
@@ -154,7 +157,7 @@ function callShared(
   return true;
 }
 
-/** Strings of the same length are compared byte by byte: so many of them in a step, as a power of two. */
+/** Strings of equal length are compared bytewise. One step covers 2 to this power bytes. */
 const COMPARED_BITS = 8;
 
 /** @param wanted false for `~=` */

@@ -1,11 +1,11 @@
-/** Where in a script something happened, as messages tell it. Source: Lua 5.1.5, lauxlib.c, luaL_where. */
+/** Source positions for error messages. Source: Lua 5.1.5, lauxlib.c, luaL_where. */
 import { cString } from '../../../base/cString.ts';
 import { LuaError, type Frame, type Machine } from './values.ts';
 
 /** LUA_IDSIZE. */
 const NAME_BYTES = 60;
 
-/** A chunk's name in a buffer of so many bytes. Source: lobject.c, luaO_chunkid. */
+/** Formats a chunk's name for a buffer of `bytes` bytes. Source: lobject.c, luaO_chunkid. */
 export function chunkName(given: string, bytes = NAME_BYTES): string {
   const source = cString(given);
   if (source.startsWith('=')) return source.slice(1, bytes);
@@ -17,23 +17,26 @@ export function chunkName(given: string, bytes = NAME_BYTES): string {
   return `[string "${shown}${shown.length < source.length ? '...' : ''}"]`;
 }
 
-/** The line that a frame has reached; -1 in a library. */
+/** A frame's current line, or -1 in a library function. */
 export function lineOf({ proto, pc }: Frame): number {
   return proto.lines[Math.max(0, pc - 1)] ?? -1;
 }
 
-/** `user_script:3: `, or nothing for what is not written in Lua. */
+/** A prefix such as `user_script:3: `, or empty for a frame that is not Lua code. */
 export function positionOf(frame: Frame | null): string {
   if (frame === null || frame.proto.source === null) return '';
   return `${chunkName(frame.proto.source)}:${lineOf(frame)}: `;
 }
 
-/** Who has called the library function that is running. */
+/** The caller of the running library function. */
 export function callerOf({ frame, nativeNesting }: Machine): Frame | null {
   return nativeNesting >= 0 ? frame : frame.caller;
 }
 
-/** Level 1 is the caller of the running library function; null = a tail call, or below the first. */
+/**
+ * The frame at a stack level, where level 1 is the caller of the running library function. Returns
+ * null for a tail call or beyond the first frame.
+ */
 export function frameAt(machine: Machine, level: number): Frame | null {
   let frame = callerOf(machine);
   let left = level - 1;
@@ -41,7 +44,9 @@ export function frameAt(machine: Machine, level: number): Frame | null {
   return left === 0 ? frame : null;
 }
 
-/** A library function's complaint, with the position of its call. Source: lauxlib.c, luaL_error. */
+/**
+ * An error from a library function, with the position of its call. Source: lauxlib.c, luaL_error.
+ */
 export function libraryError(machine: Machine, message: string): LuaError {
   return new LuaError(positionOf(callerOf(machine)) + cString(message));
 }

@@ -1,4 +1,4 @@
-/** Starts a call and lets it run for a turn; errors find the frame that catches them. */
+/** Starts a call, runs it for a time slice, and passes errors to the frame that catches them. */
 import { call, callNested, DEPTH_MAX, NESTING_MAX, stepsOf } from './calls.ts';
 import { meter, spend } from './meter.ts';
 import { callerOf, lineOf, positionOf } from './positions.ts';
@@ -14,7 +14,7 @@ import {
   type Value,
 } from './values.ts';
 
-/** The first step of a thread: register 0 is called with the frame's results. */
+/** The first step of a thread, which calls register 0 with the frame's results. */
 export const callFirst: Instruction = (r, frame, m) => call(m, r[0], frame.results, 0, '');
 
 const MAIN = stepsOf(
@@ -40,7 +40,7 @@ export function startCall(
   return new Machine(thread, globals, registry);
 }
 
-/** Runs until the call is over or the meter has no steps left. */
+/** Runs until the call has finished or the meter has no steps left. */
 export function runTurn(machine: Machine): void {
   while (meter.left > 0 && machine.outcome === null) {
     try {
@@ -60,7 +60,10 @@ function runInstructions(machine: Machine): void {
   }
 }
 
-/** Steps that an error takes: here far more than in C, which keeps a loop of them from slowing the simulation. */
+/**
+ * The cost of an error in steps. It is far higher than in C, so that a loop of errors does not slow
+ * the simulation.
+ */
 const ERROR_STEPS = 300;
 
 /** Register of a catching frame that holds the handler of `xpcall`. */
@@ -73,7 +76,10 @@ function catcherOf(top: Frame): Frame {
   return frame;
 }
 
-/** Chunk and line that Redis's handler of errors tells. Source: redis 7.0.15, eval.c, scriptingInit. */
+/**
+ * The chunk and line that Redis's error handler reports. Source: redis 7.0.15, eval.c,
+ * scriptingInit.
+ */
 export function placeOf(machine: Machine): [source: string, line: number] {
   const isInLua = machine.nativeNesting < 0 && machine.frame.proto.source !== null;
   const frame = (isInLua ? machine.frame : callerOf(machine)) ?? machine.frame;
@@ -93,7 +99,7 @@ function raise(machine: Machine, { value, lacksPosition }: LuaError): void {
   if (isHopeless || !(handler instanceof LuaFunction))
     return unwind(machine, catcher, ['error in error handling']);
   machine.frame = new Frame(HANDLING, [handler, error], frame);
-  // A handler has room even when the error is that there is none.
+  // The handler needs stack space even if the error is a stack overflow.
   machine.frame.depth = Math.min(frame.depth, DEPTH_MAX - NESTING_MAX);
   machine.frame.nesting = frame.nesting + 1;
 }

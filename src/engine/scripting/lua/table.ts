@@ -1,18 +1,19 @@
 /**
- * Tables without their metamethods.
+ * Raw table operations, without metamethods.
  *
- * Keys take the places that they take in Lua: an array part, nodes with main positions, a pointer to free nodes that only
- * moves down. Looking a key up needs none of that, and compares or asks a `Map`.
+ * Keys get the same positions as in Lua: an array part, nodes with main positions, and a free
+ * pointer that only moves down. Lookups do not depend on that layout; they use a linear search or a
+ * `Map`.
  *
- * Differs from Redis: tables and functions as keys are placed by their number, there by their address.
+ * Differs from Redis: table and function keys are hashed by their ID rather than their address.
  * Source: Lua 5.1.5, ltable.c; redis 7.0.15, deps/lua/src/lstring.c.
  */
 import { allocate, Bytes, spend } from './meter.ts';
 import { LuaTable, NONE, runError, type Value } from './values.ts';
 
-/** Up to so many nodes are searched one by one. */
+/** Tables with up to this many nodes are searched linearly. */
 const FEW_NODES = 8;
-/** MAXBITS: the array part ends at 2 to this power. */
+/** MAXBITS: the array part has at most 2 to this power elements. */
 const ARRAY_BITS_MAX = 26;
 
 export function newTable(arraySize = 0, nodes = 0): LuaTable {
@@ -22,7 +23,10 @@ export function newTable(arraySize = 0, nodes = 0): LuaTable {
   return table;
 }
 
-/** A table that was given these values one after the other: its array part has doubled as often as needed. */
+/**
+ * Creates a table as if these values had been appended one by one, doubling its array part as
+ * needed.
+ */
 export function listOf(values: Value[]): LuaTable {
   const table = newTable();
   if (values.length === 0) return table;
@@ -33,7 +37,7 @@ export function listOf(values: Value[]): LuaTable {
   return table;
 }
 
-/** A table that was given these fields in this order. */
+/** Creates a table as if these fields had been set in order. */
 export function recordOf(fields: Readonly<Record<string, Value>>, nodes = 0): LuaTable {
   const table = newTable(0, nodes);
   for (const name in fields) rawSet(table, name, fields[name]);
@@ -50,7 +54,7 @@ export function rawGet(table: LuaTable, key: Value): Value {
   return node < 0 ? undefined : table.values[node];
 }
 
-/** Also nil takes a node, as in Lua. */
+/** Sets a key without metamethods. As in Lua, even a nil value takes a node. */
 export function rawSet(table: LuaTable, key: Value, value: Value): void {
   if (isInArray(table, key)) {
     table.array[key - 1] = value;
@@ -65,7 +69,7 @@ export function rawSet(table: LuaTable, key: Value, value: Value): void {
   }
 }
 
-/** As `rawSet`, for scripts: Redis's own tables refuse it. */
+/** Like `rawSet`, for scripts. It rejects writes to Redis's read-only tables. */
 export function checkedSet(table: LuaTable, key: Value, value: Value): void {
   checkWritable(table);
   rawSet(table, key, value);
@@ -103,7 +107,7 @@ function hashOf(text: string): number {
   return hash;
 }
 
-/** @returns the key's node; -1 = there is no room */
+/** @returns the key's node, or -1 if the table is full */
 function addKey(table: LuaTable, key: Value): number {
   if (key === undefined) throw runError('table index is nil');
   if (Number.isNaN(key)) throw runError('table index is NaN');
@@ -123,7 +127,7 @@ function addKey(table: LuaTable, key: Value): number {
     chain[main] = free;
     return putKey(table, free, key);
   }
-  // The key that is there belongs elsewhere, and gives way.
+  // The colliding key is not in its main position, so it moves to the free node.
   while (chain[before] !== main) before = chain[before] as number;
   chain[before] = free;
   chain[free] = chain[main] as number;
@@ -142,11 +146,14 @@ function ceilLog2(count: number): number {
   return 32 - Math.clz32(count - 1);
 }
 
-/** Makes room for one more key. The array part becomes the largest power of two that is more than half full. */
+/**
+ * Resizes the table for one more key. The array part becomes the largest power of two that is more
+ * than half full.
+ */
 function rehash(table: LuaTable, newKey: Value): void {
   const { array, keys, values } = table;
   if (array.length + keys.length === 0 && newKey !== 1) return resize(table, 0, 1);
-  /** Whole keys by the power of two that they need. */
+  /** Counts of integer keys, by the power of two that they need. */
   const byPower: number[] = [];
   let total = 0;
   const count = (key: Value): void => {
@@ -195,7 +202,7 @@ function filled<T extends Value>(size: number, value: T): T[] {
   return list;
 }
 
-/** The key that follows this one, and its value; null behind the last. */
+/** The key after this one and its value, or null after the last. */
 export function nextEntry(table: LuaTable, key: Value): [Value, Value] | null {
   const { array, keys, values } = table;
   let from = 0;
@@ -213,7 +220,7 @@ export function nextEntry(table: LuaTable, key: Value): [Value, Value] | null {
   return at < end ? [keys[at - array.length], values[at - array.length]] : null;
 }
 
-/** All keys with their values, as `pairs` gives them. */
+/** All keys with their values, in the order of `pairs`. */
 export function entriesOf({ array, keys, values }: LuaTable): [Value, Value][] {
   const entries: [Value, Value][] = [];
   spend(4 * (array.length + keys.length));
@@ -224,7 +231,7 @@ export function entriesOf({ array, keys, values }: LuaTable): [Value, Value][] {
   return entries;
 }
 
-/** `#`: some key with a value behind which comes nil, found by halving. */
+/** The `#` operator: finds a key with a value that is followed by nil, by binary search. */
 export function lengthOf(table: LuaTable): number {
   const { array } = table;
   let low = 0;
@@ -241,7 +248,10 @@ export function lengthOf(table: LuaTable): number {
   return low;
 }
 
-/** Makes a table read-only, with all that it leads to. Source: script_lua.c, luaSetTableProtectionRecursively. */
+/**
+ * Makes a table and all tables reachable from it read-only. Source: script_lua.c,
+ * luaSetTableProtectionRecursively.
+ */
 export function protect(table: LuaTable): LuaTable {
   if (table.isReadonly) return table;
   table.isReadonly = true;

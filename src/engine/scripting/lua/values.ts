@@ -1,37 +1,40 @@
 /**
- * All that a Lua holds: values, calls under way, the machine itself.
+ * The data of a Lua interpreter: values, active calls and the machine itself.
  *
- * The one idea: no call of a script lies on JavaScript's stack. Frames are data like tables, so a script can stop after
- * any instruction, be copied with its world, and go on in either copy. Only code (`Proto`, `Native`) is made of functions;
- * it never changes, and copies share it.
+ * No call of a script is on JavaScript's stack. Frames are data, like tables, so a script can stop
+ * after any instruction, be copied with its world, and continue in either copy. Only code (`Proto`,
+ * `Native`) consists of functions; it is immutable and shared by copies.
  */
 import { allocate, Bytes, meter } from './meter.ts';
 
-/** `undefined` is nil, `null` is `cjson.null`; strings are bytes. */
+/** A Lua value. `undefined` is nil, `null` is `cjson.null`, and strings are binary. */
 export type Value = undefined | null | boolean | number | string | LuaTable | LuaFunction | Thread;
 
-/** No values. Nobody adds to it. */
+/** A shared empty list, which must not be modified. */
 export const NONE: Value[] = [];
 
-/** Laid out as Lua's own (see `table.ts`), for the order of `pairs` and the result of `#` follow from that. */
+/**
+ * A table with Lua's own layout (see `table.ts`), because that determines the order of `pairs` and
+ * the result of `#`.
+ */
 export class LuaTable {
   id = ++meter.ids;
-  /** Values of the keys from 1 on. */
+  /** The array part: the values of the keys 1, 2, … */
   array: Value[] = NONE;
-  /** The nodes of the other keys: a power of two of them, or none. */
+  /** The hash part. Its number of nodes is a power of two, or zero. */
   keys: Value[] = NONE;
   values: Value[] = NONE;
-  /** The node that follows each in its chain; -1 = none. */
+  /** The next node in each node's chain, or -1. */
   chain: number[] = NONE as number[];
-  /** No node from here on is free. */
+  /** All nodes from this index on are in use. */
   free = 0;
-  /** The node of each key, for large tables; made when it is missed. */
+  /** For large tables, a map from key to node that is built on demand. */
   lookup: Map<Value, number> | null = null;
   meta: LuaTable | null = null;
   isReadonly = false;
 }
 
-/** A local variable that a function inside its scope uses. */
+/** Holds a local variable that a nested function captures. */
 export class Cell {
   value: Value;
 
@@ -43,7 +46,7 @@ export class Cell {
 /** One step of a function; `registers` are those of `frame`. */
 export type Instruction = (registers: Value[], frame: Frame, machine: Machine) => void;
 
-/** How a call names its function, for messages. */
+/** The name of the function in a call, for error messages. */
 export interface CallName {
   readonly name: string;
   readonly isMethod: boolean;
@@ -52,20 +55,24 @@ export interface CallName {
 /** The code of a function. */
 export interface Proto {
   readonly code: readonly Instruction[];
-  /** The chunk's name, as `@user_script`; null for the steps of a library function. */
+  /** The chunk's name, such as `@user_script`; null for the steps of a library function. */
   readonly source: string | null;
-  /** By instruction. */
+  /** The source line of each instruction. */
   readonly lines: readonly number[];
   readonly callNames: ReadonlyMap<number, CallName>;
-  /** Registers as a call finds them: parameters first, constants in their places. */
+  /** The initial registers of a call: parameters first, and constants in their positions. */
   readonly registers: readonly Value[];
   readonly parameters: number;
   readonly isVararg: boolean;
-  /** The instruction at which it goes on after an error in what it called; -1 = errors pass. */
+  /** The instruction that handles an error in a callee, or -1 if errors propagate. */
   readonly catchAt: number;
 }
 
-/** A library function. @returns its results; null = it has entered a frame, which will give them */
+/**
+ * A library function.
+ *
+ * @returns its results, or null if it has pushed a frame that will produce them
+ */
 export type Native = (args: Value[], machine: Machine, self: LuaFunction) => Value[] | null;
 
 export class LuaFunction {
@@ -79,10 +86,10 @@ export class LuaFunction {
   }
 }
 
-/** Where results go that are not for one register. */
+/** The destination for a call that keeps all its results rather than one. */
 export const ALL_RESULTS = -1;
 
-/** A call under way. */
+/** An active call. */
 export class Frame {
   proto: Proto;
   registers: Value[];
@@ -91,14 +98,14 @@ export class Frame {
   varargs: Value[] = NONE;
   /** The next instruction. */
   pc = 0;
-  /** The register for the first result of the call that it makes, or `ALL_RESULTS`. */
+  /** The register for the first result of this frame's current call, or `ALL_RESULTS`. */
   into: number = ALL_RESULTS;
   results: Value[] = NONE;
-  /** Frames below it in its thread. */
+  /** Number of frames below this one in its thread. */
   depth = 0;
-  /** Those calls among them that C would have made: by libraries, of metamethods and iterators. */
+  /** How many of those calls would be C calls: from libraries, metamethods and iterators. */
   nesting = 0;
-  /** Frames that it has replaced by tail calls. */
+  /** Number of frames that this one has replaced through tail calls. */
   tailCalls = 0;
 
   constructor(proto: Proto, registers: Value[], caller: Frame | null) {
@@ -110,11 +117,14 @@ export class Frame {
 
 export class Thread {
   id = ++meter.ids;
-  /** Where it goes on; the machine knows that of the one that runs. */
+  /**
+   * The frame at which the thread resumes. For the running thread, the machine has the current
+   * frame.
+   */
   frame: Frame;
   status: 'suspended' | 'running' | 'normal' | 'dead' = 'suspended';
   resumer: Thread | null = null;
-  /** `Frame.nesting` of all that have resumed it, together. */
+  /** The total `Frame.nesting` of all threads that have resumed this one. */
   nesting = 0;
 
   constructor(frame: Frame) {
@@ -122,16 +132,21 @@ export class Thread {
   }
 }
 
-/** One call from outside, from its beginning to its end. */
+/** One top-level call from the host, from start to finish. */
 export class Machine {
   thread: Thread;
   frame: Frame;
   globals: LuaTable;
-  /** What libraries and the host keep from call to call. */
+  /** Values that libraries and the host keep between calls. */
   registry: LuaTable;
-  /** A library function is running, called by `frame`, with this `nesting`; -1 = none is. */
+  /**
+   * The `nesting` of the running library function that `frame` called, or -1 if none is running.
+   */
   nativeNesting = -1;
-  /** `true` and the results; or `false`, the error, and its chunk and line. Null: not over yet. */
+  /**
+   * `true` and the results, or `false`, the error, its chunk and its line. Null while the call is
+   * running.
+   */
   outcome: Value[] | null = null;
 
   constructor(thread: Thread, globals: LuaTable, registry: LuaTable) {
@@ -159,10 +174,13 @@ export function typeName(value: Value): string {
   return value instanceof LuaFunction ? 'function' : 'thread';
 }
 
-/** What `error` throws. No `Error`: nobody needs JavaScript's stack, which is dear. */
+/**
+ * The value that `error` throws. It does not extend `Error`, because capturing a JavaScript stack
+ * is expensive and unnecessary.
+ */
 export class LuaError {
   readonly value: Value;
-  /** The message is still to get the position of the running function, if that is written in Lua. */
+  /** Whether the message still needs the position of the running function, if that is Lua code. */
   readonly lacksPosition: boolean;
 
   constructor(value: Value, lacksPosition = false) {
@@ -171,7 +189,7 @@ export class LuaError {
   }
 }
 
-/** An error of the language itself. Source: Lua 5.1.5, ldebug.c, luaG_runerror. */
+/** A run-time error of the language itself. Source: Lua 5.1.5, ldebug.c, luaG_runerror. */
 export function runError(message: string): LuaError {
   return new LuaError(message, true);
 }

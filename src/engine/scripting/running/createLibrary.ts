@@ -16,9 +16,9 @@ import { inHand, STEP_US } from './inHand.ts';
 import { raisedText } from './luaToReply.ts';
 import { BAD_NAME, NAME } from './registerFunction.ts';
 
-/** LOAD_TIMEOUT_MS. Differs from Redis: it holds for what a master or a file brings, too. */
+/** LOAD_TIMEOUT_MS. Differs from Redis: it also applies to libraries from a master or a file. */
 const TIMEOUT_STEPS = 500_000 / STEP_US;
-/** Steps between two looks at the memory. */
+/** Number of steps between memory checks. */
 const TURN_STEPS = 100_000;
 
 /** The library's name. Source: functions.c, functionExtractLibMetaData. */
@@ -56,7 +56,7 @@ export function createLibrary(
   return fail(`Error registering functions: ${failure}`);
 }
 
-/** @returns what went wrong; null = nothing did */
+/** @returns an error message, or null on success */
 function register(server: ServerState, proto: Proto): string | null {
   const lua = (server.scripting.functionsLua ??= new LuaState());
   lua.enter(TURN_STEPS);

@@ -1,8 +1,8 @@
 /**
- * Finds the script that a command names, and begins it.
+ * Looks up the script that a command refers to, and starts it.
  *
- * Source: redis 7.0.15, eval.c, evalGenericCommand, luaCreateFunction; functions.c, fcallCommandGeneric; script.c,
- * scriptPrepareForRun.
+ * Source: redis 7.0.15, eval.c, evalGenericCommand, luaCreateFunction; functions.c,
+ * fcallCommandGeneric; script.c, scriptPrepareForRun.
  */
 import { cString } from '../../../base/cString.ts';
 import { fail, ok, type Result } from '../../../base/Result.ts';
@@ -36,11 +36,13 @@ import { beginTurns, FIRST_TURN_STEPS, luaOf } from './turns.ts';
 const NO_SCRIPT = error('NOSCRIPT No matching script. Please use EVAL.');
 const SHA_LENGTH = 40;
 
-/** In units of a small command: compiling a byte, and setting a script going. */
+/** Costs relative to a small command: compiling one byte, and starting a script. */
 const COMPILE_COST = 0.03;
 const START_COST = 1;
 
-/** A shebang is left out; its line stays, so that the others keep their numbers. */
+/**
+ * Compiles a script. A shebang is blanked but its line is kept, so that line numbers stay correct.
+ */
 export function compileScript(
   server: ServerState,
   text: string,
@@ -96,7 +98,7 @@ function find({ server, argv }: Call, name: string): Script | LibraryFunction | 
   return refuseKeyCount(argv) ?? scripts.get(word) ?? scripts.get(word.toLowerCase()) ?? NO_SCRIPT;
 }
 
-/** Monitors are shown a script before its commands, as if it were any other command. */
+/** MONITOR shows a script before its commands, like any other command. */
 const SHOWN = commandRow('echo', () => null);
 
 export function runCommand(call: Call, name: string): Reply | NoReply {
@@ -124,11 +126,11 @@ export function runCommand(call: Call, name: string): Reply | NoReply {
   return beginTurns(call, run);
 }
 
-/** Copying this is much quicker than making a client. */
+/** A template client. Copying it is much faster than creating a new one. */
 const NOBODY = createClient(0, -1, 0);
 const BLANK: ScriptClient = { ...NOBODY, caller: NOBODY, keys: [] };
 
-/** Like a client in a transaction, it is not made to wait. */
+/** Creates the script's client, which never blocks, like a client in a transaction. */
 function createScriptClient({ client: caller, argv }: Call): ScriptClient {
   const { id, db, user } = caller;
   const keys = argv.slice(3, 3 + Number(argv[2]));
@@ -137,7 +139,10 @@ function createScriptClient({ client: caller, argv }: Call): ScriptClient {
   return client;
 }
 
-/** The slot of the keys by which the script was sent here: its own, or its transaction's; -1 = there are none. */
+/**
+ * The slot that routed the script to this node, from its own keys or its transaction's; -1 if there
+ * are no keys.
+ */
 function slotOf({ server, client, command }: Call): number {
   for (const { argv } of client.multi?.commands ?? [command]) {
     const spec = commandOf(server, argv);

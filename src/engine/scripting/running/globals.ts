@@ -1,9 +1,11 @@
 /**
- * The sandbox: the global variables of scripts, of functions, and of a library while it is loaded. Nobody can change them,
- * so all servers share them. They are given their values in Redis's order, which decides that of `pairs`.
+ * The sandbox: the globals of scripts, of functions, and of a library while it loads. They are
+ * read-only, so all servers share them. They are assigned in Redis's order, which determines the
+ * order of `pairs`.
  *
- * As Debian builds 7.0.15: without `getfenv`, `setfenv` and `newproxy`.
- * Source: redis 7.0.15, script_lua.c, luaRegisterRedisAPI; eval.c, scriptingInit; function_lua.c, luaEngineInitEngine.
+ * As in Debian's build of 7.0.15, `getfenv`, `setfenv` and `newproxy` are absent. Source: redis
+ * 7.0.15, script_lua.c, luaRegisterRedisAPI; eval.c, scriptingInit; function_lua.c,
+ * luaEngineInitEngine.
  */
 import { assert } from '../../../base/assert.ts';
 import { STRING_META } from '../lua/calls.ts';
@@ -38,13 +40,15 @@ function refuseName(args: Value[], m: Machine): never {
   throw libraryError(m, `Script attempted to access nonexistent global variable '${name}'`);
 }
 
-/** A table that refuses to tell of names that it does not have. */
+/** Builds a read-only table that raises an error for unknown names. */
 function strict(members: Members, table = newTable()): LuaTable {
   addMembers(table, members).meta = addMembers(newTable(), { __index: refuseName });
   return protect(table);
 }
 
-/** For scripts that call Redis's handler of errors themselves; what they leave uncaught is told by `raisedReply`. */
+/**
+ * Redis's error handler, for scripts that call it directly. `raisedReply` formats uncaught errors.
+ */
 function handleError([raised]: Value[], m: Machine): Value[] {
   const table = raised instanceof LuaTable ? raised : recordOf({ err: `ERR ${plainText(raised)}` });
   const [source, line] = placeOf(m);
@@ -53,7 +57,7 @@ function handleError([raised]: Value[], m: Machine): Value[] {
   return [table];
 }
 
-/** Names that Lua registers and Redis refuses are nil here, and have taken a node all the same. */
+/** Names that Lua registers but Redis denies are nil here. They still occupy a node. */
 const BASE_NAMES =
   'assert collectgarbage dofile error gcinfo getfenv getmetatable loadfile load loadstring next pcall print rawequal ' +
   'rawget rawset select setfenv setmetatable tonumber tostring type unpack xpcall _VERSION ipairs pairs newproxy';
@@ -81,14 +85,14 @@ function globalsWith(redis: Members, more: Members): LuaTable {
   return strict(more, table);
 }
 
-/** An empty table before another one. */
+/** An empty, read-only proxy for another table. */
 function facade(behind: LuaTable): LuaTable {
   const table = newTable();
   table.meta = recordOf({ __index: behind });
   return protect(table);
 }
 
-/** KEYS and ARGV are lent to it for each turn of a script. */
+/** The globals of EVAL. KEYS and ARGV are set temporarily for each time slice of a script. */
 export const EVAL_GLOBALS = globalsWith(
   { ...REDIS, ...REDIS_OF_EVAL },
   { __redis__err__handler: handleError, KEYS: false, ARGV: false },

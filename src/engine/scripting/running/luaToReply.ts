@@ -1,4 +1,7 @@
-/** What a script returns or raises, as a reply. Source: redis 7.0.15, script_lua.c, luaReplyToRedisReply, luaCallFunction. */
+/**
+ * Converts a script's result or error to a reply. Source: redis 7.0.15, script_lua.c,
+ * luaReplyToRedisReply, luaCallFunction.
+ */
 import { cString } from '../../../base/cString.ts';
 import { printDouble } from '../../keyspace/doubleText.ts';
 import { asCounted } from '../../server/countError.ts';
@@ -11,21 +14,26 @@ import { entriesOf, rawGet } from '../lua/table.ts';
 import { LuaTable, type Value } from '../lua/values.ts';
 import { IS_COUNTED } from './replyToLua.ts';
 
-/** Tables inside each other that Lua's stack holds while a reply is made of them. */
+/** Maximum depth of nested tables that Lua's stack can hold while a reply is built. */
 const DEPTH_MAX = STACK_MAX - 5;
-/** From here on lists are written one after the other, so that nobody has to recurse into them. */
+/**
+ * From this depth on, arrays are written sequentially, so that no code has to recurse into them.
+ */
 const NESTED_MAX = 64;
-/** Differs from Redis: maps and sets reach the limit of the stack this deep already. */
+/** Differs from Redis: maps and sets already reach the stack limit at this depth. */
 const MAPS_MAX = 200;
 
-/** What each part of a reply takes until it is written. */
+/** Memory used by each part of a reply until it is written. */
 const REPLY_BYTES = 2 * Bytes.object;
 
 const TOO_DEEP = error('ERR reached lua stack limit');
 
 const oneLine = (text: string): string => text.replace(/[\r\n]/g, ' ');
 
-/** @param resp that of the script's own client @param depth tables around it */
+/**
+ * @param resp the protocol version of the script's own client
+ * @param depth the number of enclosing tables
+ */
 export function luaToReply(value: Value, resp: 2 | 3, depth = 0): Reply {
   allocate(REPLY_BYTES);
   if (typeof value === 'string') return counted(value);
@@ -66,7 +74,7 @@ function flatList(first: LuaTable, resp: 2 | 3, firstDepth: number): Reply {
   return { several };
 }
 
-/** What a table stands for by one of its fields; null = it is a list. */
+/** The reply for a table with a special field such as `err` or `ok`, or null if it is an array. */
 function taggedReply(table: LuaTable, resp: 2 | 3, depth: number): Reply {
   if (table.keys.length === 0) return null;
   const [err, ok, double, big, verbatim, map, set] = FIELDS.map((name) => rawGet(table, name));
@@ -92,7 +100,11 @@ function errorIn(table: LuaTable, text: string): ErrorReply {
   return rawGet(table, IS_COUNTED) === true ? asCounted(error(text)) : error(text);
 }
 
-/** The text of what was raised. @throws FatalError for a table without one: a real server crashes on it, too */
+/**
+ * The message of a raised value.
+ *
+ * @throws FatalError for a table without a message, which also crashes a real server
+ */
 export function raisedText(raised: Value): string {
   if (!(raised instanceof LuaTable)) return `ERR ${cString(plainText(raised))}`;
   const text = toText(rawGet(raised, 'err'));
@@ -100,9 +112,13 @@ export function raisedText(raised: Value): string {
   return cString(text);
 }
 
-/** @param name of the script @param outcome see `Machine.outcome` */
+/**
+ * @param name the script's name
+ * @param outcome see `Machine.outcome`
+ */
 export function raisedReply(name: string, [, raised, source, line]: Value[]): ErrorReply {
-  // Redis's handler fails to write the place into it, and tells of that instead.
+  // Redis's handler cannot write the position into a read-only table, and reports that error
+  // instead.
   if (raised instanceof LuaTable && raised.isReadonly) {
     const failure = 'err_handler_def:10: Attempt to modify a readonly table';
     return raisedReply(name, [false, failure, '@err_handler_def', 10]);

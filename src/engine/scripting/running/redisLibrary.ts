@@ -19,12 +19,12 @@ import { denialOf } from './refusals.ts';
 import { errorTable, redisError, replyToLua } from './replyToLua.ts';
 import { scriptCall, Target } from './scriptCall.ts';
 
-/** While a library is loaded nothing can reach the functions that ask for it. */
+/** The current time slice. The functions that need it are not reachable while a library loads. */
 function turn(): Turn {
   return must(inHand.turn, 'a script is running');
 }
 
-/** The words of a command, or the error. */
+/** Converts a call's values to command arguments, or returns an error table. */
 function wordsOf(args: Value[]): string[] | LuaTable {
   if (args.length === 0)
     return errorTable('Please specify at least one argument for this redis lib call');
@@ -57,7 +57,7 @@ function aclCheckCmd(args: Value[]): Value[] {
 }
 
 const LEVELS = ['debug', 'verbose', 'notice', 'warning'] as const;
-/** Differs from Redis: a longer line is cut. */
+/** Differs from Redis: a longer log line is truncated. */
 const LINE_BYTES_MAX = 4096;
 const LOG_STEPS = 2000;
 
@@ -111,7 +111,7 @@ function replying(make: (text: string) => LuaTable): (args: Value[]) => Value[] 
   ];
 }
 
-/** What a library's code may use, too, while it is loaded. */
+/** Members that a library's code may also use while it loads. */
 export const LOG_AND_VERSION: Members = {
   log,
   ...Object.fromEntries(LEVELS.map((name, level) => [`LOG_${name.toUpperCase()}`, level])),
@@ -136,7 +136,7 @@ export const REDIS: Members = {
   acl_check_cmd: aclCheckCmd,
 };
 
-/** Scripts have these, functions do not. */
+/** Members that scripts have but functions do not. */
 export const REDIS_OF_EVAL: Members = {
   breakpoint: () => [false],
   debug: () => NONE,

@@ -1,6 +1,6 @@
 /**
- * Why a script may not begin, or may not send a command. Whether writes are possible at all is asked of the gates that
- * every client's command passes.
+ * Checks whether a script may start or run a command. Whether writes are possible is decided by the
+ * gates that every client's command passes.
  *
  * Source: redis 7.0.15, script.c, scriptPrepareForRun and the functions scriptVerify….
  */
@@ -19,13 +19,13 @@ import { error, type ErrorReply } from '../../server/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import type { ScriptFlags, ScriptRun } from '../ScriptingState.ts';
 
-/** What the gate at this place says. */
+/** Runs the gate at position `at` and returns its error, if any. */
 function askGate(at: number, call: Call, spec: CommandSpec): ErrorReply | null {
   const answer = kit.gates.find((placed) => placed.at === at)?.gate(call, spec) ?? null;
   return answer !== null && 'error' in answer ? answer : null;
 }
 
-/** Stands for any write when a gate is asked. */
+/** A representative write command for querying a gate. */
 const A_WRITE = commandRow('set', () => null);
 
 const NO_CLUSTER = error("ERR Can not run script on cluster, 'no-cluster' flag is set.");
@@ -51,7 +51,7 @@ export function isShortOfMemory({ server, client }: Call): boolean {
   return server.eviction.limitBytes > 0 && server.eviction.wasShort && client.kind !== 'master';
 }
 
-/** @param isReadOnly it came by one of the commands that end in _RO */
+/** @param isReadOnly whether the script was called with one of the _RO commands */
 export function refuseRun(call: Call, flags: ScriptFlags, isReadOnly: boolean): ErrorReply | null {
   const isStale = call.server.isReplica && askGate(GateOrder.masterDown, call, A_WRITE) !== null;
   if (flags === null) return isStale ? Errors.masterDown : null;
@@ -89,7 +89,7 @@ function scriptVerifyAcl(call: Call, spec: CommandSpec): ErrorReply | null {
 
 const READ_ONLY = error('ERR Write commands are not allowed from read-only scripts.');
 
-/** Once a script has written it is not stopped half-way. */
+/** Checks a write from a script. Once a script has written, it is not stopped halfway. */
 function scriptVerifyWrite(call: Call, spec: CommandSpec, run: ScriptRun): ErrorReply | null {
   const isWrite = hasFlag(spec, 'write');
   if (run.isReadOnly && (isWrite || hasFlag(spec, 'may_replicate'))) return READ_ONLY;
@@ -102,7 +102,7 @@ function scriptVerifyWrite(call: Call, spec: CommandSpec, run: ScriptRun): Error
   return refusal ?? (run.isShortOfMemory && hasFlag(spec, 'denyoom') ? OUT_OF_MEMORY : null);
 }
 
-/** By the text with which a client would be refused. */
+/** Descriptions of the attempt, keyed by the error that an ordinary client would get. */
 const ATTEMPTS: Readonly<Record<string, string>> = {
   'CLUSTERDOWN The cluster is down': 'execute a command while the cluster is down',
   'CLUSTERDOWN The cluster is down and only accepts read commands':

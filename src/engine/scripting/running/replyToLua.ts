@@ -1,4 +1,7 @@
-/** A command's reply as a script gets it. Source: redis 7.0.15, script_lua.c, redisProtocolToLuaType. */
+/**
+ * Converts a command's reply to a Lua value. Source: redis 7.0.15, script_lua.c,
+ * redisProtocolToLuaType.
+ */
 import { cString } from '../../../base/cString.ts';
 import type { Reply } from '../../server/Reply.ts';
 import { counted } from '../lua/meter.ts';
@@ -6,18 +9,21 @@ import { readNumber } from '../lua/numbers.ts';
 import { listOf, newTable, rawSet, recordOf } from '../lua/table.ts';
 import { LuaError, type LuaTable, type Value } from '../lua/values.ts';
 
-/** `{ err = … }`; a text that begins with `-CODE ` keeps that code, any other gets `ERR`. Source: luaPushErrorBuff. */
+/**
+ * Builds `{ err = … }`. A message that begins with `-CODE ` keeps that code, and any other gets
+ * `ERR`. Source: luaPushErrorBuff.
+ */
 export function errorTable(given: string): LuaTable {
   const [, code = 'ERR', message = ''] = /^(?:-(?:([^ ]*) )?)?([^]*)$/.exec(cString(given)) ?? [];
   return recordOf({ err: `${code} ${message.replace(/^[\r\n]+|(?<![\r\n])[\r\n]+$/g, '')}` });
 }
 
-/** To be thrown by a function of the library `redis`. */
+/** An error for a function of the `redis` library to throw. */
 export function redisError(text: string): LuaError {
   return new LuaError(errorTable(text));
 }
 
-/** Field of an error that the server has counted already. */
+/** The field that marks an error as already counted in the server's statistics. */
 export const IS_COUNTED = 'ignore_error_stats_update';
 
 type Tagged = Exclude<Reply, string | number | null | readonly Reply[]>;

@@ -1,4 +1,4 @@
-/** One command of a script. Source: redis 7.0.15, script.c, scriptCall. */
+/** Runs one command from a script. Source: redis 7.0.15, script.c, scriptCall. */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import type { ScriptRecord, ScriptStep } from '../../../protocol/ScriptView.ts';
 import { shownWordsAt } from '../../commands/monitoring/shownWords.ts';
@@ -22,7 +22,7 @@ const WRONG_ARITY = error('ERR Wrong number of args calling Redis command from s
 /** Bits of `ScriptRun.targets`. */
 export const Target = { none: 0, file: 1, replicas: 2, all: 3 } as const;
 
-/** A script's command is not parsed, and its reply not sent: it costs this much of a client's. */
+/** The cost of a script's command relative to a client's. It needs no parsing and no reply. */
 const COMMAND_SHARE = 0.6;
 
 export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
@@ -32,7 +32,7 @@ export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
   const reply = execute(turn, argv);
   const outcome = server.dirty > dirty ? 'wrote' : isError(reply) ? 'failed' : 'read';
   noteStep(server, run.record, argv, outcome);
-  // The server has been charged; but the turn is that much nearer to its end.
+  // The server has already been charged, but the command also counts against the time slice.
   spendUncomputed(Math.max(COMMAND_SHARE, server.cpuUs - cpuUs) / STEP_US);
   turn.charged = meter.left;
   return reply;
@@ -72,7 +72,7 @@ function callFor(call: Call, spec: CommandSpec, targets: number): ReturnType<typ
   return keepEffectFor(only, call, () => callCommand(call, spec));
 }
 
-/** As much of a run as people are shown. */
+/** Limits on how much of a run is recorded for display. */
 const STEPS_MAX = 24;
 const WORDS_MAX = 12;
 const WORD_BYTES_MAX = 64;

@@ -1,9 +1,11 @@
 /**
- * A script runs in turns. Nearly every one ends within its first, and is a command like any other.
+ * Runs a script in time slices (turns). Nearly every script finishes in its first, like any other
+ * command.
  *
- * One that does not keeps its process to itself: no socket is read, no cron runs, no heartbeat leaves. Its client counts as
- * blocked, its effects wait with it, and events of its own bring the next turns, so that the rest of the world goes on
- * and can be copied at any moment. After busy-reply-threshold sockets are served between turns, the cron still is not.
+ * A longer script blocks its process: no socket is read, no cron runs, and no heartbeat is sent.
+ * Its client counts as blocked and its effects are held back. Later slices run in separate events,
+ * so that the rest of the world continues and can be copied at any time. After
+ * busy-reply-threshold, sockets are served between slices, but the cron still does not run.
  *
  * Source: redis 7.0.15, script.c, scriptInterrupt; script_lua.c, luaMaskCountHook.
  */
@@ -35,16 +37,24 @@ import { EVAL_GLOBALS } from './globals.ts';
 import { chargeSteps, inHand, STEP_US } from './inHand.ts';
 import { luaToReply, raisedReply } from './luaToReply.ts';
 
-/** Steps after which Redis first looks at the clock. */
+/** Number of steps after which Redis first checks the clock. */
 export const FIRST_TURN_STEPS = 100_000;
-/** A host looks at its own clock every few hundred events, so no event stands for more work than this. */
+/**
+ * The host checks its own clock every few hundred events, so one event must not do more work than
+ * this.
+ */
 const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
-/** A script from a master or a file cannot be interrupted. Differs from Redis: after so many turns it ends the server. */
+/**
+ * A script from a master or a file cannot be interrupted. Differs from Redis: after this many
+ * slices it crashes the server.
+ */
 const UNINTERRUPTED_TURNS_MAX = 20_000;
-/** For each of `writtenBytes` and `addedBytes`. Differs from Redis: there is no such limit. */
+/**
+ * The limit for each of `writtenBytes` and `addedBytes`. Differs from Redis: it has no such limit.
+ */
 const WRITTEN_MB_MAX = 256;
-/** Runs that are kept for people to look at. */
+/** Number of recent runs that are kept for display. */
 const RECENT_MAX = 8;
 
 export function luaOf({ scripting }: ServerState, { record }: ScriptRun): LuaState {
@@ -52,7 +62,7 @@ export function luaOf({ scripting }: ServerState, { record }: ScriptRun): LuaSta
   return (scripting.functionsLua ??= new LuaState());
 }
 
-/** The meter counts for the script's Lua already. */
+/** Runs a script's first time slice. The meter must already be set to its Lua state. */
 export function beginTurns({ world, server, client }: Call, run: ScriptRun): Reply | NoReply {
   const { recent } = server.scripting;
   server.scripting.runs++;
@@ -62,7 +72,7 @@ export function beginTurns({ world, server, client }: Call, run: ScriptRun): Rep
     if (turns === UNINTERRUPTED_TURNS_MAX) throw beyondLimit('a script does not end');
     reply = takeLaterTurn(world, server, run);
   }
-  // Its commands were recorded one by one; the script itself is no effect.
+  // The script's commands were recorded individually, so the script itself is not propagated.
   preventPropagation();
   if (reply !== undefined) return reply;
   server.scripting.running = run;
@@ -72,7 +82,10 @@ export function beginTurns({ world, server, client }: Call, run: ScriptRun): Rep
   return NO_REPLY;
 }
 
-/** Even on a machine whose work is free these take time, or an endless loop would never be slow. */
+/**
+ * Later slices take time even on a zero-cost machine profile. Otherwise an endless loop would never
+ * become slow.
+ */
 function takeLaterTurn(
   world: World,
   server: ServerState,
@@ -82,7 +95,7 @@ function takeLaterTurn(
   return takeTurn(world, server, run, STEP_US);
 }
 
-/** @returns undefined: it is not over; no reply: the server is */
+/** @returns undefined if the script has not finished, or `NO_REPLY` if the server has exited */
 function takeTurn(
   world: World,
   server: ServerState,
@@ -110,7 +123,7 @@ function takeTurn(
     return reply;
   } catch (thrown) {
     if (world.servers[server.process] === server) throw thrown;
-    // One of its commands has ended the server: what it has written reaches nobody.
+    // One of the script's commands made the server exit, so its writes are not propagated.
     swapEffects(null);
     return NO_REPLY;
   } finally {
@@ -124,7 +137,9 @@ function lendArguments({ registry }: Machine, isLent: boolean): void {
   rawSet(EVAL_GLOBALS, 'ARGV', isLent && rawGet(registry, 'ARGV'));
 }
 
-/** Redis raises this at every line from then on, so no `pcall` holds it. */
+/**
+ * Kills the script. Redis raises this error on every subsequent line, so `pcall` cannot catch it.
+ */
 function kill(world: World, server: ServerState, machine: Machine): void {
   log(world, server, 'warning', 'Lua script killed by user with SCRIPT KILL.');
   machine.outcome = [false, 'Script killed by user with SCRIPT KILL...', ...placeOf(machine)];
@@ -135,7 +150,7 @@ function replyOf({ outcome }: Machine, { client, record }: ScriptRun): Reply {
   return raisedReply(record.name, outcome ?? []);
 }
 
-/** Characters of an error that people are shown. */
+/** Maximum length of an error that is recorded for display. */
 const ERROR_BYTES_MAX = 300;
 
 function finish(server: ServerState, run: ScriptRun, reply: Reply): void {
@@ -188,7 +203,9 @@ function scriptInterrupt(world: World, server: ServerState, run: ScriptRun): voi
   processEventsWhileBlocked(world, server, (socket) => mustWait(world, server, run, socket));
 }
 
-/** The script's own client is not read meanwhile, nor is our master. */
+/**
+ * Whether a socket must wait. The script's own client and our master are not read while it runs.
+ */
 function mustWait({ net }: World, server: ServerState, run: ScriptRun, socket: number): boolean {
   const role = net.words[socket * SOCKET_WORDS + Word.role];
   if (role === SocketRole.masterLink) return true;
@@ -196,7 +213,7 @@ function mustWait({ net }: World, server: ServerState, run: ScriptRun, socket: n
   return client?.socket === socket && (client.kind === 'master' || client === run.client.caller);
 }
 
-/** What follows every command, for a script that has taken more than one turn. */
+/** Runs the usual post-command steps for a script that took more than one time slice. */
 function answer(world: World, server: ServerState, run: ScriptRun, scriptReply: Reply): void {
   const { command, commandName: name, transaction } = run;
   const { argv } = command;

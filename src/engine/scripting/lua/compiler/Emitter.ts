@@ -1,4 +1,7 @@
-/** Gathers the instructions of one function and hands out its registers. Constants have registers, too. */
+/**
+ * Collects the instructions of one function and allocates its registers. Constants have registers
+ * too.
+ */
 import type { CallName, Instruction, Proto, Value } from '../values.ts';
 import type { Label } from './instructions.ts';
 import type { FunctionBody, Variable } from './syntax.ts';
@@ -6,19 +9,19 @@ import type { FunctionBody, Variable } from './syntax.ts';
 export class Emitter {
   /** The register of each local variable. */
   readonly homes = new Map<Variable, number>();
-  /** Where `break` goes, innermost last. */
+  /** The targets of `break`, innermost last. */
   readonly exits: Label[] = [];
   readonly body: FunctionBody;
-  /** Compiles a function inside this one. */
+  /** Compiles a nested function. */
   readonly compile: (body: FunctionBody) => Proto;
-  /** Of the instructions that follow. */
+  /** The source line of the next instructions. */
   line = 1;
   private readonly code: Instruction[] = [];
   private readonly lines: number[] = [];
   private readonly callNames = new Map<number, CallName>();
   private readonly registers: Value[] = [];
   private readonly constants = new Map<Value, number>();
-  /** Registers for variables and passing values, as a stack of which `used` are taken. */
+  /** Registers for variables and temporaries, as a stack whose first `used` entries are in use. */
   private readonly stack: number[] = [];
   private used = 0;
 
@@ -33,30 +36,30 @@ export class Emitter {
     this.lines.push(line);
   }
 
-  /** The next instruction calls a function of this name. */
+  /** Records the name of the function that the next instruction calls. */
   nameCall(name: CallName): void {
     this.callNames.set(this.code.length, name);
   }
 
-  /** The label means the next instruction. */
+  /** Binds a label to the next instruction. */
   place(label: Label = { pc: 0 }): Label {
     label.pc = this.code.length;
     return label;
   }
 
-  /** As in Lua, of 0 and -0 the one that comes first stands for both. */
+  /** The register of a constant. As in Lua, whichever of 0 and -0 comes first is used for both. */
   constant(value: Value): number {
     const register = this.constants.get(value) ?? this.registers.push(value) - 1;
     this.constants.set(value, register);
     return register;
   }
 
-  /** A register that is free until the `within` around it ends. */
+  /** Allocates a register, which is released when the enclosing `within` ends. */
   take(): number {
     return (this.stack[this.used++] ??= this.registers.push(undefined) - 1);
   }
 
-  /** Frees the registers that were taken after this one. */
+  /** Frees the registers that were allocated after this one. */
   freeAbove(register: number): void {
     this.used = this.stack.lastIndexOf(register, this.used - 1) + 1;
   }

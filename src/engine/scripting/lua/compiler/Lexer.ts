@@ -1,13 +1,16 @@
-/** Cuts a chunk into tokens, one ahead, and words the errors of its syntax. Source: Lua 5.1.5, llex.c. */
+/**
+ * Splits a chunk into tokens with one token of lookahead, and formats syntax errors. Source: Lua
+ * 5.1.5, llex.c.
+ */
 import { cString } from '../../../../base/cString.ts';
 import { parseNumber } from '../numbers.ts';
 import { chunkName } from '../positions.ts';
 import { LuaError } from '../values.ts';
 
 export interface Token {
-  /** `<name>`, `<string>`, `<number>`, `<eof>`, or the keyword or sign itself. */
+  /** `<name>`, `<string>`, `<number>`, `<eof>`, or the keyword or symbol itself. */
   readonly kind: string;
-  /** As messages quote it. */
+  /** The token's text as error messages quote it. */
   readonly text: string;
   readonly value?: string | number;
 }
@@ -40,12 +43,12 @@ const LONG_TEXT = /[^[\]\n\r]+|[^]/y;
 const SHORT_TEXT = /[^"'\\\n\r]+|["']/y;
 const DIGITS = /\d{1,3}/y;
 
-/** MAXSRC: room for the chunk's name in these messages. */
+/** MAXSRC: the maximum length of the chunk's name in error messages. */
 const NAME_BYTES = 80;
 
 export class Lexer {
   token: Token = END;
-  /** The line that reading has reached, and that of the last token that was taken. */
+  /** The current line, and the line of the last consumed token. */
   line = 1;
   lastLine = 1;
   private ahead: Token | null = null;
@@ -59,7 +62,7 @@ export class Lexer {
     this.next();
   }
 
-  /** Takes the present token. */
+  /** Consumes the current token. */
   next(): Token {
     const taken = this.token;
     this.lastLine = this.line;
@@ -72,7 +75,7 @@ export class Lexer {
     return (this.ahead ??= this.read());
   }
 
-  /** Takes the present token if it is of this kind. */
+  /** Consumes the current token if it is of this kind. */
   accept(kind: string): boolean {
     if (this.token.kind !== kind) return false;
     this.next();
@@ -90,7 +93,7 @@ export class Lexer {
     this.expect(kind);
   }
 
-  /** @param near null = nothing is quoted */
+  /** @param near the text to quote, or null for none */
   error(message: string, near: string | null = this.token.text): LuaError {
     const place = `${chunkName(this.source, NAME_BYTES)}:${this.line}`;
     const isQuoted = near !== null && near !== 'char(0)';

@@ -1,4 +1,7 @@
-/** The names that the function being parsed can see, within Lua's limits. Source: Lua 5.1.5, lparser.c. */
+/**
+ * The names visible to the function being parsed, with Lua's limits on them. Source: Lua 5.1.5,
+ * lparser.c.
+ */
 import type { LuaError } from '../values.ts';
 import type { Lexer } from './Lexer.ts';
 import type { Place, Variable } from './syntax.ts';
@@ -8,12 +11,12 @@ const LOCALS_MAX = 200;
 const UPVALUES_MAX = 60;
 
 export class Scope {
-  /** Visible now, innermost last. */
+  /** The visible local variables, innermost last. */
   readonly locals: Variable[] = [];
   readonly upvalues: Variable[] = [];
   isVararg = false;
   usesVararg = false;
-  /** Loops around the present statement. */
+  /** Number of loops around the current statement. */
   loops = 0;
   private readonly lexer: Lexer;
   private readonly outer: Scope | null;
@@ -25,14 +28,18 @@ export class Scope {
     this.line = line;
   }
 
-  /** A variable that is not visible yet. @param pending others of the same statement */
+  /**
+   * Creates a variable that is not visible yet.
+   *
+   * @param pending the number of other such variables in the same statement
+   */
   create(name: string, pending = 0): Variable {
     if (this.locals.length + pending >= LOCALS_MAX)
       throw this.tooMany(LOCALS_MAX, 'local variables');
     return { name, isCaptured: false };
   }
 
-  /** A variable that is visible at once. */
+  /** Creates a variable that is visible immediately. */
   declare(name: string): Variable {
     const variable = this.create(name);
     this.locals.push(variable);

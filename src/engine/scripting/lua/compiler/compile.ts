@@ -1,4 +1,4 @@
-/** Statements and functions as instructions. */
+/** Compiles statements and functions to instructions. */
 import { unreachable } from '../../../../base/assert.ts';
 import { allocate } from '../meter.ts';
 import { ALL_RESULTS, type Instruction, type Proto } from '../values.ts';
@@ -18,10 +18,13 @@ import { parseChunk } from './parseChunk.ts';
 import { isOpen, type Assignment, type Block, type Branch, type Expression } from './syntax.ts';
 import type { ForLoop, FunctionBody, Place, Statement, Variable } from './syntax.ts';
 
-/** What the code of a chunk takes for each byte of its text, bytes. */
+/** Memory of a chunk's compiled code for each byte of source, in bytes. */
 const CODE_BYTES = 16;
 
-/** @param source the chunk's name, as `@user_script` @throws LuaError with the message of the first mistake */
+/**
+ * @param source the chunk's name, such as `@user_script`
+ * @throws LuaError for the first syntax error
+ */
 export function compile(text: string, source: string): Proto {
   allocate(text.length * CODE_BYTES);
   return compileFunction(parseChunk(text, source), source);
@@ -42,7 +45,7 @@ function compileFunction(body: FunctionBody, source: string): Proto {
   return out.finish(source);
 }
 
-/** Variables begin their lives in the registers that hold their first values. */
+/** Binds new variables to the registers that hold their initial values. */
 function settle(out: Emitter, variables: readonly Variable[], registers: readonly number[]): void {
   for (const [at, variable] of variables.entries()) {
     const register = registers[at] as number;
@@ -64,7 +67,7 @@ function compileBlock(out: Emitter, block: Block, beforeItsEnd?: () => void): vo
   });
 }
 
-/** Exactly `count` new registers with these values: nil for those that lack, and the rest dropped. */
+/** Evaluates values into exactly `count` new registers, padding with nil or dropping the excess. */
 function adjusted(out: Emitter, values: readonly Expression[], count: number): number[] {
   const last = values.at(-1);
   const spreads = last !== undefined && isOpen(last) && values.length < count;
@@ -117,13 +120,20 @@ function compileAssignment(out: Emitter, { places, values, line }: Assignment): 
   for (const store of stores.toReversed()) out.emit(store(registers.pop() as number), line);
 }
 
-/** Whether only its last instruction writes its result, so that it may go straight to a variable that it reads. */
+/**
+ * Whether only an expression's last instruction writes its result, so that it can target a variable
+ * that it also reads.
+ */
 function writesLast(value: Expression): boolean {
   if (value.kind !== 'binary') return value.kind !== 'table' && value.kind !== 'parentheses';
   return value.left.kind !== 'binary' && value.operator !== 'and' && value.operator !== 'or';
 }
 
-/** Works out table and key, if the place has them. @returns what makes the instruction that stores a register there */
+/**
+ * Evaluates the table and key of an assignment target, if it has them.
+ *
+ * @returns a function that builds the instruction to store a register there
+ */
 function prepareStore(
   out: Emitter,
   place: Place,

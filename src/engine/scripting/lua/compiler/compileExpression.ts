@@ -1,4 +1,4 @@
-/** Expressions as instructions. */
+/** Compiles expressions to instructions. */
 import { unreachable } from '../../../../base/assert.ts';
 import { EVENTS, type Names } from '../operators.ts';
 import { ALL_RESULTS, type Instruction } from '../values.ts';
@@ -9,14 +9,17 @@ import type { Label, List } from './instructions.ts';
 import { isOpen, type Binary, type Call, type Expression, type Field } from './syntax.ts';
 import type { FunctionBody, Variable } from './syntax.ts';
 
-/** LFIELDS_PER_FLUSH: items of a constructor that are stored together. */
+/** LFIELDS_PER_FLUSH: the number of a table constructor's items that are stored at once. */
 const ITEMS_AT_ONCE = 50;
 
 export function homeOf(out: Emitter, variable: Variable): number {
   return out.homes.get(variable) as number;
 }
 
-/** A register that holds its value: its own if it has one. */
+/**
+ * Returns a register with the expression's value. A constant or local variable uses its own
+ * register.
+ */
 export function operand(out: Emitter, expression: Expression): number {
   if (expression.kind === 'constant') return out.constant(expression.value);
   if (expression.kind === 'local' && !expression.variable.isCaptured)
@@ -24,7 +27,7 @@ export function operand(out: Emitter, expression: Expression): number {
   return copied(out, expression);
 }
 
-/** A new register with its value. */
+/** Evaluates an expression into a new register. */
 export function copied(out: Emitter, expression: Expression): number {
   const register = out.take();
   compileInto(out, register, expression);
@@ -40,7 +43,7 @@ export function compileList(out: Emitter, expressions: readonly Expression[]): L
   return { registers, isOpen: true };
 }
 
-/** @param to a register that the expression does not read; for a call or `...` also `ALL_RESULTS` */
+/** @param to a register that the expression does not read, or `ALL_RESULTS` for a call or `...` */
 export function compileInto(out: Emitter, to: number, expression: Expression): void {
   out.within(() => compileValue(out, to, expression));
 }
@@ -83,14 +86,14 @@ function unary(to: number, operator: string, from: number, what: string): Instru
   return make.arithmetic(to, '__unm', [from, from], [what, what]);
 }
 
-/** A field of, or a call of, what stands before it. */
+/** A field access or call that applies to the preceding expression. */
 type Suffix = Extract<Expression, { kind: 'index' | 'call' }>;
 
 function prefixOf(suffix: Suffix): Expression {
   return suffix.kind === 'index' ? suffix.object : suffix.callee;
 }
 
-/** `a.b.c(d):e()` leans to the left as far as it is long, so it is walked in a loop. */
+/** A chain such as `a.b.c(d):e()` nests to the left without limit, so it is compiled in a loop. */
 function compileSuffixes(out: Emitter, to: number, last: Suffix): void {
   const chain = [{ suffix: last, into: to }];
   let first = prefixOf(last);
@@ -111,7 +114,7 @@ function compileSuffixes(out: Emitter, to: number, last: Suffix): void {
   }
 }
 
-/** `a + b + c + …` leans to the left as far as it is long, so it is walked in a loop. */
+/** A chain such as `a + b + c + …` nests to the left without limit, so it is compiled in a loop. */
 function compileChain(out: Emitter, to: number, last: Binary): void {
   const chain = [last];
   for (let link = last.left; link.kind === 'binary'; link = link.left) chain.push(link);
@@ -144,7 +147,7 @@ function binary(to: number, operator: string, a: number, b: number, names: Names
   return make.equality(to, a, b, operator === '==');
 }
 
-/** @param first the register that holds its callee, or the object of its method */
+/** @param first the register that holds the callee, or the object of a method call */
 export function compileCall(
   out: Emitter,
   { callee, method, args, line }: Call,
@@ -169,7 +172,10 @@ function compileClosure(out: Emitter, to: number, body: FunctionBody): void {
   out.emit(make.makeFunction(to, out.compile(body), cells));
 }
 
-/** A constructor's sizes are kept with four significant bits, rounded up. Source: lobject.c, luaO_int2fb. */
+/**
+ * Rounds a constructor's size up to four significant bits, as Lua stores it. Source: lobject.c,
+ * luaO_int2fb.
+ */
 function roundedSize(size: number): number {
   let [digits, shift] = [size, 0];
   for (; digits >= 16; shift++) digits = (digits + 1) >> 1;

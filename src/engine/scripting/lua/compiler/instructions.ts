@@ -1,6 +1,7 @@
 /**
- * The instructions: each function here makes one, for given registers. `to` is the register of the result. They do the
- * usual case themselves and leave the rest to `operators.ts`.
+ * Instruction factories. Each function builds one instruction for the given registers, and `to` is
+ * the result register. Instructions handle the common case inline and leave the rest to
+ * `operators.ts`.
  */
 import { call, callNested, leave } from '../calls.ts';
 import { allocate, Bytes, meter } from '../meter.ts';
@@ -32,12 +33,14 @@ import {
   type Value,
 } from '../values.ts';
 
-/** The place that a jump goes to; known when the function is complete. */
+/** A jump target, which is resolved by the time the function is complete. */
 export interface Label {
   pc: number;
 }
 
-/** Values in registers, and perhaps behind them all results of the instruction before. */
+/**
+ * A list of values in registers, optionally followed by all results of the previous instruction.
+ */
 export interface List {
   readonly registers: readonly number[];
   readonly isOpen: boolean;
@@ -102,7 +105,7 @@ export function makeTable(to: number, items: number, fields: number): Instructio
   return (r) => (r[to] = newTable(items, fields));
 }
 
-/** Items of a constructor, behind the first `before`. */
+/** Stores a constructor's list items after the first `before` items. */
 export function fillTable(register: number, before: number, list: List): Instruction {
   return (r, frame) => {
     const table = r[register] as LuaTable;
@@ -121,7 +124,10 @@ export function makeArg(to: number): Instruction {
   };
 }
 
-/** @param cells for each upvalue the register of its cell, or the complement of its number among the frame's own */
+/**
+ * @param cells for each upvalue, the register of its cell or the bitwise complement of its index in
+ *   the frame's upvalues
+ */
 export function makeFunction(to: number, proto: Proto, cells: readonly number[]): Instruction {
   return (r, { upvalues }) => {
     const captured = cells.map((at) => (at < 0 ? (upvalues[~at] as Cell) : cellIn(r, at)));
@@ -179,16 +185,16 @@ export function jumpIf(register: number, truth: boolean, label: Label): Instruct
   };
 }
 
-/** Steps that `spin` takes at once. */
+/** Number of steps that `spin` consumes at once. */
 const SPIN_STEPS = 250_000;
 
-/** `while true do end`: its time passes without the work. */
+/** Implements `while true do end` by charging its time without doing the work. */
 export const spin: Instruction = (_r, frame) => {
   frame.pc--;
   meter.left -= SPIN_STEPS;
 };
 
-/** Steps that a call takes beside its instruction. */
+/** Extra steps that a call costs on top of its instruction. */
 const CALL_STEPS = 4;
 
 /** @param to a register, or `ALL_RESULTS` */
@@ -200,7 +206,10 @@ export function invoke(to: number, callee: number, args: List, what: string): In
   };
 }
 
-/** A function in Lua takes the caller's place; any other is called as usual, and a return follows. */
+/**
+ * A tail call. A Lua function replaces the caller's frame; any other is called normally, and a
+ * return follows.
+ */
 export function invokeLast(callee: number, args: List, what: string): Instruction {
   const usual = invoke(ALL_RESULTS, callee, args, what);
   return (r, frame, m) => {
@@ -233,7 +242,7 @@ export function spread(registers: readonly number[]): Instruction {
   };
 }
 
-/** The three registers that a `for` has for itself. */
+/** The three control registers of a `for` loop. */
 export type Controls = readonly [number, number, number];
 
 export function beginCount(controls: Controls, test: Label): Instruction {

@@ -1,7 +1,10 @@
-/** The names by which errors tell of operands. Source: Lua 5.1.5, ldebug.c, getobjname; lcode.c, luaK_goiftrue. */
+/**
+ * Finds the names that error messages use for operands. Source: Lua 5.1.5, ldebug.c, getobjname;
+ * lcode.c, luaK_goiftrue.
+ */
 import type { Binary, Expression } from './syntax.ts';
 
-/** Whether Lua's compiler sees that it always has this truth. */
+/** Whether Lua's compiler can see that an expression always has this truth value. */
 function isSurely(truth: boolean, whole: Expression): boolean {
   let e = whole;
   // A chain of `and` and `or` may have any length; all other nesting is limited by the parser.
@@ -15,7 +18,7 @@ function isSurely(truth: boolean, whole: Expression): boolean {
   return e.kind === 'unary' && e.operator === 'not' && isSurely(!truth, e.operand);
 }
 
-/** As `true and x`: nothing is left of it but its right side. */
+/** Whether an expression reduces to its right operand, like `true and x`. */
 function isItsRight({ operator, left }: Binary): boolean {
   return (operator === 'and' || operator === 'or') && isSurely(operator === 'and', left);
 }
@@ -30,7 +33,10 @@ export function nameOf(expression: Expression): [kind: string, name: string] | n
   return ['field', key.kind === 'constant' && typeof key.value === 'string' ? key.value : '?'];
 }
 
-/** As errors name it: `local 'x'`, or not at all. */
+/**
+ * Describes an expression for an error message, such as `local 'x'`. Returns empty if it has no
+ * name.
+ */
 export function describe(expression: Expression): string {
   const found = nameOf(expression);
   return found === null ? '' : `${found[0]} '${found[1]}'`;

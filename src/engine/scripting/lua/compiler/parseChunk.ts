@@ -1,4 +1,4 @@
-/** The grammar of statements. Source: Lua 5.1.5, lparser.c. */
+/** Parses statements. Source: Lua 5.1.5, lparser.c. */
 import { NESTING_MAX } from '../calls.ts';
 import { Lexer } from './Lexer.ts';
 import {
@@ -16,10 +16,10 @@ import { Scope } from './Scope.ts';
 import type { Block, Branch, Expression, FunctionBody, Place, Statement } from './syntax.ts';
 
 const BLOCK_ENDS: ReadonlySet<string> = new Set(['else', 'elseif', 'end', 'until', '<eof>']);
-/** Variables that a `for` has for itself; they count against the limit. */
+/** The hidden control variables of a `for` loop, which count towards the limit on locals. */
 const HIDDEN = ['(for index)', '(for limit)', '(for step)'];
 
-/** @throws LuaError with the message of the first mistake */
+/** @throws LuaError for the first syntax error */
 export function parseChunk(text: string, source: string): FunctionBody {
   const lexer = new Lexer(text, source);
   const scope = new Scope(lexer, null, 0);
@@ -185,7 +185,7 @@ function asPlace({ lexer }: Parser, expression: Expression): Place {
   return expression as Place;
 }
 
-/** By the keyword that begins them; each is called behind it, with its line. */
+/** Statement parsers by keyword. Each is called after the keyword, with its line. */
 const STATEMENTS = new Map<string, (parser: Parser, line: number) => Statement | Statement[]>([
   ['if', ifStatement],
   ['while', whileStatement],

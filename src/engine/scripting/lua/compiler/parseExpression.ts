@@ -1,4 +1,4 @@
-/** The grammar of expressions. Source: Lua 5.1.5, lparser.c. */
+/** Parses expressions. Source: Lua 5.1.5, lparser.c. */
 import { NESTING_MAX } from '../calls.ts';
 import { ARITHMETIC, EVENTS } from '../operators.ts';
 import type { Lexer } from './Lexer.ts';
@@ -8,13 +8,13 @@ import type { Block, Call, Expression, Field, FunctionBody, Variable } from './s
 export interface Parser {
   readonly lexer: Lexer;
   scope: Scope;
-  /** Blocks and expressions that are open, and the call that compiles them. */
+  /** Nesting depth: the open blocks and expressions, plus the call that compiles them. */
   levels: number;
-  /** Statements up to the end of their block. */
+  /** Parses statements up to the end of their block. */
   readonly statements: (parser: Parser) => Block;
 }
 
-/** How strongly each operator binds to its left and to its right. */
+/** The left and right precedence of each binary operator. */
 const PRIORITIES = new Map<string, readonly [number, number]>([
   ['or', [1, 1]],
   ['and', [2, 2]],
@@ -46,7 +46,7 @@ export function parseExpressions(parser: Parser): Expression[] {
   return list;
 }
 
-/** @param limit it ends at an operator that binds no more strongly */
+/** @param limit parsing stops at an operator whose precedence is not higher than this */
 export function parseExpression(parser: Parser, limit = 0): Expression {
   const { lexer } = parser;
   enterLevel(parser);
@@ -73,7 +73,7 @@ function numberIn(e: Expression): number | undefined {
   return e.kind === 'constant' && typeof e.value === 'number' ? e.value : undefined;
 }
 
-/** Arithmetic on two numbers is done at once. Source: lcode.c, constfolding. */
+/** Folds arithmetic on two numeric constants. Source: lcode.c, constfolding. */
 function folded(operator: string, left: Expression, right: Expression): Expression | null {
   const [event, a, b] = [EVENTS[operator], numberIn(left), numberIn(right)];
   if (event === undefined || a === undefined || b === undefined) return null;
@@ -108,7 +108,7 @@ export function parseVariable(parser: Parser): Expression {
   return parser.scope.resolve(parseName(parser), parser.lexer.lastLine);
 }
 
-/** `.name`, behind the dot. */
+/** Parses the name after the dot in `.name`. */
 export function parseField(parser: Parser, object: Expression): Expression {
   const key = { kind: 'constant', value: parseName(parser) } as const;
   return { kind: 'index', object, key, line: parser.lexer.lastLine };
@@ -124,7 +124,7 @@ function prefix(parser: Parser): Expression {
   return { kind: 'parentheses', inner };
 }
 
-/** A name or parentheses, with the fields and calls that follow. */
+/** Parses a name or parenthesized expression with its following fields and calls. */
 export function parseSuffixed(parser: Parser): Expression {
   const { lexer } = parser;
   for (let object = prefix(parser); ;) {
@@ -179,7 +179,7 @@ function fieldKey(parser: Parser): Expression | null {
   return isNamed ? { kind: 'constant', value: parseName(parser) } : null;
 }
 
-/** From the parameters to `end`. */
+/** Parses a function from its parameters to `end`. */
 export function parseFunction(parser: Parser, isMethod: boolean, line: number): Expression {
   const { lexer, scope: outer } = parser;
   const scope = (parser.scope = new Scope(lexer, outer, line));

@@ -1,24 +1,27 @@
-/** A chunk as a tree, its names resolved. A `line` is the one that an error of that operation tells. */
+/**
+ * The syntax tree of a chunk, with resolved names. A node's `line` is the one that its errors
+ * report.
+ */
 
 export interface Variable {
   readonly name: string;
-  /** A function inside its scope uses it: it lives in a cell. */
+  /** Whether a nested function uses the variable, in which case it is stored in a cell. */
   isCaptured: boolean;
 }
 
 export interface FunctionBody {
   readonly parameters: readonly Variable[];
   readonly isVararg: boolean;
-  /** Lua 5.0's table `arg` of a function with `...`; it is nil where the function uses `...` itself. */
+  /** The Lua 5.0 `arg` table of a vararg function. It is nil if the function uses `...` itself. */
   readonly arg: { readonly variable: Variable; readonly isFilled: boolean } | null;
-  /** Variables of the functions around it that it uses. */
+  /** The variables of enclosing functions that this function uses. */
   readonly upvalues: readonly Variable[];
   readonly block: Block;
 }
 
 export interface Call {
   readonly kind: 'call';
-  /** With a method, the object. */
+  /** The called expression or, for a method call, the object. */
   readonly callee: Expression;
   readonly method: string | null;
   readonly args: readonly Expression[];
@@ -34,7 +37,7 @@ export interface Binary {
 }
 
 export interface Field {
-  /** Null for an item of the list. */
+  /** The field's key, or null for a list item. */
   readonly key: Expression | null;
   readonly value: Expression;
   readonly line: number;
@@ -103,7 +106,7 @@ export type Statement =
 
 export type Block = readonly Statement[];
 
-/** Whether it may give any number of values. */
+/** Whether an expression can produce any number of values. */
 export function isOpen(expression: Expression | undefined): boolean {
   return expression?.kind === 'call' || expression?.kind === 'vararg';
 }

@@ -1,8 +1,10 @@
 /**
- * Lua's patterns, by backtracking on a stack of its own. Places count from 0; -1 = no match.
+ * Matches Lua patterns by backtracking with an explicit stack. Positions count from 0, and -1 means
+ * no match.
  *
- * Lua tries a failed repetition again from each later place of the same run, which takes quadratic time for a pattern
- * such as `(.-)%s*$`. Here these tries are charged to the script, but not made. Source: Lua 5.1.5, lstrlib.c.
+ * Lua retries a failed repetition from each later position of the same run, which takes quadratic
+ * time for a pattern such as `(.-)%s*$`. Here those retries are charged to the script but not
+ * executed. Source: Lua 5.1.5, lstrlib.c.
  */
 import { cString } from '../../../../base/cString.ts';
 import { meter, partOf, spend, spendUncomputed } from '../meter.ts';
@@ -11,12 +13,15 @@ import type { Machine, Value } from '../values.ts';
 
 /** LUA_MAXCAPTURES. */
 const CAPTURES_MAX = 32;
-/** Lengths of captures that have none. */
+/** Special length values for unfinished captures and position captures. */
 const UNFINISHED = -1;
 const POSITION = -2;
-/** Differs from Redis: a real server has no limit on open choices, and crashes when its C stack is full. */
+/**
+ * Differs from Redis: a real server has no limit on open choices, and crashes when its C stack is
+ * full.
+ */
 const CHOICES_MAX = 200_000;
-/** A shorter run is cheap to try again. */
+/** Failed runs are cached only from this length on, because shorter ones are cheap to retry. */
 const LONG_RUN = 256;
 
 interface Capture {
@@ -24,34 +29,36 @@ interface Capture {
   length: number;
 }
 
-/** A repeated item, and the rest of the pattern behind it. */
+/** A repeated pattern item, followed by the rest of the pattern. */
 interface Repetition {
   readonly kind: 'longest' | 'shortest';
   readonly item: number;
   readonly end: number;
-  /** The first place at which the rest may begin, the last that is known, and the one that is being tried. */
+  /**
+   * The first position at which the rest may start, the last known one, and the one being tried.
+   */
   readonly from: number;
   last: number;
   at: number;
-  /** `meter.left` when it began. */
+  /** The value of `meter.left` when the repetition began. */
   readonly stepsLeft: number;
 }
 
-/** What is tried next, or undone, when the rest of the pattern fails. */
+/** A backtracking entry: what to try next, or to undo, when the rest of the pattern fails. */
 type Choice =
   | Repetition
   | { readonly kind: 'optional'; readonly at: number; readonly next: number }
   | { readonly kind: 'opened' }
   | { readonly kind: 'closed'; readonly capture: Capture };
 
-/** Places from which a repetition is known to fail, and the average cost of trying one. */
+/** Positions from which a repetition is known to fail, and the average cost of trying one. */
 interface FailedRun {
   readonly from: number;
   readonly last: number;
   readonly stepsEach: number;
 }
 
-/** For each letter behind `%`, which bytes it stands for in the locale C. */
+/** The bytes that each `%` class letter matches in the C locale. */
 const CLASSES = new Map(
   Object.entries({
     a: /[A-Za-z]/,
@@ -78,7 +85,7 @@ function isInClass(byte: number, letter: string): boolean {
 }
 
 export class Matcher {
-  /** Of the latest match. */
+  /** The bounds of the latest match. */
   start = 0;
   end = -1;
   private readonly m: Machine;
@@ -86,10 +93,10 @@ export class Matcher {
   private readonly pattern: string;
   private readonly captures: Capture[] = [];
   private readonly choices: Choice[] = [];
-  /** By the place of the repeated item. */
+  /** Known failed runs, by the repeated item's position in the pattern. */
   private failedRuns: Map<number, FailedRun> | null = null;
   private hasBackReference: boolean | null = null;
-  /** Where text and pattern go on. */
+  /** The current positions in the text and in the pattern. */
   private at = 0;
   private item = 0;
 
@@ -99,7 +106,11 @@ export class Matcher {
     this.pattern = cString(pattern);
   }
 
-  /** Looks for the first match from here on. @param heedsAnchor a leading `^` ties it to `from` */
+  /**
+   * Searches for the first match at or after `from`.
+   *
+   * @param heedsAnchor whether a leading `^` anchors the match at `from`
+   */
   search(from: number, heedsAnchor: boolean): boolean {
     const isAnchored = heedsAnchor && this.pattern.startsWith('^');
     for (this.start = from; this.start <= this.text.length; this.start++) {
@@ -114,7 +125,7 @@ export class Matcher {
     return partOf(this.text, this.start, this.end);
   }
 
-  /** The whole match stands for the first capture of a pattern without any. */
+  /** Returns a capture. In a pattern without captures, the whole match is the first one. */
   capture(number: number): Value {
     const capture = this.captures[number];
     if (capture === undefined && number === 0) return this.whole;
@@ -168,7 +179,11 @@ export class Matcher {
     this.item = isOptional ? end + 1 : end;
   }
 
-  /** Goes on at the latest choice that has an alternative left. @returns false = none has */
+  /**
+   * Resumes at the latest choice that has an alternative left.
+   *
+   * @returns false if there is none
+   */
   private backtrack(): boolean {
     const { choices } = this;
     for (let choice; (choice = choices.at(-1)) !== undefined; choices.pop()) {
@@ -185,7 +200,11 @@ export class Matcher {
     return false;
   }
 
-  /** `%b`, `%f` and `%1`. @returns where text and pattern go on */
+  /**
+   * Matches `%b`, `%f` and `%1`.
+   *
+   * @returns the next positions in the text and the pattern
+   */
   private special(at: number, letter: number): [at: number, item: number] {
     const { pattern, text, m } = this;
     if (pattern[letter] === 'b') return [this.balanced(at, letter + 1), letter + 3];
@@ -270,7 +289,11 @@ export class Matcher {
     this.item = end + 1;
   }
 
-  /** Takes one byte less, or one more. @returns false = all lengths have been tried */
+  /**
+   * Retries a repetition with one byte fewer or more.
+   *
+   * @returns false if all lengths have been tried
+   */
   private repeatOtherwise(repetition: Repetition): boolean {
     const { kind, item, end, from, at } = repetition;
     if (kind === 'longest' ? at === from : !this.fits(at, item, end)) return false;
@@ -279,7 +302,10 @@ export class Matcher {
     return true;
   }
 
-  /** With a back reference in the pattern, the same place may match after other captures. */
+  /**
+   * Caches a failed run, unless the pattern has a back reference, with which the same position may
+   * match after other captures.
+   */
   private noteFailed({ item, from, last, stepsLeft }: Repetition): void {
     if (last - from < LONG_RUN || (this.hasBackReference ??= /%\d/.test(this.pattern))) return;
     const stepsEach = (stepsLeft - meter.left) / (last - from + 1);

@@ -1,4 +1,7 @@
-/** Arguments of library functions, counted from 1 as their messages do. Source: Lua 5.1.5, lauxlib.c. */
+/**
+ * Reads the arguments of library functions, which are numbered from 1 as in error messages. Source:
+ * Lua 5.1.5, lauxlib.c.
+ */
 import { cString } from '../../../../base/cString.ts';
 import { toLong, toNumber, toText } from '../numbers.ts';
 import { callerOf, libraryError } from '../positions.ts';
@@ -6,7 +9,9 @@ import { newTable, rawSet } from '../table.ts';
 import { LuaFunction, LuaTable, typeName } from '../values.ts';
 import type { LuaError, Machine, Native, Value } from '../values.ts';
 
-/** LUAI_MAXCSTACK: values that one library function can hold, its arguments included. */
+/**
+ * LUAI_MAXCSTACK: the number of values that one library function can hold, including its arguments.
+ */
 export const STACK_MAX = 8000;
 
 export function argumentError(m: Machine, at: number, problem: string): LuaError {
@@ -26,7 +31,7 @@ export function anyAt(m: Machine, args: Value[], at: number): Value {
   return args[at - 1];
 }
 
-/** @param absent what nil stands for; left out: nil is refused */
+/** @param absent the default for nil; if omitted, nil is an error */
 export function textAt(m: Machine, args: Value[], at: number, absent?: string): string {
   const value = args[at - 1];
   return (value === undefined ? absent : toText(value)) ?? wrongType(m, args, at, 'string');
@@ -37,12 +42,12 @@ export function numberAt(m: Machine, args: Value[], at: number, absent?: number)
   return (value === undefined ? absent : toNumber(value)) ?? wrongType(m, args, at, 'number');
 }
 
-/** As a `long`. */
+/** Reads an argument as a C `long`. */
 export function longAt(m: Machine, args: Value[], at: number, absent?: number): number {
   return toLong(numberAt(m, args, at, absent));
 }
 
-/** As an `int`: the lower 32 bits of that. */
+/** Reads an argument as a C `int`, which is the lower 32 bits of the `long`. */
 export function intAt(m: Machine, args: Value[], at: number, absent?: number): number {
   return longAt(m, args, at, absent) | 0;
 }
@@ -57,7 +62,7 @@ export function functionAt(m: Machine, args: Value[], at: number): LuaFunction {
   return value instanceof LuaFunction ? value : wrongType(m, args, at, 'function');
 }
 
-/** @returns the place of the word among the options */
+/** @returns the index of the argument in `options` */
 export function optionAt(
   m: Machine,
   args: Value[],
@@ -72,14 +77,14 @@ export function optionAt(
 
 export type Members = Readonly<Record<string, Native | Value>>;
 
-/** Adds members in this order, which decides that of `pairs`. */
+/** Adds members in the given order, which determines the order of `pairs`. */
 export function addMembers(table: LuaTable, members: Members): LuaTable {
   for (const [name, member] of Object.entries(members))
     rawSet(table, name, typeof member === 'function' ? new LuaFunction(member) : member);
   return table;
 }
 
-/** A table with room for just these functions. Source: lauxlib.c, luaL_register. */
+/** Creates a table sized for exactly these functions. Source: lauxlib.c, luaL_register. */
 export function library(functions: Members): LuaTable {
   return addMembers(newTable(0, Object.keys(functions).length), functions);
 }

@@ -1,4 +1,7 @@
-/** The basic functions, but for those that call back (`protectedCalls.ts`, `load.ts`). Source: Lua 5.1.5, lbaselib.c. */
+/**
+ * Lua's basic functions, except those that call back into Lua (`protectedCalls.ts`, `load.ts`).
+ * Source: Lua 5.1.5, lbaselib.c.
+ */
 import { cString } from '../../../../base/cString.ts';
 import { callNested, enterSteps, leave, metamethod, metatableOf, stepsOf } from '../calls.ts';
 import { meter, spend } from '../meter.ts';
@@ -9,7 +12,10 @@ import { isTrue, LuaError, LuaFunction, LuaTable, NONE, typeName } from '../valu
 import type { Machine, Native, Value } from '../values.ts';
 import { anyAt, argumentError, intAt, optionAt, STACK_MAX, tableAt, textAt } from './arguments.ts';
 
-/** Where objects seem to lie in memory. Differs from Redis: addresses are made up from their numbers. */
+/**
+ * The base of the addresses that are printed for objects. Differs from Redis: addresses are derived
+ * from object IDs.
+ */
 const FIRST_ADDRESS = 0x5600_0000_0000;
 
 /** `tostring` without `__tostring`. */
@@ -105,7 +111,7 @@ function unpack(args: Value[], m: Machine): Value[] {
   return values;
 }
 
-/** What an empty Lua of Redis holds, kilobytes. */
+/** Memory used by an empty Lua state in Redis, in kilobytes. */
 const OWN_KILOBYTES = 32;
 const kilobytes = (): number => OWN_KILOBYTES + meter.bytes / 1024;
 
@@ -119,7 +125,10 @@ const COLLECTOR_ANSWERS: Readonly<Record<string, () => Value>> = {
   setstepmul: () => 200,
 };
 
-/** Differs from Redis: JavaScript collects the garbage, so orders do nothing, and weak tables keep their entries. */
+/**
+ * Differs from Redis: JavaScript collects the garbage, so the options have no effect and weak
+ * tables keep their entries.
+ */
 function collectgarbage(args: Value[], m: Machine): Value[] {
   const order = optionAt(m, args, 1, Object.keys(COLLECTOR_ANSWERS), 'collect');
   intAt(m, args, 2, 0);

@@ -1,8 +1,8 @@
-/** Numbers as bytes, the highest first, for `struct` and `cmsgpack`. */
+/** Big-endian encoding of numbers, for `struct` and `cmsgpack`. */
 import { meter } from '../meter.ts';
 import { isNegative } from '../numbers.ts';
 
-/** The lowest bytes of a whole number. */
+/** Encodes the lowest `size` bytes of an integer. */
 export function wholeBytes(value: bigint, size: number): string {
   let bytes = '';
   for (let at = size - 1; at >= 0; at--)
@@ -10,7 +10,7 @@ export function wholeBytes(value: bigint, size: number): string {
   return bytes;
 }
 
-/** Of more than 8 bytes the last 8 count. */
+/** Decodes an integer. Only the last 8 bytes are used. */
 export function readWhole(bytes: string, isSigned: boolean): number {
   const last = bytes.slice(-8);
   let value = 0n;
@@ -24,7 +24,7 @@ const view = new DataView(new ArrayBuffer(8));
 export function floatBytes(value: number, size: number): string {
   if (size === 4) view.setFloat32(0, value);
   else view.setFloat64(0, value);
-  // Which NaN an engine writes is its own choice.
+  // JavaScript engines may write any NaN bit pattern, so set it explicitly.
   if (Number.isNaN(value)) {
     view.setUint32(0, (size === 4 ? 0x7fc0_0000 : 0x7ff8_0000) | (Number(isNegative(value)) << 31));
     view.setUint32(4, 0);

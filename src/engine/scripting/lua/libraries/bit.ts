@@ -2,7 +2,7 @@
 import type { Machine, Native, Value } from '../values.ts';
 import { library, numberAt } from './arguments.ts';
 
-/** Added to a number, it leaves the nearest whole one in the lowest bits of the sum. */
+/** Adding this to a number leaves the nearest integer in the lowest bits of the sum. */
 const ROUNDER = 2 ** 52 + 2 ** 51;
 const sum = new DataView(new ArrayBuffer(8));
 

@@ -1,6 +1,6 @@
 /**
- * The library `cjson`, and its settings. Those of the library itself last as long as their Lua, in its registry; each
- * `cjson.new()` has its own.
+ * The `cjson` library and its settings. The library's own settings are stored in the registry and
+ * last as long as the Lua state. Each `cjson.new()` has its own.
  *
  * Source: redis 7.0.15, deps/lua/src/lua_cjson.c.
  */
@@ -33,7 +33,10 @@ type Settings = typeof DEFAULTS;
 const INT_MAX = 2 ** 31 - 1;
 const OFF_ON = ['off', 'on'];
 
-/** A setting: whole numbers within bounds, or words of which the first two are also `false` and `true`. */
+/**
+ * A setting: either an integer within bounds, or a keyword, of which the first two also match
+ * `false` and `true`.
+ */
 type Setting =
   | { readonly name: keyof Settings; readonly least: number; readonly most: number }
   | { readonly name: keyof Settings; readonly words: readonly string[] };
@@ -59,7 +62,9 @@ function readSetting(setting: Setting, args: Value[], at: number, m: Machine): n
   throw argumentError(m, 1, `expected integer between ${least} and ${most}`);
 }
 
-/** A function that sets those for which it is given a value, and tells all. */
+/**
+ * Builds a function that changes the settings for which it gets a value, and returns all of them.
+ */
 function configuring(...settings: readonly Setting[]): JsonFunction {
   return (args, m, changed) => {
     if (args.length > settings.length)
@@ -102,7 +107,7 @@ const FUNCTIONS: Readonly<Record<string, JsonFunction>> = {
   new: () => [instance([new Cell(newTable())])],
 };
 
-/** @param upvalues its own settings, if it has any */
+/** @param upvalues the instance's own settings, if it has any */
 function instance(upvalues: Cell[]): LuaTable {
   const table = newTable();
   for (const [name, run] of Object.entries(FUNCTIONS)) {

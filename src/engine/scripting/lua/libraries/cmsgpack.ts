@@ -11,7 +11,10 @@ import { runNested, type Nested } from './runNested.ts';
 const NESTING_MAX = 16;
 const VALUE_STEPS = 10;
 
-/** First bytes. Those of a family follow each other, each with twice as many bytes behind it. */
+/**
+ * MessagePack type markers. The markers of one family are consecutive, and each doubles the size of
+ * the following value.
+ */
 const Mark = {
   smallMap: 0x80,
   smallArray: 0x90,
@@ -31,7 +34,11 @@ const Mark = {
 
 const byte = String.fromCharCode;
 
-/** The shortest of a family that holds the number. @param firstSize bytes behind its first mark */
+/**
+ * Encodes a number with the shortest marker of a family that can hold it.
+ *
+ * @param firstSize the value size of the family's first marker
+ */
 function marked(firstMark: number, firstSize: number, value: number): string {
   let [mark, size] = [firstMark, firstSize];
   const fits = (): boolean => (value < 0 ? -value <= 2 ** (8 * size - 1) : value < 2 ** (8 * size));
@@ -93,7 +100,7 @@ class Unpacker {
     this.at = at;
   }
 
-  /** @param held values that Lua's stack would hold by now */
+  /** @param held the number of values that Lua's stack would hold by now */
   value(held: number): Value {
     const mark = this.mark(held);
     return isTableMark(mark) ? runNested(this.table(mark, held)) : this.scalar(mark);
@@ -165,7 +172,10 @@ class Unpacker {
   }
 }
 
-/** With neither a limit nor an offset: all values. Otherwise the offset of the rest comes first; -1 = there is none. */
+/**
+ * Without a limit or offset, returns all values. Otherwise the first result is the offset of the
+ * remaining bytes, or -1 if there are none.
+ */
 function unpack(args: Value[], m: Machine, limit: number, offset: number): Value[] {
   const bytes = textAt(m, args, 1);
   const { length } = bytes;

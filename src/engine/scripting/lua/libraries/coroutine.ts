@@ -1,4 +1,7 @@
-/** Coroutines: each has frames of its own, and the machine changes between them. Source: Lua 5.1.5, lbaselib.c. */
+/**
+ * Coroutines. Each has its own frames, and the machine switches between them. Source: Lua 5.1.5,
+ * lbaselib.c.
+ */
 import { deliver, enterSteps, leave, NESTING_MAX, stepsOf } from '../calls.ts';
 import { allocate, Bytes } from '../meter.ts';
 import { toText } from '../numbers.ts';
@@ -8,7 +11,7 @@ import { Cell, Frame, LuaError, LuaFunction, newFunction, runError, Thread } fro
 import type { Machine, Native, Proto, Value } from '../values.ts';
 import { argumentError, library } from './arguments.ts';
 
-/** The running coroutine stops, and who resumed it gets these results. */
+/** Stops the running coroutine and passes these results to its resumer. */
 function handBack(m: Machine, status: 'suspended' | 'dead', results: Value[]): null {
   const { thread } = m;
   thread.frame = m.frame;
@@ -40,7 +43,7 @@ const UNWRAPPING = stepsOf([
   },
 ]);
 
-/** @param after takes the coroutine's answer: whether all is well, and its values */
+/** @param after receives the coroutine's result: a success flag and its values */
 function resume(m: Machine, thread: Thread, args: Value[], after: Proto): null {
   enterSteps(m, after, []);
   const nesting = m.thread.nesting + m.frame.nesting + 1;

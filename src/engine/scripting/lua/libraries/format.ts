@@ -16,7 +16,7 @@ interface Conversion {
 
 const CONVERSION = /%%|%([-+ #0]*)(\d{0,2})(?:\.(\d{0,2}))?([^]?)/g;
 const FLAGS_MAX = 5;
-/** A string this long is taken as it is, zero bytes included. */
+/** A string of at least this length is copied unchanged, including zero bytes. */
 const LONG_TEXT = 100;
 const CONVERSION_STEPS = 40;
 

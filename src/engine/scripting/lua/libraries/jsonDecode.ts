@@ -10,11 +10,11 @@ import { runNested, type Nested } from './runNested.ts';
 
 export interface DecodeSettings {
   readonly decodeDepth: number;
-  /** 1: numbers may be all that C reads. */
+  /** 1 to accept every number format that C parses. */
   readonly decodesInvalid: number;
 }
 
-/** Tokens by the names that messages give them; a faulty one is named by its fault. */
+/** Token names as error messages print them. An invalid token is named by its error. */
 const SIGNS: Readonly<Record<string, string>> = {
   '{': 'T_OBJ_BEGIN',
   '}': 'T_OBJ_END',
@@ -39,7 +39,7 @@ const UNICODE =
 const NUMBER = /[-+.\w]+/y;
 const NOT_JSON = /^(?:\+|-?(?:0[x\d]|inf|nan))/i;
 const TOKEN_STEPS = 8;
-/** Free places that each table needs on Lua's stack. Source: json_decode_descend. */
+/** Free Lua stack slots that each table needs. Source: json_decode_descend. */
 const LIST_SLOTS = 2;
 const OBJECT_SLOTS = 3;
 
@@ -54,7 +54,7 @@ export class JsonDecoder {
   private readonly text: string;
   private readonly settings: DecodeSettings;
   private at = 0;
-  /** The latest token: its name, where it begins or is faulty, and its value. */
+  /** The latest token: its name, its start or error position, and its value. */
   private token = '';
   private tokenAt = 0;
   private scalar: Value = undefined;
@@ -83,7 +83,10 @@ export class JsonDecoder {
     return SCALARS.has(this.token);
   }
 
-  /** @param depth 1 for the outermost table @param held values on Lua's stack before this table */
+  /**
+   * @param depth 1 for the outermost table
+   * @param held the number of values on Lua's stack before this table
+   */
   private table(depth: number, held: number): Nested<Value> {
     const isList = this.token === 'T_ARR_BEGIN';
     if (!isList && this.token !== 'T_OBJ_BEGIN') throw this.unexpected('value');

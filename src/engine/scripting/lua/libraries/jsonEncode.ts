@@ -8,18 +8,18 @@ import { STACK_MAX } from './arguments.ts';
 import { runNested, type Nested } from './runNested.ts';
 
 export interface EncodeSettings {
-  /** Whether a list with too many holes is written as an object; and what is too many. */
+  /** Whether an excessively sparse array is encoded as an object, and the thresholds for that. */
   readonly convertsSparse: number;
   readonly sparseRatio: number;
   readonly sparseSafe: number;
   readonly encodeDepth: number;
   readonly precision: number;
-  /** NaN and infinities: 0 are refused, 1 are written, 2 become null. */
+  /** How NaN and infinities are encoded: 0 rejects them, 1 writes them, and 2 writes null. */
   readonly encodesInvalid: number;
 }
 
 const VALUE_STEPS = 10;
-/** Free places that each table needs on Lua's stack. Source: json_check_encode_depth. */
+/** Free Lua stack slots that each table needs. Source: json_check_encode_depth. */
 const TABLE_SLOTS = 3;
 const ESCAPED = /[^ !#-.0-[\]-~\x80-\xff]/g;
 
@@ -69,7 +69,10 @@ export class JsonEncoder {
     return (isNegative(value) ? '-' : '') + printGeneral(Math.abs(value), precision);
   }
 
-  /** @param depth 1 for the outermost table @param held values on Lua's stack, this table included */
+  /**
+   * @param depth 1 for the outermost table
+   * @param held the number of values on Lua's stack, including this table
+   */
   private *table(table: LuaTable, depth: number, held: number): Nested<string> {
     spend(VALUE_STEPS);
     if (depth > this.settings.encodeDepth || held + TABLE_SLOTS > STACK_MAX)
@@ -98,13 +101,13 @@ export class JsonEncoder {
     throw this.refusal(key, 'table key must be a number or string');
   }
 
-  /** 0 = it is written as an object. */
+  /** A table's length as an array, or 0 if it is encoded as an object. */
   private listLength(entries: readonly [Value, Value][]): number {
     const { convertsSparse, sparseRatio, sparseSafe } = this.settings;
     let last = 0;
     for (const [key] of entries) {
       if (typeof key !== 'number' || Math.floor(key) !== key || key < 1) return 0;
-      // As an `int`: a key beyond its range makes it negative.
+      // The length is a C `int`, so a key beyond its range makes it negative.
       if (key > last) last = key < 2 ** 31 ? key : -1;
     }
     if (sparseRatio === 0 || last <= entries.length * sparseRatio || last <= sparseSafe)

@@ -1,4 +1,7 @@
-/** Chunks that a script compiles itself. Redis reads every chunk as text, so bytecode is a mistake of syntax. */
+/**
+ * Chunks that a script compiles itself. Redis reads every chunk as text, so bytecode is a syntax
+ * error.
+ */
 import { callNested, enterSteps, leave, stepsOf } from '../calls.ts';
 import { compile } from '../compiler/compile.ts';
 import { counted, spend } from '../meter.ts';
@@ -7,7 +10,7 @@ import { libraryError } from '../positions.ts';
 import { LuaError, newFunction, type Machine, type Value } from '../values.ts';
 import { functionAt, textAt } from './arguments.ts';
 
-/** Steps that compiling takes, beside those for each byte. */
+/** The fixed cost of compiling in steps, in addition to the cost for each byte. */
 const COMPILE_STEPS = 500;
 
 function loaded(text: string, source: string): Value[] {
@@ -38,7 +41,7 @@ const READING = stepsOf([
   },
 ]);
 
-/** Differs from Redis: an error of the reader is raised, not returned. */
+/** Differs from Redis: an error in the reader is raised instead of returned. */
 export function load(args: Value[], m: Machine): null {
   const source = textAt(m, args, 2, '=(load)');
   return enterSteps(m, READING, [undefined, functionAt(m, args, 1), source, '']);

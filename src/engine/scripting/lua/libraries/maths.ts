@@ -1,4 +1,7 @@
-/** The library `math`; Redis brings its own random numbers. Source: Lua 5.1.5, lmathlib.c. */
+/**
+ * The `math` library, except for random numbers, which Redis replaces. Source: Lua 5.1.5,
+ * lmathlib.c.
+ */
 import { cosine, sine, sineFrom } from '../../../commands/geo/trigonometry.ts';
 import * as exact from '../elementary.ts';
 import { meter, spend } from '../meter.ts';
@@ -7,7 +10,7 @@ import { ARITHMETIC } from '../operators.ts';
 import { LuaFunction, type LuaTable, type Native } from '../values.ts';
 import { addMembers, intAt, library, numberAt } from './arguments.ts';
 
-/** Steps that a function takes which sums a series. */
+/** The cost in steps of a function that sums a series. */
 const SERIES_STEPS = 12;
 const RADIANS_PER_DEGREE = Math.PI / 180;
 
@@ -19,7 +22,7 @@ function unary(compute: (x: number) => number, steps = SERIES_STEPS): Native {
   };
 }
 
-/** glibc answers these with a NaN of its own, which is positive. */
+/** For these functions glibc returns its own NaN, which is positive. */
 function withPositiveNan(native: Native): Native {
   return (args, m, self) => {
     const results = native(args, m, self);
@@ -30,7 +33,7 @@ function withPositiveNan(native: Native): Native {
 
 function binary(compute: (x: number, y: number) => number): Native {
   return (args, m) => {
-    // C works out the last argument first, and so complains of it first.
+    // C evaluates the last argument first, so its error is reported first.
     const [y, x] = [numberAt(m, args, 2), numberAt(m, args, 1)];
     spend(SERIES_STEPS);
     return [computed(compute(x, y), x, y)];

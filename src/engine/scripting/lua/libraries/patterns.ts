@@ -10,7 +10,7 @@ import type { Frame, Machine, Native, Value } from '../values.ts';
 import { argumentError, intAt, longAt, textAt } from './arguments.ts';
 import { Matcher } from './Matcher.ts';
 
-/** A place from 1 on; a negative one counts from the end. */
+/** Resolves a 1-based position. A negative one counts from the end. */
 export function placeIn(text: string, place: number): number {
   return place >= 0 ? place : Math.max(0, text.length + place + 1);
 }
@@ -54,7 +54,10 @@ export function gmatch(args: Value[], m: Machine): Value[] {
   return [newFunction(nextMatch, cells)];
 }
 
-/** Registers of `gsub`. `done` is the new text for the old one up to `copied`; the search goes on at `from`. */
+/**
+ * The registers of `gsub`. `done` is the output for the input up to `copied`, and the search
+ * continues at `from`.
+ */
 const Register = {
   result: 0,
   text: 1,

@@ -1,4 +1,4 @@
-/** `pcall` and `xpcall`: frames at which errors end (see `run.ts`). */
+/** `pcall` and `xpcall`: frames that catch errors (see `run.ts`). */
 import { callNested, enterSteps, leave, stepsOf } from '../calls.ts';
 import { toText } from '../numbers.ts';
 import { rawGet } from '../table.ts';
@@ -8,7 +8,10 @@ import { anyAt } from './arguments.ts';
 const attempt: Instruction = (r, frame, m) => callNested(m, r[0], frame.varargs, ALL_RESULTS);
 const succeed: Instruction = (_r, { results }, m) => leave(m, [true, ...results]);
 
-/** Of a command's error `pcall` gives the text alone. Source: redis 7.0.15, script_lua.c, luaRedisPcall. */
+/**
+ * For a command's error, `pcall` returns only the message. Source: redis 7.0.15, script_lua.c,
+ * luaRedisPcall.
+ */
 function failure(error: Value): Value[] {
   if (!(error instanceof LuaTable)) return [false, error];
   const text = rawGet(error, 'err');

@@ -4,7 +4,7 @@
  */
 export type Nested<T> = Generator<Nested<T>, T, T>;
 
-/** An error that one generator throws ends all of them. */
+/** Runs the generators. An error thrown by one of them ends all. */
 export function runNested<T>(outermost: Nested<T>): T {
   const callers: Nested<T>[] = [];
   let running = outermost;

@@ -1,6 +1,7 @@
 /**
- * `table.sort`: Lua's quicksort, comparison for comparison, for it decides the order of equal items and what a bad order
- * function meets. Each step ends at a comparison, whose result the next finds in register 0.
+ * `table.sort`. It reproduces Lua's quicksort comparison for comparison, because that determines
+ * the order of equal items and the behaviour with an invalid order function. Each step ends at a
+ * comparison, whose result the next step finds in register 0.
  *
  * Source: Lua 5.1.5, ltablib.c, auxsort.
  */
@@ -12,13 +13,13 @@ import { checkedSet, lengthOf, rawGet } from '../table.ts';
 import { isTrue, NONE, type Frame, type LuaTable, type Machine, type Value } from '../values.ts';
 import { functionAt, tableAt } from './arguments.ts';
 
-/** Registers; behind them stand the bounds of the ranges that wait. */
+/** The registers, which are followed by the bounds of the pending ranges. */
 const Register = { result: 0, table: 1, order: 2, low: 3, high: 4, i: 5, j: 6, pivot: 7 } as const;
 const WAITING = 8;
 
 const Step = { range: 0, ends: 1, belowLow: 2, aboveHigh: 3, rising: 4, falling: 5 } as const;
 
-/** The registers by name. */
+/** Named access to the sort's registers. */
 class Sorting {
   readonly r: Value[];
   readonly frame: Frame;
@@ -120,7 +121,7 @@ function afterFall(s: Sorting): void {
     return rise(s);
   }
   s.swap(high - 1, i);
-  // The smaller half is taken first.
+  // The smaller half is sorted first.
   if (i - low < high - i) r.push(i + 1, high, low, i - 1);
   else r.push(low, i - 1, i + 1, high);
   nextRange(s);

@@ -40,7 +40,7 @@ function rep(args: Value[], m: Machine): Value[] {
   return [text.repeat(times)];
 }
 
-/** Bytes that are turned round at once. */
+/** Number of bytes that are reversed at once. */
 const PIECE_BYTES = 4096;
 
 function reverse(args: Value[], m: Machine): Value[] {
@@ -55,13 +55,16 @@ function reverse(args: Value[], m: Machine): Value[] {
   return [turned];
 }
 
-/** Only the letters of ASCII have a case. */
+/** Changes the case of ASCII letters only. */
 function recased(text: string, letters: RegExp, change: (run: string) => string): Value[] {
   spend(text.length);
   return [counted(text).replace(letters, change)];
 }
 
-/** Differs from Redis: the header of Lua's bytecode alone, which no more than the whole can be loaded. */
+/**
+ * Differs from Redis: returns only the header of Lua's bytecode. Full bytecode could not be loaded
+ * either.
+ */
 function dump(args: Value[], m: Machine): Value[] {
   if (typeof functionAt(m, args, 1).code === 'function')
     throw libraryError(m, 'unable to dump given function');

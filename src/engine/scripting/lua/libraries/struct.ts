@@ -1,4 +1,7 @@
-/** The library `struct`: values as C lays them out on x86-64. Source: redis 7.0.15, deps/lua/src/lua_struct.c. */
+/**
+ * The `struct` library, which packs values as C lays them out on x86-64. Source: redis 7.0.15,
+ * deps/lua/src/lua_struct.c.
+ */
 import { cString } from '../../../../base/cString.ts';
 import { allocate, counted, spend } from '../meter.ts';
 import { toLong, toNumber, toUnsignedLong } from '../numbers.ts';
@@ -7,7 +10,7 @@ import type { Machine, Value } from '../values.ts';
 import { argumentError, library, longAt, numberAt, STACK_MAX, textAt } from './arguments.ts';
 import { floatBytes, readFloat, readWhole, wholeBytes } from './binary.ts';
 
-/** Bytes of each option; `c` and `i` may be followed by another number. */
+/** Size of each option in bytes. `c` and `i` may be followed by a different size. */
 const SIZES: Readonly<Record<string, number>> = {
   b: 1,
   B: 1,
@@ -31,12 +34,16 @@ const OPTION_STEPS = 20;
 interface Option {
   readonly letter: string;
   readonly size: number;
-  /** It begins at a multiple of this. */
+  /** The value starts at a multiple of this. */
   readonly alignment: number;
   readonly isLittle: boolean;
 }
 
-/** The options that stand for data, one by one, so that a mistake is met in its turn. @param isLax unknown letters pass */
+/**
+ * Yields the format's data options lazily, so that errors occur in order.
+ *
+ * @param isLax whether unknown letters are ignored
+ */
 function* optionsOf(m: Machine, format: string, isLax = false): Generator<Option> {
   let [isLittle, widest] = [true, 1];
   for (const [word] of cString(format).matchAll(/[ciI!]\d+|[^]/g)) {
@@ -64,7 +71,7 @@ function paddingAt(place: number, { alignment }: Option): number {
   return (alignment - (place & (alignment - 1))) & (alignment - 1);
 }
 
-/** Between the option's order and the highest byte first. */
+/** Converts between the option's byte order and big-endian. */
 function ordered(bytes: string, { isLittle }: Option): string {
   return isLittle ? Array.from(bytes).toReversed().join('') : bytes;
 }
@@ -86,7 +93,7 @@ function packed(option: Option, args: Value[], at: number, m: Machine): string {
 
 function pack(given: Value[], m: Machine): Value[] {
   const format = textAt(m, given, 1);
-  // The first that lacks is told as nil.
+  // The first missing argument is reported as nil.
   const args = [...given, undefined];
   let [bytes, at] = ['', 2];
   for (const option of optionsOf(m, format)) {
