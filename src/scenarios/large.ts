@@ -76,7 +76,7 @@ const THOUSAND: Scenario = {
 const RACK_LOST: Scenario = {
   name: 'rackLost',
   about: {
-    en: 'At 10 s, one of five racks (drawn as sites) loses power and takes down 40 masters. Their replicas request votes at once; any that lose wait four node timeouts, a minute, to retry. If full coverage is required, the whole cluster is down until then.',
+    en: 'At 10 s, one of five racks (shown as sites) loses power and takes down 40 masters. Their replicas request votes at once; any that lose wait four node timeouts (a minute) to retry. If full coverage is required, the whole cluster is down until then.',
     zh: '第 10 秒，五个机架（显示为机房）中的一个断电，40 个主节点宕机。它们的副本同时请求投票；落选的要等四倍节点超时，即一分钟后才能重试。如果要求槽全覆盖，整个集群在此期间都不可用。',
   },
   setting: { en: 'cluster-require-full-coverage', zh: 'cluster-require-full-coverage' },

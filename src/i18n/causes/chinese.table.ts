@@ -8,26 +8,26 @@ type Words = Readonly<Record<CauseId, CauseWords>> &
   Readonly<Record<ForeseeableCause, { readonly beforehand: string }>>;
 
 const BY_HAND: Advice = {
-  do: '重新启动 {{node}}。在 {{sentinel}} 上执行 SENTINEL FAILOVER {{name}} 则无需任何节点同意。',
-  loses: '但如果 {{master}} 仍在隔离的另一侧运行，它此后接受的写入会丢失。',
+  do: '重启 {{node}}。也可以在 {{sentinel}} 上执行 SENTINEL FAILOVER {{name}}，该命令无需其他哨兵同意。',
+  loses: '但如果 {{master}} 仍在网络分区的另一侧运行，它此后接受的写入会丢失。',
 };
 
 export const CHINESE_CAUSES: Words = {
   followsItself: {
-    why: '它被设为复制自己',
+    why: '它被配置成了自己的副本',
     advice: { do: '在 {{node}} 上用 REPLICAOF 指定另一个主节点。', loses: null },
   },
   nobodyThere: {
-    why: '它得到的地址上没有服务器',
-    advice: { do: '检查主机和端口：在 {{node}} 上执行 REPLICAOF。', loses: null },
+    why: '它配置的主节点地址上没有服务器',
+    advice: { do: '在 {{node}} 上执行 REPLICAOF，指定正确的主机和端口。', loses: null },
   },
   masterDown: { why: '它的主节点没有运行' },
-  masterOutOfReach: { why: '两者之间的网络被切断' },
-  masterSilent: { why: '它的主节点已暂停，无法应答' },
-  masterBusy: { why: '它的主节点忙于执行一条命令，无法应答' },
+  masterOutOfReach: { why: '两者之间存在网络分区' },
+  masterSilent: { why: '它的主节点已暂停，无法响应' },
+  masterBusy: { why: '它的主节点被一条慢命令阻塞，无法响应' },
   masterFull: {
     why: '{{master}} 的连接数已达到 maxclients',
-    advice: { do: '在 {{master}} 上调大 maxclients，或关闭一些客户端。', loses: null },
+    advice: { do: '在 {{master}} 上调大 maxclients，或关闭一些客户端连接。', loses: null },
   },
   turnedAway: {
     why: '{{master}} 处于保护模式，只接受本机连接',
@@ -41,28 +41,28 @@ export const CHINESE_CAUSES: Words = {
     advice: { do: '为 {{master}} 腾出磁盘空间，然后在其上执行 BGSAVE。', loses: null },
   },
   noMasterauth: {
-    why: '{{master}} 要求密码，而 {{node}} 的 masterauth 为空（NOAUTH）',
+    why: '{{master}} 要求密码，但 {{node}} 没有配置 masterauth（NOAUTH）',
     advice: {
       do: '在 {{node}} 上用 CONFIG SET 将 masterauth 设为 {{master}} 的 requirepass。',
       loses: null,
     },
   },
   wrongMasterauth: {
-    why: '它的 masterauth 不是 {{master}} 的密码（WRONGPASS）',
+    why: '它的 masterauth 与 {{master}} 的密码不符（WRONGPASS）',
     advice: {
       do: '在 {{node}} 上用 CONFIG SET 将 masterauth 设为 {{master}} 的 requirepass。',
       loses: null,
     },
   },
   needlessMasterauth: {
-    why: '它给出了密码（masterauth），而 {{master}} 没有设置密码：连接因此失败',
+    why: '它发送了密码（masterauth），但 {{master}} 没有设置密码，因此握手失败',
     advice: {
       do: '为 {{master}} 设置同样的 requirepass，或清空 {{node}} 的 masterauth。',
       loses: null,
     },
   },
   noRightToSync: {
-    why: '它在 {{master}} 上登录的用户无权进行复制（NOPERM）',
+    why: '它使用的用户没有从 {{master}} 复制的权限（NOPERM）',
     advice: {
       do: '在 {{master}} 上用 ACL SETUSER 为 {{node}} 的 masteruser 授予 +psync +replconf +ping。',
       loses: null,
@@ -71,222 +71,222 @@ export const CHINESE_CAUSES: Words = {
   masterLoading: { why: '{{master}} 仍在加载自己的数据' },
   masterOrphaned: { why: '{{master}} 自己也是副本，并且未与它的主节点同步' },
   sourceDiskFull: {
-    why: '{{master}} 无法为它写出快照：磁盘已满',
+    why: '{{master}} 的磁盘已满，无法生成全量同步所需的快照',
     advice: {
       do: '为 {{master}} 腾出磁盘空间，或将其 repl-diskless-sync 设为 yes。',
       loses: null,
     },
   },
   targetDiskFull: {
-    why: '它自己的磁盘已满，而快照要先写入磁盘',
+    why: '它需要先把快照写入自己的磁盘，而磁盘已满',
     advice: { do: '为 {{node}} 腾出磁盘空间。', loses: null },
   },
   outputOverflow: {
-    why: '它跟不上写入：{{master}} 因 client-output-buffer-limit 关闭了连接',
+    why: '它跟不上写入速度，{{master}} 因此断开了连接（client-output-buffer-limit）',
     advice: {
-      do: '在 {{master}} 上调大副本的 client-output-buffer-limit：会占用更多内存。',
+      do: '在 {{master}} 上调大副本的 client-output-buffer-limit。这会占用主节点更多内存。',
       loses: null,
     },
   },
   streamStalled: {
-    why: '网络中断之后，{{master}} 再没有传来任何数据，而 TCP 要等很久才会重试',
+    why: '网络中断后它一直没有收到 {{master}} 的数据，而 TCP 要等很久才会重传',
     advice: {
-      do: '一两分钟内它会自行继续。在 {{node}} 上执行 CLIENT KILL TYPE master 可让它立即重连。',
+      do: '复制会在一两分钟内自行恢复。要立即重连，请在 {{node}} 上执行 CLIENT KILL TYPE master。',
       loses: null,
     },
   },
-  busy: { why: '它忙于执行 {{command}}，无法应答' },
+  busy: { why: '它正忙于执行 {{command}}，无法响应' },
   passwordWanted: { why: '它要求密码认证，而模拟客户端没有正确的密码' },
   filesGone: {
-    why: '它启动时没有文件（nodes.conf）：不认识任何节点，也没有槽',
+    why: '它重启时丢失了 nodes.conf，因此没有其他节点的信息，也没有槽',
     advice: {
-      do: '把 nodes.conf 放在比机器更长寿的磁盘上。否则，先让每个新节点加入，再更换下一个：CLUSTER MEET，然后 CLUSTER REPLICATE。',
+      do: '请把 nodes.conf 放在持久存储上。否则，每更换一个节点，都要先用 CLUSTER MEET 和 CLUSTER REPLICATE 将它加入集群，再更换下一个。',
       loses: null,
     },
   },
   ownersForgotten: {
-    why: '它被要求忘记部分槽的负责节点（CLUSTER FORGET）',
+    why: '部分槽所属的主节点已被 CLUSTER FORGET 从它的节点表中移除',
     advice: {
-      do: '60 秒后它会重新得知这些节点。在 {{node}} 上用 CLUSTER MEET 加其地址，可立即找回。',
+      do: '60 秒后它会重新发现这些节点。要立即恢复，请在 {{node}} 上对每个地址执行 CLUSTER MEET。',
       loses: null,
     },
   },
   slotsUncovered: {
-    why: '并非每个槽都有在线的负责节点（cluster_state:fail）',
+    why: '部分槽没有可用的主节点（cluster_state:fail）',
     advice: {
-      do: '为每个槽指定负责节点，或将 cluster-require-full-coverage 设为 no，让其余节点继续服务。',
+      do: '为每个槽分配主节点，或将 cluster-require-full-coverage 设为 no，让其余的槽保持可用。',
       loses: null,
     },
   },
   peersMoved: {
-    why: '它仍按旧地址寻找其他主节点（cluster_state:fail）',
-    advice: { do: '告诉它它们在哪里：在 {{node}} 上对每个新地址执行 CLUSTER MEET。', loses: null },
+    why: '它仍在用旧地址连接其他主节点（cluster_state:fail）',
+    advice: { do: '在 {{node}} 上对每个新地址执行 CLUSTER MEET。', loses: null },
   },
   inMinority: { why: '它无法连通多数主节点（cluster_state:fail）' },
   outOfMemory: {
-    why: '内存已满（maxmemory），且不允许淘汰任何键',
+    why: '内存已达到 maxmemory，且无法淘汰任何键',
     advice: {
-      do: '在 {{node}} 上调大 maxmemory。也可以换一种 maxmemory-policy 来腾出空间。',
-      loses: '后者会删除键：新键需要多少就删多少。',
+      do: '在 {{node}} 上调大 maxmemory，或改用会淘汰键的 maxmemory-policy。',
+      loses: '淘汰会删除已有的键，为新键腾出空间。',
     },
   },
   misconfigured: {
-    why: '上一次快照保存失败：它回答 MISCONF（stop-writes-on-bgsave-error）',
+    why: '上一次快照保存失败，因此它返回 MISCONF（stop-writes-on-bgsave-error）',
     advice: {
       do: '腾出磁盘空间后执行 BGSAVE。将 stop-writes-on-bgsave-error 设为 no 也能继续写入。',
       loses: '但此后一旦崩溃，上次成功快照之后的数据会全部丢失。',
     },
   },
   aofStuck: {
-    why: '它的磁盘已满，执行过的写入无法写进 AOF 文件（MISCONF）',
-    advice: { do: '在它的磁盘上腾出空间：之后它会自行继续。', loses: null },
+    why: '它的磁盘已满，无法写入 AOF 文件（MISCONF）',
+    advice: { do: '腾出磁盘空间后，节点会自行恢复。', loses: null },
   },
   writtenReplica: {
     why: '它现在是副本，只知道这个地址的客户端仍在向它写入（READONLY）',
     advice: {
-      do: '把 {{master}} 的地址告诉客户端。向 Sentinel 询问的客户端会自己找到它。',
+      do: '让客户端改连 {{master}}。通过哨兵发现主节点的客户端会自动切换。',
       loses: null,
     },
   },
   tooFewReplicas: {
     why: 'min-replicas-to-write 要求 {{need}} 个副本保持同步，现在只有 {{have}} 个',
     advice: {
-      do: '恢复它的副本。将 min-replicas-to-write 设为 0，它可以独自继续写入。',
-      loses: '但如果它此时死亡，独自接受的写入会全部丢失。',
+      do: '恢复它的副本。也可以将 min-replicas-to-write 设为 0，在没有副本时继续接受写入。',
+      loses: '但主节点一旦宕机，没有副本期间接受的写入会全部丢失。',
     },
   },
   loading: { why: '它正在从磁盘加载数据' },
   clientsPaused: {
-    why: '它的客户端被要求等待（CLIENT PAUSE）',
-    advice: { do: '在 {{node}} 上执行 CLIENT UNPAUSE 即可继续。', loses: null },
+    why: '它的客户端已被暂停（CLIENT PAUSE）',
+    advice: { do: '在 {{node}} 上执行 CLIENT UNPAUSE 即可恢复。', loses: null },
   },
-  masterNotFail: { why: '它自己还没有认定主节点 FAIL' },
+  masterNotFail: { why: '它还没有将主节点标记为 FAIL' },
   noReplicaFailover: {
     why: '它的 cluster-replica-no-failover 为 yes',
-    advice: { do: '在 {{node}} 上用 CONFIG SET 改为 no。', loses: null },
+    advice: { do: '在 {{node}} 上用 CONFIG SET 将该配置改为 no。', loses: null },
   },
-  masterWithoutSlots: { why: '它的主节点不负责任何槽，没有可接管的' },
+  masterWithoutSlots: { why: '它的主节点不负责任何槽，无需接管' },
   masterTakenForReplica: {
     why: '它还不知道 {{master}} 已成为主节点，因此看不到可接管的槽',
-    advice: { do: '让 {{master}} 继续运行或重新启动：它会自己告知。', loses: null },
+    advice: { do: '恢复或重启 {{master}}，让它通告自己的新角色。', loses: null },
   },
   neverInSync: {
     why: '它启动后从未与 {{master}} 同步过，只有 {{keys}} 个键',
     advice: {
-      do: '重新启动 {{master}}。不要将 cluster-replica-validity-factor 设为 0。',
+      do: '重启 {{master}}。不要将 cluster-replica-validity-factor 设为 0。',
       loses: '那样 {{node}} 会以现有数据当选，{{master}} 的其他键会全部丢失。',
     },
-    beforehand: '先让 {{node}} 复制 {{master}}。',
+    beforehand: '先让 {{node}} 与 {{master}} 完成同步。',
   },
   dataTooOld: {
     why: '它上次收到 {{master}} 的消息是在 {{age}} 前，超出 cluster-replica-validity-factor 的限制',
     advice: {
-      do: '重新启动 {{master}}。将 cluster-replica-validity-factor 设为 0，{{node}} 就能以现有数据参选。',
+      do: '重启 {{master}}。也可以将 cluster-replica-validity-factor 设为 0，让 {{node}} 以现有数据发起选举。',
       loses: '但与 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
   },
-  waitingDelay: { why: '选举延迟尚未结束' },
+  waitingDelay: { why: '选举等待尚未结束' },
   waitingVotes: { why: '票数不足' },
-  expired: { why: '本次尝试已超时；再过一倍的超时时间才会重试' },
-  oldEpoch: { why: 'epoch 过旧' },
-  alreadyVoted: { why: '它在该 epoch 已投过票' },
+  expired: { why: '本次选举已超时，要等到两倍的选举超时时间后才能重试' },
+  oldEpoch: { why: '请求中的纪元已过时' },
+  alreadyVoted: { why: '它在该纪元已投过票' },
   candidateIsMaster: { why: '候选者是主节点' },
-  masterUnknown: { why: '它不认识候选者的主节点' },
+  masterUnknown: { why: '它不知道候选者的主节点是哪个节点' },
   masterIsUp: { why: '它认为该主节点仍然正常' },
-  votedRecently: { why: '它在 2 × node-timeout 内已为该主节点投过票' },
-  slotEpochNewer: { why: '某个槽已有更新的归属' },
+  votedRecently: { why: '它在 2 × cluster-node-timeout 内已为该主节点的副本投过票' },
+  slotEpochNewer: { why: '某个槽已属于配置纪元更大的主节点' },
   tooFewMasters: {
-    why: '需要 {{need}} 个主节点达成一致并投票，即拥有槽的主节点的多数，目前只有 {{have}} 个',
+    why: '故障转移需要多数（{{need}} 个）持有槽的主节点同意，目前只有 {{have}} 个能投票',
     beforehand: '启动已下线的主节点，或让更多主节点拥有槽：至少需要三个。',
   },
   mastersApart: {
-    why: '网络把 {{node}} 与其他主节点隔开：它只能联系到 {{have}} 个，需要 {{need}} 个投票',
+    why: '网络分区隔开了 {{node}} 与其他主节点：它需要 {{need}} 票，但只能连通 {{have}} 个主节点',
     advice: { do: '修复网络。', loses: null },
   },
   noSentinel: {
-    why: '没有 Sentinel 在运行，所以无人察觉',
-    advice: { do: '重新启动 {{node}}。', loses: null },
+    why: '没有运行中的哨兵来检测故障',
+    advice: { do: '重启 {{node}}。', loses: null },
   },
   noAuthPass: {
-    why: '{{sentinel}} 没有各节点的密码（NOAUTH），因此认为它们全部下线',
+    why: '{{sentinel}} 没有被监控节点的密码（NOAUTH），因此把它们全部判定为下线',
     advice: {
-      do: '在每个 Sentinel 上用 SENTINEL SET {{name}} auth-pass 设为 {{master}} 的 requirepass。',
+      do: '在每个哨兵上执行 SENTINEL SET {{name}} auth-pass，设为 {{master}} 的密码（requirepass）。',
       loses: null,
     },
   },
-  inTilt: { why: '{{sentinel}} 的时钟跳变或停顿过：30 秒内它不做任何判断（TILT）' },
+  inTilt: { why: '{{sentinel}} 检测到时钟跳变或进程卡顿，30 秒内不采取任何行动（TILT）' },
   tooFewAgree: {
-    why: '需要 {{need}} 个 Sentinel 一致认为它已下线（quorum），目前只有 {{have}} 个能做到',
+    why: '判定它下线需要 {{need}} 个哨兵同意（法定人数），目前只有 {{have}} 个能参与',
     advice: BY_HAND,
-    beforehand:
-      '再启动一个 Sentinel，或在每个 Sentinel 上执行 SENTINEL SET {{name}} quorum {{have}}。',
+    beforehand: '再启动一个哨兵，或在每个哨兵上执行 SENTINEL SET {{name}} quorum {{have}}。',
   },
   tooFewVote: {
-    why: '需要 {{need}} 个 Sentinel 投票，即全部已知 Sentinel 的多数，目前只有 {{have}} 个能投票',
+    why: '故障转移需要全部已知哨兵中的多数（{{need}} 个）投票，目前只有 {{have}} 个能投票',
     advice: BY_HAND,
-    beforehand: '再启动一个 Sentinel。若有一个永久离开，在其余每个上执行 SENTINEL RESET {{name}}。',
+    beforehand:
+      '再启动一个哨兵。如果某个哨兵已永久移除，请在其余每个哨兵上执行 SENTINEL RESET {{name}}。',
   },
   sentinelsApart: {
-    why: '网络把 Sentinel 彼此隔开：{{sentinel}} 只能联系到 {{have}} 个，需要 {{need}} 个',
+    why: '哨兵之间存在网络分区，{{sentinel}} 只能连通 {{have}} 个，而需要 {{need}} 个',
     advice: { do: '修复网络。', loses: null },
   },
   sentinelsStrange: {
-    why: 'Sentinel 彼此不认识：它们通过 {{master}} 及其告知的副本相识',
+    why: '哨兵还没有互相发现，而它们只能通过 {{master}} 及其副本发现彼此',
     advice: {
-      do: '重新启动 {{master}}。它下线时切勿执行 SENTINEL RESET。',
+      do: '重启 {{master}}。主节点下线期间切勿执行 SENTINEL RESET。',
       loses: null,
     },
   },
   noReplica: {
     why: '它没有副本',
-    advice: { do: '重新启动 {{master}}。', loses: null },
-    beforehand: '重新启动它的副本，或添加一台服务器作为副本。',
+    advice: { do: '重启 {{master}}。', loses: null },
+    beforehand: '重启它的副本，或添加新的副本。',
   },
   noGoodReplica: { why: '它的副本都不能被提升' },
   orderRefused: {
     why: '{{node}} 已被选中，但没有执行 SLAVEOF NO ONE',
     advice: {
-      do: '让 {{sentinel}} 能够下达该命令：检查 rename-command 以及它所用用户的权限。',
+      do: '请允许 {{sentinel}} 执行该命令：检查 rename-command 和所用用户的 ACL 权限。',
       loses: null,
     },
   },
   chosenGone: {
-    why: '{{node}} 已被选中，但不再应答',
+    why: '{{node}} 已被选中，但不再响应',
     advice: { do: '恢复 {{node}}。', loses: null },
   },
   emptyReplica: {
-    why: 'Sentinel 会选中 {{node}}，而它启动后从未得到拷贝，只有 {{keys}} 个键',
+    why: '哨兵会提升 {{node}}，而它启动后从未完成同步，只有 {{keys}} 个键',
     advice: {
-      do: '重新启动 {{master}}，它的文件还在。不要执行 SENTINEL FAILOVER。',
-      loses: '那会让 {{node}} 就这样成为主节点，其他键会全部丢失。',
+      do: '重启 {{master}}，它的数据文件还在。不要执行 SENTINEL FAILOVER。',
+      loses: '那样 {{node}} 会以现有数据成为主节点，其他键会全部丢失。',
     },
   },
   waitingRetry: {
-    why: '尝试过或投票给他人的 Sentinel 要等 2 × failover-timeout 才会再试',
+    why: '发起过故障转移或给其他哨兵投过票的哨兵，要等 2 × failover-timeout 才会重试',
     advice: {
-      do: '在 {{sentinel}} 上执行 SENTINEL FAILOVER {{name}} 无需等待，也无需任何节点同意。',
+      do: '在 {{sentinel}} 上执行 SENTINEL FAILOVER {{name}}，无需投票即可立即故障转移。',
       loses: BY_HAND.loses,
     },
   },
   hastySentinels: {
-    why: 'Sentinel 在 {{age}} 后就判定主节点下线，而连上新主节点可能需要更久：它们每秒只尝试一次',
+    why: '哨兵在 {{age}} 后就判定主节点下线，而连上新主节点可能需要更久：它们每秒只尝试一次',
     advice: {
-      do: '在每个 Sentinel 上执行 SENTINEL SET {{name}} down-after-milliseconds，设为 1000 或更大。',
+      do: '在每个哨兵上执行 SENTINEL SET {{name}} down-after-milliseconds，设为 1000 或更大。',
       loses: null,
     },
   },
   timeoutTooShort: {
-    why: '一次响应需要 {{have}} ms，而等到 cluster-node-timeout（{{need}} ms）的一半就会被放弃',
+    why: '一次响应需要 {{have}} ms，而节点等到 cluster-node-timeout（{{need}} ms）的一半就会断开连接',
     advice: {
-      do: '调大它：在每个节点上执行 CONFIG SET cluster-node-timeout {{enough}}。',
+      do: '在每个节点上执行 CONFIG SET cluster-node-timeout {{enough}}，调大超时。',
       loses: null,
     },
   },
   downAfterTooShort: {
-    why: '一次响应需要 {{have}} ms，而等到 down-after-milliseconds（{{need}} ms）的一半就会被放弃',
+    why: '一次响应需要 {{have}} ms，而哨兵等到 down-after-milliseconds（{{need}} ms）的一半就会断开连接',
     advice: {
-      do: '调大它：在每个 Sentinel 上执行 SENTINEL SET {{name}} down-after-milliseconds {{enough}}。',
+      do: '在每个哨兵上执行 SENTINEL SET {{name}} down-after-milliseconds {{enough}}，调大超时。',
       loses: null,
     },
   },
@@ -298,69 +298,69 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   notFollowing: {
-    why: '它被告知键在别处（MOVED），却没有跟过去',
+    why: '它收到了 MOVED 重定向，却没有跟随',
     advice: {
-      do: '在该程序中使用支持 Redis Cluster 的客户端。redis-cli 加上 -c 就会跟随。',
+      do: '请改用支持 Redis Cluster 的客户端库。使用 redis-cli 时请加上 -c。',
       loses: null,
     },
   },
   writingReplica: {
     why: '它在向副本写入（READONLY）',
     advice: {
-      do: '让该程序询问主节点在哪里，而不是记住一个地址：支持 Redis Cluster 或 Sentinel 的客户端会这样做。',
+      do: '让应用查询当前主节点，而不是使用固定地址。支持 Redis Cluster 或哨兵的客户端库都会这样做。',
       loses: null,
     },
   },
   notLoggedIn: {
-    why: '它没有给出密码（NOAUTH）',
-    advice: { do: '把密码告诉该程序：AUTH，或 redis-cli -a。', loses: null },
+    why: '它没有提供密码（NOAUTH）',
+    advice: { do: '让应用通过 AUTH 提供密码，或使用 redis-cli -a。', loses: null },
   },
   withoutRights: {
-    why: '它的用户无权执行所请求的操作（NOPERM）',
+    why: '它使用的用户没有执行该命令的权限（NOPERM）',
     advice: {
-      do: '在每个节点上用 ACL SETUSER 授予该用户权限，或让程序以其他用户登录。',
+      do: '在每个节点上用 ACL SETUSER 授予该权限，或让应用改用其他用户登录。',
       loses: null,
     },
   },
   acrossSlots: {
     why: '它的一条命令涉及多个槽的键（CROSSSLOT）',
     advice: {
-      do: '让属于一起的键在花括号中有相同的部分，例如 {user7}:name 和 {user7}:mail。',
+      do: '为相关的键使用相同的哈希标签，例如 {user7}:name 和 {user7}:mail。',
       loses: null,
     },
   },
   unheeded: {
-    why: '它得到 {{error}} 的回答，却不理会，照样继续请求',
+    why: '它收到 {{error}} 后忽略错误，仍在持续重试',
     advice: {
-      do: '让该程序在每次这样的回答之后多等一会儿，并在它们一直不停时通知有关人员。',
+      do: '让应用在每次出错后退避重试，并在错误持续时告警。',
       loses: null,
     },
   },
   down: { why: '它自己也已下线', advice: { do: '恢复 {{node}}。', loses: null } },
   disconnected: { why: '与它的连接刚刚断开' },
-  silent: { why: '它已有 5 秒没有应答' },
+  silent: { why: '它已有 5 秒没有响应' },
   priorityZero: {
     why: '它的 replica-priority 为 0，即永不提升',
     advice: { do: '在 {{node}} 上执行 CONFIG SET replica-priority 100。', loses: null },
   },
   oldInfo: {
-    why: '它已有 5 秒没有回答 INFO',
-    advice: { do: '让 Sentinel 能够在 {{node}} 上调用 INFO。', loses: null },
+    why: '它已有 5 秒没有响应 INFO',
+    advice: { do: '允许哨兵在 {{node}} 上执行 INFO。', loses: null },
   },
   longWithoutMaster: {
-    why: '它早已与 {{master}} 断开，超过 10 × down-after-milliseconds',
+    why: '它此前与 {{master}} 断开的时间已超过 10 × down-after-milliseconds',
     advice: {
-      do: '重新启动 {{master}}。在 {{node}} 上执行 REPLICAOF NO ONE 会以现有数据提升它。',
+      do: '重启 {{master}}。也可以在 {{node}} 上执行 REPLICAOF NO ONE，以现有数据提升它。',
       loses: '但与 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
   },
   notKnown: {
-    why: 'Sentinel 还不知道它：它们每 10 秒向 {{master}} 询问一次有哪些副本',
+    why: '哨兵还没有发现它，因为哨兵每 10 秒才向 {{master}} 查询一次副本列表',
     advice: {
-      do: '重新启动 {{master}}。在 {{node}} 上执行 REPLICAOF NO ONE 可以手动提升它。',
+      do: '重启 {{master}}。也可以在 {{node}} 上执行 REPLICAOF NO ONE，手动提升它。',
       loses: '但 {{master}} 尚未复制给 {{node}} 的数据会丢失。',
     },
-    beforehand: '等到它们询问过为止。',
+    beforehand: '请等待哨兵发现该副本。',
   },
 };

@@ -4,367 +4,384 @@ import type { CauseId } from '../../protocol/causes/causes.table.ts';
 
 /** Nobody else is asked, so nobody can object. */
 const BY_HAND = {
-  do: 'Start {{node}} again. SENTINEL FAILOVER {{name}} on {{sentinel}} needs nobody’s consent.',
-  loses: 'If {{master}} still lives behind a cut, what it takes after that is lost.',
+  do: 'Restart {{node}}. Alternatively, run SENTINEL FAILOVER {{name}} on {{sentinel}}, which needs no agreement from the other Sentinels.',
+  loses:
+    'If {{master}} is still running behind a network partition, any writes that it accepts after that are lost.',
 } as const satisfies Advice;
 
 export const ENGLISH_CAUSES = {
   followsItself: {
-    why: 'it is told to replicate itself',
-    advice: { do: 'Name another master: REPLICAOF on {{node}}.', loses: null },
+    why: 'it is configured as a replica of itself',
+    advice: { do: 'Run REPLICAOF on {{node}} with the address of another master.', loses: null },
   },
   nobodyThere: {
-    why: 'no server belongs at the address that it was given',
-    advice: { do: 'Check host and port: REPLICAOF on {{node}}.', loses: null },
+    why: 'there is no server at its configured master address',
+    advice: { do: 'Run REPLICAOF on {{node}} with the correct host and port.', loses: null },
   },
   masterDown: { why: 'its master is not running' },
-  masterOutOfReach: { why: 'the network is cut between them' },
-  masterSilent: { why: 'its master is paused and answers nobody' },
-  masterBusy: { why: 'its master is busy with one command and answers nobody' },
+  masterOutOfReach: { why: 'there is a network partition between them' },
+  masterSilent: { why: 'its master is paused and does not respond' },
+  masterBusy: { why: 'its master is blocked by a slow command and does not respond' },
   masterFull: {
-    why: '{{master}} has as many connections as its maxclients allows',
-    advice: { do: 'Raise maxclients on {{master}}, or close clients.', loses: null },
+    why: '{{master}} has reached its connection limit (maxclients)',
+    advice: {
+      do: 'Raise maxclients on {{master}}, or close some client connections.',
+      loses: null,
+    },
   },
   turnedAway: {
-    why: '{{master}} is in protected mode and takes connections from its own machine only',
+    why: '{{master}} is in protected mode and accepts only local connections',
     advice: {
-      do: 'Give all nodes a password (requirepass and masterauth), or set protected-mode to no on {{master}}.',
+      do: 'Set a password on all nodes (requirepass and masterauth), or set protected-mode to no on {{master}}.',
       loses: null,
     },
   },
   masterMisconfigured: {
-    why: '{{master}} could not save its last snapshot and refuses even PING (MISCONF)',
-    advice: { do: 'Make room on the disk of {{master}}, then BGSAVE there.', loses: null },
+    why: '{{master}} failed to save its last snapshot and rejects even PING (MISCONF)',
+    advice: { do: 'Free up disk space on {{master}}, then run BGSAVE on it.', loses: null },
   },
   noMasterauth: {
-    why: '{{master}} wants a password; masterauth is empty on {{node}} (NOAUTH)',
+    why: '{{master}} requires a password, but masterauth is not set on {{node}} (NOAUTH)',
     advice: {
-      do: 'CONFIG SET masterauth on {{node}} to the requirepass of {{master}}.',
+      do: 'Run CONFIG SET masterauth on {{node}} with {{master}}’s password (requirepass).',
       loses: null,
     },
   },
   wrongMasterauth: {
-    why: 'its masterauth is not the password of {{master}} (WRONGPASS)',
+    why: 'its masterauth does not match {{master}}’s password (WRONGPASS)',
     advice: {
-      do: 'CONFIG SET masterauth on {{node}} to the requirepass of {{master}}.',
+      do: 'Run CONFIG SET masterauth on {{node}} with {{master}}’s password (requirepass).',
       loses: null,
     },
   },
   needlessMasterauth: {
-    why: 'it gives a password (masterauth), and {{master}} has none: that ends the attempt',
+    why: 'it sends a password (masterauth), but {{master}} has none set, so the handshake fails',
     advice: {
-      do: 'Give {{master}} the same requirepass, or empty masterauth on {{node}}.',
+      do: 'Set requirepass to the same password on {{master}}, or clear masterauth on {{node}}.',
       loses: null,
     },
   },
   noRightToSync: {
-    why: 'on {{master}} the user that it logs in as may not replicate (NOPERM)',
+    why: 'its user does not have permission to replicate from {{master}} (NOPERM)',
     advice: {
-      do: 'ACL SETUSER on {{master}}: give the masteruser of {{node}} +psync +replconf +ping.',
+      do: 'Run ACL SETUSER on {{master}} to grant +psync +replconf +ping to {{node}}’s masteruser.',
       loses: null,
     },
   },
   masterLoading: { why: '{{master}} is still loading its own data' },
-  masterOrphaned: { why: '{{master}} is itself a replica, and not in sync with its own master' },
+  masterOrphaned: { why: '{{master}} is itself a replica and is not in sync with its own master' },
   sourceDiskFull: {
-    why: '{{master}} cannot write the snapshot for it: its disk is full',
+    why: '{{master}} cannot write the snapshot for the full sync because its disk is full',
     advice: {
-      do: 'Make room on the disk of {{master}}, or set repl-diskless-sync to yes there.',
+      do: 'Free up disk space on {{master}}, or set repl-diskless-sync to yes on it.',
       loses: null,
     },
   },
   targetDiskFull: {
-    why: 'its own disk is full, and the snapshot goes there first',
-    advice: { do: 'Make room on the disk of {{node}}.', loses: null },
+    why: 'it must write the snapshot to its own disk first, and that disk is full',
+    advice: { do: 'Free up disk space on {{node}}.', loses: null },
   },
   outputOverflow: {
-    why: 'it is slower than the writes: {{master}} closed the connection at client-output-buffer-limit',
+    why: 'it cannot keep up with the writes, so {{master}} disconnected it (client-output-buffer-limit)',
     advice: {
-      do: 'Raise client-output-buffer-limit for replicas on {{master}}: more memory there.',
+      do: 'Raise client-output-buffer-limit for replicas on {{master}}. This uses more memory on the master.',
       loses: null,
     },
   },
   streamStalled: {
-    why: 'nothing has come from {{master}} since the network failed, and TCP waits long before it tries again',
+    why: 'it has received nothing from {{master}} since the network failed, and TCP waits a long time before retransmitting',
     advice: {
-      do: 'It goes on by itself within a minute or two. CLIENT KILL TYPE master on {{node}} lets it connect anew at once.',
+      do: 'Replication resumes by itself within a minute or two. To reconnect immediately, run CLIENT KILL TYPE master on {{node}}.',
       loses: null,
     },
   },
-  busy: { why: 'it is busy with {{command}} and answers nobody' },
+  busy: { why: 'it is busy running {{command}} and does not respond' },
   passwordWanted: {
     why: 'it requires a password that the simulated clients do not have',
   },
   filesGone: {
-    why: 'it came back without its files (nodes.conf): it knows nobody, and owns no slots',
+    why: 'it restarted without its nodes.conf, so it knows no other nodes and owns no slots',
     advice: {
-      do: 'Keep nodes.conf on a disk that outlives the machine. Otherwise let each new node join before the next one is replaced: CLUSTER MEET, then CLUSTER REPLICATE.',
+      do: 'Keep nodes.conf on persistent storage. Otherwise, add each new node with CLUSTER MEET and CLUSTER REPLICATE before you replace the next one.',
       loses: null,
     },
   },
   ownersForgotten: {
-    why: 'it was told to forget who owns some of the slots (CLUSTER FORGET)',
+    why: 'CLUSTER FORGET removed the owners of some slots from its node table',
     advice: {
-      do: 'It hears of them again after 60 s. CLUSTER MEET with their addresses, at {{node}}, brings them back at once.',
+      do: 'It rediscovers those nodes after 60 s. To add them back immediately, run CLUSTER MEET on {{node}} with each address.',
       loses: null,
     },
   },
   slotsUncovered: {
-    why: 'not every slot has an owner that is up (cluster_state:fail)',
+    why: 'some slots are not served by a working master (cluster_state:fail)',
     advice: {
-      do: 'Give every slot an owner, or set cluster-require-full-coverage to no: then the others serve on.',
+      do: 'Assign every slot to a master, or set cluster-require-full-coverage to no so that the other slots stay available.',
       loses: null,
     },
   },
   peersMoved: {
-    why: 'it looks for the other masters at their old addresses (cluster_state:fail)',
+    why: 'it is still trying to reach the other masters at their old addresses (cluster_state:fail)',
     advice: {
-      do: 'Tell it where they are: CLUSTER MEET with each new address, at {{node}}.',
+      do: 'Run CLUSTER MEET on {{node}} with each new address.',
       loses: null,
     },
   },
-  inMinority: { why: 'it reaches no majority of the masters (cluster_state:fail)' },
+  inMinority: { why: 'it cannot reach a majority of the masters (cluster_state:fail)' },
   outOfMemory: {
-    why: 'its memory is full (maxmemory), and nothing may be evicted',
+    why: 'it has reached maxmemory and cannot evict any keys',
     advice: {
-      do: 'Raise maxmemory on {{node}}. Another maxmemory-policy makes room instead.',
-      loses: 'That deletes keys: as many as new ones need.',
+      do: 'Raise maxmemory on {{node}}, or choose a maxmemory-policy that evicts keys.',
+      loses: 'Eviction deletes existing keys to make room for new ones.',
     },
   },
   misconfigured: {
-    why: 'its last snapshot could not be saved: it answers MISCONF (stop-writes-on-bgsave-error)',
+    why: 'it failed to save its last snapshot, so it replies MISCONF (stop-writes-on-bgsave-error)',
     advice: {
-      do: 'Make room on its disk, then BGSAVE. With stop-writes-on-bgsave-error no it writes on.',
-      loses: 'A crash then loses everything since the last good snapshot.',
+      do: 'Free up disk space, then run BGSAVE. Alternatively, set stop-writes-on-bgsave-error to no to keep accepting writes.',
+      loses: 'A crash would then lose everything written since the last successful snapshot.',
     },
   },
   aofStuck: {
-    why: 'its disk is full, and what it executes cannot be written to its append-only file (MISCONF)',
-    advice: { do: 'Make room on its disk: it then goes on by itself.', loses: null },
+    why: 'its disk is full, so it cannot write to its append-only file (MISCONF)',
+    advice: { do: 'Free up disk space. The node then recovers by itself.', loses: null },
   },
   writtenReplica: {
-    why: 'it is a replica now, and clients that know no other address still write to it (READONLY)',
+    why: 'it is now a replica, but clients that know only its address still write to it (READONLY)',
     advice: {
-      do: 'Give the clients the address of {{master}}. Clients that ask Sentinels find it themselves.',
+      do: 'Point the clients to {{master}}. Clients that use Sentinel discovery find it automatically.',
       loses: null,
     },
   },
   tooFewReplicas: {
-    why: 'only {{have}} of the {{need}} replicas that min-replicas-to-write asks for are in sync',
+    why: 'min-replicas-to-write requires {{need}} in-sync replicas, but it has only {{have}}',
     advice: {
-      do: 'Bring its replicas back. With min-replicas-to-write 0 it writes on alone.',
-      loses: 'If it dies then, all that it took alone is lost.',
+      do: 'Restore its replicas. Alternatively, set min-replicas-to-write to 0 to accept writes without them.',
+      loses: 'If the master then fails, all writes that it accepted without a replica are lost.',
     },
   },
   loading: { why: 'it is loading its data from disk' },
   clientsPaused: {
-    why: 'its clients are told to wait (CLIENT PAUSE)',
-    advice: { do: 'CLIENT UNPAUSE on {{node}} lets them go on.', loses: null },
+    why: 'its clients are paused (CLIENT PAUSE)',
+    advice: { do: 'Run CLIENT UNPAUSE on {{node}} to resume them.', loses: null },
   },
-  masterNotFail: { why: 'it has yet to find out that its master is FAIL' },
+  masterNotFail: { why: 'it has not yet marked its master as FAIL' },
   noReplicaFailover: {
-    why: 'cluster-replica-no-failover is yes on it',
-    advice: { do: 'CONFIG SET that to no on {{node}}.', loses: null },
+    why: 'its cluster-replica-no-failover is yes',
+    advice: { do: 'Use CONFIG SET on {{node}} to change that setting to no.', loses: null },
   },
   masterWithoutSlots: { why: 'its master owns no slots, so there is nothing to take over' },
   masterTakenForReplica: {
-    why: 'it has not heard yet that {{master}} became a master, so it finds no slots to take over',
-    advice: { do: 'Let {{master}} go on, or start it again: it tells that itself.', loses: null },
+    why: 'it has not yet learned that {{master}} became a master, so it sees no slots to take over',
+    advice: {
+      do: 'Resume or restart {{master}} so that it can announce its new role.',
+      loses: null,
+    },
   },
   neverInSync: {
-    why: 'since it started it was never in sync with {{master}}, and it holds {{keys}} keys',
+    why: 'it has not synced with {{master}} since it started, and it holds {{keys}} keys',
     advice: {
-      do: 'Start {{master}} again. Do not set cluster-replica-validity-factor to 0.',
-      loses: 'That would elect {{node}} as it is, and every other key of {{master}} would be lost.',
+      do: 'Restart {{master}}. Do not set cluster-replica-validity-factor to 0.',
+      loses:
+        'That would let {{node}} be elected with its current data, and all of {{master}}’s other keys would be lost.',
     },
-    beforehand: 'Let {{node}} copy {{master}} first.',
+    beforehand: 'Let {{node}} finish syncing with {{master}} first.',
   },
   dataTooOld: {
-    why: 'it last heard of {{master}} {{age}} ago, longer than cluster-replica-validity-factor allows',
+    why: 'its last contact with {{master}} was {{age}} ago, longer than cluster-replica-validity-factor allows',
     advice: {
-      do: 'Start {{master}} again. With cluster-replica-validity-factor 0 {{node}} may stand as it is.',
-      loses: 'What {{master}} was told in its last time without {{node}} is then lost.',
+      do: 'Restart {{master}}. Alternatively, set cluster-replica-validity-factor to 0 so that {{node}} can start an election with stale data.',
+      loses: 'Writes that {{master}} accepted after {{node}} disconnected are then lost.',
     },
-    beforehand: 'Bring {{node}} back in touch with {{master}}.',
+    beforehand: 'Restore the connection between {{node}} and {{master}}.',
   },
-  waitingDelay: { why: 'its election delay is not over' },
-  waitingVotes: { why: 'votes are missing' },
-  expired: { why: 'its attempt has expired; the next one comes after twice the time-out' },
-  oldEpoch: { why: 'the epoch is old' },
-  alreadyVoted: { why: 'it has voted in this epoch' },
+  waitingDelay: { why: 'its election delay has not elapsed yet' },
+  waitingVotes: { why: 'it does not have enough votes yet' },
+  expired: {
+    why: 'its election has timed out, and it can retry only after twice the election timeout',
+  },
+  oldEpoch: { why: 'the request’s epoch is out of date' },
+  alreadyVoted: { why: 'it has already voted in this epoch' },
   candidateIsMaster: { why: 'the candidate is a master' },
   masterUnknown: { why: 'it does not know the candidate’s master' },
-  masterIsUp: { why: 'it believes the master is up' },
-  votedRecently: { why: 'it voted for this master less than 2 × node-timeout ago' },
-  slotEpochNewer: { why: 'a slot has a newer owner' },
+  masterIsUp: { why: 'it still sees the master as up' },
+  votedRecently: {
+    why: 'it voted for a replica of this master less than 2 × cluster-node-timeout ago',
+  },
+  slotEpochNewer: { why: 'one of the slots belongs to a master with a higher config epoch' },
   tooFewMasters: {
-    why: '{{need}} masters must agree and vote, more than half of all that own slots, and {{have}} can',
-    beforehand: 'Start the masters that are down, or give slots to more: it takes three at least.',
+    why: 'a failover needs a majority ({{need}}) of the masters that own slots, but only {{have}} can vote',
+    beforehand:
+      'Restart the masters that are down, or assign slots to more masters. At least three are needed.',
   },
   mastersApart: {
-    why: 'the network keeps {{node}} from the other masters: it reaches {{have}} of the {{need}} that must vote',
+    why: '{{node}} is partitioned from other masters and can reach only {{have}} of the {{need}} whose votes it needs',
     advice: { do: 'Heal the network.', loses: null },
   },
   noSentinel: {
-    why: 'no Sentinel is running, so nobody notices',
-    advice: { do: 'Start {{node}} again.', loses: null },
+    why: 'no Sentinel is running to detect the failure',
+    advice: { do: 'Restart {{node}}.', loses: null },
   },
   noAuthPass: {
-    why: '{{sentinel}} has no password for its nodes (NOAUTH), and takes all of them for down',
+    why: '{{sentinel}} has no password for the nodes that it monitors (NOAUTH), so it marks them all as down',
     advice: {
-      do: 'SENTINEL SET {{name}} auth-pass to the requirepass of {{master}}, on every Sentinel.',
+      do: 'On every Sentinel, run SENTINEL SET {{name}} auth-pass with {{master}}’s password (requirepass).',
       loses: null,
     },
   },
   inTilt: {
-    why: 'the clock of {{sentinel}} jumped, or stood still: it judges nobody for 30 s (TILT)',
+    why: '{{sentinel}} detected a clock jump or a stall, so it takes no action for 30 s (TILT)',
   },
   tooFewAgree: {
-    why: '{{need}} Sentinels must agree that it is down (quorum), and {{have}} can',
-    advice: BY_HAND,
-    beforehand: 'Start another Sentinel, or SENTINEL SET {{name}} quorum {{have}} on each.',
-  },
-  tooFewVote: {
-    why: '{{need}} Sentinels must vote, more than half of all ever known, and {{have}} can',
+    why: 'a quorum of {{need}} Sentinels must agree that it is down, but only {{have}} can',
     advice: BY_HAND,
     beforehand:
-      'Start another Sentinel. If one is gone for good, SENTINEL RESET {{name}} on each of the others.',
+      'Start another Sentinel, or run SENTINEL SET {{name}} quorum {{have}} on each Sentinel.',
+  },
+  tooFewVote: {
+    why: 'a failover needs a majority ({{need}}) of all known Sentinels, but only {{have}} can vote',
+    advice: BY_HAND,
+    beforehand:
+      'Start another Sentinel. If one has been removed permanently, run SENTINEL RESET {{name}} on each of the others.',
   },
   sentinelsApart: {
-    why: 'the network keeps the Sentinels apart: {{sentinel}} reaches {{have}} of the {{need}} that it takes',
+    why: 'the Sentinels are partitioned, and {{sentinel}} can reach only {{have}} of the {{need}} that are needed',
     advice: { do: 'Heal the network.', loses: null },
   },
   sentinelsStrange: {
-    why: 'the Sentinels do not know each other: they meet through {{master}} and the replicas that it names',
+    why: 'the Sentinels have not discovered each other, which they can do only through {{master}} and its replicas',
     advice: {
-      do: 'Start {{master}} again. Never call SENTINEL RESET while it is down.',
+      do: 'Restart {{master}}. Never run SENTINEL RESET while the master is down.',
       loses: null,
     },
   },
   noReplica: {
     why: 'it has no replica',
-    advice: { do: 'Start {{master}} again.', loses: null },
-    beforehand: 'Start its replica again, or add a server as one.',
+    advice: { do: 'Restart {{master}}.', loses: null },
+    beforehand: 'Restart its replica, or add a new replica.',
   },
   noGoodReplica: { why: 'none of its replicas can be promoted' },
   orderRefused: {
-    why: '{{node}} was chosen, and does not obey SLAVEOF NO ONE',
+    why: '{{node}} was selected but does not execute SLAVEOF NO ONE',
     advice: {
-      do: 'Let {{sentinel}} give it that order: check rename-command, and what its user may do.',
+      do: 'Allow {{sentinel}} to run that command. Check rename-command and the ACL permissions of its user.',
       loses: null,
     },
   },
   chosenGone: {
-    why: '{{node}} was chosen, and does not answer any more',
-    advice: { do: 'Bring {{node}} back.', loses: null },
+    why: '{{node}} was selected but no longer responds',
+    advice: { do: 'Bring {{node}} back online.', loses: null },
   },
   emptyReplica: {
-    why: 'the Sentinels would take {{node}}, which has had no copy since it started and holds {{keys}} keys',
+    why: 'the Sentinels would promote {{node}}, which has not synced since it started and holds {{keys}} keys',
     advice: {
-      do: 'Start {{master}} again, which has its files. Do not call SENTINEL FAILOVER.',
-      loses: 'That would make {{node}} the master as it is, and every other key would be lost.',
+      do: 'Restart {{master}}, which still has its data files. Do not run SENTINEL FAILOVER.',
+      loses: 'That would promote {{node}} with its current data, and all other keys would be lost.',
     },
   },
   waitingRetry: {
-    why: 'a Sentinel that tried, or voted for another, waits 2 × failover-timeout before it tries again',
+    why: 'a Sentinel that attempted a failover or voted for another Sentinel waits 2 × failover-timeout before retrying',
     advice: {
-      do: 'SENTINEL FAILOVER {{name}} on {{sentinel}} does not wait, and asks nobody.',
+      do: 'Run SENTINEL FAILOVER {{name}} on {{sentinel}} to fail over immediately, without a vote.',
       loses: BY_HAND.loses,
     },
   },
   hastySentinels: {
-    why: 'the Sentinels call a master down after {{age}}, and may take longer to connect to a new one: they try once a second',
+    why: 'the Sentinels mark a master as down after {{age}}, but connecting to a new master can take longer because they try only once a second',
     advice: {
-      do: 'SENTINEL SET {{name}} down-after-milliseconds 1000 or more, on every Sentinel.',
+      do: 'On every Sentinel, run SENTINEL SET {{name}} down-after-milliseconds with a value of 1000 or more.',
       loses: null,
     },
   },
   timeoutTooShort: {
-    why: 'an answer takes {{have}} ms, and is given up after half of cluster-node-timeout ({{need}} ms)',
+    why: 'a reply takes {{have}} ms, but nodes drop the link after half of cluster-node-timeout ({{need}} ms)',
     advice: {
-      do: 'Raise it: CONFIG SET cluster-node-timeout {{enough}} on every node.',
+      do: 'Run CONFIG SET cluster-node-timeout {{enough}} on every node to raise the timeout.',
       loses: null,
     },
   },
   downAfterTooShort: {
-    why: 'an answer takes {{have}} ms, and is given up after half of down-after-milliseconds ({{need}} ms)',
+    why: 'a reply takes {{have}} ms, but Sentinels drop the link after half of down-after-milliseconds ({{need}} ms)',
     advice: {
-      do: 'Raise it: SENTINEL SET {{name}} down-after-milliseconds {{enough}} on every Sentinel.',
+      do: 'Run SENTINEL SET {{name}} down-after-milliseconds {{enough}} on every Sentinel to raise the timeout.',
       loses: null,
     },
   },
   wrongAddress: {
-    why: 'redirects (MOVED) name an address at which it does not listen',
+    why: 'redirects (MOVED) point to an address that it does not listen on',
     advice: {
       do: 'Check cluster-announce-ip, cluster-announce-port and cluster-announce-hostname on {{node}}, and cluster-preferred-endpoint-type on all nodes.',
       loses: null,
     },
   },
   notFollowing: {
-    why: 'it is told that its keys are elsewhere (MOVED), and does not follow',
+    why: 'it receives MOVED redirects but does not follow them',
     advice: {
-      do: 'Use a client for Redis Cluster in that program. redis-cli follows with -c.',
+      do: 'Use a client library that supports Redis Cluster. For redis-cli, add the -c option.',
       loses: null,
     },
   },
   writingReplica: {
     why: 'it writes to a replica (READONLY)',
     advice: {
-      do: 'Let the program ask for the master instead of keeping an address: a client for Redis Cluster, or for Sentinels, does that.',
+      do: 'Make the application look up the master instead of using a fixed address. Client libraries for Redis Cluster or Sentinel do this.',
       loses: null,
     },
   },
   notLoggedIn: {
-    why: 'it gives no password (NOAUTH)',
-    advice: { do: 'Give that program the password: AUTH, or redis-cli -a.', loses: null },
+    why: 'it does not send a password (NOAUTH)',
+    advice: {
+      do: 'Make the application send the password with AUTH, or use redis-cli -a.',
+      loses: null,
+    },
   },
   withoutRights: {
-    why: 'its user may not do what it asks for (NOPERM)',
+    why: 'its user does not have permission to run the command (NOPERM)',
     advice: {
-      do: 'ACL SETUSER on every node gives that user the right, or let the program log in as another one.',
+      do: 'Grant the permission with ACL SETUSER on every node, or have the application log in as a different user.',
       loses: null,
     },
   },
   acrossSlots: {
-    why: 'one command of it names keys of several slots (CROSSSLOT)',
+    why: 'one of its commands uses keys from different slots (CROSSSLOT)',
     advice: {
-      do: 'Give keys that belong together the same part in braces, as in {user7}:name and {user7}:mail.',
+      do: 'Give related keys the same hash tag, as in {user7}:name and {user7}:mail.',
       loses: null,
     },
   },
   unheeded: {
-    why: 'it is answered {{error}}, and asks again as if nothing were wrong',
+    why: 'it receives {{error}} but ignores the error and keeps retrying',
     advice: {
-      do: 'Let that program wait a little longer after each such answer, and tell somebody when they do not end.',
+      do: 'Make the application back off after each error, and raise an alert if the errors continue.',
       loses: null,
     },
   },
-  down: { why: 'it is down too', advice: { do: 'Bring {{node}} back.', loses: null } },
-  disconnected: { why: 'its connection has just broken' },
-  silent: { why: 'it has not answered for 5 s' },
+  down: { why: 'it is down too', advice: { do: 'Bring {{node}} back online.', loses: null } },
+  disconnected: { why: 'the connection to it has just dropped' },
+  silent: { why: 'it has not responded for 5 s' },
   priorityZero: {
-    why: 'its replica-priority is 0, which means never',
-    advice: { do: 'CONFIG SET replica-priority 100 on {{node}}.', loses: null },
+    why: 'its replica-priority is 0, so it is never promoted',
+    advice: { do: 'Run CONFIG SET replica-priority 100 on {{node}}.', loses: null },
   },
   oldInfo: {
-    why: 'it has not answered INFO for 5 s',
-    advice: { do: 'Let the Sentinels call INFO on {{node}}.', loses: null },
+    why: 'it has not replied to INFO for 5 s',
+    advice: { do: 'Allow the Sentinels to run INFO on {{node}}.', loses: null },
   },
   longWithoutMaster: {
-    why: 'it had lost {{master}} long before, for more than 10 × down-after-milliseconds',
+    why: 'it had already been disconnected from {{master}} for more than 10 × down-after-milliseconds',
     advice: {
-      do: 'Start {{master}} again. REPLICAOF NO ONE on {{node}} promotes it as it is.',
-      loses: 'What {{master}} was told since it lost {{node}} is then lost.',
+      do: 'Restart {{master}}. Alternatively, run REPLICAOF NO ONE on {{node}} to promote it with its current data.',
+      loses: 'Writes that {{master}} accepted after {{node}} disconnected are then lost.',
     },
-    beforehand: 'Bring {{node}} back in touch with {{master}}.',
+    beforehand: 'Restore the connection between {{node}} and {{master}}.',
   },
   notKnown: {
-    why: 'the Sentinels have not heard of it: they ask {{master}} for its replicas every 10 s',
+    why: 'the Sentinels have not discovered it, because they ask {{master}} for its replicas only every 10 s',
     advice: {
-      do: 'Start {{master}} again. REPLICAOF NO ONE on {{node}} promotes it by hand.',
-      loses: 'What {{master}} had not copied to {{node}} is then lost.',
+      do: 'Restart {{master}}. Alternatively, run REPLICAOF NO ONE on {{node}} to promote it manually.',
+      loses: 'Writes that {{master}} had not replicated to {{node}} are then lost.',
     },
-    beforehand: 'Wait until they have asked.',
+    beforehand: 'Wait until the Sentinels have discovered the replica.',
   },
 } as const satisfies Readonly<Record<CauseId, CauseWords>>;
 

@@ -3,10 +3,10 @@ import type { FaultWords } from './FaultWords.ts';
 
 export const CHINESE_FAULTS: FaultWords = {
   'node.kill': {
-    event: '{{node}} 被杀死（kill -9）',
-    mark: '杀死 {{node}}',
+    event: '{{node}} 被终止（kill -9）',
+    mark: '终止 {{node}}',
     offers: {
-      kill: { name: '杀死', signal: 'SIGKILL：进程立刻终止，连接被重置' },
+      kill: { name: '终止', signal: 'SIGKILL：进程立刻终止，连接被重置' },
     },
   },
   'node.restart': {
@@ -21,7 +21,7 @@ export const CHINESE_FAULTS: FaultWords = {
       },
       restartElsewhere: {
         name: '换地址重启',
-        signal: '文件保留，地址是新的，就像重建的容器：其他节点要先听说才找得到它',
+        signal: '保留文件但更换地址，如同重建容器：其他节点得知新地址后才能连接它',
       },
     },
   },
@@ -29,21 +29,21 @@ export const CHINESE_FAULTS: FaultWords = {
     event: '{{node}} 被暂停（SIGSTOP）',
     mark: '暂停 {{node}}',
     offers: {
-      pause: { name: '暂停', signal: 'SIGSTOP：进程冻结，连接仍保持打开' },
+      pause: { name: '暂停', signal: 'SIGSTOP：进程暂停，连接仍保持打开' },
     },
   },
   'node.resume': {
     event: '{{node}} 恢复运行（SIGCONT）',
     mark: '恢复 {{node}}',
     offers: {
-      resume: { name: '恢复', signal: 'SIGCONT：从停下的地方继续' },
+      resume: { name: '恢复', signal: 'SIGCONT：进程从暂停处继续运行' },
     },
   },
   'host.powerCut': {
     event: '{{node}} 断电',
     mark: '{{node}} 断电',
     offers: {
-      powerCut: { name: '断电', signal: '主机失声：未落盘的写入丢失，且没有任何通知' },
+      powerCut: { name: '断电', signal: '主机停止响应：未落盘的写入丢失，其他节点不会收到通知' },
     },
   },
   'host.powerOn': {
@@ -54,7 +54,7 @@ export const CHINESE_FAULTS: FaultWords = {
     },
   },
   'link.cut': {
-    event: '{{from}} 与 {{to}} 之间的网络被切断',
+    event: '{{from}} 与 {{to}} 之间发生网络分区',
     mark: '隔离 {{node}}',
     offers: {
       isolate: {
@@ -70,7 +70,7 @@ export const CHINESE_FAULTS: FaultWords = {
     offers: {
       slow: {
         name: '链路变慢（+200 ms）',
-        signal: '所选节点与其他节点之间的一切都变慢',
+        signal: '所选节点与其他节点之间的网络延迟增加',
         link: '变慢（+200 ms）',
       },
     },
@@ -81,7 +81,7 @@ export const CHINESE_FAULTS: FaultWords = {
     offers: {
       lossy: {
         name: '丢包 30 %',
-        signal: '所选节点与其他节点之间丢失的数据包会重发',
+        signal: '所选节点与其他节点之间出现丢包，丢失的数据包会重传',
         link: '丢弃其 30 % 的数据包',
       },
     },
@@ -99,7 +99,7 @@ export const CHINESE_FAULTS: FaultWords = {
     offers: {
       slowDisk: {
         name: '磁盘变慢（+1 s）',
-        signal: '每次 fsync 多用一秒；写 nodes.conf 时整个节点都在等待',
+        signal: '每次 fsync 多耗时一秒；写 nodes.conf 时整个节点都会阻塞',
       },
     },
   },
@@ -112,10 +112,10 @@ export const CHINESE_FAULTS: FaultWords = {
   },
   'disk.tear': {
     event: '{{node}} 的 AOF 文件末尾丢失 {{bytes}} 字节',
-    mark: '撕裂 {{node}}',
+    mark: '截断 {{node}}',
     offers: {
       tearAof: {
-        name: '撕掉 AOF 文件末尾',
+        name: '截断 AOF 文件',
         signal: '最后 5 个字节丢失：能否启动由 aof-load-truncated 决定',
       },
     },
@@ -124,46 +124,49 @@ export const CHINESE_FAULTS: FaultWords = {
     event: '{{node}} 的文件被损坏（{{file}}）',
     mark: '损坏 {{node}}',
     offers: {
-      spoilAof: { name: '损坏 AOF 文件', signal: '中间四个字节被覆盖：无法用它启动' },
-      spoilRdb: { name: '损坏 dump.rdb', signal: '中间四个字节被覆盖：无法用它启动' },
+      spoilAof: { name: '损坏 AOF 文件', signal: '文件中间的四个字节被覆盖，节点无法用它启动' },
+      spoilRdb: { name: '损坏 dump.rdb', signal: '文件中间的四个字节被覆盖，节点无法用它启动' },
     },
   },
   'clock.jump': {
     event: '{{node}} 的时钟跳变 {{amount}}',
     mark: '{{node}} 时钟跳变',
     offers: {
-      clockAhead: { name: '时钟 +1 h', signal: '时钟向前跳一小时：键会过期，其他节点看似沉默' },
-      clockBack: { name: '时钟 −1 h', signal: '时钟向后跳一小时：键活得更久，故障不被发现' },
+      clockAhead: {
+        name: '时钟 +1 h',
+        signal: '时钟向前跳一小时：键提前过期，正常的节点看起来像是超时',
+      },
+      clockBack: { name: '时钟 −1 h', signal: '时钟向后跳一小时：键推迟过期，故障无法被发现' },
     },
   },
   'clock.right': {
     event: '{{node}} 的时钟已校准',
     mark: '{{node}} 时钟校准',
     offers: {
-      clockRight: { name: '校准时钟', signal: '时钟重新显示正确时间' },
+      clockRight: { name: '校准时钟', signal: '时钟恢复为正确时间' },
     },
   },
   'name.lose': {
-    event: '{{node}} 的主机名无法解析（{{amount}} 后才得到答复）',
-    mark: '{{node}} 主机名消失',
+    event: '{{node}} 的主机名无法解析（查询在 {{amount}} 后失败）',
+    mark: '{{node}} 解析失败',
     offers: {
       loseName: {
-        name: '让主机名消失',
-        signal: '就像容器已被删除：查询者立刻得知没有这个名字',
+        name: '主机名解析失败',
+        signal: '如同容器已被删除：解析该主机名会立即失败',
       },
       loseNameSlowly: {
-        name: '让主机名消失，5 s 后才答复',
-        signal: '查询者每次都要停顿 5 s：哨兵进入 TILT，不会替换任何主节点',
+        name: '主机名解析 5 秒后失败',
+        signal: '每次解析都阻塞 5 秒：哨兵进入 TILT 模式，不执行故障转移',
       },
     },
   },
   'name.back': {
-    event: '{{node}} 的主机名恢复',
-    mark: '{{node}} 主机名恢复',
+    event: '{{node}} 的主机名恢复解析',
+    mark: '{{node}} 解析恢复',
     offers: {
       nameBack: {
-        name: '恢复主机名',
-        signal: '它指向节点现在的位置，换地址重启后也一样',
+        name: '恢复主机名解析',
+        signal: '主机名解析到节点当前的地址，换地址重启后也是如此',
       },
     },
   },

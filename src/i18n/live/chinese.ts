@@ -2,14 +2,14 @@ import type { Translated } from '../Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  name: '实时世界',
-  loadingNote: '此页面连接到提供它的桥。',
-  lostText: '桥已经结束，或者无法再连接。',
-  noPace: '真实的程序连接着这个世界：它的时间不能暂停、放慢或加快。',
-  noOpen: '此页面已连接到一座桥。其他运行请在单独的页面中打开。',
-  noBranch: '回看时实时世界继续前进：它的过去无法改变。',
-  noShare: '实时世界装不进一个链接。',
-  noFuture: '这已是最新的时刻。',
-  past: '正在回看 {{ago}} 前；实时世界继续前进',
-  save: '保存程序发送的命令，供重放',
+  name: '实时会话',
+  loadingNote: '正在连接提供此页面的桥接服务。',
+  lostText: '桥接服务已停止，或无法连接。',
+  noPace: '有真实客户端连接，因此不能暂停模拟，也不能调整速度。',
+  noOpen: '此页面已连接到桥接服务。请在单独的页面中打开其他运行。',
+  noBranch: '回看期间实时会话仍在运行，因此无法修改过去的状态。',
+  noShare: '实时会话无法通过链接分享。',
+  noFuture: '已经是最新时刻。',
+  past: '正在回看 {{ago}} 前；实时会话仍在运行',
+  save: '保存客户端命令以便重放',
 };

@@ -1,15 +1,14 @@
 export const english = {
-  name: 'Live world',
-  loadingNote: 'This page attaches to the bridge that served it.',
-  lostText: 'The bridge has ended, or cannot be reached any more.',
-  noPace:
-    'Real programs are connected to this world: its time cannot be paused, slowed or hurried.',
-  noOpen: 'This page is attached to a bridge. Other runs open in a page of their own.',
-  noBranch: 'A live world goes on while you look back: its past cannot be changed.',
-  noShare: 'A live world is more than a link can hold.',
-  noFuture: 'This is the newest moment.',
-  past: 'Looking back {{ago}}; the live world goes on',
-  save: 'Save what programs sent, for a replay',
+  name: 'Live session',
+  loadingNote: 'Connecting to the bridge that served this page.',
+  lostText: 'The bridge has stopped or is no longer reachable.',
+  noPace: 'Real clients are connected, so the simulation cannot be paused, slowed down or sped up.',
+  noOpen: 'This page is attached to a bridge. Open other runs in a separate page.',
+  noBranch: 'A live session keeps running while you rewind, so you cannot change its past.',
+  noShare: 'A live session cannot be shared as a link.',
+  noFuture: 'You are already at the latest time.',
+  past: 'Viewing {{ago}} ago; the live session is still running',
+  save: 'Save client commands for replay',
 } as const;
 
 declare module '../translate.ts' {

@@ -1,17 +1,17 @@
 /** Words that several panels use of hundreds of nodes. */
 export const english = {
-  typeOn: '{{count}} more: type on to narrow them',
+  typeOn: '{{count}} more; keep typing to narrow the list',
   nameOrAddress: 'Name or address of a node',
   noSuchNode: 'No node matches.',
   showMore: 'Show more ({{count}} left)',
-  nodesOf: '{{count}} nodes of {{site}}',
+  nodesOf: '{{count}} nodes in {{site}}',
   andMore: '{{names}} and {{count}} more',
   slots_stuck: '{{slots}} cannot fail over',
-  slots_unowned: '{{slots}} without an owner',
-  slots_waits: '{{slots}} wait',
-  slots_refused: '{{slots}} refused: the cluster is down',
+  slots_unowned: '{{slots}} unassigned',
+  slots_waits: '{{slots}} waiting',
+  slots_refused: '{{slots}} unavailable: the cluster is down',
   slotsServed: '{{slots}} of {{all}} served',
-  where: 'Where',
+  where: 'Location',
   stuck: 'Cannot fail over',
   waits: 'Waiting for an election',
 } as const;

@@ -7,7 +7,7 @@ export const chinese: Translated<typeof english> = {
   png: '位图，适合聊天和工单',
   csv: '图中的数据，用于电子表格',
   saveStage: '把拓扑图保存为 {{form}}',
-  noStage: '拓扑图没有显示',
+  noStage: '拓扑图当前未显示',
   ofRun: '{{title}} · Slotscope 模拟的 Redis 7.0.15 · 种子 {{seed}}，时刻 {{at}}',
   failed: '无法保存{{title}}：{{why}}',
 };

@@ -83,7 +83,7 @@ export const MOVING: Lesson = {
       waits: { reply: 'C', like: 'ASK' },
       look: 'slots',
       says: {
-        en: '{reply}: this key is already on D. Ask D just this once. Now repair the slot.',
+        en: '{reply}: this key is already on D, so only this request goes there. Now repair the slot.',
         zh: '{reply}：这个键已迁到 D，仅本次改问 D。现在修复这个槽。',
       },
       acts: [

@@ -63,8 +63,8 @@ export const CUT_OFF: Lesson = {
     {
       waits: { event: 'failover.won' },
       says: {
-        en: 'A/1 is elected without those writes. A does not know yet: split brain.',
-        zh: 'A/1 当选，但没有那些写入。A 还不知情：这就是脑裂。',
+        en: 'A/1 is elected without those writes. A still thinks it is the master: split brain.',
+        zh: 'A/1 当选，但没有那些写入。A 仍自认为是主节点：这就是脑裂。',
       },
       acts: [{ says: { en: 'Heal the network', zh: '恢复网络' }, does: ['heal'], solves: true }],
     },

@@ -32,8 +32,8 @@ export const HOW_MANY: Lesson = {
     {
       waits: { event: 'node.pfail', times: 8 },
       says: {
-        en: 'Four nodes suspect them, but only masters count. One of three cannot hold an election.',
-        zh: '四个节点都怀疑它们，但只有主节点算数：三个只剩一个，无法选举。',
+        en: 'Four nodes suspect them, but only masters vote. One master of three is not a majority.',
+        zh: '四个节点都怀疑它们，但只有主节点能投票：三个只剩一个，不构成多数。',
       },
     },
     {

@@ -32,8 +32,8 @@ export const TAKEOVER: Lesson = {
     },
     {
       says: {
-        en: 'A is down. No node is notified: each finds out after a timeout of {timeout} with no reply.',
-        zh: 'A 已宕机。各节点收不到通知，要等 {timeout} 超时后才能发现。',
+        en: 'A is down. The other nodes find out only after a timeout of {timeout} with no reply.',
+        zh: 'A 已宕机。其他节点要等 {timeout} 超时仍没有回复，才能发现。',
       },
     },
     {
@@ -46,7 +46,7 @@ export const TAKEOVER: Lesson = {
     {
       waits: { event: 'node.fail' },
       says: {
-        en: 'Red: a majority agrees that A has failed (FAIL). A/1 waits for all nodes to hear it.',
+        en: 'Red means that a majority agrees A has failed (FAIL). A/1 waits for that to spread.',
         zh: '红色：多数主节点认定 A 故障（FAIL）。A/1 等消息传开。',
       },
     },

@@ -50,19 +50,19 @@ export const GOSSIP: Lesson = {
       quickly: true,
       reveals: true,
       says: {
-        en: 'The average is now {heartbeats}. Each node sends {gossip} a second with no client traffic.',
+        en: 'The average is now {heartbeats}. With no client traffic, each node sends {gossip} a second.',
         zh: '现在平均 {heartbeats} 次。没有客户端，每个节点每秒也发送 {gossip}。',
       },
     },
     {
       says: {
-        en: 'A node pings any peer it has had no news of, directly or by gossip, for half the timeout.',
+        en: 'A node pings a peer after half the timeout passes with no direct or gossiped update on it.',
         zh: '半个超时内没有某节点的消息（含 gossip），就向它发 PING。',
       },
     },
     {
       says: {
-        en: 'Gossip takes seconds to spread. In 7.5 s it replaces most pings; in 2.5 s, far fewer.',
+        en: 'Gossip takes seconds to spread. Given 7.5 s it saves most pings; given 2.5 s, far fewer.',
         zh: 'gossip 几秒才传遍：7.5 秒能省去多数 PING，2.5 秒则少得多。',
       },
     },
@@ -115,7 +115,7 @@ export const GOSSIP: Lesson = {
       waits: { event: 'node.fail', times: NODES - 2 },
       reveals: true,
       says: {
-        en: 'FAIL is broadcast: {sinceFail} later, every node has it and stops serving (drawn pale).',
+        en: 'FAIL is broadcast. {sinceFail} later, every node has it and stops serving (shown faded).',
         zh: 'FAIL 直接广播：{sinceFail} 后各节点都已收到，停止服务（变淡）。',
       },
     },
@@ -130,8 +130,8 @@ export const GOSSIP: Lesson = {
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
       says: {
-        en: 'After {elapsed}, A/1 is elected and the cluster is up. Agreement was slow, broadcast fast.',
-        zh: '{elapsed} 后 A/1 当选，集群恢复服务。达成一致很慢，广播很快。',
+        en: 'After {elapsed}, A/1 is elected and the cluster is up. Most of the time went to agreement.',
+        zh: '{elapsed} 后 A/1 当选，集群恢复服务。大部分时间用于达成一致。',
       },
     },
   ],

@@ -13,7 +13,7 @@ export const RACK: Lesson = {
   steps: [
     {
       says: {
-        en: '240 nodes run in three racks, drawn as sites. Each master’s replica is in the next rack.',
+        en: '240 nodes run in three racks, shown as sites. Each master’s replica is in the next rack.',
         zh: '240 个节点分在三个机架（显示为机房）。副本都在主节点的下一个机架。',
       },
       bet: {
@@ -72,7 +72,7 @@ export const RACK: Lesson = {
     },
     {
       says: {
-        en: 'While any shard has no master, the whole cluster rejects commands (masters drawn pale).',
+        en: 'While any shard has no master, the whole cluster rejects commands (masters shown faded).',
         zh: '只要有一个分片没有主节点，整个集群就拒绝命令（主节点变淡）。',
       },
     },

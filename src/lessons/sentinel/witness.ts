@@ -40,8 +40,8 @@ export const WITNESS: Lesson = {
     {
       waits: { event: 'sentinel.event', facts: { event: '+sdown' } },
       says: {
-        en: 'S1 gets no reply from A and marks it as subjectively down (SDOWN): only its own view.',
-        zh: 'S1 收不到回复，把 A 标记为主观下线（SDOWN）：只是它的判断。',
+        en: 'S1 gets no reply from A and marks it as subjectively down (SDOWN). This is only S1’s view.',
+        zh: 'S1 收不到回复，把 A 标记为主观下线（SDOWN）。这只是 S1 的判断。',
       },
     },
     {

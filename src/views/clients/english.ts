@@ -2,57 +2,57 @@ export const english = {
   tab: 'Clients',
   title: 'Clients',
   empty:
-    'No clients are running. Give the workload at least one client, and their successes, errors and losses appear here.',
+    'No clients are running. Add at least one client to the workload to see successes, errors and lost writes here.',
   emptyLive:
-    'This run has no simulated clients; its clients are real applications. Once one of them has written something, the status of its writes appears here.',
-  live: 'The clients of this run are real applications. Each node’s Summary and INFO show its traffic.',
-  programs: 'Applications that are blocked, subscribed or refused',
+    'This run has real applications instead of simulated clients. Once an application writes something, the status of its writes appears here.',
+  live: 'The clients in this run are real applications. See each node’s Summary and INFO tabs for its traffic.',
+  programs: 'Applications that are blocked, subscribed or rejected',
   connections_one: '{{count}} connection',
   connections_other: '{{count}} connections',
   callers: '{{connections}} ({{names}})',
   program_refused:
     'An application has received {{about}} {{times}} times and keeps sending the same request.',
   program_replaced:
-    'Still connected to this master, which has been replaced: {{who}}. Writes that it accepts will be lost.',
+    'This master has been replaced, so any writes that it accepts will be lost. Still connected to it: {{who}}.',
   program_behind:
-    '{{about}} from {{caller}} took {{lasted}}. No other client was served meanwhile: {{who}}.',
+    '{{about}} from {{caller}} took {{lasted}} and blocked all other clients: {{who}}.',
   program_paused: 'Blocked until the node’s pause ends: {{who}}.',
-  program_blocked: 'Waiting in {{about}}: {{who}}.',
+  program_blocked: 'Blocked on {{about}}: {{who}}.',
   program_subscribed: 'Subscribed to {{about}}: {{who}}.',
   change_replaced:
-    'Give the application a timeout, and a client library that looks up the current master.',
+    'Set a timeout in the application, and use a client library that looks up the current master.',
   change_behind:
     'Iterate over keys with SCAN, delete large keys with UNLINK, and keep scripts short.',
   running_one: '{{count}} client',
   running_other: '{{count}} clients',
   conductOurs:
-    'These are built-in clients: they time out after 1 s, refresh the slot map and never retry a write. Most libraries wait longer; choose one in the setup.',
+    'These are built-in clients. They time out after 1 s, refresh the slot map and never retry a write. Most client libraries wait longer; you can choose one in the setup.',
   conductOf: 'They behave like {{name}}.',
   conduct_ioredis:
-    'It has no command timeout, so a frozen master blocks it for as long as the master is frozen. It resends unanswered commands after a disconnect, so a write can be applied twice.',
+    'It has no command timeout, so it blocks for as long as the master is frozen. It resends unanswered commands after a disconnect, so a write can be applied twice.',
   'conduct_node-redis':
-    'It has no command timeout, so a frozen master blocks it for as long as the master is frozen. After a master is killed, it looks up the new one 5 to 6 s later.',
+    'It has no command timeout, so it blocks for as long as the master is frozen. After a master is killed, it looks up the new one 5 to 6 s later.',
   'conduct_redis-py-4':
-    'It has no command timeout, so a frozen master blocks it for as long as the master is frozen. It tries a refused connection five times before it looks up another master.',
+    'It has no command timeout, so it blocks for as long as the master is frozen. It tries a refused connection five times before it looks up another master.',
   'conduct_redis-py-8':
     'It waits 5 s for a reply and then looks up another master. It resends commands that got no reply, so a write can be applied twice.',
   'conduct_go-redis':
     'It waits 5 s for a reply and retries the same node, so it can take up to a minute to discover a new master. A write can be applied twice.',
   watchedOurs:
-    'These are built-in clients: they ask the Sentinels for the master, subscribe to master changes, time out after 1 s without a reply and never retry a write. Choose a library in the setup to see how it behaves.',
+    'These are built-in clients. They ask the Sentinels for the master, subscribe to master changes, time out after 1 s without a reply and never retry a write. Choose a client library in the setup to see how it behaves.',
   watched_ioredis:
-    'It asks a Sentinel only when it has to connect. It does not leave an open connection, so a frozen master blocks it and it keeps writing to a replaced one.',
+    'It asks a Sentinel only when it connects. It never drops an open connection, so it blocks on a frozen master and keeps writing to a replaced one.',
   'watched_node-redis':
-    'It listens to a Sentinel and follows within seconds. While it looks for the master all commands wait; none fails.',
+    'It subscribes to a Sentinel and switches to the new master within seconds. While it looks for the master, commands wait instead of failing.',
   'watched_redis-py-4':
-    'It asks a Sentinel only when it has to connect, and fails at once while there is no master. While its connection lives it stays, also with a frozen master or a replaced one.',
+    'It asks a Sentinel only when it connects, and fails immediately if there is no master. It keeps using an open connection even if that master is frozen or has been replaced.',
   'watched_redis-py-8':
-    'It asks a Sentinel only when it has to connect, and fails at once while there is no master. It leaves a frozen one after 5 s, a replaced one when that closes the connection.',
+    'It asks a Sentinel only when it connects, and fails immediately if there is no master. It leaves a frozen master after 5 s, but stays with a replaced master until that master closes the connection.',
   'watched_go-redis':
     'It leaves the old master as soon as a Sentinel announces a new one. It resends commands that got no reply, so a write can be applied twice.',
   fixed:
     'They use a fixed address and never look up another. After a failover they keep connecting to the old master, and write to it when it is back.',
-  pathTold: '{{sentinel}} told them to write to {{node}}.',
+  pathTold: '{{sentinel}} directed them to {{node}}.',
   pathFixed: 'They write to {{node}}.',
   pathSearched: 'They are looking for the master.',
   pathSought: 'They are looking for {{names}}.',
@@ -71,7 +71,7 @@ export const english = {
   secondsAgo: '−{{seconds}} s',
   now: 'now',
   counters: 'Since the start of the run',
-  countOk: 'operations answered',
+  countOk: 'successful operations',
   countErrors: 'errors',
   countTimeouts: 'of which timeouts',
   countMoved: 'MOVED followed',
@@ -87,12 +87,12 @@ export const english = {
   ledgerAtRisk: 'at risk',
   ledgerStale: 'stale reads',
   hintAcked: 'the client received +OK',
-  hintSafe: 'the current master has it or, while that master is down, a running replica',
-  hintLost: 'no process and no file has it',
-  hintAtRisk: 'only a file, or a node that is down, paused or replaced, has it',
-  hintStale: 'a read answered with an older value than one acknowledged before it began',
+  hintSafe: 'held by the current master, or by a running replica while that master is down',
+  hintLost: 'no longer exists in any process or file',
+  hintAtRisk: 'exists only in a file, or on a node that is down, paused or replaced',
+  hintStale: 'a read returned an older value than one acknowledged before the read began',
   lostWhy: 'Why they were lost',
-  noneLost: 'Nothing acknowledged has been lost so far.',
+  noneLost: 'No acknowledged writes have been lost so far.',
   seeOnTimeline: 'Show on the timeline',
   again: 'The same run with other settings',
   judgedAt:
@@ -100,13 +100,13 @@ export const english = {
   settings: 'settings',
   asItWas: 'original settings',
   fewer: '{{number}} fewer',
-  refused: 'refused',
-  computing: 'being computed …',
+  refused: 'rejected',
+  computing: 'computing…',
   notComputed: 'cannot be computed',
   openThis: 'Open this run',
   promised: 'failover expected in {{range}}',
   sameSettings: 'the same settings',
-  otherSettings: 'another network or workload',
+  otherSettings: 'different network or workload',
   default: 'default',
   ownClients: 'built-in clients',
   neverAsking: 'clients that never ask for the master',
@@ -118,38 +118,38 @@ export const english = {
   longestOutage: 'longest outage',
   remedy: 'Which settings would have prevented this?',
   remedyHow:
-    'Each option repeats this run in a what-if simulation. Select several to test them together. Settings that protect writes also refuse some, so compare both counts.',
-  compareEach: 'Compare each alone',
-  compareChosen: 'Compare these together',
+    'Each option repeats this run in a what-if simulation. Select several to test them together. Settings that protect writes also reject some, so compare both counts.',
+  compareEach: 'Compare individually',
+  compareChosen: 'Compare selected together',
   lossAsyncReplication: 'the master stopped or was replaced before they reached a replica',
   lossPromotedByHand:
-    'the old master still accepted them after a replica had been promoted manually; pause its clients first (CLIENT PAUSE)',
-  lossMinorityMaster: 'accepted on the losing side of a partition',
+    'the old master kept accepting them after a replica was promoted manually; pause its clients first (CLIENT PAUSE)',
+  lossMinorityMaster: 'accepted on the minority side of a network partition',
   lossReplacedMaster:
-    'accepted by the old master after Sentinels had promoted another, before they made it a replica',
+    'accepted by the old master after the Sentinels had promoted a replica, but before they demoted it',
   lossResumedMaster: 'accepted by a paused master that resumed after it had been replaced',
-  lossIsolatedRestart: 'accepted by a restarted master that had been replaced meanwhile',
-  lossEmptyRestart: 'the master came back without its data',
-  lossNotOnDisk: 'the master stopped before they were on its disk',
+  lossIsolatedRestart: 'accepted by a restarted master that had already been replaced',
+  lossEmptyRestart: 'the master restarted without its data',
+  lossNotOnDisk: 'the master stopped before they were flushed to disk',
   lossNotPersisted: 'the last node that held them is down, and no file has them',
-  lossReplicaWrite: 'a writable replica accepted them, and did not propagate them',
+  lossReplicaWrite: 'a writable replica accepted them and did not propagate them',
   lossStaleVote: 'a replica with older data won the election',
-  lossNeverSynced: 'a replica that had never received its master’s data took over',
-  lossBehindCopy: 'a replica that had been down while they were written became the master',
-  lossSlotSteal: 'the slot was taken by a node with a newer epoch',
-  lossClustersMet: 'their master met another cluster, which took its slots',
-  lossOverwrittenByOlder: 'MIGRATE replaced their key by a value that lacks them',
+  lossNeverSynced: 'a replica that had never synced with its master took over',
+  lossBehindCopy: 'a replica that was down when they were written became the master',
+  lossSlotSteal: 'a node with a higher config epoch took over the slot',
+  lossClustersMet: 'their master was joined to another cluster, which took over its slots',
+  lossOverwrittenByOlder: 'MIGRATE overwrote the key with a value that did not include them',
   howAsyncReplication:
-    'Replication is asynchronous: a master replies OK at once, and its replicas receive the write a moment later.',
+    'Replication is asynchronous: a master replies OK immediately, and its replicas receive the write a moment later.',
   howMinorityMaster:
-    'A master keeps accepting writes for a time after a network partition cuts it off. When it rejoins as a replica, a full sync discards the writes that only it has.',
+    'A master keeps accepting writes for a while after a network partition isolates it. When it rejoins as a replica, a full sync discards the writes that were never replicated.',
   howReplacedMaster:
     'Sentinels wait about 10 s before they turn a reachable old master into a replica. Clients that do not subscribe to their events keep writing to it during that time.',
   howResumedMaster:
-    'A paused master does not know that time has passed. It accepts writes until it learns of its successor, and then discards the writes that only it has.',
+    'A master that resumes after a pause does not know that it has been replaced. It accepts writes until it learns of the new master, then discards the writes that were never replicated.',
   howClustersMet:
-    'Both owned the slots. The newer epochs win, and the master that loses its last slot becomes a replica: it drops its keys for those of the winner. Ask an address for CLUSTER MYID before CLUSTER MEET.',
-  lossUnexplained: 'no known cause: please report this run',
+    'Both clusters owned the same slots, and the higher config epoch wins. A master that loses its last slot becomes a replica of the winner and discards its own keys. Check an address with CLUSTER MYID before you run CLUSTER MEET.',
+  lossUnexplained: 'cause unknown; please report this run',
   failedAt: 'The last command failed at',
   alikeAt: 'The same applies to',
   accepted_one: '{{node}} acknowledged {{writes}} write {{span}}',
@@ -171,9 +171,9 @@ export const english = {
   riskHeld_memory: '{{why}} (it remains in the memory of {{node}})',
   riskHeld_file: '{{why}} (it remains in the files of {{node}})',
   because_asyncReplication:
-    'the master stopped or was replaced before it had replicated that data to its successor',
+    'the master stopped or was replaced before it had replicated that data to the new master',
   because_minorityMaster:
-    'the master was cut off from other nodes, and its successor never received that data',
+    'the master was partitioned from other nodes, and the new master never received that data',
   because_promotedByHand:
     'another node had already been promoted manually and never received that data',
   because_replacedMaster:
@@ -181,17 +181,17 @@ export const english = {
   because_resumedMaster:
     'the master resumed after a pause and was replaced by a node that never received that data',
   because_isolatedRestart:
-    'the master had already been replaced after its restart, and its successor never received that data',
+    'the restarted master had already been replaced, and the new master never received that data',
   because_emptyRestart: 'the master restarted without that data',
   because_notOnDisk:
     'the master restarted from an append-only file that did not contain that data yet',
   because_notPersisted: 'the last node that had that data is down, and no file contains it',
   because_staleVote:
-    'a replica won an election with votes from an earlier one, and the current master never received that data',
+    'a replica won with votes from an earlier election, and the current master never received that data',
   because_neverSynced: 'a replica that had never completed a sync became the master',
   because_behindCopy: 'a node that had been down and did not have that data became the master',
   because_slotSteal: 'another master took over the slot without its keys',
-  because_clustersMet: 'the master met another cluster, which took over its slots',
+  because_clustersMet: 'the master was joined to another cluster, which took over its slots',
   because_overwrittenByOlder:
     'MIGRATE replaced the key with a value that did not include that data',
   because_replicaWrite: 'a writable replica does not send its own writes to other nodes',

@@ -8,19 +8,19 @@ export const chinese: Translated<typeof english> = {
   clear: '清屏',
   endpoint: '端点',
   welcome:
-    '任意节点上的 redis-cli。试试 SET user:1 hello，再试 CLUSTER NODES；或者 redis-cli --cluster check {{endpoint}}。Tab 补全，↑ 取回历史。',
+    '可在任意节点上运行 redis-cli。试试 SET user:1 hello、CLUSTER NODES 或 redis-cli --cluster check {{endpoint}}。Tab 补全，↑ 查看历史命令。',
   welcomeAlone:
-    '任意服务器上的 redis-cli。试试 SET user:1 hello，再试 INFO replication。Tab 补全，↑ 取回历史。',
+    '可在任意服务器上运行 redis-cli。试试 SET user:1 hello，再试 INFO replication。Tab 补全，↑ 查看历史命令。',
   tooLong:
     '未发送：该行有 {{bytes}} 字节，而一次运行的历史最多容纳 {{max}} 字节。内容仍保留在输入框中。',
   noSuchEndpoint: '无法连接：集群中没有该地址的节点。',
-  tooManyRepeats: '最多重复 100 次。',
+  tooManyRepeats: '一条命令最多重复 100 次。',
   log: '回复',
   dropped: '更早的内容已被丢弃。',
-  unanswered: '还没有回复：它可能在等待什么。',
-  listening: '收到什么就打印什么。',
-  working: '它正在工作，或在等待回答。现在停止，事情就会做到一半。',
+  unanswered: '还没有回复，命令可能被阻塞了。',
+  listening: '收到的消息会实时显示。',
+  working: '命令正在执行或等待输入。现在停止，操作将无法完成。',
   interrupt: '停止',
   still: '运行已暂停。继续运行后才会收到回复。',
-  past: '你正在回看：下一条命令会产生分支。',
+  past: '你正在回看。下一条命令会产生新的分支。',
 };

@@ -1,17 +1,17 @@
 export const english = {
   tab: 'redis-cli',
   input: 'Command for {{endpoint}}',
-  follow: 'Follow MOVED and ASK, as redis-cli -c',
+  follow: 'Follow MOVED and ASK, like redis-cli -c',
   clear: 'Clear',
   endpoint: 'Endpoint',
   welcome:
-    'redis-cli on any node. Try SET user:1 hello, then CLUSTER NODES; or redis-cli --cluster check {{endpoint}}. Tab completes, ↑ recalls.',
+    'Run redis-cli on any node. Try SET user:1 hello, CLUSTER NODES or redis-cli --cluster check {{endpoint}}. Tab completes; ↑ shows history.',
   welcomeAlone:
-    'redis-cli on any server. Try SET user:1 hello, then INFO replication. Tab completes, ↑ recalls.',
+    'Run redis-cli on any server. Try SET user:1 hello, then INFO replication. Tab completes; ↑ shows history.',
   tooLong:
-    'Not sent: the line has {{bytes}} bytes, and at most {{max}} fit into the history of a run. It is still in the input.',
-  noSuchEndpoint: 'Could not connect: no node of this cluster has that address.',
-  tooManyRepeats: 'At most 100 repetitions.',
+    'The line was not sent because it is {{bytes}} bytes long and a run can record at most {{max}}. It is still in the input field.',
+  noSuchEndpoint: 'Could not connect: no node in this cluster has that address.',
+  tooManyRepeats: 'A command can be repeated at most 100 times.',
   log: 'Replies',
   dropped: 'Older lines were dropped.',
   unanswered: 'No reply yet. The command may be blocked.',
@@ -19,7 +19,7 @@ export const english = {
   working:
     'The command is running or waiting for input. Stopping it now leaves its work unfinished.',
   interrupt: 'Stop',
-  still: 'The run is paused. The reply arrives when it continues.',
+  still: 'The run is paused. The reply will arrive when you resume it.',
   past: 'You are viewing the past. The next command starts a new branch.',
 } as const;
 

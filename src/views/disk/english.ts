@@ -26,26 +26,27 @@ export const english = {
   onItsWay: 'in transit',
   allSafe: 'Every write that {{name}} acknowledged is on its disk.',
   cutTakes_one:
-    '{{name}} has acknowledged {{count}} write that is not on its disk yet. It would survive a kill, but not a power cut.',
+    '{{name}} has acknowledged {{count}} write that is not on disk yet. It would survive kill -9, but not a power failure.',
   cutTakes_other:
-    '{{name}} has acknowledged {{count}} writes that are not on its disk yet. They would survive a kill, but not a power cut.',
+    '{{name}} has acknowledged {{count}} writes that are not on disk yet. They would survive kill -9, but not a power failure.',
   killTakes_one:
-    '{{name}} has acknowledged {{count}} write that is only in memory. A kill would remove it from this node.',
+    '{{name}} has acknowledged {{count}} write that is only in memory. This node would lose it if the process were killed.',
   killTakes_other:
-    '{{name}} has acknowledged {{count}} writes that are only in memory. A kill would remove them from this node.',
+    '{{name}} has acknowledged {{count}} writes that are only in memory. This node would lose them if the process were killed.',
   dark: 'If all of these nodes lose power:',
-  darkOther: 'promote {{name}}. It would lack {{count}} writes, and {{master}} would lack {{own}}.',
-  darkOwn: '{{master}} would have the most data, and would lack {{own}} writes.',
-  cut_one: 'Cut its power',
-  cut_other: 'Cut the power of all {{count}}',
-  files: 'Files of {{name}}',
+  darkOther:
+    'promote {{name}}. It would be missing {{count}} writes, while {{master}} would be missing {{own}}.',
+  darkOwn: '{{master}} would have the most data and would be missing {{own}} writes.',
+  cut_one: 'Cut power',
+  cut_other: 'Cut power to all {{count}}',
+  files: 'Files on {{name}}',
   getDump: 'Download dump.rdb',
   getFolder: 'Download AOF folder',
   give: 'Load a file into this node',
   noDump: '{{name}} has not saved a snapshot yet. Run BGSAVE on it to save one.',
-  noFolder: '{{name}} has no append-only file: appendonly is off.',
+  noFolder: '{{name}} has no append-only file because appendonly is off.',
   giveHint:
-    'Choose a dump.rdb, or an AOF folder as a .tar or as its files with the manifest; gzip is accepted. The node restarts and loads it.',
+    'Choose a dump.rdb, a .tar of an AOF folder, or the AOF files with their manifest. The files may be gzipped. The node restarts and loads them.',
   downWithData: '{{name}} is down. It would restart from these files.',
   downWithoutData: '{{name}} is down and has no RDB or AOF file, so it would restart with no data.',
   file_rdb: 'RDB snapshot, loaded if appendonly is off',

@@ -1,7 +1,7 @@
 export const english = {
   tab: 'Replication',
   title: 'Replication',
-  empty: 'This deployment has no replicas. Start one with at least one replica for each master.',
+  empty: 'This deployment has no replicas. Start a new one with at least one replica per master.',
   waiting: 'The offsets have not arrived yet. Press play if the run is paused.',
   shard: 'Shard {{letter}}',
   noMaster: 'no master now',
@@ -28,16 +28,16 @@ export const english = {
   history: 'Replication ID',
   continues: '· previous ID',
   upTo: '(valid before offset {{offset}})',
-  ring: 'Replication backlog of {{size}} up to offset {{newest}}, with the offset of each replica',
+  ring: 'Replication backlog of {{size}}, ending at offset {{newest}}, with each replica’s offset',
   backlog: 'backlog: {{size}}',
   oneTurn: 'full circle = backlog',
   moment: 'Time shown for the backlog',
   momentNow: 'now',
-  momentAsked: 'PSYNC of {{names}}, {{at}}',
+  momentAsked: 'PSYNC from {{names}}, {{at}}',
   wouldReach: 'A backlog of {{size}} would have allowed a partial resync.',
   trySize: 'Try {{size}}',
   trying: 'Repeating the run with a backlog of {{size}}…',
-  notTried: 'The same run could not be repeated.',
+  notTried: 'The run could not be repeated.',
   triedGoesOn:
     'With a backlog of {{size}}, {{name}} got a partial resync of {{missed}} (+CONTINUE).',
   triedFull: 'With a backlog of {{size}}, {{name}} still needed a full sync (+FULLRESYNC).',
@@ -45,15 +45,15 @@ export const english = {
   isTried: 'This is the same run with a backlog of {{size}}.',
   openFormer: 'Back to the original run',
   goesOn:
-    'Partial resync at {{at}}: {{replica}} asked for offset {{asked}} of replication ID {{askedId}}. The backlog of {{master}} held {{first}} to {{newest}}, so it sent the missing {{missed}} (+CONTINUE).',
+    'Partial resync at {{at}}: {{replica}} asked for offset {{asked}} of replication ID {{askedId}}. {{master}}’s backlog held offsets {{first}} to {{newest}}, so it sent the missing {{missed}} (+CONTINUE).',
   fullNoHistory:
     'Full sync at {{at}}: {{replica}} had no replication ID to resume from when it connected to {{master}} (+FULLRESYNC).',
   fullOtherId:
-    'Full sync at {{at}}: {{replica}} sent replication ID {{askedId}}, which did not match the ID that {{master}} had then, {{ownId}} (+FULLRESYNC).',
+    'Full sync at {{at}}: {{replica}} sent replication ID {{askedId}}, which did not match {{master}}’s ID at the time, {{ownId}} (+FULLRESYNC).',
   fullAheadOfId2:
     'Full sync at {{at}}: {{replica}} asked for offset {{asked}} of replication ID {{askedId}}, which {{master}} had used only before offset {{second}} (+FULLRESYNC).',
   fullBeforeBacklog:
-    'Full sync at {{at}}: {{replica}} asked for offset {{asked}}, but the backlog of {{master}} held only {{first}} to {{newest}}; {{gone}} had been overwritten (+FULLRESYNC).',
+    'Full sync at {{at}}: {{replica}} asked for offset {{asked}}, but {{master}}’s backlog held only offsets {{first}} to {{newest}}; {{gone}} had been overwritten (+FULLRESYNC).',
   fullBeyondBacklog:
     'Full sync at {{at}}: {{replica}} asked for offset {{asked}}, but {{master}} had only reached {{newest}} (+FULLRESYNC).',
   fullNoBacklog:

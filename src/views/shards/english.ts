@@ -4,7 +4,7 @@ export const english = {
   keys_one: '{{count}} key',
   keys_other: '{{count}} keys',
   noMaster: 'not served',
-  owners: '{{count}} claim its slots',
+  owners: '{{count}} masters claim its slots',
   noLink: 'no link',
   refuses: 'rejects writes',
   clientsFail: 'clients fail',
@@ -14,12 +14,12 @@ export const english = {
   wide_one: '{{count}} node',
   wide_other: '{{count}} nodes',
   add: 'Add a server',
-  addWhy:
-    'It starts empty, on a machine of its own, and is introduced to the others by CLUSTER MEET',
+  addWhy: 'Starts an empty server on its own machine and joins it to the cluster with CLUSTER MEET',
   addReplicaWhy:
-    'It starts empty, on a machine of its own, and copies the master of the shard that you have chosen, or of the one with the fewest replicas',
+    'Starts an empty server on its own machine as a replica of the selected shard’s master. If no shard is selected, it uses the master with the fewest replicas',
   addSentinel: 'Add a Sentinel',
-  addSentinelWhy: 'It is told the masters that the others watch, and finds the others by itself',
+  addSentinelWhy:
+    'Starts a Sentinel that monitors the same masters and discovers the other Sentinels automatically',
   messages: '{{count}} msgs/s',
   ops: '{{count}} ops/s',
   lag: 'lag {{bytes}}',

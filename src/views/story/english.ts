@@ -1,20 +1,20 @@
 /** The headline, for a reader who has never seen a cluster. Its first sentence is set in bold. */
 export const english = {
-  label: 'What is going on',
+  label: 'Current status',
   intro: 'This is a simulated Redis Cluster. Kill a master.',
   introWatched: 'Sentinels monitor this master and its replicas. Kill the master.',
-  introAlone: 'This is plain replication, with no automatic failover. Kill the master and see.',
-  intro_masterDies: 'In a moment A is killed. Watch which nodes notice, and which one takes over.',
-  intro_minority: 'In a moment A is cut off from the other nodes, but not from its clients.',
-  intro_noMajority: 'In a moment one of two masters is killed. Is the other one a majority?',
-  intro_ranks:
-    'A/2 is about to miss the last writes of A. Then A is killed: which replica replaces it?',
+  introAlone:
+    'This is plain replication, with no automatic failover. Kill the master to see what happens.',
+  intro_masterDies: 'A is about to be killed. Watch which nodes notice, and which one takes over.',
+  intro_minority: 'A is about to be partitioned from the other nodes, but not from its clients.',
+  intro_noMajority: 'One of two masters is about to be killed. Can the other form a majority?',
+  intro_ranks: 'A/2 is about to miss A’s last writes. Then A is killed. Which replica takes over?',
   intro_emptyRestart:
-    'In a moment A is killed. It will be replaced, and then restart with an empty disk.',
+    'A is about to be killed. It will fail over, then restart with an empty disk.',
   deadUnnoticed:
     '{{master}} is down. The other nodes wait {{timeout}} for a reply before they suspect it.',
   cutUnnoticed:
-    '{{master}} is cut off, but clients still write to it. The other nodes wait {{timeout}} for a reply.',
+    '{{master}} is partitioned, but clients still write to it. The other nodes wait {{timeout}} for a reply.',
   silentUnnoticed:
     '{{master}} does not reply. The other nodes wait {{timeout}} before they suspect it.',
   suspected: '{{master}} is suspected (PFAIL). A majority of the masters must agree.',
@@ -22,7 +22,7 @@ export const english = {
     '{{master}} is busy with {{command}} and does not reply. The other nodes suspect it (PFAIL).',
   failed: 'A majority agrees that {{master}} has failed (FAIL).',
   delay: '{{master}} has failed (FAIL). {{candidate}} waits a moment before it starts an election.',
-  votes: '{{candidate}} asks the masters for their votes.',
+  votes: '{{candidate}} is asking the masters for their votes.',
   votesRefused: '{{denier}} does not vote for {{candidate}}: {{reason}}.',
   neverCopied: '{{candidate}} has no data, so it cannot replace {{master}}: {{reason}}.',
   outOfSync_one: '{{node}} is not in sync with {{master}}: {{reason}}.',
@@ -33,36 +33,37 @@ export const english = {
   misdirected_other: 'New clients cannot reach {{count}} masters. {{node}}: {{reason}}.',
   mistrusted: 'Running nodes are marked as failed: {{reason}}.',
   impatient: 'A running master can be marked as failed: {{reason}}.',
-  notServed: 'A client of {{node}} is not served: {{reason}}.',
+  notServed: 'A client of {{node}} is getting errors: {{reason}}.',
   dissolved:
-    'No slot is served any more. The nodes restarted without their files, and no longer form a cluster.',
+    'No slots are served. The nodes restarted with no persisted data and no longer form a cluster.',
   merged:
-    'Two clusters have met (CLUSTER MEET). {{to}} took all slots from {{from}}, which dropped their own keys.',
+    'Two clusters were merged by CLUSTER MEET. {{to}} took all slots from {{from}}, which dropped their own keys.',
   blocked: '{{candidate}} cannot start an election: {{reason}}.',
   noMajority: 'No replica can replace {{master}}. Too few masters are left for a majority.',
   apart: '{{candidate}} cannot replace {{master}}. It cannot reach a majority of the masters.',
   noReplica: '{{master}} has no replica that could replace it. Its keys are unavailable.',
   alone: '{{master}} is down, and no other node is running to notice it.',
-  returned: '{{master}} came back before a replica replaced it.',
-  won: '{{winner}} won the election. It now owns the slots of {{master}}.',
-  wonOrdered: 'An operator promoted {{winner}}. It now owns the slots of {{master}}.',
+  returned: '{{master}} came back before a replica took over.',
+  won: '{{winner}} won the election. It now owns {{master}}’s slots.',
+  wonOrdered: 'An operator promoted {{winner}}. It now owns {{master}}’s slots.',
   replaced: '{{winner}} replaced {{master}} as master. Writes failed for {{outage}}.',
   split:
     'Split brain: {{winner}} was promoted, but {{master}} still acts as master for the same slots.',
   minority:
     '{{winner}} replaced {{master}} as master. {{master}} does not know yet, but it is in the minority and rejects writes.',
-  emptied: '{{master}} restarted without its files. It is a new node, with no slots and no data.',
+  emptied:
+    '{{master}} restarted with no persisted data. It is now a new node with no slots and no keys.',
   meanwhile: ' The cluster is down (CLUSTERDOWN).',
   rejoined: '{{master}} has learned that it was replaced. It is now a replica of {{winner}}.',
   forgetful:
-    '{{master}} has forgotten its slots. No node serves them, and no failover will happen.',
-  slotless: '{{master}} owns no slots: no client needs it.',
+    '{{master}} has lost its slot assignments. No node serves those slots, and no failover will happen.',
+  slotless: '{{master}} owns no slots, so no client depends on it.',
   moving:
     '{{source}} is migrating slots to {{target}}. It redirects requests for keys that have moved (ASK).',
   leftOpen:
     'Slot {{slot}} is stuck in migration from {{source}} to {{target}}. Until it is repaired, its keys may be on both nodes.',
-  whole: 'All nodes are up, and all links too.',
-  unserved: 'Some keys cannot be written: no master serves them.',
+  whole: 'All nodes and all network links are up.',
+  unserved: 'Some keys cannot be written because no master serves them.',
   meanwhileUnserved: ' Some keys cannot be written at the moment.',
   unsettled: 'All nodes are up, but clients got errors a moment ago, or are still waiting.',
   replicaDown: 'Replica {{master}} is down. Its master keeps serving.',
@@ -71,7 +72,7 @@ export const english = {
   copiedDown:
     '{{master}} is down, and there is no automatic failover. You can promote a replica; writes that it has not received are lost.',
   emptyHeir:
-    '{{master}} is down, and only it has the data. Its replica has not synced since it started.',
+    '{{master}} is down, and no other node has its data. Its replica has not synced since it started.',
   slotlessDown:
     '{{master}} is down. It owned no slots, so no key is affected and no failover is needed.',
   sentinelDown: 'Sentinel {{master}} is down. The servers keep running without it.',
@@ -81,16 +82,16 @@ export const english = {
   sdownDead:
     '{{master}} is down. Each Sentinel waits {{timeout}} for a reply before it marks it as down.',
   sdownCut:
-    '{{master}} is cut off, but clients may still write to it. The Sentinels wait {{timeout}} for a reply.',
+    '{{master}} is partitioned, but clients may still write to it. The Sentinels wait {{timeout}} for a reply.',
   sdownSilent:
     '{{master}} does not reply. The Sentinels wait {{timeout}} before they mark it as down.',
   sdown:
     '{{sentinel}} has marked {{master}} as down (SDOWN). {{need}} Sentinels must agree (ODOWN).',
   electing:
-    'The Sentinels agree that {{master}} is down (ODOWN). {{sentinel}} asks for their votes.',
+    'The Sentinels agree that {{master}} is down (ODOWN). {{sentinel}} is asking for their votes.',
   promoting: '{{sentinel}} was elected leader. It is promoting a replica to replace {{master}}.',
   retrying: 'The failover of {{master}} did not succeed. The Sentinels wait before they try again.',
-  costly: 'A failover of {{master}} now would lose its keys: {{reason}}.',
+  costly: 'Failing over {{master}} now would lose its keys: {{reason}}.',
   barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
   barredReplica: 'No replica can replace {{master}}. {{reason}}.',
   unfit: '{{node}}: {{reason}}',
@@ -100,19 +101,19 @@ export const english = {
   replacedRefusing:
     '{{winner}} replaced {{master}} as master. {{master}} rejects writes: {{reason}}.',
   stale:
-    'Split brain: {{winner}} was promoted, but {{master}} still accepts writes. They are lost when a Sentinel makes it a replica.',
+    'Split brain: {{winner}} was promoted, but {{master}} still accepts writes. They will be lost when a Sentinel makes it a replica.',
   nodes: '{{count}} nodes',
   linkCut: '{{from}} and {{to}} cannot reach each other.',
   linkSlow: 'The network between {{from}} and {{to}} is slower now.',
   linkLossy: 'Packets between {{from}} and {{to}} are being lost and retransmitted.',
   unacquainted: 'These nodes have not joined a cluster. Each knows only itself.',
-  homeless: 'The nodes learn of each other by gossip. No slots are assigned yet.',
+  homeless: 'The nodes are discovering each other by gossip. No slots are assigned yet.',
   uncopied: 'All slots are assigned. No master has a replica yet.',
   slow: 'Slow motion',
   quick: 'Fast forward',
   ruler: '1 s here = {{time}}',
-  stills_one: 'One more still',
-  stills_other: '{{count}} more stills',
+  stills_one: 'One more key frame',
+  stills_other: '{{count}} more key frames',
   next: 'Next',
   realSpeed: 'Real speed',
   offerMeet: 'Join them with CLUSTER MEET',
@@ -142,11 +143,11 @@ export const english = {
   acked: '({{many}} acknowledged)',
   atRisk: '· {{many}} at risk',
   ledger:
-    'An acknowledged write is lost when no process and no file has it. It is at risk while only a file, or a node that is down, paused or replaced, has it.',
+    'An acknowledged write is lost when it no longer exists in any process or file. It is at risk while it exists only in a file, or on a node that is down, paused or replaced.',
   oneNoReplica: '{{name}} has no replica to fail over to',
   manyNoReplica: '{{count}} masters have no replica',
-  oneExposed: '{{name}} could not fail over now',
-  manyExposed: '{{count}} masters could not fail over now',
+  oneExposed: '{{name}} cannot fail over right now',
+  manyExposed: '{{count}} masters cannot fail over right now',
   promotedManually: '{{winner}} is the master now. {{master}} is still down.',
   replacedReads: '{{winner}} replaced {{master}} as master. Reads failed for {{outage}}.',
 } as const;

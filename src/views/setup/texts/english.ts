@@ -1,40 +1,42 @@
 /** The page's words about texts that tell of a deployment; their readers in `files/texts` name the sentences. */
 export const english = {
   is_unknown:
-    "This is nothing known here: bring CLUSTER NODES, a redis.conf, a sentinel.conf, a Sentinel's log or Redis commands.",
+    'This text was not recognized. Paste CLUSTER NODES output, a redis.conf, a sentinel.conf, a Sentinel log or Redis commands.',
   is_answer:
-    "This is what a command answered, and tells no deployment: bring CLUSTER NODES, INFO or CONFIG GET '*'.",
+    "This is a command reply that does not describe a deployment. Paste the output of CLUSTER NODES, INFO or CONFIG GET '*' instead.",
   is_clusterInfo:
-    'This is CLUSTER INFO, which names no node: paste what CLUSTER NODES prints to open your cluster.',
+    'This is CLUSTER INFO output, which does not list any nodes. Paste the output of CLUSTER NODES to open your cluster.',
   is_serverLog:
-    'This is the log of a redis-server: paste its redis.conf for the settings, or CLUSTER NODES to open your cluster.',
-  is_slowlog: 'This is a SLOWLOG, no traffic to replay.',
-  is_info: 'This is INFO: the settings that show in it were taken.',
-  is_sentinelLog: "This is a Sentinel's log: the run below has what it watches.",
-  slowCount_one: 'While it ran, the server served no other client:',
-  slowCount_other: 'While one of these {{count}} ran, the server served no other client:',
+    'This is a redis-server log. Paste its redis.conf to import the settings, or the output of CLUSTER NODES to open your cluster.',
+  is_slowlog: 'This is SLOWLOG output, which cannot be replayed as traffic.',
+  is_info: 'This is INFO output. The settings that it shows have been applied.',
+  is_sentinelLog: 'This is a Sentinel log. The run below includes the masters that it monitors.',
+  slowCount_one: 'This command blocked all other clients while it ran:',
+  slowCount_other: 'Each of these {{count}} commands blocked all other clients while it ran:',
   slowCommand: '{{ms}} ms: {{command}}',
-  infoLinkUp: 'A replica of {{master}}, and connected to it.',
-  infoLinkDown: 'A replica of {{master}}: its link has been down for {{seconds}} s.',
-  infoLinkNever: 'A replica of {{master}}: its link is down.',
+  infoLinkUp: 'This server is a replica of {{master}}, and its link is up.',
+  infoLinkDown:
+    'This server is a replica of {{master}}, and its link has been down for {{seconds}} s.',
+  infoLinkNever: 'This server is a replica of {{master}}, and its link is down.',
   infoStaleSentinel:
-    'Sentinels will not promote it if the link broke more than 10 × down-after-milliseconds before they found the master down.',
+    'Sentinels will not promote it if the link went down more than 10 × down-after-milliseconds before they marked the master as down.',
   infoStaleCluster:
-    'It stands for election only while that is below cluster-node-timeout × (cluster-replica-validity-factor + 1) + repl-ping-replica-period; with a factor of 0, always.',
-  infoNever: 'Its replica-priority is 0: Sentinels never promote it.',
+    'It can start an election only if the link has been down for less than cluster-node-timeout × (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 removes this limit.',
+  infoNever: 'Its replica-priority is 0, so Sentinels never promote it.',
   infoOfCluster:
-    "To open this cluster, paste what CLUSTER NODES prints; CONFIG GET '*' has all its settings.",
-  logWatches: 'It watches {{name}} at {{address}}.',
-  logWatchesQuorum: 'It watches {{name}} at {{address}}, quorum {{quorum}}.',
-  logSwitched: '{{at}}: {{name}} moved to {{address}}.',
+    "To open this cluster, paste the output of CLUSTER NODES. To import all of its settings, paste the output of CONFIG GET '*'.",
+  logWatches: 'This Sentinel monitors {{name}} at {{address}}.',
+  logWatchesQuorum: 'This Sentinel monitors {{name}} at {{address}} with a quorum of {{quorum}}.',
+  logSwitched: '{{at}}: {{name}} switched to {{address}}.',
   abortNoGoodReplica:
-    '{{at}}: the failover of {{name}} was given up ({{event}}). Every replica was down, silent for 5 s, had replica-priority 0, or had lost the master more than 10 × down-after-milliseconds before it was found down.',
+    '{{at}}: the failover of {{name}} was aborted ({{event}}). Every replica was down, had not responded for 5 s, had replica-priority 0, or had lost its link more than 10 × down-after-milliseconds before the master was marked as down.',
   abortNotElected:
-    '{{at}}: the failover of {{name}} was given up ({{event}}). Within 10 s, or a shorter failover-timeout, too few Sentinels had voted for this one: they were out of reach, or had voted for another.',
+    '{{at}}: the failover of {{name}} was aborted ({{event}}). This Sentinel did not get enough votes within 10 s (or failover-timeout, if shorter). The others were unreachable or had voted for another Sentinel.',
   abortReplicaTimeout:
-    '{{at}}: the failover of {{name}} was given up ({{event}}). The chosen replica did not become a master within failover-timeout: it was out of reach, or may not be told SLAVEOF NO ONE.',
-  logNoReplica: 'These lines name no replica of it: perhaps the Sentinel knew none.',
-  logReplicasDown: 'Down by this log: {{replicas}}.',
+    '{{at}}: the failover of {{name}} was aborted ({{event}}). The selected replica did not become a master within failover-timeout. It was unreachable, or the Sentinel was not allowed to run SLAVEOF NO ONE on it.',
+  logNoReplica:
+    'These lines do not mention any replica of this master, so the Sentinel may not have known of any.',
+  logReplicasDown: 'According to this log, these replicas are down: {{replicas}}.',
 } as const;
 
 declare module '../../../i18n/translate.ts' {
