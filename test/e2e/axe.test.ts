@@ -7,7 +7,7 @@ const DIALOGS = [
   ['Partition the network…', 'Partition the network'],
   ['New cluster…', 'New cluster'],
   ['Share this run', 'Share this run'],
-  ['Help and keys', 'Help'],
+  ['Help and shortcuts', 'Help'],
 ] as const;
 
 /** @param part a selector; what is outside has been looked at already */
@@ -22,7 +22,7 @@ async function findingsIn(page: Page, part: string, hasOnlyColours: boolean): Pr
 async function findingsEverywhere(page: Page, hasOnlyColours: boolean): Promise<string[]> {
   await openRunning(page);
   await kill(page, 'B');
-  await page.getByRole('button', { name: 'List the events' }).click();
+  await page.getByRole('button', { name: 'Show events' }).click();
   await pause(page);
   const found = await findingsIn(page, 'body', hasOnlyColours);
   const views = await page.getByRole('tablist', { name: 'Views' }).getByRole('tab').all();

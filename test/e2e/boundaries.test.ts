@@ -58,7 +58,7 @@ test('a drawing that throws is reported once, and the other panels go on', async
     };
   });
 
-  await expect(page.getByText(/cannot be shown \(broken on purpose\)/)).toBeVisible();
+  await expect(page.getByText(/cannot be displayed \(broken on purpose\)/)).toBeVisible();
   await page.keyboard.press('k');
   await expect(storyOf(page)).toContainText('A/1 replaced A', { timeout: 90_000 });
   expect(errors).toEqual(['broken on purpose']);

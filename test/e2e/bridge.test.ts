@@ -77,33 +77,35 @@ test('a live world can be looked back at, not paused, slowed or branched', async
   bridge,
 }) => {
   expect(bridge.ready).toContain('ui=');
-  await expectWhyNot(page, 'Pause', 'cannot be paused, slowed or hurried');
-  await expectWhyNot(page, '1×', 'cannot be paused, slowed or hurried');
+  await expectWhyNot(page, 'Pause', 'cannot be paused, slowed down or sped up');
+  await expectWhyNot(page, '1×', 'cannot be paused, slowed down or sped up');
   await expectWhyNot(page, /^Live/, 'attached to a bridge');
-  await expectWhyNot(page, /^Share/, 'more than a link can hold');
+  await expectWhyNot(page, /^Share/, 'cannot be shared as a link');
 
   await page.keyboard.press(',');
-  await expect(page.getByText('looking back', { exact: true })).toBeVisible();
+  await expect(page.getByText('viewing the past', { exact: true })).toBeVisible();
   await expect.poll(() => clockOf(page)).toBeGreaterThan(30);
-  await expect(page.getByText('the live world goes on')).toBeVisible();
+  await expect(page.getByText('the live session is still running')).toBeVisible();
   // On a busy machine the last picture of the live world comes later than the words.
   let then = 0;
   const passed = async (): Promise<number> => -then + (then = await clockOf(page));
   await expect.poll(passed).toBe(0);
   await clickNode(page, 'B');
   await page.keyboard.press('k');
-  await expect(page.getByText('its past cannot be changed. Go back to now.')).toBeVisible();
+  await expect(
+    page.getByText('you cannot change its past. Return to the present first.'),
+  ).toBeVisible();
   expect(await clockOf(page)).toBe(then);
 
-  await page.getByRole('button', { name: 'Follow now' }).click();
-  await expect(page.getByText('looking back', { exact: true })).toBeHidden();
+  await page.getByRole('button', { name: 'Follow live' }).click();
+  await expect(page.getByText('viewing the past', { exact: true })).toBeHidden();
   await expect.poll(() => clockOf(page)).toBeGreaterThan(then);
 });
 
 test('what programs sent is saved from the page', async ({ page, bridge }) => {
   await bridge.cli(['-c', 'set', 'saved', 'yes']);
   const download = page.waitForEvent('download');
-  await chooseMore(page, 'Save what programs sent, for a replay');
+  await chooseMore(page, 'Save client commands for replay');
 
   expect((await download).suggestedFilename()).toBe('workload.txt');
 });
@@ -163,7 +165,7 @@ test('a real program that asks one node only is told what to change, and one tha
   try {
     const story = storyOf(page);
     await story.getByRole('button', { name: 'Why?', exact: true }).click();
-    const proof = page.getByRole('region', { name: 'Why', exact: true });
+    const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
     await expect(proof).toContainText(/A client in cluster mode\s*300 of 300 answered/);
     await proof.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');
     await expect(proof).toContainText(

@@ -14,7 +14,7 @@ test('the anatomy writes itself and says why', async ({ page }) => {
   await expect(anatomy).toContainText('B was killed. No node has marked it PFAIL yet');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(anatomy).toContainText(
-    /2 of 3 masters agreed that B has failed \(FAIL\)\. B\/1 waits \d+ ms more/,
+    /2 of 3 masters agreed that B has failed \(FAIL\)\. B\/1 \(rank #0\) waits another \d+ ms/,
   );
   await expect(anatomy).toContainText(/B\/1 \(rank #0\) waited \d+ ms and won 2 votes/);
   await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText(
@@ -23,7 +23,7 @@ test('the anatomy writes itself and says why', async ({ page }) => {
   await expect(anatomy).toContainText(/Writes resumed after \d\.\d+ s/);
 
   await listEvents(page);
-  await expect(page.getByRole('button', { name: /are served again/ }).last()).toBeInViewport();
+  await expect(page.getByRole('button', { name: /recover after/ }).last()).toBeInViewport();
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('is killed');
   await page.getByRole('button', { name: /B is killed/ }).click();
   await page.keyboard.press('Enter');
@@ -36,18 +36,20 @@ test('causes lead from the victory back to the kill, and time can be looked back
   await kill(page, 'B');
   await expect(page.getByText(/won 2 votes/)).toBeVisible();
   await listEvents(page);
-  await page.getByRole('searchbox', { name: 'Filter events' }).fill('wins epoch');
-  await page.getByRole('button', { name: /B\/1 wins epoch/ }).click();
+  await page.getByRole('searchbox', { name: 'Filter events' }).fill('wins the election in epoch');
+  await page.getByRole('button', { name: /B\/1 wins the election in epoch/ }).click();
   await expect(page.getByText('since kill B')).toBeVisible();
 
   await page.keyboard.press('Enter');
-  await expect(page.getByText(/Looking back .*your next action makes a branch here/)).toBeVisible();
+  await expect(
+    page.getByText(/Viewing .* ago; your next action starts a new branch here/),
+  ).toBeVisible();
   await cursorOf(page).focus();
   const before = await cursorOf(page).getAttribute('aria-valuetext');
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(cursorOf(page)).not.toHaveAttribute('aria-valuetext', before ?? '');
-  await page.getByRole('button', { name: 'Follow now' }).click();
-  await expect(page.getByText(/your next action makes a branch/)).toBeHidden();
+  await page.getByRole('button', { name: 'Follow live' }).click();
+  await expect(page.getByText(/your next action starts a new branch/)).toBeHidden();
 });
 
 test('the list of events shows the newest ones of another run, wherever it was left', async ({
@@ -81,10 +83,10 @@ test('slots, beliefs, replication and clients tell the same story', async ({ pag
   const key = page.getByRole('textbox', { name: 'key', exact: true });
   await key.fill('{user:1}:cart');
   await expect(page.getByText('slot 10778').first()).toBeVisible();
-  await expect(page.getByText('B/1 owns it').first()).toBeVisible();
+  await expect(page.getByText('owned by B/1').first()).toBeVisible();
   await page.getByRole('button', { name: 'Show slot 10778' }).click();
   const map = page.getByRole('slider', { name: /Map of the 16384 hash slots/ });
-  await expect(map).toHaveAttribute('aria-valuetext', 'slot 10778 · B/1 owns it');
+  await expect(map).toHaveAttribute('aria-valuetext', 'slot 10778 · owned by B/1');
   await map.focus();
   await page.keyboard.press('ArrowRight');
   await expect(map).toHaveAttribute('aria-valuetext', /^slot 10779/);

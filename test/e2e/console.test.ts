@@ -4,7 +4,7 @@ import { test } from './fixtures.ts';
 
 test('redis-cli follows MOVED with -c and shows it without', async ({ page }) => {
   await openRunning(page);
-  const follow = page.getByRole('checkbox', { name: /as redis-cli -c/ });
+  const follow = page.getByRole('checkbox', { name: /like redis-cli -c/ });
   const endpoint = page.getByRole('combobox', { name: 'Endpoint' });
   // user:1 lies in slot 10778, which is B's; the console begins at A.
   await follow.uncheck();
@@ -50,7 +50,9 @@ test('wrong lines get Redis’s own words and nothing is lost', async ({ page })
   const long = `SET k ${'x'.repeat(70_000)}`;
   await consoleLine(page).fill(long);
   await consoleLine(page).press('Enter');
-  await expect(page.getByRole('alert')).toContainText('Not sent: the line has 70006 bytes');
+  await expect(page.getByRole('alert')).toContainText(
+    'The line was not sent because it is 70006 bytes long',
+  );
   await expect(consoleLine(page)).toHaveValue(long);
   await type(page, 'PING');
   await expect(replies(page)).toContainText('PONG');
@@ -62,7 +64,7 @@ test('a command given while time stands says that it waits, and is answered afte
   await openRunning(page);
   await pause(page);
   await type(page, 'PING');
-  const note = page.getByText('The run is paused. The reply arrives when it continues.');
+  const note = page.getByText('The run is paused. The reply will arrive when you resume it.');
   await expect(note).toBeVisible();
   await note.getByRole('button', { name: 'Play' }).click();
   await expect(replies(page)).toContainText('PONG');

@@ -110,7 +110,7 @@ export function faultsOf(page: Page): Locator {
 
 /** The headline, with its suggested actions. */
 export function storyOf(page: Page): Locator {
-  return page.getByRole('region', { name: 'What is going on' });
+  return page.getByRole('region', { name: 'Current status' });
 }
 
 /** Chooses an item of one of the fault menus. */
@@ -154,7 +154,7 @@ export async function showView(page: Page, name: string): Promise<void> {
 
 /** Opens the list of events beside the timeline. */
 export async function listEvents(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'List the events' }).click();
+  await page.getByRole('button', { name: 'Show events' }).click();
 }
 
 /** Waits until an event that the filter leaves reads like this. */
@@ -170,7 +170,11 @@ export async function expectFailover(page: Page, master: string): Promise<void> 
   await expectEvent(page, `suspects ${master}`, new RegExp(`suspects ${master} \\(PFAIL\\)`));
   await expectEvent(page, `marks ${master}`, new RegExp(`marks ${master} as FAIL`));
   await expectEvent(page, `${winner} asks`, new RegExp(`${winner} asks for votes in epoch \\d+`));
-  await expectEvent(page, `${winner} wins`, new RegExp(`${winner} wins epoch \\d+ with \\d votes`));
+  await expectEvent(
+    page,
+    `${winner} wins`,
+    new RegExp(`${winner} wins the election in epoch \\d+ with \\d votes`),
+  );
   await expect(rowOf(page, winner)).toContainText('master');
 }
 
@@ -224,7 +228,7 @@ export async function paste(page: Page, text: string): Promise<void> {
 
 /** The page's one time cursor. */
 export function cursorOf(page: Page): Locator {
-  return page.getByRole('slider', { name: 'Time cursor of the whole page' });
+  return page.getByRole('slider', { name: 'Time cursor for the whole page' });
 }
 
 /** Scrubs back, a tenth of the run at a time, until the page shows what it should. */
@@ -235,7 +239,7 @@ export async function scrubBackUntil(page: Page, isThere: () => Promise<void>): 
     await page.keyboard.press('Shift+ArrowLeft');
     await isThere();
   }).toPass();
-  await expect(page.getByText(/your next action makes a branch here/)).toBeVisible();
+  await expect(page.getByText(/your next action starts a new branch here/)).toBeVisible();
 }
 
 /** Opens the share dialog, which holds the run still until it is closed; the link opens at this moment. */

@@ -42,7 +42,7 @@ test('own lessons and runs stand first in the sheet, with addresses and pictures
     await expect(first).toContainText(/Databases II.*What is <Redis>\?/);
     await sheet.getByRole('button', { name: 'Scenarios', exact: true }).click();
     await expect(first).toContainText('The night B died');
-    await sheet.getByRole('button', { name: /^The night B died .* of errors at B/ }).click();
+    await sheet.getByRole('button', { name: /^The night B died .* of errors on B/ }).click();
     await expect(rowOf(page, 'B')).toContainText('killed');
 
     await page.goto(`${server.url}l/week-one.html`);
@@ -52,7 +52,7 @@ test('own lessons and runs stand first in the sheet, with addresses and pictures
     await page.keyboard.press('g');
     await sheet.getByRole('button', { name: 'Lessons', exact: true }).click();
     const opened = page.context().waitForEvent('page');
-    await sheet.getByRole('link', { name: 'Plans for teachers' }).click();
+    await sheet.getByRole('link', { name: 'Teaching plans' }).click();
     const plans = await opened;
     await expect(plans.getByRole('link', { name: '#takeover' })).toHaveJSProperty(
       'href',

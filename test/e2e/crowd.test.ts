@@ -32,11 +32,11 @@ async function cutSelectedSite(page: Page): Promise<void> {
   await chooseFault(page, 'Partition the network', 'Choose the sides…');
   const dialog = page.getByRole('dialog', { name: 'Partition the network' });
   await expect(dialog.getByLabel('Selected: Site 3')).toBeChecked();
-  await dialog.getByLabel('Further nodes').fill('A zebra');
-  await expect(dialog).toContainText('No node is called zebra.');
-  await dialog.getByLabel('Further nodes').fill('A');
+  await dialog.getByLabel('More nodes').fill('A zebra');
+  await expect(dialog).toContainText('There is no node named zebra.');
+  await dialog.getByLabel('More nodes').fill('A');
   await expect(dialog).toContainText('23 of 66 nodes are on this side.');
-  await dialog.getByLabel('Further nodes').clear();
+  await dialog.getByLabel('More nodes').clear();
   await dialog.getByRole('button', { name: 'Partition', exact: true }).click();
 }
 
@@ -45,17 +45,20 @@ test('a site is cut off and a master killed: the page names the one that needs a
 }) => {
   await openCrowd(page);
   const list = page.getByRole('navigation', { name: 'Nodes' });
-  const lens = page.getByRole('region', { name: 'Lens' });
+  const lens = page.getByRole('region', { name: 'Shard detail' });
   await expect(page.locator('[data-node]')).toHaveCount(1);
 
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await cutSelectedSite(page);
   await speedUp(page);
-  await expect(storyOf(page)).toContainText('Site 3 is cut off; all its 11 masters are replaced', {
-    timeout: 90_000,
-  });
+  await expect(storyOf(page)).toContainText(
+    'Site 3 is partitioned; all its 11 masters have failed over',
+    {
+      timeout: 90_000,
+    },
+  );
   await pause(page);
-  await expect(list.getByRole('heading', { name: 'Last replaced 11' })).toBeVisible();
+  await expect(list.getByRole('heading', { name: 'Recent failovers 11' })).toBeVisible();
 
   // Slot 600 is B's, whose replica stands in site 3.
   const search = list.getByRole('searchbox', { name: 'Find a node' });
@@ -64,7 +67,7 @@ test('a site is cut off and a master killed: the page names the one that needs a
   await search.press('Enter');
   await page.keyboard.press('k');
   await expect(storyOf(page)).toContainText('No replica can replace B.');
-  await expect(list.getByRole('button', { name: 'B no replica here' })).toBeVisible();
+  await expect(list.getByRole('button', { name: 'B replicas partitioned' })).toBeVisible();
   await expect(lens).toContainText('its replicas cannot reach a majority');
   const axe = new AxeBuilder({ page }).include('main').include('nav');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
@@ -118,7 +121,7 @@ test('who takes whom for dead is told by camps, which lead to single rows', asyn
 
   await column.getByRole('button', { name: '22 nodes report:' }).click();
   const beliefs = page.getByRole('region', { name: 'Failure detection', exact: true });
-  await expect(beliefs).toContainText('These 22 nodes, one by one');
+  await expect(beliefs).toContainText('Views of these 22 nodes');
   await beliefs.getByRole('button', { name: 'C', exact: true }).click();
   await expect(beliefs.getByRole('group', { name: 'Marked PFAIL by C 44' })).toBeVisible();
   await expect(beliefs.getByRole('group', { name: 'These nodes see C as FAIL 44' })).toBeVisible();

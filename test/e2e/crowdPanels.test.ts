@@ -34,7 +34,7 @@ test('panels count by site, name the exceptions, and come near to one shard', as
   await page.goto(`./#${linkToTrouble()}`);
   const failover = regionOf(page, 'Failover');
   await expect(failover).toContainText('4 masters');
-  await expect(failover).toContainText('B cannot be replaced: no replica is running');
+  await expect(failover).toContainText('B cannot fail over because no replica is running');
   await expect(regionOf(page, 'Cluster')).toContainText('497 cannot fail over');
   await expect(regionOf(page, 'Cluster')).toContainText('2000 ms');
 

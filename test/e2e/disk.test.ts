@@ -35,6 +35,8 @@ test('the Persistence tab switches the append-only file on, hands out files and 
   await give('torn.rdb', bytes.subarray(0, -20));
   await expect(page.getByText(/Refused: .*Unexpected EOF reading RDB file/)).toBeVisible();
   await give('dump.rdb', bytes);
-  await page.getByRole('button', { name: 'List the events' }).click();
-  await expect(page.getByText(/^A is given files of a real server/).first()).toBeVisible();
+  await page.getByRole('button', { name: 'Show events' }).click();
+  await expect(
+    page.getByText(/^A starts from files imported from a real server/).first(),
+  ).toBeVisible();
 });

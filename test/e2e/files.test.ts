@@ -12,7 +12,7 @@ const GET = '1700000001.250000 [0 127.0.0.1:40100] "get" "a"';
 const TRAFFIC = [
   ['MONITOR by telnet', `+OK\r\n+${SET}\r\n+${GET}\r\n`, /2 commands of 1 clients over 150 ms/],
   ['MONITOR by IPv6', `${SET}\n${GET}`.replaceAll('127.0.0.1', '[::1]'), /2 commands.*150 ms/],
-  ['MONITOR cut off', `${SET}\n${GET}\n17000000`, /2 commands.*The last line was cut off/],
+  ['MONITOR cut off', `${SET}\n${GET}\n17000000`, /2 commands.*The last line was incomplete/],
   ['a session', '127.0.0.1:7000> SET a 1\nOK\n127.0.0.1:7000> GET a\n"1"\n', /2 commands.*session/],
   ['a shell script', '$ redis-cli -p 7000 set a 1\nredis-cli -c -p 7000 get a\n', /2 commands/],
 ] as const;
@@ -80,7 +80,7 @@ test('a value that no command can have is refused at its line, and the form stay
   await openRunning(page);
   await dropFile(page, `GET a\nSET a ${'x'.repeat(70_000)}\n`);
 
-  await expect(form(page).getByText(/Line 2: a command has at most 64 KiB/)).toBeVisible();
+  await expect(form(page).getByText(/Line 2: a command is limited to 64 KiB/)).toBeVisible();
   await form(page).getByRole('button', { name: 'Start', exact: true }).click({ force: true });
   await expect(form(page)).toBeVisible();
 });
@@ -108,14 +108,14 @@ test('what CLUSTER NODES prints opens as that cluster, and says why nobody repla
   await type(page, 'CLUSTER MYID');
   await expect(replies(page)).toContainText(id('a'));
   await dropFile(page, nodes.join('\n').replace(' 2 ', ' x '));
-  await expect(page.getByText('Line 2 is none of CLUSTER NODES')).toBeVisible();
+  await expect(page.getByText('Line 2 is not valid CLUSTER NODES output')).toBeVisible();
 });
 
 test('what is no text is told by its kind, once, and no form opens', async ({ page }) => {
   await openRunning(page);
   await dropFile(page, [...gzipSync('REDIS0010')]);
 
-  await expect(page.getByText(/packed\. If there is a dump inside/)).toHaveCount(1);
+  await expect(page.getByText(/compressed file\. If it contains a dump/)).toHaveCount(1);
   await expect(form(page)).toBeHidden();
 });
 
@@ -136,9 +136,9 @@ test('traffic of several databases goes to them on one server, and a Cluster say
     `${SET}\n${GET.replace('[0 ', '[3 ').replace('"get" "a"', '"set" "a" "3"')}`,
   );
 
-  await expect(form(page).getByText(/A Cluster has only database 0/)).toBeVisible();
+  await expect(form(page).getByText(/Redis Cluster has only database 0/)).toBeVisible();
   await form(page).getByRole('radio', { name: 'Replication' }).check();
-  await expect(form(page).getByText(/A Cluster has only database 0/)).toBeHidden();
+  await expect(form(page).getByText(/Redis Cluster has only database 0/)).toBeHidden();
   await form(page).getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form(page)).toBeHidden();
   await expectAnswer(page, 'INFO keyspace', 'db3:keys=1');

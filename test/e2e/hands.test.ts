@@ -18,10 +18,10 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
 
   const back = page.getByRole('button', { name: /^Step back/ });
   const before = await back.boundingBox();
-  const follow = page.getByRole('button', { name: 'Follow now' });
+  const follow = page.getByRole('button', { name: 'Follow live' });
   await expect(follow).toHaveAttribute('aria-pressed', 'true');
   await back.click();
-  await expect(page.getByText('looking back', { exact: true })).toBeVisible();
+  await expect(page.getByText('viewing the past', { exact: true })).toBeVisible();
   await expect(follow).toHaveAttribute('aria-pressed', 'false');
   expect(await back.boundingBox()).toEqual(before);
   await follow.focus();

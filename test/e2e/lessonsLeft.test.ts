@@ -92,7 +92,7 @@ test('an embedded frame does what it is told, whatever was opened in it before',
   await tell({ slotscope: 'open', address: 'takeover/3' });
   await expectStep(bar, 3);
   await tell({ slotscope: 'open', address: link });
-  await expect(frame.getByRole('region', { name: 'What is going on' })).toBeVisible();
+  await expect(frame.getByRole('region', { name: 'Current status' })).toBeVisible();
   await expect(bar).toBeHidden();
   await tell({ slotscope: 'open', address: 'takeover/3' });
   await expectStep(bar, 3);

@@ -75,7 +75,7 @@ test('a link in which a node crashes says at what, and that the others go on', a
   await openPage(fresh, crashed);
   const notice = fresh.getByRole('alert');
   await expect(notice).toContainText('A crashes at KEYS *?*?');
-  await expect(notice).toContainText('Everybody else goes on');
+  await expect(notice).toContainText('The rest of the simulation continues');
   await expect(rowOf(fresh, 'A')).toContainText('killed');
   await expect(rowOf(fresh, 'B')).toContainText('master');
   await notice.getByRole('button', { name: 'Share this run' }).click();
@@ -90,10 +90,12 @@ test('a malformed link says so, the default cluster starts, and the link stays t
 }) => {
   await openPage(page, 's1.nonsense.AAAA');
 
-  await expect(page.getByRole('alert')).toContainText('This link is damaged');
+  await expect(page.getByRole('alert')).toContainText(
+    'This link could not be opened because it is damaged',
+  );
   await expect(rowOf(page, 'C')).toContainText('master');
   await page.getByRole('button', { name: 'Dismiss' }).click();
-  await expect(page.getByText('This link is damaged')).toBeHidden();
+  await expect(page.getByText('This link could not be opened because it is damaged')).toBeHidden();
   await page.keyboard.press('Space');
   await share(page);
   await expect(page).toHaveURL(/#s1\.nonsense\.AAAA$/);
@@ -103,7 +105,9 @@ test('a malformed link says so, the default cluster starts, and the link stays t
   await expect(page).toHaveURL(/#s2\./);
   await page.goBack();
   await expect(page).toHaveURL(/#s1\.nonsense\.AAAA$/);
-  await expect(page.getByRole('alert')).toContainText('This link is damaged');
+  await expect(page.getByRole('alert')).toContainText(
+    'This link could not be opened because it is damaged',
+  );
 });
 
 test('a link of a later engine version says so', async ({ page, context }) => {
@@ -112,7 +116,7 @@ test('a link of a later engine version says so', async ({ page, context }) => {
   const fresh = await context.newPage();
   await openPage(fresh, asFutureVersion(link));
 
-  await expect(fresh.getByRole('alert')).toContainText('made by a later version of this page');
+  await expect(fresh.getByRole('alert')).toContainText('created by a newer version of Slotscope');
   expect(fresh.url()).toContain(asFutureVersion(link));
 });
 
@@ -129,7 +133,9 @@ test('an outcome that differs from what the link tells is told with the differen
   );
   await openPage(fresh, `${other}).`);
 
-  const note = fresh.getByRole('status').filter({ hasText: 'It came out otherwise' });
+  const note = fresh
+    .getByRole('status')
+    .filter({ hasText: 'The result differs from the run that was shared' });
   await expect(note).toContainText('master B instead of –, 0 lost instead of 7');
   await fresh.getByRole('button', { name: 'Dismiss' }).click();
   await expect(note).toBeHidden();

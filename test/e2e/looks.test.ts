@@ -71,11 +71,11 @@ test('two masters of the same slots and clients that fail have room beside the t
   page,
 }) => {
   await openRunning(page);
-  await command(page, 'Scenario: A master is cut off');
-  await expect(storyOf(page)).toContainText('In a moment A is cut off');
+  await command(page, 'Scenario: A partitioned master');
+  await expect(storyOf(page)).toContainText('A is about to be partitioned');
   await runUntil(page, 'promotion');
   const shards = page.getByRole('navigation', { name: 'Nodes' });
-  await expect(shards.getByText('2 claim its slots')).toBeVisible();
+  await expect(shards.getByText('2 masters claim its slots')).toBeVisible();
 
   const end = async (part: Locator): Promise<number> => {
     const { x = 0, width = 0 } = (await part.boundingBox()) ?? {};
@@ -121,8 +121,8 @@ test.describe('on a phone', () => {
 
   test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
     await openRunning(page);
-    await command(page, 'Scenario: A master is cut off');
-    await expect(storyOf(page)).toContainText('In a moment A is cut off');
+    await command(page, 'Scenario: A partitioned master');
+    await expect(storyOf(page)).toContainText('A is about to be partitioned');
     await runUntil(page, 'lost write');
     await storyOf(page)
       .getByRole('button', { name: /lost: why/ })
@@ -154,7 +154,7 @@ test.describe('on a phone', () => {
     await speedUp(page);
     await chooseFault(page, 'Partition', /^Isolate/);
     const story = storyOf(page);
-    await expect(story).toContainText('A does not know yet');
+    await expect(story).toContainText('A still thinks it is the master');
 
     const isInside = await story.evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();

@@ -32,7 +32,9 @@ test('a master parted from the others but not from its clients loses acknowledge
   await expect(page.getByTestId('lost')).toHaveText(/^[1-9]/);
   await page.getByTestId('ledger').click();
   await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();
-  await expect(page.getByText(/accepted on the losing side of a partition/).first()).toBeVisible();
+  await expect(
+    page.getByText(/accepted on the minority side of a network partition/).first(),
+  ).toBeVisible();
   await expect(rowOf(page, 'B')).toContainText('replica');
 });
 
@@ -47,7 +49,7 @@ for (const viewport of [
       page,
     }) => {
       await openRunning(page);
-      await command(page, 'Scenario: A master is cut off');
+      await command(page, 'Scenario: A partitioned master');
       await runUntil(page, 'lost write');
       await expect(whyOf(page)).toBeVisible();
 
@@ -60,10 +62,10 @@ test('other settings are compared with the run as it was, alone and together, an
   page,
 }) => {
   await openRunning(page);
-  await command(page, 'Scenario: A master is cut off');
+  await command(page, 'Scenario: A partitioned master');
   await runUntil(page, 'lost write');
   await whyOf(page).click();
-  await page.getByRole('button', { name: 'Compare each alone' }).click();
+  await page.getByRole('button', { name: 'Compare individually' }).click();
   const table = page.getByRole('region', { name: 'The same run with other settings' });
   const lostWith = async (name: string): Promise<number> => {
     const cells = table.getByRole('row', { name }).getByRole('cell');
@@ -79,7 +81,7 @@ test('other settings are compared with the run as it was, alone and together, an
 
   await page.getByRole('checkbox', { name: 'min-replicas-to-write 1' }).check();
   await page.getByRole('checkbox', { name: 'cluster-node-timeout 1000' }).check();
-  await page.getByRole('button', { name: 'Compare these together' }).click();
+  await page.getByRole('button', { name: 'Compare selected together' }).click();
   const both = 'cluster-node-timeout 1000, min-replicas-to-write 1, min-replicas-max-lag 1';
   expect(await lostWith(both)).toBeLessThan(before);
 

@@ -27,7 +27,7 @@ const CUT_OFF = {
   seeds: 3,
   must: [{ figure: 'lost', atMost: 0 }],
 };
-const VERDICT = 'WAIT 1 500 meets every requirement, in 3 runs of each case.';
+const VERDICT = 'WAIT 1 500 meets every requirement in 3 runs of each case.';
 const LINK = `ask.${Buffer.from(JSON.stringify(CUT_OFF)).toString('base64url')}`;
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: /Many runs|多次运行/ });
@@ -97,7 +97,7 @@ test('the worst run is opened by keys before its fault, and loses what its dot s
   await runs.press('End');
   const said = (await runs.getAttribute('aria-valuetext')) ?? '';
   const [, seed, lost] =
-    /^Seed (\d).*writes lost: (\d+) \(accepted on the losing side/.exec(said) ?? [];
+    /^Seed (\d).*writes lost: (\d+) \(accepted on the minority side/.exec(said) ?? [];
 
   await runs.press('Enter');
 
@@ -159,7 +159,7 @@ test('the open run’s actions are a list that can be changed; mistakes are name
   await page.getByRole('button', { name: 'Many runs' }).click();
   await sheetOf(page)
     .getByRole('combobox', { name: 'Question' })
-    .selectOption({ label: 'Our incident, with one thing changed' });
+    .selectOption({ label: 'Our incident, with one setting changed' });
   const list = sheetOf(page).getByRole('textbox', { name: /^Timed faults/ });
   await expect(list).toHaveValue('0 kill B');
   await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('1');
@@ -190,10 +190,10 @@ test('a site of the open run is lost, and brought back, by one action', async ({
     await page.getByRole('menuitem', { name }).click();
   };
 
-  await choose('Lose site 2');
+  await choose('Power off site 2');
   for (const name of ['B', 'A/1', 'C/1']) await expect(rowOf(page, name)).toContainText('no power');
   await expect(rowOf(page, 'B/1')).not.toContainText('no power');
-  await choose('Bring site 2 back');
+  await choose('Power on site 2');
   await expect(rowOf(page, 'C/1')).not.toContainText('no power');
 });
 

@@ -6,8 +6,8 @@ test('once a scenario is chosen Space pauses it; the sheet that is left returns 
   page,
 }) => {
   await openRunning(page);
-  await chooseRun(page, 'A master dies and comes back');
-  await expect(page.getByText('In a moment A is killed.').first()).toBeVisible();
+  await chooseRun(page, 'A master fails and comes back');
+  await expect(page.getByText('A is about to be killed.').first()).toBeVisible();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();

@@ -49,7 +49,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     kind: 'a partition',
     scenario: 'minority',
     moments: [
-      { atS: 9.5, shows: { headline: /A is cut off/, 'replication-lag': /Peak: [\d.]+\sKiB/ } },
+      { atS: 9.5, shows: { headline: /A is partitioned/, 'replication-lag': /Peak: [\d.]+\sKiB/ } },
       {
         atS: 14,
         shows: { headline: /at risk/, 'slot-ownership': /Two masters claim\s5461 slots/ },

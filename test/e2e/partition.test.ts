@@ -54,7 +54,7 @@ test('a wall drawn with the mouse parts a shard, and healing it brings the shard
 
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
   await expectEvent(page, 'healed', /a network fault is healed/);
-  await expectEvent(page, 'clears FAIL of A', /clears FAIL of A/);
+  await expectEvent(page, 'clears the FAIL flag of A', /clears the FAIL flag of A/);
   await expect(nodeOf(page, 'B')).not.toContainText('FAIL');
 });
 

@@ -30,19 +30,21 @@ test('a setting that keeps clients from writing is found, and taken back by the 
 }) => {
   await openRunning(page);
   await type(page, 'CONFIG SET maxmemory 1mb');
-  const story = page.getByRole('region', { name: 'What is going on' });
+  const story = page.getByRole('region', { name: 'Current status' });
   await expect(story).toContainText('Some writes fail: CONFIG SET maxmemory 1mb was run on A.');
   const cure = story.getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(cure).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
   await story.getByRole('button', { name: 'Why?' }).click();
-  const proof = page.getByRole('region', { name: 'Why', exact: true });
+  const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
   await expect(proof).toContainText('Clients receive OOM.');
   await expect(proof).toContainText(
-    /Set maxmemory to 0.*Service recovers (at once|after 1 s)\. No write is lost\./s,
+    /Set maxmemory to 0.*Service recovers (immediately|after 1 s)\. No writes are lost\./s,
   );
-  await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText('not served');
+  await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText(
+    'still failing',
+  );
 
   await expectAccessible(page, 'Why');
 
@@ -106,17 +108,17 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   );
   const story = storyOf(page);
   await expect(story).toContainText(
-    '2 of 3 masters run on 10.0.0.22. If it fails, no write succeeds.',
+    '2 of 3 masters run on 10.0.0.22. If it fails, all writes fail.',
   );
 
   await story.getByRole('button', { name: 'Show all risks' }).click();
   const safety = page.getByRole('region', { name: 'Resilience check' });
   const rowWith = (text: string) => safety.getByRole('listitem').filter({ hasText: text });
-  await expect(rowWith('Lose 10.0.0.23')).toContainText(/Writes resume after \d+ s/);
-  await expect(rowWith('Lose 10.0.0.24')).toContainText('no impact');
+  await expect(rowWith('Power off 10.0.0.23')).toContainText(/Writes resume after \d+ s/);
+  await expect(rowWith('Power off 10.0.0.24')).toContainText('no impact');
   await expectAccessible(page, 'Resilience check');
 
-  await story.getByRole('button', { name: 'Lose 10.0.0.22' }).click();
+  await story.getByRole('button', { name: 'Power off 10.0.0.22' }).click();
   await expect(story).toContainText('Too few masters are left for a majority');
   await expect(safety).toBeHidden();
 });

@@ -47,9 +47,13 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
 test('runs that a released page saved in the browser are listed and open', async ({ page }) => {
   await createDatabase(page, KEPT_BROWSER.database);
   await openPage(page);
-  const yours = (await openSheet(page)).getByRole('region', { name: 'Yours' });
+  const yours = (await openSheet(page)).getByRole('region', { name: 'Your runs' });
 
-  await expect(yours.getByRole('listitem')).toHaveText([/open now/, /Sentinels/, /Failover of A/]);
+  await expect(yours.getByRole('listitem')).toHaveText([
+    /currently open/,
+    /Sentinels/,
+    /Failover of A/,
+  ]);
   await expect(yours).not.toContainText('no preview');
   await yours.getByRole('button', { name: /^Failover of A 故障转移/ }).click();
   await expect(rowOf(page, 'A')).toContainText('killed');

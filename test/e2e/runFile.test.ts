@@ -65,11 +65,11 @@ test('a file is chosen from the menu; a bad one is refused with its cause and ch
   };
 
   await choose('SET a b\n');
-  await expect(page.getByText('This is not a run that Slotscope saved.')).toBeVisible();
+  await expect(page.getByText('This file is not a saved Slotscope run.')).toBeVisible();
   await choose(text.slice(0, -60));
   await expect(page.getByText('This file is damaged')).toBeVisible();
   await choose(text.replace('"slotscope":2', '"slotscope":9'));
-  await expect(page.getByText('made by a later version of this page')).toBeVisible();
+  await expect(page.getByText('created by a newer version of Slotscope')).toBeVisible();
   await expect(rowOf(page, 'C')).toContainText('master');
   const before = await clockOf(page);
   await choose(`\uFEFF${text.replace('\n', '\r\n')}`);

@@ -67,7 +67,7 @@ const CHARTS: readonly Chart[] = [
   {
     title: 'Timeline',
     shown: (page) =>
-      page.getByRole('slider', { name: 'Time cursor of the whole page' }).locator('..'),
+      page.getByRole('slider', { name: 'Time cursor for the whole page' }).locator('..'),
     text: '>B/1<',
     rows: /^\uFEFFtime_s,node,kind,event\r\n[^]*,B\/1,role\.master,B\/1 becomes a master/,
   },
@@ -134,7 +134,7 @@ test('every chart is saved as it shows, and with its figures', async ({ page }) 
         await page.getByRole('tab', { name: tab, exact: true }).first().click();
       const svg = (await save(page, title, 'SVG')).toString();
       expect(svg).toContain(text);
-      expect(svg).toMatch(/as Slotscope simulates it · seed \d+/);
+      expect(svg).toMatch(/simulated by Slotscope · seed \d+/);
       // A reader that is no browser takes it, too.
       expect(new Resvg(svg, { font: { loadSystemFonts: false } }).width).toBeGreaterThan(300);
       expect(svg.match(/<text /g)?.length).toBeGreaterThan(8);

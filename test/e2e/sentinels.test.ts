@@ -54,7 +54,7 @@ test('in the middle of a failover one sees who finds the master down and whom a 
   await expect(questions).toContainText('of 3 known');
   await page.getByRole('tab', { name: 'Cluster view' }).click();
   await expect(page.getByText('Promotion candidates')).toBeVisible();
-  await expect(page.getByText('could be promoted', { exact: true }).first()).toBeVisible();
+  await expect(page.getByText('eligible', { exact: true }).first()).toBeVisible();
 });
 
 test('the feed reads as redis-cli prints it, explains its events and leads to their moments', async ({
@@ -99,7 +99,7 @@ test.describe('a student on a phone, in Chinese', () => {
     await page.getByRole('button', { name: '播放' }).first().tap();
     await killByTap(page, 'A');
     await showView(page, '哨兵');
-    const feed = page.getByRole('list', { name: 'Sentinel 事件' });
+    const feed = page.getByRole('list', { name: '哨兵事件' });
 
     for (const event of ['+sdown', '+odown', '+vote-for-leader', '+switch-master'])
       await expect(feed.getByRole('button', { name: `"${event}"` }).first()).toBeAttached();
@@ -109,7 +109,7 @@ test.describe('a student on a phone, in Chinese', () => {
     await openPage(page, healthyLink());
     for (const name of ['S1', 'S2', 'A']) await killByTap(page, name);
 
-    await expect(page.getByText(/哨兵无法替换 A/).first()).toBeVisible();
+    await expect(page.getByText(/哨兵无法对 A 执行故障转移/).first()).toBeVisible();
   });
 });
 

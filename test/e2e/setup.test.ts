@@ -25,7 +25,7 @@ test('numbers out of range are named, kept as typed, and start nothing', async (
   const start = form.getByRole('button', { name: 'Start', exact: true });
   for (const wrong of ['0', '1001', 'abc', '1.5', '']) {
     await masters.fill(wrong);
-    await expect(form.getByText('Masters: a whole number from 1 to 1000')).toBeVisible();
+    await expect(form.getByText('Masters must be a whole number from 1 to 1000')).toBeVisible();
     // It is grey, and says no more when pressed all the same.
     await expect(start).toHaveAttribute('aria-disabled', 'true');
     await start.click({ force: true });
@@ -48,16 +48,16 @@ test('a large cluster is told its limit, what a cold start costs, and a timeout 
   await openRunning(page);
   const form = await openForm(page);
   await form.getByLabel('Masters', { exact: true }).fill('1000');
-  await expect(form.getByText('That makes 2000 nodes; a run has at most 1024.')).toBeVisible();
+  await expect(form.getByText('That adds up to 2000 nodes, but the limit is 1024.')).toBeVisible();
 
   await form.getByLabel('Masters', { exact: true }).fill('500');
-  await form.getByRole('button', { name: 'Use Redis’s 15000 ms' }).click();
+  await form.getByRole('button', { name: 'Use the Redis default (15000 ms)' }).click();
   await expect(form.getByLabel('Node timeout (ms)')).toHaveValue('15000');
-  await expect(form.getByText('overloaded by heartbeats')).toHaveCount(0);
+  await expect(form.getByText('heartbeats overload the nodes')).toHaveCount(0);
 
-  await form.getByText('Seed and start').click();
+  await form.getByText('Seed and startup').click();
   await form.getByLabel('Cold start').check();
-  await expect(form.getByText(/A cold start makes 999\s000 links at once/)).toBeVisible();
+  await expect(form.getByText(/A cold start opens 999\s000 connections at once/)).toBeVisible();
 });
 
 test('a form that is right starts that cluster, and Back returns to the former run', async ({
@@ -89,7 +89,7 @@ test('arrow keys choose who replaces a master, and the fields follow', async ({ 
   await expect(form.getByLabel('Masters', { exact: true })).toBeHidden();
 
   await form.getByLabel('Sentinels', { exact: true }).fill('2');
-  await expect(form.getByText('The majority of two is two')).toBeVisible();
+  await expect(form.getByText('A majority of two Sentinels is two')).toBeVisible();
   await form.getByLabel('Replicas', { exact: true }).fill('1');
   await expect(form.getByText('2 servers, 2 Sentinels').first()).toBeVisible();
   await form.getByRole('button', { name: 'Start', exact: true }).click();
@@ -106,7 +106,7 @@ test('a dropped file is replayed; a wrong one is refused by line', async ({ page
   await expect(form.getByText('Line 1: unbalanced quotes')).toBeVisible();
   const start = form.getByRole('button', { name: 'Start', exact: true });
   await expect(start).toHaveAttribute('aria-disabled', 'true');
-  await expect(form.getByText('The replay cannot be read')).toBeVisible();
+  await expect(form.getByText('The replay input cannot be read')).toBeVisible();
   await form.getByRole('textbox', { name: 'Commands or MONITOR output' }).fill('PING');
   await expect(start).not.toHaveAttribute('aria-disabled');
   await page.keyboard.press('Escape');

@@ -26,9 +26,11 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
 
   await page.keyboard.type('cut-off master loses writes');
   for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
-  await expect(sheet.getByRole('button', { name: /is cut off .* 110 writes lost/ })).toBeFocused();
+  await expect(
+    sheet.getByRole('button', { name: /A partitioned master .* 110 writes lost/ }),
+  ).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByTestId('run-name')).toHaveText('A master is cut off and loses writes');
+  await expect(page.getByTestId('run-name')).toHaveText('A partitioned master loses writes');
 
   await page.keyboard.press('g');
   await sheet.getByRole('searchbox').fill('lost writes');
@@ -112,7 +114,7 @@ for (const [width, height, colorScheme, locale] of [
       });
       // Cards are alike, and axe takes its time for each.
       if (width === 1920) await sheet.getByRole('searchbox').fill('appendfsync');
-      else await sheet.getByRole('button', { name: /^(Replication|复制) \d/ }).click();
+      else await sheet.getByRole('button', { name: /^(Replication|主从复制) \d/ }).click();
       expect(await flawsIn(page)).toEqual([]);
     });
   });
@@ -145,8 +147,8 @@ test.describe('on a phone', () => {
     expect(await topOf(page.locator('[data-node="0"]'))).toBeLessThan(await topOf(sheet));
     await expect(sheet.getByRole('searchbox')).not.toBeFocused();
 
-    await sheet.getByRole('button', { name: 'Yours', exact: true }).tap();
-    await expect(sheet.getByText('open now')).toBeVisible();
+    await sheet.getByRole('button', { name: 'Your runs', exact: true }).tap();
+    await expect(sheet.getByText('currently open')).toBeVisible();
     await sheet.getByRole('button', { name: 'Import' }).tap();
     await expect(sheet.getByPlaceholder('Paste here')).toBeInViewport();
     expect(await flawsIn(page)).toEqual([]);

@@ -20,7 +20,7 @@ test('slots chosen by a drag move to another master, after a look at the price',
   await page.mouse.move(box.x + 60, box.y + 14, { steps: 3 });
   await page.mouse.up();
   await page.getByRole('combobox', { name: /^Move \d+ slots to/ }).selectOption('C');
-  const plan = page.getByRole('region', { name: 'What would move' });
+  const plan = page.getByRole('region', { name: 'Migration plan' });
   await expect(plan.getByText(/\d+ × MOVED and \d+ × ASK/)).toBeVisible();
   await expect(plan.getByText(/^redis-cli --cluster reshard 10\.0\.0\.1:7000/)).toBeVisible();
   const after = await page.getByRole('row', { name: /^C / }).locator('strong').textContent();
@@ -47,13 +47,13 @@ test('a program killed half-way leaves a slot open, which fix closes as it said'
   await expect(open).toBeVisible();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await kill.click();
-  await expect(open).toContainText('was left open');
+  await expect(open).toContainText('is stuck in migration');
   await expect(page.getByText('1 open slot')).toBeVisible();
   await expect(open.getByText(/^It tells every master/)).toBeVisible();
   await open.getByRole('button', { name: 'Run fix' }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(open).toBeHidden();
   await expect(page.getByText(/stopped after \d+ of 1025 slots/)).toBeVisible();
-  await page.getByRole('button', { name: /^Choose the \d+ that are left/ }).click();
+  await page.getByRole('button', { name: /^Select the remaining \d+/ }).click();
   await expect(page.getByRole('combobox', { name: /^Move \d+ slots to/ })).toBeVisible();
 });

@@ -28,10 +28,10 @@ test('a vote of two ms is slowed down, and a clicker leads through the failover'
   // What took long is felt at real speed only; then the run goes on where it was.
   await story.getByRole('button', { name: 'Replay failover' }).click();
   await expect(story).toContainText(/A is down/);
-  await expect(page.getByTestId('clock')).toContainText('looking back');
+  await expect(page.getByTestId('clock')).toContainText('viewing the past');
   await page.keyboard.press('PageDown');
   await expect(story).toContainText('A/1 replaced A');
-  await expect(page.getByTestId('clock')).not.toContainText('looking back');
+  await expect(page.getByTestId('clock')).not.toContainText('viewing the past');
   await expect(story.getByRole('button', { name: 'Replay failover' })).toBeVisible();
 });
 
@@ -40,7 +40,7 @@ test('without movement the same is told in stills', async ({ page }) => {
   await openRunning(page);
   await page.keyboard.press('k');
   const story = storyOf(page);
-  await expect(story).toContainText(/more stills/);
+  await expect(story).toContainText(/more key frames/);
   await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
   await story.getByRole('button', { name: 'Next' }).click();
   await story.getByRole('button', { name: 'Real speed' }).click();

@@ -27,19 +27,21 @@ test('who follows the suggestions loses a master, gets it back, and learns how w
   await story.getByRole('button', { name: 'Heal the network' }).click();
   await story.getByRole('button', { name: /\d+ writes lost: why\?/ }).click();
 
-  await expect(page.getByText(/accepted on the losing side of a partition/)).toBeVisible();
+  await expect(
+    page.getByText(/accepted on the minority side of a network partition/),
+  ).toBeVisible();
 });
 
 test('a scenario to watch plays by itself and is told meanwhile', async ({ page }) => {
   await openRunning(page);
-  await chooseRun(page, 'cut off and loses writes');
+  await chooseRun(page, 'partitioned master loses writes');
   const story = storyOf(page);
 
-  await expect(story).toContainText('In a moment A is cut off');
+  await expect(story).toContainText('A is about to be partitioned');
   // On a busy machine the promotion would be over before its menu is open.
   await page.keyboard.press('Space');
   await runUntil(page, 'promotion');
-  await expect(story).toContainText('A/1 replaced A as master. A does not know yet');
+  await expect(story).toContainText('A/1 replaced A as master. A still thinks it is the master');
   // The script heals the network itself: nothing is suggested but to let it go on.
   await expect(story.getByRole('button')).toHaveText([
     /at risk/,

@@ -20,7 +20,7 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
   });
   await test.step('a log that comes later tells why a failover was given up', async () => {
     await paste(page, `${LOG} -failover-abort-not-elected master orders 10.4.0.1 6379`);
-    await expect(form.getByText(/failover of orders was given up/)).toBeVisible();
+    await expect(form.getByText(/failover of orders was aborted/)).toBeVisible();
     await page.keyboard.press('Escape');
   });
   await test.step('markup in a text stays text', async () => {

@@ -27,7 +27,9 @@ test('scrubbing back and acting there makes a branch; the old future stays', asy
   );
   await expect.poll(() => clockOf(page)).toBeLessThan(head);
   await chooseFault(page, 'Kill a node', /^Kill C /);
-  await expect(page.getByText('this is a new branch. The old future is kept.')).toBeVisible();
+  await expect(
+    page.getByText('a new branch was created. The original branch is still available.'),
+  ).toBeVisible();
   await expect(page.getByRole('button', { name: 'Branch: branch 1' })).toBeVisible();
   await expect(rowOf(page, 'C')).toContainText('killed');
 
@@ -45,7 +47,7 @@ test('a click on the strip of the whole run goes to that moment, and keys go on 
   await openRunning(page);
   await pause(page);
   const head = await clockOf(page);
-  const overview = page.getByRole('slider', { name: 'Time cursor on the whole run' });
+  const overview = page.getByRole('slider', { name: 'Time cursor for the whole run' });
   const { x, y, width, height } = (await overview.boundingBox()) ?? {
     x: 0,
     y: 0,

@@ -9,16 +9,16 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await openPage(page);
-  await chooseMore(page, 'Help and keys');
-  await expect(page.getByRole('button', { name: 'How true is this?' })).toBeVisible();
+  await chooseMore(page, 'Help and shortcuts');
+  await expect(page.getByRole('button', { name: 'How accurate is this?' })).toBeVisible();
   expect(fetched.filter((url) => url.includes('comparison'))).toEqual([]);
 
-  await page.getByRole('button', { name: 'How true is this?' }).click();
+  await page.getByRole('button', { name: 'How accurate is this?' }).click();
 
-  const truth = page.getByRole('dialog', { name: 'How true is this?' });
-  await expect(truth).toContainText(/real runs of \d+ experiments .* Not in agreement: \d+/);
-  await expect(truth.getByRole('heading', { level: 3 }).first()).toHaveText('Do not agree');
-  await expect(truth.locator('[data-agreement]').first()).toContainText('does not agree');
+  const truth = page.getByRole('dialog', { name: 'How accurate is this?' });
+  await expect(truth).toContainText(/real runs of \d+ experiments .* Not matching: \d+/);
+  await expect(truth.getByRole('heading', { level: 3 }).first()).toHaveText('Not matching');
+  await expect(truth.locator('[data-agreement]').first()).toContainText('does not match');
   await expect(truth).toContainText(/Another \d+ have too few recordings/);
   await truth.locator('summary', { hasText: 'A master is frozen' }).click();
   const promoted = truth.locator('details[open] li', { hasText: 'replica is promoted' });
@@ -30,6 +30,6 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
 
   await page.keyboard.press('Escape');
   await expect(truth).toBeHidden();
-  await command(page, 'How true is this?');
+  await command(page, 'How accurate is this?');
   await expect(truth).toBeVisible();
 });

@@ -7,11 +7,11 @@ import { test } from './fixtures.ts';
 import { createDatabase, readDatabase } from './savedRuns.ts';
 
 async function openYours(page: Page): Promise<Locator> {
-  return (await openSheet(page)).getByRole('region', { name: 'Yours' });
+  return (await openSheet(page)).getByRole('region', { name: 'Your runs' });
 }
 
 async function choose(row: Locator, item: string): Promise<void> {
-  await row.getByRole('button', { name: /^Name, save or delete/ }).click();
+  await row.getByRole('button', { name: /^Rename, save or delete/ }).click();
   await row.page().getByRole('menuitem', { name: item }).click();
 }
 
@@ -20,7 +20,7 @@ async function countKept(page: Page): Promise<number> {
 }
 
 async function nameOpenRun(yours: Locator, name: string): Promise<void> {
-  await choose(yours.getByRole('listitem').first(), 'Give it a name…');
+  await choose(yours.getByRole('listitem').first(), 'Rename…');
   await yours.getByRole('textbox').fill(name);
   await yours.getByRole('textbox').press('Enter');
   await expect(yours).toContainText(name);
@@ -41,15 +41,18 @@ test('the run of a closed tab is there the next day: named, saved, deleted, brou
   await openPage(page);
   const yours = await openYours(page);
   const rows = yours.getByRole('listitem');
-  await expect(rows).toHaveText([/3 masters, 3 replicas.*open now/, /2 replicas each.*yesterday/]);
+  await expect(rows).toHaveText([
+    /3 masters, 3 replicas.*currently open/,
+    /2 replicas each.*yesterday/,
+  ]);
 
-  await choose(rows.last(), 'Give it a name…');
+  await choose(rows.last(), 'Rename…');
   const name = yours.getByRole('textbox');
   await expect(name).toBeFocused();
   await name.fill('forget it');
   await name.press('Escape');
   await expect(rows.last()).toContainText('2 replicas each');
-  await choose(rows.last(), 'Give it a name…');
+  await choose(rows.last(), 'Rename…');
   await name.fill('<b>B</b> dies');
   await name.press('Enter');
   await expect(rows.last()).toContainText('<b>B</b> dies');
@@ -70,17 +73,17 @@ test('the run of a closed tab is there the next day: named, saved, deleted, brou
   // Neither opening it nor loading the page again makes a second one.
   await expect(page).toHaveURL((url) => url.href !== former && url.hash.startsWith('#s2.'));
   await openYours(page);
-  await expect(rows).toHaveText([/<b>B<\/b> dies.*open now/]);
+  await expect(rows).toHaveText([/<b>B<\/b> dies.*currently open/]);
   await page.reload();
   await openYours(page);
-  await expect(rows).toHaveText([/<b>B<\/b> dies.*open now/]);
+  await expect(rows).toHaveText([/<b>B<\/b> dies.*currently open/]);
 });
 
 for (const [trouble, script, said] of [
   [
     'forbidden',
     'IDBFactory.prototype.open = () => { throw new DOMException("", "SecurityError"); }',
-    'does not let the page keep runs',
+    'does not allow the page to store runs',
   ],
   [
     'full',
@@ -131,7 +134,7 @@ test('a damaged card loses its preview, and its run still opens', async ({ page 
   const yours = await openYours(page);
 
   await expect(yours.getByRole('listitem')).toHaveText([
-    /open now/,
+    /currently open/,
     /Sentinels(?!.*no preview)/,
     /Failover of A.*no preview/,
     /no preview/,
@@ -149,7 +152,7 @@ for (const stores of [{}, { runs: {} }])
     await nameOpenRun(yours, 'repaired');
 
     expect(await countKept(page)).toBe(1);
-    await expect(yours).toContainText('kept in this browser');
+    await expect(yours).toContainText('saved in this browser');
   });
 
 test('a database that failed to open is opened again', async ({ page }) => {
@@ -162,12 +165,12 @@ test('a database that failed to open is opened again', async ({ page }) => {
     };
   }`);
   await openPage(page);
-  await expect(await openYours(page)).toContainText('does not let the page keep runs');
+  await expect(await openYours(page)).toContainText('does not allow the page to store runs');
   await page.keyboard.press('Escape');
 
   await page.evaluate('window.isStorageBroken = false');
 
-  await expect(await openYours(page)).toContainText('kept in this browser');
+  await expect(await openYours(page)).toContainText('saved in this browser');
 });
 
 test('an open list follows a run that another tab names and continues', async ({

@@ -49,14 +49,14 @@ async function passes(page: Page, seconds: number): Promise<void> {
 }
 
 collect('untouched', async () => {});
-collectOffered('masterDies', 'A master dies and comes back', 17);
-collectOffered('minority', 'A master is cut off and loses writes', 18);
+collectOffered('masterDies', 'A master fails and comes back', 17);
+collectOffered('minority', 'A partitioned master loses writes', 18);
 collectOffered('noMajority', 'Of two masters one dies', 14);
-collectOffered('ranks', 'Of two replicas the fresher one wins', 20);
+collectOffered('ranks', 'The replica with newer data wins', 20);
 collectOffered('emptyRestart', 'A master comes back without its data', 18);
-collectOffered('sentinelFailover', 'The master is killed, frozen, or without power', 25);
-collectOffered('sentinelPartition', 'Two masters take writes', 45);
-collectOffered('resharding', 'Something crashes while slots move', 32);
+collectOffered('sentinelFailover', 'The master is killed, frozen or powered off', 25);
+collectOffered('sentinelPartition', 'Split brain: two masters accept writes', 45);
+collectOffered('resharding', 'A crash during slot migration', 32);
 
 async function openForm(page: Page): Promise<Locator> {
   // The first releases had a menu where later ones have a sheet.
@@ -68,7 +68,7 @@ async function openForm(page: Page): Promise<Locator> {
 
 collect('ownCluster', async (page) => {
   const form = await openForm(page);
-  for (const part of ['More settings', 'Network', 'Workload', 'Seed and start'])
+  for (const part of ['More settings', 'Network', 'Workload', 'Seed and startup'])
     await form.locator('summary').filter({ hasText: part }).click();
   await form
     .getByRole('textbox', { name: /^Paste your redis.conf/ })
@@ -106,7 +106,7 @@ collect('ownCluster', async (page) => {
 collect('settledStart', async (page) => {
   const form = await openForm(page);
   await form.getByLabel('Masters', { exact: true }).fill('11');
-  await expect(form).toContainText('has run for an hour');
+  await expect(form).toContainText('already running for an hour');
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(rowOf(page, 'K/1')).toContainText('replica');
   await passes(page, 2);
@@ -180,7 +180,9 @@ collect('cuts', async (page) => {
   await dialog.getByRole('checkbox', { name: 'A', exact: true }).uncheck();
   await dialog.getByRole('checkbox', { name: 'C/1', exact: true }).check();
   await dialog.getByRole('checkbox', { name: /^One way only/ }).check();
-  await dialog.getByRole('checkbox', { name: /^Cut this side off from the clients/ }).check();
+  await dialog
+    .getByRole('checkbox', { name: /^Also partition this side from the clients/ })
+    .check();
   await dialog.getByRole('button', { name: 'Cut', exact: true }).click();
   await speedUp(page);
   await expect(rowOf(page, 'A/1')).toContainText('master');

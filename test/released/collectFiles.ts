@@ -82,8 +82,8 @@ test('settings', async ({ page }) => {
   const other = page.getByRole('separator', { name: 'Resize timeline' });
   await other.focus();
   for (let i = 0; i < 2; i++) await page.keyboard.press('ArrowUp');
-  await command(page, 'Help and keys');
-  await page.getByRole('checkbox', { name: 'Single-letter keys are on' }).uncheck();
+  await command(page, 'Help and shortcuts');
+  await page.getByRole('checkbox', { name: 'Enable single-key shortcuts' }).uncheck();
   await page.getByRole('combobox', { name: 'Motion' }).selectOption('reduced');
   await page.keyboard.press('Escape');
   await command(page, 'Theme: Dark');

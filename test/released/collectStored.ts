@@ -36,7 +36,7 @@ const QUESTIONS = {
   replicas: /^Is a second replica/,
   safety: /^min-replicas-to-write/,
   sentinels: /^Where should the third Sentinel/,
-  grow: /^How long does a new master/,
+  grow: /^How long does it take to add a master/,
   fsync: /^appendfsync/,
   incident: /^Our incident/,
   worst: /^Which faults lose most/,
@@ -62,9 +62,9 @@ for (const [name, title] of Object.entries(QUESTIONS))
 test('savedInBrowser', async ({ page }) => {
   await openRunning(page);
   await failOver(page, 'A');
-  const yours = (await openSheet(page)).getByRole('region', { name: 'Yours' });
-  await yours.getByRole('button', { name: /^Name, save or delete/ }).click();
-  await page.getByRole('menuitem', { name: 'Give it a name…' }).click();
+  const yours = (await openSheet(page)).getByRole('region', { name: 'Your runs' });
+  await yours.getByRole('button', { name: /^Rename, save or delete/ }).click();
+  await page.getByRole('menuitem', { name: 'Rename…' }).click();
   await yours.getByRole('textbox').fill('Failover of A 故障转移');
   await yours.getByRole('textbox').press('Enter');
   await expect(yours).toContainText('Failover of A');

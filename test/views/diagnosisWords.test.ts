@@ -61,7 +61,7 @@ describe('an element of a cause', () => {
       given({ type: 'disk.slow', node: 2, addedUs: 8_000_000 }),
       'the disk of C becomes slow (8.00 s for each fsync)',
     ],
-    [given({ type: 'network.latency', latencyUs: 300_000 }), 'the network takes 300 ms each way'],
+    [given({ type: 'network.latency', latencyUs: 300_000 }), 'network latency is 300 ms each way'],
     [given({ type: 'workload.set' }), 'the change made at 00:05.000'],
   ])('%j', (element, said) => {
     expect(sayElement(element, nameOf, t)).toBe(said);
@@ -95,6 +95,6 @@ test('what comes of it names every write that it costs, brings back or leaves lo
   };
   expect(sayOutcome(trial, t)).toBe('Service recovers after 5 s. No write is lost.');
   expect(sayOutcome({ ...trial, servedAfterUs: 0, lost: 12, costs: 7, brings: 1 }, t)).toBe(
-    'Service recovers at once. It loses 7 acknowledged writes. It makes 1 write safe again. 5 writes stay lost.',
+    'Service recovers immediately. This loses 7 acknowledged writes. This makes 1 write safe again. 5 writes stay lost.',
   );
 });

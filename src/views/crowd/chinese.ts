@@ -104,7 +104,7 @@ export const chinese: Translated<typeof english> = {
   noHelp: '目前无需人工介入。',
   either: '{{first}} 和 {{second}}',
   stuck: '没有副本能接替 {{names}}。',
-  minority: '没有副本能接替 {{names}}：只有 {{have}} 个主节点能投票，需要 {{need}} 个。',
+  minority: '没有副本能接替 {{names}}：故障转移需要 {{need}} 票，但只有 {{have}} 个节点能投票。',
   nobodyServes: '整个集群不可用。',
   back: '所有节点都在运行且互通。{{count}} 个分片的主节点已与起初不同。',
   backUnaware_other: '所有节点都已恢复。还有 {{count}} 个主节点不知道自己已被接替。',

@@ -111,7 +111,7 @@ export const english = {
   either: '{{first}} or {{second}}',
   stuck: ' No replica can replace {{names}}.',
   minority:
-    ' No replica can replace {{names}}: only {{have}} masters can vote, and {{need}} are needed.',
+    ' No replica can replace {{names}}: a failover needs {{need}} votes, but only {{have}} can vote.',
   nobodyServes: ' The cluster is down.',
   back: 'All nodes are up and can reach each other. {{count}} shards now have a different master than at the start.',
   backUnaware_one: 'All nodes are up again. One master does not know yet that it was replaced.',

@@ -224,10 +224,10 @@ export const english = {
   cures: 'The worst case, rerun with one change',
   later: '{{row}}, {{seconds}} s later {{act}}',
   act_kill: 'kill {{who}}',
-  act_powerOff: 'cut power to {{who}}',
+  act_powerOff: 'power off {{who}}',
   act_pause: 'freeze {{who}}',
   act_isolate: 'isolate {{who}}',
-  act_restart: 'restart {{who}} immediately',
+  act_restart: 'restart {{who}} at once',
 
   error_noNode: 'There is no node named {{name}}. The nodes are {{names}}.',
   error_noSite: 'No node runs in site {{site}}. Add more sites under “Placement”.',

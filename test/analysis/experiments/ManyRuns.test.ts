@@ -53,7 +53,7 @@ test('the time-out between two sites is decided, and each other value has its re
   const inquiry = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
 
   expect(sayAnswer(words(), inquiry)).toEqual([
-    'cluster-node-timeout 5000 meets every requirement, in 4 runs of each case.',
+    'cluster-node-timeout 5000 meets every requirement in 4 runs of each case.',
     expect.stringMatching(
       /^cluster-node-timeout 2000: a healthy master is replaced in [1-4] of 4 runs when the sites are partitioned for 3 s\.$/,
     ),
@@ -131,7 +131,7 @@ test('the worst is found, cut down to what it needs, and tried with cures', asyn
   expect(cures[0]?.lost.median).toBeLessThan((findings?.[0]?.lost.median ?? 0) / 4);
   expect(sayAnswer(words(), inquiry)).toEqual([
     expect.stringMatching(
-      /^The worst found: .* A.* Writes lost: \d+, at risk: 0, in the median of 9 runs\.$/,
+      /^Worst case found: .* A.* Median of 9 runs: \d+ writes lost, 0 at risk\.$/,
     ),
   ]);
 });

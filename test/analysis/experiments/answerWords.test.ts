@@ -78,7 +78,7 @@ test('a headline names its figure, unit and choices, also of one run that never 
 
 test.each([
   ['safety', 'WAIT 1 500', /^Every requirement is met.* Failed or blocked writes when .*: [1-9]/],
-  ['grow', 'keys 100', /^Time to move slots when .*: [\d.]+ s\.$/],
+  ['grow', 'keys 100', /^Slot migration time when .*: [\d.]+ s\.$/],
 ] as const)('the headline of %s has its figure', async (topic, choice, headline) => {
   const question = { ...builtInQuestion(topic, USUAL_CLUSTER, []), choices: [choice], seeds: 1 };
 

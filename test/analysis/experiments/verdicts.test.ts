@@ -98,7 +98,7 @@ describe('a line without effect', () => {
     const { conclusion, json } = await tried('', faults, { seeds: 2 });
 
     expect(conclusion).toBe('invalid');
-    expect(json.answer[0]).toBe('The experiment did not take place, so no requirement is met.');
+    expect(json.answer[0]).toBe('The experiment was not valid, so no requirement counts as met.');
     expect(json.errors).toHaveLength(1);
     expect(json.errors[0]).toContain(`“${faults.split(', ').at(-1)}” had no effect in 2 of 2 runs`);
     expect(json.errors[0]).toMatch(cause);
@@ -135,9 +135,7 @@ describe('a line without effect', () => {
     const { conclusion, json } = await tried('', '0 add master D, 5 rebalance, 8 kill D');
 
     expect(conclusion).toBe('notMet');
-    expect(json.warnings).toEqual([
-      expect.stringMatching(/^A part of “5 rebalance” had no effect/),
-    ]);
+    expect(json.warnings).toEqual([expect.stringMatching(/^Part of “5 rebalance” had no effect/)]);
   });
 
   test('is not one of two masters that join at once', async () => {
@@ -161,7 +159,7 @@ describe('a line without effect', () => {
     addWords('zh', { runs: chinese });
     const said = sayAnswer(wordsIn('zh'), experiment).join(' ');
 
-    expect(said).toMatch(/实验没有真正进行.*AUTH \*\*\*/);
+    expect(said).toMatch(/实验无效.*AUTH \*\*\*/);
     expect(said + answerText(experiment) + answerJson(experiment, false)).not.toContain('hunter2');
   });
 

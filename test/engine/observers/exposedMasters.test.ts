@@ -77,7 +77,7 @@ const DANGERS: readonly Danger[] = [
   },
   {
     id: 'tooFewMasters',
-    says: 'it takes three at least',
+    says: 'At least three are needed',
     happen: () => cluster({ topology: { masters: 2 }, workload: { clients: 0 } }),
     clear: (run) => {
       const process = { kind: 'server', name: 'C', shard: 2, port: 7_009 } as const;
@@ -99,19 +99,19 @@ const DANGERS: readonly Danger[] = [
   },
   {
     id: 'noReplica',
-    says: 'Start its replica again',
+    says: 'Restart its replica',
     happen: () => cluster().kill(3).to(9_000),
     clear: (run) => restart(run, 3).to(14_000),
   },
   {
     id: 'noReplicaFailover',
-    says: 'CONFIG SET that to no on A/1',
+    says: 'CONFIG SET on A/1 to change that setting to no',
     happen: () => cluster().type(3, 'CONFIG SET cluster-replica-no-failover yes').to(9_000),
     clear: (run) => run.type(3, 'CONFIG SET cluster-replica-no-failover no').to(10_000),
   },
   {
     id: 'dataTooOld',
-    says: 'Bring A/1 back in touch with A',
+    says: 'Restore the connection between A/1 and A',
     happen: () => {
       const run = cluster();
       run.give({ type: 'link.cut', from: [0], to: [3], ways: 'both', clients: false });
@@ -158,6 +158,6 @@ test('masters with the same trouble share a sentence', () => {
   const run = cluster({ topology: { replicasPerMaster: 0 } });
 
   expect(toldByPage(run).warnings).toEqual([
-    'If A failed now, it could not be replaced: it has no replica. The same applies to B, C. Start its replica again, or add a server as one.',
+    'If A failed now, it could not be replaced: it has no replica. The same applies to B, C. Restart its replica, or add a new replica.',
   ]);
 });

@@ -33,6 +33,6 @@ test('Sentinels replace a master whose disk is full because of that, and it take
 
   expect([faultKind, outcome]).toEqual(['fault.diskFull', 'won']);
   expect((sdownAtUs - faultAtUs) / 1_000_000).toBeCloseTo(3, 0);
-  expect(panel).toContain('A could not write to its disk, which was full');
+  expect(panel).toContain('A’s disk was full');
   expect(story).toMatch(/replaced A as master\. A rejects writes: its disk is full/);
 });

@@ -59,7 +59,7 @@ test('the page tells who lost to whom, and why the writes are gone', () => {
   const past = { selected: null, isScripted: false, wasBroken: false, wasCut: false };
   const story = tellStory({ summary, nodes, isCluster: true, strangers: null, ...past });
   expect(sayStory(story, { nameOf: (node) => summary.nodes[node]?.name ?? '' })).toMatch(
-    /^Two clusters have met/,
+    /^Two clusters were merged/,
   );
 });
 

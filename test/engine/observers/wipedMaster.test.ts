@@ -10,5 +10,5 @@ test('a master that comes back at once without its files leaves its slots to nob
   run.give({ type: 'node.restart', node: 0, files: 'lost' });
 
   for (const ms of [16_000, 60_000])
-    expect(toldByPage(run.to(ms)).story).toContain('A has forgotten its slots');
+    expect(toldByPage(run.to(ms)).story).toContain('A has lost its slot assignments');
 });

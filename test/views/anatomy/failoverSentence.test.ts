@@ -40,7 +40,7 @@ describe('the sentence of a failover', () => {
   test('behind a cut the old master may go on: what is timed is the first write of the new one', () => {
     const told = tell({ faultKind: 'fault.cut' });
     expect(told).toMatch(
-      /^B was cut off\. .* It accepted its first write 3\.39 s after the partition began\.$/,
+      /^B was partitioned\. .* It accepted its first write 3\.39 s after the partition began\.$/,
     );
   });
 
@@ -51,7 +51,7 @@ describe('the sentence of a failover', () => {
 
   test('counts down what it waits for', () => {
     expect(tell(waiting({ kind: 'delay', untilUs: KILLED_AT_US + 3_377_000 }))).toBe(
-      '2 of 3 masters agreed that B has failed (FAIL). B/1 waits 310 ms more before it asks for votes (rank #0).',
+      '2 of 3 masters agreed that B has failed (FAIL). B/1 (rank #0) waits another 310 ms before it asks for votes.',
     );
   });
 
@@ -59,16 +59,19 @@ describe('the sentence of a failover', () => {
     [{ kind: 'pfail', untilUs: KILLED_AT_US + 3_567_000 }, /node timeout \(2000 ms\).*500 ms more/],
     [
       { kind: 'agreement', have: 1, need: 2 },
-      /B is marked PFAIL by 1 of 3 masters, and FAIL needs 2/,
+      /1 of 3 masters have marked B as PFAIL, and 2 are needed for FAIL/,
     ],
-    [{ kind: 'noMajority', have: 1, need: 2 }, /2 masters must agree and vote.*and 1 can\./],
+    [
+      { kind: 'noMajority', have: 1, need: 2 },
+      /needs a majority \(2\) of the masters.*only 1 can vote\./,
+    ],
     [
       { kind: 'apart', have: 0, need: 2 },
-      /keeps B\/1 from the other masters: it reaches 0 of the 2 that must vote/,
+      /B\/1 is partitioned from other masters and can reach only 0 of the 2 whose votes/,
     ],
     [{ kind: 'noReplica' }, /no replica to promote/],
     [{ kind: 'alone' }, /No other node is running/],
-    [{ kind: 'delay', untilUs: KILLED_AT_US }, /B\/1 has waited long enough.*next cron tick/],
+    [{ kind: 'delay', untilUs: KILLED_AT_US }, /B\/1’s election delay is over.*next cron tick/],
     [{ kind: 'schedule' }, /next cron tick/],
     [{ kind: 'votes', have: 1, need: 2 }, /B\/1 asked for votes in epoch 4 and has 1 of 2/],
     [{ kind: 'blocked', block: 'dataTooOld' }, /B\/1 cannot start an election.*validity-factor/],

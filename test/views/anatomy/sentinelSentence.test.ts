@@ -31,9 +31,11 @@ function waiting(wait: Partial<SentinelWait>): Partial<SentinelFailover> {
 describe('the sentence of a failover by Sentinels', () => {
   test('tells why it happened', () => {
     expect(tell({})).toBe(
-      'A was killed. After 5.16 s 2 Sentinels agreed that it is down (2 needed); S1 won 3 votes (2 needed) and promoted A/1. Writes resumed after 6.28 s.',
+      'A was killed. After 5.16 s, 2 Sentinels agreed that it was down (2 needed). S1 won 3 votes (2 needed) and promoted A/1. Writes resumed after 6.28 s.',
     );
-    expect(tell({ isForced: true })).toMatch(/^S1 was told to fail over A \(SENTINEL FAILOVER\)/);
+    expect(tell({ isForced: true })).toMatch(
+      /^An operator ran SENTINEL FAILOVER on S1 to replace A/,
+    );
   });
 
   test('says how the other replicas get on until all are done', () => {
@@ -48,15 +50,15 @@ describe('the sentence of a failover by Sentinels', () => {
     const told = tell(waiting({ kind: 'blocked', block: 'noGoodReplica', unfit }));
 
     expect(told).toContain('A/1: its replica-priority is 0');
-    expect(told).toContain('CONFIG SET replica-priority 100 on A/1.');
+    expect(told).toContain('Run CONFIG SET replica-priority 100 on A/1.');
     expect(told).toContain('A/2: it is down too.');
   });
 
   test('an order that nobody has to agree to says what it can lose', () => {
     const told = tell(waiting({ kind: 'blocked', block: 'tooFewVote', have: 1, missing: 4 }));
 
-    expect(told).toContain('Start S2 again. SENTINEL FAILOVER mymaster on S1');
-    expect(told).toContain('what it takes after that is lost');
+    expect(told).toContain('Restart S2. Alternatively, run SENTINEL FAILOVER mymaster on S1');
+    expect(told).toContain('any writes that it accepts after that are lost');
   });
 
   test.each(['en', 'zh-CN'])('leaves no parameter open in %s', (language) => {

@@ -25,9 +25,9 @@ test('a phase is a count until all are through it, then the time from the quicke
   expect(rowsAt(20.5, 7)).toEqual([
     'Detection | 5.0–6.0 s | 15–22.5 s',
     'Agreement | 1.0–2.0 s | 16 of 30 masters',
-    'Promotion | 3 of 11 | 1.0 a second, 7 to go',
+    'Promotion | 3 of 11 | 1.0 per second, 7 remaining',
   ]);
-  expect(rowsAt(40, 0).at(-1)).toBe('Promotion | 10 of 11 | the last after 17.0 s');
+  expect(rowsAt(40, 0).at(-1)).toBe('Promotion | 10 of 11 | last one after 17.0 s');
 });
 
 test('those who stay are named, a sentence for each reason', () => {
@@ -56,6 +56,6 @@ test('replicas that split the votes stand again four node-timeouts after they as
   const at = (seconds: number): string => retryWords(failovers, seconds * S, wordsIn('en'));
 
   expect(at(22)).toBe('');
-  expect(at(30)).toBe('2 replicas got too few votes; the first retries in 51 s.');
-  expect(at(85)).toBe('1 replica got too few votes, and retries in 4 s.');
+  expect(at(30)).toBe('2 replicas got too few votes. The first will retry in 51 s.');
+  expect(at(85)).toBe('1 replica got too few votes and will retry in 4 s.');
 });

@@ -43,7 +43,7 @@ test('the way to the master names both ends', () => {
     pathText(t, { nodes, clients: clients(wanted) });
 
   expect(textOf({})).toBeNull();
-  expect(textOf({ masters: [PATH] })).toBe('S1 told them to write to A/1.');
+  expect(textOf({ masters: [PATH] })).toBe('S1 directed them to A/1.');
   expect(textOf({ masters: [{ ...PATH, isSearching: true }] })).toBe(english.pathSearched);
   expect(textOf({ masters: [{ ...PATH, toldBy: -1 }], hasFixedAddress: true })).toBe(
     'They write to A/1.',
@@ -59,6 +59,6 @@ test('of several masters, those with the same teller are told together, those so
   ];
 
   expect(pathText(t, { nodes, clients: clients({ masters }) })).toBe(
-    'S1 told them to write to A, B. They are looking for mymaster3.',
+    'S1 directed them to A, B. They are looking for mymaster3.',
   );
 });

@@ -39,7 +39,7 @@ test('the writes of a partitioned master are at risk after the failover, and los
   run.run(8);
   expect(sentencesOf(run)).toEqual([
     expect.stringMatching(
-      /^B acknowledged \d+ writes from 00:04\.\d+ to 00:0[67]\.\d+ and became a replica at 00:1[23]\.\d+; they were discarded by 00:1\d\.\d+ because the master was cut off/,
+      /^B acknowledged \d+ writes from 00:04\.\d+ to 00:0[67]\.\d+ and became a replica at 00:1[23]\.\d+; they were discarded by 00:1\d\.\d+ because the master was partitioned/,
     ),
   ]);
 });

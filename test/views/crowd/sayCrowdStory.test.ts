@@ -31,17 +31,17 @@ test('a whole crowd, and one with a single node down, are told as ever', () => {
 });
 
 test('a dead master and another’s dead replica are not told as of one shard', () => {
-  expect(told(cluster().kill(0, 61))).toContain('2 nodes are down; a single master is among them');
+  expect(told(cluster().kill(0, 61))).toContain('2 nodes are down; one master is affected');
 });
 
 test('a site that is cut off is told by counts, and healing is offered when all is decided', () => {
   const made = cluster();
   made.cut(made.site(3));
   expect(told(made)).toBe(
-    'Site 3 is cut off; none of its 20 masters is replaced yet. No manual action is needed so far.',
+    'Site 3 is partitioned; none of its 20 masters has failed over yet. No manual action is needed so far.',
   );
   expect(told(replace(cluster().cut(made.site(3)), 3, 20))).toBe(
-    'Site 3 is cut off; all its 20 masters are replaced. No manual action is needed so far. [Heal the network]',
+    'Site 3 is partitioned; all its 20 masters have failed over. No manual action is needed so far. [Heal the network]',
   );
 });
 
@@ -51,10 +51,10 @@ test('a master whom nobody can replace is named, and the button is for it', () =
   const story = tellCrowd(made.crowd, made.standing, made.fields);
   expect(story).toMatchObject({ deed: { action: 'restart', nodes: [1] } });
   expect(told(made)).toContain(
-    'Site 3 is cut off; 8 of its 20 masters are replaced. No replica can replace B. [Restart 1 node]',
+    'Site 3 is partitioned; 8 of its 20 masters have failed over. No replica can replace B. [Restart 1 node]',
   );
   expect(told(made, 'zh')).toContain(
-    '机房 3 已被隔离；其 20 个主节点已有 8 个被接替。没有副本能接替 B。',
+    '机房 3 已被隔离；其 20 个主节点已有 8 个完成故障转移。没有副本能接替 B。',
   );
 });
 
@@ -63,7 +63,7 @@ test('without a majority it says how many are missing, and that nobody serves', 
   made.kill(...made.site(2), ...made.site(3));
   for (const node of made.site(1)) made.set(node, { clusterOk: 0 });
   expect(told(made)).toBe(
-    'Site 2 and Site 3 are down. No replica can replace 40 masters: 20 can vote, and 31 are needed. ' +
+    'Site 2 and Site 3 are down. No replica can replace 40 masters: a failover needs 31 votes, but only 20 can vote. ' +
       'The cluster is down. [Restart 40 nodes]',
   );
 });
@@ -72,27 +72,27 @@ test('a site without power is brought back as a whole, without others that were 
   const made = cluster();
   for (const node of made.site(1)) made.set(node, { state: ProcessState.powerCut });
   expect(told(replace(made, 1, 20).kill(made.node('B/1')))).toBe(
-    'Site 1 is down; all its 20 masters are replaced. One more node is out. ' +
+    'Site 1 is down; all its 20 masters have failed over. One more node is unavailable. ' +
       'No manual action is needed so far. [Bring Site 1 back]',
   );
 });
 
 test('nodes of no one site are counted, and at most two are named', () => {
   expect(told(cluster(0).kill(60, 61, 62))).toBe(
-    '3 nodes are down; no master is among them. No manual action is needed so far. [Restart 3 nodes]',
+    '3 nodes are down; no masters are affected. No manual action is needed so far. [Restart 3 nodes]',
   );
   expect(told(cluster(0).kill(0, 1, 60, 61))).toBe(
     '4 nodes are down. No replica can replace A or B. [Restart 2 nodes]',
   );
   expect(told(cluster(0).cut([0, 60]))).toBe(
-    '2 nodes are cut off. No replica can replace A. [Heal the network]',
+    '2 nodes are partitioned. No replica can replace A. [Heal the network]',
   );
 });
 
 test('when all are back it says what has changed', () => {
   const made = replace(cluster(), 3, 5);
-  expect(told(made)).toContain('5 masters have yet to hear that they were replaced');
+  expect(told(made)).toContain('5 masters do not know yet that they were replaced');
   for (const node of made.site(3).slice(0, 5))
     made.set(node, { role: NodeRole.replica, master: node + 60, slots: 0 });
-  expect(told(made)).toContain('5 shards have another master than at the start');
+  expect(told(made)).toContain('5 shards now have a different master than at the start');
 });

@@ -167,7 +167,7 @@ describe('in a cluster', () => {
       .to(3_100);
     const { story, panel } = toldByPage(run.type(A1, 'CLUSTER FAILOVER TAKEOVER').to(4_000));
 
-    expect(story).toBe('An operator promoted A/1. It now owns the slots of A.');
+    expect(story).toBe('An operator promoted A/1. It now owns A’s slots.');
     expect(panel).toContain('An operator promoted A/1 with CLUSTER FAILOVER.');
   });
 

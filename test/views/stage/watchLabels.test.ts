@@ -15,7 +15,7 @@ function said(scene: ReturnType<typeof watchedScene>, node: number): readonly st
 test('a Sentinel that waits for an answer says for how long already', () => {
   const sentinels = [sentinelView({ silentSinceUs: 1_000_000 })];
   expect(said(watchedScene({ sentinels, nowUs: 2_700_000 }), S1)).toEqual([
-    'waits for A: 1.7 of 2 s',
+    'waiting for A: 1.7 of 2 s',
   ]);
   // A PING that was just sent is no silence.
   expect(said(watchedScene({ sentinels, nowUs: 1_000_400 }), S1)).toEqual(['A: healthy']);

@@ -42,7 +42,7 @@ describe('the faults of one moment are one mark', () => {
       nodes.reduce((all, node) => all.add(S, 'fault.powerCut', [node]), new TracedCrowd());
 
     expect(labelOf(powerCut([...made.site(2), 0]))).toBe('power cut Site 2, A');
-    expect(labelOf(powerCut(made.site(2).slice(1)))).toBe('power cut 19 nodes of Site 2');
+    expect(labelOf(powerCut(made.site(2).slice(1)))).toBe('power cut 19 nodes in Site 2');
     expect(rowsOf(powerCut(made.site(2)))).toEqual(['power cut Site 2']);
   });
 });
@@ -53,13 +53,13 @@ describe('the list of events', () => {
       'fault.cut',
       'fault.kill',
       '39 nodes suspect Site 3 (PFAIL)',
-      '20 nodes of Site 3: cluster_state fail',
+      '20 nodes in Site 3: cluster_state fail',
       '39 nodes suspect B (PFAIL)',
       '39 nodes mark Site 3 as FAIL',
       '39 nodes mark B as FAIL',
-      '10 nodes of Site 1 win their elections, within 9.00 s',
-      '10 nodes of Site 1 become masters, within 9.00 s',
-      '10 nodes of Site 1 take over slots, within 9.00 s',
+      '10 nodes in Site 1 win their elections, within 9.00 s',
+      '10 nodes in Site 1 become masters, within 9.00 s',
+      '10 nodes in Site 1 take over slots, within 9.00 s',
     ]);
   });
 
@@ -84,7 +84,7 @@ test('each band tells its count, and what is out of the ordinary', () => {
   expect([0, 1, 2, 3].map((band) => describeBand(moment, band))).toEqual([
     ['Site 1, shards served: 13', '+3 from Site 3'],
     ['Site 2, shards served: 9', '1 down'],
-    ['Site 3, shards served: 0', '10 refusing commands on the minority side'],
+    ['Site 3, shards served: 0', '10 rejecting commands on the minority side'],
     ['shards without a master: 8', '7 waiting', 'no replica can replace B: 546 slots'],
   ]);
   expect(describeBand({ ...moment, atUs: 25.5 * S }, 3)[1]).toBe('AA, AD waiting');

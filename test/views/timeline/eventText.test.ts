@@ -37,7 +37,7 @@ describe('events in words', () => {
     const facts = { error: limitError('a script does not end'), command: 'EVAL' };
 
     expect(say(event('node.crashed', NODES.B, facts))).toBe(
-      'B stops at a limit of the simulation that real Redis does not have (a script does not end)',
+      'B stops because it hit a simulator limit that real Redis does not have (a script does not end)',
     );
   });
 
@@ -50,10 +50,10 @@ describe('events in words', () => {
       'B/1 loses the link to its master',
     );
     expect(told).toContain('A suspects B (PFAIL)');
-    expect(told).toContain('A tells C that B may be failing (1 of 2 reports)');
+    expect(told).toContain('A reports to C that B may be failing (1 of 2 reports)');
     expect(told).toContain('B/1 schedules an election in 935 ms (rank #0, offset 51233)');
     expect(told).toContain('C votes for B/1 in epoch 4');
-    expect(told).toContain('B/1 wins epoch 4 with 2 votes and replaces B');
+    expect(told).toContain('B/1 wins the election in epoch 4 with 2 votes and replaces B');
     expect(told).toContain('B is restarted with its files');
     expect(told).toContain('B becomes a replica of B/1');
   });
@@ -117,10 +117,10 @@ describe('events in words', () => {
     const blocked = event('failover.blocked', 3, { reason: 'dataTooOld' });
     const lost = event('write.lost', -1, { shard: 1, writes: 3, reason: 'asyncReplication' });
 
-    expect(say(denied)).toMatch(/^A does not vote for B\/1: it voted for this master/);
+    expect(say(denied)).toMatch(/^A does not vote for B\/1: it voted for a replica of this master/);
     expect(say(blocked)).toContain('cluster-replica-validity-factor');
     expect(say(lost)).toMatch(
-      /^3 acknowledged writes of shard B are lost: the master stopped or was replaced/,
+      /^3 acknowledged writes to shard B are lost: the master stopped or was replaced/,
     );
   });
 
