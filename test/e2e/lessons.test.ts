@@ -48,7 +48,7 @@ test.describe('on a projector', () => {
     // Some clickers send Escape to end a show: the lesson stays.
     await page.keyboard.press('Escape');
     await page.keyboard.press('PageUp');
-    await expect(bar).toContainText('a majority agrees A has failed');
+    await expect(bar).toContainText('a majority agrees that A has failed');
     await pressUntil(page, 'PageDown', () =>
       expect(bar).toContainText('now replicates from A/1', { timeout: 4_000 }),
     );

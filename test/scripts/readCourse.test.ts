@@ -55,7 +55,7 @@ test.each([
     { 'a.json': lesson('ours', { world: { config: { maxmemory: 'lots' } } }) },
     /^a\.json: world: .*maxmemory/,
   ],
-  [{ 'notes.json': '{"a":1}' }, 'notes.json: This file is not a saved Slotscope run.'],
+  [{ 'notes.json': '{"a":1}' }, 'notes.json: This is not a run that Slotscope saved.'],
 ])('a fault is told with its file: %#', async (files, told) => {
   const course = await read(files);
 

@@ -93,7 +93,7 @@ test('what comes of it names every write that it costs, brings back or leaves lo
     brings: 0,
     refusal: '',
   };
-  expect(sayOutcome(trial, t)).toBe('Service recovers after 5 s. No write is lost.');
+  expect(sayOutcome(trial, t)).toBe('Service recovers after 5 s. No writes are lost.');
   expect(sayOutcome({ ...trial, servedAfterUs: 0, lost: 12, costs: 7, brings: 1 }, t)).toBe(
     'Service recovers immediately. This loses 7 acknowledged writes. This makes 1 write safe again. 5 writes stay lost.',
   );

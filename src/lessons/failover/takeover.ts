@@ -46,7 +46,7 @@ export const TAKEOVER: Lesson = {
     {
       waits: { event: 'node.fail' },
       says: {
-        en: 'Red means that a majority agrees A has failed (FAIL). A/1 waits for that to spread.',
+        en: 'Red means a majority agrees that A has failed (FAIL). A/1 waits for FAIL to spread.',
         zh: '红色：多数主节点认定 A 故障（FAIL）。A/1 等消息传开。',
       },
     },

@@ -1,6 +1,6 @@
 /** Words for a diagnosis: what is wrong, why, and what helps. A cause is the end of a sentence. */
 export const english = {
-  tab: 'Diagnosis',
+  tab: 'Why',
   close: 'Close',
   because: '{{harm}}: {{cause}}.',
   unexplained: '{{harm}}.',

@@ -92,7 +92,7 @@ export const chinese: Translated<typeof english> = {
   goOnHint: '相当于 fg：从挂起处继续执行',
   kill: '终止 {{program}}',
   killHint: '相当于 Ctrl-C：正在迁移的槽会卡在迁移中',
-  openCount_other: '{{count}} 个槽处于迁移状态',
+  openCount_other: '{{count}} 个未完成迁移的槽',
   stoppedAfter: '{{way}} 在完成 {{done}} / {{total}} 个槽后停止',
   chooseRest_other: '选择剩下的 {{count}} 个',
   openSlot: '槽 {{slot}}',

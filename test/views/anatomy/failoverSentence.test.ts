@@ -56,7 +56,10 @@ describe('the sentence of a failover', () => {
   });
 
   test.each([
-    [{ kind: 'pfail', untilUs: KILLED_AT_US + 3_567_000 }, /node timeout \(2000 ms\).*500 ms more/],
+    [
+      { kind: 'pfail', untilUs: KILLED_AT_US + 3_567_000 },
+      /node timeout \(2000 ms\).*500 ms from now/,
+    ],
     [
       { kind: 'agreement', have: 1, need: 2 },
       /1 of 3 masters have marked B as PFAIL, and 2 are needed for FAIL/,
@@ -73,7 +76,10 @@ describe('the sentence of a failover', () => {
     [{ kind: 'alone' }, /No other node is running/],
     [{ kind: 'delay', untilUs: KILLED_AT_US }, /B\/1’s election delay is over.*next cron tick/],
     [{ kind: 'schedule' }, /next cron tick/],
-    [{ kind: 'votes', have: 1, need: 2 }, /B\/1 asked for votes in epoch 4 and has 1 of 2/],
+    [
+      { kind: 'votes', have: 1, need: 2 },
+      /B\/1 asked for votes in epoch 4 and has 1 of the 2 it needs/,
+    ],
     [{ kind: 'blocked', block: 'dataTooOld' }, /B\/1 cannot start an election.*validity-factor/],
     [{ kind: 'blocked', block: 'noReplicaFailover' }, /cluster-replica-no-failover/],
   ] as const)('names the blocker %j', (wait, pattern) => {

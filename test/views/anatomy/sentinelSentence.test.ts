@@ -39,7 +39,7 @@ describe('the sentence of a failover by Sentinels', () => {
   });
 
   test('says how the other replicas get on until all are done', () => {
-    expect(tell({ reconfiguredAtUs: -1, following: 0 })).toMatch(/1 at a time.*: 0 so far\.$/);
+    expect(tell({ reconfiguredAtUs: -1, following: 0 })).toMatch(/1 at a time.*so far: 0\.$/);
   });
 
   test('names the reason of each replica, and what helps', () => {

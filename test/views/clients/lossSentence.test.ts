@@ -87,6 +87,6 @@ test.each(['en', 'zh-CN'])('only the reason that needs Sentinels names them, in 
   for (const reason of [...WRITE_LOSS_REASONS, null]) {
     const sentence = lossSentence({ ...group, reason }, [], () => 'A', wordsIn(language));
     expect(sentence).not.toMatch(/\{\{|clients\./);
-    expect(sentence.includes('Sentinel')).toBe(reason === 'replacedMaster');
+    expect(/Sentinel|哨兵/.test(sentence)).toBe(reason === 'replacedMaster');
   }
 });

@@ -73,7 +73,7 @@ test('a site without power is brought back as a whole, without others that were 
   for (const node of made.site(1)) made.set(node, { state: ProcessState.powerCut });
   expect(told(replace(made, 1, 20).kill(made.node('B/1')))).toBe(
     'Site 1 is down; all its 20 masters have failed over. One more node is unavailable. ' +
-      'No manual action is needed so far. [Bring Site 1 back]',
+      'No manual action is needed so far. [Restore Site 1]',
   );
 });
 

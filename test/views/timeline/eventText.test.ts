@@ -28,8 +28,10 @@ describe('events in words', () => {
   test('a crash names the command, if there was one', () => {
     const facts = { error: 'too deep', command: 'KEYS *?' };
 
-    expect(say(event('node.crashed', NODES.B, facts))).toContain('B crashes at KEYS *?');
-    expect(say(event('node.crashed', NODES.B, { ...facts, command: '' }))).toContain('B crashes:');
+    expect(say(event('node.crashed', NODES.B, facts))).toContain('B crashes on KEYS *?');
+    expect(say(event('node.crashed', NODES.B, { ...facts, command: '' }))).toContain(
+      'B crashes because',
+    );
     expect(say(event('client.crashed', -1, facts), 'zh-CN')).toContain('KEYS *?');
   });
 
@@ -142,7 +144,7 @@ describe('events in words', () => {
   });
 
   test('tell slots taken from somebody from slots learned', () => {
-    expect(say(event('slots.taken', 0, { from: 2, to: 3, slots: 9 }))).toContain('of B');
+    expect(say(event('slots.taken', 0, { from: 2, to: 3, slots: 9 }))).toContain('from B');
     expect(say(event('slots.taken', 0, { from: -1, to: 3, slots: 9 }))).toBe(
       'A learns that B/1 owns 9 slots',
     );
