@@ -210,7 +210,7 @@ export const ENGLISH_CAUSES = {
   },
   slotEpochNewer: { why: 'one of the slots belongs to a master with a higher config epoch' },
   tooFewMasters: {
-    why: 'a failover needs a majority ({{need}}) of the masters that own slots, but only {{have}} can vote',
+    why: 'a failover needs a majority of the masters that own slots, so {{need}} must vote, but only {{have}} can',
     beforehand:
       'Restart the masters that are down, or assign slots to more masters. At least three are needed.',
   },
@@ -239,7 +239,7 @@ export const ENGLISH_CAUSES = {
       'Start another Sentinel, or run SENTINEL SET {{name}} quorum {{have}} on each Sentinel.',
   },
   tooFewVote: {
-    why: 'a failover needs a majority ({{need}}) of all known Sentinels, but only {{have}} can vote',
+    why: 'a failover needs a majority of all known Sentinels, so {{need}} must vote, but only {{have}} can',
     advice: BY_HAND,
     beforehand:
       'Start another Sentinel. If one has been removed permanently, run SENTINEL RESET {{name}} on each of the others.',

@@ -65,7 +65,7 @@ const DANGERS: readonly Danger[] = [
   },
   {
     id: 'noSentinel',
-    says: 'Start S1 again',
+    says: 'Restart S1',
     happen: () => guarded().kill(3).kill(4).kill(5).to(13_000),
     clear: (run) => restart(restart(run, 3), 4).to(18_000),
   },

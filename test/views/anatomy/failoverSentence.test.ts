@@ -66,7 +66,7 @@ describe('the sentence of a failover', () => {
     ],
     [
       { kind: 'noMajority', have: 1, need: 2 },
-      /needs a majority \(2\) of the masters.*only 1 can vote\./,
+      /needs a majority of the masters.*2 must vote, but only 1 can\./,
     ],
     [
       { kind: 'apart', have: 0, need: 2 },
