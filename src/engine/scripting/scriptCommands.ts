@@ -1,4 +1,6 @@
-/** EVAL, EVALSHA, FCALL and SCRIPT, as far as they need no Lua. Source: redis 7.0.15, eval.c. */
+/**
+ * The parts of EVAL, EVALSHA, FCALL and SCRIPT that do not need Lua. Source: redis 7.0.15, eval.c.
+ */
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { error, OK, type ErrorReply, type Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -9,7 +11,10 @@ import { scriptEngine } from './ScriptEngine.ts';
 import type { ScriptFlags } from './ScriptingState.ts';
 import { evalExtractShebangFlags, scriptFlagsToCmdFlags } from './shebang.ts';
 
-/** The flags of the script that a command names by its first word; null = none, or there is no such script. */
+/**
+ * Finds the flags of the script in a command's first argument. Returns null if it has none or does
+ * not exist.
+ */
 type FlagsOf = (server: ServerState, word: string) => ScriptFlags;
 
 const ofBody: FlagsOf = (_server, body) => {
@@ -30,7 +35,7 @@ function runningRows(name: string, flagsOf: FlagsOf): CommandSpec[] {
   });
 }
 
-/** Whether the words behind FLUSH are none, SYNC or ASYNC. */
+/** Whether FLUSH is followed by nothing, SYNC or ASYNC. */
 export function isFlushMode(argv: readonly string[]): boolean {
   return argv.length === 2 || (argv.length === 3 && /^a?sync$/.test(optionOf(argv[2] as string)));
 }
@@ -49,7 +54,7 @@ function exists({ server, argv }: Call): Reply {
 
 const NO_DEBUGGER: ErrorReply = error('ERR The Lua debugger is not simulated');
 
-/** Differs from Redis: there is no debugger, so YES and SYNC are refused. */
+/** Differs from Redis: there is no debugger, so YES and SYNC are rejected. */
 function debug({ client, argv }: Call): Reply {
   if (client.outputBytes > 0) return error('ERR SCRIPT DEBUG must be called outside a pipeline');
   const mode = optionOf(argv[2] as string);

@@ -1,4 +1,4 @@
-/** Scripts and functions join a server. */
+/** The server extension for scripts and functions. */
 import { atoi } from '../../base/atoi.ts';
 import { OWN_WORK } from '../kernel/Process.ts';
 import type { Call } from '../server/CommandSpec.ts';

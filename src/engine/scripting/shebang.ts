@@ -1,4 +1,4 @@
-/** The first line of a script, and what its flags make of the command that runs it. */
+/** Parses a script's shebang line and applies its flags to the command that runs the script. */
 import { cString } from '../../base/cString.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { splitWords } from '../../base/splitWords.ts';
@@ -10,7 +10,7 @@ export function isScriptFlag(word: string): word is ScriptFlag {
   return (SCRIPT_FLAGS as readonly string[]).includes(word);
 }
 
-/** The first line without its end; null = it has none. */
+/** The first line without its terminator, or null if the text has no newline. */
 export function firstLine(text: string): string | null {
   const end = cString(text).indexOf('\n');
   return end < 0 ? null : text.slice(0, end);
@@ -38,7 +38,10 @@ export function evalExtractShebangFlags(body: string): Result<ScriptFlags, strin
 
 const DECLARED: ReadonlySet<CommandFlag> = new Set(['stale', 'denyoom', 'write', 'may_replicate']);
 
-/** The row by which the gates judge a script with these flags. Source: script.c, scriptFlagsToCmdFlags. */
+/**
+ * The command spec with which the gates check a script that has these flags. Source: script.c,
+ * scriptFlagsToCmdFlags.
+ */
 export function scriptFlagsToCmdFlags(spec: CommandSpec, declared: ScriptFlags): CommandSpec {
   if (declared === null) return spec;
   const flags = spec.flags.filter((flag) => !DECLARED.has(flag));

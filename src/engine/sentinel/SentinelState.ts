@@ -1,6 +1,6 @@
 /**
- * A Sentinel's memory: the masters that it monitors, with the replicas and the other Sentinels of
- * each. Plain data; times are wall-clock ms (`mstime()`), 0 = never.
+ * A Sentinel's state: the masters that it monitors, each with its replicas and other Sentinels.
+ * This is plain data. Times are wall-clock ms (`mstime()`), and 0 means never.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelState, sentinelRedisInstance, instanceLink.
  */
@@ -14,27 +14,33 @@ import { PERIODS, type Periods } from './periods.ts';
 import type { ScriptJob } from './scripts.ts';
 
 /**
- * The connections to an instance, and what was heard through them. A Sentinel that monitors several masters with the
- * same other Sentinel has one link to it for all.
+ * The connections to an instance and their activity timestamps. Two Sentinels share one link even
+ * if they monitor several masters together.
  */
 export interface Link {
   readonly id: number;
-  /** Instances that use it. */
+  /** Number of instances that use the link. */
   refs: number;
-  /** One of its connections is missing. */
+  /** Whether at least one of the link's connections is missing. */
   isDisconnected: boolean;
   pendingCommands: number;
-  /** Places in the Sentinel's table of connections; -1 = none. Other Sentinels have no second one. */
+  /**
+   * Indexes in the Sentinel's connection table, or -1. Links to other Sentinels have no pub/sub
+   * connection.
+   */
   commands: number;
   pubsub: number;
   commandsSinceMs: number;
   pubsubSinceMs: number;
   pubsubHeardMs: number;
   lastReconnectMs: number;
-  /** When the oldest PING without an answer was sent; 0 = all are answered. */
+  /** Send time of the oldest unanswered PING, or 0 if all are answered. */
   actPingMs: number;
   lastPingMs: number;
-  /** Latest answer that says that the instance is available, and latest answer at all. */
+  /**
+   * Times of the latest reply that showed the instance to be available, and of the latest reply of
+   * any kind.
+   */
   lastAvailMs: number;
   lastPongMs: number;
 }
@@ -43,14 +49,14 @@ export interface Link {
 export const Flag = {
   sDown: 1 << 0,
   oDown: 1 << 1,
-  /** Another Sentinel that says that the master is down. */
+  /** Set on another Sentinel that reports the master as down. */
   masterDown: 1 << 2,
   failoverInProgress: 1 << 3,
   promoted: 1 << 4,
   reconfSent: 1 << 5,
   reconfInProgress: 1 << 6,
   reconfDone: 1 << 7,
-  /** By SENTINEL FAILOVER: nobody is asked for a vote. */
+  /** Set by SENTINEL FAILOVER, which needs no votes. */
   forceFailover: 1 << 8,
   scriptKillSent: 1 << 9,
   masterReboot: 1 << 10,
@@ -61,27 +67,30 @@ export type RoleReported = 'master' | 'slave';
 /** Fields that masters, replicas and other Sentinels have in common. */
 interface Instance {
   readonly id: number;
-  /** A replica's is its address, another Sentinel's its ID. */
+  /** The instance's name. For a replica it is the address, and for another Sentinel the ID. */
   readonly name: string;
-  /** The name or IP that it was given, see `addresses.ts`. */
+  /** The configured or announced host name or IP; see `addresses.ts`. */
   hostname: string;
   ip: string;
   port: number;
-  /** Its latest run ID; null until the first INFO. */
+  /** The latest run ID, or null until the first INFO. */
   runId: string | null;
   flags: number;
   link: Link;
   lastPubMs: number;
-  /** Since when it is, or last was, subjectively down. */
+  /** When the instance most recently became subjectively down. */
   sDownSinceMs: number;
   downAfterMs: number;
-  /** Its place among its like: a dictionary's order, another one in each life of a process. */
+  /**
+   * Sort key among its siblings. It imitates a dictionary's order, which differs after each
+   * restart.
+   */
   readonly place: number;
 }
 
 /** Fields that are read from a redis-server's INFO. */
 interface Informed {
-  /** The latest, as it came. */
+  /** The latest INFO reply, verbatim. */
   info: string | null;
   infoRefreshMs: number;
   roleReported: RoleReported | null;
@@ -105,7 +114,7 @@ export interface Master extends Instance, Informed {
   authUser: string | null;
   rebootDownAfterMs: number;
   rebootSinceMs: number;
-  /** Upper-case name of a command → what it is called there. */
+  /** Maps an upper-case command name to its name on this master. */
   readonly renamed: Map<string, string>;
   notificationScript: string | null;
   clientReconfigScript: string | null;
@@ -118,12 +127,15 @@ export interface Master extends Instance, Informed {
   failoverStateChangeMs: number;
   failoverStartMs: number;
   failoverTimeoutMs: number;
-  /** The start for which the log has told when the next try may come. */
+  /** The failover start time for which the retry delay has already been logged. */
   failoverDelayLoggedMs: number;
   promoted: Replica | null;
   replicas: Replica[];
   sentinels: Peer[];
-  /** Number of the latest event about it in the run's trace: it led to the next. -1 = none. */
+  /**
+   * Number of the latest trace event about this master, which the next one cites as its cause; -1
+   * if there is none.
+   */
   eventSeq: number;
 }
 
@@ -133,15 +145,15 @@ export interface Replica extends Instance, Informed {
   reconfSentMs: number;
 }
 
-/** Another Sentinel of the same master. */
+/** Another Sentinel that monitors the same master. */
 export interface Peer extends Instance {
   readonly kind: 'sentinel';
   readonly master: Master;
   lastHelloMs: number;
-  /** Its latest hello message, word for word; `` = none yet. */
+  /** The peer's latest hello message, verbatim; empty if there is none yet. */
   hello: string;
   lastMasterDownReplyMs: number;
-  /** The Sentinel that it voted for, by its latest answer. */
+  /** The Sentinel that the peer voted for, according to its latest reply. */
   leader: string | null;
   leaderEpoch: number;
 }
@@ -150,19 +162,24 @@ export type Monitored = Master | Replica | Peer;
 export type Node = Master | Replica;
 
 export interface SentinelState {
-  /** 40 hex digits that stay the same over restarts. */
+  /** The Sentinel's ID: 40 hex digits that persist across restarts. */
   id: string;
   currentEpoch: number;
-  /** Something is to be written before the event loop sleeps. */
+  /** Whether the configuration must be written before the event loop sleeps. */
   isUnsaved: boolean;
   masters: Master[];
-  /** Everybody by number, for replies that come when they may be gone. */
+  /**
+   * All instances by number. Replies look them up here, because an instance may have been removed
+   * meanwhile.
+   */
   readonly instances: Map<number, Monitored>;
   readonly links: Map<number, Link>;
-  /** Latest hello message of each Sentinel → its sender. Most messages are repeated, and tell nothing new. */
+  /**
+   * Maps each Sentinel's latest hello message to its sender. Most messages are unchanged repeats.
+   */
   readonly hellos: Map<string, Peer>;
   nextNumber: number;
-  /** When the timer ran last. */
+  /** When the timer last ran. */
   previousMs: number;
   isTilt: boolean;
   tiltStartMs: number;
@@ -178,18 +195,20 @@ export interface SentinelState {
   crashAfterPromotion: boolean;
   scripts: ScriptJob[];
   readonly connections: ConnectionTable;
-  /** Random stream: of the timer's frequency, and of what Sentinels draw to stay out of step. */
+  /**
+   * The random stream for the timer's frequency and for the delays that desynchronize Sentinels.
+   */
   readonly random: number;
 }
 
 declare module '../server/ServerState.ts' {
   interface ServerSlices {
-    /** Only a process in sentinel mode has it. */
+    /** Present only on a process in sentinel mode. */
     sentinel?: SentinelState;
   }
 }
 
-/** A Sentinel at work: made for what it does now, never kept. */
+/** A temporary context for a Sentinel's current work. It is never stored. */
 export interface Sentinel {
   readonly world: World;
   readonly server: ServerState;
@@ -200,12 +219,12 @@ export function sentinelAt(world: World, server: ServerState): Sentinel {
   return { world, server, state: server.sentinel as SentinelState };
 }
 
-/** `mstime()` of its machine, at the moment that its work has reached. */
+/** `mstime()` on the Sentinel's machine, including the CPU time used so far. */
 export function nowMs({ world, server }: Sentinel): number {
   return serverMs(world, server);
 }
 
-/** The next step of a failover begins now. */
+/** Moves a failover to its next state. */
 export function enterStep(me: Sentinel, master: Master, step: FailoverStep): void {
   master.failoverState = step;
   master.failoverStateChangeMs = nowMs(me);
@@ -244,7 +263,7 @@ export function has({ flags }: { readonly flags: number }, flag: number): boolea
   return (flags & flag) !== 0;
 }
 
-/** The master that an instance belongs to, or is. */
+/** The master that an instance belongs to, or the instance itself if it is a master. */
 export function masterOf(instance: Monitored): Master {
   return instance.kind === 'master' ? instance : instance.master;
 }

@@ -1,8 +1,9 @@
 /**
- * Addresses: the name or the IP that was given, and the IP that it led to when it was looked up last.
+ * Sentinel addresses: the given host name or IP, and the IP that it last resolved to.
  *
- * Source: redis 7.0.15, sentinel.c, createSentinelAddr, sentinelAddrOrHostnameEqual, sentinelAddrEqualsHostname,
- * announceSentinelAddr, sentinelGetCurrentMasterAddress; anet.c, anetResolve. Rules SA1-SA3.
+ * Source: redis 7.0.15, sentinel.c, createSentinelAddr, sentinelAddrOrHostnameEqual,
+ * sentinelAddrEqualsHostname, announceSentinelAddr, sentinelGetCurrentMasterAddress; anet.c,
+ * anetResolve. Rules SA1-SA3.
  */
 import { listenerAt } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,14 +13,17 @@ import { log } from '../server/ServerState.ts';
 import type { Master, Sentinel, SentinelState } from './SentinelState.ts';
 
 export interface Address {
-  /** As it was given: a name, or an IP. */
+  /** The host name or IP as it was given. */
   readonly hostname: string;
-  /** `` = the name led nowhere. */
+  /** The resolved IP, or empty if the name did not resolve. */
   readonly ip: string;
   readonly port: number;
 }
 
-/** The IP that a name stands for; null = none. Names count only with resolve-hostnames; the Sentinel waits for the answer. */
+/**
+ * Resolves a name to an IP, or returns null. Names are accepted only with resolve-hostnames, and
+ * the lookup blocks the Sentinel.
+ */
 export function resolve({ world, server, state }: Sentinel, name: string): string | null {
   if (!state.resolveHostnames || isIp(name)) return isIp(name) ? name : null;
   const { ip, waitUs } = resolveName(world, name);
@@ -30,8 +34,8 @@ export function resolve({ world, server, state }: Sentinel, name: string): strin
 /**
  * Source: sentinel.c, createSentinelAddr.
  *
- * @param mayBeLost a name that leads nowhere will do;
- * @returns null = there cannot be such an address
+ * @param mayBeLost whether to accept a name that does not resolve
+ * @returns null if the address is invalid
  */
 export function createAddress(
   me: Sentinel,
@@ -46,21 +50,24 @@ export function createAddress(
 }
 
 /**
- * The host as others are told of it: the name with announce-hostnames, else the IP.
- * Source: sentinel.c, announceSentinelAddr.
+ * The host that is announced to others: the name with announce-hostnames, otherwise the IP. Source:
+ * sentinel.c, announceSentinelAddr.
  */
 export function announceAddress({ announceHostnames }: SentinelState, address: Address): string {
   return announceHostnames ? address.hostname : address.ip;
 }
 
-/** The name of a replica. Source: sentinel.c, announceSentinelAddrAndPort. */
+/**
+ * The announced `host:port`, which is also a replica's name. Source: sentinel.c,
+ * announceSentinelAddrAndPort.
+ */
 export function announceAddressAndPort(state: SentinelState, address: Address): string {
   const host = announceAddress(state, address);
   return `${host.includes(':') ? `[${host}]` : host}:${address.port}`;
 }
 
 /**
- * The promoted replica's as soon as it says that it is a master.
+ * The master's current address, which is the promoted replica's once that reports the master role.
  * Source: sentinel.c, sentinelGetCurrentMasterAddress.
  */
 export function getCurrentMasterAddress(master: Master): Address {
@@ -75,7 +82,7 @@ export function addressOrHostnameEqual(a: Address, b: Address): boolean {
 }
 
 /**
- * Whether `host` leads to this address; a name that leads nowhere is compared as a name.
+ * Whether `host` resolves to this address. A name that does not resolve is compared as a string.
  * Source: sentinel.c, sentinelAddrEqualsHostname.
  */
 export function addressEqualsHostname(
@@ -92,7 +99,7 @@ function isSameName(a: string, b: string): boolean {
   return a === b || a.toLowerCase() === b.toLowerCase();
 }
 
-/** Process that belongs at an address, for displays and the trace only; -1 = none. */
+/** The process at an address, or -1 if there is none. For display and the trace only. */
 export function nodeAt(world: World, { hostname, ip, port }: Address): number {
   return listenerAt(world, ip === '' ? addressNamed(world, hostname) : ip, port);
 }

@@ -1,9 +1,9 @@
 /**
- * A Sentinel's own lines in its configuration file: rewritten with each thing that it must not forget, so that a
- * restart knows everybody and votes only once.
+ * A Sentinel's own lines in its configuration file. The file is rewritten on every persistent
+ * change, so that a restarted Sentinel knows all instances and does not vote twice.
  *
- * A line that may be there several times is the name of a directive as a whole; see `directives.ts`.
- * Source: redis 7.0.15, sentinel.c, rewriteConfigSentinelOption, sentinelFlushConfig. Rule SP1.
+ * For a repeatable line, the whole line is the directive's name; see `directives.ts`. Source: redis
+ * 7.0.15, sentinel.c, rewriteConfigSentinelOption, sentinelFlushConfig. Rule SP1.
  */
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -14,23 +14,26 @@ import { announceAddress, getCurrentMasterAddress, addressOrHostnameEqual } from
 import { isSentinelDirective } from './directiveName.ts';
 import type { Master, Sentinel, SentinelState } from './SentinelState.ts';
 
-/** The old file is read before the new one is written; */
+/** Number of passes over the file: the old one is read, then the new one is written. */
 const PASSES = 2;
-/** the new one is synced, its folder, and the file once more. A real FLUSHCONFIG took 0.15 ms in memory. */
+/**
+ * Number of fsyncs: the new file, its directory, and the file again. A real FLUSHCONFIG took 0.15
+ * ms on an in-memory file system.
+ */
 const SYNCS = 3;
 
 /**
- * Saves the file, with what that costs. Nobody can look at it before the iteration of the event loop ends: what is
- * learnt in one is written together (`writeConfig`), for a file may have a thousand lines.
- * Source: sentinel.c, sentinelFlushConfig.
+ * Saves the configuration and charges its cost. The file cannot be read before the loop iteration
+ * ends, so all changes of one iteration are written together (`writeConfig`), because the file may
+ * have a thousand lines. Source: sentinel.c, sentinelFlushConfig.
  *
- * @returns false when the disk is full
+ * @returns false if the disk is full
  */
 export function flushConfig(me: Sentinel): boolean {
   const { world, server, state } = me;
   const { isFull, addedSyncUs } = diskOf(world, (world.processes[server.process] as Process).host);
   state.isUnsaved = true;
-  // A slow disk keeps the Sentinel waiting each time.
+  // A slow disk blocks the Sentinel on every save.
   const isSaved = isFull || addedSyncUs > 0 ? writeConfig(me) : true;
   const { configWriteUs, fsyncUs } = machineProfile(server.machine);
   server.cpuUs += configWriteUs * PASSES + fsyncUs * SYNCS;
@@ -43,10 +46,9 @@ export function flushConfig(me: Sentinel): boolean {
 }
 
 /**
- * Writes what was saved since the last time.
- * Source: sentinel.c, rewriteConfigSentinelOption.
+ * Writes the pending changes to the file. Source: sentinel.c, rewriteConfigSentinelOption.
  *
- * @returns false when the disk is full
+ * @returns false if the disk is full
  */
 export function writeConfig({ world, server, state }: Sentinel): boolean {
   if (!state.isUnsaved) return true;
@@ -98,7 +100,7 @@ function masterLines(state: SentinelState, master: Master): Line[] {
     ['auth-user', master.authUser, master.authUser !== null],
     ['master-reboot-down-after-period', rebootDownAfterMs, rebootDownAfterMs !== 0],
   ];
-  // The promoted replica stands in the master's place, and the old master in its.
+  // The promoted replica is written as the master, and the old master as a replica.
   const replicas = master.replicas.map((replica) =>
     addressOrHostnameEqual(replica, address) ? master : replica,
   );

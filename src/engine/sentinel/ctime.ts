@@ -1,8 +1,8 @@
 /**
- * A moment as C's `ctime` writes it, without its line end: `Wed Jun 30 21:49:08 1993`. The time zone is UTC.
+ * Formats a time as C's `ctime` does, in UTC and without the newline: `Wed Jun 30 21:49:08 1993`.
  *
- * The day is counted from 1 March of year 0, so that a leap day ends a year: a month then begins after
- * (153 m + 2) / 5 days (Howard Hinnant, "chrono-compatible low-level date algorithms").
+ * Days are counted from 1 March of year 0, so that a leap day ends a year. Month m then begins
+ * after (153 m + 2) / 5 days (Howard Hinnant, "chrono-compatible low-level date algorithms").
  */
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const MONTHS = 'Mar Apr May Jun Jul Aug Sep Oct Nov Dec Jan Feb'.split(' ');
@@ -22,7 +22,7 @@ export function ctime(unixMs: number): string {
   return `${DAYS[days % 7]} ${MONTHS[month]} ${shownDate} ${time.join(':')} ${year}`;
 }
 
-/** `month`: 0 = March. */
+/** Converts days to a date, in which month 0 is March. */
 function dateOf(days: number): { year: number; month: number; date: number } {
   const era = Math.floor(days / ERA_DAYS);
   const day = days - era * ERA_DAYS;

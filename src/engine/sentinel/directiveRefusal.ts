@@ -1,4 +1,7 @@
-/** Whether a line can stand in a Sentinel's file: tried on a Sentinel that knows nothing but its master, and whether names count. */
+/**
+ * Validates a line of a Sentinel's configuration file on a dummy Sentinel that knows only its
+ * master and whether host names are resolved.
+ */
 import { createTraceSink } from '../kernel/TraceSink.ts';
 import { createProcess } from '../kernel/Process.ts';
 import { createKernel } from '../kernel/World.ts';
@@ -7,7 +10,10 @@ import { wordsOf } from './directiveName.ts';
 import { handleConfiguration } from './directives.ts';
 import { createSentinel, type Sentinel } from './SentinelState.ts';
 
-/** English reason why a line cannot stand in the file, as Redis gives it when it refuses to start; null = it can. */
+/**
+ * The English error with which Redis would refuse to start because of this line, or null if it is
+ * valid.
+ */
 export function directiveRefusal(
   name: string,
   value: string,
@@ -24,7 +30,7 @@ export function directiveRefusal(
   return handleConfiguration(me, words);
 }
 
-/** One that never runs, in a world of its own. */
+/** A dummy Sentinel that never runs, in its own world. */
 function unborn(): Sentinel {
   const world = createKernel(0, createTraceSink());
   world.hosts = [{ index: 0, ip: '127.0.0.1', isUp: true, wallOffsetUs: 0 }];

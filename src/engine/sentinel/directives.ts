@@ -1,20 +1,21 @@
 /**
- * `sentinel …` lines of a Sentinel's configuration file. Among a process's directives their name is the line
- * up to the value: `sentinel monitor mymaster` → `10.0.0.1 7000 2`. One that may be there several times
- * (`known-replica`, `known-sentinel`) is a name as a whole, without a value.
+ * The `sentinel …` lines of a Sentinel's configuration file. In a process's directives, the name is
+ * the line up to the value: `sentinel monitor mymaster` → `10.0.0.1 7000 2`. For a repeatable line
+ * (`known-replica`, `known-sentinel`), the whole line is the name and there is no value.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelHandleConfiguration, queueSentinelConfig. Rules SC5, SP2.
+ * Source: redis 7.0.15, sentinel.c, sentinelHandleConfiguration, queueSentinelConfig. Rules SC5,
+ * SP2.
  */
 import { atoi } from '../../base/atoi.ts';
 import { wordsOf, isSentinelDirective } from './directiveName.ts';
 import { addMaster, addPeer, addReplica } from './instances.ts';
 import type { Master, Sentinel } from './SentinelState.ts';
 
-/** Handles the words of a line behind its first; answers Redis's reason why it cannot. */
+/** Handles a line's arguments after the first. Returns Redis's error message, or null. */
 type Handle<Subject> = (me: Sentinel, subject: Subject, words: readonly string[]) => string | null;
 
 interface Row<Subject> {
-  /** How many words follow; the last of several numbers is the most. */
+  /** The allowed numbers of arguments, in ascending order. */
   readonly words: readonly number[];
   readonly handle: Handle<Subject>;
 }
@@ -61,7 +62,7 @@ function yesOrNo(change: (me: Sentinel, value: boolean) => void, refusal: string
 
 const NO_TIME = 'negative or zero time parameter.';
 
-/** Lines about one master, whose name follows their first word. */
+/** Directives for one master, whose name follows the directive. */
 const OF_MASTERS: Readonly<Record<string, Row<Master>>> = {
   'down-after-milliseconds': number(1, NO_TIME, (master, value) => {
     master.downAfterMs = value;
@@ -112,7 +113,7 @@ function knownReplica(me: Sentinel, master: Master, [ip = '', port = '']: readon
   return typeof added === 'string' ? added : null;
 }
 
-/** Lines about the Sentinel itself. They are read before those that name masters. */
+/** Directives for the Sentinel itself. They are read before those that name masters. */
 const OWN: Readonly<Record<string, Row<Sentinel>>> = {
   'current-epoch': set(
     ({ state }, word) => (state.currentEpoch = Math.max(state.currentEpoch, atoi(word))),
@@ -148,10 +149,10 @@ const UNKNOWN = 'Unrecognized sentinel configuration statement.';
 type Lines = Iterable<readonly [name: string, value: string]>;
 
 /**
- * Reads all lines: the Sentinel's own, then those that name masters, then what is said of these.
+ * Reads all lines: first the Sentinel's own, then `monitor` lines, then the masters' options.
  * Source: sentinel.c, loadSentinelConfigFromQueue.
  *
- * @returns the first that cannot stand, and Redis's reason; null = all can
+ * @returns the first invalid line with Redis's error, or null if all are valid
  */
 export function loadConfigFromQueue(
   me: Sentinel,
@@ -175,7 +176,7 @@ function turnOf([option = '']: readonly string[]): number {
 /**
  * Source: sentinel.c, sentinelHandleConfiguration.
  *
- * @returns English reason why the line cannot stand, as Redis gives it when it refuses to start; null = it can
+ * @returns the English error with which Redis would refuse to start, or null if the line is valid
  */
 export function handleConfiguration(me: Sentinel, words: readonly string[]): string | null {
   const [option = '', ...rest] = words;
@@ -184,7 +185,7 @@ export function handleConfiguration(me: Sentinel, words: readonly string[]): str
   if (own !== undefined)
     return own.words.includes(rest.length) ? own.handle(me, me, rest) : UNKNOWN;
   const [name, ...values] = rest;
-  // Its old form, without an ID, is passed over, whatever it names.
+  // The old form without an ID is ignored.
   if (option === 'known-sentinel' && values.length === 2) return null;
   const row = OF_MASTERS[option];
   if (row === undefined || !row.words.includes(values.length)) return UNKNOWN;

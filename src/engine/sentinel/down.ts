@@ -1,9 +1,10 @@
 /**
- * Finds out who is down: subjectively, when it does not answer us; objectively, when as many Sentinels as the quorum
- * say so of a master.
+ * Failure detection. An instance is subjectively down (SDOWN) if it does not reply to us. A master
+ * is objectively down (ODOWN) if a quorum of Sentinels reports it as down.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelCheckSubjectivelyDown, sentinelCheckObjectivelyDown,
- * sentinelAskMasterStateToOtherSentinels, sentinelReceiveIsMasterDownReply. Rules SD1-SD6, SO1-SO4, SN4, SN5.
+ * sentinelAskMasterStateToOtherSentinels, sentinelReceiveIsMasterDownReply. Rules SD1-SD6, SO1-SO4,
+ * SN4, SN5.
  */
 import { asCommand } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';
@@ -22,10 +23,10 @@ import {
 } from './SentinelState.ts';
 
 /**
- * Decides whether we take an instance for down.
- * Source: sentinel.c, sentinelCheckSubjectivelyDown.
+ * Decides whether an instance is subjectively down. Source: sentinel.c,
+ * sentinelCheckSubjectivelyDown.
  *
- * @param now `nowMs`
+ * @param now the result of `nowMs`
  */
 export function checkSubjectivelyDown(me: Sentinel, instance: Monitored, now: number): void {
   const silentMs = silenceOf(instance, now);
@@ -49,13 +50,16 @@ export function checkSubjectivelyDown(me: Sentinel, instance: Monitored, now: nu
   instance.flags |= Flag.sDown;
 }
 
-/** For how long an instance has owed us an answer, ms; 0 = it owes none. */
+/** How long we have been waiting for an instance's reply, in ms; 0 if none is pending. */
 export function silenceOf({ link }: Monitored, now: number): number {
   if (link.actPingMs !== 0) return now - link.actPingMs;
   return link.isDisconnected ? now - link.lastAvailMs : 0;
 }
 
-/** A master that answers, but calls itself a replica for long, or has not been ready since it was started again. */
+/**
+ * Whether a master that replies still counts as down, because it has reported the replica role for
+ * too long or has not been ready since its reboot.
+ */
 function isUnfit({ state }: Sentinel, instance: Monitored, now: number): boolean {
   if (instance.kind !== 'master') return false;
   const { roleReported, roleReportedMs, downAfterMs, rebootSinceMs, rebootDownAfterMs } = instance;
@@ -66,7 +70,7 @@ function isUnfit({ state }: Sentinel, instance: Monitored, now: number): boolean
   );
 }
 
-/** A connection stands, but nothing has come through it for long: a new one may find a way. */
+/** Closes connections that have been silent for a long time, because a new one may get through. */
 function giveUpStuck(me: Sentinel, { link, downAfterMs }: Monitored, now: number): void {
   const { minLinkReconnectPeriod, publishPeriod } = me.state.periods;
   const halfMs = Math.floor(downAfterMs / 2);
@@ -83,8 +87,8 @@ function giveUpStuck(me: Sentinel, { link, downAfterMs }: Monitored, now: number
 }
 
 /**
- * Counts the Sentinels that find the master down, by their latest answers.
- * Source: sentinel.c, sentinelCheckObjectivelyDown.
+ * Counts the Sentinels whose latest reply reports the master as down. Source: sentinel.c,
+ * sentinelCheckObjectivelyDown.
  */
 export function checkObjectivelyDown(me: Sentinel, master: Master): void {
   if (!has(master, Flag.sDown | Flag.oDown)) return;
@@ -103,14 +107,14 @@ export function checkObjectivelyDown(me: Sentinel, master: Master): void {
   master.oDownSinceMs = nowMs(me);
 }
 
-/** An opinion of another Sentinel is forgotten after so many periods of asking. */
+/** Another Sentinel's reply expires after this many ask periods. */
 const OPINION_PERIODS = 5;
 
 /**
- * Asks the other Sentinels whether they find the master down, too, and for their votes if we want to fail it over.
- * Source: sentinel.c, sentinelAskMasterStateToOtherSentinels.
+ * Asks the other Sentinels whether they also consider the master down, and for their votes if we
+ * want to fail it over. Source: sentinel.c, sentinelAskMasterStateToOtherSentinels.
  *
- * @param isForced also those who have answered a moment ago
+ * @param isForced whether to also ask those that replied recently
  */
 export function askMasterStateToOtherSentinels(
   me: Sentinel,
@@ -141,9 +145,8 @@ function askOne(me: Sentinel, master: Master, peer: Peer): void {
 }
 
 /**
- * Takes the opinion and the vote of another Sentinel. An answer of another form is ignored: the old opinion runs out by
- * itself.
- * Source: sentinel.c, sentinelReceiveIsMasterDownReply.
+ * Records another Sentinel's view and vote. A malformed reply is ignored, and the old view expires
+ * by itself. Source: sentinel.c, sentinelReceiveIsMasterDownReply.
  */
 export function receiveIsMasterDownReply(me: Sentinel, peer: Peer, reply: Reply): void {
   if (!Array.isArray(reply)) return;

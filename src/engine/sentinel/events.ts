@@ -1,6 +1,6 @@
 /**
- * Events of a Sentinel: each is a line in its log, a message on the channel of its name, and, if it is a
- * warning about a master, a call of that master's notification-script.
+ * Sentinel events. Each is logged and published on the channel with its name. A warning about a
+ * master also calls that master's notification-script.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelEvent. Rules SE3-SE5.
  */
@@ -12,7 +12,10 @@ import { announceAddress, nodeAt } from './addresses.ts';
 import { scheduleScriptExecution } from './scripts.ts';
 import { masterOf, type Monitored, type Sentinel } from './SentinelState.ts';
 
-/** Events that follow right after an order to a node: what the node does next was caused by them. */
+/**
+ * Events that directly follow a command to a node. The trace cites them as the cause of the node's
+ * next action.
+ */
 const ORDERS: ReadonlySet<SentinelEvent> = new Set([
   '+failover-state-wait-promotion',
   '+slave-reconf-sent',
@@ -24,8 +27,9 @@ const ORDERS: ReadonlySet<SentinelEvent> = new Set([
 type Facts = Readonly<Record<string, number | string>>;
 
 /**
- * @param about whom it concerns; null = the Sentinel itself
- * @param facts for the trace only, beside the text; `cause` = what led to it, if not the master's last event
+ * @param about the affected instance, or null for the Sentinel itself
+ * @param facts extra fields for the trace only; `cause` overrides the master's last event as the
+ *   cause
  */
 export function sentinelEvent(
   me: Sentinel,
@@ -51,7 +55,10 @@ export function sentinelEvent(
     scheduleScriptExecution(server, [notificationScript, event, text]);
 }
 
-/** Names an instance as events do (`%@` in Redis): its kind, name and address, and its master's. */
+/**
+ * Formats an instance as events do (`%@` in Redis): its kind, name and address, and those of its
+ * master.
+ */
 export function instanceText({ state }: Sentinel, instance: Monitored): string {
   const { kind, name, port } = instance;
   const own = `${kind} ${name} ${announceAddress(state, instance)} ${port}`;

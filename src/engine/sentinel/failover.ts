@@ -1,9 +1,9 @@
 /**
- * The failover of a master, one state a tick: be elected, choose a replica, promote it, point the others to it, and
- * watch it in the old master's place.
+ * The failover state machine, which advances one state per tick: win the election, select a
+ * replica, promote it, reconfigure the other replicas, and switch to the new master.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelStartFailoverIfNeeded, sentinelFailoverStateMachine and what it calls.
- * Rules SV5, SF1-SF3, SF10-SF12.
+ * Source: redis 7.0.15, sentinel.c, sentinelStartFailoverIfNeeded, sentinelFailoverStateMachine and
+ * what it calls. Rules SV5, SF1-SF3, SF10-SF12.
  */
 import { nextBelow } from '../../base/random.ts';
 import { log } from '../server/ServerState.ts';
@@ -23,7 +23,7 @@ import { electionPatienceMs, getLeader, votesFor, votesNeeded } from './votes.ts
 /**
  * Source: sentinel.c, sentinelStartFailoverIfNeeded.
  *
- * @returns whether it was started
+ * @returns whether a failover was started
  */
 export function startFailoverIfNeeded(me: Sentinel, master: Master): boolean {
   if (!has(master, Flag.oDown) || has(master, Flag.failoverInProgress)) return false;
@@ -41,9 +41,10 @@ export function startFailoverIfNeeded(me: Sentinel, master: Master): boolean {
 }
 
 /**
- * The random delay does not put off the start: it moves the time of giving up, and of the next try.
+ * Starts a failover. The random delay does not postpone the start, only the timeout and the next
+ * attempt.
  *
- * @param isForced by SENTINEL FAILOVER, for the trace
+ * @param isForced whether SENTINEL FAILOVER started it, for the trace
  */
 export function startFailover(me: Sentinel, master: Master, isForced = false): void {
   const { world, state } = me;
@@ -123,8 +124,8 @@ function failoverSendSlaveOfNoOne(me: Sentinel, master: Master): void {
 }
 
 /**
- * Ends the failover after its timeout. Success is seen in the replica's INFO.
- * Source: sentinel.c, sentinelFailoverWaitPromotion.
+ * Aborts the failover after its timeout. Success is detected from the replica's INFO. Source:
+ * sentinel.c, sentinelFailoverWaitPromotion.
  */
 function failoverWaitPromotion(me: Sentinel, master: Master): void {
   if (nowMs(me) - master.failoverStateChangeMs <= master.failoverTimeoutMs) return;
@@ -132,7 +133,10 @@ function failoverWaitPromotion(me: Sentinel, master: Master): void {
   abortFailover(me, master);
 }
 
-/** Not possible any more once the replica has said that it is a master. Source: sentinel.c, sentinelAbortFailover. */
+/**
+ * Aborts a failover. This is no longer possible once the replica has reported the master role.
+ * Source: sentinel.c, sentinelAbortFailover.
+ */
 function abortFailover(me: Sentinel, master: Master): void {
   master.flags &= ~(Flag.failoverInProgress | Flag.forceFailover);
   enterStep(me, master, 'none');

@@ -1,8 +1,9 @@
 /**
- * Hello messages: how Sentinels of one master find each other, and how a new configuration spreads.
+ * Hello messages, through which the Sentinels of a master discover each other and propagate new
+ * configurations.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelProcessHelloMessage, sentinelUpdateSentinelAddressInAllMasters.
- * Rules SH3-SH6.
+ * Source: redis 7.0.15, sentinel.c, sentinelProcessHelloMessage,
+ * sentinelUpdateSentinelAddressInAllMasters. Rules SH3-SH6.
  */
 import { atoi } from '../../base/atoi.ts';
 import { isIp } from '../network/ip.ts';
@@ -26,10 +27,10 @@ import { nowMs, type Master, type Peer, type Sentinel } from './SentinelState.ts
 const FIELDS = 8;
 
 /**
- * A message that is the sender's latest once more changes nothing: epochs only grow, and the sender is known by the
- * same address.
+ * Fast path for a repeat of the sender's latest message, which changes nothing: epochs only grow,
+ * and the sender's address is the same.
  *
- * @returns whether it was such a message
+ * @returns whether the message was such a repeat
  */
 export function onKnownHello(me: Sentinel, message: string): boolean {
   const peer = me.state.hellos.get(message);
@@ -39,8 +40,8 @@ export function onKnownHello(me: Sentinel, message: string): boolean {
 }
 
 /**
- * Ignores a message about a master that we do not monitor, or of another form.
- * Source: sentinel.c, sentinelProcessHelloMessage.
+ * Processes a hello message. It is ignored if it is malformed or about a master that we do not
+ * monitor. Source: sentinel.c, sentinelProcessHelloMessage.
  */
 export function processHelloMessage(me: Sentinel, message: string): void {
   const fields = message.split(',');
@@ -75,7 +76,7 @@ export function processHelloMessage(me: Sentinel, message: string): void {
   }
   peer.lastHelloMs = nowMs(me);
   forgetHello(me, peer);
-  // A name is looked up each time: it may lead elsewhere.
+  // A host name is resolved every time, because its IP may change.
   if (!isIp(ip)) return;
   peer.hello = message;
   me.state.hellos.set(message, peer);
@@ -86,13 +87,13 @@ function forgetHello({ state }: Sentinel, peer: Peer): void {
   peer.hello = '';
 }
 
-/** The event of the sender that this follows from, for the trace. */
+/** The sender's trace event that caused this message. */
 function causeOf({ world }: Sentinel, { name }: Master, from: Address): number {
   const sender = world.servers[nodeAt(world, from)]?.sentinel;
   return sender?.masters.find((master) => master.name === name)?.eventSeq ?? -1;
 }
 
-/** A Sentinel that is new to us, or one that we know and that is somewhere else now. */
+/** Adds a newly discovered Sentinel, or a known one that has changed its address. */
 function meetPeer(me: Sentinel, master: Master, id: string, at: Address): Peer | null {
   const hasMoved = removeMatchingSentinelFromMaster(me, master, id);
   if (hasMoved) {
@@ -107,7 +108,7 @@ function meetPeer(me: Sentinel, master: Master, id: string, at: Address): Peer |
   return peer;
 }
 
-/** Forgets the Sentinel that was at this address before: its ID is not in use any more. */
+/** Removes the Sentinel that was previously at this address, whose ID is now obsolete. */
 function dropObsolete(me: Sentinel, { sentinels }: Master, at: Address): void {
   const other = sentinels.find((peer) => addressOrHostnameEqual(peer, at));
   if (other === undefined) return;
@@ -132,7 +133,7 @@ function updateSentinelAddressInAllMasters(me: Sentinel, moved: Peer): void {
   sentinelEvent(me, '+sentinel-address-update', moved, text);
 }
 
-/** Another Sentinel has failed the master over. */
+/** Switches to the new master after another Sentinel's failover. */
 function onNewAddress(
   me: Sentinel,
   master: Master,
@@ -148,7 +149,7 @@ function onNewAddress(
   callClientReconfScript(me, master, 'observer', old, master);
 }
 
-/** Publishes the old and the new address, for clients. */
+/** Publishes `+switch-master` with the old and the new address, for clients. */
 export function tellSwitch(me: Sentinel, master: Master, to: string, port: number): void {
   const text = `${master.name} ${announceAddress(me.state, master)} ${master.port} ${to} ${port}`;
   const facts = { to: nodeAt(me.world, { hostname: to, ip: '', port }) };

@@ -1,2 +1,5 @@
-/** The channel, on each node that they watch, on which Sentinels tell each other of themselves and of the master. */
+/**
+ * The channel on every monitored node on which Sentinels announce themselves and their master
+ * configuration.
+ */
 export const HELLO_CHANNEL = '__sentinel__:hello';

@@ -1,6 +1,6 @@
 /**
- * Reads an instance's INFO for a Sentinel: which life of it answers, its role, who its replicas are, and how
- * it stands with its master.
+ * Parses an instance's INFO for a Sentinel: its run ID, role, replicas, and the state of its master
+ * link.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelRefreshInstanceInfo, its first half. Rules SI1-SI3.
  */
@@ -16,7 +16,11 @@ import {
   type Sentinel,
 } from './SentinelState.ts';
 
-/** Reads an answer to INFO into what is known of a node. @returns the role that it says it has */
+/**
+ * Updates a node's record from its INFO reply.
+ *
+ * @returns the role that the node reports
+ */
 export function readInfo(me: Sentinel, node: Node, text: string): RoleReported | null {
   node.info = text;
   node.masterLinkDownMs = 0;
@@ -73,7 +77,7 @@ function readReplicaField(me: Sentinel, node: Node, field: string, value: string
   }
 }
 
-/** A line `slaveN:ip=…,port=…,…` of a master. */
+/** Adds the replica from a master's `slaveN:ip=…,port=…,…` line. */
 function meetReplica(me: Sentinel, master: Master, line: string): void {
   const found = /ip=([^,]*),port=(\d+)/.exec(line);
   if (found === null) return;

@@ -1,5 +1,5 @@
 /**
- * The masters, replicas and Sentinels that are monitored: adding, finding and forgetting them.
+ * Adds, finds and removes the monitored masters, replicas and Sentinels.
  *
  * Source: redis 7.0.15, sentinel.c, createSentinelRedisInstance, releaseSentinelRedisInstance,
  * getSentinelRedisInstanceByAddrAndRunID.
@@ -18,7 +18,7 @@ import {
 
 const PORT_MAX = 65_535;
 
-/** The address of a new master, replica or Sentinel; a string is Redis's reason why it cannot be there. */
+/** The address for a new master, replica or Sentinel, or Redis's error message if it is invalid. */
 function placeFor(me: Sentinel, hostname: string, port: number): Address | string {
   if (port < 0 || port > PORT_MAX) return 'Invalid port number.';
   return createAddress(me, hostname, port, true) ?? "Can't resolve instance hostname.";
@@ -135,7 +135,7 @@ function instance(
   };
 }
 
-/** Fields of INFO before the first one came: the role is the one that was configured. */
+/** The INFO fields before the first reply. The role is the configured one. */
 function uninformed(me: Sentinel, role: 'master' | 'slave') {
   return {
     info: null,
@@ -173,7 +173,10 @@ export function lookupReplica(
   return replicas.find((replica) => replica.name === name);
 }
 
-/** Forgets instances; late replies from them are ignored. Source: sentinel.c, releaseSentinelRedisInstance. */
+/**
+ * Removes instances. Late replies from them are ignored. Source: sentinel.c,
+ * releaseSentinelRedisInstance.
+ */
 export function releaseInstances(me: Sentinel, instances: readonly Monitored[]): void {
   for (const one of instances) {
     me.state.instances.delete(one.id);

@@ -1,9 +1,10 @@
 /**
- * The connections to an instance: dialled again at most once a second, named, and given up when nothing comes
- * through them.
+ * Manages the connections to an instance: reconnects at most once a second, sets their client
+ * names, and closes silent ones.
  *
- * Source: redis 7.0.15, sentinel.c, createInstanceLink, sentinelTryConnectionSharing, sentinelReconnectInstance,
- * sentinelSendAuthIfNeeded, sentinelInstanceMapCommand. Rules SN1, SN3, SN6, SN7, SN10.
+ * Source: redis 7.0.15, sentinel.c, createInstanceLink, sentinelTryConnectionSharing,
+ * sentinelReconnectInstance, sentinelSendAuthIfNeeded, sentinelInstanceMapCommand. Rules SN1, SN3,
+ * SN6, SN7, SN10.
  */
 import { createAddress } from './addresses.ts';
 import { HELLO_CHANNEL } from './helloChannel.ts';
@@ -22,19 +23,19 @@ import {
   type Sentinel,
 } from './SentinelState.ts';
 
-/** The command that an answer belongs to. */
+/** Identifies the command that a reply belongs to. */
 export const Tag = { ignored: 0, ping: 1, info: 2, publish: 3, masterDown: 4, hello: 5 } as const;
 const TAGS = 8;
 
-/** An answer's tag tells what it is to, and whose it is. */
+/** Decodes a reply's tag into the kind of command and the instance's ID. */
 export function readTag(tag: number): { readonly what: number; readonly id: number } {
   return { what: tag % TAGS, id: Math.floor(tag / TAGS) };
 }
 
 /**
- * A link that has not been dialled yet. `actPingMs` runs from now, although nothing was sent: an instance that never
- * accepts a connection is found to be down, too.
- * Source: sentinel.c, createInstanceLink.
+ * Creates a link that is not connected yet. `actPingMs` starts now although nothing was sent, so
+ * that an instance that never accepts a connection is also detected as down. Source: sentinel.c,
+ * createInstanceLink.
  */
 export function createInstanceLink(me: Sentinel): Link {
   const now = nowMs(me);
@@ -59,8 +60,8 @@ export function createInstanceLink(me: Sentinel): Link {
 }
 
 /**
- * The same Sentinel is known from another master: one link serves for both.
- * Source: sentinel.c, sentinelTryConnectionSharing.
+ * Shares the link if the same Sentinel is already known through another master. Source: sentinel.c,
+ * sentinelTryConnectionSharing.
  */
 export function tryConnectionSharing(me: Sentinel, peer: Peer): void {
   const twin = me.state.masters
@@ -86,7 +87,7 @@ export function closeLink(me: Sentinel, link: Link): void {
   closePubsub(me, link);
 }
 
-/** Gives the connection up; the next tick may dial again. */
+/** Closes the command connection. The next tick may reconnect. */
 export function closeCommands(me: Sentinel, link: Link): void {
   if (link.commands < 0) return;
   close(me, link.commands);
@@ -109,8 +110,8 @@ function close({ world, server, state: { connections } }: Sentinel, index: numbe
 }
 
 /**
- * Dials what is missing, unless that was tried less than a second ago.
- * Source: sentinel.c, sentinelReconnectInstance.
+ * Opens the missing connections, unless that was tried less than a second ago. Source: sentinel.c,
+ * sentinelReconnectInstance.
  */
 export function reconnectInstance(me: Sentinel, instance: Monitored): void {
   const { link, port, kind } = instance;
@@ -119,7 +120,7 @@ export function reconnectInstance(me: Sentinel, instance: Monitored): void {
   if (now - link.lastReconnectMs < me.state.periods.pingPeriod) return;
   link.lastReconnectMs = now;
   if (link.commands < 0 && me.state.resolveHostnames) lookUpAgain(me, instance);
-  // Nobody can be dialled without an address: the next try looks its name up again.
+  // Without an IP there is nothing to connect to. The next attempt resolves the name again.
   if (instance.ip === '') return;
   if (link.commands < 0) {
     link.commands = dial(me, instance, ConnUse.sentinel);
@@ -138,7 +139,7 @@ export function reconnectInstance(me: Sentinel, instance: Monitored): void {
   link.isDisconnected = false;
 }
 
-/** Looks the name up again, since the instance may have moved. If nothing is found, its last IP stays. */
+/** Resolves the name again, because the instance may have moved. On failure the last IP is kept. */
 function lookUpAgain(me: Sentinel, instance: Monitored): void {
   const now = createAddress(me, instance.hostname, instance.port, false);
   if (now !== null) instance.ip = now.ip;
@@ -174,7 +175,7 @@ function sendAuthAndClientName(
   }
 }
 
-/** Words of AUTH; none = it is not sent. */
+/** The arguments of AUTH, or an empty list if no AUTH is sent. */
 function passwordFor({ server, state }: Sentinel, instance: Monitored): string[] {
   if (instance.kind !== 'sentinel') {
     const { authUser, authPass } = masterOf(instance);
@@ -184,7 +185,7 @@ function passwordFor({ server, state }: Sentinel, instance: Monitored): string[]
     return state.sentinelUser === ''
       ? [state.sentinelPass]
       : [state.sentinelUser, state.sentinelPass];
-  // One password for what comes in and what goes out.
+  // Fall back to `requirepass`, which then serves both incoming and outgoing connections.
   const own = configText(server, 'requirepass');
   return own === '' ? [] : [own];
 }
@@ -197,7 +198,7 @@ export function instanceMapCommand(instance: Monitored, command: string): string
   return masterOf(instance).renamed.get(command) ?? command;
 }
 
-/** Sends a command; `instance` is connected. */
+/** Sends a command. `instance` must be connected. */
 export function ask(me: Sentinel, instance: Monitored, command: Command, what: number): void {
   queue(me, instance, instance.link.commands, command, what);
   instance.link.pendingCommands++;

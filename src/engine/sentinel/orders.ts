@@ -1,9 +1,9 @@
 /**
- * The order to follow another master, or none: one transaction that also keeps it in the node's file and ends all
- * connections of its clients, who then ask where the master is.
+ * Sends SLAVEOF to a node, in a transaction that also rewrites its configuration and disconnects
+ * its clients, so that they ask for the master again.
  *
- * Its answers are not looked at: what it did shows in the next INFO.
- * Source: redis 7.0.15, sentinel.c, sentinelSendSlaveOf. Rule SF4.
+ * The replies are ignored, and the result shows in the next INFO. Source: redis 7.0.15, sentinel.c,
+ * sentinelSendSlaveOf. Rule SF4.
  */
 import { asCommand } from '../server/Command.ts';
 import { announceAddress, type Address } from './addresses.ts';
@@ -13,7 +13,7 @@ import type { Node, Sentinel } from './SentinelState.ts';
 /**
  * Source: sentinel.c, sentinelSendSlaveOf.
  *
- * @returns whether it was sent
+ * @returns whether the command was sent
  */
 export function sendSlaveOf(me: Sentinel, node: Node, to: Address | null): boolean {
   if (node.link.commands < 0) return false;

@@ -1,7 +1,9 @@
 /**
- * Commands that each instance gets regularly: INFO, PING, and the hello message by which Sentinels find each other.
+ * The commands that each instance gets periodically: INFO, PING, and the hello message through
+ * which Sentinels discover each other.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelSendPeriodicCommands, sentinelSendHello. Rules SN2, SN8, SN9, SH1.
+ * Source: redis 7.0.15, sentinel.c, sentinelSendPeriodicCommands, sentinelSendHello. Rules SN2,
+ * SN8, SN9, SH1.
  */
 import { HELLO_CHANNEL } from './helloChannel.ts';
 import { hostOf } from '../kernel/Host.ts';
@@ -18,10 +20,13 @@ import {
   type Sentinel,
 } from './SentinelState.ts';
 
-/** More commands than this are not sent to an instance that does not answer. */
+/** Maximum number of pending commands for an instance that does not reply. */
 const PENDING_MAX = 100;
 
-/** A replica's INFO comes each second while its master is down, is failed over, or has left it. */
+/**
+ * A replica is sent INFO every second while its master is down or being failed over, or its master
+ * link is down.
+ */
 const FAST_INFO_MS = 1_000;
 
 const INFO = asCommand(['INFO']);
@@ -55,7 +60,10 @@ function isInfoDue({ state }: Sentinel, instance: Monitored, now: number): boole
   return infoRefreshMs === 0 || now - infoRefreshMs > periodMs;
 }
 
-/** Tells who we are, and where the master is by our latest configuration. Source: sentinel.c, sentinelSendHello. */
+/**
+ * Announces this Sentinel and the master's address in our latest configuration. Source: sentinel.c,
+ * sentinelSendHello.
+ */
 function sendHello(me: Sentinel, instance: Monitored): void {
   const { world, server, state } = me;
   const process = world.processes[server.process] as Process;
@@ -78,8 +86,8 @@ function sendHello(me: Sentinel, instance: Monitored): void {
 }
 
 /**
- * Lets everybody hear of a new configuration with the next tick.
- * Source: sentinel.c, sentinelForceHelloUpdateForMaster.
+ * Makes the next tick send the new configuration to all instances. Source: sentinel.c,
+ * sentinelForceHelloUpdateForMaster.
  */
 export function forceHelloUpdateForMaster(me: Sentinel, master: Master): void {
   for (const one of [master, ...master.sentinels, ...master.replicas])

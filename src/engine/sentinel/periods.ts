@@ -1,4 +1,7 @@
-/** Times of redis 7.0.15's Sentinel, ms, in the order in which SENTINEL DEBUG lists them, which can change them. */
+/**
+ * The timing parameters of Sentinel 7.0.15 in ms, in the order of SENTINEL DEBUG, which can change
+ * them.
+ */
 export const PERIODS = {
   infoPeriod: 10_000,
   pingPeriod: 1_000,
@@ -6,12 +9,12 @@ export const PERIODS = {
   publishPeriod: 2_000,
   defaultDownAfter: 30_000,
   defaultFailoverTimeout: 180_000,
-  /** A timer that is this late, or early at all, cannot trust its clock, */
+  /** A timer that runs this late, or early by any amount, makes the Sentinel enter TILT mode. */
   tiltTrigger: 2_000,
-  /** and does not act for so long. */
+  /** How long a Sentinel stays in TILT mode, in which it takes no action. */
   tiltPeriod: 30_000,
   slaveReconfTimeout: 10_000,
-  /** A connection younger than this is not given up. */
+  /** A connection younger than this is not closed for inactivity. */
   minLinkReconnectPeriod: 15_000,
   electionTimeout: 10_000,
   scriptMaxRuntime: 60_000,
@@ -20,5 +23,8 @@ export const PERIODS = {
 
 export type Periods = typeof PERIODS;
 
-/** Random delays below this keep Sentinels from starting together. Source: SENTINEL_MAX_DESYNC. */
+/**
+ * The bound of the random delays that keep Sentinels from starting failovers simultaneously.
+ * Source: SENTINEL_MAX_DESYNC.
+ */
 export const DESYNC_MS = 1_000;

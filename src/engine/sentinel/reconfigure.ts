@@ -1,7 +1,8 @@
 /**
- * The remaining replicas are pointed to the new master, as many at a time as parallel-syncs allows.
+ * Points the remaining replicas at the new master, as many at a time as parallel-syncs allows.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelFailoverReconfNextSlave, sentinelFailoverDetectEnd. Rules SF7-SF9.
+ * Source: redis 7.0.15, sentinel.c, sentinelFailoverReconfNextSlave, sentinelFailoverDetectEnd.
+ * Rules SF7-SF9.
  */
 import { sentinelEvent } from './events.ts';
 import { sendSlaveOf } from './orders.ts';
@@ -27,12 +28,13 @@ export function failoverReconfNextReplica(me: Sentinel, master: Master): void {
   failoverDetectEnd(me, master);
 }
 
-/** @returns whether it was told just now */
+/** @returns whether the replica was sent SLAVEOF just now */
 function sendNext(me: Sentinel, { promoted }: Master, replica: Replica): boolean {
   if (promoted === null || has(replica, Flag.promoted | Flag.reconfDone)) return false;
   const { slaveReconfTimeout } = me.state.periods;
   if (has(replica, Flag.reconfSent) && nowMs(me) - replica.reconfSentMs > slaveReconfTimeout) {
-    // It counts as done; whoever watches it later will see that it is not, and repair it.
+    // The replica counts as done. If it is still misconfigured, later monitoring will detect and
+    // fix that.
     sentinelEvent(me, '-slave-reconf-sent-timeout', replica);
     replica.flags = (replica.flags & ~Flag.reconfSent) | Flag.reconfDone;
   }

@@ -1,8 +1,9 @@
 /**
- * Acts on a node's INFO: a promotion has worked, a replica has found the new master, or somebody
- * has another role or master than our configuration says, and is told.
+ * Acts on a node's INFO: a promotion has succeeded, a replica has reached the new master, or a
+ * node's role or master differs from our configuration and must be corrected.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelRefreshInstanceInfo, its second half. Rules SF5, SF6, SR3, SR4.
+ * Source: redis 7.0.15, sentinel.c, sentinelRefreshInstanceInfo, its second half. Rules SF5, SF6,
+ * SR3, SR4.
  */
 import { addressEqualsHostname } from './addresses.ts';
 import { flushConfig } from './configFile.ts';
@@ -37,7 +38,7 @@ function onOtherMaster(me: Sentinel, replica: Replica): void {
   const { master } = replica;
   if (has(replica, Flag.promoted) && master.failoverState === 'wait_promotion')
     return onPromoted(me, replica);
-  // Others may know a newer configuration: their hellos get the time to come.
+  // Other Sentinels may have a newer configuration, so wait for their hello messages first.
   const waitMs = me.state.periods.publishPeriod * 4;
   const isStanding =
     !has(replica, Flag.promoted) &&
@@ -48,7 +49,10 @@ function onOtherMaster(me: Sentinel, replica: Replica): void {
     sentinelEvent(me, '+convert-to-slave', replica);
 }
 
-/** The promotion has worked: from now on the replica's address is the master's, in the epoch of our election. */
+/**
+ * Handles a successful promotion. The replica's address is now the master's, with the epoch of our
+ * election.
+ */
 function onPromoted(me: Sentinel, replica: Replica): void {
   const { master } = replica;
   master.configEpoch = master.failoverEpoch;
@@ -72,7 +76,9 @@ function repairMaster(me: Sentinel, replica: Replica): void {
     sentinelEvent(me, '+fix-slave-config', replica);
 }
 
-/** Looks whether a replica that was told to follow the promoted one does so, and has caught up. */
+/**
+ * Checks whether a reconfigured replica now follows the promoted one, and whether it has synced.
+ */
 function noteProgress(me: Sentinel, replica: Replica): void {
   const { promoted } = replica.master;
   if (has(replica, Flag.reconfSent) && promoted !== null && isFollowing(me, replica, promoted)) {
@@ -93,7 +99,7 @@ function isFollowing(me: Sentinel, replica: Replica, master: Node): boolean {
 }
 
 /**
- * The master is up and calls itself a master, so replicas may be compared with it.
+ * Whether the master is up and reports the master role, so that replicas can be checked against it.
  * Source: sentinel.c, sentinelMasterLooksSane.
  */
 function masterLooksSane(me: Sentinel, master: Master): boolean {
@@ -104,7 +110,10 @@ function masterLooksSane(me: Sentinel, master: Master): boolean {
   );
 }
 
-/** Counted from the beginning of the last time that it was down. Source: sentinel.c, sentinelRedisInstanceNoDownFor. */
+/**
+ * Whether the replica's latest SDOWN began more than `ms` ago. Source: sentinel.c,
+ * sentinelRedisInstanceNoDownFor.
+ */
 function noDownFor(me: Sentinel, { sDownSinceMs }: Replica, ms: number): boolean {
   return sDownSinceMs === 0 || nowMs(me) - sDownSinceMs > ms;
 }

@@ -1,8 +1,9 @@
 /**
- * Handles what instances answer, between ticks: it can change the state at once.
+ * Handles replies from instances. They arrive between ticks and can change the state immediately.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelPingReplyCallback, sentinelInfoReplyCallback,
- * sentinelPublishReplyCallback, sentinelReceiveHelloMessages, instanceLinkConnectionError. Rules SD3, SD5, SH2.
+ * sentinelPublishReplyCallback, sentinelReceiveHelloMessages, instanceLinkConnectionError. Rules
+ * SD3, SD5, SH2.
  */
 import { HELLO_CHANNEL } from './helloChannel.ts';
 import { must } from '../../base/assert.ts';
@@ -48,21 +49,21 @@ function onAnswer(me: Sentinel, instance: Monitored, what: number, reply: Reply)
     case Tag.ping:
       return onPingReply(me, instance, statusOf(reply));
     case Tag.publish:
-      // A refused message is sent again with the next tick.
+      // A rejected hello message is resent in the next tick.
       if (!isError(reply)) instance.lastPubMs = nowMs(me);
       return;
     case Tag.masterDown:
       if (instance.kind === 'sentinel') receiveIsMasterDownReply(me, instance, reply);
       return;
     case Tag.info: {
-      // An error, as when INFO is denied, tells nothing.
+      // An error reply, such as a denied INFO, is ignored.
       const text = bulkText(reply);
       if (instance.kind !== 'sentinel' && text !== null) refreshInstanceInfo(me, instance, text);
     }
   }
 }
 
-/** These answers say that an instance is available; it may do without a PONG. */
+/** Replies to PING that show an instance to be available. It need not be PONG. */
 const AVAILABLE = /^(PONG|LOADING|MASTERDOWN)/;
 
 /** Source: sentinel.c, sentinelPingReplyCallback. */
@@ -83,7 +84,7 @@ function onPingReply(me: Sentinel, instance: Monitored, status: string): void {
   }
 }
 
-/** Text of a status or an error. */
+/** The text of a status or error reply. */
 function statusOf(reply: Reply): string {
   if (typeof reply !== 'object' || reply === null) return '';
   return 'simple' in reply ? reply.simple : 'error' in reply ? reply.error : '';
@@ -102,7 +103,10 @@ function onMessage(world: World, conn: Connection, message: Reply): void {
   if (!text.includes(me.state.id)) processHelloMessage(me, text);
 }
 
-/** Pending commands will not be answered. Those whose answer nobody wanted stop counting as pending. */
+/**
+ * Builds the handler for a closed connection. Its pending commands get no reply, and those whose
+ * reply is ignored stop counting as pending.
+ */
 function whenDown(end: (link: Link) => void): ConnectionUser['onDown'] {
   return (world, conn, _reason, tags) => {
     const link = world.servers[conn.process]?.sentinel?.links.get(conn.owner);

@@ -1,7 +1,8 @@
 /**
- * Resets what is known of a master: after SENTINEL RESET, and when it has moved.
+ * Resets a master's record, after SENTINEL RESET and when its address changes.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelResetMaster, sentinelResetMasterAndChangeAddress. Rules SR1, SR2.
+ * Source: redis 7.0.15, sentinel.c, sentinelResetMaster, sentinelResetMasterAndChangeAddress. Rules
+ * SR1, SR2.
  */
 import { createAddress, addressOrHostnameEqual, type Address } from './addresses.ts';
 import { flushConfig } from './configFile.ts';
@@ -11,8 +12,8 @@ import { closeLink } from './links.ts';
 import { nowMs, type Master, type Sentinel } from './SentinelState.ts';
 
 /**
- * Forgets replicas, flags and any failover. Epochs and the vote stay: nobody votes twice in one epoch.
- * Source: sentinel.c, sentinelResetMaster.
+ * Clears the replicas, flags and any failover. Epochs and the vote are kept, so that we never vote
+ * twice in one epoch. Source: sentinel.c, sentinelResetMaster.
  */
 export function resetMaster(me: Sentinel, master: Master, keepsSentinels: boolean): void {
   releaseInstances(me, master.replicas);
@@ -41,8 +42,8 @@ export function resetMaster(me: Sentinel, master: Master, keepsSentinels: boolea
 }
 
 /**
- * The master has moved: the old one becomes a replica. A name that leads nowhere changes nothing.
- * Source: sentinel.c, sentinelResetMasterAndChangeAddress.
+ * Switches to a new master address and records the old master as a replica. Nothing changes if the
+ * name does not resolve. Source: sentinel.c, sentinelResetMasterAndChangeAddress.
  */
 export function resetMasterAndChangeAddress(
   me: Sentinel,

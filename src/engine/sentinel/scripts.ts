@@ -1,9 +1,10 @@
 /**
- * Scripts that a Sentinel calls to tell people or to point clients elsewhere: run in the order in which they were
- * called, 16 at a time.
+ * The notification and client reconfiguration scripts of a Sentinel. They run in the order in which
+ * they were scheduled, 16 at a time.
  *
- * Differs from Redis: a script is an event of the run. It always exists, ends by the next tick, and ends well.
- * Source: redis 7.0.15, sentinel.c, sentinelScheduleScriptExecution, sentinelRunPendingScripts. Rule SE7.
+ * Differs from Redis: a script is only an event in the run. It always exists, finishes by the next
+ * tick, and succeeds. Source: redis 7.0.15, sentinel.c, sentinelScheduleScriptExecution,
+ * sentinelRunPendingScripts. Rule SE7.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -13,7 +14,7 @@ import { log, type ServerState } from '../server/ServerState.ts';
 
 export interface ScriptJob {
   readonly argv: readonly string[];
-  /** Number of its process while it runs; 0 = it waits. */
+  /** The script's PID while it runs, or 0 while it is queued. */
   pid: number;
   startMs: number;
 }
@@ -23,8 +24,8 @@ const RUNNING_MAX = 16;
 const FIRST_PID = 2_000;
 
 /**
- * When the queue is full, the oldest script that waits is dropped.
- * Source: sentinel.c, sentinelScheduleScriptExecution.
+ * Queues a script. If the queue is full, the oldest waiting script is dropped. Source: sentinel.c,
+ * sentinelScheduleScriptExecution.
  */
 export function scheduleScriptExecution(server: ServerState, argv: readonly string[]): void {
   const scripts = server.sentinel?.scripts ?? [];

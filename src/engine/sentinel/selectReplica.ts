@@ -1,6 +1,6 @@
 /**
- * Chooses the replica that becomes the master: of those that answer and are not too old, the one with the lowest
- * priority number, then the most data, then the lowest run ID.
+ * Selects the replica to promote. Among those that reply and are recent enough, it prefers the
+ * lowest priority number, then the highest offset, then the lowest run ID.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelSelectSlave, compareSlavesForPromotion. Rules SS1, SS2.
  */
@@ -15,7 +15,7 @@ export function selectReplica(me: Sentinel, master: Master): Replica | null {
 
 const PERIODS_OF_SILENCE = 5;
 
-/** The first reason in Redis's order; null = it may be promoted. */
+/** The first reason, in Redis's order, why a replica cannot be promoted; null if it can. */
 export function unfitness(me: Sentinel, master: Master, replica: Replica): Unfitness | null {
   const { pingPeriod, infoPeriod } = me.state.periods;
   const now = nowMs(me);
@@ -25,7 +25,7 @@ export function unfitness(me: Sentinel, master: Master, replica: Replica): Unfit
   if (replica.link.isDisconnected) return 'disconnected';
   if (now - replica.link.lastAvailMs > silenceMaxMs) return 'silent';
   if (replica.slavePriority === 0) return 'priorityZero';
-  // While the master is down INFO comes every second.
+  // While the master is down, INFO is polled every second.
   const infoMaxMs = isMasterDown ? silenceMaxMs : infoPeriod * 3;
   if (now - replica.infoRefreshMs > infoMaxMs) return 'oldInfo';
   const masterDownMs = isMasterDown ? now - master.sDownSinceMs : 0;

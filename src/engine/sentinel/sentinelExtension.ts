@@ -1,8 +1,9 @@
 /**
- * A redis-server in sentinel mode: the loop, clients, pub/sub and directives of any other, with the commands of
- * a Sentinel and its timer.
+ * A redis-server in sentinel mode. It has the usual loop, clients, pub/sub and directives, plus
+ * Sentinel's commands and timer.
  *
- * Source: redis 7.0.15, sentinel.c, initSentinelConfig, sentinelIsRunning; server.c, populateCommandTable.
+ * Source: redis 7.0.15, sentinel.c, initSentinelConfig, sentinelIsRunning; server.c,
+ * populateCommandTable.
  */
 import { nextHex } from '../../base/random.ts';
 import { flushConnections, onConnectionSocket } from '../connections/connections.ts';
@@ -35,7 +36,7 @@ import {
 } from './SentinelState.ts';
 import { sentinelTimer } from './timer.ts';
 
-/** Parts of a redis-server that one in sentinel mode has, too. */
+/** The server extensions that are also active in sentinel mode. */
 const PARTS: ReadonlySet<string> = new Set([
   'clients',
   'blocking',
@@ -47,7 +48,7 @@ const PARTS: ReadonlySet<string> = new Set([
   'pubsub',
 ]);
 
-/** Their commands that Redis marks as those of a Sentinel, by first word. */
+/** The commands of those extensions that Redis allows on a Sentinel, by top-level name. */
 const COMMANDS: ReadonlySet<string> = new Set([
   'acl',
   'auth',
@@ -63,7 +64,7 @@ const COMMANDS: ReadonlySet<string> = new Set([
 
 const SECTIONS: ReadonlySet<string> = new Set(['Server', 'Clients', 'Stats', 'CPU']);
 
-/** Makes a Sentinel's extensions out of a redis-server's, since both read the same directives. */
+/** Derives a Sentinel's extensions from a redis-server's, because both read the same directives. */
 export function inSentinelMode(server: readonly ServerExtension[]): readonly ServerExtension[] {
   const parts = server
     .filter(({ name }) => PARTS.has(name))
@@ -86,7 +87,7 @@ function openToAll(row: ConfigSpec): ConfigSpec {
 const NEW_ID_DIGITS = 40;
 
 /**
- * A Sentinel without an ID draws one and keeps it in its configuration file, for all its lives.
+ * Starts a Sentinel. If it has no ID, it generates one and stores it in its configuration file.
  * Source: sentinel.c, sentinelIsRunning.
  */
 function boot(world: World, server: ServerState): void {
@@ -140,7 +141,7 @@ function masterLine(state: SentinelState, master: Master, at: number): string {
   return `master${at}:name=${name},status=${status},address=${ip}:${port},${counts}`;
 }
 
-/** Writes what was saved to the file, and drops the commands that have not been sent. */
+/** Writes pending configuration changes, and drops the commands that have not been sent. */
 function onExit(world: World, server: ServerState): void {
   writeConfig(sentinelAt(world, server));
   for (const conn of sentinelOf(server).connections.conns) conn.batch = [];

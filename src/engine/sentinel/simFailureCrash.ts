@@ -1,8 +1,11 @@
-/** SENTINEL SIMULATE-FAILURE: the process ends at the moment that was asked for. Source: sentinelSimFailureCrash. Rule SF13. */
+/**
+ * SENTINEL SIMULATE-FAILURE: crashes the process at the requested step. Source:
+ * sentinelSimFailureCrash. Rule SF13.
+ */
 import { exitFatally } from '../server/fatalExit.ts';
 import type { Sentinel } from './SentinelState.ts';
 
-/** @returns whether it has ended */
+/** @returns whether the process has exited */
 export function simFailureCrash(
   { world, server, state }: Sentinel,
   moment: 'crashAfterElection' | 'crashAfterPromotion',

@@ -1,8 +1,9 @@
 /**
- * The timer of a Sentinel, a step of its serverCron: is the clock sane, is everybody there, what is to be done?
+ * The Sentinel timer, a step of serverCron. It checks the clock, monitors all instances and
+ * advances failovers.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelTimer, sentinelCheckTiltCondition, sentinelHandleDictOfRedisInstances.
- * Rules SM1-SM4.
+ * Source: redis 7.0.15, sentinel.c, sentinelTimer, sentinelCheckTiltCondition,
+ * sentinelHandleDictOfRedisInstances. Rules SM1-SM4.
  */
 import { nextBelow } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -23,7 +24,10 @@ import { sendPeriodicCommands } from './periodic.ts';
 import { runPendingScripts } from './scripts.ts';
 import { nowMs, sentinelAt, type Master, type Monitored, type Sentinel } from './SentinelState.ts';
 
-/** Least frequency of the timer; up to as much again is added, so that Sentinels do not stay in step. */
+/**
+ * The timer's minimum frequency. A random amount up to the same value is added, so that Sentinels
+ * do not run in lockstep.
+ */
 const HZ = 10;
 
 /** Source: sentinel.c, sentinelTimer. */
@@ -40,15 +44,15 @@ export function sentinelTimer(world: World, server: ServerState): void {
     for (const other of master.sentinels) handleRedisInstance(me, other);
     if (master.failoverState === 'update_config') done = master;
   }
-  // One a tick: another that is done has its turn in the next.
+  // Only one master is switched in a tick. Another finished failover waits for the next.
   if (done !== null) failoverSwitchToPromotedReplica(me, done);
   runPendingScripts(world, server);
   server.tickMs = Math.floor(1000 / (HZ + nextBelow(world.random, me.state.random, HZ)));
 }
 
 /**
- * A timer that comes late or early makes everything look timed out: then the Sentinel only watches for a while.
- * Source: sentinel.c, sentinelCheckTiltCondition.
+ * Enters TILT mode if the timer ran late or early, which would make everything look timed out. The
+ * Sentinel then only monitors for a while. Source: sentinel.c, sentinelCheckTiltCondition.
  */
 function checkTiltCondition(me: Sentinel): void {
   const { state } = me;

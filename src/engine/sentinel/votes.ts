@@ -1,5 +1,6 @@
 /**
- * One vote in each epoch, for who asks first; and who has won.
+ * Leader election: one vote in each epoch for the first candidate that asks, and counting the
+ * votes.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelVoteLeader, sentinelGetLeader. Rules SV1-SV4.
  */
@@ -17,10 +18,10 @@ export interface Vote {
 }
 
 /**
- * Votes for a candidate, unless we have voted in this epoch or a later one.
- * Source: sentinel.c, sentinelVoteLeader.
+ * Votes for a candidate, unless we have voted in this epoch or a later one. Source: sentinel.c,
+ * sentinelVoteLeader.
  *
- * @param cause event of the candidate that asks, for the trace
+ * @param cause the requesting candidate's trace event
  * @returns our latest vote
  */
 export function voteLeader(
@@ -45,16 +46,15 @@ export function voteLeader(
   return { leader: master.leader, epoch: master.leaderEpoch };
 }
 
-/** The Sentinel of an ID, for the trace; -1 = none. */
+/** The process of the Sentinel with this ID, or -1. For the trace. */
 function processOf({ world }: Sentinel, id: string): number {
   return world.servers.findIndex((server) => server?.sentinel?.id === id);
 }
 
 /**
- * The winner of an epoch, if there is one: voted for by more than half of all Sentinels that are known, the dead ones
- * too, and by as many as the quorum. If this Sentinel has not voted yet, it does so now, for the one that most have
- * voted for.
- * Source: sentinel.c, sentinelGetLeader.
+ * The winner of an epoch, if any. It needs the votes of more than half of all known Sentinels,
+ * including dead ones, and at least the quorum. If this Sentinel has not voted yet, it now votes
+ * for the leading candidate. Source: sentinel.c, sentinelGetLeader.
  */
 export function getLeader(me: Sentinel, master: Master, epoch: number): string | null {
   const { sentinels } = master;
@@ -70,12 +70,12 @@ export function getLeader(me: Sentinel, master: Master, epoch: number): string |
   return isElected ? winner : null;
 }
 
-/** More than half of all Sentinels that are known. */
+/** The smallest majority of all known Sentinels. */
 export function majorityOf({ sentinels }: Master): number {
   return Math.floor((sentinels.length + 1) / 2) + 1;
 }
 
-/** The majority, and the quorum. */
+/** The votes needed to win: the greater of the majority and the quorum. */
 export function votesNeeded(master: Master): number {
   return Math.max(majorityOf(master), master.quorum);
 }
@@ -85,7 +85,7 @@ export function electionPatienceMs({ state }: Sentinel, { failoverTimeoutMs }: M
   return Math.min(state.periods.electionTimeout, failoverTimeoutMs);
 }
 
-/** Votes that this Sentinel has in the present epoch. */
+/** Number of votes that this Sentinel has in the current epoch. */
 export function votesFor({ state }: Sentinel, { leader, leaderEpoch, sentinels }: Master): number {
   const isOurs = (vote: Pick<Master, 'leader' | 'leaderEpoch'>): boolean =>
     vote.leader === state.id && vote.leaderEpoch === state.currentEpoch;

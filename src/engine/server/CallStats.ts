@@ -1,15 +1,15 @@
-/** Counts of one command's calls. */
+/** Call statistics of one command. */
 export interface CallStats {
   /** Name in the command table: `get`, `config|set`. */
   readonly name: string;
   calls: number;
-  /** Virtual µs of all calls. */
+  /** Total duration of all calls, in virtual µs. */
   us: number;
   rejected: number;
   failed: number;
-  /** The last call's duration, and how many calls in a row took as long. */
+  /** The last call's duration, and how many consecutive calls had that duration. */
   lastUs: number;
   lastCalls: number;
-  /** Calls before: bucket of durations (its longest, ns) → calls. */
+  /** Histogram of the earlier calls: a bucket's upper bound in ns → number of calls. */
   durations: Map<number, number>;
 }

@@ -1,8 +1,8 @@
 /**
  * One connection as the server sees it: an ordinary client, a replica, or the link from our master.
  *
- * Plain data. Commands wait in `queue` while the client is blocked or postponed; replies wait in `output`
- * until the loop sleeps.
+ * This is plain data. Commands wait in `queue` while the client is blocked or postponed, and
+ * replies wait in `output` until the loop sleeps.
  */
 import { laidOut } from '../../base/stateCopy.ts';
 import type { Command, CommandFlag } from './Command.ts';
@@ -10,42 +10,44 @@ import type { OutsideEnds } from './OutsideEnds.ts';
 import type { Reply } from './Reply.ts';
 import type { Silence } from './silence.ts';
 
-/** `lastCommand` of a client whose last command does not exist, or who has sent none. */
+/** The `lastCommand` of a client that has sent no command, or an unknown one. */
 export const NO_COMMAND = 'NULL';
 
 export type ClientKind = 'normal' | 'replica' | 'master';
 
-/** A command that waits for its answer. */
+/** A blocked command that has not replied yet. */
 export interface WaitingCall {
   /** Name in the command table. */
   readonly name: string;
   readonly argv: readonly string[];
-  /** Time that it took until it waited, µs. */
+  /** Its execution time before it blocked, in µs. */
   readonly us: number;
 }
 
 export interface Blocked {
-  /** `wait`, `postponed` (CLIENT PAUSE), or the type of the keys waited for: `list`, `zset`. */
+  /**
+   * `wait`, `postponed` (CLIENT PAUSE), or the type of the awaited keys, such as `list` or `zset`.
+   */
   readonly kind: string;
-  /** Virtual µs; Infinity = no time-out. */
+  /** The deadline in virtual µs, or Infinity for no timeout. */
   deadlineUs: number;
-  /** The subsystem's own facts. */
+  /** Data that belongs to the blocking subsystem. */
   readonly facts: Readonly<Record<string, unknown>>;
-  /** Null for a postponed client: its command has not run. */
+  /** Null for a postponed client, whose command has not run yet. */
   call: WaitingCall | null;
 }
 
 export interface Transaction {
   commands: Command[];
-  /** Flags of all queued commands: the gates judge EXEC by them. */
+  /** The combined flags of all queued commands, with which the gates check EXEC. */
   flags: CommandFlag[];
-  /** The permitting flags (`loading`, `stale`) that some queued command does not have. */
+  /** The permissive flags (`loading`, `stale`) that some queued command lacks. */
   lacking: CommandFlag[];
-  /** An error while queueing: EXEC will abort. */
+  /** Whether an error occurred while queueing, so that EXEC will abort. */
   isDirty: boolean;
 }
 
-/** Channels, patterns and shard channels that a client listens to, in the order of subscribing. */
+/** A client's subscribed channels, patterns and shard channels, in subscription order. */
 export interface Subscriptions {
   channels: Set<string>;
   patterns: Set<string>;
@@ -54,55 +56,60 @@ export interface Subscriptions {
 
 export interface Client {
   readonly id: number;
-  /** Network socket; -1 for a client that exists only inside (the console's, AOF's). */
+  /** The network socket, or -1 for an internal client (console, AOF). */
   socket: number;
   kind: ClientKind;
   name: string;
   db: number;
   resp: 2 | 3;
-  /** ASKING was the previous command. */
+  /** Whether the previous command was ASKING. */
   asking: boolean;
   /** READONLY mode. */
   readOnly: boolean;
   authenticated: boolean;
-  /** The user whose rights it has; our master has every right. */
+  /** The client's ACL user. Our master is unrestricted. */
   user: string;
   multi: Transaction | null;
   /** `db:key` of watched keys. */
   watched: string[];
-  /** A watched key changed: the next EXEC answers null. */
+  /** Whether a watched key changed, so that the next EXEC returns null. */
   watchBroken: boolean;
   blocked: Blocked | null;
-  /** Received and not yet executed. */
+  /** Commands that have been received but not yet executed. */
   queue: Command[];
-  /** Bytes in and out of a client outside the simulation; null for simulated ones. */
+  /** The byte buffers of an external client; null for simulated clients. */
   outside: OutsideEnds | null;
   output: Reply[];
   outputBytes: number;
-  /** In the server's list of clients with output. */
+  /** Whether the client is in the server's list of clients with pending output. */
   pendingWrite: boolean;
   /** CLIENT REPLY. */
   replies: Silence;
-  /** Null while it listens to nothing. */
+  /** The client's subscriptions, or null if it has none. */
   subscriptions: Subscriptions | null;
-  /** While EXEC runs: messages for its client, to stand among the answers of its commands. */
+  /**
+   * While EXEC runs: messages for this client, which are interleaved with the replies to its
+   * commands.
+   */
   held: Reply[] | null;
-  /** MONITOR: it is shown every command. */
+  /** Whether the client is in MONITOR mode. */
   isMonitor: boolean;
   /** CLIENT NO-EVICT. */
   noEvict: boolean;
   closeAfterReply: boolean;
   closeAsap: boolean;
-  /** Since when its output is over the soft limit, Unix seconds; 0 = it is not. */
+  /**
+   * Since when the output buffer has exceeded the soft limit, in Unix seconds; 0 if it does not.
+   */
   softLimitUnix: number;
   createdUs: number;
   lastInteractionUs: number;
-  /** Master's offset right after this client's last write (WAIT). */
+  /** The replication offset right after this client's last write, for WAIT. */
   writeOffset: number;
   lastCommand: string;
 }
 
-/** Number of the client that runs what an append-only file holds (CLIENT_ID_AOF). */
+/** ID of the client that runs the commands of an AOF (CLIENT_ID_AOF). */
 export const AOF_CLIENT_ID = 0;
 
 export function createClient(id: number, socket: number, nowUs: number): Client {
@@ -141,7 +148,7 @@ export function createClient(id: number, socket: number, nowUs: number): Client 
   });
 }
 
-/** The command that a pause keeps a client from running; null = none. */
+/** The command that a pause has postponed for this client, or null if there is none. */
 export function postponedCommand({ blocked }: Client): Command | null {
   return blocked?.kind === 'postponed' ? (blocked.facts['command'] as Command) : null;
 }

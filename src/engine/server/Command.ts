@@ -1,38 +1,41 @@
-/** A command as it travels, and what may be said of one. */
+/** The representation of a command on the wire, and command flags. */
 import { must } from '../../base/assert.ts';
 
 /**
- * One command as it travels: arguments (binary strings) and its exact size as RESP. Nothing changes it. Ask for
- * `argv` once: some make it anew.
+ * An immutable command: its arguments (binary strings) and its exact size in RESP. Read `argv` only
+ * once, because some implementations rebuild it on each access.
  */
 export interface Command {
   readonly argv: readonly string[];
   readonly bytes: number;
-  /** Hash slot of its only key, if who made it knew. */
+  /** Hash slot of the command's only key, if the sender knew it. */
   readonly slot?: number;
-  /** Number of its only key, the same in every command: for senders that have few keys and number them. */
+  /** A stable number for the command's only key, from senders that number their keys. */
   readonly keyNumber?: number | undefined;
-  /** The position of the data set that propagated it, see `provenance.ts`. */
+  /** The position of the data set that propagated the command; see `provenance.ts`. */
   readonly stamp?: number;
-  /** The same command with a stamp. Left out: `withStamp` makes a plain one. */
+  /** Returns this command with a stamp. If absent, `withStamp` builds a generic copy. */
   readonly stamped?: (stamp: number) => Command;
-  /** Writes the numbers that it follows from, `STORED` of them, for `recallCommand`. Left out: it follows from none. */
+  /**
+   * Writes the `STORED` numbers from which `recallCommand` can rebuild the command. Absent if that
+   * is not possible.
+   */
   readonly store?: (into: Int32Array, at: number) => void;
 }
 
-/** Numbers that a command may follow from; the first is not 0. */
+/** Number of integers in a stored command. The first is never 0. */
 export const STORED = 5;
 
 type Recall = (from: Int32Array, at: number) => Command;
 
 const maker: { recall: Recall | null } = { recall: null };
 
-/** Names who makes commands that can be stored. */
+/** Registers the function that rebuilds stored commands. */
 export function recallCommandsWith(recall: Recall): void {
   maker.recall = recall;
 }
 
-/** The same command again. */
+/** Rebuilds a command from its stored numbers. */
 export function recallCommand(from: Int32Array, at: number): Command {
   return must(maker.recall, 'who stores a command recalls it')(from, at);
 }
@@ -61,7 +64,7 @@ export type CommandFlag =
   | 'no_mandatory_keys'
   | 'protected';
 
-/** These words as a command. */
+/** Builds a command from its arguments. */
 export function asCommand(argv: readonly string[]): Command {
   return { argv, bytes: commandBytes(argv) };
 }
@@ -71,19 +74,19 @@ export function withStamp(command: Command, stamp: number): Command {
   return command.stamped?.(stamp) ?? { argv: command.argv, bytes: command.bytes, stamp };
 }
 
-/** Bytes of a command as a RESP array of bulk strings. */
+/** Size of a command as a RESP array of bulk strings. */
 export function commandBytes(argv: readonly string[]): number {
   let bytes = 3 + digits(argv.length);
   for (let i = 0; i < argv.length; i++) bytes += bulkBytes((argv[i] as string).length);
   return bytes;
 }
 
-/** Bytes of a string of this length as a RESP bulk string. */
+/** Size of a RESP bulk string with this length. */
 export function bulkBytes(length: number): number {
   return 5 + digits(length) + length;
 }
 
-/** Characters of a whole number as it is written. */
+/** Number of characters in an integer's decimal form. */
 export function digits(value: number): number {
   if (value < 0) return String(value).length;
   let count = 1;

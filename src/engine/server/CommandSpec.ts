@@ -1,7 +1,8 @@
 /**
- * The table's facts about each command, and the arguments of a handler.
+ * The command table's entry for each command, and the arguments of a handler.
  *
- * Adding a family is adding a file that exports `CommandSpec` rows and naming it in `engine/assemble.ts`.
+ * To add a command family, add a file that exports `CommandSpec` rows and list it in
+ * `engine/assemble.ts`.
  */
 import type { World } from '../kernel/World.ts';
 import type { Client } from './Client.ts';
@@ -15,7 +16,7 @@ export interface Call {
   readonly world: World;
   readonly server: ServerState;
   readonly client: Client;
-  /** The command as it arrived: its own words need not be made again for replicas. */
+  /** The command as it arrived, which can be propagated without rebuilding it. */
   readonly command: Command;
   readonly argv: readonly string[];
 }
@@ -23,22 +24,24 @@ export interface Call {
 export interface CommandSpec {
   /** Lower case; a subcommand is `parent|sub`. */
   readonly name: string;
-  /** Place in the table of 7.0.15, from 1. */
+  /** Index in the command table of 7.0.15, starting at 1. */
   readonly index?: number;
-  /** Exact number of words, or at least -arity when negative; counts the command's own name(s). */
+  /**
+   * The exact number of arguments including the command's name(s), or at least -arity if negative.
+   */
   readonly arity: number;
   readonly flags: readonly CommandFlag[];
   /** Positions of keys: first, last (negative: from the end), step; [0, 0, 0] = none. */
   readonly keys: readonly [number, number, number];
   /** Positions of keys that the triple cannot express. */
   readonly movableKeys?: (argv: readonly string[]) => number[];
-  /** Channels that hash like keys (shard pub/sub): same triple. */
+  /** Positions of shard channels, which hash like keys, in the same format as `keys`. */
   readonly shardChannels?: readonly [number, number, number];
-  /** It reads or changes the values of keys, and does nothing else (see `activity.ts`). */
+  /** Whether the command only reads or modifies key values (see `activity.ts`). */
   readonly isPlain?: boolean;
-  /** Texts for a command that `commandTexts.table.ts` does not know. */
+  /** Help texts for a command that is not in `commandTexts.table.ts`. */
   readonly texts?: CommandTexts;
-  /** The row by which the gates judge this call: a script's flags are its own. */
+  /** Returns the spec with which the gates check this call. A script has its own flags. */
   readonly rowFor?: (call: Call) => CommandSpec;
   readonly run: (call: Call) => Reply | NoReply;
 }
@@ -47,7 +50,9 @@ export function hasFlag(spec: CommandSpec, flag: CommandFlag): boolean {
   return spec.flags.includes(flag);
 }
 
-/** EVAL, EVALSHA, FCALL and their read-only forms: no others have this flag. */
+/**
+ * Whether a command is EVAL, EVALSHA, FCALL or a read-only form. No other commands have this flag.
+ */
 export function runsScript(spec: CommandSpec): boolean {
   return hasFlag(spec, 'no_mandatory_keys');
 }

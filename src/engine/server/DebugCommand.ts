@@ -1,10 +1,10 @@
-/** One subcommand of DEBUG; whoever has one names it in its extension. */
+/** One subcommand of DEBUG. Each extension lists its own. */
 import type { Call } from './CommandSpec.ts';
 import type { NoReply, Reply } from './Reply.ts';
 
 export interface DebugCommand {
   readonly name: string;
-  /** Words of the whole command, DEBUG included; `max` -1 = as many as there are. */
+  /** The minimum and maximum number of arguments, including DEBUG. A `max` of -1 means no limit. */
   readonly min: number;
   readonly max: number;
   readonly run: (call: Call) => Reply | NoReply;

@@ -1,8 +1,9 @@
 /**
- * How a subsystem joins a server: rows for the tables and functions on a fixed list of phases.
+ * The interface through which a subsystem extends a server: table rows, and hooks for a fixed list
+ * of phases.
  *
- * `server` calls phases and imports no subsystem; `assemble.ts` has the list, and the order of
- * functions on one phase is the order of that list (pinned by a test).
+ * `server` calls the phases and imports no subsystem. `assemble.ts` lists the extensions, and the
+ * hooks of one phase run in the order of that list (pinned by a test).
  */
 import type { World } from '../kernel/World.ts';
 import type { Client } from './Client.ts';
@@ -14,38 +15,45 @@ import type { ErrorReply } from './Reply.ts';
 import type { DataListener } from './DataListener.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Uses of a socket; a number in the network's `role` column. `caller`: we opened it, to speak RESP as clients do. */
+/**
+ * What a socket is used for, stored in the network's `role` column. `caller`: this process opened
+ * it to speak RESP as a client.
+ */
 export const SocketRole = { caller: 0, client: 1, busOut: 2, busIn: 3, masterLink: 4 } as const;
 
 export interface InfoSection {
   readonly name: string;
-  /** Printed for plain INFO. */
+  /** Printed by INFO without arguments. */
   readonly isDefault: boolean;
   /** Lines `name:value`, without CRLF. */
   readonly lines: (world: World, server: ServerState) => readonly string[];
 }
 
 /**
- * The answer of a gate that has postponed the command, or whose work has closed the connection: no gate behind
- * it is asked, and nothing is replied.
+ * Returned by a gate that has postponed the command or closed the connection. The remaining gates
+ * are skipped, and no reply is sent.
  */
 export const HELD = { held: true } as const;
 export type Held = typeof HELD;
 
-/** Checks before a command runs, in Redis's order (processCommand); the first that is not null wins. */
+/**
+ * A check that runs before a command, in Redis's order (processCommand). The first result that is
+ * not null wins.
+ */
 export type Gate = (call: Call, spec: CommandSpec) => ErrorReply | Held | null;
 
 export interface PlacedGate {
   readonly at: number;
   readonly gate: Gate;
   /**
-   * True: it lets every plain command of an ordinary client pass (see `activity.ts`), and will until somebody
-   * marks the server active. Left out: it has to be asked each time.
+   * Returns true if the gate lets every plain command of an ordinary client pass (see
+   * `activity.ts`) and will do so until the server is marked active. If omitted, the gate runs for
+   * every command.
    */
   readonly isIdle?: (server: ServerState) => boolean;
 }
 
-/** Places of the gates in Redis's order; lower runs first. */
+/** The positions of the gates, in Redis's order. Lower runs first. */
 export const GateOrder = {
   protectedCommand: 10,
   auth: 20,
@@ -95,21 +103,25 @@ export const CronOrder = {
 
 export type ServerStep = (world: World, server: ServerState) => void;
 
-/** A function on a phase. */
+/** A hook with its position within a phase. */
 export interface PlacedStep {
   readonly at: number;
   readonly step: ServerStep;
   /**
-   * True: called now, the step would do nothing, nor will it until something else happens to this server
-   * than heartbeats and ticks (`markActive`). Such steps are not called meanwhile. Left out: it is never idle.
+   * Returns true if the step would do nothing now, and will do nothing until the server handles
+   * something other than heartbeats and ticks (`markActive`). Idle steps are skipped until then. If
+   * omitted, the step is never idle.
    */
   readonly isIdle?: (server: ServerState) => boolean;
-  /** Plain commands give it work: before sleep it is called after them, even where gates are skipped. */
+  /**
+   * Plain commands create work for this step, so it runs before sleep after them even when gates
+   * are skipped.
+   */
   readonly mindsCommands?: true;
 }
 
 export interface CronStep extends PlacedStep {
-  /** It works only in ticks of this period (`isPeriod`), and between them it is idle. */
+  /** The step only has work in ticks of this period (`isPeriod`) and is idle in between. */
   readonly everyMs?: number;
 }
 
@@ -121,7 +133,9 @@ export interface KeyspaceEvent {
   readonly key: string;
 }
 
-/** Connections of a subsystem: as many count against maxclients, and what their buffers take. */
+/**
+ * The connections of a subsystem: how many count against maxclients, and the size of their buffers.
+ */
 export interface OwnLinks {
   readonly connections: number;
   readonly bytes: number;
@@ -134,47 +148,58 @@ export interface ServerExtension {
   readonly debug?: readonly DebugCommand[];
   readonly configs?: readonly ConfigSpec[];
   readonly info?: readonly InfoSection[];
-  /** Makes the slice; runs before any other hook of any extension. */
+  /** Creates the extension's slice. Runs before any other hook of any extension. */
   readonly create?: ServerStep;
-  /** The process starts: load files, listen. Runs in assembly order, before the first loop. */
+  /**
+   * Called when the process starts, to load files and listen. Runs in assembly order, before the
+   * first loop iteration.
+   */
   readonly boot?: ServerStep;
-  /** The file that the process started with is loaded; nobody has been served yet. */
+  /** Called when the data file has been loaded at startup, before any client is served. */
   readonly onBootLoaded?: ServerStep;
   readonly gates?: readonly PlacedGate[];
   readonly beforeSleep?: readonly PlacedStep[];
   readonly cron?: readonly CronStep[];
-  /** A socket of one of these roles has events (`SocketBit`s). */
+  /** `onSocket` is called when a socket with one of these roles has events (`SocketBit`s). */
   readonly roles?: readonly number[];
   readonly onSocket?: (world: World, server: ServerState, socket: number, bits: number) => void;
-  /** A message that came without a socket has its turn (`PARCEL`). */
+  /** Handles a message that was delivered without a socket (`PARCEL`). */
   readonly onParcel?: (world: World, server: ServerState, parcel: number) => void;
-  /** A connection was accepted on `port`; true = it is ours. */
+  /** Called when a connection is accepted on `port`. Returns true if this extension takes it. */
   readonly onAccept?: (world: World, server: ServerState, socket: number, port: number) => boolean;
-  /** A unit of writes was executed: `commands` in order, each with its database. */
+  /**
+   * Called when a unit of writes has been executed, for each command in order, with its database.
+   */
   readonly onPropagate?: (world: World, server: ServerState, db: number, command: Command) => void;
-  /** A command was executed, also inside EXEC, in so many virtual µs. */
+  /** Called after a command was executed, also inside EXEC, with its duration in virtual µs. */
   readonly onCall?: (call: Call, spec: CommandSpec, durationUs: number) => void;
   /**
-   * In place of `onCall`, `onCommandDone` and `afterReply`, after a plain command for which gates were skipped
-   * (see `activity.ts`). Left out: they would do nothing then.
+   * Called instead of `onCall`, `onCommandDone` and `afterReply` after a plain command for which
+   * gates were skipped (see `activity.ts`). Omit it if those hooks would do nothing in that case.
    */
   readonly onPlainCommand?: (call: Call, spec: CommandSpec, durationUs: number) => void;
-  /** A command that had waited was answered; `durationUs` is its time without the wait. */
+  /** Called when a blocked command has been answered. `durationUs` excludes the wait. */
   readonly onServed?: (call: Call, spec: CommandSpec, durationUs: number) => void;
-  /** Is told of every change of the data set. Only one extension has it. */
+  /** Notified of every change to the dataset. Only one extension has a listener. */
   readonly dataListener?: DataListener;
-  /** A gate has refused a command with this error, or there is no such command. */
+  /** Called when a gate has rejected a command with this error, or the command does not exist. */
   readonly onRefusal?: (call: Call, error: string) => void;
   /** After every top-level command of any client. */
   readonly onCommandDone?: (call: Call, spec: CommandSpec) => void;
-  /** After a top-level command and its reply: work that the command left (keys that others wait for). */
+  /**
+   * Called after a top-level command and its reply, for follow-up work such as serving clients
+   * blocked on keys.
+   */
   readonly afterReply?: ServerStep;
-  /** A client sent a line without words. */
+  /** Called when a client sends an empty line. */
   readonly onEmptyLine?: (server: ServerState, client: Client) => void;
   readonly onClientClosed?: (world: World, server: ServerState, client: Client) => void;
-  /** RESET: the client is as a new connection. */
+  /** Called on RESET, which returns the client to the state of a new connection. */
   readonly onClientReset?: (server: ServerState, client: Client) => void;
-  /** A client published; local listeners have heard it. `isShard`: to a shard channel. */
+  /**
+   * Called when a client has published a message, after it was delivered to local subscribers.
+   * `isShard` is true for a shard channel.
+   */
   readonly onPublish?: (
     world: World,
     server: ServerState,
@@ -183,16 +208,24 @@ export interface ServerExtension {
     isShard: boolean,
   ) => void;
   readonly ownLinks?: (world: World, server: ServerState) => OwnLinks;
-  /** The process ends (kill, shutdown, power cut): last look at its memory. */
+  /**
+   * Called when the process ends (kill, shutdown, power loss). This is the last chance to read its
+   * memory.
+   */
   readonly onExit?: (world: World, server: ServerState, isSilent: boolean) => void;
   /** The server became a master or a replica. */
   readonly onRoleChanged?: ServerStep;
-  /** Something happened to a key (notify-keyspace-events), and its class is wanted. */
+  /** Called for a keyspace event whose class is enabled in notify-keyspace-events. */
   readonly onKeyspaceEvent?: (world: World, server: ServerState, event: KeyspaceEvent) => void;
-  /** The configuration file is about to be written: `fileLines` must tell how things are now. */
+  /**
+   * Called before the configuration file is written. The hook must bring `fileLines` up to date.
+   */
   readonly beforeConfigSaved?: (server: ServerState) => void;
-  /** CONFIG SET changed a directive: the reason if it cannot be put in force; all are then as before. */
+  /**
+   * Applies a directive that CONFIG SET changed. Returns the reason if it cannot be applied, in
+   * which case all directives are rolled back.
+   */
   readonly applyConfig?: (world: World, server: ServerState, name: string) => string | null;
-  /** CONFIG SET changed a directive (named by its present name, never by an alias). */
+  /** Called after CONFIG SET changed a directive. `name` is its current name, never an alias. */
   readonly onConfigSet?: (world: World, server: ServerState, name: string) => void;
 }

@@ -1,23 +1,31 @@
 /**
- * The costs of work on one machine, in virtual µs (fractions add up; a loop iteration ends on a whole µs).
+ * The cost of work on one machine, in virtual µs. Fractions accumulate, and a loop iteration ends
+ * on a whole µs.
  *
- * Machine facts, never protocol constants. `recorded` is the 2-core VM on which the reference runs were
- * made, with the provenance of each figure beside it; `typical` is a quiet server; `free` charges nothing.
+ * These are properties of the machine, never protocol constants. `recorded` is the 2-core VM on
+ * which the reference runs were made, and the source of each figure is given next to it. `typical`
+ * is a lightly loaded server. With `free`, work takes no time.
  */
 import type { MachineName } from '../../protocol/RunSetup.ts';
 
 export interface MachineProfile {
-  /** From the start of one process to that of the next. */
+  /** Time between the starts of two consecutive processes. */
   readonly startGapUs: number;
-  /** Each starts up to this much later: the larger, the more their crons are out of step. */
+  /**
+   * Each process starts up to this much later. The larger it is, the more their crons are out of
+   * phase.
+   */
   readonly startSpreadUs: number;
-  /** From a segment's arrival to the process running: epoll wake-up and scheduling. */
+  /** Time from the arrival of a segment until the process runs: epoll wake-up and scheduling. */
   readonly wakeUs: number;
-  /** Mean of what scheduling adds to a wake-up on a busy machine (exponential). */
+  /** Mean scheduling delay added to a wake-up on a busy machine (exponentially distributed). */
   readonly wakeJitterUs: number;
-  /** Mean of what a process that was stopped waits for a processor (exponential): it has no right of way. */
+  /**
+   * Mean time that a stopped process waits for a CPU when it resumes (exponentially distributed).
+   * It gets no scheduling priority.
+   */
   readonly resumeJitterUs: number;
-  /** Lateness of an epoll time-out beyond its whole milliseconds (timer slack). */
+  /** How much later than its whole milliseconds an epoll timeout fires (timer slack). */
   readonly timerSlackUs: number;
   /** One read(2) that returns data. */
   readonly readUs: number;
@@ -25,7 +33,7 @@ export interface MachineProfile {
   readonly writeUs: number;
   /** A command's fixed cost: parsing, lookup, call. */
   readonly commandUs: number;
-  /** Each kilobyte of arguments or reply. */
+  /** Cost per kilobyte of arguments or reply. */
   readonly perKilobyteUs: number;
   readonly acceptUs: number;
   /** One connect(2). */
@@ -36,38 +44,49 @@ export interface MachineProfile {
   readonly busBuildUs: number;
   /** serverCron without peers. */
   readonly cronUs: number;
-  /** clusterCron, each known node. */
+  /** clusterCron, per known node. */
   readonly cronPeerUs: number;
-  /** Saving nodes.conf: write, rename and, when asked, fsync. */
+  /** Saving nodes.conf: write, rename and, if requested, fsync. */
   readonly configWriteUs: number;
   readonly fsyncUs: number;
-  /** fdatasync of a file that has grown, whose new size goes to the journal; and each kilobyte of it. */
+  /**
+   * fdatasync of a file that has grown, which writes its new size to the journal: fixed cost and
+   * cost per kilobyte.
+   */
   readonly appendSyncUs: number;
   readonly syncPerKilobyteUs: number;
-  /** fork(2): fixed part and part for each MB of used memory. */
+  /** fork(2): fixed cost and cost per MB of used memory. */
   readonly forkUs: number;
   readonly forkPerMbUs: number;
-  /** A child serialising keys, µs for each key and for each kilobyte. */
+  /** Serializing keys in a child process, in µs per key and per kilobyte. */
   readonly savePerKeyUs: number;
   readonly savePerKilobyteUs: number;
-  /** Loading an RDB, µs for each key and for each kilobyte. */
+  /** Loading an RDB, in µs per key and per kilobyte. */
   readonly loadPerKeyUs: number;
   readonly loadPerKilobyteUs: number;
 }
 
 /**
- * Sources: bus packet 27-30 µs both ends and 0.36 µs a peer and cron from schedstat of idle clusters
- * (6, 30, 60 nodes); 0.92 ms/s of base load = ten crons of 92 µs; command and system calls from
- * redis-benchmark without pipelining (65 k/s) and with -P 16 (0.9 M/s); the lateness of time-outs from the
- * 100.67 ms between crons of idle servers (100 ms, its own cost, rounding to whole ms, and this); fork 350 µs + 29 µs/MB; save
- * 1.1-1.6 M keys/s and about 80 MB/s; load 1.0-1.2 M keys/s. Its servers were started one right after the other, so
- * that their crons were nearly in step: on a machine like it servers started so were ready 4 ms after each other, give or
- * take 10 (25 starts of 6). Idle clusters show it in how many PINGs they send and how that varies, strangers in how soon
- * all know each other.
- * A single client's SETs with appendfsync always, 4500 a second, leave 200 µs for each fdatasync; of a file with
- * 4 to 128 MB of new data it took 0.7 µs a kilobyte.
- * The jitter of wake-ups (`contended`) is read off the time from asking for votes to winning (median 1 ms, up to 6, two
- * hops), on a machine with a load of 3 to 10 on two cores.
+ * Where the figures come from:
+ *
+ * A bus packet costs 27-30 µs for both ends together, and a peer costs 0.36 µs per cron, according
+ * to schedstat on idle clusters (6, 30 and 60 nodes). The base load of 0.92 ms/s equals ten crons
+ * of 92 µs. Commands and system calls come from redis-benchmark without pipelining (65 k/s) and
+ * with -P 16 (0.9 M/s). Timer slack comes from the 100.67 ms between the crons of idle servers,
+ * which is the sum of 100 ms, the cron's own cost, rounding to whole ms and the slack. A fork takes
+ * 350 µs + 29 µs/MB. Saving runs at 1.1-1.6 M keys/s and about 80 MB/s, and loading at 1.0-1.2 M
+ * keys/s.
+ *
+ * The recorded servers were started one right after the other, so their crons were nearly in phase.
+ * On a similar machine, servers started this way became ready 4 ms apart, give or take 10 (25
+ * starts of 6 servers). This affects how many PINGs an idle cluster sends and how much that varies,
+ * and how quickly new nodes discover each other.
+ *
+ * A single client reaches 4500 SETs per second with appendfsync always, which leaves 200 µs per
+ * fdatasync. For a file with 4 to 128 MB of new data, fdatasync took 0.7 µs per kilobyte.
+ *
+ * The wake-up jitter (`contended`) is derived from the time between requesting votes and winning an
+ * election (median 1 ms, up to 6, two hops) on a two-core machine with a load of 3 to 10.
  */
 const RECORDED: MachineProfile = {
   startGapUs: 4_000,
@@ -99,9 +118,9 @@ const RECORDED: MachineProfile = {
 };
 
 /**
- * `recorded` under the load of the recording. From SIGCONT to the first answer a real server took 1 to 59 ms,
- * median 6 to 8, on a machine like it under a like load (48 runs); the recorded masters were demoted 2 to 36 ms
- * after it, median 7.
+ * `recorded` under the load that the machine had during the recording. On a similar machine under
+ * similar load, a real server took 1 to 59 ms (median 6 to 8) from SIGCONT to its first reply (48
+ * runs). The recorded masters were demoted 2 to 36 ms after SIGCONT (median 7).
  */
 const CONTENDED: MachineProfile = {
   ...RECORDED,
@@ -157,7 +176,10 @@ const FREE: MachineProfile = {
 const PROFILES = { recorded: RECORDED, contended: CONTENDED, typical: TYPICAL, free: FREE };
 const BY_NUMBER = Object.values(PROFILES);
 
-/** A server's reference to its machine: it asks for the costs at every turn, and numbers are compared at once. */
+/**
+ * The number by which a server refers to its machine. Costs are looked up in every iteration, and
+ * numbers are cheap to compare.
+ */
 export function machineNumber(name: MachineName): number {
   return BY_NUMBER.indexOf(PROFILES[name]);
 }

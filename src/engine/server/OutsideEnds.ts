@@ -1,4 +1,4 @@
-/** A connection from outside the simulation: bytes at both ends. */
+/** A connection from an external client, which carries real bytes in both directions. */
 import { isOutside } from '../../protocol/deployment.ts';
 import { processAt } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -7,26 +7,26 @@ import { createReplyRoom, type ReplyRoom } from './clientBuffers.ts';
 import { createWire, type Wire } from './encodeReply.ts';
 import { createQueryBuffer, type QueryBuffer } from './QueryBuffer.ts';
 
-/** Its two ends. */
+/** The input and output sides of the connection. */
 export interface OutsideEnds {
   query: QueryBuffer;
   wire: Wire;
   replies: ReplyRoom;
-  /** Written to the socket so far; what `wire` holds comes behind. */
+  /** Bytes written to the socket so far. The contents of `wire` come after them. */
   sentBytes: number;
 }
 
-/** One write of a client outside. */
+/** One write by an external client. */
 export interface BytesPayload {
   readonly bytes: string;
 }
 
-/** One write of a server to a client outside. */
+/** One write by a server to an external client. */
 export interface PiecesPayload {
   readonly pieces: readonly string[];
 }
 
-/** Ends for a newly accepted connection; null when the caller is a simulated one. */
+/** Creates the buffers for a newly accepted connection. Returns null if the client is simulated. */
 export function outsideEnds(world: World, socket: number): OutsideEnds | null {
   const process = world.net.words[(socket ^ 1) * SOCKET_WORDS + Word.process] as number;
   if (!isOutside(processAt(world, process))) return null;

@@ -1,35 +1,42 @@
 /**
- * Bytes that a client outside has sent and that are not yet a whole command.
+ * Bytes from an external client that do not yet form a complete command.
  *
- * The one idea: every byte is looked at once. Short leftovers are put before what comes next; a long word
- * is gathered in pieces and joined when its last byte is there, so a value of any size costs its length.
- * Source: redis 7.0.15, networking.c, readQueryFromClient, processMultibulkBuffer (multibulklen, bulklen).
+ * Every byte is examined only once. A short remainder is prepended to the next read. A long
+ * argument is collected in pieces and joined when its last byte arrives, so the cost of a value is
+ * linear in its length. Source: redis 7.0.15, networking.c, readQueryFromClient,
+ * processMultibulkBuffer (multibulklen, bulklen).
  */
 import { ownCopy } from '../../base/ownCopy.ts';
 import { createQueryRoom, type QueryRoom } from './clientBuffers.ts';
 
 export interface QueryBuffer {
-  /** Received and not parsed: `text` from `at` on. */
+  /** The bytes that were received but not yet parsed are `text` from index `at`. */
   text: string;
   at: number;
-  /** Words still to come of the array being read; 0 = between commands. */
+  /** Arguments still missing from the array being read, or 0 between commands. */
   wordsLeft: number;
   argv: string[];
-  /** Length of the word being read; -1 = its length is still to come. */
+  /** Length of the argument being read, or -1 if its length has not arrived yet. */
   wordBytes: number;
   /** Bytes of the array so far. */
   commandBytes: number;
-  /** A long word, gathered: pieces in order, then crumbs too small to be pieces of their own. */
+  /**
+   * A long argument being collected: `pieces` in order, followed by `crumbs`, which are too small
+   * to be pieces of their own.
+   */
   pieces: string[];
   crumbs: string[];
   gatheredBytes: number;
-  /** Room that all this takes in a real server's memory. */
+  /** The memory that this buffer would take in a real server. */
   room: QueryRoom;
 }
 
-/** A word that is not all there yet is gathered from this length on. */
+/** An incomplete argument of at least this length is collected in pieces. */
 const GATHER_BYTES_MIN = 1024;
-/** As many crumbs make a piece: a word that comes byte by byte must not cost an object a byte. */
+/**
+ * This many small fragments are joined into one piece, so that an argument that arrives byte by
+ * byte does not cost one object per byte.
+ */
 const CRUMBS_MAX = 1024;
 const CRUMB_BYTES_MAX = 1024;
 
@@ -53,13 +60,13 @@ export function unparsedBytes(query: QueryBuffer): number {
   return query.text.length - query.at + query.gatheredBytes;
 }
 
-/** The beginning of what is not parsed yet. */
+/** The first unparsed bytes. */
 export function firstBytes(query: QueryBuffer, count: number): string {
   const gathered = [...query.pieces.slice(0, 1), ...query.crumbs].join('');
   return (gathered + query.text.slice(query.at, query.at + count)).slice(0, count);
 }
 
-/** Adds what one read brought. */
+/** Appends the bytes of one read. */
 export function feed(query: QueryBuffer, bytes: string): void {
   let from = 0;
   if (isGathering(query)) {
@@ -90,12 +97,15 @@ function sweepCrumbs(query: QueryBuffer): void {
   query.crumbs = [];
 }
 
-/** The word of `wordBytes` bytes at `at`, its CRLF passed over; null while not all of it is there. */
+/**
+ * Consumes the argument of `wordBytes` bytes at `at` and its CRLF. Returns null if it is
+ * incomplete.
+ */
 export function takeWord(query: QueryBuffer): string | null {
   const { wordBytes } = query;
   if (query.gatheredBytes > 0) return takeGathered(query);
   const end = query.at + wordBytes;
-  // The two bytes behind the word are skipped unseen: Redis does not look whether they are CRLF.
+  // The two bytes after the argument are skipped. Redis does not check that they are CRLF.
   if (end + 2 <= query.text.length) {
     const word = ownCopy(query.text, query.at, end);
     query.at = end + 2;

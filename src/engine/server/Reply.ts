@@ -1,8 +1,9 @@
 /**
- * Reply values. Handlers return them; RESP bytes are made only where bytes are wanted.
+ * Reply values, as returned by handlers. They are only encoded as RESP where bytes are needed.
  *
- * A number is an integer, a string a bulk string (binary string), null the null bulk, an array an array;
- * the rest are tagged objects. RESP3-only shapes fall back to RESP2's when encoded for RESP2.
+ * A number is an integer, a string is a bulk string (binary string), null is the null bulk string
+ * and an array is an array. The other types are tagged objects. RESP3-only types fall back to their
+ * RESP2 equivalents when encoded for RESP2.
  */
 export type Reply =
   | number
@@ -27,7 +28,7 @@ export type Reply =
 export interface SimpleReply {
   readonly simple: string;
 }
-/** An integer that a double does not hold exactly, in digits. */
+/** An integer that a double cannot represent exactly, as decimal digits. */
 export interface IntegerReply {
   readonly integer: string;
 }
@@ -62,7 +63,7 @@ export interface VerbatimReply {
 export interface BigNumberReply {
   readonly bigNumber: string;
 }
-/** Key, value, … about the reply that follows; left out in RESP2. */
+/** Key-value pairs that describe the reply that follows. Omitted in RESP2. */
 export interface AttributeReply {
   readonly attribute: readonly Reply[];
   readonly reply: Reply;
@@ -72,12 +73,12 @@ export interface PushReply {
   readonly push: readonly Reply[];
 }
 
-/** Replies one after the other in the place of one (SUBSCRIBE of two channels inside EXEC). */
+/** Several consecutive replies instead of one (SUBSCRIBE to two channels inside EXEC). */
 export interface SeveralReplies {
   readonly several: readonly Reply[];
 }
 
-/** `*n` alone: the elements follow one by one, or never come (EXEC of CLIENT REPLY OFF). */
+/** Only the `*n` header. The elements follow one by one, or never (EXEC of CLIENT REPLY OFF). */
 export interface ArrayHead {
   readonly arrayHead: number;
 }
@@ -92,8 +93,9 @@ export const NO_REPLY = { noReply: true } as const;
 export type NoReply = typeof NO_REPLY;
 
 /**
- * An error; line ends in its text, which may quote a client, cannot break the protocol: those at the end go,
- * the others become spaces. Source: redis 7.0.15, networking.c, addReplyErrorFormatInternal.
+ * Creates an error reply. The text may quote a client, so trailing line breaks are removed and
+ * other line breaks become spaces to keep the protocol intact. Source: redis 7.0.15, networking.c,
+ * addReplyErrorFormatInternal.
  */
 export function error(text: string): ErrorReply {
   if (!/[\r\n]/.test(text)) return { error: text };
@@ -104,7 +106,7 @@ export function isError(reply: Reply | NoReply): reply is ErrorReply {
   return typeof reply === 'object' && reply !== null && 'error' in reply;
 }
 
-/** Text of a bulk or verbatim string; null = it is neither. */
+/** The text of a bulk or verbatim string, or null for any other reply. */
 export function bulkText(reply: Reply | undefined): string | null {
   if (typeof reply === 'string') return reply;
   return typeof reply === 'object' && reply !== null && 'text' in reply ? reply.text : null;

@@ -1,5 +1,5 @@
 /**
- * One redis-server: what the process holds in memory. A restart makes a new one.
+ * The in-memory state of one redis-server process. A restart creates a new one.
  *
  * Subsystems add their slices by declaration merging and create them in their extension's `create`.
  */
@@ -12,7 +12,7 @@ import type { Client } from './Client.ts';
 import type { Renamed } from './renamed.ts';
 import type { ServerProvenance } from './provenance.ts';
 
-/** Slices of subsystems; each merges its own field. */
+/** The state slices of the subsystems. Each subsystem adds its own field by declaration merging. */
 // oxlint-disable-next-line typescript/no-empty-interface, typescript/no-empty-object-type
 export interface ServerSlices {}
 
@@ -22,10 +22,10 @@ export interface ServerStats {
   rejectedConnections: number;
   netInputBytes: number;
   netOutputBytes: number;
-  /** The part of these that replication has. */
+  /** The part of these bytes that is replication traffic. */
   replInputBytes: number;
   replOutputBytes: number;
-  /** Reads and writes of clients' sockets. */
+  /** Reads and writes on client sockets. */
   reads: number;
   writes: number;
   keyspaceHits: number;
@@ -38,25 +38,28 @@ export interface ServerStats {
   syncPartialErr: number;
   unexpectedErrorReplies: number;
   totalErrorReplies: number;
-  /** By the command's place in the table of 7.0.15; null = never called. */
+  /** Indexed by the command's position in the 7.0.15 command table. Null if it was never called. */
   calls: (CallStats | null)[];
   /** Error replies by their first word (INFO errorstats). */
   errors: Map<string, number>;
   forks: number;
   latestForkUs: number;
-  /** Times the cron made a client's reply buffer smaller, larger. */
+  /** How often the cron shrank or expanded a client's reply buffer. */
   replyShrinks: number;
   replyExpands: number;
-  /** Values and, of flushed databases, keys that were given back in the background. */
+  /** Values, and keys of flushed databases, that were freed in the background. */
   lazyFreed: number;
-  /** Saves to disk that were begun. */
+  /** Number of saves to disk that were started. */
   saves: number;
   /** CPU time used, µs. */
   cpuUs: number;
-  /** CPU time between the last two ticks that come once a second, for displays; and all that was used by then. */
+  /**
+   * CPU time between the last two once-per-second ticks, for the UI, and the total CPU time at the
+   * last of them.
+   */
   cpuLastSecondUs: number;
   cpuThenUs: number;
-  /** Commands of the running and of the last full second, for displays. */
+  /** Commands in the current second and in the last full second, for the UI. */
   opsThisSecond: number;
   opsLastSecond: number;
   opsSecond: number;
@@ -65,7 +68,7 @@ export interface ServerStats {
 export interface ServerState extends ServerSlices {
   readonly process: number;
   readonly kind: NodeKind;
-  /** Number of its machine, see `machineProfile`. */
+  /** The number of its machine profile, see `machineProfile`. */
   readonly machine: number;
   readonly random: number;
   /** 40 hex digits, new at every start. */
@@ -73,39 +76,42 @@ export interface ServerState extends ServerSlices {
   startedUs: number;
   /** Directive → value as CONFIG GET prints it. */
   readonly config: Map<string, string>;
-  /** Lines of its configuration file that are no directives with one value: `user NAME`, `rename-command NAME`. */
+  /**
+   * Configuration file lines that are not single-value directives: `user NAME`, `rename-command
+   * NAME`.
+   */
   fileLines: Readonly<Record<string, string>>;
-  /** Commands that have other names here; null = none has. */
+  /** Commands that were renamed on this server, or null if there are none. */
   renamed: Renamed | null;
-  /** Numbers of hot directives, kept beside `config`. */
+  /** Numeric values of frequently read directives, kept in sync with `config`. */
   readonly numbers: Record<string, number>;
   clients: Map<number, Client>;
   nextClientId: number;
   /** Clients with output, in the order in which the loop will write them (newest first). */
   pendingWrites: Client[];
-  /** Clients to be closed before the loop sleeps: they left too much output unread. */
+  /** Clients to be closed before the loop sleeps because they have too much unread output. */
   closingClients: Client[];
-  /** CPU time of the running iteration so far, µs. */
+  /** CPU time used by the current iteration so far, in µs. */
   cpuUs: number;
-  /** Virtual µs at which the running iteration began. */
+  /** Virtual µs at which the current iteration began. */
   loopStartUs: number;
   /** When the loop last went to sleep. */
   sleptUs: number;
   /** Deadline of serverCron on the monotonic clock. */
   cronAtUs: number;
   cronLoops: number;
-  /** No tick before this one has work that comes once in a period. */
+  /** No tick before this one has periodic work. */
   idleUntilLoop: number;
-  /** When the latest serverCron and the one before it began their steps. */
+  /** When the latest serverCron and the previous one started their steps. */
   cronRanUs: number;
   cronBeforeUs: number;
-  /** Time between two ticks of serverCron, ms: 1000 / hz, as the latest tick found it. */
+  /** Time between two ticks of serverCron, in ms: 1000 / hz as of the latest tick. */
   tickMs: number;
-  /** Phases without work until somebody marks the server active, see `loop.ts`. */
+  /** The phases that have no work until the server is marked active, see `loop.ts`. */
   idle: number;
-  /** Iteration in which it was last marked active: `loopStartUs` then. */
+  /** The `loopStartUs` of the iteration in which the server was last marked active. */
   activeUs: number;
-  /** Nothing is under way that could stand in the way of a plain command, see `activity.ts`. */
+  /** True while nothing is in progress that could affect a plain command, see `activity.ts`. */
   canSkipGates: boolean;
   /** Cached wall clock: whole seconds and ms, refreshed by cron and by each command. */
   unixtime: number;
@@ -114,14 +120,19 @@ export interface ServerState extends ServerSlices {
   /** Changes to the dataset since the last save. */
   dirty: number;
   readonly provenance: ServerProvenance;
-  /** Set by replication: expiry, cluster and scripts ask for it more often than for the link. */
+  /**
+   * Set by replication. Expiry, cluster and scripts need this more often than the master link
+   * itself.
+   */
   isReplica: boolean;
   isLoading: boolean;
-  /** Commands that it executes are appended to a file, see `persistence/aof`. */
+  /** Executed commands are appended to the AOF, see `persistence/aof`. */
   keepsAof: boolean;
-  /** Whoever connects must give a password first: the default user has one, or is off. */
+  /**
+   * New clients must authenticate first, because the default user has a password or is disabled.
+   */
   needsLogin: boolean;
-  /** CLIENT PAUSE: commands wait until then (wall ms); 0 = not paused. */
+  /** The end of CLIENT PAUSE in wall-clock ms, or 0 if clients are not paused. */
   pauseEndMs: number;
   pauseKind: 'none' | 'write' | 'all';
   stats: ServerStats;
@@ -134,19 +145,19 @@ export type LogLine = [number, string, string];
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** The server of each process; null while it is not running or not a server. */
+    /** The server of each process, or null if the process is not running or is not a server. */
     servers: (ServerState | null)[];
   }
 }
 
-/** Moment the running iteration has reached: what it sends leaves then. */
+/** The time that the current iteration has reached. Anything it sends leaves at this time. */
 export function serverNowUs(server: ServerState): number {
   return server.loopStartUs + Math.ceil(server.cpuUs);
 }
 
 const LOG_LINES = 400;
 
-/** From the least important to the most: `loglevel` says where the log begins. */
+/** From least to most important. `loglevel` sets the lowest level that is logged. */
 const LEVELS = ['debug', 'verbose', 'notice', 'warning'] as const;
 export type LogLevel = (typeof LEVELS)[number];
 
@@ -154,11 +165,11 @@ export type LogLevel = (typeof LEVELS)[number];
 export function log(world: World, server: ServerState, level: LogLevel, text: string): void {
   const { host } = world.processes[server.process] as Process;
   const atUs = Math.max(world.nowUs, serverNowUs(server));
-  // A log shows what its host took for the time.
+  // Log timestamps use the host's clock, including its error.
   logAt(server, atUs + clockErrorUs(world, host), level, text);
 }
 
-/** The same for who works in the server's loop and knows no world. */
+/** Like `log`, for code that runs in the server's loop and has no access to the world. */
 export function logAt(server: ServerState, atUs: number, level: LogLevel, text: string): void {
   const first = server.config.get('loglevel') ?? 'notice';
   if (LEVELS.indexOf(level) < LEVELS.indexOf(first as LogLevel)) return;

@@ -1,11 +1,12 @@
 /**
- * The commands of a stretch of stream, oldest first: a queue with cheap copies.
+ * The commands of a section of the replication stream, oldest first: a queue that is cheap to copy.
  *
- * The one idea: a command that follows from a few numbers (`Command.store`) is kept as those and made anew when
- * it is asked for. A backlog holds ten thousand; as objects they would outlive their first garbage collection,
- * and carrying them from place to place took as long as executing them.
+ * A command that can be derived from a few numbers (`Command.store`) is stored as those numbers and
+ * rebuilt on demand. A backlog holds ten thousand commands. As objects they would survive their
+ * first garbage collection, and moving them in the heap took as long as executing them.
  *
- * Blocks of 256: a copy shares the full ones and clones the one being filled.
+ * Entries are stored in blocks of 256. A copy shares the full blocks and clones the one being
+ * filled.
  */
 import { recallCommand, STORED, type Command } from './Command.ts';
 
@@ -13,14 +14,14 @@ const BLOCK = 256;
 
 interface Block {
   readonly numbers: Int32Array;
-  /** Commands that follow from nothing, by their place in the block. */
+  /** Commands that cannot be derived from numbers, by their index in the block. */
   readonly others: Map<number, Command>;
 }
 
 export class StreamEntries {
   length = 0;
   private blocks: Block[] = [];
-  /** Entries of `blocks[0]` that are gone. */
+  /** Number of entries already removed from `blocks[0]`. */
   private skipped = 0;
   private lastIsShared = false;
 
@@ -44,7 +45,7 @@ export class StreamEntries {
     return this.blocks[this.blocks.length - 1] as Block;
   }
 
-  /** The entry `index` places after the oldest. */
+  /** The entry at `index`, counted from the oldest. */
   at(index: number): Command | undefined {
     if (index < 0 || index >= this.length) return undefined;
     const place = index + this.skipped;
@@ -53,7 +54,7 @@ export class StreamEntries {
     return numbers[row] === 0 ? others.get(place % BLOCK) : recallCommand(numbers, row);
   }
 
-  /** Removes the oldest `count` entries; there must be as many. */
+  /** Removes the oldest `count` entries. There must be at least that many. */
   drop(count: number): void {
     this.length -= count;
     this.skipped += count;

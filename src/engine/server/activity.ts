@@ -1,26 +1,27 @@
 /**
- * Finds work that a server can skip. It *can skip gates* while nothing is under way that could stand in the way of a
- * plain command: nobody is paused or blocked, no memory is short, nothing loads. The gates and steps that look after such things say so
- * themselves (`isIdle`) and need not be asked again until something happens that is more than a plain command:
- * `markActive` tells of it. Every full tick of serverCron looks anew.
+ * Finds work that a server can skip. A server *can skip gates* while nothing is in progress that
+ * could affect a plain command: no client is paused or blocked, memory is not short and no data is
+ * loading. The gates and steps that handle these conditions report this themselves (`isIdle`). They
+ * are not called again until something other than a plain command happens, which `markActive`
+ * signals. Every full tick of serverCron checks again.
  */
 import type { Client } from './Client.ts';
 import { kit, kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Something happened that may give work to any step, and reasons to any gate. */
+/** Signals an event that may create work for any step or make any gate reject a command. */
 export function markActive(server: ServerState): void {
   server.canSkipGates = false;
   touch(server);
 }
 
-/** Somebody other than the bus has to do with this server: it does not rest now (see `loop.ts`). */
+/** Signals activity other than bus traffic, so the server is no longer idle (see `loop.ts`). */
 export function touch(server: ServerState): void {
   server.idle = 0;
   server.activeUs = server.loopStartUs;
 }
 
-/** The fields that `markActive` changes, to be put back if nothing has happened after all. */
+/** The fields that `markActive` changes, so they can be restored if nothing happened after all. */
 export function activityOf({
   canSkipGates,
   idle,
@@ -29,7 +30,7 @@ export function activityOf({
   return { canSkipGates, idle, activeUs };
 }
 
-/** Looks at the whole server. Only a redis-server serves enough commands for this to be worth while. */
+/** Checks the whole server. Only a redis-server handles enough commands for this to pay off. */
 export function noteSkippableGates(server: ServerState): void {
   const canSkip = kitOf(server) === kit && server.renamed === null;
   server.canSkipGates = canSkip && allHold(server, kit.skipTests);
@@ -44,10 +45,11 @@ export function allHold(
 }
 
 /**
- * There is nothing special about this client: whoever minds some clients only does not mind it.
+ * Whether the client has no special state, so that gates and hooks for special clients do not
+ * apply.
  *
- * Compared with true and false: to an engine a field may hold anything, and finding out what of all that counts
- * as true takes it ten instructions.
+ * The fields are compared with true and false explicitly. The JavaScript engine must assume that a
+ * field can hold any type, and a general truthiness test takes ten instructions.
  */
 export function isOrdinary(client: Client): boolean {
   return (

@@ -1,9 +1,10 @@
 /**
- * Clients that wait for something: their commands queue up until an answer or a deadline.
+ * Blocked clients. Their commands are queued until they get a reply or their deadline passes.
  *
- * Deadlines are looked at when a loop runs, so an idle server answers up to one cron period late (rule
- * TB10). Commands of an unblocked client run before the loop sleeps.
- * Source: redis 7.0.15, blocked.c, blockClient, unblockClient, processUnblockedClients, handleBlockedClientsTimeout.
+ * Deadlines are checked when the loop runs, so an idle server replies up to one cron period late
+ * (rule TB10). The queued commands of an unblocked client run before the loop sleeps. Source: redis
+ * 7.0.15, blocked.c, blockClient, unblockClient, processUnblockedClients,
+ * handleBlockedClientsTimeout.
  */
 import { NOT_WAITING } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -23,7 +24,7 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 export interface BlockingSlice {
   /** Ids of blocked clients, oldest first. */
   clients: Set<number>;
-  /** Ids of clients whose queues wait to be run. */
+  /** Ids of unblocked clients whose queued commands have not run yet. */
   unblocked: number[];
 }
 
@@ -33,22 +34,22 @@ declare module './ServerState.ts' {
   }
 }
 
-/** Answer to a client whose deadline passed. */
+/** Builds the reply for a client whose deadline has passed. */
 export type TimeoutReply = (world: World, server: ServerState, client: Client) => Reply;
 
 const timeoutReplies = new Map<string, TimeoutReply>();
 
-/** Names what clients blocked for this reason get when their time is up; default: a null array. */
+/** Registers the timeout reply for clients blocked for this reason. The default is a null array. */
 export function answerTimeouts(kind: string, reply: TimeoutReply): void {
   timeoutReplies.set(kind, reply);
 }
 
-/** A client stops waiting, whatever the cause; its `blocked` still says for what. */
+/** Called when a client stops waiting for any reason. Its `blocked` field is still set. */
 export type WaitEnd = (server: ServerState, client: Client) => void;
 
 const waitEnds = new Map<string, WaitEnd>();
 
-/** Names what must be forgotten of clients blocked for this reason when their wait ends. */
+/** Registers the cleanup that runs when a client blocked for this reason stops waiting. */
 export function afterWait(kind: string, end: WaitEnd): void {
   waitEnds.set(kind, end);
 }
@@ -56,7 +57,7 @@ export function afterWait(kind: string, end: WaitEnd): void {
 /**
  * Source: blocked.c, blockClient.
  *
- * @param deadlineUs virtual µs; Infinity = for ever
+ * @param deadlineUs virtual µs, or Infinity for no deadline
  */
 export function blockClient(
   server: ServerState,
@@ -69,7 +70,7 @@ export function blockClient(
   server.blocking.clients.add(client.id);
 }
 
-/** Ends the wait; without `reply` nothing is answered now. Source: blocked.c, unblockClient. */
+/** Ends the wait. If `reply` is omitted, nothing is sent now. Source: blocked.c, unblockClient. */
 export function unblockClient(server: ServerState, client: Client, reply?: Reply): void {
   if (client.blocked === null) return;
   endWait(server, client);
@@ -85,7 +86,10 @@ function endWait(server: ServerState, client: Client): void {
   client.blocked = null;
 }
 
-/** A client that was closed while waiting stays blocked, for those who ask how it ended. */
+/**
+ * A client that was closed while blocked keeps its `blocked` field, so callers can see how it
+ * ended.
+ */
 function forgetWait(server: ServerState, client: Client): void {
   if (client.blocked === null) return;
   waitEnds.get(client.blocked.kind)?.(server, client);
@@ -93,10 +97,10 @@ function forgetWait(server: ServerState, client: Client): void {
 }
 
 /**
- * Counts and logs the command of a client that waited and was answered before its time was up.
+ * Counts and logs the command of a blocked client that was served before its timeout.
  *
- * @param waited of the client's `blocked`, which is gone by now
- * @param replyUs what the answer took, whole µs
+ * @param waited the call from the client's `blocked` field, which has been cleared by now
+ * @param replyUs the time taken to build the reply, in whole µs
  */
 export function noteServed(
   world: World,
@@ -116,7 +120,7 @@ export function noteServed(
   for (const extension of kitOf(server).extensions) extension.onServed?.(call, spec, durationUs);
 }
 
-/** Serving a waiting command has changed the data set; its reply comes next. */
+/** Called when serving a blocked command has changed the dataset, just before its reply. */
 export function noteServedChange(world: World, server: ServerState, client: Client): void {
   const waited = client.blocked?.call;
   const spec = kitOf(server).commands.get(waited?.name ?? '');
@@ -128,10 +132,13 @@ export function noteServedChange(world: World, server: ServerState, client: Clie
   );
 }
 
-/** To Redis these clients are not blocked. */
+/** Redis does not count these clients as blocked. */
 const NOT_WAITING_KINDS: ReadonlySet<string> = new Set(['postponed', 'script']);
 
-/** Clients blocked for this reason, or for any but postponement and their own script, oldest first. */
+/**
+ * The clients blocked for this reason, oldest first. Without a reason, all blocked clients except
+ * those that are postponed or waiting for their own script.
+ */
 export function blockedClients(server: ServerState, kind?: string): Client[] {
   const found: Client[] = [];
   for (const id of server.blocking.clients) {
@@ -147,7 +154,7 @@ export function blockedClients(server: ServerState, kind?: string): Client[] {
   return found;
 }
 
-/** A moment passed: answers a client whose deadline it was. Also CLIENT UNBLOCK. */
+/** Sends the timeout reply to a client whose deadline has passed. Also used by CLIENT UNBLOCK. */
 export function timeOut(world: World, server: ServerState, client: Client): void {
   const kind = client.blocked?.kind ?? '';
   unblockClient(server, client, timeoutReplies.get(kind)?.(world, server, client) ?? NULL_ARRAY);
@@ -167,12 +174,18 @@ type QueueRunner = (world: World, server: ServerState, client: Client) => void;
 
 const queueRunners = new Map<string, QueueRunner>();
 
-/** Names what runs the commands of an unblocked client of this kind; default: as of any client. */
+/**
+ * Registers the function that runs the queued commands of an unblocked client of this kind. By
+ * default they run like those of any client.
+ */
 export function runQueuesWith(kind: string, run: QueueRunner): void {
   queueRunners.set(kind, run);
 }
 
-/** Runs what unblocked clients sent meanwhile. Source: blocked.c, processUnblockedClients. */
+/**
+ * Runs the commands that clients sent while they were blocked. Source: blocked.c,
+ * processUnblockedClients.
+ */
 function processUnblockedClients(world: World, server: ServerState): void {
   while (server.blocking.unblocked.length > 0) {
     const ids = server.blocking.unblocked;
@@ -182,7 +195,7 @@ function processUnblockedClients(world: World, server: ServerState): void {
       if (client !== undefined)
         (queueRunners.get(client.kind) ?? drainQueue)(world, server, client);
       if (world.servers[server.process] !== server) return;
-      // It waits in a system call, and the others for it.
+      // The process is now blocked in a system call, so the remaining clients have to wait.
       if (world.processes[server.process]?.awaits === NOT_WAITING) continue;
       server.blocking.unblocked.unshift(...ids.slice(place + 1));
       return;

@@ -1,9 +1,9 @@
 /**
- * The cron's look at the buffers of clients outside: it takes back what they do not use, and remembers the
- * largest of the last seconds.
+ * The cron step for the buffers of external clients. It frees unused space and records the largest
+ * buffers of the last few seconds.
  *
- * Differs from Redis: clients whose buffers cannot change are passed over.
- * Source: redis 7.0.15, server.c, clientsCron, clientsCronTrackExpansiveClients, getExpansiveClientsInfo.
+ * Differs from Redis: clients whose buffers cannot change are skipped. Source: redis 7.0.15,
+ * server.c, clientsCron, clientsCronTrackExpansiveClients, getExpansiveClientsInfo.
  */
 import type { World } from '../kernel/World.ts';
 import { queryResized, type RecentBuffers } from './buffers.ts';
@@ -12,28 +12,31 @@ import { EMPTY_QUERY_BYTES, isSettled, resizeQuery, resizeReplies } from './clie
 import { serverMs } from './clock.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
-/** Seconds that are remembered. Source: CLIENTS_PEAK_MEM_USAGE_SLOTS. */
+/** Number of seconds of history. Source: CLIENTS_PEAK_MEM_USAGE_SLOTS. */
 const RECENT_S = 8;
-/** CLIENTS_CRON_MIN_ITERATIONS: as many clients are looked at in a tick, and all of them in a second. */
+/**
+ * CLIENTS_CRON_MIN_ITERATIONS: at least this many clients are checked per tick, and all of them
+ * within a second.
+ */
 const LOOKS_MIN = 5;
-/** Seconds since the client last sent or was sent something, as CLIENT LIST shows them. */
+/** Seconds since the client last sent or received anything, as shown by CLIENT LIST. */
 export function idleSeconds(server: ServerState, client: Client): number {
   return Math.floor(serverNowUs(server) / 1e6) - Math.floor(client.lastInteractionUs / 1e6);
 }
 
-/** Step of the cron. */
+/** Cron step. */
 export function resizeBuffers(world: World, server: ServerState): void {
   const { unsettled } = server.buffers;
   const looks = Math.max(LOOKS_MIN, Math.floor((server.clients.size * server.tickMs) / 1000));
   for (const id of [...unsettled].slice(0, looks)) {
     const client = server.clients.get(id);
-    // A client whose buffers need another look goes to the end of the queue.
+    // A client whose buffers must be checked again goes to the end of the queue.
     unsettled.delete(id);
     if (client !== undefined && !resizeBuffersOf(world, server, client)) unsettled.add(id);
   }
 }
 
-/** @returns whether it need not be looked at again for now */
+/** @returns true if the client does not need to be checked again for now */
 function resizeBuffersOf(world: World, server: ServerState, client: Client): boolean {
   const { outside, outputBytes } = client;
   if (outside === null) return true;
@@ -62,7 +65,7 @@ function noteRecent(server: ServerState, input: number, output: number): void {
   };
 }
 
-/** Largest input and output buffer, bytes, that a client had in the last seconds. */
+/** The largest input and output buffers of any client in the last few seconds, in bytes. */
 export function recentBuffers(server: ServerState): { input: number; output: number } {
   const isRecent = ({ unix }: RecentBuffers): boolean => server.unixtime - unix < RECENT_S;
   const seen = server.buffers.recent.filter(isRecent);

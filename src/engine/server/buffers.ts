@@ -1,10 +1,10 @@
 /**
- * Memory that a server takes for others beside its dataset: clients with what they have sent and have not
- * read, the backlog.
+ * Memory that a server uses in addition to its dataset: clients with their input and unread output,
+ * and the backlog.
  *
- * Differs from Redis: an estimate; a client's record counts as an idle one's, and its unread output as its
- * replies' bytes.
- * Source: redis 7.0.15, server.c, getMemoryOverheadData; measured: 2352 bytes for each idle client.
+ * Differs from Redis: this is an estimate. Each client structure counts as that of an idle client,
+ * and its unread output as the bytes of its replies. Source: redis 7.0.15, server.c,
+ * getMemoryOverheadData; measured: 2352 bytes per idle client.
  */
 import type { Client } from './Client.ts';
 import { EMPTY_QUERY_BYTES, type ReplyResizing } from './clientBuffers.ts';
@@ -19,16 +19,19 @@ export interface RecentBuffers {
 }
 
 export interface BuffersSlice {
-  /** Unread output of all clients, bytes; change it by `setOutput` only. */
+  /** Unread output of all clients, in bytes. Change it only through `setOutput`. */
   outputBytes: number;
-  /** Query buffers of all clients outside, beyond an empty one's bytes, and words of unfinished commands. */
+  /**
+   * Bytes in the query buffers of all external clients beyond the size of an empty buffer, plus the
+   * arguments of incomplete commands.
+   */
   queryBytes: number;
-  /** Ids of clients whose memory may have changed; null while nobody wants to know. */
+  /** Ids of clients whose memory usage may have changed, or null while this is not tracked. */
   touched: Set<number> | null;
-  /** Ids of clients whose buffers the cron has to look at. */
+  /** Ids of clients whose buffers the cron must check. */
   unsettled: Set<number>;
   replies: ReplyResizing;
-  /** By second, cyclic. */
+  /** A ring buffer with one entry per second. */
   recent: RecentBuffers[];
 }
 
@@ -52,7 +55,7 @@ export function createBuffers(): BuffersSlice {
   };
 }
 
-/** So many bytes of output are unread by the client now. */
+/** Sets the number of output bytes that the client has not read yet. */
 export function setOutput(server: ServerState, client: Client, bytes: number): void {
   const { buffers } = server;
   buffers.outputBytes += bytes - client.outputBytes;
@@ -60,10 +63,13 @@ export function setOutput(server: ServerState, client: Client, bytes: number): v
   if (buffers.touched !== null) buffers.touched.add(client.id);
 }
 
-/** Records of a word that waits for the rest of its command: an object, a header, a pointer. */
+/** Overhead of one argument of an incomplete command: an object, a header and a pointer. */
 const WORD_BYTES = 32;
 
-/** The query buffer may have changed, or words of a command that is not all there. */
+/**
+ * Updates the totals after the query buffer or the arguments of an incomplete command may have
+ * changed.
+ */
 export function queryResized(server: ServerState, client: Client, query: QueryBuffer): void {
   const { buffers } = server;
   const { room, wordsLeft, argv, commandBytes } = query;
@@ -73,7 +79,7 @@ export function queryResized(server: ServerState, client: Client, query: QueryBu
   if (buffers.touched !== null) buffers.touched.add(client.id);
 }
 
-/** The client is gone. */
+/** Removes a closed client from the totals. */
 export function forgetBuffers(server: ServerState, client: Client): void {
   const { buffers } = server;
   setOutput(server, client, 0);
@@ -88,21 +94,23 @@ export function forgetBuffers(server: ServerState, client: Client): void {
 
 const CLIENT_BYTES = 2352;
 
-/** Memory that somebody else holds; the counts are asked for often and must be cheap. */
+/** Memory held by another subsystem. These functions are called often and must be cheap. */
 export interface BufferCounts {
   /** Bytes. */
   readonly all: (server: ServerState) => number;
-  /** The part of these bytes for which no key is evicted. */
+  /** The part of these bytes that does not count toward eviction. */
   readonly uncounted: (server: ServerState) => number;
-  /** The part of them that a client is still to be sent: pieces, and the bytes that these keep. */
+  /**
+   * The part that is still to be sent to a client: the number of blocks and the bytes they retain.
+   */
   readonly unsent: (server: ServerState, client: Client) => { nodes: number; bytes: number };
 }
 
 const counts = new Map<string, BufferCounts>();
-/** The same as a list: every tick of a busy server walks through it. */
+/** The same counters as an array, because every tick of a busy server iterates over them. */
 const counted: BufferCounts[] = [];
 
-/** Names who else holds memory. */
+/** Registers a subsystem that holds memory. */
 export function countBuffers(name: string, count: BufferCounts): void {
   counts.set(name, count);
   counted.splice(0, Infinity, ...counts.values());
@@ -113,19 +121,22 @@ function clientBytes(server: ServerState): number {
   return server.clients.size * CLIENT_BYTES + outputBytes + queryBytes;
 }
 
-/** Bytes that the named one holds; 0 if it is not there. */
+/** Bytes held by the named subsystem, or 0 if it is not registered. */
 export function bytesHeldBy(server: ServerState, name: string): number {
   return counts.get(name)?.all(server) ?? 0;
 }
 
-/** Bytes for which no key is evicted. */
+/** Bytes that do not count toward eviction. */
 export function uncountedBytes(server: ServerState): number {
   let bytes = 0;
   for (const { uncounted } of counted) bytes += uncounted(server);
   return bytes;
 }
 
-/** The part of the common buffer that a replica is still to be sent: pieces, and the bytes that these keep. */
+/**
+ * The part of the shared replication buffer that is still to be sent to a replica: the number of
+ * blocks and the bytes they retain.
+ */
 export function unsentStream(
   server: ServerState,
   client: Client,

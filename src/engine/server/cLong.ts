@@ -1,5 +1,5 @@
 /**
- * Whole numbers as C's strtoll reads them, where Redis does without checks of its own.
+ * Parses integers like C's strtoll, for the cases in which Redis uses it without further checks.
  *
  * Source: redis 7.0.15, config.c, setConfigSaveOption, setConfigClientOutputBufferLimitOption,
  * setConfigOOMScoreAdjValuesOption.
@@ -7,10 +7,10 @@
 import { cString } from '../../base/cString.ts';
 import { INT64_MAX, INT64_MIN } from '../keyspace/integers.ts';
 
-/** Blanks before it, a sign, zeros: all are welcome. */
+/** Leading whitespace, a sign and leading zeros are all accepted. */
 const LONG = /^[\t-\r ]*([+-]?)(\d+)$/;
 
-/** 64 bits; what lies beyond is brought to the nearest. Nothing at all is 0; null = no number. */
+/** Clamps to 64 bits. Returns 0 for an empty string and null if the text is not a number. */
 export function readCLong(text: string): bigint | null {
   const word = cString(text);
   if (word === '') return 0n;
@@ -21,7 +21,7 @@ export function readCLong(text: string): bigint | null {
   return number < INT64_MIN ? INT64_MIN : number;
 }
 
-/** Cuts a number to a C `int`. */
+/** Truncates a number to a C `int`. */
 export function inCInt(number: bigint): bigint {
   return BigInt.asIntN(32, number);
 }

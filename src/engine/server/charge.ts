@@ -1,9 +1,10 @@
 /**
- * Costs of commands beside their own handling: work that grows with what they touch.
+ * The cost of a command beyond its fixed cost: work that grows with the data it touches.
  *
- * Units are the cost of a small command, about 1 µs. Measured on 7.0.15 (a million keys; 200,000 elements): KEYS
- * 0.15 µs a key and 0.3 for each that matches, SCAN 0.7, FLUSHALL 0.4, DEL of a set 0.17 an element, of a sorted
- * set 0.1, of a hash 0.27, of a list next to nothing.
+ * The unit is the cost of a small command, about 1 µs. Measured on 7.0.15 with a million keys and
+ * 200,000 elements: KEYS takes 0.15 µs per key and 0.3 per match, SCAN 0.7 and FLUSHALL 0.4. DEL
+ * takes 0.17 per element for a set, 0.1 for a sorted set, 0.27 for a hash and almost nothing for a
+ * list.
  */
 import type { Value } from '../keyspace/Entry.ts';
 import { Hash } from '../keyspace/Hash.ts';
@@ -13,30 +14,30 @@ import { Stream } from '../keyspace/stream/Stream.ts';
 import { machineProfile } from './MachineProfile.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Bytes read or written once, as those of a command are. */
+/** Charges for bytes that are read or written once, at the same rate as the bytes of a command. */
 export function chargeBytes(server: ServerState, bytes: number): void {
   server.cpuUs += (bytes * machineProfile(server.machine).perKilobyteUs) / 1024;
 }
 
 /**
- * Costs in units of a command's: one element walked over or replied. LRANGE of 600 elements takes about ten
- * times as long as GET.
+ * The cost of visiting or returning one element, as a fraction of a command's cost. LRANGE of 600
+ * elements takes about ten times as long as GET.
  */
 const ELEMENT_COST = 0.015;
 
-/** Elements, fields or members that a command looks at beyond the first few. */
+/** Charges for the elements, fields or members that a command visits beyond the first few. */
 export function chargeElements(server: ServerState, count: number): void {
   server.cpuUs += count * ELEMENT_COST * machineProfile(server.machine).commandUs;
 }
 
-/** So many small commands' worth of work. */
+/** Charges the cost of this many small commands. */
 export function charge(server: ServerState, commands: number): void {
   server.cpuUs += commands * machineProfile(server.machine).commandUs;
 }
 
 const FREED_ELEMENT_COST = 0.17;
 
-/** Giving back a value's memory in the main thread: a table's elements one by one. */
+/** Charges for freeing a value in the main thread. A hash table is freed element by element. */
 export function chargeFreeing(server: ServerState, value: Value): void {
   const isTable =
     (value instanceof Hash || value instanceof SetValue || value instanceof SortedSet) &&

@@ -1,44 +1,46 @@
 /**
- * Room of a client outside the simulation for what it sends and for what it is sent: how both grow, and how
- * the cron takes back what is not used.
+ * The capacity of an external client's query and reply buffers: how they grow, and how the cron
+ * frees unused space.
  *
- * Differs from Redis: one read brings at most 16 KB, also where more would fit; what does not fit into the
- * reply buffer is taken to lie in pieces of one size.
- * Source: redis 7.0.15, networking.c, readQueryFromClient, processMultibulkBuffer, _addReplyToBuffer;
- * server.c, clientsCronResizeQueryBuffer, clientsCronResizeOutputBuffer; sds.c.
+ * Differs from Redis: one read returns at most 16 KB even if more would fit, and output that does
+ * not fit into the reply buffer is assumed to be stored in blocks of equal size. Source: redis
+ * 7.0.15, networking.c, readQueryFromClient, processMultibulkBuffer, _addReplyToBuffer; server.c,
+ * clientsCronResizeQueryBuffer, clientsCronResizeOutputBuffer; sds.c.
  */
 import { allocated } from '../keyspace/memory.ts';
 
 export interface QueryRoom {
-  /** Bytes in use: received, and not passed over since the buffer was last cut. */
+  /** Bytes in use: received and not yet trimmed from the buffer. */
   length: number;
-  /** Bytes that fit in. */
+  /** Capacity in bytes. */
   room: number;
-  /** Bytes that the allocator gave, header of so many bytes included. */
+  /** Bytes returned by the allocator, including a header of `header` bytes. */
   allocated: number;
   header: number;
-  /** This client's share of the sum over all clients, as it was counted last. */
+  /** The amount that this client last contributed to the total over all clients. */
   counted: number;
-  /** Most in use since the cron looked. */
+  /** Peak usage since the cron last checked. */
   peak: number;
-  /** The long word being read will have the buffer for itself. */
+  /** The long argument being read will be the only content of the buffer. */
   isWordAlone: boolean;
 }
 
 export interface ReplyRoom {
   room: number;
-  /** Most in use since it was last set back, and when that was, wall ms. */
+  /** Peak usage since the last reset, and the time of that reset in wall-clock ms. */
   peak: number;
   peakMs: number;
 }
 
-/** The allocator gives so many bytes for an empty query buffer. */
+/** Bytes allocated for an empty query buffer. */
 export const EMPTY_QUERY_BYTES = 8;
 /** PROTO_IOBUF_LEN, PROTO_MBULK_BIG_ARG, PROTO_RESIZE_THRESHOLD. */
 const READ_BYTES = 16_384;
 const BIG_WORD_BYTES = 32_768;
 const LARGE_BYTES = 32_768;
-/** The query buffer keeps as much unused room, and more for as long after a read. */
+/**
+ * The query buffer keeps up to `SPARE_BYTES` unused, and more for `IDLE_S` seconds after a read.
+ */
 const SPARE_BYTES = 4096;
 const IDLE_S = 2;
 /** PROTO_REPLY_CHUNK_BYTES, PROTO_REPLY_MIN_BYTES. */
@@ -47,11 +49,13 @@ const REPLY_BYTES_MIN = 1024;
 /** SDS_MAX_PREALLOC. */
 const GREEDY_BYTES_MAX = 1_048_576;
 
-/** One of the list of replies that do not fit into the buffer: what it holds, and its records. */
+/**
+ * One block in the list of replies that do not fit into the buffer: its capacity and its overhead.
+ */
 const NODE_BYTES = 20_464;
 const NODE_RECORD_BYTES = 40;
 
-/** Memory of so many bytes of replies that did not fit into the buffer. */
+/** The memory needed for this many reply bytes that did not fit into the buffer. */
 export function listedReplies(bytes: number): { nodes: number; bytes: number } {
   const nodes = Math.max(0, Math.ceil(bytes / NODE_BYTES));
   return { nodes, bytes: nodes * (NODE_BYTES + NODE_RECORD_BYTES) };
@@ -73,12 +77,12 @@ export function createReplyRoom(): ReplyRoom {
   return { room: REPLY_BYTES, peak: REPLY_BYTES, peakMs: 0 };
 }
 
-/** Bytes of the header of a string of this length that is expected to grow. */
+/** The header size of a string of this length that is expected to grow. */
 function headerBytes(length: number): number {
   return length < 256 ? 3 : length < 65_536 ? 5 : 9;
 }
 
-/** A string of so many bytes uses all that the allocator gives for it. */
+/** Allocates a string of `bytes` bytes, which can use all the space that the allocator returns. */
 function allocate(query: QueryRoom, bytes: number, header: number): void {
   query.header = header;
   query.allocated = allocated(header + bytes + 1);
@@ -86,7 +90,7 @@ function allocate(query: QueryRoom, bytes: number, header: number): void {
   query.room = Math.min(most, query.allocated - header - 1);
 }
 
-/** Room for `more` bytes; if it is short, twice what is needed when `isGreedy`. */
+/** Ensures capacity for `more` bytes. With `isGreedy`, it grows to twice the required size. */
 function makeRoom(query: QueryRoom, more: number, isGreedy: boolean): void {
   if (query.room - query.length >= more) return;
   let bytes = query.length + more;
@@ -94,7 +98,11 @@ function makeRoom(query: QueryRoom, more: number, isGreedy: boolean): void {
   allocate(query, bytes, headerBytes(bytes));
 }
 
-/** A read is about to bring bytes. @param wordBytes of the word being read; -1 = unknown */
+/**
+ * Called before a read adds bytes.
+ *
+ * @param wordBytes the length of the argument being read, or -1 if unknown
+ */
 export function noteRead(query: QueryRoom, bytes: number, wordBytes: number): void {
   if (wordBytes >= BIG_WORD_BYTES) {
     const left = wordBytes + 2 - query.length;
@@ -104,7 +112,11 @@ export function noteRead(query: QueryRoom, bytes: number, wordBytes: number): vo
   query.peak = Math.max(query.peak, query.length);
 }
 
-/** A word's length was read. @param unparsed bytes in the buffer behind it */
+/**
+ * Called after the length of an argument was read.
+ *
+ * @param unparsed the bytes that follow it in the buffer
+ */
 export function noteWordLength(query: QueryRoom, wordBytes: number, unparsed: number): void {
   query.isWordAlone = wordBytes >= BIG_WORD_BYTES && unparsed <= wordBytes + 2;
   if (!query.isWordAlone) return;
@@ -112,7 +124,10 @@ export function noteWordLength(query: QueryRoom, wordBytes: number, unparsed: nu
   makeRoom(query, wordBytes + 2 - unparsed, false);
 }
 
-/** The word was read. One that had the buffer for itself takes it along; another as large is made. */
+/**
+ * Called after an argument was read. If it filled the buffer alone, it takes over the buffer and a
+ * new one of the same size is allocated.
+ */
 export function noteWord(query: QueryRoom, wordBytes: number, unparsed: number): void {
   if (!query.isWordAlone) return;
   query.isWordAlone = false;
@@ -120,18 +135,22 @@ export function noteWord(query: QueryRoom, wordBytes: number, unparsed: number):
   allocate(query, wordBytes + 2, headerBytes(wordBytes + 2));
 }
 
-/** Everything that can be executed has been: what was parsed is cut off. */
+/** Trims the parsed bytes once all complete commands have been executed. */
 export function cutParsed(query: QueryRoom, unparsed: number): void {
   query.length = unparsed;
 }
 
-/** A reply was added. @param outputBytes all that waits to be sent */
+/**
+ * Called after a reply was added.
+ *
+ * @param outputBytes all output that is waiting to be sent
+ */
 export function noteReply(replies: ReplyRoom, outputBytes: number): void {
   const used = Math.min(replies.room, outputBytes);
   if (used > replies.peak) replies.peak = used;
 }
 
-/** The cron looks at the query buffer. */
+/** The cron's check of the query buffer. */
 export function resizeQuery(query: QueryRoom, idleS: number, wordBytes: number): void {
   const inUse = Math.max(query.length, wordBytes);
   if (query.room - query.length > SPARE_BYTES) {
@@ -142,7 +161,7 @@ export function resizeQuery(query: QueryRoom, idleS: number, wordBytes: number):
   query.peak = inUse;
 }
 
-/** A large string that gets a little smaller keeps its header. */
+/** A large string that shrinks only a little keeps its header type. */
 function shrink(query: QueryRoom, bytes: number): void {
   const fitting = headerBytes(bytes);
   const keeps = fitting === query.header || (fitting < query.header && fitting > 3);
@@ -154,11 +173,13 @@ function shrink(query: QueryRoom, bytes: number): void {
 export interface ReplyResizing {
   /** DEBUG REPLYBUFFER RESIZING. */
   readonly isOn: boolean;
-  /** A peak is forgotten after this long; -1 = never. */
+  /** The peak is reset after this long, or never if -1. */
   readonly peakResetMs: number;
 }
 
-/** The cron looks at the reply buffer: half its size if half is enough, twice if it was full. */
+/**
+ * The cron's check of the reply buffer: halves it if half is enough, and doubles it if it was full.
+ */
 export function resizeReplies(
   replies: ReplyRoom,
   outputBytes: number,
@@ -177,7 +198,7 @@ export function resizeReplies(
   if (bytes !== room) replies.room = allocated(bytes);
 }
 
-/** Whether the cron need not look again before something is read or sent. */
+/** Whether the cron can skip this client until something is read or sent. */
 export function isSettled(query: QueryRoom, replies: ReplyRoom): boolean {
   if (query.room - query.length > SPARE_BYTES) return false;
   return replies.room / 2 < REPLY_BYTES_MIN && replies.peak < replies.room;

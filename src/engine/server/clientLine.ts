@@ -1,8 +1,8 @@
 /**
- * A client as CLIENT LIST prints it.
+ * Formats a client as CLIENT LIST prints it.
  *
- * Differs from Redis: descriptors, and ports of simulated callers, are made up from the connection's number.
- * Source: redis 7.0.15, networking.c, catClientInfoString, getClientType.
+ * Differs from Redis: file descriptors, and the ports of simulated clients, are derived from the
+ * connection's number. Source: redis 7.0.15, networking.c, catClientInfoString, getClientType.
  */
 import type { World } from '../kernel/World.ts';
 import { SOCKET_WORDS, Word } from '../network/Network.ts';
@@ -14,12 +14,15 @@ import { clientMemory } from './clientMemory.ts';
 import { trackerOf } from './tracking/trackers.ts';
 import type { Tracker } from './tracking/TrackingState.ts';
 
-/** First descriptor of a client: after the standard ones, the log, epoll and the listening socket. */
+/**
+ * The first client file descriptor, after the standard streams, the log, epoll and the listening
+ * socket.
+ */
 const FIRST_FD = 8;
 const FIRST_PORT = 32_768;
 const PORTS = 28_000;
 
-/** `ip:port` of the caller, as the server sees it. */
+/** The client's `ip:port` as the server sees it. */
 export function clientAddress(world: World, client: Client): string {
   if (client.socket < 0) return '127.0.0.1:0';
   const caller = world.net.callers.get(client.socket >> 1);
@@ -29,7 +32,10 @@ export function clientAddress(world: World, client: Client): string {
   return `${host?.ip ?? '127.0.0.1'}:${port}`;
 }
 
-/** Our master is called at its own port; everybody else calls from one that nobody chose. */
+/**
+ * On the master link the peer port is the master's listening port. All other peers use an ephemeral
+ * port.
+ */
 function peerPort(world: World, { kind, socket }: Client): number {
   const peer = world.net.words[peerSocket(socket) * SOCKET_WORDS + Word.process] as number;
   const listens = kind === 'master' ? world.processes[peer]?.port : undefined;
@@ -40,7 +46,10 @@ function madeUpPort(socket: number): number {
   return FIRST_PORT + ((socket >> 1) % PORTS);
 }
 
-/** `ip:port` that the caller connected to; of our master's link, from which we called. */
+/**
+ * The `ip:port` that the client connected to. For the master link, the address this server
+ * connected from.
+ */
 export function localAddress(world: World, server: ServerState, client: Client): string {
   const process = world.processes[server.process];
   const host = process === undefined ? undefined : world.hosts[process.host];
@@ -75,10 +84,9 @@ function flagsOf(client: Client, tracker: Tracker | undefined): string {
 }
 
 /**
- * One line without its end.
- * Source: networking.c, catClientInfoString.
+ * One line, without the line ending. Source: networking.c, catClientInfoString.
  *
- * @param argv what the client is executing now, if it is
+ * @param argv the command that the client is executing, if any
  */
 export function catClientInfoString(
   world: World,

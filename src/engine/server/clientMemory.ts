@@ -1,10 +1,10 @@
 /**
- * Memory of a client's buffers and records, as CLIENT LIST tells it.
+ * The memory used by a client's buffers and structures, as CLIENT LIST reports it.
  *
- * Differs from Redis: buffers of simulated clients are as large as those of clients that send and are sent
- * little.
+ * Differs from Redis: simulated clients have the buffer sizes of a client with little traffic.
  * Source: redis 7.0.15, networking.c, catClientInfoString, getClientMemoryUsage,
- * getClientOutputBufferMemoryUsage; server.c, clientsCronResizeQueryBuffer, clientsCronResizeOutputBuffer.
+ * getClientOutputBufferMemoryUsage; server.c, clientsCronResizeQueryBuffer,
+ * clientsCronResizeOutputBuffer.
  */
 import { idleSeconds } from './bufferCron.ts';
 import { unsentStream } from './buffers.ts';
@@ -13,30 +13,36 @@ import { EMPTY_QUERY_BYTES, listedReplies } from './clientBuffers.ts';
 import { commandBytes } from './Command.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
-/** A client's structure. */
+/** The size of the client structure. */
 const RECORD_BYTES = 768;
-/** The query buffer: room for one read, and what the allocator gives for it. */
+/** The query buffer: its capacity for one read, and the size that the allocator returns for it. */
 const QUERY_ROOM_BYTES = 20_474;
 const QUERY_BYTES = 20_480;
-/** It is given back after this much idleness. */
+/** The query buffer is freed after this much idle time. */
 const QUERY_IDLE_S = 2;
-/** The reply buffer at first, and once the cron has looked at the client. */
+/** The size of the reply buffer initially, and after the cron has checked the client. */
 const REPLY_BYTES = 16_384;
 const SMALL_REPLY_BYTES = 1_024;
 const FIRST_LOOK_US = 100_000;
-/** A pointer to a word; a queued command; records of a watched key and of a subscription or its pattern. */
+/**
+ * The sizes of an argument pointer, a queued command, a watched key and a channel or pattern
+ * subscription.
+ */
 const WORD_BYTES = 8;
 const QUEUED_BYTES = 24;
 const WATCH_BYTES = 56;
 const SUBSCRIPTION_BYTES = 24;
-/** A table of subscriptions: its smallest size, and the share of its buckets that hold any when it is full. */
+/**
+ * The hash table of subscriptions: its minimum size, and the fraction of buckets in use when it is
+ * full.
+ */
 const SLOTS_MIN = 4;
 const USED_SHARE = 0.63;
 
 /**
- * Figures by their names in CLIENT LIST, in its order, bytes but for `oll`.
+ * The values by their CLIENT LIST field names and in its order. All except `oll` are in bytes.
  *
- * @param argv what the client is executing now, if it is
+ * @param argv the command that the client is executing, if any
  */
 export function clientMemory(
   server: ServerState,
@@ -66,7 +72,9 @@ export function clientMemory(
   };
 }
 
-/** The words of a command that waits, or that a client outside has not sent to the end. */
+/**
+ * The arguments of a blocked command, or of a command that an external client has only partly sent.
+ */
 function unfinishedWords(client: Client): readonly string[] {
   const { blocked, outside } = client;
   const postponed = postponedCommand(client);
@@ -86,7 +94,7 @@ function queryMemory(server: ServerState, client: Client, argv: readonly string[
     const { length, room, allocated } = client.outside.query.room;
     return { length, free: Math.max(0, room - length), allocated };
   }
-  // The running command still lies in the buffer.
+  // The running command is still in the buffer.
   const queued = client.queue.reduce((sum, command) => sum + command.bytes, 0);
   const running = argv.length > 0 && client.blocked === null ? commandBytes(argv) : 0;
   const length = Math.max(running, queued);
@@ -113,7 +121,7 @@ function argvMemory(argv: readonly string[]): number {
   return wordBytes(argv) + argv.length * WORD_BYTES;
 }
 
-/** The list of queued commands has room for 2, 4, 8, … */
+/** The array of queued commands has a capacity of 2, 4, 8, … */
 function tableBytes({ multi }: Client): number {
   const queued = multi?.commands.length ?? 0;
   if (queued === 0) return 0;
@@ -128,7 +136,10 @@ function subscriptionBytes({ subscriptions }: Client): number {
   return SUBSCRIPTION_BYTES * all + WORD_BYTES * tables;
 }
 
-/** Slots of a hash table that has grown to so many: while it moves to twice its size both count. */
+/**
+ * The slots of a hash table that has grown to this many entries. During rehashing, both tables
+ * count.
+ */
 function tableSlots(entries: number): number {
   if (entries <= SLOTS_MIN) return entries === 0 ? 0 : SLOTS_MIN;
   const before = 2 ** (31 - Math.clz32(entries - 1));

@@ -1,9 +1,9 @@
 /**
- * Clients of a server: accepting, reading commands, writing replies, closing.
+ * The clients of a server: accepting, reading commands, writing replies and closing.
  *
- * One read takes at most 16 KB; replies are written when the loop sleeps, newest client first (rule TB6:
- * the list of clients with output grows at its head, so a replica that a command queued is written before
- * the client that issued it).
+ * One read takes at most 16 KB. Replies are written before the loop sleeps, newest client first
+ * (rule TB6): the list of clients with pending output grows at its head, so a write is sent to a
+ * replica before the reply goes to the client that issued it.
  */
 import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';
@@ -28,12 +28,12 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 /** PROTO_IOBUF_LEN: bytes that one read(2) asks for. */
 export const READ_BYTES = 16_384;
 
-/** One write of a client. */
+/** One write by a client. */
 export interface RequestPayload {
   readonly commands: readonly Command[];
 }
 
-/** One write of a server to a client. */
+/** One write by a server to a client. */
 export interface ReplyPayload {
   readonly replies: readonly Reply[];
 }
@@ -59,7 +59,7 @@ function tooMany(server: ServerState): string {
   return `ERR max number of clients${links} reached`;
 }
 
-/** Says why and hangs up. */
+/** Sends the error and closes the connection. */
 export function rejectClient(
   world: World,
   server: ServerState,
@@ -78,7 +78,7 @@ export function rejectClient(
   closeSocket(world, socket, serverNowUs(server));
 }
 
-/** A client's socket has events. */
+/** Handles events on a client's socket. */
 export function onClientSocket(
   world: World,
   server: ServerState,
@@ -95,7 +95,7 @@ export function onClientSocket(
     raise(world, socket, SocketBit.eof);
 }
 
-/** A read brings the end: it counts as one. */
+/** A read that returns end of file still counts as a read. */
 function closeRead(world: World, server: ServerState, client: Client): void {
   server.stats.reads++;
   closeClient(world, server, client);
@@ -116,7 +116,10 @@ function readCommands(world: World, server: ServerState, client: Client): void {
   drainQueue(world, server, client);
 }
 
-/** A function of its own: others would pay for what its inner one remembers. */
+/**
+ * A separate function, so that other clients do not pay for the variables that its closure
+ * captures.
+ */
 function readOutside(
   world: World,
   server: ServerState,
@@ -128,7 +131,10 @@ function readOutside(
   );
 }
 
-/** The client whose commands are being read. It has no meaning between events, so it is not part of any state. */
+/**
+ * The client whose commands are being read. It has no meaning between events, so it is not part of
+ * the state.
+ */
 let reading: Client | null = null;
 let readingServer: ServerState | null = null;
 
@@ -157,19 +163,24 @@ export function drainQueue(world: World, server: ServerState, client: Client): v
     drainBytes(world, server, client, client.outside);
 }
 
-/** Removes the first `count` items. Popping all of them keeps the list's room for the next ones. */
+/**
+ * Removes the first `count` items. Popping all of them preserves the array's capacity for reuse.
+ */
 export function dropFirst(list: unknown[], count: number): void {
   if (count < list.length) list.splice(0, count);
   else while (list.length > 0) list.pop();
 }
 
-/** An empty list that changes places with a server's. Never meant between events, so not part of any state. */
+/**
+ * An empty array that is swapped with a server's list. It has no meaning between events, so it is
+ * not part of the state.
+ */
 let spare: Client[] = [];
 afterFailure(() => {
   spare = [];
 });
 
-/** Step before sleep: writes every client's replies, newest queued first. */
+/** Before-sleep step: writes the replies of all clients, most recently queued client first. */
 export function writePending(world: World, server: ServerState): void {
   const pending = server.pendingWrites;
   if (pending.length === 0) return;
@@ -183,7 +194,10 @@ export function writePending(world: World, server: ServerState): void {
 
 type StreamWriter = (world: World, server: ServerState, client: Client) => void;
 
-/** Functions that write other things than replies to a client's socket (a replica's stream), by kind. */
+/**
+ * Functions that write data other than replies (the replication stream) to a client's socket, by
+ * client kind.
+ */
 const streamWriters: Partial<Record<ClientKind, StreamWriter>> = {};
 
 export function writeStreamsWith(kind: ClientKind, write: StreamWriter): void {
@@ -210,10 +224,10 @@ function writeReplies(world: World, server: ServerState, client: Client): void {
   if (client.closeAfterReply && client.outputBytes === 0) closeClient(world, server, client);
 }
 
-/** The empty list of all clients without output: nobody pushes onto it (`putOutput`). */
+/** The empty array shared by all clients without output. It is never appended to (`putOutput`). */
 const NOTHING: Reply[] = [];
 
-/** Closes a connection and forgets the client. */
+/** Closes a connection and removes the client. */
 export function closeClient(world: World, server: ServerState, client: Client): void {
   if (!server.clients.delete(client.id)) return;
   server.canSkipGates = false;

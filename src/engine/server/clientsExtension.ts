@@ -1,4 +1,7 @@
-/** Joins ordinary clients to a server: their sockets, writing their replies before sleep, closing them. */
+/**
+ * The server extension for ordinary clients: handles their sockets, writes their replies before
+ * sleep and closes them.
+ */
 import type { World } from '../kernel/World.ts';
 import { catClientInfoString } from './clientLine.ts';
 import { closeClient, onClientSocket, writePending } from './clients.ts';
@@ -8,7 +11,10 @@ import { CronOrder, SleepOrder, SocketRole, type ServerExtension } from './Exten
 import { REPLY_BUFFER_BYTES_MIN } from './outputLimits.ts';
 import { log, type ServerState } from './ServerState.ts';
 
-/** Step before sleep: clients flagged for closing, most of them for leaving too much output unread. */
+/**
+ * Before-sleep step: closes the clients flagged for closing, mostly for having too much unread
+ * output.
+ */
 function closeOverdue(world: World, server: ServerState): void {
   if (server.closingClients.length === 0) return;
   const clients = server.closingClients;

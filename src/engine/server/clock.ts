@@ -1,18 +1,18 @@
-/** The clock as a server reads it: its host's wall clock, at the moment its iteration has reached. */
+/** The clock as a server reads it: its host's wall clock at the time its iteration has reached. */
 import { wallMs, wallUs, type Host } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
 /**
- * Refreshes the cached wall clock, as each command does. `serverMs` is written out here: a call that returns so large a
- * number allocates memory for it.
+ * Refreshes the cached wall clock, as each command does. `serverMs` is inlined here because
+ * returning such a large number from a call allocates memory.
  */
 export function updateClock(world: World, server: ServerState): void {
   const { host } = world.processes[server.process] as Process;
   const { wallOffsetUs } = world.hosts[host] as Host;
   const us = world.startWallUs + serverNowUs(server) + wallOffsetUs;
-  // Mostly the same ms as before: a multiplication shows that sooner than a division.
+  // It is usually the same ms as before, and a multiplication detects that faster than a division.
   const aheadUs = us - server.commandMs * 1000;
   if (aheadUs >= 0 && aheadUs < 1000) return;
   const ms = Math.floor(us / 1000);
@@ -20,13 +20,13 @@ export function updateClock(world: World, server: ServerState): void {
   server.commandMs = ms;
 }
 
-/** `mstime()`: the host's wall clock in whole ms at the moment the iteration has reached. */
+/** `mstime()`: the host's wall clock in whole ms at the time the iteration has reached. */
 export function serverMs(world: World, server: ServerState): number {
   const process = world.processes[server.process] as Process;
   return wallMs(world, process.host, serverNowUs(server));
 }
 
-/** Unix time in whole µs at the moment the iteration has reached, as Redis's `ustime()`. */
+/** Unix time in whole µs at the time the iteration has reached, like Redis's `ustime()`. */
 export function serverWallUs(world: World, server: ServerState): number {
   const process = world.processes[server.process] as Process;
   return wallUs(world, process.host, serverNowUs(server));

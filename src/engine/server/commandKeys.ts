@@ -1,9 +1,12 @@
-/** Positions of the keys in a command, from its row. */
+/** Finds the positions of a command's keys from its row in the command table. */
 import type { CommandSpec } from './CommandSpec.ts';
 
 const NO_KEYS: readonly number[] = [];
 
-/** Indexes into `argv` of the command's keys, in order; wrong numbers of words give fewer, never errors. */
+/**
+ * The indexes of the command's keys in `argv`, in order. A wrong number of arguments yields fewer
+ * keys, never an error.
+ */
 export function keyPositions(spec: CommandSpec, argv: readonly string[]): readonly number[] {
   if (spec.movableKeys !== undefined) return spec.movableKeys(argv);
   return tripled(spec.keys, argv.length);
@@ -15,7 +18,7 @@ export function channelPositions(spec: CommandSpec, argv: readonly string[]): re
 }
 
 function tripled(triple: readonly [number, number, number], words: number): readonly number[] {
-  // By index: taking an array apart costs an iterator.
+  // Read by index, because array destructuring allocates an iterator.
   const first = triple[0];
   const last = triple[1];
   const step = triple[2];
@@ -27,5 +30,5 @@ function tripled(triple: readonly [number, number, number], words: number): read
   return positions;
 }
 
-/** Shared answers for the common case of one key. */
+/** Shared results for the common case of one key. */
 const ONE: readonly (readonly number[])[] = [[0], [1], [2], [3]];

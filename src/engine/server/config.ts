@@ -1,6 +1,7 @@
 /**
- * CONFIG directives and their aliases; `configValue.ts` reads values. They live in `ServerState.config` as
- * CONFIG GET prints them; numbers also in `ServerState.numbers` for code that asks often.
+ * CONFIG directives and their aliases. `configValue.ts` parses their values. Values are stored in
+ * `ServerState.config` as CONFIG GET prints them, and numbers also in `ServerState.numbers` for
+ * frequent reads.
  */
 import type { Result } from '../../base/Result.ts';
 import type { ServerState } from './ServerState.ts';
@@ -12,39 +13,50 @@ export interface ConfigSpec {
   readonly name: string;
   readonly kind: ConfigKind;
   readonly initial: string;
-  /** Inclusive bounds of numbers and memory sizes; 0 and the greatest 64-bit number unless said. */
+  /**
+   * Inclusive bounds of numbers and memory sizes. They default to 0 and the largest 64-bit integer.
+   */
   readonly min?: number;
   readonly max?: number | bigint;
   /** A memory size may also be a percentage up to this. */
   readonly percentMax?: number;
   readonly values?: readonly string[];
   readonly alias?: string;
-  /** Numbers accepted beyond these are brought to the nearest one (hz). */
+  /** Accepted numbers outside this range are clamped to it (hz). */
   readonly clamp?: readonly [number, number];
-  /** The value as CONFIG GET shows it, if not whole. */
+  /** Formats the value for CONFIG GET if it is not shown in full. */
   readonly print?: (value: string) => string;
-  /** Why the server cannot be run with this new value, if so; asked when all values of an order are read. */
+  /**
+   * Returns the reason why the server cannot run with this new value, or null. Called after all
+   * values of the command have been parsed.
+   */
   readonly refuse?: (value: string) => string | null;
-  /** False: only at start; CONFIG SET refuses. */
+  /** If false, the directive can only be set at startup and CONFIG SET rejects it. */
   readonly mutable?: boolean;
-  /** Why it is kept and changes nothing here. */
+  /** Explains why the directive is stored but has no effect in the simulation. */
   readonly remark?: string;
-  /** A text that may hold zero bytes, or is split into words before those end it; others end there. */
+  /**
+   * The text may contain zero bytes, or is split into words before a zero byte can end it. Other
+   * texts end at the first zero byte.
+   */
   readonly isBinary?: boolean;
-  /** True: CONFIG GET shows it only by its whole name. */
+  /** If true, CONFIG GET shows it only when given its exact name. */
   readonly isHidden?: boolean;
-  /** True: it cannot be set while a dataset is being loaded. */
+  /** If true, it cannot be set while a dataset is being loaded. */
   readonly isFixedWhileLoading?: boolean;
-  /** True: CONFIG SET refuses unless enable-protected-configs allows it. */
+  /** If true, CONFIG SET rejects it unless enable-protected-configs allows it. */
   readonly isProtected?: boolean;
-  /** Checks and normalises text values, given the present one; an error text refuses. */
+  /**
+   * Validates and normalizes a text value, given the current one. An error result rejects the
+   * value.
+   */
   readonly check?: (value: string, current: string) => Result<string>;
 }
 
-/** Directives that a kind of server has. */
+/** The directives of one kind of server. */
 export interface ConfigTable {
   readonly specs: Map<string, ConfigSpec>;
-  /** Old name → present one. */
+  /** Old name → current name. */
   readonly aliases: Map<string, string>;
 }
 
@@ -59,24 +71,27 @@ export function defineConfigs({ specs, aliases }: ConfigTable, rows: readonly Co
   }
 }
 
-/** Directive by its name or old alias, any case. */
+/** Finds a directive by its name or old alias, ignoring case. */
 export function findConfig({ specs, aliases }: ConfigTable, name: string): ConfigSpec | undefined {
   const lower = name.toLowerCase();
   return specs.get(lower) ?? specs.get(aliases.get(lower) ?? '');
 }
 
-/** The name by which the directive is asked for: its own, or its old alias. */
+/** The name under which the directive was requested: its own name or its old alias. */
 export function configName(spec: ConfigSpec, asked: string): string {
   return asked.toLowerCase() === spec.alias ? spec.alias : spec.name;
 }
 
-/** The remark on a directive that was given a value: that it changes nothing here, and why; null = none. */
+/**
+ * The notice that a directive with this value has no effect in the simulation, and why. Null if
+ * there is none.
+ */
 export function remarkOn({ name, initial, remark }: ConfigSpec, value: string): string | null {
   if (remark === undefined || value === initial) return null;
   return `${name} is kept and changes nothing here: ${remark}`;
 }
 
-/** Every name a pattern of CONFIG GET may match, aliases included, with the directive it stands for. */
+/** Every name that a CONFIG GET pattern can match, including aliases, with its directive. */
 export function configNames({ specs, aliases }: ConfigTable): readonly [string, ConfigSpec][] {
   const named: [string, ConfigSpec][] = [...specs.values()].map((spec) => [spec.name, spec]);
   for (const [alias, name] of aliases) named.push([alias, specs.get(name) as ConfigSpec]);

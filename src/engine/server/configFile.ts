@@ -1,9 +1,9 @@
 /**
- * redis.conf as CONFIG REWRITE leaves it: what was set at run time is in force again after a restart,
- * before anything that the run's setup says.
+ * redis.conf as written by CONFIG REWRITE. Values set at run time apply again after a restart and
+ * take precedence over the run's setup.
  *
- * Source: redis 7.0.15, config.c, rewriteConfig, rewriteConfigOverwriteFile (write, fsync, rename, fsync
- * of the folder).
+ * Source: redis 7.0.15, config.c, rewriteConfig, rewriteConfigOverwriteFile (write, fsync, rename,
+ * fsync of the directory).
  */
 import { diskOf, pathOf, readFile, syncDirectory, syncFile, writeFile } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -14,19 +14,19 @@ import { log, type ServerState } from './ServerState.ts';
 
 const NAME = 'redis.conf';
 
-/** Directives as last rewritten; none if they never were. */
+/** The directives from the last rewrite, or none if the file was never rewritten. */
 export function savedConfig(world: World, process: Process): Readonly<Record<string, string>> {
   const file = readFile(world, process.host, pathOf(process.index, NAME));
   return (file?.shared ?? {}) as Readonly<Record<string, string>>;
 }
 
-/** Writes all directives; false when the disk is full. */
+/** Writes all directives. Returns false if the disk is full. */
 export function saveConfig(world: World, server: ServerState): boolean {
   const { host } = world.processes[server.process] as Process;
   const path = pathOf(server.process, NAME);
   for (const extension of kitOf(server).extensions) extension.beforeConfigSaved?.(server);
   const shared = { ...Object.fromEntries(server.config), ...server.fileLines };
-  // In a Cluster, nodes.conf holds who is whose replica.
+  // In Cluster mode, the replication topology is stored in nodes.conf.
   if (server.config.get('cluster-enabled') === 'yes') delete shared['replicaof'];
   if (!writeFile(world, host, path, { bytes: fileBytes(server), shared })) {
     const text = 'Failed after writing (0) bytes to tmp config file (No space left on device)';
@@ -39,7 +39,7 @@ export function saveConfig(world: World, server: ServerState): boolean {
   return true;
 }
 
-/** A line for each directive that does not have its default. */
+/** One line for each directive that differs from its default. */
 function fileBytes(server: ServerState): number {
   const { configs } = kitOf(server);
   let bytes = 0;

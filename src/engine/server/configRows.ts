@@ -1,11 +1,11 @@
-/** Short ways to write rows of directives. */
+/** Shorthands for defining directives. */
 import type { ConfigSpec } from './config.ts';
 
 const INT_MAX = 2_147_483_647;
 
 export type ConfigMore = Omit<ConfigSpec, 'name' | 'kind' | 'initial'>;
 
-/** Only at start. */
+/** Can only be set at startup. */
 export const FIXED: ConfigMore = { mutable: false };
 
 /** A C `int`. */

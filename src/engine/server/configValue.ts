@@ -1,7 +1,9 @@
 /**
- * Values of directives: from what CONFIG SET is given to what CONFIG GET prints, or why not.
+ * Parses directive values: converts the input of CONFIG SET to the form that CONFIG GET prints, or
+ * returns an error.
  *
- * Source: redis 7.0.15, config.c, boolConfigSet, enumConfigSet, numericParseString, numericBoundaryCheck.
+ * Source: redis 7.0.15, config.c, boolConfigSet, enumConfigSet, numericParseString,
+ * numericBoundaryCheck.
  */
 import { cString } from '../../base/cString.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -12,15 +14,15 @@ import { parseMemory } from './memoryValue.ts';
 const INT64_MAX = 2n ** 63n - 1n;
 
 /**
- * @param current the directive's present value, for those of which only a part is set
- * @returns the value as CONFIG GET prints it; the error is Redis's text after its prefix
+ * @param current the directive's current value, for directives that can be set in part
+ * @returns the value as CONFIG GET prints it, or Redis's error text without its prefix
  */
 export function parseConfig(
   spec: ConfigSpec,
   value: string,
   current = spec.initial,
 ): Result<string> {
-  // C strings: what is kept, or compared with words, ends at a zero byte.
+  // As with C strings, a value that is stored or compared with keywords ends at a zero byte.
   const word = cString(value);
   switch (spec.kind) {
     case 'number':
@@ -43,7 +45,10 @@ export function parseConfig(
   }
 }
 
-/** At every single space; nothing at all is no word. Source: redis 7.0.15, sds.c, sdssplitlen. */
+/**
+ * Splits at every single space. An empty string yields no words. Source: redis 7.0.15, sds.c,
+ * sdssplitlen.
+ */
 export function splitAtSpaces(value: string): string[] {
   return value === '' ? [] : value.split(' ');
 }
@@ -69,7 +74,9 @@ function parseSize(spec: ConfigSpec, value: string): Result<string> {
   return bytes === null ? fail('argument must be a memory value') : inBounds(spec, bytes);
 }
 
-/** Bytes or a percentage; in 64 bits a percentage is a negative number of bytes. */
+/**
+ * Parses bytes or a percentage. In the 64-bit value, a percentage is stored as a negative number.
+ */
 function parseShare(
   spec: ConfigSpec,
   value: string,

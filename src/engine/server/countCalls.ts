@@ -1,21 +1,21 @@
 /**
- * Counts for INFO commandstats and latencystats: calls, time and refusals of each command, and how its
- * durations are spread.
+ * Statistics for INFO commandstats and latencystats: the calls, time, rejections and latency
+ * distribution of each command.
  *
- * Durations are counted by buckets as HdrHistogram's with two digits: 128 of the same width for each
- * doubling, so that a percentile is at most 1 % too long. A run of equal durations is counted apart first:
- * this is on the path of every command.
+ * Durations are counted in buckets like those of an HdrHistogram with two significant digits: 128
+ * buckets of equal width per doubling, so a percentile is at most 1 % too high. Consecutive equal
+ * durations are first counted separately, because this code runs for every command.
  *
- * Differs from Redis: durations are recorded even while latency-tracking is off; they are not shown then.
- * Source: redis 7.0.15, server.c, call, incrCommandStatsOnError, updateCommandLatencyHistogram;
- * hdr_histogram.c.
+ * Differs from Redis: durations are recorded even while latency-tracking is off, although they are
+ * not shown then. Source: redis 7.0.15, server.c, call, incrCommandStatsOnError,
+ * updateCommandLatencyHistogram; hdr_histogram.c.
  */
 import { laidOut } from '../../base/stateCopy.ts';
 import type { CommandSpec } from './CommandSpec.ts';
 import type { CallStats } from './CallStats.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Durations outside are counted as the nearest, ns. */
+/** Durations are clamped to this range, in ns. */
 const NS_MIN = 1;
 const NS_MAX = 1_000_000_000;
 /** Significant bits of a bucket. */
@@ -27,10 +27,10 @@ function callStatsOf(server: ServerState, spec: CommandSpec): CallStats {
   return calls[index] ?? (calls[index] = freshStats(calls, index, spec.name));
 }
 
-/** Rows that tests make up share a place. */
+/** Commands that tests define share this index. */
 const NOT_IN_TABLE = 0;
 
-/** Fills the array up to the place: it has no holes. */
+/** Fills the array up to `index`, so that it has no holes. */
 function freshStats(calls: (CallStats | null)[], index: number, name: string): CallStats {
   while (calls.length <= index) calls.push(null);
   return laidOut({
@@ -45,7 +45,11 @@ function freshStats(calls: (CallStats | null)[], index: number, name: string): C
   });
 }
 
-/** A command was executed. @param durationUs whole virtual µs */
+/**
+ * Counts an executed command.
+ *
+ * @param durationUs whole virtual µs
+ */
 export function countCall(
   server: ServerState,
   spec: CommandSpec,
@@ -59,14 +63,18 @@ export function countCall(
   noteDuration(stats, durationUs);
 }
 
-/** A command was executed up to where it waits. */
+/** Counts a command that ran until it blocked. */
 export function countWaiting(server: ServerState, spec: CommandSpec, durationUs: number): void {
   const stats = callStatsOf(server, spec);
   stats.calls++;
   stats.us += durationUs;
 }
 
-/** A command that had waited was answered. @param durationUs of both parts, without the wait */
+/**
+ * Counts a blocked command that has been served.
+ *
+ * @param durationUs the duration of both parts, excluding the wait
+ */
 export function countServed(
   server: ServerState,
   spec: CommandSpec,
@@ -88,7 +96,7 @@ function noteDuration(stats: CallStats, durationUs: number): void {
   stats.lastCalls++;
 }
 
-/** A command that exists was refused before it ran. */
+/** Counts a known command that was rejected before it ran. */
 export function countRejected(server: ServerState, spec: CommandSpec): void {
   callStatsOf(server, spec).rejected++;
 }
@@ -99,21 +107,25 @@ function addCalls(durations: Map<number, number>, us: number, calls: number): vo
   durations.set(bucket, (durations.get(bucket) ?? 0) + calls);
 }
 
-/** Longest duration of the bucket that `ns` falls into. */
+/** The upper bound of the bucket that `ns` falls into. */
 export function bucketOf(ns: number): number {
   const clamped = Math.min(NS_MAX, Math.max(NS_MIN, ns));
   const shift = Math.max(0, 32 - Math.clz32(clamped) - BUCKET_BITS);
   return ((clamped >> shift) + 1) * 2 ** shift - 1;
 }
 
-/** Buckets (the longest duration of each, ns) with their calls, the shortest first. */
+/** The buckets (each as its upper bound in ns) with their call counts, in ascending order. */
 export function durationCounts(stats: CallStats): [number, number][] {
   const all = new Map(stats.durations);
   addCalls(all, stats.lastUs, stats.lastCalls);
   return [...all].toSorted(([a], [b]) => a - b);
 }
 
-/** The durations, ns, that these shares of the calls did not exceed. @param percentiles 0..100 */
+/**
+ * The durations at these percentiles, in ns.
+ *
+ * @param percentiles 0..100
+ */
 export function durationsAt(stats: CallStats, percentiles: readonly number[]): number[] {
   const sorted = durationCounts(stats);
   const total = sorted.reduce((sum, [, count]) => sum + count, 0);

@@ -1,6 +1,6 @@
 /**
- * Every error that is answered: counted by its code. One that goes to a replica or to our master tells that
- * the two disagree, and is logged.
+ * Counts every error reply by its code. An error sent to a replica or to the master means that the
+ * two servers are inconsistent, so it is also logged.
  *
  * Source: redis 7.0.15, networking.c, afterErrorReply.
  */
@@ -9,12 +9,15 @@ import { Errors } from './errors.ts';
 import type { ErrorReply } from './Reply.ts';
 import { logAt, serverNowUs, type ServerState } from './ServerState.ts';
 
-/** Redis logs its ready-made errors as they are sent, others without `-ERR `. */
+/** Redis logs its predefined errors exactly as sent, and other errors without `-ERR `. */
 const READY_MADE: ReadonlySet<ErrorReply> = new Set(Object.values(Errors));
 
 const counted = new WeakSet<ErrorReply>();
 
-/** Marks the answer of a script that only hands on the error of one of its commands. */
+/**
+ * Marks a script's reply as already counted, because it only passes on the error of one of its
+ * commands.
+ */
 export function asCounted(reply: ErrorReply): ErrorReply {
   counted.add(reply);
   return reply;

@@ -1,8 +1,10 @@
 /**
- * A redis-server that ends by a fault of its own code: it writes its report, and its kernel resets its connections.
+ * Crashes a redis-server because of a fault in its own code. It logs a bug report, and the kernel
+ * resets its connections.
  *
- * Differs from Redis: registers, INFO and the memory test are left out of the report, and so is the request to tell
- * Redis of it. Source: redis 7.0.15, debug.c, sigsegvHandler, _serverAssert, logCurrentClient.
+ * Differs from Redis: the report omits the registers, INFO, the memory test and the request to
+ * report the crash to Redis. Source: redis 7.0.15, debug.c, sigsegvHandler, _serverAssert,
+ * logCurrentClient.
  */
 import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
@@ -13,7 +15,7 @@ import { log } from './ServerState.ts';
 
 const ASSERTION = 'assertion failed: ';
 
-/** @param words of the command that it was executing */
+/** @param words the arguments of the command that it was executing */
 export function crashServer(
   world: World,
   process: Process,
@@ -24,7 +26,7 @@ export function crashServer(
   if (server) for (const line of report(facts.error, words)) log(world, server, 'warning', line);
   world.cause = emit(world, process.index, 'node.crashed', facts);
   killServer(world, process, false);
-  // An event that was about to start it belongs to an earlier life as well.
+  // This also invalidates a pending event that was about to start the process.
   process.incarnation++;
 }
 

@@ -1,6 +1,6 @@
 /**
- * From a received command to its effects: lookup, arity, gates in Redis's order, transaction queue or
- * call, propagation of what it changed.
+ * Takes a received command through lookup, the arity check, the gates in Redis's order, transaction
+ * queueing or execution, and the propagation of its changes.
  *
  * Source: redis 7.0.15, server.c, processCommand, call, propagatePendingCommands. Rules DI1-DI4.
  */
@@ -29,7 +29,7 @@ import {
 import { trackingRememberKeys } from './tracking/trackers.ts';
 import { discardTransaction, queueMultiCommand } from './transaction.ts';
 
-/** Commands that a transaction runs at once instead of queueing. */
+/** Commands that run immediately inside MULTI instead of being queued. */
 const NOT_QUEUED: ReadonlySet<string> = new Set([
   'exec',
   'discard',
@@ -39,7 +39,10 @@ const NOT_QUEUED: ReadonlySet<string> = new Set([
   'reset',
 ]);
 
-/** Places for spellings of first words, a power of two; of two that share a place, the latest is known. */
+/**
+ * The size of the cache of command name spellings, a power of two. On a collision, the latest
+ * spelling wins.
+ */
 const LOOKUPS = 256;
 
 function lookupPlace(word: string): number {
@@ -48,9 +51,10 @@ function lookupPlace(word: string): number {
 }
 
 /**
- * The row for these words: the subcommand's if the command has subcommands.
+ * Finds the command table row for `argv`, which is the subcommand's row if the command has
+ * subcommands.
  *
- * @param table where to look; a redis-server's own unless said
+ * @param table the table to search, by default that of a redis-server
  */
 export function findCommand(
   argv: readonly string[],
@@ -65,7 +69,7 @@ export function findCommand(
   return found.subcommands.get(sub.toLowerCase()) ?? unknownSubcommand(found.spec.name, sub);
 }
 
-/** The same on a server that may have commands under other names. */
+/** Like `findCommand`, for a server that may have renamed commands. */
 export function commandOf(server: ServerState, argv: readonly string[]): CommandSpec | ErrorReply {
   const word = argv[0] ?? '';
   const name = server.renamed?.get(word.toLowerCase());
@@ -78,7 +82,7 @@ export function commandOf(server: ServerState, argv: readonly string[]): Command
 
 function lookUp({ commands, lookups }: ServerKit, word: string): Lookup | undefined {
   const spec = commands.get(word.toLowerCase());
-  // Subcommands have rows of their own, but `config|get` is no command.
+  // Subcommands have their own rows, but `config|get` is not a valid command name.
   if (spec === undefined || spec.name.includes('|')) return undefined;
   const prefix = `${spec.name}|`;
   const subcommands = new Map<string, CommandSpec>();
@@ -139,10 +143,10 @@ function chargeCommand(server: ServerState, command: Command): void {
 }
 
 /**
- * Handles a plain command on a server that can skip its gates (see `activity.ts`), without asking those that have
- * nothing to say about it. It always answers, at once.
+ * Handles a plain command on a server that can skip its gates (see `activity.ts`), without calling
+ * the gates and hooks that do not apply. It always replies immediately.
  *
- * @returns false: it is none, and nothing has happened
+ * @returns false if the fast path does not apply, in which case nothing has been done
  */
 export function runIfPlain(
   world: World,
@@ -184,12 +188,12 @@ function executePlain(call: Call, spec: CommandSpec, startCpuUs: number): void {
   for (let i = NAMED; i < onPlainCommand.length; i++) onPlainCommand[i]?.(call, spec, durationUs);
 }
 
-/** Refusals by cluster routing: EXEC passes them on as they are. */
+/** Cluster routing errors. EXEC returns them unchanged. */
 const ROUTING = /^(MOVED|ASK|TRYAGAIN|CROSSSLOT|CLUSTERDOWN) /;
 
 /**
- * A refused command spoils an open transaction; a refused EXEC ends it.
- * Source: redis 7.0.15, server.c, rejectCommand; multi.c, execCommandAbort.
+ * A rejected command marks an open transaction as failed, and a rejected EXEC discards it. Source:
+ * redis 7.0.15, server.c, rejectCommand; multi.c, execCommandAbort.
  */
 function refuse(call: Call, refusal: ErrorReply, spec?: CommandSpec): void {
   const { server, client } = call;
@@ -207,7 +211,7 @@ function refuse(call: Call, refusal: ErrorReply, spec?: CommandSpec): void {
   for (const hear of kitOf(server).onRefusal) hear(call, reply.error);
 }
 
-/** Hooks that are called one by one, each at a place of its own, for the reason that `gateRow.ts` gives. */
+/** This many hooks get their own call site, for the reason given in `gateRow.ts`. */
 const NAMED = 2;
 
 /** Runs a top-level command and propagates its effects as one unit. */
@@ -216,7 +220,8 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
   updateClock(world, server);
   beginUnit(call.argv);
   const reply = callCommand(call, spec, startCpuUs);
-  // Before the replicas hear of it: who has output last is written to first (rule TB6).
+  // Queue the reply before propagating to replicas, because the client queued last is written first
+  // (rule TB6).
   if (reply !== NO_REPLY) addReply(server, client, reply as Reply);
   endCommand(call, spec);
   const { onCommandDone, afterReply } = kitOf(server);
@@ -229,10 +234,10 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
 }
 
 /**
- * Runs a command's handler and records what it changed. EXEC and scripts use it for each inner command,
- * inside the unit of the outer one.
+ * Runs a command's handler and records what it changed. EXEC and scripts use it for each inner
+ * command, inside the unit of the outer one.
  *
- * @param startCpuUs the server's `cpuUs` before the command cost anything
+ * @param startCpuUs the server's `cpuUs` before any cost of the command was charged
  */
 export function callCommand(
   call: Call,
@@ -247,7 +252,7 @@ export function callCommand(
   countCommand(world, server);
   const hasFailed = typeof reply === 'object' && isError(reply);
   if (hasFailed) countError(server, call.client, reply);
-  // A save sets the count back, which is no change.
+  // A save resets the counter, which does not count as a change.
   recordChange(call, spec, server.dirty > before);
   const durationUs = Math.round(server.cpuUs - startCpuUs);
   const { blocked } = call.client;

@@ -1,10 +1,10 @@
 /**
- * RESP bytes of a reply. Made only where bytes are wanted (clients outside, captures, tests).
- * Source: redis 7.0.15, networking.c, addReply*. Same shapes as `replyBytes` counts.
+ * Encodes a reply as RESP. Used only where bytes are needed (external clients, captures, tests). It
+ * covers the same types as `replyBytes`. Source: redis 7.0.15, networking.c, addReply*.
  */
 import type { BigNumberReply, BoolReply, DoubleReply, Reply, VerbatimReply } from './Reply.ts';
 
-/** Bytes to be written, in order: finished pieces, then the text that is being added to. */
+/** Bytes to be written, in order: the finished pieces, then the text that is being appended to. */
 export interface Wire {
   pieces: string[];
   text: string;
@@ -13,9 +13,11 @@ export interface Wire {
 }
 
 const CRLF = '\r\n';
-/** A text becomes a piece when it is as long. */
+/** The text becomes a piece when it reaches this length. */
 const PIECE_BYTES = 65_536;
-/** Longest piece: a long value goes out in slices of this, each sharing the value's memory. */
+/**
+ * The maximum size of a piece. A long value is sent in slices of this size that share its memory.
+ */
 const SLICE_BYTES = 262_144;
 
 export function createWire(): Wire {
@@ -29,7 +31,7 @@ export function encodeReply(reply: Reply, resp: 2 | 3): string {
   return wire.pieces.length === 0 ? wire.text : wire.pieces.join('') + wire.text;
 }
 
-/** Adds a reply; one of any size is never put together in one string. */
+/** Appends a reply. A large reply is never concatenated into a single string. */
 export function putReply(wire: Wire, reply: Reply, resp: 2 | 3): void {
   if (typeof reply === 'string') return putBulk(wire, reply);
   if (typeof reply === 'number') return put(wire, `:${reply}${CRLF}`);
@@ -98,7 +100,7 @@ function putBulk(wire: Wire, text: string): void {
   putBody(wire, text);
 }
 
-/** A text and the CRLF behind it. */
+/** Appends a text and the CRLF after it. */
 function putBody(wire: Wire, text: string): void {
   if (text.length < PIECE_BYTES) return put(wire, `${text}${CRLF}`);
   endPiece(wire);
@@ -131,7 +133,9 @@ function endPiece(wire: Wire): void {
   wire.text = '';
 }
 
-/** Takes pieces of about 64 KB together, a long one alone; nothing left = an empty list. */
+/**
+ * Takes about 64 KB of pieces, or a single long piece. Returns an empty array if nothing is left.
+ */
 export function takePieces(wire: Wire): string[] {
   const { pieces } = wire;
   if (pieces.length <= 1) {

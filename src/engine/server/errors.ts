@@ -1,4 +1,4 @@
-/** Redis 7.0.15's error texts that more than one command uses; code and message, without the `-`. */
+/** Redis 7.0.15's error texts that several commands use: code and message, without the `-`. */
 import { cString } from '../../base/cString.ts';
 import type { ErrorReply } from './Reply.ts';
 
@@ -45,7 +45,7 @@ export function unknownSubcommand(parent: string, name: string): ErrorReply {
   return { error: `ERR unknown subcommand '${shown}'. Try ${parent.toUpperCase()} HELP.` };
 }
 
-/** A client's word as an error prints it: up to its first zero byte (a C string). */
+/** A client's argument as an error prints it: up to its first zero byte, like a C string. */
 export function shownWord(word: string, bytesMax = Infinity): string {
   return cString(word).slice(0, bytesMax);
 }

@@ -1,10 +1,10 @@
 /**
- * maxmemory-clients: when all clients together take too much memory, the largest are disconnected.
+ * maxmemory-clients: when all clients together use too much memory, the largest are disconnected.
  *
- * The one idea: clients of about the same size (between two powers of two) stand in one line, in the order
- * in which they came to that size; the line of the largest goes first.
- * Source: redis 7.0.15, networking.c, evictClients, getClientEvictionLimit; server.c,
- * updateClientMemUsageAndBucket, clientEvictionAllowed.
+ * Clients of similar size (between two powers of two) share a bucket, ordered by when they reached
+ * that size. The bucket of the largest clients is evicted first. Source: redis 7.0.15,
+ * networking.c, evictClients, getClientEvictionLimit; server.c, updateClientMemUsageAndBucket,
+ * clientEvictionAllowed.
  */
 import type { World } from '../kernel/World.ts';
 import type { Client } from './Client.ts';
@@ -16,16 +16,16 @@ import { clientMemory } from './clientMemory.ts';
 
 interface Usage {
   bytes: number;
-  /** Which line: the bits of `bytes`, within bounds. */
+  /** The bucket: the bit length of `bytes`, clamped. */
   bucket: number;
-  /** Place in that line. */
+  /** The position within that bucket. */
   joined: number;
 }
 
 export interface ClientUsage {
-  /** By client's id. */
+  /** By client id. */
   usages: Map<number, Usage>;
-  /** Memory of all of them. */
+  /** Total memory of all of them. */
   bytes: number;
   lastJoined: number;
 }
@@ -33,10 +33,12 @@ export interface ClientUsage {
 /** CLIENT_MEM_USAGE_BUCKET_MIN_LOG and MAX_LOG. */
 const BITS_MIN = 15;
 const BITS_MAX = 33;
-/** A lower limit would leave nobody to set a higher one. */
+/** A lower limit would evict every client, leaving no way to raise it again. */
 const LIMIT_BYTES_MIN = 131_072;
 
-/** Bytes; 0 = none. A percentage of no maxmemory is no limit at all. */
+/**
+ * The limit in bytes, or 0 if there is none. A percentage means no limit if maxmemory is not set.
+ */
 function limitBytes(server: ServerState): number {
   const set = configNumber(server, 'maxmemory-clients');
   if (set === 0) return 0;
@@ -45,7 +47,7 @@ function limitBytes(server: ServerState): number {
   return Math.max(LIMIT_BYTES_MIN, bytes);
 }
 
-/** The directive was set: from now on clients are weighed, or not any more. */
+/** Starts or stops tracking the memory usage of clients after the directive was set. */
 export function weighClients(server: ServerState): void {
   const { buffers, eviction } = server;
   if (configNumber(server, 'maxmemory-clients') === 0) {
@@ -57,14 +59,17 @@ export function weighClients(server: ServerState): void {
   }
 }
 
-/** Gate and step: weighs who may have changed, then makes room. */
+/**
+ * Runs as a gate and as a step. Measures the clients that may have changed, then evicts until usage
+ * is below the limit.
+ */
 export function evictClients(world: World, server: ServerState): void {
   const { clients } = server.eviction;
   const { touched } = server.buffers;
   if (clients === null || touched === null) return;
   for (const id of touched) {
     const client = server.clients.get(id);
-    // Those that may not be evicted are weighed by the cron only.
+    // Clients that cannot be evicted are only measured by the cron.
     if (client !== undefined && isEvictable(client)) weigh(server, clients, client);
   }
   touched.clear();
@@ -72,7 +77,7 @@ export function evictClients(world: World, server: ServerState): void {
   while (clients.bytes >= limit) if (!evictLargest(world, server, clients)) return;
 }
 
-/** Step of the cron. */
+/** Cron step. */
 export function weighAll(server: ServerState): void {
   const { clients } = server.eviction;
   if (clients === null) return;
@@ -98,7 +103,7 @@ function weigh(server: ServerState, clients: ClientUsage, client: Client): void 
   clients.usages.set(client.id, { bytes, bucket, joined });
 }
 
-/** Hook: the client is gone. */
+/** Hook for a closed client. */
 export function forgetUsage(server: ServerState, client: Client): void {
   const clients = server.eviction?.clients ?? null;
   const known = clients?.usages.get(client.id);
@@ -107,7 +112,7 @@ export function forgetUsage(server: ServerState, client: Client): void {
   clients.usages.delete(client.id);
 }
 
-/** @returns false when nobody is left who may be evicted */
+/** @returns false if no evictable client is left */
 function evictLargest(world: World, server: ServerState, clients: ClientUsage): boolean {
   let first: [Client, Usage] | null = null;
   for (const [id, usage] of clients.usages) {
@@ -131,7 +136,10 @@ function isBefore(a: Usage, b: Usage): boolean {
   return a.bucket === b.bucket ? a.joined < b.joined : a.bucket > b.bucket;
 }
 
-/** DEBUG CLIENT-EVICTION; null while it is off. Source: redis 7.0.15, debug.c. */
+/**
+ * The output of DEBUG CLIENT-EVICTION, or null while client eviction is off. Source: redis 7.0.15,
+ * debug.c.
+ */
 export function evictionBuckets(server: ServerState): string | null {
   const { clients } = server.eviction;
   if (clients === null) return null;

@@ -1,11 +1,11 @@
-/** A server that ends itself: its last words are in its log, its peers' connections are reset. */
+/** Fatal exits of a server. It logs the reason, and the connections of its peers are reset. */
 import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { killServer } from './process.ts';
 import { log, type ServerState } from './ServerState.ts';
 
-/** `exit(1)` after a line in the log. */
+/** Logs a line and calls `exit(1)`. */
 export function exitFatally(world: World, server: ServerState, lastWords: string): void {
   log(world, server, 'warning', lastWords);
   world.cause = emit(world, server.process, 'node.exited');
@@ -13,8 +13,8 @@ export function exitFatally(world: World, server: ServerState, lastWords: string
 }
 
 /**
- * `serverPanic`: the process reports a bug of its own and aborts.
- * Differs from Redis: the report's stack, INFO and registers are left out.
+ * `serverPanic`: the process reports an internal error and aborts. Differs from Redis: the report
+ * omits the stack trace, INFO and the registers.
  */
 export function panic(world: World, server: ServerState, claim: string, place: string): void {
   log(world, server, 'warning', '------------------------------------------------');

@@ -1,6 +1,6 @@
 /**
- * Errors that a test has ordered for commands of programs outside: the command is not executed, and its client is
- * answered as if a gate had refused it. Redis has nothing of the kind.
+ * Errors that a test injects for the commands of external clients. The command is not executed, and
+ * the client gets the error as if a gate had rejected it. Redis has no such feature.
  */
 import type { ForcedError } from '../../protocol/Outside.ts';
 import { NODE_KINDS } from '../../protocol/deployment.ts';
@@ -21,9 +21,9 @@ export function canBeForced(command: string): boolean {
 }
 
 /**
- * Answers by the oldest order that concerns the command, and counts that order down.
+ * Replies with the oldest injected error that matches the command, and decrements its count.
  *
- * @returns false: none does, and nothing has happened
+ * @returns false if none matches, in which case nothing has been done
  */
 export function answerByForce(
   forced: ForcedError[],

@@ -1,9 +1,9 @@
 /**
- * The gates in a row, as every command meets them.
+ * The sequence of gates that every command passes through.
  *
- * The one idea: written out, each place of this code calls one and the same function for ever, and the
- * compiler puts it in the place of the call. A loop is one place that calls twenty different functions,
- * which takes about as long as a SET.
+ * The calls are unrolled so that each call site always calls the same function, which lets the
+ * compiler inline it. A loop would be one call site with twenty different targets, and would take
+ * about as long as a SET.
  */
 import { assert } from '../../base/assert.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
@@ -12,7 +12,7 @@ import type { ErrorReply } from './Reply.ts';
 
 const pass: Gate = () => null;
 
-/** Exactly as many gates as `passGates` asks. */
+/** Exactly as many gates as `passGates` calls. */
 export type GateRow = readonly [
   ...[Gate, Gate, Gate, Gate, Gate],
   ...[Gate, Gate, Gate, Gate, Gate],
@@ -21,14 +21,14 @@ export type GateRow = readonly [
 ];
 const PLACES = 20;
 
-/** These gates in their order; gates that let everything pass fill the row. */
+/** These gates in order, padded with gates that let everything pass. */
 export function gateRow(gates: readonly Gate[]): GateRow {
   assert(gates.length <= PLACES, 'every gate has a place in passGates');
   const free = Array.from({ length: PLACES - gates.length }, () => pass);
   return [...gates, ...free] as unknown as GateRow;
 }
 
-/** The answer of the first gate that does not let the command pass; null = all do. */
+/** The result of the first gate that stops the command, or null if all let it pass. */
 export function passGates(row: GateRow, call: Call, spec: CommandSpec): ErrorReply | Held | null {
   return (
     row[0](call, spec) ??
@@ -54,7 +54,7 @@ export function passGates(row: GateRow, call: Call, spec: CommandSpec): ErrorRep
   );
 }
 
-/** The few gates that are asked when gates are skipped, too (see `activity.ts`). */
+/** The few gates that run even when gates are skipped (see `activity.ts`). */
 export type FewGates = readonly [Gate, Gate, Gate, Gate];
 const FEW = 4;
 

@@ -1,8 +1,8 @@
 /**
  * The parts of each kind of server: command table, directives and phase lists, filled once from its
- * extensions. A Sentinel is a redis-server with another kit.
+ * extensions. A Sentinel is a redis-server with a different kit.
  *
- * Functions live here, in the module, never in state.
+ * Functions are stored in this module, never in the state.
  */
 import { assert } from '../../base/assert.ts';
 import type { NodeKind } from '../../protocol/deployment.ts';
@@ -30,7 +30,7 @@ import {
   type StepRow,
 } from './stepRow.ts';
 
-/** A command and, when it only groups others, its subcommands. */
+/** A command and, if it is a container command, its subcommands. */
 export interface Lookup {
   /** As the client spells it. */
   readonly word: string;
@@ -38,18 +38,18 @@ export interface Lookup {
   readonly subcommands: ReadonlyMap<string, CommandSpec> | null;
 }
 
-/** The functions of one phase, in order, and what is known of their idleness. */
+/** The steps of one phase, in order, grouped by when they are idle. */
 export interface Phase<Step extends PlacedStep> {
   placed: Step[];
   /** The functions that the loop calls: every step, or functions that call several. */
   all: ServerStep[];
-  /** Steps that are never idle: no others are called on an idle server. */
+  /** Steps that are never idle. These are the only ones called on an idle server. */
   neverIdle: ServerStep[];
-  /** The same, as `tickIdle` takes them. */
+  /** The same steps, in the form that `tickIdle` uses. */
   lastSteps: LastSteps;
-  /** The same and those that work once in a period. */
+  /** The steps that are never idle, plus the periodic ones. */
   awake: ServerStep[];
-  /** Every one must be true for the server to be idle in this phase. */
+  /** All must return true for the server to be idle in this phase. */
   idleTests: ((server: ServerState) => boolean)[];
 }
 
@@ -57,28 +57,34 @@ export interface ServerKit {
   extensions: ServerExtension[];
   /** Lower-case name (or `parent|sub`) → row. */
   commands: Map<string, CommandSpec>;
-  /** `commands` by first word as clients spell it, each in its place; filled by `findCommand`. */
+  /**
+   * A cache of `commands`, keyed by a hash of the name as clients spell it. Filled by
+   * `findCommand`.
+   */
   lookups: (Lookup | undefined)[];
   /** Subcommands of DEBUG by name. */
   debug: Map<string, DebugCommand>;
   configs: ConfigTable;
   gates: PlacedGate[];
-  /** The same, as `passGates` asks them. */
+  /** The same gates, in the form that `passGates` uses. */
   gateRow: GateRow;
-  /** Gates that are asked even when gates are skipped. */
+  /** Gates that run even when gates are skipped. */
   constantGates: FewGates;
-  /** Every one must be true for gates to be skipped: of gates and of steps before sleep. */
+  /**
+   * The idle tests of the gates and before-sleep steps. All must return true for gates to be
+   * skipped.
+   */
   skipTests: ((server: ServerState) => boolean)[];
   beforeSleep: Phase<PlacedStep>;
-  /** All steps before sleep, as `takeSteps` takes them. */
+  /** All before-sleep steps, in the form that `takeSteps` uses. */
   sleepRow: StepRow;
-  /** Steps that are taken after plain commands when gates are skipped. */
+  /** Steps that run after plain commands when gates are skipped. */
   constantSteps: FewSteps;
   cron: Phase<CronStep>;
-  /** Periods of steps that work in some ticks only, ms. */
+  /** The periods of the steps that only run in some ticks, in ms. */
   cronPeriods: number[];
   info: InfoSection[];
-  /** Hooks of the hot path, without the extensions that have none. */
+  /** Hot-path hooks, collected from the extensions that define them. */
   onAccept: NonNullable<ServerExtension['onAccept']>[];
   onPropagate: NonNullable<ServerExtension['onPropagate']>[];
   onRefusal: NonNullable<ServerExtension['onRefusal']>[];
@@ -92,7 +98,7 @@ export interface ServerKit {
   dataListener: DataListener;
 }
 
-/** The redis-server's. A constant: compiled code knows where it is. */
+/** The kit of a redis-server. It is a constant so that compiled code can refer to it directly. */
 export const kit: ServerKit = emptyKit();
 const kits: Readonly<Record<NodeKind, ServerKit>> = { server: kit, sentinel: emptyKit() };
 
@@ -135,7 +141,10 @@ function emptyPhase<Step extends PlacedStep>(): Phase<Step> {
   return { placed: [], all: [], neverIdle: [], lastSteps: lastSteps([]), awake: [], idleTests: [] };
 }
 
-/** Fills the kit of a kind from a list of extensions; a later call replaces it (tests assemble their own). */
+/**
+ * Fills the kit of a server kind from a list of extensions. A later call replaces it (tests
+ * assemble their own).
+ */
 export function assembleServer(
   extensions: readonly ServerExtension[],
   kind: NodeKind = 'server',
@@ -154,7 +163,9 @@ export function assembleServer(
   kit.cronPeriods = [...new Set(periods)];
 }
 
-/** Sorts gates and steps before sleep into those that plain commands can be spared, and the others. */
+/**
+ * Separates the gates and before-sleep steps that plain commands can skip from those they cannot.
+ */
 function sortSkippable(kit: ServerKit): void {
   const { gates, beforeSleep } = kit;
   const steps = beforeSleep.placed.filter((step) => step.mindsCommands !== true);
@@ -172,7 +183,7 @@ function orderPhase(phase: Phase<PlacedStep>): void {
   for (const placed of phase.placed) {
     phase.all.push(placed.step);
     if (placed.isIdle !== undefined) {
-      // Steps that look after the same thing share a test.
+      // Steps that depend on the same condition share a test.
       if (!phase.idleTests.includes(placed.isIdle)) phase.idleTests.push(placed.isIdle);
       continue;
     }

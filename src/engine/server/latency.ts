@@ -1,6 +1,6 @@
 /**
- * The latency monitor: for each kind of event, the seconds in which one took latency-monitor-threshold ms or more of
- * virtual time.
+ * The latency monitor: for each event type, the seconds in which an event took at least
+ * latency-monitor-threshold ms of virtual time.
  *
  * Source: redis 7.0.15, latency.c, latencyAddSample; latency.h, latencyAddSampleIfNeeded.
  */
@@ -8,7 +8,7 @@ import type { World } from '../kernel/World.ts';
 import { serverMs } from './clock.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Those of Redis's events that can take time here. */
+/** The Redis latency events that can take time in the simulation. */
 export type LatencyEvent =
   | 'command'
   | 'fast-command'
@@ -22,19 +22,19 @@ export type LatencyEvent =
   | 'aof-write-pending-fsync'
   | 'aof-fsync-always';
 
-/** The longest event of one second. */
+/** The longest event within one second. */
 export type LatencySample = readonly [unix: number, ms: number];
 
 export interface LatencySeries {
   /** Oldest first; never empty. */
   readonly samples: LatencySample[];
-  /** Since the last LATENCY RESET, also of samples that have been dropped. */
+  /** The maximum since the last LATENCY RESET, including samples that have been dropped. */
   maxMs: number;
 }
 
 export interface LatencySlice {
   readonly events: Map<string, LatencySeries>;
-  /** Memory by the time that the latest fork took, bytes a µs. */
+  /** Used memory divided by the duration of the latest fork, in bytes per µs. */
   forkRate: number;
 }
 
@@ -47,12 +47,12 @@ declare module './ServerState.ts' {
 /** LATENCY_TS_LEN. */
 const SAMPLES_MAX = 160;
 
-/** From so many µs on an event is a sample; Infinity = the monitor is off. */
+/** The minimum duration of a sampled event in µs, or Infinity if the monitor is off. */
 export function latencyThresholdUs(server: ServerState): number {
   return (server.numbers['latency-monitor-threshold'] ?? 0) * 1000 || Infinity;
 }
 
-/** An event has just ended, after so many virtual µs. */
+/** Called when an event has just ended, with its duration in virtual µs. */
 export function latencyAddSampleIfNeeded(
   world: World,
   server: ServerState,

@@ -1,4 +1,4 @@
-/** The file a server logs to: its last words outlive it, and the next life appends. */
+/** A server's log file. It outlives the process, and a restarted process appends to it. */
 import { WRITE_BACK_US } from '../disk/Disk.ts';
 import { clockErrorUs } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -7,12 +7,18 @@ import type { LogLine, ServerState } from './ServerState.ts';
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** By process, of the lives before this one; the lines are immutable and shared by copies. */
+    /**
+     * The log lines of earlier incarnations, by process. They are immutable and shared between
+     * copies of the world.
+     */
     logFiles: ({ shared: readonly LogLine[] } | undefined)[];
   }
 }
 
-/** A server that ends leaves its log. `silent`: its host lost power, and what was not written back with it. */
+/**
+ * Saves the log of a server that exits. `silent` means that its host lost power, so lines that were
+ * not yet written to disk are lost.
+ */
 export function leaveLog(world: World, server: ServerState, silent: boolean): void {
   const { host } = world.processes[server.process] as Process;
   const shownUs = world.nowUs + clockErrorUs(world, host);
@@ -21,7 +27,7 @@ export function leaveLog(world: World, server: ServerState, silent: boolean): vo
   (world.logFiles ??= [])[server.process] = { shared };
 }
 
-/** Lines of a process that does not run. */
+/** The log lines of a process that is not running. */
 export function loggedBefore(world: World, process: number): readonly LogLine[] {
   return world.logFiles?.[process]?.shared ?? [];
 }

@@ -1,12 +1,14 @@
 /**
- * One iteration of a redis-server's event loop: ready sockets in the order they became ready, then the
- * timer if it is due, then the steps before sleep.
+ * One iteration of a redis-server's event loop: the ready sockets in the order they became ready,
+ * then the timer if it is due, then the before-sleep steps.
  *
- * A server is *idle* in a phase while the phase's steps have nothing to do (`Extension.isIdle`): between
- * clients, all that most iterations do is bus work. `markActive` ends it, and so does every full tick.
+ * A server is *idle* in a phase while the steps of that phase have nothing to do
+ * (`Extension.isIdle`). Without client traffic, most iterations only do bus work. `markActive` ends
+ * the idle state, and so does every full tick.
  *
- * Work advances `cpuUs`; what is sent leaves at the moment reached. While busy, nothing of the process
- * runs. Source: redis 7.0.15, ae.c, aeProcessEvents; server.c, beforeSleep and serverCron.
+ * Work advances `cpuUs`, and data is sent at the time reached so far. Nothing else in the process
+ * runs while it is busy. Source: redis 7.0.15, ae.c, aeProcessEvents; server.c, beforeSleep and
+ * serverCron.
  */
 import { nextUint32 } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -25,10 +27,13 @@ import { serveRequest } from './requests.ts';
 import { serverNowUs, type ServerState, type ServerStats } from './ServerState.ts';
 import { takeFewSteps } from './stepRow.ts';
 
-/** Sockets handled in one iteration at most (the event loop's set size is larger; never reached here). */
+/**
+ * The maximum number of sockets handled in one iteration. The event loop's set size is larger, and
+ * neither is reached here.
+ */
 const EVENTS_PER_LOOP = 10_000;
 
-/** Driver of server processes: runs one iteration now. */
+/** The driver of server processes. Runs one iteration now. */
 export function runServerLoop(world: World, process: Process, socket: number): void {
   const server = world.servers[process.index];
   if (server === null || server === undefined) return;
@@ -40,22 +45,24 @@ export function runServerLoop(world: World, process: Process, socket: number): v
   if (process.awaits !== NOT_WAITING) return;
   if (isAlive(world, server) && server.cronAtUs <= serverNowUs(server))
     runCron(world, server, process);
-  // SHUTDOWN, from a client or from the cron, leaves nothing to do.
+  // After SHUTDOWN, from a client or from the cron, there is nothing left to do.
   if (!isAlive(world, server)) return;
   const { beforeSleep } = kitOf(server);
   if ((server.idle & IdlePhase.beforeSleep) !== 0) runSteps(world, server, beforeSleep.neverIdle);
   else if (server.canSkipGates) takeFewSteps(kit.constantSteps, world, server);
   else runSteps(world, server, beforeSleep.all);
   if ((server.idle & IDLE) === 0 && server.activeUs !== server.loopStartUs) settle(server);
-  // A command that had been put off waits in a system call: it ends when that does.
+  // If a postponed command is now blocked in a system call, the iteration ends when that call
+  // returns.
   if (process.awaits === NOT_WAITING) sleep(world, server, process);
 }
 
 /**
- * Serves sockets in the middle of long work: no timer runs, and of the steps before sleep only those that write.
- * Source: redis 7.0.15, networking.c, processEventsWhileBlocked; server.c, beforeSleep.
+ * Serves sockets in the middle of a long operation. No timer runs, and the only before-sleep steps
+ * that run are those that write. Source: redis 7.0.15, networking.c, processEventsWhileBlocked;
+ * server.c, beforeSleep.
  *
- * @param mustWait whether a socket is left for the next whole iteration
+ * @param mustWait whether a socket must be left for the next full iteration
  */
 export function processEventsWhileBlocked(
   world: World,
@@ -74,7 +81,7 @@ export function processEventsWhileBlocked(
   }
 }
 
-/** Nothing but the timer is due, and all that ticks is what is never idle. */
+/** Whether only the timer is due, and the tick only has to run the steps that are never idle. */
 function isIdleTick(world: World, server: ServerState): boolean {
   return (
     (server.idle & IDLE) === IDLE &&
@@ -84,8 +91,8 @@ function isIdleTick(world: World, server: ServerState): boolean {
 }
 
 /**
- * The same iteration, without asking at each turn what else there may be to do. Each step is called at a place of its own,
- * for the reason that `gateRow.ts` gives.
+ * The fast path for such an iteration, which skips the checks for other work. Each step has its own
+ * call site, for the reason given in `gateRow.ts`.
  */
 function tickIdle(world: World, server: ServerState, process: Process): void {
   server.loopStartUs = world.nowUs;
@@ -103,14 +110,26 @@ function tickIdle(world: World, server: ServerState, process: Process): void {
 /** Phases in which a server is idle. */
 const IdlePhase = { beforeSleep: 1, cron: 2 } as const;
 const IDLE = IdlePhase.beforeSleep | IdlePhase.cron;
-/** Bit of `ServerState.idle`: no client is served and nothing was put off, so an iteration does bus work only. */
+/**
+ * A bit of `ServerState.idle`: no client is being served and nothing is postponed, so an iteration
+ * only does bus work.
+ */
 export const IDLE_BEFORE_SLEEP = IdlePhase.beforeSleep;
-/** Another bit of it, kept by the cluster (`quietNode.ts`); whole ticks and more than data on a socket clear it. */
+/**
+ * Another bit, set by the cluster (`quietNode.ts`). Full ticks and socket events other than data
+ * clear it.
+ */
 export const QUIET = 4;
-/** Another: INFO's rates have counted everything (`metrics.ts`); whoever marks the server active clears it. */
+/**
+ * Another bit: the rates in INFO are up to date (`metrics.ts`). Marking the server active clears
+ * it.
+ */
 export const COUNTED = 8;
 
-/** Finds out whether the server is idle now. A Sentinel never is: each of its ticks has work. */
+/**
+ * Determines whether the server is idle now. A Sentinel never is, because each of its ticks has
+ * work.
+ */
 function settle(server: ServerState): void {
   if (kitOf(server) !== kit) return;
   const isIdleBeforeSleep = allHold(server, kit.beforeSleep.idleTests);
@@ -119,7 +138,7 @@ function settle(server: ServerState): void {
     (isIdleBeforeSleep ? IdlePhase.beforeSleep : 0) | (canTickIdle ? IdlePhase.cron : 0);
 }
 
-/** Only a whole tick takes another `hz` to heart. */
+/** Only a full tick applies a change of `hz`. */
 function isIdleInCron(server: ServerState): boolean {
   return allHold(server, kit.cron.idleTests) && server.tickMs === wantedTickMs(server);
 }
@@ -128,7 +147,10 @@ function isAlive(world: World, server: ServerState): boolean {
   return world.servers[server.process] === server;
 }
 
-/** One socket that became ready while the process slept, or those that did while it worked. */
+/**
+ * Handles the one socket that became ready while the process slept, or those that became ready
+ * while it was busy.
+ */
 function handleReady(world: World, server: ServerState, process: Process, socket: number): void {
   const { ready } = process;
   if (socket < 0 && ready.length === 0) return;
@@ -138,15 +160,17 @@ function handleReady(world: World, server: ServerState, process: Process, socket
   for (let i = 0; i < count; i++) {
     // A process that died while handling another socket has nothing left to do.
     if (!isAlive(world, server)) return;
-    // One that waits in a system call handles the others when it is back.
+    // A process that is blocked in a system call handles the remaining sockets when the call
+    // returns.
     if (process.awaits !== NOT_WAITING) return dropFirst(ready, i);
     handleIfOurs(world, server, ready[i] as number);
   }
-  // The list keeps its room; what became ready meanwhile stays for the next iteration.
+  // The array keeps its capacity. Sockets that became ready in the meantime stay for the next
+  // iteration.
   dropFirst(ready, count);
 }
 
-/** From a segment's arrival to the process running. */
+/** Charges the time from the arrival of a segment until the process runs. */
 function chargeWake(world: World, server: ServerState, profile: MachineProfile): void {
   server.cpuUs += profile.wakeUs;
   if (profile.wakeJitterUs > 0) server.cpuUs += drawWakeJitter(world, server, profile.wakeJitterUs);
@@ -166,13 +190,13 @@ const EXPONENTIAL = [
   309, 336, 367, 401, 441, 487, 543, 613, 709, 1065,
 ] as const;
 
-/** Delay that the scheduler adds before the process runs, µs. */
+/** Samples the delay that the scheduler adds before the process runs, in µs. */
 export function drawWakeJitter(world: World, server: ServerState, meanUs: number): number {
   const draw = nextUint32(world.random, server.random) & 31;
   return (meanUs * (EXPONENTIAL[draw] as number)) >> 8;
 }
 
-/** More than that something came. */
+/** Socket events other than incoming data. */
 const EVENTFUL =
   SocketBit.connected |
   SocketBit.connectFailed |
@@ -183,7 +207,8 @@ const EVENTFUL =
 function handleSocket(world: World, server: ServerState, socket: number): void {
   const { net } = world;
   const bits = takeEvents(net, socket);
-  // Data that the new connection has sent already is read in the next iteration, as epoll reports it then.
+  // Data that the new connection has already sent is read in the next iteration, when epoll reports
+  // it.
   if ((bits & (SocketBit.acceptPending | EVENTFUL)) !== 0) server.idle &= ~QUIET;
   if ((bits & SocketBit.acceptPending) !== 0) {
     accept(world, server, socket);
@@ -213,10 +238,10 @@ function runCron(world: World, server: ServerState, process: Process): void {
   const { cron } = kitOf(server);
   const steps = stepsOfTick(server);
   runSteps(world, server, steps);
-  // Steps that work once in a period look after clients and the master, and may have made work for the others.
+  // Periodic steps handle clients and the master link, and may have created work for other steps.
   const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);
   if (mayHaveWork && (server.idle & IDLE) !== 0) settle(server);
-  // Whoever is idle has not been active since it was last looked at whole.
+  // An idle server has not been active since its last full check, so only a full tick checks again.
   if (steps === cron.all) noteSkippableGates(server);
   if (isPeriod(server, SECOND_MS)) countCpu(server.stats);
   endTick(world, server, process);
@@ -237,14 +262,20 @@ function beginTick(world: World, server: ServerState): void {
   server.cronRanUs = serverNowUs(server);
 }
 
-/** Re-arms the timer, after the callback (rule TB1): the period is 100 ms plus its own cost. */
+/**
+ * Re-arms the timer after the callback (rule TB1), so the period is 100 ms plus the callback's
+ * cost.
+ */
 function endTick(world: World, server: ServerState, process: Process): void {
   server.cronLoops++;
   server.cronAtUs = serverNowUs(server) + server.tickMs * 1000;
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
 }
 
-/** All, unless it is idle. Once in a period it looks whether `hz` is another. */
+/**
+ * All cron steps, unless the server is idle. An idle server checks once per period whether `hz` has
+ * changed.
+ */
 function stepsOfTick(server: ServerState): readonly ServerStep[] {
   const { cron } = kitOf(server);
   if ((server.idle & IdlePhase.cron) !== 0) {
@@ -264,7 +295,7 @@ function runSteps(world: World, server: ServerState, steps: readonly ServerStep[
   for (let i = 0; i < steps.length; i++) steps[i]?.(world, server);
 }
 
-/** The next tick in which a step that works once in a while has its turn. */
+/** The next tick in which a periodic step is due. */
 function nextPeriodicLoop({ cronLoops, tickMs }: ServerState): number {
   let next = Infinity;
   for (const periodMs of kit.cronPeriods) {
@@ -279,15 +310,17 @@ function sleep(world: World, server: ServerState, process: Process): void {
   const end = serverNowUs(server);
   server.stats.cpuUs += server.cpuUs;
   server.sleptUs = end;
-  // Also where work costs nothing: what becomes ready in the same µs is handled together.
+  // This also applies when work is free, so sockets that become ready in the same µs are handled
+  // together.
   process.busyUntilUs = end > world.nowUs ? end : world.nowUs + 1;
   if (process.ready.length > 0 || server.cronAtUs <= server.sleptUs)
     wakeProcess(world, process, process.busyUntilUs);
 }
 
 /**
- * Handler of `serverTimer`. epoll waits whole milliseconds, rounded up from the moment the loop went to
- * sleep, so the timer runs up to 1 ms after its deadline unless something else wakes the loop.
+ * Handler of `serverTimer`. epoll waits for whole milliseconds, rounded up from the time the loop
+ * went to sleep, so the timer fires up to 1 ms after its deadline unless something else wakes the
+ * loop.
  */
 export function onServerTimer(world: World, index: number, incarnation: number): void {
   const process = world.processes[index] as Process;
@@ -302,11 +335,11 @@ export function onServerTimer(world: World, index: number, incarnation: number):
 
 /** `run_with_period(ms)`: a phase-locked count of cron ticks, not a time comparison (rule TB2). */
 export function isPeriod({ cronLoops, tickMs }: ServerState, periodMs: number): boolean {
-  // Most ask for each tick: a remainder takes a processor longer than all else here.
+  // Most callers run on every tick, and the modulo would cost more than everything else here.
   return periodMs <= tickMs || cronLoops % turnsOf(periodMs, tickMs) === 0;
 }
 
-/** Ticks in a period. */
+/** The number of ticks in a period. */
 function turnsOf(periodMs: number, tickMs: number): number {
   return periodMs <= tickMs ? 1 : Math.floor(periodMs / tickMs);
 }

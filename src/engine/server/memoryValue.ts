@@ -1,5 +1,5 @@
 /**
- * Memory sizes as configuration writes them: `64mb`, `1G`, `100`.
+ * Memory sizes in configuration syntax: `64mb`, `1G`, `100`.
  *
  * Source: redis 7.0.15, util.c, memtoull.
  */
@@ -17,9 +17,12 @@ const UNITS: Readonly<Record<string, bigint>> = {
 
 export const UINT64_MAX = 2n ** 64n - 1n;
 
-/** Bytes, as an unsigned 64-bit number (it wraps around); null when it is no size. Nothing at all is 0. */
+/**
+ * Returns bytes as an unsigned 64-bit number (it wraps around), or null if the text is not a size.
+ * An empty string is 0.
+ */
 export function parseMemory(text: string): bigint | null {
-  // As a C string it ends at a zero byte.
+  // Like a C string, the text ends at a zero byte.
   const parts = /^(\d*)([a-z]*)(?:\0|$)/i.exec(text);
   const unit = UNITS[parts?.[2]?.toLowerCase() ?? '?'];
   if (parts === null || unit === undefined) return null;

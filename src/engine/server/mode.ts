@@ -1,4 +1,7 @@
-/** Names a server's mode: for its log, INFO and HELLO. Source: redis 7.0.15, server.c, redisAsciiArt. */
+/**
+ * The name of a server's mode, for its log, INFO and HELLO. Source: redis 7.0.15, server.c,
+ * redisAsciiArt.
+ */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { configBool } from './config.ts';
 import type { ServerState } from './ServerState.ts';

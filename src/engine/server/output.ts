@@ -9,20 +9,23 @@ import { replyBytes } from './replyBytes.ts';
 import { logAt, serverNowUs, type ServerState } from './ServerState.ts';
 import { isSilent } from './silence.ts';
 
-/** Queues a reply; it leaves when the loop sleeps. */
+/** Queues a reply. It is sent before the loop sleeps. */
 export function addReply(server: ServerState, client: Client, reply: Reply): void {
   if (client.replies !== 'on' && isSilent(client.replies)) return;
   addUnsilenced(server, client, reply);
 }
 
-/** As `addReply`, whatever CLIENT REPLY says now: who calls has judged each part when it was given. */
+/**
+ * Like `addReply`, but ignores the current CLIENT REPLY mode, because the caller has already
+ * checked it for each part.
+ */
 export function addUnsilenced(server: ServerState, client: Client, reply: Reply): void {
-  // Replies to our master go nowhere.
+  // Replies to the master are discarded.
   if (client.socket < 0 || client.kind === 'master' || client.closeAsap) return;
   putOutput(server, client, reply);
 }
 
-/** Queues what the client did not ask for now (a message); CLIENT REPLY does not silence it. */
+/** Queues an unsolicited message. CLIENT REPLY does not suppress it. */
 export function addPush(server: ServerState, client: Client, reply: Reply): void {
   if (client.socket < 0 || client.closeAsap || client.closeAfterReply) return;
   if (client.held !== null) {
@@ -36,7 +39,8 @@ function putOutput(server: ServerState, client: Client, reply: Reply): void {
   if (client.kind === 'replica') return closeRogue(server, client);
   const { outside } = client;
   if (outside === null) {
-    // A list of one is the smallest; pushing onto an empty one makes room for seventeen.
+    // A one-element literal is the smallest array. Pushing onto an empty one allocates seventeen
+    // slots.
     if (client.output.length === 0) client.output = [reply];
     else client.output.push(reply);
     setOutput(server, client, client.outputBytes + replyBytes(reply, client.resp));
@@ -52,7 +56,7 @@ function putOutput(server: ServerState, client: Client, reply: Reply): void {
 }
 
 /**
- * An answer would stand amid the stream: a replica that makes us give one is no replica.
+ * Closes a replica that triggered a reply, because the reply would corrupt the replication stream.
  * Source: redis 7.0.15, networking.c, _addReplyToBufferOrList.
  */
 function closeRogue(server: ServerState, client: Client): void {
@@ -69,7 +73,7 @@ export function queueWrite(server: ServerState, client: Client): void {
   server.pendingWrites.push(client);
 }
 
-/** Closes a connection before the loop sleeps; what it would still be sent is dropped. */
+/** Closes a connection before the loop sleeps. Any further output for it is dropped. */
 export function closeSoon(server: ServerState, client: Client): void {
   if (client.closeAsap) return;
   client.closeAsap = true;

@@ -1,10 +1,11 @@
 /**
- * client-output-buffer-limit: how much output a class of clients may leave unread before it is closed.
+ * client-output-buffer-limit: how much unread output a client of each class may have before it is
+ * closed.
  *
- * Differs from Redis: output that the client's socket has taken does not count, and a socket takes a
- * whole write.
- * Source: redis 7.0.15, config.c, setConfigClientOutputBufferLimitOption; networking.c,
- * checkClientOutputBufferLimits, closeClientOnOutputBufferLimitReached.
+ * Differs from Redis: output that the client's socket has accepted does not count, and a socket
+ * always accepts a whole write. Source: redis 7.0.15, config.c,
+ * setConfigClientOutputBufferLimitOption; networking.c, checkClientOutputBufferLimits,
+ * closeClientOnOutputBufferLimitReached.
  */
 import { cString } from '../../base/cString.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -18,9 +19,12 @@ import type { ServerState } from './ServerState.ts';
 export type LimitClass = 'normal' | 'slave' | 'pubsub';
 
 export interface OutputLimit {
-  /** Bytes; from them on the client is closed at once. 0 = none. */
+  /** The client is closed as soon as it reaches this many bytes. 0 means no limit. */
   readonly hardBytes: number;
-  /** Bytes; over them for longer than `softSeconds` the client is closed. 0 = none. */
+  /**
+   * The client is closed if it stays above this many bytes for longer than `softSeconds`. 0 means
+   * no limit.
+   */
   readonly softBytes: number;
   readonly softSeconds: number;
 }
@@ -30,15 +34,20 @@ type Limits = Readonly<Record<LimitClass, OutputLimit>>;
 export const OUTPUT_LIMITS_INITIAL =
   'normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60';
 
-/** Output up to this sits in a simulated client's own buffer and is never too much. */
+/**
+ * This much output fits in a simulated client's static buffer and never counts toward the limit.
+ */
 const REPLY_BUFFER_BYTES = 16_384;
-/** And this in every client's. */
+/** This much fits in the static buffer of every client. */
 export const REPLY_BUFFER_BYTES_MIN = 1_024;
 
 const CLASSES: readonly LimitClass[] = ['normal', 'slave', 'pubsub'];
 const FIELDS = 4;
 
-/** The value as CONFIG GET prints it; classes not named keep what `current` says. */
+/**
+ * Returns the value as CONFIG GET prints it. Classes that are not mentioned keep their limits from
+ * `current`.
+ */
 export function checkOutputLimits(value: string, current: string): Result<string> {
   const words = splitAtSpaces(value);
   if (words.length % FIELDS !== 0)
@@ -62,7 +71,10 @@ function className(word: string): LimitClass {
   return (name === 'replica' ? 'slave' : name) as LimitClass;
 }
 
-/** Limits as last read from a directive's value. Only a memory, not part of any state. */
+/**
+ * The limits most recently parsed from the directive's value. This is a cache, not part of the
+ * state.
+ */
 const known = { value: '', limits: null as Limits | null };
 
 export function outputLimit(server: ServerState, of: LimitClass): OutputLimit {
@@ -83,9 +95,9 @@ function readLimits(words: readonly string[]): Limits {
 }
 
 /**
- * An ordinary client's output has grown past its own buffer, or a second has passed: flags it for closing when it is
- * over its limit.
- * Source: networking.c, closeClientOnOutputBufferLimitReached.
+ * Flags an ordinary client for closing if it exceeds its limit. Called when its output has outgrown
+ * its static buffer, and once per second. Source: networking.c,
+ * closeClientOnOutputBufferLimitReached.
  */
 export function closeClientOnOutputBufferLimitReached(server: ServerState, client: Client): void {
   if (client.closeAsap || client.kind !== 'normal') return;

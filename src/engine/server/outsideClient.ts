@@ -1,10 +1,11 @@
 /**
- * A client outside the simulation: what it sends is bytes, parsed here one command at a time, and what
- * it is sent is bytes as well.
+ * External clients. They send bytes, which are parsed here one command at a time, and they receive
+ * bytes.
  *
- * Commands are parsed only when they can be executed, as Redis does: a command may change how the bytes
- * behind it are read (AUTH), and the bytes of a blocked client count as its query buffer.
- * Source: redis 7.0.15, networking.c, readQueryFromClient, processInputBuffer, setProtocolError.
+ * As in Redis, a command is parsed only when it can be executed, because a command can change how
+ * the following bytes are read (AUTH), and the bytes of a blocked client count toward its query
+ * buffer. Source: redis 7.0.15, networking.c, readQueryFromClient, processInputBuffer,
+ * setProtocolError.
  */
 import type { World } from '../kernel/World.ts';
 import { canSend, send } from '../network/transmit.ts';
@@ -30,7 +31,7 @@ import { log, serverNowUs, type ServerState } from './ServerState.ts';
 /** The log shows this much of a query that is too long. */
 const SHOWN_BYTES = 64;
 
-/** Bytes were read: the client is closed when it leaves too many of them unparsed. */
+/** Appends bytes that were read. Closes the client if too many bytes remain unparsed. */
 export function takeBytes(
   world: World,
   server: ServerState,
@@ -92,12 +93,15 @@ function runBytes(world: World, server: ServerState, client: Client, { query }: 
   }
 }
 
-/** Tells who wants to know. */
+/** Notifies the extensions that the client sent an empty line. */
 export function noteEmptyLine(server: ServerState, client: Client): void {
   for (const extension of kitOf(server).extensions) extension.onEmptyLine?.(server, client);
 }
 
-/** A browser was made to talk to us. Source: redis 7.0.15, server.c, processCommand. */
+/**
+ * Detects a cross-protocol request that a browser was tricked into sending. Source: redis 7.0.15,
+ * server.c, processCommand.
+ */
 function isCrossProtocol(word: string): boolean {
   if (word.length !== 4 && word.length !== 5) return false;
   const lower = word.toLowerCase();
@@ -127,7 +131,7 @@ function redirections({ stats }: ServerState): number {
   return (stats.errors.get('MOVED') ?? 0) + (stats.errors.get('ASK') ?? 0);
 }
 
-/** Writes as much as the socket takes. Source: redis 7.0.15, networking.c, writeToClient. */
+/** Writes as much as the socket accepts. Source: redis 7.0.15, networking.c, writeToClient. */
 export function writePieces(
   world: World,
   server: ServerState,

@@ -1,4 +1,4 @@
-/** Connections that a server keeps beside its clients': the links of a cluster's bus. */
+/** The connections that a server has in addition to its clients: the cluster bus links. */
 import type { World } from '../kernel/World.ts';
 import type { OwnLinks } from './Extension.ts';
 import { kitOf } from './kit.ts';

@@ -1,8 +1,9 @@
 /**
- * From a client's bytes to commands: RESP arrays of bulk strings, or one line of words ("inline").
+ * Parses a client's bytes into commands: RESP arrays of bulk strings, or inline commands.
  *
- * Takes from the query buffer what it can and remembers where it stopped; asked again when more came.
- * Source: redis 7.0.15, networking.c, processMultibulkBuffer, processInlineBuffer.
+ * It consumes as much of the query buffer as it can and records where it stopped, so it can
+ * continue when more bytes arrive. Source: redis 7.0.15, networking.c, processMultibulkBuffer,
+ * processInlineBuffer.
  */
 import { noteWord, noteWordLength } from './clientBuffers.ts';
 import { commandBytes, type Command } from './Command.ts';
@@ -20,15 +21,15 @@ export interface ParseLimits {
   readonly authenticated: boolean;
 }
 
-/** PROTO_INLINE_MAX_SIZE: bytes of a line, or of a count. */
+/** PROTO_INLINE_MAX_SIZE: the maximum length of an inline command or a count line. */
 const INLINE_BYTES_MAX = 65_536;
-/** Words of one command at most (INT_MAX; 10 before authentication). */
+/** The maximum number of arguments of a command: INT_MAX, or 10 before authentication. */
 const WORDS_MAX = 2_147_483_647;
 const UNAUTHENTICATED_WORDS_MAX = 10;
 const UNAUTHENTICATED_BYTES_MAX = 16_384;
 /**
- * Longest string of a JavaScript engine. Differs from Redis: with proto-max-bulk-len at its default, words
- * of the last 24 lengths below 512 MB are refused as too long.
+ * The maximum string length of a JavaScript engine. Differs from Redis: with the default
+ * proto-max-bulk-len, arguments within 24 bytes of 512 MB are rejected as too long.
  */
 const STRING_LENGTH_MAX = 536_870_888;
 
@@ -42,8 +43,8 @@ function refusal(text: string): ProtocolError {
 }
 
 /**
- * The next command; null = not all of it is there. A command without words (an empty line, `*0`) is to
- * be ignored.
+ * Returns the next command, or null if it is incomplete. The caller must ignore a command without
+ * arguments (an empty line, `*0`).
  */
 export function parseCommand(
   query: QueryBuffer,
@@ -113,12 +114,15 @@ function parseLength(
   return null;
 }
 
-/** An error reply is one line. */
+/** An error reply must be a single line. */
 function printed(char: string): string {
   return char === '\r' || char === '\n' ? ' ' : char;
 }
 
-/** Place of the CR that ends a count, with one more byte behind it; -1 = not there. A NUL hides it. */
+/**
+ * The index of the CR that ends a count and is followed by at least one byte, or -1 if there is
+ * none. A CR after a NUL is not found.
+ */
 function findReturn({ text, at }: QueryBuffer): number {
   const found = text.indexOf('\r', at);
   if (found < 0 || found + 1 >= text.length || hasNul(text, at, found)) return -1;
@@ -131,7 +135,10 @@ function hasNul(text: string, from: number, to: number): boolean {
   return false;
 }
 
-/** A whole number as Redis's strict reader takes it (no plus, no leading zero, 64 bits), else null. */
+/**
+ * Parses an integer with Redis's strict rules (no plus sign, no leading zero, 64 bits), or returns
+ * null.
+ */
 function wholeNumber(text: string, from: number, to: number): number | null {
   if (to - from > 15) return longNumber(text.slice(from, to));
   const isNegative = text.charCodeAt(from) === MINUS;

@@ -1,8 +1,10 @@
 /**
- * Paused clients (CLIENT PAUSE, SHUTDOWN, FAILOVER): commands wait, and meanwhile no key expires.
+ * Paused clients (CLIENT PAUSE, SHUTDOWN, FAILOVER). Their commands wait, and no key expires during
+ * the pause.
  *
- * Each purpose has its own end and strength; the strictest rules. The end is noticed by cron.
- * Source: redis 7.0.15, networking.c, pauseClients, updateClientPauseTypeAndEndTime.
+ * Each purpose has its own end time and kind, and the strictest one applies. The cron detects the
+ * end of a pause. Source: redis 7.0.15, networking.c, pauseClients,
+ * updateClientPauseTypeAndEndTime.
  */
 import { postponedCommand } from './Client.ts';
 import type { World } from '../kernel/World.ts';
@@ -19,7 +21,7 @@ export type PauseKind = 'write' | 'all';
 
 interface Pause {
   readonly kind: PauseKind;
-  /** Wall ms; the pause lasts through this moment. */
+  /** Wall-clock ms. The pause includes this millisecond. */
   readonly endMs: number;
 }
 
@@ -31,7 +33,7 @@ declare module './ServerState.ts' {
 
 const PURPOSES: readonly PausePurpose[] = ['client', 'shutdown', 'failover'];
 
-/** Pauses, or prolongs and tightens a pause of the same purpose. */
+/** Starts a pause, or extends and tightens an existing pause with the same purpose. */
 export function pauseClients(
   world: World,
   server: ServerState,
@@ -53,14 +55,14 @@ export function unpauseClients(world: World, server: ServerState, purpose: Pause
   updateClientPauseTypeAndEndTime(world, server);
 }
 
-/** Whether clients are paused now; also stops expiry and eviction. */
+/** Whether clients are paused now. A pause also stops expiry and eviction. */
 export function isPaused(server: ServerState): boolean {
   return server.pauseKind !== 'none';
 }
 
 /**
- * Recomputes what rules; a weaker pause releases everybody, who may then be paused again.
- * Source: networking.c, updateClientPauseTypeAndEndTime.
+ * Recomputes the pause that applies. If it has become weaker, all clients are released and may then
+ * be paused again. Source: networking.c, updateClientPauseTypeAndEndTime.
  */
 function updateClientPauseTypeAndEndTime(world: World, server: ServerState): void {
   const before = server.pauseKind;
@@ -94,7 +96,10 @@ function checkPauseEnd(world: World, server: ServerState): void {
     updateClientPauseTypeAndEndTime(world, server);
 }
 
-/** Connections of replicas and monitors are never paused; our master's is, and its stream waits unexecuted. */
+/**
+ * Replica and monitor connections are never paused. The master link is, so its stream waits without
+ * being executed.
+ */
 function pauseGate(call: Call, spec: CommandSpec): Held | null {
   const { server, client, command } = call;
   if (server.pauseKind === 'none' || client.kind === 'replica' || client.isMonitor) return null;

@@ -1,5 +1,6 @@
 /**
- * The life of a redis-server process: start, kill, pause. A restart is a new life with a new run id.
+ * The lifecycle of a redis-server process: start, kill and pause. A restart is a new incarnation
+ * with a new run ID.
  */
 import { laidOut, layOutFields } from '../../base/stateCopy.ts';
 import { nextHex, nextBelow, randomStream } from '../../base/random.ts';
@@ -31,11 +32,11 @@ export interface StartOptions {
   readonly machine: MachineName;
   /** Directives as in redis.conf. */
   readonly config: Directives;
-  /** On its command line: they come last. */
+  /** Directives from the command line, which are applied last. */
   readonly given?: Directives;
 }
 
-/** Starts the process: memory is empty, files are loaded by the extensions' `boot`. */
+/** Starts the process with empty memory. The extensions' `boot` hooks load its files. */
 export function startServer(world: World, process: Process, options: StartOptions): ServerState {
   process.state = 'running';
   process.incarnation++;
@@ -55,7 +56,8 @@ export function startServer(world: World, process: Process, options: StartOption
     extension.boot?.(world, server);
     if (world.servers[process.index] !== server) return server;
   }
-  // The first cron runs at the first loop's end, 1 ms after the start; its phase is the start's.
+  // The first cron runs at the end of the first iteration, 1 ms after startup, so the start time
+  // sets its phase.
   server.cronAtUs = world.nowUs + 1000;
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
   return server;
@@ -65,7 +67,7 @@ function createServer(world: World, process: Process, options: StartOptions): Se
   const random = randomStream(world.random, `node:${process.index}`);
   const kind = process.kind as NodeKind;
   const server: ServerState = laidOut({
-    // Fields that every iteration needs stand together, see `createClusterState`.
+    // The fields that every iteration needs are kept together, see `createClusterState`.
     process: process.index,
     kind,
     machine: machineNumber(options.machine),
@@ -117,8 +119,8 @@ function createServer(world: World, process: Process, options: StartOptions): Se
 }
 
 /**
- * A Sentinel's file holds all that it knows, and any file that was written again all users: what has been taken out of
- * it must not come back.
+ * A Sentinel's file holds its entire state, and any rewritten file holds all users. Entries that
+ * were removed from such a file must not come back.
  */
 function fileOf(kind: NodeKind, first: Directives, saved: Directives): Directives {
   if (Object.keys(saved).length === 0) return first;
@@ -139,7 +141,9 @@ function applyConfig(server: ServerState, config: Directives): void {
   }
 }
 
-/** The process ends at once. `silent`: its host lost power, peers hear nothing. */
+/**
+ * Ends the process immediately. `silent` means that its host lost power, so peers are not notified.
+ */
 export function killServer(world: World, process: Process, silent: boolean): void {
   if (process.state === 'dead') return;
   const server = world.servers[process.index];
@@ -153,12 +157,12 @@ export function killServer(world: World, process: Process, silent: boolean): voi
   world.servers[process.index] = null;
 }
 
-/** SIGSTOP: the kernel goes on accepting and acknowledging for it. */
+/** SIGSTOP: the kernel still accepts connections and acknowledges data for the process. */
 export function pauseServer(process: Process): void {
   if (process.state === 'running') process.state = 'paused';
 }
 
-/** SIGCONT: everything that waited is handled as soon as the process gets a processor. */
+/** SIGCONT: all pending events are handled as soon as the process is scheduled. */
 export function resumeServer(world: World, process: Process): void {
   if (process.state !== 'paused') return;
   process.state = 'running';

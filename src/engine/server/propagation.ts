@@ -1,9 +1,10 @@
 /**
- * Passes on the changes of a unit of work, as commands for replicas and the append-only file.
+ * Propagates the changes of a unit of work as commands to replicas and the append-only file.
  *
- * A unit is one top-level command, an EXEC, a script, or the wake-up of one blocked client. More than one
- * effect is wrapped in MULTI/EXEC; exactly one goes bare; none sends nothing (rule DI4).
- * Source: redis 7.0.15, server.c, alsoPropagate, propagatePendingCommands.
+ * A unit is one top-level command, an EXEC, a script, or the wake-up of one blocked client. Several
+ * effects are wrapped in MULTI/EXEC, a single effect is sent on its own, and a unit without effects
+ * sends nothing (rule DI4). Source: redis 7.0.15, server.c, alsoPropagate,
+ * propagatePendingCommands.
  */
 import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,7 +13,7 @@ import type { Call, CommandSpec } from './CommandSpec.ts';
 import { kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** A script may keep an effect from replicas, or from the append-only file. */
+/** A script can exclude an effect from replication or from the append-only file. */
 interface Effect extends Command {
   readonly only?: 'file' | 'replicas';
 }
@@ -23,17 +24,17 @@ export interface Effects {
   readonly effects: Effect[];
 }
 
-/** The running unit. Never alive between events, so not part of any state. */
+/** The current unit. It never outlives an event, so it is not part of the state. */
 const unit = {
   depth: 0,
-  /** Words of the command that began it; empty = none did. */
+  /** The arguments of the command that started the unit, or empty if no command did. */
   argv: [] as readonly string[],
   /** The effects in order, with the database of each. */
   dbs: [] as number[],
   effects: [] as Command[],
-  /** The command that ran last is an effect as it arrived, and not among them yet. */
+  /** The most recent command must be propagated as it was received, and is not in `effects` yet. */
   isAsSent: false,
-  /** The words that the running command wants passed on instead of its own. */
+  /** The commands to propagate instead of the running command. */
   rewritten: null as readonly (readonly string[])[] | null,
   isForced: false,
   isPrevented: false,
@@ -44,17 +45,17 @@ export function beginUnit(argv: readonly string[]): void {
   unit.argv = argv;
 }
 
-/** Words of the command that is being executed; empty = none is. */
+/** The arguments of the command being executed, or empty if there is none. */
 export function commandInHand(): readonly string[] {
   return unit.depth > 0 ? unit.argv : [];
 }
 
-/** CMD_TOUCHES_ARBITRARY_KEYS: what they delete on the way are single effects. */
+/** CMD_TOUCHES_ARBITRARY_KEYS: the deletions of these commands are propagated individually. */
 const TOUCHES_ARBITRARY_KEYS: ReadonlySet<string> = new Set(['scan', 'randomkey']);
 
 /**
- * Ends the unit of a command; the outermost one sends its effects. Nearly always that is the command itself,
- * which then goes straight on.
+ * Ends the unit of a command. The outermost unit sends its effects. Almost always the only effect
+ * is the command itself, which is then sent directly.
  */
 export function endCommand(call: Call, spec: CommandSpec): void {
   if (unit.depth > 1 || unit.effects.length > 0) {
@@ -67,15 +68,16 @@ export function endCommand(call: Call, spec: CommandSpec): void {
   feed(call.world, call.server, call.client.db, call.command);
 }
 
-/** The command that ran last joins the unit's effects, if it is one. */
+/** Adds the most recent command to the unit's effects, if it must be propagated. */
 export function keepEffect({ client, command }: Call): void {
   if (unit.isAsSent) addEffect(client.db, command);
   unit.isAsSent = false;
 }
 
 /**
- * Executes a command whose effects go to one of the two only, or nowhere. Keys that it finds expired are deleted
- * everywhere all the same. Source: server.c, call; db.c, propagateDeletion.
+ * Executes a command whose effects go only to replicas, only to the AOF, or nowhere. Deletions of
+ * keys that it finds expired are still propagated to both. Source: server.c, call; db.c,
+ * propagateDeletion.
  */
 export function keepEffectFor<T>(only: Effect['only'] | null, call: Call, execute: () => T): T {
   const first = unit.effects.length;
@@ -89,7 +91,11 @@ export function keepEffectFor<T>(only: Effect['only'] | null, call: Call, execut
   return result;
 }
 
-/** A unit that outlasts its event keeps its effects in state meanwhile. @returns those that it had so far */
+/**
+ * Swaps the unit's effects, so that a unit that outlasts its event can keep them in the state.
+ *
+ * @returns the effects that the unit had so far
+ */
 export function swapEffects(next: Effects | null): Effects {
   const { dbs, effects } = unit;
   unit.dbs = next?.dbs ?? [];
@@ -98,9 +104,9 @@ export function swapEffects(next: Effects | null): Effects {
 }
 
 /**
- * Ends a unit of work of the server's own, or of a command with several effects.
+ * Ends a unit of the server's own work, or of a command with several effects.
  *
- * @param isWhole several effects stand between MULTI and EXEC
+ * @param isWhole whether to wrap several effects in MULTI and EXEC
  */
 export function endUnit(world: World, server: ServerState, isWhole = true): void {
   if (--unit.depth > 0 || unit.effects.length === 0) return;
@@ -116,7 +122,7 @@ export function endUnit(world: World, server: ServerState, isWhole = true): void
     if (effect.only !== 'replicas') append(world, server, dbs[i] as number, sent);
     if (effect.only !== 'file') replicate(world, server, dbs[i] as number, sent);
   }
-  // In the database of the last effect, so that no SELECT comes between.
+  // Use the database of the last effect, so that no SELECT is inserted before EXEC.
   if (isWrapped) feed(world, server, dbs.at(-1) as number, asCommand(['EXEC']));
 }
 
@@ -124,7 +130,7 @@ type Appender = (world: World, server: ServerState, db: number, command: Command
 
 const file: { append: Appender | null } = { append: null };
 
-/** Names who keeps the append-only file. */
+/** Registers the function that writes to the append-only file. */
 export function appendWith(append: Appender): void {
   file.append = append;
 }
@@ -147,27 +153,32 @@ function replicate(world: World, server: ServerState, db: number, command: Comma
   for (let i = 0; i < hooks.length; i++) hooks[i]?.(world, server, db, command);
 }
 
-/** The running command is propagated as these commands instead of as it was sent. */
+/** Propagates these commands instead of the running command. */
 export function propagateAs(...commands: readonly (readonly string[])[]): void {
   unit.rewritten = commands;
 }
 
-/** The same for any number of commands: a call takes only so many arguments. */
+/**
+ * Like `propagateAs` for any number of commands, because a call can only take so many arguments.
+ */
 export function propagateAllAs(commands: readonly (readonly string[])[]): void {
   unit.rewritten = commands;
 }
 
-/** The running command is propagated even if it changed nothing. */
+/** Propagates the running command even if it changed nothing. */
 export function forcePropagation(): void {
   unit.isForced = true;
 }
 
-/** The running command is not propagated. */
+/** Prevents the running command from being propagated. */
 export function preventPropagation(): void {
   unit.isPrevented = true;
 }
 
-/** An effect beside the running command's own (a lazily expired key's DEL); it precedes the command. */
+/**
+ * Adds an effect that is propagated before the running command, such as the DEL of a lazily expired
+ * key.
+ */
 export function alsoPropagate(db: number, argv: readonly string[]): void {
   addEffect(db, asCommand(argv));
 }
@@ -177,7 +188,10 @@ function addEffect(db: number, command: Effect): void {
   unit.effects.push(command);
 }
 
-/** Effects outside any command (active expiry, eviction): sent bare, one by one. */
+/**
+ * Propagates an effect that belongs to no command (active expiry, eviction) on its own, without
+ * MULTI.
+ */
 export function propagateNow(
   world: World,
   server: ServerState,
@@ -188,8 +202,8 @@ export function propagateNow(
 }
 
 /**
- * After a command: its effects join the unit. Commands from our master are passed on to replicas elsewhere, and join
- * it for the append-only file alone.
+ * Adds the effects of a finished command to the unit. Commands from the master are forwarded to
+ * replicas elsewhere, so they are added only for the append-only file.
  */
 export function recordEffects(call: Call, changed: boolean): void {
   const { rewritten, isForced, isPrevented } = unit;
@@ -207,12 +221,12 @@ function takeStamp({ server, command: { stamp = 0 } }: Call): void {
   if (stamp !== 0) server.provenance.position = stamp;
 }
 
-/** Effects that the running unit has so far. */
+/** The number of effects in the current unit so far. */
 export function effectCount(): number {
   return unit.effects.length;
 }
 
-/** Forgets a unit that an assertion cut short; a new world starts clean. */
+/** Discards a unit that was interrupted by an assertion, so that a new world starts clean. */
 function resetPropagation(): void {
   unit.depth = 0;
   unit.dbs = [];

@@ -1,13 +1,18 @@
 /**
- * Which writes a data set holds, as positions in the ledger's write log (`ledger/WriteLog.ts`).
+ * Tracks which writes a dataset contains, as positions in the ledger's write log
+ * (`ledger/WriteLog.ts`).
  *
- * A server stamps each unit that it propagates with its position. A replica that executes the unit, and a server that
- * loads it from a file, takes over that position; a snapshot carries the position at which it was taken. Redis has none of
- * this: stamps take no bytes, and no server decides anything by them.
+ * A server stamps each unit that it propagates with its position. A replica that executes the unit,
+ * or a server that loads it from a file, adopts that position. A snapshot carries the position at
+ * which it was taken. Redis has none of this: stamps take no bytes and never affect a server's
+ * behaviour.
  */
 
 export interface Provenance {
-  /** The newest log entry of the replicated history; the data set also holds all its ancestors. 0 = none. */
+  /**
+   * The newest log entry of the replicated history, or 0 if there is none. The dataset also
+   * contains all its ancestors.
+   */
   readonly position: number;
   /** Entries that were not propagated: the writes of a writable replica, and keys dropped with their slot. */
   readonly localPositions: readonly number[];
@@ -18,9 +23,9 @@ export const NO_PROVENANCE: Provenance = { position: 0, localPositions: [] };
 export interface ServerProvenance {
   position: number;
   localPositions: readonly number[];
-  /** The history that this server's next write continues; 0 = that write starts a new one. */
+  /** The history that this server's next write continues, or 0 if that write starts a new one. */
   history: number;
-  /** How often the whole data set was replaced. */
+  /** How many times the whole dataset was replaced. */
   replacements: number;
   /** The database and name of each key that the running script has changed so far. */
   scriptKeys: (readonly [db: number, key: string])[];
@@ -38,7 +43,7 @@ export function provenanceOf({ provenance }: HasProvenance): Provenance {
   return { position: provenance.position, localPositions: provenance.localPositions };
 }
 
-/** The data set was emptied or loaded. */
+/** Called when the dataset was emptied or loaded. */
 export function replaceProvenance({ provenance }: HasProvenance, source: Provenance): void {
   provenance.position = source.position;
   provenance.localPositions = source.localPositions;

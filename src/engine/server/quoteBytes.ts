@@ -1,6 +1,6 @@
 /**
- * A binary string between double quotes, readable and unambiguous: as MONITOR, redis-cli and redis.conf
- * write it.
+ * Quotes a binary string so that it is readable and unambiguous, as MONITOR, redis-cli and
+ * redis.conf do.
  *
  * Source: redis 7.0.15, sds.c, sdscatrepr.
  */

@@ -1,14 +1,14 @@
 /**
- * Commands under other names, or under none: `rename-command` in the configuration file.
+ * Commands that are renamed or disabled by `rename-command` in the configuration file.
  *
- * Everything but looking a client's word up goes by the original names: access rules, statistics, errors about the
- * number of words. Replicas are sent what the client sent, so they need the same lines.
- * Source: redis 7.0.15, config.c, loadServerConfigFromString; server.c, lookupCommandLogic.
+ * Only command lookup uses the new names. ACL rules, statistics and arity errors use the original
+ * names. Replicas receive the command as the client sent it, so they need the same configuration
+ * lines. Source: redis 7.0.15, config.c, loadServerConfigFromString; server.c, lookupCommandLogic.
  */
 import { splitWords } from '../../base/splitWords.ts';
 import { commandFacts } from './table/commandFacts.table.ts';
 
-/** Lower-case word → the command that it calls now; an empty name is none. */
+/** Lower-case name → the command that it now calls. An empty string means no command. */
 export type Renamed = ReadonlyMap<string, string>;
 
 const PREFIX = 'rename-command ';
@@ -17,7 +17,10 @@ export function isRenameLine(name: string): boolean {
   return name.startsWith(PREFIX);
 }
 
-/** Null: every command has its own name. Lines that a server would not start with are passed over. */
+/**
+ * Returns null if no command is renamed. Lines that would prevent a server from starting are
+ * skipped.
+ */
 export function readRenamed(lines: Readonly<Record<string, string>>): Renamed | null {
   const renamed = new Map<string, string>();
   for (const [name, text] of Object.entries(lines)) {
@@ -31,7 +34,10 @@ export function readRenamed(lines: Readonly<Record<string, string>>): Renamed | 
   return renamed.size > 0 ? renamed : null;
 }
 
-/** Why a server would not start with this line behind those that gave `renamed`; null = it would. */
+/**
+ * The reason why a server would not start with this line after the lines that produced `renamed`,
+ * or null if it would start.
+ */
 export function renameRefusal(
   name: string,
   text: string,

@@ -1,6 +1,7 @@
 /**
- * The short way of an ordinary request: one write of a simulated client, to a server that can skip its gates (see `activity.ts`), of
- * plain commands. They run as they are read, past the client's queue.
+ * The fast path for an ordinary request: a single write of plain commands from a simulated client
+ * to a server that can skip its gates (see `activity.ts`). The commands run as they are read,
+ * bypassing the client's queue.
  */
 import type { World } from '../kernel/World.ts';
 import { NONE, SOCKET_WORDS, Word } from '../network/Network.ts';
@@ -14,7 +15,7 @@ import { SocketRole } from './Extension.ts';
 import { machineProfile } from './MachineProfile.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
-/** @returns false: the socket has something else, and nothing has happened */
+/** @returns false if the socket holds anything else, in which case nothing has been done */
 export function serveRequest(world: World, server: ServerState, socket: number): boolean {
   const { net } = world;
   const row = socket * SOCKET_WORDS;

@@ -1,5 +1,6 @@
 /**
- * Directives on redis-server's command line: `--appendonly yes --save 3600 1`. They hold for one start, over the file.
+ * Directives on redis-server's command line: `--appendonly yes --save 3600 1`. They apply to one
+ * start and override the file.
  *
  * Source: redis 7.0.15, server.c, main; config.c, loadServerConfigFromString.
  */
@@ -9,10 +10,10 @@ import { parseConfig } from './configValue.ts';
 import { kit } from './kit.ts';
 import { splitWords } from '../../base/splitWords.ts';
 
-/** Directives that make a node the one that it is in this world. */
+/** Directives that define the node's identity in the simulation. */
 const FIXED = new Set(['port', 'cluster-enabled', 'cluster-port', 'bind']);
 
-/** Directives by name; a refusal names the first that cannot be. */
+/** Returns the directives by name, or an error that names the first invalid one. */
 export function readStartArguments(text: string): Result<Readonly<Record<string, string>>> {
   const words = splitWords(text);
   if (words === null) return fail(`unbalanced quotes in ${text}`);

@@ -1,4 +1,7 @@
-/** The log of a redis-server before it loads its data. Source: redis 7.0.15, server.c, main. */
+/**
+ * The lines that a redis-server logs before it loads its data. Source: redis 7.0.15, server.c,
+ * main.
+ */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { configText, remarkOn } from './config.ts';
@@ -6,7 +9,7 @@ import { kitOf } from './kit.ts';
 import { modeOf } from './mode.ts';
 import { log, type ServerState } from './ServerState.ts';
 
-/** Process id, as INFO and the log tell it. */
+/** The process ID shown in INFO and the log. */
 export function processId(server: ServerState): number {
   return 1000 + server.process;
 }

@@ -1,6 +1,6 @@
 /**
- * The steps before sleep in a row, as every iteration of a busy server takes them: most have nothing to do.
- * Written out for the reason that `gateRow.ts` gives.
+ * The sequence of before-sleep steps that a busy server runs in every iteration. Most have nothing
+ * to do. The calls are unrolled for the reason given in `gateRow.ts`.
  */
 import { assert } from '../../base/assert.ts';
 import type { World } from '../kernel/World.ts';
@@ -9,7 +9,7 @@ import type { ServerState } from './ServerState.ts';
 
 const rest: ServerStep = () => undefined;
 
-/** Exactly as many steps as `takeSteps` takes. */
+/** Exactly as many steps as `takeSteps` calls. */
 export type StepRow = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
@@ -19,7 +19,7 @@ export type StepRow = readonly [
 ];
 const PLACES = 22;
 
-/** These steps in their order; steps that do nothing fill the row. */
+/** These steps in order, padded with steps that do nothing. */
 export function stepRow(steps: readonly ServerStep[]): StepRow {
   assert(steps.length <= PLACES, 'every step has a place in takeSteps');
   const free = Array.from({ length: PLACES - steps.length }, () => rest);
@@ -51,7 +51,10 @@ export function takeSteps(row: StepRow, world: World, server: ServerState): void
   row[21](world, server);
 }
 
-/** The few steps that are taken after plain commands on a server that can skip its gates (see `activity.ts`). */
+/**
+ * The few steps that run after plain commands on a server that can skip its gates (see
+ * `activity.ts`).
+ */
 export type FewSteps = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep, ServerStep, ServerStep],
@@ -75,7 +78,7 @@ export function takeFewSteps(row: FewSteps, world: World, server: ServerState): 
   row[7](world, server);
 }
 
-/** The steps of a phase that are left while a server is idle; `tickIdle` takes them. */
+/** The steps of a phase that still run while a server is idle. `tickIdle` calls them. */
 export type LastSteps = readonly [ServerStep, ServerStep];
 const LAST = 2;
 

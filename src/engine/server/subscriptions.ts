@@ -1,16 +1,20 @@
 /**
- * Lists who listens to which channel: the tables of pub/sub, each kept from both ends. A server knows the
- * clients of a name, in the order in which they subscribed; a client knows its names.
+ * The pub/sub subscription tables, indexed in both directions. A server maps each name to its
+ * clients in the order they subscribed, and each client has the set of its names.
  *
- * Source: redis 7.0.15, pubsub.c, pubsubSubscribeChannel, pubsubSubscribePattern, clientSubscriptionsCount.
+ * Source: redis 7.0.15, pubsub.c, pubsubSubscribeChannel, pubsubSubscribePattern,
+ * clientSubscriptionsCount.
  */
 import type { Client, Subscriptions } from './Client.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Names of the three are apart: `a` the channel is not `a` the pattern or `a` the shard channel. */
+/**
+ * The three kinds have separate namespaces: channel `a`, pattern `a` and shard channel `a` are
+ * distinct.
+ */
 export type SubscriptionKind = keyof Subscriptions;
 
-/** Name → ids of the clients that listen. */
+/** Name → ids of the subscribed clients. */
 export type PubsubSlice = Record<SubscriptionKind, Map<string, Set<number>>>;
 
 declare module './ServerState.ts' {
@@ -52,13 +56,16 @@ export function unsubscribe(
   if (KINDS.every((each) => subscriptions[each].size === 0)) client.subscriptions = null;
 }
 
-/** The client is gone, or as new: nobody is told. */
+/** Called when the client is closed or reset. No notifications are sent. */
 export function unsubscribeFromAll(server: ServerState, client: Client): void {
   for (const kind of KINDS)
     for (const name of client.subscriptions?.[kind] ?? []) unsubscribe(server, client, kind, name);
 }
 
-/** The count in a reply to (un)subscribing: channels and patterns together, shard channels apart. */
+/**
+ * The count in a subscribe or unsubscribe reply. Channels and patterns count together, and shard
+ * channels separately.
+ */
 export function subscriptionCount(client: Client, kind: SubscriptionKind): number {
   const { subscriptions } = client;
   if (subscriptions === null) return 0;

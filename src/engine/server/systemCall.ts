@@ -1,6 +1,7 @@
 /**
- * A server that waits in a system call for one socket: nothing else of it runs, as when MIGRATE reads its target's
- * answers, or a replica loads from its master's socket. Everything that comes meanwhile lies in its sockets.
+ * A server that is blocked in a system call on one socket, for example while MIGRATE reads its
+ * target's replies or a replica loads from its master's socket. Nothing else in the process runs,
+ * and data that arrives in the meantime stays in its sockets.
  */
 import { EventKind } from '../kernel/EventKind.ts';
 import { IN_CALL, NOT_WAITING, OWN_WORK, wakeProcess, type Process } from '../kernel/Process.ts';
@@ -11,23 +12,26 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 
 declare module './ServerState.ts' {
   interface ServerSlices {
-    /** Waits so far: an old time-out ends none of a later one. */
+    /**
+     * The number of waits so far, so that the timeout of an earlier wait cannot end a later one.
+     */
     waits: number;
   }
 }
 
-/** Goes on after a wait; `isOver`: nothing came in time. */
+/** Continues after a wait. `isOver` is true if the wait timed out. */
 export type AfterCall = (world: World, server: ServerState, isOver: boolean) => void;
 
 const after = new Map<number, AfterCall>();
 
-/** Names what goes on when a server's wait for a socket of this role ends. */
+/** Registers the function that continues when a server's wait for a socket of this role ends. */
 export function goOnWith(role: number, run: AfterCall): void {
   after.set(role, run);
 }
 
 /**
- * Stops the server until `socket` has something, or until the time is up. Whoever calls this has no more to do.
+ * Blocks the server until `socket` has an event or the timeout passes. The caller must do no
+ * further work.
  */
 export function awaitSocket(
   world: World,
@@ -38,7 +42,10 @@ export function awaitSocket(
   stopUntil(world, server, socket, serverNowUs(server) + timeoutUs);
 }
 
-/** Stops the server until `untilUs`, whatever comes; then goes on with what is named for the role `OWN_WORK`. */
+/**
+ * Blocks the server until `untilUs` regardless of socket events, then continues with the function
+ * registered for the role `OWN_WORK`.
+ */
 export function awaitOwnWork(world: World, server: ServerState, untilUs: number): void {
   server.stats.cpuUs += server.cpuUs;
   stopUntil(world, server, OWN_WORK, Math.max(untilUs, world.nowUs + 1));
@@ -53,12 +60,12 @@ function stopUntil(world: World, server: ServerState, awaited: number, untilUs: 
   world.wheel.push(untilUs, EventKind.callOver, index, incarnation, server.waits);
 }
 
-/** The socket has something. */
+/** Called when the awaited socket has an event. */
 export function onAwaited(world: World, process: Process): void {
   goOn(world, process, false);
 }
 
-/** Handler of `callOver`. While the process is paused nobody looks at the time. */
+/** Handler of `callOver`. The timeout is not checked while the process is paused. */
 export function onCallOver(world: World, index: number, incarnation: number, wait: number): void {
   const process = world.processes[index] as Process;
   const isThisWait = world.servers[index]?.waits === wait && process.awaits !== NOT_WAITING;
@@ -67,7 +74,7 @@ export function onCallOver(world: World, index: number, incarnation: number, wai
   else world.wheel.push(world.nowUs + PAUSED_US, EventKind.callOver, index, incarnation, wait);
 }
 
-/** How often it is looked whether a paused process goes on. */
+/** The interval for checking whether a paused process has resumed. */
 const PAUSED_US = 10_000;
 
 function goOn(world: World, process: Process, isOver: boolean): void {
@@ -82,7 +89,8 @@ function goOn(world: World, process: Process, isOver: boolean): void {
   server.cpuUs = hasSlept ? machineProfile(server.machine).wakeUs : 0;
   after.get(role)?.(world, server, isOver);
   if (process.awaits !== NOT_WAITING || world.servers[process.index] !== server) return;
-  // Back in the event loop, whose iteration goes on with what has come meanwhile.
+  // Return to the event loop, which continues its iteration with the events that arrived in the
+  // meantime.
   server.stats.cpuUs += server.cpuUs;
   process.busyUntilUs = Math.max(serverNowUs(server), world.nowUs + 1);
   wakeProcess(world, process, process.busyUntilUs);

@@ -1,6 +1,6 @@
 /**
- * The open transaction of a client: what was queued and what spoils it. EXEC itself is in `transactions`.
- * Source: redis 7.0.15, multi.c, queueMultiCommand, flagTransaction.
+ * A client's open transaction: its queued commands and the errors that abort it. EXEC itself is in
+ * `transactions`. Source: redis 7.0.15, multi.c, queueMultiCommand, flagTransaction.
  */
 import type { Client } from './Client.ts';
 import type { ServerState } from './ServerState.ts';
@@ -12,7 +12,7 @@ export function openTransaction(client: Client): void {
   client.multi = { commands: [], flags: [], lacking: [], isDirty: false };
 }
 
-/** Forgets the transaction and every watched key. */
+/** Discards the transaction and unwatches all keys. */
 export function discardTransaction(server: ServerState, client: Client): void {
   client.multi = null;
   client.watchBroken = false;
@@ -20,8 +20,8 @@ export function discardTransaction(server: ServerState, client: Client): void {
 }
 
 /**
- * Appends a command; an already spoilt transaction keeps nothing more, EXEC will refuse it.
- * Source: multi.c, queueMultiCommand.
+ * Queues a command. A transaction that has already failed stores no more commands, because EXEC
+ * will abort it. Source: multi.c, queueMultiCommand.
  */
 export function queueMultiCommand(client: Client, spec: CommandSpec, command: Command): void {
   const { multi } = client;
@@ -34,7 +34,7 @@ export function queueMultiCommand(client: Client, spec: CommandSpec, command: Co
 
 const PERMITTING: readonly CommandFlag[] = ['loading', 'stale'];
 
-/** Whether the command, or for EXEC any queued command, carries the flag. For gates. */
+/** Whether the command, or for EXEC any queued command, has the flag. Used by gates. */
 export function callHasFlag(call: Call, spec: CommandSpec, flag: CommandFlag): boolean {
   if (hasFlag(spec, flag)) return true;
   return (
@@ -42,7 +42,10 @@ export function callHasFlag(call: Call, spec: CommandSpec, flag: CommandFlag): b
   );
 }
 
-/** Whether the command, or for EXEC any queued command, does without a flag that permits. For gates. */
+/**
+ * Whether the command, or for EXEC any queued command, lacks a flag that would allow it. Used by
+ * gates.
+ */
 export function callLacksFlag(call: Call, spec: CommandSpec, flag: 'loading' | 'stale'): boolean {
   if (!hasFlag(spec, flag)) return true;
   return spec.name === 'exec' && call.client.multi?.lacking.includes(flag) === true;

@@ -1,4 +1,4 @@
-/** The refusal of a DEBUG subcommand that is not there, or has the wrong number of words. */
+/** The error for a DEBUG subcommand that does not exist or has the wrong number of arguments. */
 import { shownWord } from './errors.ts';
 import { error, type ErrorReply } from './Reply.ts';
 

@@ -1,2 +1,2 @@
-/** The Redis that is simulated. */
+/** The simulated Redis version. */
 export const REDIS_VERSION = '7.0.15';

@@ -1,12 +1,15 @@
 /**
- * Watched keys (WATCH): who must not EXEC once a key changed.
+ * Watched keys (WATCH): tracks the clients whose EXEC must fail once a key has changed.
  *
  * Source: redis 7.0.15, multi.c, watchForKey, unwatchAllKeys, touchWatchedKey.
  */
 import type { Client } from './Client.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** A client watches a key; `wasExpired`: it had already expired then, so its deletion is no change. */
+/**
+ * A client that watches a key. `wasExpired` means the key had already expired at WATCH, so deleting
+ * it does not count as a change.
+ */
 interface Watcher {
   readonly client: number;
   readonly wasExpired: boolean;
@@ -23,7 +26,7 @@ function watchedName(db: number, key: string): string {
   return `${db}:${key}`;
 }
 
-/** Source: redis 7.0.15, multi.c, watchForKey. Source: multi.c, watchForKey. */
+/** Source: redis 7.0.15, multi.c, watchForKey. */
 export function watchForKey(
   server: ServerState,
   client: Client,
@@ -48,16 +51,16 @@ export function unwatchAllKeys(server: ServerState, client: Client): void {
   client.watched = [];
 }
 
-/** Whether the client saw the key already expired when it began to watch. */
+/** Whether the key had already expired when the client started watching it. */
 export function watchedAsExpired(server: ServerState, client: Client, name: string): boolean {
   const watchers = server.watched.get(name) ?? [];
   return watchers.some((watcher) => watcher.client === client.id && watcher.wasExpired);
 }
 
 /**
- * A key changed: its watchers' transactions will fail.
+ * Called when a key has changed. The transactions of its watchers will fail.
  *
- * @param exists whether the key is there now
+ * @param exists whether the key exists now
  */
 export function touchWatchedKey(
   server: ServerState,
@@ -70,7 +73,7 @@ export function touchWatchedKey(
   if (watchers === undefined) return;
   const still: Watcher[] = [];
   for (const watcher of watchers) {
-    // An expired key that is deleted looks the same as before; one that is set again does not.
+    // Deleting an expired key is not a visible change, but setting it again is.
     if (watcher.wasExpired && !exists) still.push({ ...watcher, wasExpired: false });
     else {
       spoil(server, watcher.client);
@@ -80,15 +83,16 @@ export function touchWatchedKey(
   server.watched.set(name, still);
 }
 
-/** The state of a key in a database at the running moment. */
+/** The current state of a key in a database. */
 export type KeyFate = 'missing' | 'live' | 'expired';
 
 /**
- * A whole database is emptied, or replaced by another: watchers of keys that look different afterwards are
- * spoiled. A key that was expired when the watch began and is now gone, or expired still, looks the same.
+ * Called when a whole database is flushed or swapped. Transactions that watch a key that looks
+ * different afterwards will fail. A key that was already expired at WATCH and is now missing or
+ * still expired looks the same. Source: redis 7.0.15, multi.c, touchAllWatchedKeysInDb.
  *
- * @param before key → what the database holds now; @param after what it will hold
- * Source: redis 7.0.15, multi.c, touchAllWatchedKeysInDb.
+ * @param before returns the state of a key in the database now
+ * @param after returns its state afterwards
  */
 export function touchWatchedDatabase(
   server: ServerState,
@@ -121,7 +125,7 @@ function replaceWatched(
   return watcher;
 }
 
-/** Source: redis 7.0.15, multi.c: CLIENT_DIRTY_CAS; before MULTI it is remembered too. */
+/** Sets CLIENT_DIRTY_CAS, even before MULTI. Source: redis 7.0.15, multi.c. */
 function spoil(server: ServerState, id: number): void {
   const client = server.clients.get(id);
   if (client === undefined) return;

@@ -1,7 +1,7 @@
 /**
- * A process that joins a running world: an empty node, which knows nobody and which nobody knows, or a Sentinel, which
- * knows the masters that its configuration names. It gets the next number and keeps it; a moment before it joined there
- * is no such node.
+ * Adds a process to a running world: either an empty node that is not connected to any other, or a
+ * Sentinel that knows the masters in its configuration. It gets the next node number and keeps it.
+ * At any time before it was added, the node does not exist.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -17,7 +17,7 @@ import type { World } from '../kernel/World.ts';
 import { giveHostLink } from '../network/Network.ts';
 import { configRefusal } from '../observers/tableHelp.ts';
 
-/** Checks the whole, then makes the process, which starts at once. */
+/** Validates the whole input, then creates the process, which starts immediately. */
 export function addProcess(world: World, input: ProcessAddInput): Result<null, RequestError> {
   const { process, on } = input;
   const refusal = refuse(world, input);
@@ -38,7 +38,7 @@ export function addProcess(world: World, input: ProcessAddInput): Result<null, R
   return ok(null);
 }
 
-/** Faults that are in force on a machine concern the newcomer, too. */
+/** Faults that are active on a machine also apply to the new process. */
 function shareFaults(world: World, node: number, newcomer: number): void {
   const shared = world.nodeFaults.filter((fault) => fault.node === node);
   world.nodeFaults = [

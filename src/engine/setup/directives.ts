@@ -1,6 +1,7 @@
 /**
- * The content of a node's redis.conf: the run's directives, and its own over them. On machines of their own the
- * nodes are not in protected mode: it would keep them and all clients apart. A Sentinel's file has its own alone.
+ * The contents of a node's redis.conf: the run's directives, overridden by the node's own. Nodes on
+ * separate machines have protected mode off, because it would block all other nodes and clients. A
+ * Sentinel's file contains only its own directives.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';

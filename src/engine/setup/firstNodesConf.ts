@@ -1,6 +1,7 @@
 /**
- * The nodes.conf files with which nodes start for the first time: those of a cluster that was formed before the
- * run, in which everybody knows everybody, and those of nodes that have an ID and know nobody.
+ * The nodes.conf files with which nodes first start: those of a cluster that was formed before the
+ * run, in which all nodes know each other, and those of nodes that have an ID but know no other
+ * node.
  */
 import { nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -11,7 +12,7 @@ import type { SavedNode } from '../cluster/savedConfig.ts';
 import { EMPTY_SET, internSet } from '../cluster/slotSets.ts';
 import type { World } from '../kernel/World.ts';
 
-/** Writes the files of all processes that have one, and gives these their IDs. */
+/** Writes the files of all processes that have one, and assigns their node IDs. */
 export function writeFirstNodesConf(world: World, processes: readonly ProcessSetup[]): void {
   const columns = drawIds(world, processes);
   const members = processes.flatMap(({ files }, index) => {
@@ -37,20 +38,21 @@ export function writeFirstNodesConf(world: World, processes: readonly ProcessSet
   });
 }
 
-/** Columns of the processes that have an ID; `NOBODY` for the others. */
+/** The columns of the processes that have an ID, and `NOBODY` for the others. */
 function drawIds(world: World, processes: readonly ProcessSetup[]): readonly number[] {
   if (processes.every(({ files }) => files?.nodesConf === undefined)) return [];
   const ids = randomStream(world.random, 'ids');
   return processes.map(({ files }, index) => {
     const conf = files?.nodesConf;
     if (conf === undefined) return NOBODY;
-    // Drawn for everybody: who brings an ID changes nobody else's.
+    // An ID is generated for every process, so that a preset ID does not change the IDs of the
+    // others.
     const drawn = nextHex(world.random, ids, 40);
     return columnFor(world, (conf !== 'alone' && conf.id) || drawn, index);
   });
 }
 
-/** A live node is told its address, as by cluster-announce-ip. */
+/** A live node is given its own address, as with cluster-announce-ip. */
 function savedAlone(world: World, column: number): SavedNode {
   const isTold = world.shared.setup.live !== undefined;
   return { ...EMPTY_NODE, column, address: isTold ? ownAddress(world, column) : NOWHERE };

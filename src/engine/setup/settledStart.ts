@@ -1,6 +1,6 @@
 /**
- * The start of a cluster that has run for an hour (`RunSetup.settled`): its members are up at virtual time 0, linked and in
- * step, and their ticks have drifted apart.
+ * Starts a cluster as if it had been running for an hour (`RunSetup.settled`). At virtual time 0
+ * its members are up, connected and in sync, and their cron ticks have drifted apart.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import type { MemberSetup, RunSetup } from '../../protocol/RunSetup.ts';
@@ -15,12 +15,15 @@ import type { ServerState } from '../server/ServerState.ts';
 import { directivesOf } from './directives.ts';
 
 const HOUR_US = 3_600_000_000;
-/** Bytes of an idle master's stream: a PING of 14 every 10 s. CLUSTER SLOTS leaves out replicas at offset 0. */
+/**
+ * The replication stream of an idle master after an hour: a 14-byte PING every 10 s. CLUSTER SLOTS
+ * omits replicas at offset 0.
+ */
 const HOUR_OF_PINGS = 5_040;
-/** After so many ticks all that works once in a period is where it was. */
+/** All periodic work returns to the same phase after this many ticks. */
 const LOOPS_ROUND = 100;
 
-/** The members of a settled setup's cluster, by the numbers of their processes. */
+/** The members of a settled setup's cluster, by process number. */
 function membersOf({ settled, processes }: RunSetup): ReadonlyMap<number, MemberSetup> {
   const members = new Map<number, MemberSetup>();
   processes.forEach(({ files }, index) => {
@@ -29,12 +32,15 @@ function membersOf({ settled, processes }: RunSetup): ReadonlyMap<number, Member
   return members;
 }
 
-/** Whether links rest in a world of this setup. Few nodes draw their gossip one by one, which takes sockets. */
+/**
+ * Whether this setup uses links without sockets. Small clusters sample each gossip entry
+ * individually, which requires sockets.
+ */
 export function letsLinksRest(setup: RunSetup): boolean {
   return membersOf(setup).size > SMALL_NODES_MAX;
 }
 
-/** Starts the members; the events that would have started them find them running. */
+/** Starts the members. The events that would have started them will find them already running. */
 export function startSettled(world: World): void {
   const members = membersOf(world.shared.setup);
   if (members.size === 0) return;
@@ -64,7 +70,7 @@ function startLongAgo(world: World, process: Process, stream: number): ServerSta
   server.cronLoops = draw(LOOPS_ROUND);
   server.replication.cronLoops = draw(LOOPS_ROUND);
   if (server.cluster !== null) server.cluster.ticks = server.cronLoops;
-  // Later than the timer that a start arms, which then finds nothing due.
+  // This is later than the timer armed at startup, so that timer finds nothing due.
   server.cronAtUs += 1 + draw(server.tickMs * 1000);
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
   return server;

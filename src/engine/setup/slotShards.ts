@@ -1,4 +1,7 @@
-/** Which shard each slot belongs to at the start, or will belong to once the nodes are joined: for displays. */
+/**
+ * The shard that each slot belongs to at the start, or will belong to once the nodes have joined.
+ * Used by the UI.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { evenSlots } from '../../formats/setup/evenSlots.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';

@@ -1,4 +1,7 @@
-/** Which identity a process answers to, and what it is by its own belief; for dead ones, as it was last. */
+/**
+ * The node identity of a process and its role in its own view. For a dead process, the last known
+ * values.
+ */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
@@ -7,12 +10,15 @@ import type { ClusterState } from '../cluster/ClusterState.ts';
 import { masterIndex } from '../replication/role.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Processes of the run that have a number, Sentinels too: 0 to this, exclusive. */
+/**
+ * The number of processes in the run that have a node number, including Sentinels. Numbers start at
+ * 0.
+ */
 export function nodeCountOf(world: World): number {
   return world.servers.length;
 }
 
-/** Their numbers. */
+/** The node numbers of all those processes. */
 export function everyNode(world: World): number[] {
   return Array.from(world.servers.keys());
 }
@@ -21,18 +27,21 @@ export function clusterAt(world: World, node: number): ClusterState | null {
   return world.servers[node]?.cluster ?? null;
 }
 
-/** Column of the identity a process answers to, or answered to before it ended; `NOBODY` = none yet. */
+/**
+ * The column of a process's current identity, or its last one if it has exited. `NOBODY` if it has
+ * none yet.
+ */
 export function columnAt(world: World, node: number): number {
   return clusterAt(world, node)?.myself ?? world.nodesConf[node]?.shared?.myself ?? NOBODY;
 }
 
-/** The cell of a process about itself; -1 = it never was anybody. */
+/** The cell that holds a process's view of itself, or -1 if it never had an identity. */
 export function ownCell(world: World, node: number): number {
   const column = columnAt(world, node);
   return column === NOBODY ? -1 : cellOf(world.bus, node, column);
 }
 
-/** The server of a process that is in no cluster; null = it is in one, or dead. */
+/** The server of a standalone process, or null if the process is a cluster node or dead. */
 function aloneAt(world: World, node: number): ServerState | null {
   const server = world.servers[node] ?? null;
   return server?.cluster === null ? server : null;
@@ -46,7 +55,10 @@ export function isMasterNode(world: World, node: number): boolean {
   return cell < 0 || ((world.bus.flags[cell] as number) & NodeFlag.slave) === 0;
 }
 
-/** Process that a node replicates by its own belief; -1 = it is a master, or does not know. */
+/**
+ * The process that a node replicates in its own view, or -1 if it is a master or its master is
+ * unknown.
+ */
 export function masterNodeOf(world: World, node: number): number {
   if (isSentinel(world.processes[node])) return -1;
   const alone = aloneAt(world, node);
@@ -56,7 +68,7 @@ export function masterNodeOf(world: World, node: number): number {
   return master === NOBODY ? -1 : processOf(world, master);
 }
 
-/** Up, running and with power: it can answer. */
+/** Whether the process is up, not paused and has power, so it can reply. */
 export function isAlive(world: World, node: number): boolean {
   return world.processes[node]?.state === 'running' && world.servers[node] !== null;
 }
@@ -67,20 +79,20 @@ export function virtualUs(world: World, node: number, wallMs: number): number {
   return wallMs * 1_000 - world.startWallUs - (host?.wallOffsetUs ?? 0);
 }
 
-/** A master that runs and owns slots. */
+/** Whether the node is a running master that owns slots. */
 export function isVoter(world: World, node: number): boolean {
   const cell = ownCell(world, node);
   if (cell < 0 || !isAlive(world, node) || !isMasterNode(world, node)) return false;
   return (world.bus.numSlots[cell] as number) > 0;
 }
 
-/** Whether packets to the clients' port pass both ways between two nodes. */
+/** Whether packets to the client port pass in both directions between two nodes. */
 export function canTalk(world: World, a: number, b: number): boolean {
   const [from, to] = [world.processes[a]?.host ?? -1, world.processes[b]?.host ?? -1];
   return passesBothWays(world, from, to, 'data');
 }
 
-/** The shard in which the setup placed a process; -1 = none. */
+/** The shard in which the setup placed a process, or -1 if there is none. */
 export function shardOf(world: World, node: number): number {
   return world.shared.processes[node]?.shard ?? -1;
 }

@@ -1,8 +1,9 @@
 /**
- * Owner process of every slot: as one node sees it, or as a god does.
+ * The process that owns each slot, either in one node's view or in the global view.
  *
- * A god asks every node which slots it claims itself and believes the greatest configEpoch. What nobody
- * alive claims is still shown as its last owner's, who is dead.
+ * The global view collects the slots that each node claims for itself, and the highest configEpoch
+ * wins. A slot that no live node claims is still shown with its last owner, even though that node
+ * is dead.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,7 +13,7 @@ import { clusterAt, isAlive, nodeCountOf, ownCell } from './identity.ts';
 
 const NO_OWNER = -1;
 
-/** @param seenBy node whose table is shown; -1 = god view */
+/** @param seenBy the node whose table is shown, or -1 for the global view */
 export function fillSlotOwners(world: World, seenBy: number, owners: Int16Array): void {
   owners.fill(NO_OWNER);
   if (seenBy < 0) return fillGodView(world, owners);
@@ -24,7 +25,7 @@ export function fillSlotOwners(world: World, seenBy: number, owners: Int16Array)
   }
 }
 
-/** Slots that each process owns in the god view. */
+/** The number of slots that each process owns in the global view. */
 export function godSlotCounts(world: World): Int32Array {
   const owners = new Int16Array(SLOT_COUNT).fill(NO_OWNER);
   fillGodView(world, owners);
@@ -36,7 +37,7 @@ export function godSlotCounts(world: World): Int32Array {
   return counts;
 }
 
-/** A node's claim to the slots that it owns by its own view, or owned when it went down. */
+/** A node's claim to the slots that it owns in its own view, or owned when it went down. */
 export interface SlotClaim {
   readonly node: number;
   readonly cell: number;
@@ -79,7 +80,9 @@ function claim(world: World, node: number, cell: number, owners: Int16Array): vo
   for (let at = 0; at < ranges.length; at += 2) owners.fill(node, ranges[at], ranges[at + 1]);
 }
 
-/** Interned sets never change, and hundreds of masters have a megabyte of them. */
+/**
+ * Cached because interned sets never change, and those of hundreds of masters add up to a megabyte.
+ */
 const knownRanges = new WeakMap<Uint8Array, readonly number[]>();
 
 /** The first slot of each range, and the one after its last. */
@@ -98,7 +101,7 @@ function rangesOf(bitmap: Uint8Array): readonly number[] {
   return ranges;
 }
 
-/** Its set is not interned at the moment; looking must not do it. */
+/** The node's slot set is not currently interned, and a read-only query must not intern it. */
 function claimByTable(world: World, node: number, owners: Int16Array): void {
   const cluster = clusterAt(world, node);
   if (cluster === null) return;

@@ -1,9 +1,9 @@
 /**
  * MULTI, EXEC, DISCARD, WATCH, UNWATCH.
  *
- * EXEC runs what was queued as one unit: replicas see it between MULTI and EXEC, or bare when it is a
- * single write. The cluster re-checks the keys of `client.multi.commands` at EXEC in its own gate.
- * Source: redis 7.0.15, multi.c.
+ * EXEC runs the queued commands as one unit. Replicas receive it between MULTI and EXEC, or
+ * unwrapped if it is a single write. The cluster checks the keys of `client.multi.commands` again
+ * at EXEC in its own gate. Source: redis 7.0.15, multi.c.
  */
 import { must } from '../../base/assert.ts';
 import { resumeExecWith } from '../scripting/busy.ts';
@@ -57,7 +57,7 @@ function unwatch(call: Call): Reply {
   return OK;
 }
 
-/** A watched key that expired meanwhile counts as changed, even if nobody has deleted it yet. */
+/** A watched key that has since expired counts as changed, even if it has not been deleted yet. */
 function hasExpiredWatch(server: ServerState, client: Client): boolean {
   for (const name of client.watched) {
     if (watchedAsExpired(server, client, name)) continue;
@@ -86,7 +86,10 @@ function exec(call: Call): Reply | NoReply {
   return reply;
 }
 
-/** The array of answers; where CLIENT REPLY took some away, what is left of it is sent here. */
+/**
+ * Returns the array of replies. If CLIENT REPLY suppressed some of them, the remaining ones are
+ * sent here.
+ */
 function runRest(call: Call, progress: ExecProgress): Reply | NoReply {
   const { world, server, client } = call;
   const { commands, replies, hasHead } = progress;
@@ -104,7 +107,9 @@ function runRest(call: Call, progress: ExecProgress): Reply | NoReply {
   return NO_REPLY;
 }
 
-/** A script of the transaction goes on in later events, and the rest after it. */
+/**
+ * A script in the transaction continues in later events, and the remaining commands run after it.
+ */
 function waitForScript({ scripting }: ServerState, progress: ExecProgress): NoReply {
   must(scripting.running, 'a script is under way').transaction = progress;
   return NO_REPLY;
@@ -116,11 +121,14 @@ resumeExecWith((call, progress, reply) => {
   return runRest(call, progress);
 });
 
-/** A queued command's answer, behind what it sent its own client (SUBSCRIBE's messages, a message to itself). */
+/**
+ * The reply of a queued command, preceded by anything it sent to its own client (SUBSCRIBE
+ * confirmations, a message to itself).
+ */
 function answerOf(call: Call, command: Command): Reply | NoReply {
   const { client } = call;
   const sent: Reply[] = [];
-  // A client that has ended its own connection hears no more.
+  // A client that has closed its own connection gets no more replies.
   const isOver = client.closeAfterReply;
   client.held = sent;
   const reply = runQueued(call, command);
@@ -128,7 +136,7 @@ function answerOf(call: Call, command: Command): Reply | NoReply {
   const isHeard = reply !== NO_REPLY && !isSilent(client.replies) && !isOver;
   if (sent.length === 0) return isHeard ? reply : NO_REPLY;
   const answer = isHeard ? [reply as Reply] : [];
-  // Messages precede the answer, MONITOR's line about the command follows it.
+  // Messages come before the reply, and MONITOR's line for the command comes after it.
   const isMessage = (each: Reply): boolean =>
     typeof each === 'object' && each !== null && 'push' in each;
   const messages = sent.filter(isMessage);

@@ -1,4 +1,4 @@
-/** Transactions join a server. */
+/** The server extension for transactions. */
 import type { ServerExtension } from '../server/Extension.ts';
 import { unwatchAllKeys } from '../server/watch.ts';
 import { transactionRows } from './transactionCommands.ts';

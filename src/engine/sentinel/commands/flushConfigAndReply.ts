@@ -2,7 +2,7 @@ import { error, OK, type Reply } from '../../server/Reply.ts';
 import { flushConfig } from '../configFile.ts';
 import type { Sentinel } from '../SentinelState.ts';
 
-/** Saves the configuration, and tells the caller whether it worked. Source: sentinelFlushConfigAndReply. */
+/** Saves the configuration and replies with the result. Source: sentinelFlushConfigAndReply. */
 export function flushConfigAndReply(me: Sentinel): Reply {
   return flushConfig(me) ? OK : error('ERR Failed to save config file. Check server logs.');
 }

@@ -1,6 +1,6 @@
 /**
- * Everything that a Sentinel knows of an instance, as SENTINEL MASTER, REPLICAS and SENTINELS tell it: names and
- * values in Redis's order, every value a string.
+ * A Sentinel's record of an instance as SENTINEL MASTER, REPLICAS and SENTINELS print it: field
+ * names and string values in Redis's order.
  *
  * Source: redis 7.0.15, sentinel.c, addReplySentinelRedisInstance. Rule SC1.
  */
@@ -69,7 +69,9 @@ function commonFields({ state }: Sentinel, one: Monitored, now: number): readonl
   ];
 }
 
-/** In the order in which they are printed; what the instance is and its link stand among them. */
+/**
+ * The flags in the order in which they are printed, including the instance's kind and link state.
+ */
 function flagsOf(one: Monitored): string {
   const words: readonly (readonly [string, boolean])[] = [
     ['s_down', has(one, Flag.sDown)],

@@ -1,5 +1,5 @@
 /**
- * SENTINEL CONFIG, and SENTINEL DEBUG, which lists and changes the times that a Sentinel works by.
+ * SENTINEL CONFIG, and SENTINEL DEBUG, which lists and changes a Sentinel's timing parameters.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelConfigSetCommand, sentinelConfigGetCommand,
  * sentinelSetDebugConfigParameters. Rules SC8, SC9.
@@ -15,9 +15,9 @@ import { flushConfigAndReply } from './flushConfigAndReply.ts';
 
 interface Setting {
   readonly read: (state: SentinelState) => string;
-  /** @returns false when it cannot have that value */
+  /** @returns false if the value is invalid */
   readonly write: (state: SentinelState, value: string) => boolean;
-  /** Other Sentinels are to be connected to anew. */
+  /** Whether a change requires reconnecting to the other Sentinels. */
   readonly isCredential?: true;
 }
 

@@ -1,7 +1,9 @@
 /**
- * Questions about agreement, from Sentinels and people: is a master down, who gets the vote, could there be a failover?
+ * Quorum queries from Sentinels and users: whether a master is down, who gets the vote, and whether
+ * a failover is possible.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelCommand, sentinelIsQuorumReachable. Rules SO2, SV2, SC6.
+ * Source: redis 7.0.15, sentinel.c, sentinelCommand, sentinelIsQuorumReachable. Rules SO2, SV2,
+ * SC6.
  */
 import { parseInteger } from '../../keyspace/integers.ts';
 import { Errors } from '../../server/errors.ts';
@@ -10,7 +12,10 @@ import { createAddress, addressOrHostnameEqual } from '../addresses.ts';
 import { Flag, has, type Master, type Sentinel } from '../SentinelState.ts';
 import { majorityOf, voteLeader } from '../votes.ts';
 
-/** SENTINEL IS-MASTER-DOWN-BY-ADDR. In TILT we say that nobody is down, but vote. */
+/**
+ * SENTINEL IS-MASTER-DOWN-BY-ADDR. In TILT mode we never report a master as down, but we still
+ * vote.
+ */
 export function isMasterDown(me: Sentinel, words: readonly string[]): Reply {
   const [ip = '', portText = '', epochText = '', candidate = '*'] = words;
   const port = parseInteger(portText);
@@ -32,7 +37,7 @@ function lastEventOf({ world }: Sentinel, { name }: Master, candidate: string): 
   return sentinel?.masters.find((master) => master.name === name)?.eventSeq ?? -1;
 }
 
-/** Sentinels that are there as far as we know, and whether they are enough. */
+/** The number of usable Sentinels, and whether they reach the quorum and the majority. */
 interface Reach {
   readonly usable: number;
   readonly hasQuorum: boolean;

@@ -1,7 +1,8 @@
 /**
- * Commands of a Sentinel: SENTINEL, and those that answer otherwise than a redis-server's.
+ * A Sentinel's commands: SENTINEL, and those that behave differently than on a redis-server.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelCommand, sentinelRoleCommand, sentinelPublishCommand. Rules SC1-SC10.
+ * Source: redis 7.0.15, sentinel.c, sentinelCommand, sentinelRoleCommand, sentinelPublishCommand.
+ * Rules SC1-SC10.
  */
 import { HELLO_CHANNEL } from '../helloChannel.ts';
 import { matchGlob } from '../../keyspace/glob.ts';
@@ -41,14 +42,14 @@ import { flushConfigAndReply } from './flushConfigAndReply.ts';
 import { sentinelRows } from './sentinelRows.ts';
 import { setCommand } from './setOptions.ts';
 
-/** Runs a subcommand; `words` stand behind its name. */
+/** Runs a subcommand. `words` are the arguments after its name. */
 type Run = (me: Sentinel, words: readonly string[]) => Reply | NoReply;
 
 function command(run: Run): CommandSpec['run'] {
   return ({ world, server, argv }) => run(sentinelAt(world, server), argv.slice(2));
 }
 
-/** A subcommand about one master, which its first word names exactly. */
+/** Builds a subcommand whose first argument is the exact name of a master. */
 function ofMaster(run: (me: Sentinel, master: Master, words: readonly string[]) => Reply) {
   return command((me, [name, ...words]) => {
     const master = me.state.masters.find((one) => one.name === name);
@@ -71,7 +72,7 @@ const address = command((me, [name]) => {
   return [announceAddress(me.state, at), String(at.port)];
 });
 
-/** SENTINEL FAILOVER needs no quorum and no votes, and the old master is not told. */
+/** SENTINEL FAILOVER needs no quorum or votes, and the old master is not notified. */
 function failover(me: Sentinel, master: Master): Reply {
   if (has(master, Flag.failoverInProgress)) return error('INPROG Failover already in progress');
   if (selectReplica(me, master) === null)
@@ -107,7 +108,7 @@ function resetMastersByPattern(me: Sentinel, [pattern = '']: readonly string[]):
   return matching.length;
 }
 
-/** Latest INFO of the masters that are named and of their replicas, with its age. */
+/** The latest INFO of the named masters and their replicas, with its age. */
 function infoCache(me: Sentinel, names: readonly string[]): Reply {
   const now = nowMs(me);
   const cached = (node: Node, isKnown: boolean): Reply => [
@@ -143,7 +144,10 @@ function simulateFailure({ world, server, state }: Sentinel, words: readonly str
   return OK;
 }
 
-/** Only other Sentinels publish here, to be found. Source: sentinel.c, sentinelPublishCommand. */
+/**
+ * PUBLISH on a Sentinel accepts only hello messages from other Sentinels. Source: sentinel.c,
+ * sentinelPublishCommand.
+ */
 function publishCommand({ world, server, argv }: Call): Reply {
   const [, channel, message = ''] = argv;
   if (channel !== HELLO_CHANNEL)
@@ -152,7 +156,9 @@ function publishCommand({ world, server, argv }: Call): Reply {
   return 1;
 }
 
-/** There is no data to save and no replica to wait for, so nothing is ever in progress. */
+/**
+ * A Sentinel has no data to save and no replicas to wait for, so a shutdown is never in progress.
+ */
 function shutdown({ world, server, argv }: Call): Reply | NoReply {
   const words = shutdownWords(argv);
   if (words === null) return Errors.syntax;
@@ -196,7 +202,7 @@ export const ownRows: readonly CommandSpec[] = [
     'sentinel',
     (server.sentinel?.masters ?? []).map(({ name }) => name),
   ]),
-  // No verbatim string, as a server's is in RESP3.
+  // Unlike a server's INFO, this is not a verbatim string in RESP3.
   commandRow('info', ({ world, server, argv }) => infoText(world, server, argv.slice(1))),
   commandRow('publish', publishCommand),
   commandRow('shutdown', shutdown),

@@ -1,7 +1,8 @@
 /**
- * SENTINEL's rows as COMMAND describes them in a redis-sentinel 7.0.15, with what they do here.
+ * The command table rows of SENTINEL as COMMAND describes them in redis-sentinel 7.0.15, with their
+ * handlers.
  *
- * Differs from Redis: COMMAND DOCS tells neither their complexity nor their arguments.
+ * Differs from Redis: COMMAND DOCS shows neither their complexity nor their arguments.
  */
 import type { CommandSpec } from '../../server/CommandSpec.ts';
 import { error } from '../../server/Reply.ts';

@@ -1,5 +1,5 @@
 /**
- * SENTINEL SET: options of one master, one after the other; those before a bad one stay set.
+ * SENTINEL SET: applies a master's options in order. Those before an invalid one stay set.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelSetCommand. Rule SC7.
  */
@@ -14,7 +14,7 @@ import { flushConfigAndReply } from './flushConfigAndReply.ts';
 
 type SetValue = (me: Sentinel, master: Master, value: string) => ErrorReply | 'bad' | null;
 
-/** A number, not below `least`. */
+/** A numeric option with a minimum of `least`. */
 function number(least: number, set: (master: Master, value: number) => void): SetValue {
   return (_me, master, word) => {
     const value = parseInteger(word);
@@ -36,7 +36,10 @@ function script(set: (master: Master, path: string | null) => void): SetValue {
   };
 }
 
-/** Other credentials need new connections. Source: sentinel.c, dropInstanceConnections. */
+/**
+ * A credential option. Changing it drops the connections. Source: sentinel.c,
+ * dropInstanceConnections.
+ */
 function credential(set: (master: Master, word: string | null) => void): SetValue {
   return (me, master, word) => {
     set(master, word === '' ? null : word);
@@ -100,7 +103,7 @@ function setOption(
   return error(`ERR Invalid argument '${shownWord(bad)}' for SENTINEL SET '${name0}'`);
 }
 
-/** @returns the bad value, if it is one */
+/** @returns the value if it is invalid, an error, or null on success */
 function setOne(
   me: Sentinel,
   master: Master,
@@ -112,7 +115,7 @@ function setOne(
 }
 
 function rename({ renamed }: Master, [from = '', to = '']: readonly string[]): string | null {
-  // Redis quotes the empty one.
+  // Redis's error message quotes the empty argument.
   if (from === '' || to === '') return to === '' ? to : from;
   const name = from.toUpperCase();
   renamed.delete(name);

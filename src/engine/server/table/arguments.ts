@@ -1,9 +1,12 @@
-/** Reading numbers and options out of a command's words, with Redis's refusals. */
+/** Parses numbers and options from a command's arguments, with Redis's errors. */
 import { parseInteger } from '../../keyspace/integers.ts';
 import { Errors, shownWord } from '../errors.ts';
 import { error, type ErrorReply } from '../Reply.ts';
 
-/** A whole number within bounds (inclusive), or the refusal: `text`, or Redis's default ones. */
+/**
+ * Parses an integer within inclusive bounds. Otherwise returns the error `text`, or Redis's default
+ * error.
+ */
 export function readInteger(
   word: string,
   min = -Infinity,
@@ -22,12 +25,12 @@ export function readInt(word: string, text?: string): number | ErrorReply {
   return readInteger(word, -2_147_483_648, 2_147_483_647, text);
 }
 
-/** A word as C compares options: up to its first zero byte, in lower case. */
+/** An argument as C compares it with options: up to its first zero byte, in lower case. */
 export function optionOf(word: string): string {
   return shownWord(word).toLowerCase();
 }
 
-/** Whether a word is this option, in any case; `option` is lower case. */
+/** Whether an argument is this option, ignoring case. `option` must be lower case. */
 export function isOption(word: string | undefined, option: string): boolean {
   if (word === undefined || word.length < option.length) return false;
   if (word.length === option.length) return word.toLowerCase() === option;

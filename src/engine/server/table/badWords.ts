@@ -1,4 +1,4 @@
-/** Refusal of a subcommand whose words cannot be right, beyond what arity says. */
+/** The error for a subcommand whose arguments are invalid in a way that the arity check misses. */
 import { shownWord } from '../errors.ts';
 import { error, type ErrorReply } from '../Reply.ts';
 

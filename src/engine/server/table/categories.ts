@@ -1,4 +1,4 @@
-/** Access categories of a command, without their `@`. */
+/** The ACL categories of a command, without their `@`. */
 import { commandTexts } from './commandTexts.table.ts';
 
 export function categoriesOf(command: Parameters<typeof commandTexts>[0]): readonly string[] {

@@ -1,11 +1,12 @@
 /**
- * Every command of redis 7.0.15 as COMMAND INFO describes it; captured from a running server, never edited by hand.
- * `commandRow` makes table rows of it; what only people read is in `commandTexts.table.ts`.
+ * Every command of redis 7.0.15 as COMMAND INFO describes it. Captured from a running server and
+ * never edited by hand. `commandRow` builds command table rows from it. The purely descriptive
+ * parts are in `commandTexts.table.ts`.
  *
  * Key specs are `flags; begin search; find keys[; notes]`.
  */
 export interface CommandFacts {
-  /** Place in this table, from 1. */
+  /** The position in this table, starting at 1. */
   readonly index: number;
   readonly arity: number;
   readonly flags: string;
@@ -400,12 +401,12 @@ function factsOf(row: Row, index: number): CommandFacts {
   return { index, arity, flags, keys: [first, last, step], keySpecs };
 }
 
-/** Facts of a command by its lower-case name; a subcommand is `parent|sub`. */
+/** Looks up a command by its lower-case name. A subcommand is `parent|sub`. */
 export function commandFacts(name: string): CommandFacts | undefined {
   return byName.get(name);
 }
 
-/** All of them, in the order of the table. */
+/** All command names, in table order. */
 export function commandNames(): readonly string[] {
   return [...byName.keys()];
 }

@@ -1,6 +1,6 @@
 /**
- * A row of the command table from the captured facts and a handler: adding a family is adding a file of
- * handlers and naming its rows in an extension.
+ * Builds a command table row from the captured facts and a handler. To add a command family, add a
+ * file of handlers and list its rows in an extension.
  */
 import { must } from '../../../base/assert.ts';
 import type { CommandFlag } from '../Command.ts';
@@ -24,7 +24,7 @@ const HIDDEN_FLAGS: Readonly<Record<string, readonly CommandFlag[]>> = {
   pfcount: ['may_replicate'],
 };
 
-/** Flags of commands that have to do with nothing but keys. */
+/** The flags of commands that only operate on keys. */
 const PLAIN_FLAGS: readonly string[] = ['write', 'readonly', 'denyoom', 'fast'];
 
 function isPlain(flags: readonly string[], [firstKey]: CommandSpec['keys']): boolean {
@@ -49,7 +49,7 @@ export function commandRow(name: string, run: CommandSpec['run']): CommandSpec {
   return isMovable ? { ...row, movableKeys: (argv) => movableKeys(name, facts, argv) } : row;
 }
 
-/** The row of a command that only groups others: it needs a subcommand, which has its own row. */
+/** The row of a container command. It requires a subcommand, which has its own row. */
 export function containerRow(name: string): CommandSpec {
   return commandRow(name, () => error(`ERR unknown command '${name}'`));
 }

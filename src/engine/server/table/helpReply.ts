@@ -1,4 +1,4 @@
-/** `<command> HELP` as a reply: one status line each. */
+/** The reply to `<command> HELP`, with one status reply per line. */
 import type { Reply } from '../Reply.ts';
 import { HELP_LINES } from './helpLines.table.ts';
 

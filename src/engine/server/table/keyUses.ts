@@ -1,7 +1,8 @@
 /**
- * The keys among a command's words, and what it would do with them.
+ * Finds the keys among a command's arguments and how the command would access them.
  *
- * Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs, setGetKeys, bitfieldGetKeys, sortGetKeys, georadiusGetKeys.
+ * Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs, setGetKeys, bitfieldGetKeys,
+ * sortGetKeys, georadiusGetKeys.
  */
 import { keyPositions } from '../commandKeys.ts';
 import type { CommandSpec } from '../CommandSpec.ts';
@@ -13,7 +14,7 @@ const READ = ['RO', 'access'];
 const CHANGE = ['RW', 'access', 'update'];
 const OVERWRITE = ['OW', 'update'];
 
-/** Flags of keys that are not found by specs, by the key's place among them. */
+/** The flags of keys that are not found through key specs, by the key's index among the keys. */
 const FLAGS: Readonly<Record<string, (words: readonly string[], place: number) => string[]>> = {
   set: (words) => (words.slice(3).some((word) => isOption(word, 'get')) ? CHANGE : OVERWRITE),
   bitfield: (words) =>
@@ -24,12 +25,15 @@ const FLAGS: Readonly<Record<string, (words: readonly string[], place: number) =
   georadiusbymember: (_words, place) => (place === 0 ? READ : OVERWRITE),
 };
 
-/** Channels that hash like keys are none. */
+/** Shard channels hash like keys but do not count as keys. */
 export function hasKeys({ keys, movableKeys, shardChannels }: CommandSpec): boolean {
   return (keys[0] !== 0 || movableKeys !== undefined) && shardChannels === undefined;
 }
 
-/** By its key specs; when those do not fit the words, or do not tell the use, as routing finds them. */
+/**
+ * Uses the command's key specs. If they do not match the arguments or do not specify the access,
+ * falls back to the keys that routing finds.
+ */
 export function keyUses(spec: CommandSpec, words: readonly string[]): readonly SpecKey[] {
   const facts = commandFacts(spec.name);
   const isVariable = spec.name === 'set' || spec.name === 'bitfield';

@@ -1,11 +1,13 @@
 /**
- * Keys of commands whose key positions depend on their words. Redis has two ways to find them and uses both:
- * routing asks the command's own older rule, COMMAND GETKEYS the key specs first.
+ * Finds the keys of commands whose key positions depend on their arguments. Redis has two ways to
+ * find them and uses both: routing uses the command's legacy function, and COMMAND GETKEYS tries
+ * the key specs first.
  *
- * A count of keys that is no number, or counts beyond the end, makes a spec unfit and most older rules find no
- * key at all, so that a cluster node runs the command and answers with its error, not a redirection.
- * Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs, getKeysUsingKeySpecs, genericGetKeys, sortGetKeys,
- * georadiusGetKeys, migrateGetKeys, xreadGetKeys.
+ * If the key count is not a number or runs past the last argument, the key spec does not match and
+ * most legacy functions find no keys. A cluster node then runs the command and returns its error
+ * instead of a redirection. Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs,
+ * getKeysUsingKeySpecs, genericGetKeys, sortGetKeys, georadiusGetKeys, migrateGetKeys,
+ * xreadGetKeys.
  */
 import { INT64_MAX, INT64_MIN, parseInteger64 } from '../../keyspace/integers.ts';
 import type { CommandFacts } from './commandFacts.table.ts';
@@ -13,25 +15,31 @@ import { optionOf } from './arguments.ts';
 
 type Argv = readonly string[];
 
-/** Positions in `argv` for routing: the command's older rule comes before its specs. */
+/**
+ * The key positions in `argv` for routing. The command's legacy function takes precedence over its
+ * key specs.
+ */
 export function movableKeys(name: string, facts: CommandFacts, argv: Argv): number[] {
   return OLDER_RULES[name]?.(argv) ?? keysBySpecs(facts, argv)?.map(({ at }) => at) ?? [];
 }
 
 export interface SpecKey {
-  /** Position in the words. */
+  /** The position in the arguments. */
   readonly at: number;
   /** As COMMAND GETKEYSANDFLAGS prints them. */
   readonly flags: readonly string[];
 }
 
-/** Keys by the captured specs, for COMMAND GETKEYS; null: a spec does not fit the words. */
+/**
+ * Finds keys with the captured key specs, for COMMAND GETKEYS. Returns null if a spec does not
+ * match the arguments.
+ */
 export function keysBySpecs(facts: CommandFacts, argv: Argv): SpecKey[] | null {
   const keys: SpecKey[] = [];
   for (const spec of facts.keySpecs) {
     const [flags = '', begin = '', find = ''] = spec.split('; ');
     const first = beginOf(begin.split(' '), argv);
-    // A keyword that is not there is no misfit: it has no keys.
+    // A missing keyword is not a mismatch. The spec simply has no keys.
     if (first === 0 && begin.startsWith('keyword')) continue;
     const found = first === 0 ? null : keysFrom(find.split(' '), first, argv);
     if (found === null || flags.includes('incomplete')) return null;
@@ -40,7 +48,10 @@ export function keysBySpecs(facts: CommandFacts, argv: Argv): SpecKey[] | null {
   return keys;
 }
 
-/** Place at which a spec begins; 0 = none. The last word looked at is the one before the end of the walk. */
+/**
+ * The index at which a spec begins, or 0 if there is none. The keyword search stops one argument
+ * before the end of its range.
+ */
 function beginOf(words: Argv, argv: Argv): number {
   if (words[0] === 'index') return Number(words[1]);
   if (words[0] !== 'keyword') return 0;
@@ -72,7 +83,8 @@ function keysFrom(words: Argv, first: number, argv: Argv): number[] | null {
 function ranged(words: Argv, first: number, argv: Argv): Span {
   const [last = 0, step = 1, limit = 0] = words.slice(1).map(Number);
   if (last >= 0) return { first, last: first + last, step };
-  // A limit of n takes the first n-th of what is left: XREAD's keys before its ids.
+  // A limit of n selects the first 1/n of the remaining arguments, such as XREAD's keys before its
+  // IDs.
   const end = limit > 1 ? first + Math.floor((argv.length - first) / limit) : argv.length;
   return { first, last: end + last, step };
 }
@@ -85,7 +97,10 @@ function counted(words: Argv, first: number, argv: Argv): Span | null {
   return { first: first + offset, last: first + offset + toInt(count) - 1, step };
 }
 
-/** A word's value by C's atoi: its leading number within 64 bits, cut to 32; 0 without one. */
+/**
+ * Parses an argument like C's atoi: its leading number, clamped to 64 bits and truncated to 32, or
+ * 0 if there is none.
+ */
 function leadingNumber(word: string | undefined): number {
   const digits = /^\s*([+-]?\d+)/.exec(word ?? '')?.[1];
   if (digits === undefined) return 0;
@@ -98,7 +113,10 @@ function toInt(value: bigint): number {
   return Number(BigInt.asIntN(32, value));
 }
 
-/** A count at `countAt` and as many keys from `firstAt`; `storeAt` is a key of its own, 0 = none. */
+/**
+ * A count at `countAt`, and that many keys from `firstAt`. `storeAt` is the index of a destination
+ * key, or 0 if there is none.
+ */
 function countedRule(storeAt: number, countAt: number, firstAt: number): (argv: Argv) => number[] {
   return (argv) => {
     const count = leadingNumber(argv[countAt]);
@@ -108,7 +126,7 @@ function countedRule(storeAt: number, countAt: number, firstAt: number): (argv: 
   };
 }
 
-/** SORT: the key, and the last STORE's. */
+/** SORT: the key, and the destination of the last STORE. */
 function sortRule(argv: Argv): number[] {
   const skipped: Readonly<Record<string, number>> = { limit: 2, get: 1, by: 1 };
   let store = 0;
@@ -120,7 +138,7 @@ function sortRule(argv: Argv): number[] {
   return store > 0 ? [1, store] : [1];
 }
 
-/** GEORADIUS: the key, and the last one to store at. */
+/** GEORADIUS: the key, and the last destination key. */
 function geoRadiusRule(argv: Argv): number[] {
   let store = 0;
   for (let i = 5; i < argv.length - 1; i++) {
@@ -129,7 +147,7 @@ function geoRadiusRule(argv: Argv): number[] {
   return store > 0 ? [1, store] : [1];
 }
 
-/** MIGRATE: the key, or those after KEYS; with both it is a mistake, and the command says so. */
+/** MIGRATE: the key, or the keys after KEYS. Giving both is an error, which the command reports. */
 function migrateRule(argv: Argv): number[] {
   const skipped: Readonly<Record<string, number>> = { auth: 1, auth2: 2 };
   for (let i = 6; i < argv.length; i++) {
@@ -141,7 +159,10 @@ function migrateRule(argv: Argv): number[] {
   return [3];
 }
 
-/** XREAD: the first half of what follows STREAMS, if all before it are options and the halves are alike. */
+/**
+ * XREAD: the first half of the arguments after STREAMS, if only options precede it and both halves
+ * are equally long.
+ */
 function xreadRule(argv: Argv): number[] {
   let at = 1;
   const optionWords = (): number => XREAD_OPTION_WORDS.get(optionOf(argv[at] ?? '')) ?? 0;

@@ -21,12 +21,18 @@ export function beforeTrackedCommand(
   trackingLimitUsedSlots(world, server);
 }
 
-/** A command begins, also inside EXEC or a script: a script's changes are not its caller's. */
+/**
+ * Called when a command begins, also inside EXEC or a script. A script's changes are not attributed
+ * to its caller.
+ */
 export function noteChanger({ tracking }: ServerState, client: Client): void {
   if (tracking !== null) tracking.changer = isScriptClient(client) ? NOBODY : client.id;
 }
 
-/** While a client that waited is served it is the current one, not the one whose command has filled the key. */
+/**
+ * While a blocked client is served, it is the current client instead of the one whose command
+ * filled the key.
+ */
 export function serveAsCurrent(server: ServerState, client: Client, serve: () => void): void {
   const { tracking } = server;
   if (tracking === null) return serve();
@@ -39,7 +45,7 @@ export function serveAsCurrent(server: ServerState, client: Client, serve: () =>
   tracking.changer = NOBODY;
 }
 
-/** CLIENT CACHING holds through other subcommands of CLIENT, a transaction and a pause. */
+/** CLIENT CACHING stays in effect across other CLIENT subcommands, a transaction and a pause. */
 export function afterTrackedCommand(
   server: ServerState,
   tracking: TrackingSlice,

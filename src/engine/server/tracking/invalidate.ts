@@ -1,5 +1,6 @@
 /**
- * A key has changed, or all are gone: who may have them in a cache is told, once, and then forgotten.
+ * Invalidation after a key change or a flush. Each client that may have cached a key is notified
+ * once and then removed from the table.
  *
  * Source: redis 7.0.15, tracking.c, trackingInvalidateKey, trackingInvalidateKeysOnFlush,
  * trackingBroadcastInvalidationMessages, trackingLimitUsedSlots.
@@ -13,7 +14,7 @@ import type { ServerState } from '../ServerState.ts';
 import { sendTrackingMessage, trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';
 import { NOBODY, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
-/** @param isByServer it has expired: no client has changed it, whoever's command is running */
+/** @param isByServer the key has expired, so no client changed it, even if a command is running */
 export function trackingInvalidateKey(server: ServerState, key: string, isByServer = false): void {
   const { tracking } = server;
   if (tracking === null) return;
@@ -34,7 +35,7 @@ function tellReaders(server: ServerState, tracking: TrackingSlice, key: string):
   }
 }
 
-/** No message stands amid the reply to the client's own command. */
+/** A message is never inserted into the reply to the client's own command. */
 function tell(server: ServerState, tracking: TrackingSlice, tracker: Tracker, keys: Invalidated) {
   if (tracker.client !== tracking.current) return sendTrackingMessage(server, tracker, keys);
   tracking.pending.push({ tracker, keys });
@@ -43,7 +44,10 @@ function tell(server: ServerState, tracking: TrackingSlice, tracker: Tracker, ke
   if (isBefore) trackingHandlePendingKeyInvalidations(server, tracking);
 }
 
-/** One database or all were emptied: every tracking client is told that all its keys are stale. */
+/**
+ * Notifies every tracking client that all its keys are stale, after one or all databases were
+ * flushed.
+ */
 export function trackingInvalidateKeysOnFlush(server: ServerState): void {
   const { tracking } = server;
   if (tracking === null) return;
@@ -52,7 +56,10 @@ export function trackingInvalidateKeysOnFlush(server: ServerState): void {
   tracking.items = 0;
 }
 
-/** Step before sleep: one message for each prefix and client, with all keys that changed in this iteration. */
+/**
+ * Before-sleep step: sends one message per prefix and client, with all keys that changed in this
+ * iteration.
+ */
 export function trackingBroadcastInvalidationMessages(_world: World, server: ServerState): void {
   const { tracking } = server;
   if (tracking === null) return;
@@ -68,10 +75,16 @@ export function trackingBroadcastInvalidationMessages(_world: World, server: Ser
   }
 }
 
-/** Keys that one call gives up at most; as many more for each call before it that did not suffice. */
+/**
+ * The maximum number of keys that one call evicts. It grows by this much for each preceding call
+ * that was not enough.
+ */
 const EFFORT = 100;
 
-/** Keeps the table within tracking-table-max-keys: random keys are given up as if they had changed. */
+/**
+ * Keeps the table within tracking-table-max-keys by invalidating random keys as if they had
+ * changed.
+ */
 export function trackingLimitUsedSlots(world: World, server: ServerState): void {
   const { tracking } = server;
   if (tracking === null || tracking.trackers.size === 0) return;

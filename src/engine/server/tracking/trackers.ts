@@ -1,5 +1,5 @@
 /**
- * Turning tracking on and off, and remembering what a client has read.
+ * Turns tracking on and off, and records the keys that a client has read.
  *
  * Source: redis 7.0.15, tracking.c, enableTracking, disableTracking, trackingRememberKeys.
  */
@@ -13,12 +13,14 @@ import { NOBODY, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
 export type TrackingOptions = Pick<Tracker, 'redirect' | 'mode' | 'isNoLoop' | 'prefixes'>;
 
-/** Undefined: its tracking is off. */
+/** Returns undefined if the client's tracking is off. */
 export function trackerOf({ tracking }: ServerState, { id }: Client): Tracker | undefined {
   return tracking?.trackers.get(id);
 }
 
-/** The options replace those that the client had; prefixes are added to its own. */
+/**
+ * The options replace the client's previous options, but prefixes are added to its existing ones.
+ */
 export function enableTracking(
   server: ServerState,
   client: Client,
@@ -56,7 +58,10 @@ function createTracking(): TrackingSlice {
   };
 }
 
-/** Its id stays in the table until those keys change: looking for it would take too long. */
+/**
+ * The client's id stays in the table until those keys change, because searching for it would take
+ * too long.
+ */
 export function disableTracking(server: ServerState, client: Client): void {
   const { tracking } = server;
   if (tracking === null) return;
@@ -68,13 +73,16 @@ export function disableTracking(server: ServerState, client: Client): void {
   tracking.trackers.delete(client.id);
 }
 
-/** After each command, also inside EXEC: the keys of one that only reads are remembered, missing ones too. */
+/**
+ * Runs after each command, also inside EXEC. Records the keys of a read-only command, including
+ * keys that do not exist.
+ */
 export function trackingRememberKeys({ server, client, argv }: Call, spec: CommandSpec): void {
   const { tracking } = server;
   if (tracking === null || !hasFlag(spec, 'readonly') || runsScript(spec)) return;
   const tracker = tracking.trackers.get(client.id);
   if (tracker === undefined || !isRemembered(tracker)) return;
-  // Whatever a script reads, it is taken to have read the keys that it declared.
+  // A script counts as having read the keys that it declared, whatever it actually reads.
   const keys = isScriptClient(client)
     ? client.keys
     : keyPositions(spec, argv).map((at) => argv[at] as string);

@@ -1,9 +1,14 @@
 /**
- * The way of an invalidation to its client: as a push in RESP3, or to another connection that listens.
+ * Delivers an invalidation to its client, as a RESP3 push or through another subscribed connection.
  *
- * Differs from Redis: the null that stands for all keys is in the protocol of the connection that gets it; Redis writes
- * it in that of the tracking client, which a receiver in RESP2 cannot read if that is RESP3.
- * Source: redis 7.0.15, tracking.c, sendTrackingMessage, trackingHandlePendingKeyInvalidations.
+ * Differs from Redis: the null that means "all keys" is encoded in the protocol of the receiving
+ * connection. Redis encodes it in the protocol of the tracking client, so a RESP2 receiver cannot
+ * read it if the tracking client uses RESP3.
+ *
+ * Differs from Redis: the null that stands for all keys is in the protocol of the connection that
+ * gets it; Redis writes it in that of the tracking client, which a receiver in RESP2 cannot read if
+ * that is RESP3. Source: redis 7.0.15, tracking.c, sendTrackingMessage,
+ * trackingHandlePendingKeyInvalidations.
  */
 import { charge } from '../charge.ts';
 import { addPush } from '../output.ts';
@@ -11,7 +16,7 @@ import type { ServerState } from '../ServerState.ts';
 import type { Invalidated, Tracker, TrackingSlice } from './TrackingState.ts';
 
 const CHANNEL = '__redis__:invalidate';
-/** As a share of what a command costs, like a published message. */
+/** As a fraction of a command's cost, like a published message. */
 const MESSAGE_COST = 0.25;
 
 export function sendTrackingMessage(
@@ -28,12 +33,15 @@ export function sendTrackingMessage(
     if (client.resp === 3)
       addPush(server, client, { push: ['tracking-redir-broken', tracker.redirect] });
   } else if (target.resp === 3) addPush(server, target, { push: ['invalidate', keys] });
-  // In RESP2 only a connection that has subscribed, to whatever, can tell a message from a reply.
+  // In RESP2, only a connection with a subscription can distinguish a message from a reply.
   else if (tracker.redirect !== 0 && target.subscriptions !== null)
     addPush(server, target, { push: ['message', CHANNEL, keys] });
 }
 
-/** Sends what was kept for the client whose command has now been answered; it may have turned tracking off since. */
+/**
+ * Sends the messages that were held back for the client whose command has just been answered. It
+ * may have turned tracking off since.
+ */
 export function trackingHandlePendingKeyInvalidations(
   server: ServerState,
   tracking: TrackingSlice,
