@@ -165,7 +165,7 @@ test('a real program that asks one node only is told what to change, and one tha
   try {
     const story = storyOf(page);
     await story.getByRole('button', { name: 'Why?', exact: true }).click();
-    const proof = page.getByRole('region', { name: 'Why', exact: true });
+    const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
     await expect(proof).toContainText(/A client in cluster mode\s*300 of 300 answered/);
     await proof.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');
     await expect(proof).toContainText(

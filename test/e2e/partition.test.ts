@@ -48,7 +48,11 @@ test('a wall drawn with the mouse parts a shard, and healing it brings the shard
   await speedUp(page);
 
   await listEvents(page);
-  await expectEvent(page, 'network is cut', /the network is cut between A, A\/1 and/);
+  await expectEvent(
+    page,
+    'network is partitioned',
+    /the network is partitioned between A, A\/1 and/,
+  );
   await expectEvent(page, 'B marks A', /B marks A as FAIL/);
   await expectEvent(page, 'A: cluster_state', /A: cluster_state fail/);
 

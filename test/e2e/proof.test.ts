@@ -37,7 +37,7 @@ test('a setting that keeps clients from writing is found, and taken back by the 
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
   await story.getByRole('button', { name: 'Why?' }).click();
-  const proof = page.getByRole('region', { name: 'Why', exact: true });
+  const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
   await expect(proof).toContainText('Clients receive OOM.');
   await expect(proof).toContainText(
     /Set maxmemory to 0.*Service recovers (immediately|after 1 s)\. No writes are lost\./s,

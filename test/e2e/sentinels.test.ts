@@ -73,7 +73,7 @@ test('the feed reads as redis-cli prints it, explains its events and leads to th
   await expect(odown).toContainText('4) "master mymaster 10.0.0.1 7000 #quorum 2/2"');
   await odown.click();
   await expect(
-    feed.getByText('As many Sentinels as the quorum find the master down.'),
+    feed.getByText('Objectively down: a quorum of Sentinels sees the master as down.'),
   ).toBeVisible();
   await expect.poll(() => clockOf(page)).toBeLessThan(KILLED_S + 3);
 });

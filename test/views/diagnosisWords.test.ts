@@ -55,7 +55,7 @@ describe('an element of a cause', () => {
     [given({ type: 'disk.fill', node: 0 }), 'the disk of A is full'],
     [
       given({ type: 'link.cut', from: [0], to: [1, 2], ways: 'both', clients: false }),
-      'the network is cut between A and B, C',
+      'the network is partitioned between A and B, C',
     ],
     [
       given({ type: 'disk.slow', node: 2, addedUs: 8_000_000 }),

@@ -84,7 +84,7 @@ const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
   [/^cut (?:(.+) from (.+?),? one[ -]way|(.+) -> (.+))$/i, 'CUT-ONE-WAY $1$3 $2$4'],
   [/^(?:freeze |(?:冻结|暂停) ?)(.+)$/i, 'pause $1'],
   [/^(?:unfreeze|thaw|unpause) (.+)$/i, 'resume $1'],
-  [/^(?:kill -9 |crash |杀掉 ?)(.+)$/i, 'kill $1'],
+  [/^(?:kill -9 |crash |(?:终止|杀掉) ?)(.+)$/i, 'kill $1'],
   [/^(?:power-(off|on) (.+)|power (?!off |on )(.+) (off|on))$/i, 'power $1$4 $2$3'],
   [/^cut the power of (.+)$/i, 'power off $1'],
   [/^(?:切断 ?(.+?) ?的电源|让 ?(.+?) ?断电)$/, 'power off $1$2'],

@@ -23,7 +23,7 @@ const FAULTS = {
     offers: {
       kill: {
         name: 'Kill',
-        signal: 'SIGKILL: the process ends at once, its connections are reset',
+        signal: 'SIGKILL: the process ends immediately and its connections are reset',
         keys: 'K',
         toolbar: 'word',
         icon: 'skull',
@@ -66,7 +66,7 @@ const FAULTS = {
       },
       restartEmpty: {
         name: 'Restart without files',
-        signal: 'Starts it without its files: a new identity and no data',
+        signal: 'Starts the process without its files, so it has a new identity and no data',
         keys: 'Shift R',
         icon: 'rotate',
         with: { files: 'lost' },
@@ -74,7 +74,8 @@ const FAULTS = {
       },
       restartWithAof: {
         name: 'Restart with appendonly yes',
-        signal: 'Loads its append-only file; without one it starts empty, whatever its dump holds',
+        signal:
+          'Loads the append-only file. Without one, the node starts empty even if it has a dump.rdb',
         keys: 'Shift A',
         icon: 'rotate',
         with: { files: 'kept', directives: '--appendonly yes' },
@@ -83,7 +84,7 @@ const FAULTS = {
       restartElsewhere: {
         name: 'Restart at another address',
         signal:
-          'With its files, but elsewhere, as a container: who looks for it must hear of it first',
+          'Keeps the files but changes the address, like a recreated container. Other nodes must learn the new address first',
         keys: 'Shift E',
         icon: 'rotate',
         with: { files: 'kept', address: 'new' },
@@ -114,7 +115,7 @@ const FAULTS = {
     offers: {
       pause: {
         name: 'Pause',
-        signal: 'SIGSTOP: the process freezes, its connections stay open',
+        signal: 'SIGSTOP: the process freezes, but its connections stay open',
         keys: 'P',
         toolbar: 'word',
         icon: 'pause',
@@ -133,12 +134,12 @@ const FAULTS = {
     needs: 'paused',
     leaves: 'up',
     trace: 'fault.resume',
-    event: '{{node}} goes on (SIGCONT)',
+    event: '{{node}} is resumed (SIGCONT)',
     mark: 'resume {{node}}',
     offers: {
       resume: {
         name: 'Resume',
-        signal: 'SIGCONT: it goes on where it stopped',
+        signal: 'SIGCONT: the process continues where it stopped',
         keys: 'P',
         toolbar: 'word',
         icon: 'play',
@@ -153,13 +154,14 @@ const FAULTS = {
     undoneBy: 'host.powerOn',
     isOfMachine: true,
     trace: 'fault.powerCut',
-    event: 'the power of {{node}} is cut',
+    event: '{{node}} loses power',
     mark: 'power cut {{node}}',
     storm: { faces: [4] },
     offers: {
       powerCut: {
         name: 'Cut power',
-        signal: 'The host goes silent: unsynced writes are lost and nobody is told',
+        signal:
+          'The host stops responding. Writes not yet on disk are lost, and other nodes are not notified',
         keys: 'O',
         toolbar: 'word',
         icon: 'unplug',
@@ -179,12 +181,12 @@ const FAULTS = {
     leaves: 'up',
     isOfMachine: true,
     trace: 'fault.powerOn',
-    event: '{{node}} has power again',
+    event: '{{node}} is powered on',
     mark: 'power on {{node}}',
     offers: {
       powerOn: {
         name: 'Power on',
-        signal: 'The host starts again, and it with what was on disk',
+        signal: 'The host boots, and the process starts from the files on its disk',
         keys: 'O',
         toolbar: 'word',
         icon: 'plug',
@@ -211,14 +213,14 @@ const FAULTS = {
     },
     undoneBy: 'link.heal',
     trace: 'fault.cut',
-    event: 'the network is cut between {{from}} and {{to}}',
-    mark: 'cut {{node}}',
+    event: 'the network is partitioned between {{from}} and {{to}}',
+    mark: 'isolate {{node}}',
     storm: { faces: [5, 6, 7] },
     offers: {
       /** Clients stay reachable, as when only the bus network breaks. */
       isolate: {
         name: 'Isolate',
-        signal: 'Cuts every link between the selection and the other nodes; clients still reach it',
+        signal: 'Partitions the selected nodes from the other nodes; clients can still reach them',
         link: 'Cut it',
         keys: 'X',
         toolbar: 'word',
@@ -261,7 +263,7 @@ const FAULTS = {
     offers: {
       slow: {
         name: 'Slow its links (+200 ms)',
-        signal: 'All that passes between the selection and the other nodes takes longer',
+        signal: 'Adds latency to all traffic between the selected nodes and the other nodes',
         link: 'Slow it (+200 ms)',
         keys: 'L',
         icon: 'snail',
@@ -279,13 +281,14 @@ const FAULTS = {
     },
     undoneBy: 'link.heal',
     trace: 'fault.lossy',
-    event: 'the network between {{from}} and {{to}} loses segments',
+    event: 'the network between {{from}} and {{to}} starts dropping packets',
     mark: 'lossy link {{node}}',
     storm: { faces: [9] },
     offers: {
       lossy: {
         name: 'Lose 30 % of packets',
-        signal: 'Lost on the way between the selection and the other nodes, and sent again',
+        signal:
+          'Drops packets between the selected nodes and the other nodes; TCP retransmits them',
         link: 'Lose 30 % of its packets',
         keys: 'Shift L',
         icon: 'weak',
@@ -308,7 +311,7 @@ const FAULTS = {
     offers: {
       fillDisk: {
         name: 'Fill its disk',
-        signal: 'No space left on device: snapshots fail, and then writes are refused (MISCONF)',
+        signal: 'No space left on device: snapshots fail, and then writes are rejected (MISCONF)',
         keys: 'I',
         toolbar: 'icon',
         icon: 'disk',
@@ -338,7 +341,7 @@ const FAULTS = {
     offers: {
       slowDisk: {
         name: 'Slow its disk (+1 s)',
-        signal: 'Each fsync takes a second more; for its nodes.conf the whole node waits',
+        signal: 'Each fsync takes one second longer, and saving nodes.conf blocks the whole node',
         keys: 'Shift I',
         icon: 'disk',
         with: { addedUs: 1_000_000 },
@@ -351,12 +354,12 @@ const FAULTS = {
     needs: 'powered',
     isOfMachine: true,
     trace: 'fault.diskFree',
-    event: 'the disk of {{node}} is free again',
-    mark: 'disk free {{node}}',
+    event: 'the disk of {{node}} is back to normal',
+    mark: 'disk restored {{node}}',
     offers: {
       freeDisk: {
-        name: 'Free its disk',
-        signal: 'Room and speed as before; the next good save ends MISCONF',
+        name: 'Restore its disk',
+        signal: 'Restores disk space and speed. The next successful snapshot clears MISCONF',
         keys: 'I',
         toolbar: 'icon',
         icon: 'disk',
@@ -370,11 +373,11 @@ const FAULTS = {
     needs: 'dead',
     trace: 'fault.tear',
     event: 'the append-only file of {{node}} loses {{bytes}} bytes',
-    mark: 'tear {{node}}',
+    mark: 'truncate {{node}}',
     offers: {
       tearAof: {
-        name: 'Tear its append-only file',
-        signal: 'Its last 5 bytes are gone: aof-load-truncated decides whether it starts',
+        name: 'Truncate its append-only file',
+        signal: 'Removes the last 5 bytes. aof-load-truncated determines whether the node starts',
         keys: 'Shift T',
         icon: 'disk',
         with: { bytes: 5 },
@@ -392,19 +395,19 @@ const FAULTS = {
     fields: { node: NODE, file: { is: 'choice', of: ['aof', 'rdb'], drawn: 50 } },
     needs: 'dead',
     trace: 'fault.spoil',
-    event: 'a file of {{node}} is damaged ({{file}})',
-    mark: 'damage {{node}}',
+    event: 'a file on {{node}} is corrupted ({{file}})',
+    mark: 'corrupt {{node}}',
     offers: {
       spoilAof: {
-        name: 'Damage its append-only file',
-        signal: 'Four bytes in the middle are overwritten: it will not start with it',
+        name: 'Corrupt its append-only file',
+        signal: 'Overwrites four bytes in the middle, so the node cannot start from this file',
         keys: 'Shift U',
         icon: 'disk',
         with: { file: 'aof' },
       },
       spoilRdb: {
-        name: 'Damage its dump',
-        signal: 'Four bytes in the middle are overwritten: it will not start with it',
+        name: 'Corrupt its dump.rdb',
+        signal: 'Overwrites four bytes in the middle, so the node cannot start from this file',
         keys: 'Shift B',
         icon: 'disk',
         with: { file: 'rdb' },
@@ -441,7 +444,8 @@ const FAULTS = {
     offers: {
       clockAhead: {
         name: 'Clock +1 h',
-        signal: 'Its wall clock jumps an hour ahead: keys expire, whoever answers seems silent',
+        signal:
+          'The wall clock jumps an hour ahead, so keys expire early and healthy peers appear to time out',
         keys: 'J',
         toolbar: 'icon',
         icon: 'clock',
@@ -449,7 +453,7 @@ const FAULTS = {
       },
       clockBack: {
         name: 'Clock −1 h',
-        signal: 'Its wall clock jumps an hour back: keys live longer, failures go unnoticed',
+        signal: 'The wall clock jumps an hour back, so keys expire late and failures go undetected',
         keys: 'Shift J',
         icon: 'clock',
         with: { byUs: -HOUR_US },
@@ -464,12 +468,12 @@ const FAULTS = {
     needs: 'powered',
     isOfMachine: true,
     trace: 'fault.clockRight',
-    event: 'the clock of {{node}} is set right',
-    mark: 'clock right {{node}}',
+    event: 'the clock of {{node}} is corrected',
+    mark: 'clock corrected {{node}}',
     offers: {
       clockRight: {
-        name: 'Set clock right',
-        signal: 'Its wall clock shows the true time again',
+        name: 'Correct its clock',
+        signal: 'Sets the wall clock back to the correct time',
         keys: 'J',
         toolbar: 'icon',
         icon: 'clock',
@@ -490,20 +494,20 @@ const FAULTS = {
     lasts: 'once',
     undoneBy: 'name.back',
     trace: 'fault.nameLost',
-    event: 'the name of {{node}} leads nowhere (answer after {{amount}})',
-    mark: 'name gone {{node}}',
+    event: 'the hostname of {{node}} stops resolving (lookups fail after {{amount}})',
+    mark: 'DNS failure {{node}}',
     offers: {
       loseName: {
-        name: 'Lose its name',
-        signal: 'As when a container is gone: who looks it up is told at once that there is none',
+        name: 'Fail DNS lookups',
+        signal: 'Lookups of its hostname fail immediately, as when a container has been removed',
         keys: 'N',
         icon: 'name',
         with: { answerUs: 0 },
       },
       loseNameSlowly: {
-        name: 'Lose its name, answer after 5 s',
+        name: 'Fail DNS lookups after 5 s',
         signal:
-          'Who looks it up stands still for 5 s each time: Sentinels go into TILT and replace nobody',
+          'Each lookup blocks the caller for 5 s, so Sentinels enter TILT mode and do not fail over',
         keys: 'Shift N',
         icon: 'name',
         with: { answerUs: 5_000_000 },
@@ -526,12 +530,13 @@ const FAULTS = {
     fields: { node: NODE },
     needs: 'powered',
     trace: 'fault.nameBack',
-    event: 'the name of {{node}} is back',
-    mark: 'name back {{node}}',
+    event: 'the hostname of {{node}} resolves again',
+    mark: 'DNS restored {{node}}',
     offers: {
       nameBack: {
-        name: 'Bring its name back',
-        signal: 'It leads to where the node is now, also after a restart at another address',
+        name: 'Restore DNS lookups',
+        signal:
+          'The hostname resolves to the node’s current address, even after a restart at another address',
         keys: 'N',
         icon: 'name',
       },
@@ -548,7 +553,7 @@ const FAULTS = {
     offers: {
       heal: {
         name: 'Heal',
-        signal: 'No link is cut, slow or lossy any more',
+        signal: 'Removes all partitions, added latency and packet loss',
         keys: 'H',
         toolbar: 'word',
         icon: 'heart',

@@ -56,7 +56,7 @@ export const chinese: Translated<typeof english> = {
   sdown: '{{setting}}（{{timeout}}）内无响应，{{master}} 被标记为 SDOWN',
   odown_running: '已有 {{have}} 个哨兵认为 {{master}} 下线，需要 {{quorum}} 个',
   odown_uncounted: '等待 {{quorum}} 个哨兵认为 {{master}} 下线',
-  odown_done: '达到 quorum（{{quorum}}），{{master}} 被标记为 ODOWN',
+  odown_done: '达到法定人数（{{quorum}}），{{master}} 被标记为 ODOWN',
   elect_running: '{{leader}} 已得 {{have}} 票，需要 {{need}} 票',
   elect_uncounted: '等待哨兵选出领导者',
   elect_done: '哨兵选出 {{leader}} 作为领导者',

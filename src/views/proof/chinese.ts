@@ -2,7 +2,7 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '原因',
+  tab: '诊断',
   close: '关闭',
   because: '{{harm}}：{{cause}}。',
   unexplained: '{{harm}}。',

@@ -1,6 +1,6 @@
 /** Words for a diagnosis: what is wrong, why, and what helps. A cause is the end of a sentence. */
 export const english = {
-  tab: 'Why',
+  tab: 'Diagnosis',
   close: 'Close',
   because: '{{harm}}: {{cause}}.',
   unexplained: '{{harm}}.',

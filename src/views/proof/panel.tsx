@@ -6,7 +6,7 @@ const Proof = later(() => import('./Proof.tsx').then((part) => part.Proof));
 
 export const panel: Panel = {
   name: 'proof',
-  tab: 'Why',
+  tab: 'Diagnosis',
   place: { at: 'cover' },
   isFor: ({ diagnosis }) => isLasting(diagnosis),
   hasControls: true,

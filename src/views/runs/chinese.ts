@@ -212,7 +212,7 @@ export const chinese: Translated<typeof english> = {
   worstAskRow: '分析：{{row}}',
   cures: '只改一项配置，重跑最坏情况',
   later: '{{row}}，{{seconds}} 秒后{{act}}',
-  act_kill: '杀掉 {{who}}',
+  act_kill: '终止 {{who}}',
   act_powerOff: '让 {{who}} 断电',
   act_pause: '暂停 {{who}}',
   act_isolate: '隔离 {{who}}',

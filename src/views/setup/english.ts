@@ -122,7 +122,7 @@ export const english = {
   fileTitle: 'Your Sentinels',
   filePlaces: 'The addresses in the file are mapped to simulated machines.',
   fileNames:
-    'This file identifies masters by hostname. If a failed machine’s name stops resolving and the lookup takes more than 2 s, the Sentinels enter TILT mode and do not fail over. To see this, kill the master, then choose “Lose its name, answer after 5 s”.',
+    'This file identifies masters by hostname. If a failed machine’s name stops resolving and the lookup takes more than 2 s, the Sentinels enter TILT mode and do not fail over. To see this, kill the master, then choose “Fail DNS lookups after 5 s”.',
   filePlace: '{{address}} is {{node}}',
   fileNoMaster: 'The file does not name a master to monitor.',
   nodesTitle: 'Your own cluster',

@@ -34,7 +34,7 @@ function rowsOf({ events }: TracedCrowd): readonly string[] {
 
 describe('the faults of one moment are one mark', () => {
   test('a cut by its smaller side', () => {
-    expect(labelOf(run)).toBe('cut Site 3, kill B');
+    expect(labelOf(run)).toBe('isolate Site 3, kill B');
   });
 
   test('a site that loses its power by its name, a part of it by its number', () => {

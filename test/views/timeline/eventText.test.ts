@@ -66,8 +66,8 @@ describe('events in words', () => {
     const half = event('fault.cut', -1, { fault: 1, from: '0,1,2,3', to: '4,5,6,7' });
 
     expect(faultLabel(event('fault.kill', NODES.B), nameOf, t)).toBe('kill B');
-    expect(faultLabel(cut, nameOf, t)).toBe('cut A, A/1');
-    expect(faultLabel(half, nameOf, t)).toBe('cut');
+    expect(faultLabel(cut, nameOf, t)).toBe('isolate A, A/1');
+    expect(faultLabel(half, nameOf, t)).toBe('isolate');
   });
 
   test.each(['en', 'zh-CN'])(
@@ -104,7 +104,7 @@ describe('events in words', () => {
       'B has a new setting for mymaster: quorum 3 (+set)',
     );
     expect(say(event('sentinel.event', NODES.B, moved))).toBe(
-      'B sends clients to A/1 from now on, not to A (+switch-master)',
+      'B now directs clients to A/1 instead of A (+switch-master)',
     );
   });
 
@@ -139,8 +139,8 @@ describe('events in words', () => {
   test('name every side of a cut', () => {
     const cut = event('fault.cut', -1, { fault: 1, from: '0,1', to: '2', ways: 'both' });
 
-    expect(say(cut)).toBe('the network is cut between A, A/1 and B');
-    expect(faultLabel(cut, nameOf, wordsIn('en'))).toBe('cut B');
+    expect(say(cut)).toBe('the network is partitioned between A, A/1 and B');
+    expect(faultLabel(cut, nameOf, wordsIn('en'))).toBe('isolate B');
   });
 
   test('tell slots taken from somebody from slots learned', () => {
