@@ -56,7 +56,8 @@ export class WriteClassifier {
   staysOf(serial: number): readonly Stay[] {
     const status = this.statusOf(serial);
     let part = serial;
-    while (this.statusOfKey(part) !== status) part++;
+    while (this.log.kind(part + 1) === EntryKind.moreKeys && this.statusOfKey(part) !== status)
+      part++;
     return this.moves.routeOf(part)?.stays ?? [];
   }
 
