@@ -1,7 +1,29 @@
 /** Which test files `npm test` leaves to `npm run test:full`. */
 
-/** Unit tests that play many long simulations. A path that ends in `/` is a folder. */
-const SLOW_UNIT_TESTS = ['test/analysis/diagnosis/'];
+/** Unit tests that play many long simulations or start a real server. A path that ends in `/` is a folder. */
+const SLOW_UNIT_TESTS = [
+  'test/analysis/diagnosis/',
+  'test/analysis/experiments/',
+  'test/engine/clients/watchedConduct.test.ts',
+  'test/engine/cluster/resting/sameAsSockets.test.ts',
+  'test/engine/observers/causes.test.ts',
+  'test/engine/observers/electionCauses.test.ts',
+  'test/engine/observers/failoverAnatomy.test.ts',
+  'test/engine/observers/fillFrame.test.ts',
+  'test/engine/scripting/hostile.test.ts',
+  'test/fidelity/',
+  'test/lessons/large.test.ts',
+  'test/lessons/LessonPlayer.test.ts',
+  'test/lessons/lessons.test.ts',
+  'test/lessons/wall.test.ts',
+  'test/realServer.test.ts',
+  'test/scenarios/incidents.test.ts',
+  'test/scenarios/operate.test.ts',
+  'test/simulation/',
+  'test/store/lesson/playLesson.test.ts',
+  'test/tools/sentences/',
+  'test/views/truth/comparison.test.ts',
+];
 
 /** The browser tests that `npm test` runs: the main features in Chromium. */
 const QUICK_BROWSER_TESTS = ['kill', 'link', 'partition'].map((name) => `test/e2e/${name}.test.ts`);
