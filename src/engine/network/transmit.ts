@@ -35,9 +35,7 @@ export const DELAYED_ACK_US = 40_000;
 /** Number of segments that may be sent before the first is acknowledged (TCP_INIT_CWND). */
 const WINDOW_SEGMENTS = 10;
 
-/**
- * Whether the socket accepts another write now. If not, it gets an event when it is writable again.
- */
+/** Whether the socket accepts another write now. If not, it gets an event once it is writable. */
 export function canSend(net: Network, socket: number): boolean {
   const { words } = net;
   const row = socket * SOCKET_WORDS;
@@ -267,9 +265,7 @@ function isWithinWindow(net: Network, socket: number): boolean {
   return !isNagle && stalled.passed < WINDOW_SEGMENTS;
 }
 
-/**
- * Whether an earlier segment was lost, so that this one must wait in the receiver's kernel for it.
- */
+/** Whether this segment must wait in the receiver's kernel for an earlier one that was lost. */
 function isBehindLoss(net: Network, socket: number): boolean {
   const stalled = net.stalls.get(socket);
   return stalled !== undefined && stalled.lost.length > 0;

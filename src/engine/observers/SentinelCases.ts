@@ -9,55 +9,11 @@
  */
 import { FAULT_BY_TRACE } from '../../protocol/faults/faults.table.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
-import type { FailoverAbort } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { BySeq } from './chainOf.ts';
 import { isApart, noteFree, num } from './faultScene.ts';
-
-/** A Sentinel's attempt to replace the master. */
-export interface SentinelTry {
-  readonly sentinel: NodeIndex;
-  readonly started: TraceEvent;
-  votes: number;
-  elected: TraceEvent | null;
-  chosen: TraceEvent | null;
-  aborted: TraceEvent | null;
-  /** Whether the attempt was aborted or its Sentinel has exited. */
-  isOver: boolean;
-  /** Sentinels that joined after the attempt began and therefore had no vote. */
-  readonly newcomers: Set<NodeIndex>;
-}
-
-export interface SentinelCase {
-  readonly name: string;
-  readonly master: NodeIndex;
-  readonly fault: TraceEvent;
-  sdown: TraceEvent | null;
-  odown: TraceEvent | null;
-  readonly tries: SentinelTry[];
-  /** `+promoted-slave`: the replica has reported the master role. */
-  won: TraceEvent | null;
-  /** Replicas that were told to replicate from the winner, and those that already do. */
-  readonly told: Set<NodeIndex>;
-  readonly following: Set<NodeIndex>;
-  reconfigured: TraceEvent | null;
-  readonly switched: Set<NodeIndex>;
-  /** The event at which all running Sentinels had switched. */
-  spread: TraceEvent | null;
-  recovered: TraceEvent | null;
-  returned: TraceEvent | null;
-}
-
-const ABORTS: Readonly<Partial<Record<SentinelEvent, FailoverAbort>>> = {
-  '-failover-abort-not-elected': 'not-elected',
-  '-failover-abort-no-good-slave': 'no-good-slave',
-  '-failover-abort-slave-timeout': 'slave-timeout',
-};
-
-export function abortOf({ aborted }: SentinelTry): FailoverAbort | null {
-  return ABORTS[aborted?.facts['event'] as SentinelEvent] ?? null;
-}
+import { ABORTS, type SentinelCase, type SentinelTry } from './SentinelCase.ts';
 
 export class SentinelCases {
   readonly list: SentinelCase[] = [];

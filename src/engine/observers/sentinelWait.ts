@@ -13,7 +13,7 @@ import { wasEverInSync } from '../replication/ReplicationState.ts';
 import { configText } from '../server/config.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
 import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../topology/identity.ts';
-import { abortOf, type SentinelCase } from './SentinelCases.ts';
+import { abortOf, type SentinelCase } from './SentinelCase.ts';
 import { unfitReplicas } from './unfitReplicas.ts';
 
 const NOBODY = -1;
