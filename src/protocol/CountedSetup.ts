@@ -1,52 +1,60 @@
 /**
- * A setup in a few numbers: so many masters with so many replicas each, all alike. `expandSetup` makes the list of
- * hosts and processes of it.
+ * A setup described by a few counts: a number of identical masters, each with the same number of
+ * replicas. `expandSetup` turns it into lists of hosts and processes.
  *
- * Links of the first format hold exactly this: a field may be added, none changed.
+ * Format 1 links store exactly this type, so fields may be added but never changed.
  */
 import type { LiveSetup, RunSetup } from './RunSetup.ts';
 
-/** Sentinels on machines of their own, all alike. */
+/** Identically configured Sentinels, each on its own machine. */
 export interface SentinelCounts {
   /** 1..15. */
   readonly count: number;
-  /** How many must find a master down, 1 or more. */
+  /** Number of Sentinels that must agree that a master is down; at least 1. */
   readonly quorum: number;
   /** down-after-milliseconds, 1 or more. */
   readonly downAfterMs: number;
-  /** failover-timeout, ms, 1 or more; absent = Redis's 3 minutes. */
+  /** failover-timeout in ms, at least 1. Defaults to Redis's 3 minutes. */
   readonly failoverTimeoutMs?: number;
-  /** How many replicas copy a new master at a time, 1 or more; absent = 1, as in Redis. */
+  /**
+   * Number of replicas that sync with a new master at the same time; at least 1. Defaults to 1, as
+   * in Redis.
+   */
   readonly parallelSyncs?: number;
   /**
-   * They have watched for a while, and know the replicas from the start; absent = they learn of them by the master's
-   * INFO, which comes every 10 s.
+   * The Sentinels know the replicas from the start, as if they had been running for a while.
+   * Otherwise they discover them from the master's INFO, which they poll every 10 s.
    */
   readonly knowReplicas?: true;
 }
 
 export interface TopologySetup {
-  /** Masters with slots at the start, 1..1000; 0 if there are empty nodes. */
+  /** Number of masters with slots at the start, 1..1000. May be 0 if there are empty nodes. */
   readonly masters: number;
-  /** Replicas of each master, 0..5. */
+  /** Replicas per master, 0..5. */
   readonly replicasPerMaster: number;
-  /** Further cluster-enabled nodes that know nobody and own nothing, 0..1000. */
+  /** Additional cluster-enabled nodes with no peers and no slots, 0..1000. */
   readonly emptyNodes: number;
-  /** `formed`: boots from written nodes.conf files; `strangers`: every node alone, to be joined by MEET. */
+  /**
+   * `formed`: nodes boot from prepared nodes.conf files. `strangers`: each node starts alone and
+   * must be joined with CLUSTER MEET.
+   */
   readonly start: 'formed' | 'strangers';
-  /** `standalone`: masters that know nothing of each other, each with its replicas; absent = `cluster`. */
+  /** `standalone`: independent masters, each with its replicas. Defaults to `cluster`. */
   readonly mode?: 'cluster' | 'standalone';
-  /** Sentinels that watch the masters; standalone only, absent = none. */
+  /** Optional Sentinels that monitor the masters. Standalone mode only. */
   readonly sentinels?: SentinelCounts;
 }
 
 export interface CountedLive extends LiveSetup {
-  /** Port of node 0; node i listens at this plus i. 1..65535. */
+  /** Port of node 0, 1..65535. Node i listens on this port plus i. */
   readonly firstPort: number;
 }
 
 export interface CountedSetup extends Omit<RunSetup, 'hosts' | 'processes' | 'shards' | 'live'> {
   readonly topology: TopologySetup;
-  /** Every node has the address of the programs that talk to it. Absent in a run of the page's own. */
+  /**
+   * Present only in a live world, where every node has the same IP address as the external clients.
+   */
   readonly live?: CountedLive;
 }

@@ -1,59 +1,69 @@
 /**
- * A diagnosis: what is wrong, why, and what helps, found out in copies of the run, each with something left out or done
- * besides. Codes and numbers; the page words them.
+ * The result of a diagnosis: the symptom, its cause and the remedies that help. These are found
+ * with what-if simulations that each omit or add something. The result holds only codes and
+ * numbers; the page turns them into text.
  */
 import type { ProgramCause } from './causes/causes.table.ts';
 import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, WorldInput } from './WorldInput.ts';
 
 export type SymptomKind =
-  /** Writes to some slots, or to the master that clients use, are refused or not answered. */
+  /** Writes to some slots, or to the master that clients use, are rejected or get no reply. */
   | 'unserved'
-  /** All slots are served, and a program is answered the same error over and over. */
+  /** All slots are served, but an external client keeps getting the same error. */
   | 'refused'
-  /** One master after the other is replaced, though nobody does anything. */
+  /** Masters keep failing over although no new faults occur. */
   | 'restless'
-  /** A replica loses its link to the master and finds it, again and again. */
+  /** A replica repeatedly loses and regains its link to the master. */
   | 'flapping'
-  /** A replica was told to take over from its master, and the hand-over was given up. */
+  /** A manual failover was requested and then aborted. */
   | 'abandoned'
-  /** A slot was left half-way between two masters. */
+  /** A slot is stuck in migration between two masters. */
   | 'open'
-  /** A master has lost its last replica, and gets none although another master has several. */
+  /**
+   * A master has lost its last replica, and no replica migrates to it although another master has
+   * several.
+   */
   | 'orphaned'
-  /** More acknowledged writes are lost than an ordinary failover loses. */
+  /** More acknowledged writes were lost than in an ordinary failover. */
   | 'lost'
-  /** The same number of acknowledged writes is at risk. */
+  /** More acknowledged writes are at risk than an ordinary failover would lose. */
   | 'atRisk'
-  /** A master lost its place although it never died. */
+  /** A master was failed over although it never went down. */
   | 'replaced'
-  /** Replicas that run and copy nobody. */
+  /** Some replicas are running but not replicating from any master. */
   | 'uncopied';
 
 export interface Symptom {
   readonly kind: SymptomKind;
-  /** Slots, writes, masters, replicas; times within half a minute; of an open slot its number. */
+  /**
+   * Depends on the kind: a count of slots, writes, masters or replicas; the occurrences within half
+   * a minute; or the number of the open slot.
+   */
   readonly amount: number;
-  /** First word of the answer that most of the failing clients get; empty = nothing at all. */
+  /** First word of the error that most failing clients get, or empty if they get no reply. */
   readonly answer: string;
-  /** The master that was replaced, the replica that it is about, or the node that refuses; -1 = nobody in particular. */
+  /**
+   * The replaced master, the affected replica or the node that rejects commands; -1 if there is no
+   * specific node.
+   */
   readonly node: NodeIndex;
 }
 
-/** Settings that are compared with how long an answer takes. */
+/** Timeout settings that are compared with the response time. */
 export type PatienceSetting = 'cluster-node-timeout' | 'down-after-milliseconds';
 
-/** Something without which there would be no harm. */
+/** A contributing factor: without it, the symptom would not occur. */
 export type Element =
-  /** Done once, or the same to several nodes at about the same time. */
+  /** A single action, or the same action on several nodes at about the same time. */
   | { readonly kind: 'deed'; readonly atUs: number; readonly inputs: readonly WorldInput[] }
-  /** Nodes were started again with an empty directory, or at another address. */
+  /** Nodes were restarted with an empty data directory or at a different address. */
   | {
       readonly kind: 'withoutFiles' | 'atNewAddress';
       readonly atUs: number;
       readonly nodes: readonly NodeIndex[];
     }
-  /** Clients have an address written down. */
+  /** Clients use a hard-coded address. */
   | { readonly kind: 'fixedAddress' }
   | { readonly kind: 'setting'; readonly name: string; readonly value: string }
   /** Some nodes have these directives and others lack them. */
@@ -64,101 +74,115 @@ export type Element =
       readonly valueMs: number;
       readonly answerMs: number;
     }
-  /** A program does not act on this error of this node. */
+  /** An external client does not handle this error from this node. */
   | {
       readonly kind: 'program';
       readonly id: ProgramCause;
       readonly node: NodeIndex;
       readonly error: string;
     }
-  /** Not there; with it the same would have done no harm. */
+  /** Something is missing that would have prevented the symptom. */
   | { readonly kind: 'lacking'; readonly what: 'replica' | 'master' | 'sentinel' }
   | { readonly kind: 'unset'; readonly name: string; readonly value: string };
 
 export interface Cause {
-  /** The elements that a sentence names; several = only together. */
+  /**
+   * The factors named in the explanation. If there are several, they cause the symptom only in
+   * combination.
+   */
   readonly named: readonly Element[];
-  /** All that it took, the oldest first. */
+  /** All contributing factors, oldest first. */
   readonly chain: readonly Element[];
 }
 
-/** A thing that could be done now. */
+/** An action that could be taken now to fix the symptom. */
 export type Remedy =
   | { readonly kind: 'wait' }
   | { readonly kind: 'restart'; readonly nodes: readonly NodeIndex[] }
-  /** Faults end: a node goes on, a disk is free again, the network heals. */
+  /** Ends a fault: resumes a node, frees a disk or heals the network. */
   | { readonly kind: 'undo'; readonly input: WorldInput }
   | { readonly kind: 'healLinks' }
   | { readonly kind: 'undoAll' }
-  /** CONFIG SET, or SENTINEL SET, at every node that has it. */
+  /** Runs CONFIG SET or SENTINEL SET on every node that has the setting. */
   | { readonly kind: 'set'; readonly name: string; readonly value: string }
-  /** Directives that some nodes have are set at all. */
+  /** Sets on all nodes the directives that only some nodes have. */
   | { readonly kind: 'alike'; readonly names: readonly string[] }
-  /** A command at one node, or the same at several. */
+  /** Runs a command on one or more nodes. */
   | { readonly kind: 'command'; readonly line: string; readonly nodes: readonly NodeIndex[] }
-  /** REPLICAOF NO ONE, and the other replicas follow it. */
+  /** Runs REPLICAOF NO ONE on the node and points the other replicas at it. */
   | { readonly kind: 'promote'; readonly node: NodeIndex }
-  /** Every node hears where all others are. */
+  /** Gives every node the current addresses of all other nodes. */
   | { readonly kind: 'meet'; readonly node: NodeIndex }
-  /** Nodes that have forgotten each other become a cluster again; these share the slots. */
+  /**
+   * Re-forms a cluster from nodes that have forgotten each other, and divides the slots among
+   * `nodes`.
+   */
   | { readonly kind: 'form'; readonly nodes: readonly NodeIndex[] }
   | { readonly kind: 'askForAddress' };
 
-/** How long a remedy is watched, µs. */
+/** How long the effect of a remedy is observed, in µs. */
 export const WATCHED_US = 30_000_000;
 
-/** What became of a copy of the run to which these inputs were given. */
+/** The outcome of a what-if simulation with these inputs. */
 export interface Future {
   readonly inputs: readonly WorldInput[];
-  /** µs until everything was served, and went on to be; -1 = it was not. */
+  /** µs until service was fully and permanently restored, or -1 if it was not. */
   readonly servedAfterUs: number;
-  /** Stretches in which it was not served, [from, to] in µs from now. */
+  /** Outage intervals, as [from, to] in µs from now. */
   readonly outages: readonly (readonly [number, number])[];
-  /** Acknowledged writes that were not lost before and are lost in the end. */
+  /** Acknowledged writes that were not lost before but are lost at the end. */
   readonly costs: number;
-  /** Acknowledged writes that are at risk in the end, and how many more that is than were at risk before. */
+  /** Acknowledged writes at risk at the end, and the increase over those at risk before. */
   readonly atRisk: number;
   readonly endangers: number;
-  /** Its trace, for the timeline; null where that is too long to send. */
+  /** The simulation's trace for the timeline, or null if it is too long to send. */
   readonly events: readonly TraceEvent[] | null;
 }
 
 export interface Trial extends Future {
   readonly remedy: Remedy;
-  /** Whether the harm ended. */
+  /** Whether the remedy ended the symptom. */
   readonly helps: boolean;
-  /** Acknowledged writes that are lost in the end, including its costs; and writes at risk that it made safe again. */
+  /**
+   * Acknowledged writes lost at the end, including `costs`, and the at-risk writes that the remedy
+   * made safe again.
+   */
   readonly lost: number;
   readonly brings: number;
-  /** A node's answer to a command that it refused; empty = none did. */
+  /** The error from a node that rejected one of the commands, or empty if none did. */
   readonly refusal: string;
 }
 
-/** The same writes, sent to one node of a copy. */
+/** The result of sending an external client's writes to one node in a what-if simulation. */
 export interface ProgramTrial {
   readonly node: NodeIndex;
-  /** By a client in cluster mode. */
+  /** Whether the client follows redirections, as a cluster-mode client does. */
   readonly follows: boolean;
   readonly sent: number;
   readonly answered: number;
 }
 
 export interface Diagnosis {
-  /** The moment of the run that was looked at. */
+  /** The time in the run that was diagnosed. */
   readonly atUs: number;
-  /** Null: clients get what they ask for. */
+  /** The symptom, or null if clients are unaffected. */
   readonly harm: Symptom | null;
-  /** µs from then until it is over by itself; -1 = it lasts. */
+  /** µs from `atUs` until the symptom ends on its own, or -1 if it persists. */
   readonly passesAfterUs: number;
-  /** Null while it is looked for, or when no single thing prevents the harm. */
+  /** Null while the search is running, or if no single change prevents the symptom. */
   readonly cause: Cause | null;
-  /** The best first; what did not help is last. */
+  /** The tested remedies, best first. Those that did not help come last. */
   readonly trials: readonly Trial[];
-  /** Where no harm lasts: what comes of undoing the faults that are in force. */
+  /** If no symptom persists, the results of undoing the active faults. */
   readonly repairs: readonly Trial[];
-  /** For a program that is refused: first as it asks now, then in other ways. */
+  /**
+   * If an external client is being rejected, the results of its current way of connecting, followed
+   * by alternatives.
+   */
   readonly asked: readonly ProgramTrial[];
-  /** Remedies to try in all, and those that are left out because the cluster is too large for all. */
+  /**
+   * The total number of remedies to test, and the number skipped because the cluster is too large.
+   */
   readonly toTry: number;
   readonly untried: number;
   readonly isComplete: boolean;

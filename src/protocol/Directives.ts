@@ -1,7 +1,7 @@
 /**
- * English reason why a directive cannot have a value; null = it can.
+ * Returns an English error message if a directive's value is invalid, or null if it is valid.
  *
- * @param file all lines of the Sentinel's file in which it stands; absent = it stands in a redis.conf
+ * @param file all directives of the sentinel.conf that contains it; omitted for a redis.conf
  */
 export type RefuseConfig = (name: string, value: string, file?: Directives) => string | null;
 

@@ -1,15 +1,19 @@
 /**
- * The numbers that the page draws, at most once per animation frame: one ArrayBuffer, transferred and returned.
+ * The numbers that the page draws, sent at most once per animation frame in a single ArrayBuffer
+ * that is transferred to the page and back.
  *
- * Sections are typed-array views on that buffer; `viewFrame` finds them by the offset table in the header.
- * Everything is in virtual µs, bytes or counts. Indices are node indices (see `NodeCard`).
+ * Sections are typed-array views on that buffer, and `readFrame` locates them from the header. All
+ * values are in virtual µs, bytes or counts. Indices are node indices (see `NodeCard`).
  */
 import type { Beliefs } from '../base/Beliefs.ts';
 import { SLOT_COUNT } from '../base/slotCount.ts';
 
 export const FRAME_VERSION = 1;
 
-/** Up to so many nodes frames and the page's trace tell each pair of them by itself, and views name each node. */
+/**
+ * Up to this many nodes, frames and the page's trace cover each pair of nodes individually, and
+ * views label every node.
+ */
 export const FEW_NODES_MAX = 60;
 
 /** Offsets into `header` (Float64). */
@@ -21,21 +25,21 @@ export const FrameHeader = {
   flowCount: 4,
   hasSlots: 5,
   hasBeliefs: 6,
-  /** The greatest moment computed so far on this branch. */
+  /** The latest time computed so far on this branch. */
   headUs: 7,
-  /** Node whose view the slots show; -1 = god view. */
+  /** The node whose slot table is shown, or -1 for the actual state. */
   slotsSeenBy: 8,
-  /** Virtual seconds per wall second achieved lately. */
+  /** Recent speed, in virtual seconds per wall-clock second. */
   pace: 9,
-  /** 1 = the wanted speed cannot be kept. */
+  /** 1 if the simulation cannot keep up with the requested speed. */
   behind: 10,
   playing: 11,
-  /** Messages of any kind sent per virtual second, last second. */
+  /** Messages of any kind sent in the last virtual second. */
   messagesPerSecond: 12,
   byteLength: 13,
-  /** Place in `packets` of the next one that a node gets from a node; -1 = none. */
+  /** Index in `packets` of the next node-to-node packet to arrive, or -1 if there is none. */
   nextPacket: 14,
-  /** Length of `beliefs` where it holds differences; 0 = it is the whole matrix. */
+  /** Length of `beliefs` if it holds difference lists, or 0 if it holds the full matrix. */
   beliefWords: 15,
   size: 16,
 } as const;
@@ -44,17 +48,17 @@ export const FrameHeader = {
 export const NodeField = {
   /** `ProcessState`. */
   state: 0,
-  /** `NodeRole`, by its own belief. */
+  /** `NodeRole`, according to the node itself. */
   role: 1,
-  /** Node it replicates, by its own belief; -1 = none or unknown. */
+  /** The node's master according to the node itself, or -1 if it has none or it is unknown. */
   master: 2,
   slots: 3,
-  /** Its own cluster_state: 1 ok, 0 fail. */
+  /** The node's own cluster_state: 1 for ok, 0 for fail. */
   clusterOk: 4,
   replOffset: 5,
-  /** Replica: bytes behind its master's offset right now (god view); master: 0. */
+  /** A replica's actual replication lag in bytes; 0 for a master. */
   lagBytes: 6,
-  /** Replica: age of the oldest byte not yet applied, µs. */
+  /** A replica's lag as time: the age in µs of the oldest byte that it has not applied. */
   lagUs: 7,
   /** `ReplLink`. */
   replLink: 8,
@@ -68,15 +72,21 @@ export const NodeField = {
   currentEpoch: 15,
   keys: 16,
   opsPerSecond: 17,
-  /** Nodes it holds for PFAIL; a Sentinel: masters that are subjectively down to it. */
+  /**
+   * Number of nodes that this node has marked PFAIL. For a Sentinel, the number of masters marked
+   * SDOWN.
+   */
   pfailSeen: 18,
   failSeen: 19,
-  /** Share of one CPU used during the last virtual second, 0..1. */
+  /** Fraction of one CPU used during the last virtual second, 0..1. */
   cpu: 20,
   usedMemory: 21,
-  /** 1 = a replica that has had its master's data since it started: it could take over. */
+  /** 1 for a replica that has synced with its master since it started, and so could be promoted. */
   hasCopy: 22,
-  /** 1 = a replica of a Cluster that would not stand for election: by a setting, or for the age of its copy. */
+  /**
+   * 1 for a Cluster replica that would not start an election, because of a setting or because its
+   * data is too old.
+   */
   isBarred: 23,
   size: 24,
 } as const;
@@ -87,16 +97,19 @@ export const ProcessState = {
   paused: 2,
   powerCut: 3,
   loading: 4,
-  /** The run has just begun: it has not been started yet. */
+  /** The run has just begun and the process has not started yet. */
   starting: 5,
 } as const;
-/** States of a process that is no more: only its files are left. */
+/** States of a process that has exited, leaving only its files. */
 export const ENDED: readonly (number | undefined)[] = [ProcessState.killed, ProcessState.powerCut];
 export const NodeRole = { master: 0, replica: 1, sentinel: 2 } as const;
 export const ReplLink = { none: 0, connecting: 1, handshake: 2, sync: 3, connected: 4 } as const;
 export const ElectionPhase = { none: 0, delay: 1, votes: 2 } as const;
 
-/** Low three bits of one belief cell; bit 8 = the observer has an outgoing link that is connected. */
+/**
+ * The low three bits of a belief cell. The bit with value 8 is set if the observer's outgoing link
+ * is connected.
+ */
 export const Belief = { unknown: 0, fine: 1, pfail: 2, fail: 3, handshake: 4, noaddr: 5 } as const;
 export const BELIEF_MASK = 7;
 export const BELIEF_LINKED = 8;
@@ -107,12 +120,12 @@ export const PacketField = {
   to: 1,
   /** `PacketKind`. */
   kind: 2,
-  /** 0 = just left, 1 = arrives. */
+  /** From 0 when sent to 1 on arrival. */
   progress: 3,
-  /** 1 = carries bad news (a gossip entry with PFAIL or FAIL). */
+  /** 1 if the packet has a gossip entry flagged PFAIL or FAIL. */
   flagged: 4,
   bytes: 5,
-  /** Node whose failure it tells of; -1 = none. */
+  /** The node whose failure the packet reports, or -1. */
   about: 6,
   size: 7,
 } as const;
@@ -132,12 +145,12 @@ export const PacketKind = {
   error: 11,
   publish: 12,
   other: 13,
-  /** A Sentinel asks another one for its vote, and gets it. */
+  /** A Sentinel's vote request to another Sentinel, and the vote in reply. */
   sentinelRequest: 14,
   sentinelVote: 15,
 } as const;
 
-/** Client end of a packet: `from` or `to` is this instead of a node index. */
+/** The value of `from` or `to` when that end of a packet is a client. */
 export const CLIENT_END = -1;
 
 /** One aggregated flow, `FlowField.size` Float32 each: messages per virtual second over the last second. */
@@ -149,9 +162,12 @@ export interface FrameView {
   readonly nodes: Float64Array;
   readonly packets: Float32Array;
   readonly flows: Float32Array;
-  /** Read by `beliefAt`; empty when not subscribed. */
+  /** Read with `beliefAt`. Empty when not subscribed. */
   readonly beliefs: Beliefs;
-  /** Owner node index of each of the 16384 slots, -1 = nobody; empty when not subscribed. */
+  /**
+   * The owner's node index for each of the 16384 slots, or -1 if unassigned. Empty when not
+   * subscribed.
+   */
   readonly slots: Int16Array;
 }
 

@@ -1,4 +1,4 @@
-/** The replication lag of every node at one moment, as the lag charts keep it. */
+/** A sample of every node's replication lag, as stored for the lag charts. */
 import { ENDED, FrameHeader, NodeField, NodeRole, ReplLink, type FrameView } from './Frame.ts';
 
 /** The charts have one sample per step. */
@@ -10,7 +10,10 @@ export const LagField = { bytes: 0, ageUs: 1, isFullSync: 2, size: 3 } as const;
 
 export interface LagMoment {
   readonly atUs: number;
-  /** By node, in the order of `LagField`. Null: the node is no replica, or it or its master is down. */
+  /**
+   * For each node, its values in `LagField` order. Null if the node is not a replica, or if it or
+   * its master is down.
+   */
   readonly nodes: readonly (readonly number[] | null)[];
 }
 

@@ -1,27 +1,29 @@
-/** Runs that are played only to be measured, and their figures. */
+/** Types for runs that are executed only for measurement, and for their metrics. */
 import type { RunSetup } from './RunSetup.ts';
 import type { WriteLossReason } from './Writes.ts';
 import type { TimedInput } from './WorldInput.ts';
 
-/** Runs that are the same until `faultUs`, and go their own ways from there. */
+/** A set of runs that are identical until `faultUs` and diverge from there. */
 export interface RunPlan {
   readonly setup: RunSetup;
-  /** Inputs that all of them have, before `faultUs`. */
+  /** Inputs common to all the runs, before `faultUs`. */
   readonly before: readonly TimedInput[];
   readonly faultUs: number;
-  /** How long a silent node goes unnoticed: the node timeout, or the Sentinels' down-after. */
+  /** The failure detection time: the node timeout, or the Sentinels' down-after-milliseconds. */
   readonly noticeUs: number;
-  /** One run each: its inputs from `faultUs` on. */
+  /** For each run, its inputs from `faultUs` on. */
   readonly scripts: readonly (readonly TimedInput[])[];
 }
 
-/** What came of one run, from its first fault until it was at rest. */
+/** The metrics of one run, from its first fault until it converged. */
 export interface RunMetrics {
-  /** The moment at which it was measured. */
+  /** The time at which the run was measured. */
   readonly endUs: number;
-  /** The next six are defined in `analysis/outcome.ts`. */
+  /** This field and the next five are defined in `analysis/outcome.ts`. */
   readonly outageUs: number;
-  /** False: clients were still not served at `endUs`, and the outage is longer than `outageUs`. */
+  /**
+   * False if clients had not recovered by `endUs`, so the real outage is longer than `outageUs`.
+   */
   readonly isBack: boolean;
   /** Unnecessary failovers. */
   readonly replaced: number;
@@ -30,15 +32,15 @@ export interface RunMetrics {
   readonly atRisk: number;
   /** Writes that failed, or that clients never sent because they were waiting. */
   readonly unwritten: number;
-  /** The time that 99 in 100 commands kept within: in the second before the fault, and in the worst one after it. */
+  /** p99 command latency in the second before the fault, and in the worst second after it. */
   readonly latencyUs: number;
   readonly slowestUs: number;
   readonly errors: number;
-  /** MOVED and ASK. */
+  /** Number of MOVED and ASK redirections. */
   readonly redirects: number;
-  /** How long the last program that moved slots was at work; 0 = there was none. */
+  /** Duration of the last slot migration job, or 0 if there was none. */
   readonly movingUs: number;
-  /** The inputs that had no effect, each by its place in the script, with the cause in English. */
+  /** The inputs that had no effect, each with its index in the script and the reason in English. */
   readonly refusals: readonly {
     readonly input: number;
     readonly text: string;
@@ -49,5 +51,5 @@ export interface RunMetrics {
   readonly ackedBefore: number;
 }
 
-/** Runs of one plan. */
+/** Maximum number of runs in one plan. */
 export const SCRIPTS_MAX = 16;

@@ -1,6 +1,9 @@
-/** A run at a glance: its timeline in small, and how it came out. Plain data, which builds and browsers keep. */
+/**
+ * A thumbnail of a run: a small timeline and its outcome. It is plain data, so the build and the
+ * browser can store it.
+ */
 
-/** Places are thousandths of the picture's width. */
+/** Positions are in thousandths of the thumbnail's width. */
 export const MINIATURE_WIDTH = 1_000;
 
 export type Stretch = readonly [from: number, to: number];
@@ -9,20 +12,20 @@ export type LaneLook = 'master' | 'replica' | 'watcher' | 'dead' | 'paused' | 'c
 
 export interface MiniatureLane {
   readonly name: string;
-  /** In the order of painting: later ones cover earlier ones. */
+  /** In paint order: later spans cover earlier ones. */
   readonly spans: readonly (readonly [from: number, to: number, look: LaneLook, shard: number])[];
-  /** Slots were moved here. */
+  /** Positions at which slots migrated to this node. */
   readonly arrivals: readonly number[];
 }
 
 export interface MiniatureOutcome {
   readonly lost: number;
-  /** Absent on cards that earlier versions saved. */
+  /** Absent in thumbnails saved by earlier versions. */
   readonly atRisk?: number;
-  /** The shard with the longest outage, and its length; 0 = there was none. */
+  /** The shard with the longest outage, and that outage's duration (0 if there was none). */
   readonly letter: string;
   readonly outageUs: number;
-  /** They still fail at the end. */
+  /** Whether commands are still failing at the end. */
   readonly isFailing: boolean;
   readonly promotions: number;
   readonly fullCopies: number;
@@ -30,23 +33,25 @@ export interface MiniatureOutcome {
 }
 
 export interface Miniature {
-  /** The few nodes to which most happens. */
+  /** Lanes for the few nodes with the most activity. */
   readonly lanes: readonly MiniatureLane[];
-  /** From here on clients were served, but for `failing`; null = they never were. */
+  /**
+   * The position from which clients were served, except during `failing`; null if they never were.
+   */
   readonly servedFrom: number | null;
   readonly failing: readonly Stretch[];
-  /** A fault of links or machines is in force. */
+  /** Intervals in which a network or machine fault is active. */
   readonly disturbed: readonly Stretch[];
   readonly losses: readonly number[];
   readonly outcome: MiniatureOutcome;
 }
 
-/** The picture of a run that comes with the page. */
+/** The precomputed thumbnail of a built-in scenario. */
 export interface RunPicture {
   readonly name: string;
-  /** Checksum of all that decides the picture. */
+  /** Checksum of everything that determines the thumbnail. */
   readonly key: string;
   readonly miniature: Miniature;
-  /** First words of the errors and redirections that anybody was answered. */
+  /** First words of the errors and redirections that any client received. */
   readonly errors: readonly string[];
 }

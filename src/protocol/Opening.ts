@@ -1,9 +1,9 @@
 /**
- * The first seconds of the run that opens by itself, as a page is told them: recorded by the build, and shown while the
- * engine is still on its way.
+ * A recording of the messages that the page receives in the first seconds of the default run. The
+ * build records them, and the page plays them while the engine loads.
  *
- * As a file, packed by raw deflate: the length of the JSON (4 bytes, the lowest first), the JSON with the lengths of the
- * frames in their places, and the frames.
+ * The file is compressed with raw deflate. It contains the length of the JSON (4 bytes,
+ * little-endian), the JSON with each frame replaced by its length, and then the frames.
  */
 import type { Requests, RunOpened, ToPage } from './messages.ts';
 
@@ -11,14 +11,14 @@ export type EventMessage = Extract<ToPage, { readonly kind: 'event' }>;
 
 export interface Opening {
   readonly ready: EventMessage;
-  /** The request of a page that nobody asks for anything else. */
+  /** The request that the page sends when it opens the default run. */
   readonly request: Requests['run.open'][0];
   readonly answer: RunOpened;
-  /** In the order of their times, which count from `transport.play`. */
+  /** The messages in time order, with times measured from `transport.play`. */
   readonly told: readonly { readonly atMs: number; readonly message: EventMessage }[];
 }
 
 export interface OpeningJson extends Omit<Opening, 'told'> {
-  /** A number is a frame's length in bytes. */
+  /** A number in place of a message is the length of a frame in bytes. */
   readonly told: readonly { readonly atMs: number; readonly message: EventMessage | number }[];
 }

@@ -1,49 +1,61 @@
 /**
- * Connections of programs outside the simulation: what the world does to them, and what they sent.
- * Strings are binary strings (code units 0..255). `conn` is the number under which it was opened.
+ * Types for the connections of external clients: the events that the world sends them, and the
+ * commands that they sent. Strings are binary strings (code units 0..255). `conn` is the number
+ * that the connection was opened with.
  */
 
 /**
- * Bytes sent to a program and not yet taken by it (`outside.taken`) from which on the rest stays in the world:
- * what a connection's own buffers hold on the way.
+ * Maximum bytes sent to an external client but not yet consumed (`outside.taken`). Further output
+ * stays in the simulated server. This models the socket buffers.
  */
 export const UNTAKEN_BYTES_MAX = 1_048_576;
-/** Bytes taken are reported from so many on, so that small answers need no report. */
+/**
+ * Consumed bytes are reported only once this many have accumulated, so small replies need no
+ * report.
+ */
 export const TAKEN_BYTES_STEP = 262_144;
 
 export type OutsideEvent =
   /** Bytes from the server, in order. */
   | { readonly kind: 'data'; readonly conn: number; readonly pieces: readonly string[] }
-  /** The server has closed its end; nothing more will come. */
+  /** The server has closed its end and will send nothing more. */
   | { readonly kind: 'end'; readonly conn: number }
-  /** The connection is broken; `refused` = nobody listened. */
+  /** The connection was reset. `refused` means that no process was listening. */
   | { readonly kind: 'reset'; readonly conn: number; readonly refused: boolean }
-  /** The simulated kernel takes no more of what the program sends (true), or takes it again (false). */
+  /**
+   * Backpressure: the simulated kernel stopped (true) or resumed (false) accepting the client's
+   * data.
+   */
   | { readonly kind: 'full'; readonly conn: number; readonly isFull: boolean };
 
-/** One command of a program outside, as a node took it. What was only redirected is not among them. */
+/**
+ * A command that a node accepted from an external client. Commands that were only redirected are
+ * not recorded.
+ */
 export interface SentCommand {
   /** Virtual µs. */
   readonly atUs: number;
-  /** `ip:port` of the program. */
+  /** The client's `ip:port`. */
   readonly caller: string;
   readonly db: number;
   readonly argv: readonly string[];
 }
 
-/** Longest latency that a live world is given, µs. */
+/** Maximum latency that can be set in a live world, in µs. */
 export const LATENCY_US_MAX = 60_000_000;
 export const FORCED_ERROR_CHARS_MAX = 1_024;
 
-/** An error that programs get instead of the answer to a command, which is not executed. */
+/**
+ * An injected error that external clients receive instead of a reply. The command is not executed.
+ */
 export interface ForcedError {
-  /** In lower case: `set`, `cluster`, `cluster|slots`; `*` = any. */
+  /** The command name in lower case: `set`, `cluster`, `cluster|slots`, or `*` for any command. */
   readonly command: string;
   /** One line, without the `-`. */
   readonly error: string;
-  /** Only commands that have this key, and only at this node; null = any. */
+  /** Restricts the error to commands with this key and to this node. Null matches any. */
   readonly key: string | null;
   readonly node: number | null;
-  /** How many more commands get it; null = all. */
+  /** Number of remaining commands that get the error, or null for no limit. */
   readonly times: number | null;
 }

@@ -1,29 +1,32 @@
-/** Connections of programs that are not simply served: who waits for what, and who listens where. */
+/** The states of external client connections that are failing, waiting or subscribed. */
 import type { NodeIndex } from './WorldInput.ts';
 
 export type ProgramState =
-  /** Answered the error `about` over and over. */
+  /** The client keeps getting the error `about`. */
   | 'refused'
-  /** Its node was, within the last seconds, busy with another caller's command `about`. */
+  /** Within the last few seconds, the node was busy with another client's command `about`. */
   | 'behind'
-  /** It talks to a master that the others have replaced. */
+  /** The client is connected to a master that has been failed over. */
   | 'replaced'
-  /** Its node takes no commands, or no writes, for now (CLIENT PAUSE, a hand-over). */
+  /** The node has temporarily paused all commands or all writes (CLIENT PAUSE, manual failover). */
   | 'paused'
-  /** It waits in the command `about`, as it asked to. */
+  /** The client is waiting in the blocking command `about`. */
   | 'blocked'
-  /** It listens to the channels and patterns `about`. */
+  /** The client is subscribed to the channels and patterns `about`. */
   | 'subscribed';
 
-/** All connections to one node of which the same is to be said. */
+/** All connections to one node that are in the same state. */
 export interface ProgramGroup {
   readonly node: NodeIndex;
   readonly state: ProgramState;
   readonly about: string;
-  /** Connections; for `refused`, answers. */
+  /** Number of connections or, for `refused`, of error replies. */
   readonly count: number;
-  /** The first of them, by their CLIENT SETNAME, else their address; for `behind`, who sent the slow command. */
+  /**
+   * The first few clients, by CLIENT SETNAME or else by address. For `behind`, the sender of the
+   * slow command.
+   */
   readonly callers: readonly string[];
-  /** How long the slow command took; 0 = there is none. */
+  /** Duration of the slow command, or 0 if there is none. */
   readonly lastedUs: number;
 }

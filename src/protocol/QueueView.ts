@@ -1,12 +1,13 @@
 /**
- * A node's keys of type stream, as the inspector shows them. (`StreamView` is about the replication stream.) Names and
- * words are binary strings, cut short; of each list only the first few are there.
+ * A node's stream keys, as the inspector shows them. (`StreamView` describes the replication
+ * stream.) Names and values are truncated binary strings, and each list holds only its first few
+ * items.
  */
 
 export interface QueueViews {
-  /** Streams that the node has. */
+  /** Number of streams on the node. */
   readonly count: number;
-  /** Keys of any type, among which they were looked for. */
+  /** Number of keys of any type that were searched for streams. */
   readonly keyCount: number;
   readonly shown: readonly QueueView[];
 }
@@ -17,7 +18,7 @@ export interface QueueView {
   readonly length: number;
   readonly lastId: string;
   readonly memoryBytes: number;
-  /** The newest first. */
+  /** The latest entries, newest first. */
   readonly newest: readonly EntryView[];
   readonly groupCount: number;
   readonly groups: readonly GroupView[];
@@ -32,10 +33,10 @@ export interface EntryView {
 export interface GroupView {
   readonly name: string;
   readonly lastDeliveredId: string;
-  /** Entries that nobody of it has had; null = the server cannot tell. */
+  /** Number of entries not yet delivered to the group, or null if the server cannot compute it. */
   readonly lag: number | null;
   readonly pendingCount: number;
-  /** Those with the lowest IDs. */
+  /** The pending entries with the lowest IDs. */
   readonly pending: readonly PendingView[];
   readonly consumerCount: number;
   readonly consumers: readonly ConsumerView[];
@@ -52,6 +53,6 @@ export interface ConsumerView {
   readonly name: string;
   readonly pendingCount: number;
   readonly idleMs: number;
-  /** One of its connections is blocked in XREADGROUP. */
+  /** Whether one of the consumer's connections is blocked in XREADGROUP. */
   readonly isWaiting: boolean;
 }

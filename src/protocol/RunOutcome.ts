@@ -1,23 +1,26 @@
-/** The outcome of a run by some moment: the facts that a link carries, so that whoever opens it can compare. */
+/**
+ * The outcome of a run at a point in time. A link includes it, so that the recipient can check that
+ * the run was reproduced.
+ */
 import type { NodeIndex } from './WorldInput.ts';
 
 export interface RunOutcome {
-  /** Living masters by their number, each with the slots it owns; outside Cluster they own 0. */
+  /** The running masters by node index, each with its slot count (0 outside Cluster). */
   readonly masters: readonly (readonly [node: NodeIndex, slots: number])[];
-  /** Writes that clients were told are safe, and those of them that are gone. */
+  /** The number of acknowledged writes, and how many of them were lost. */
   readonly acked: number;
   readonly lost: number;
 }
 
-/** A shared run's note on its making, and the differences here. */
+/** Where a shared run came from, and how its replay here differs from the original. */
 export interface SharedNote {
-  /** Engine version that it was shared from. */
+  /** The engine version that the run was shared from. */
   readonly engineVersion: number;
-  /** Directives that nodes cannot have any more: the run goes without them. */
+  /** Directives that are no longer supported and were dropped from the run. */
   readonly dropped: readonly { readonly name: string; readonly reason: string }[];
-  /** Whether the state hash is the one that the run had when it was shared. */
+  /** Whether the state hash matches the one recorded when the run was shared. */
   readonly isSameState: boolean;
-  /** The outcome where it was shared; null = its format has no such facts. */
+  /** The outcome recorded when the run was shared, or null if its format has none. */
   readonly told: RunOutcome | null;
   readonly found: RunOutcome;
 }

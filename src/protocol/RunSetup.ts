@@ -1,40 +1,44 @@
 /**
- * The start of a run: hosts, processes, and what they have in common. `expandSetup` makes the usual ones
- * from a few counts. Engine version + RunSetup + the timed inputs are the whole history of a run
- * (ARCHITECTURE, "history"): a link, a rewind, a branch and a bug report carry nothing else.
+ * The initial state of a run: hosts, processes and their shared settings. `expandSetup` generates
+ * regular setups from a few counts. The engine version, the RunSetup and the timed inputs fully
+ * determine a run (see ARCHITECTURE.md), so a link, a rewind, a branch or a bug report needs
+ * nothing else.
  */
 import type { NodeKind } from './deployment.ts';
 
-/** Bumped whenever the same seed and inputs would give another history. */
+/** Incremented whenever the same seed and inputs would produce a different history. */
 export const ENGINE_VERSION = 4;
 
-/** A machine: what runs on it shares its address, its disk and its power. */
+/** A machine. Its processes share its address, disk and power supply. */
 export interface HostSetup {
   readonly ip: string;
 }
 
-/** First and last slot, both included. */
+/** First and last slot, inclusive. */
 export type SlotRange = readonly [first: number, last: number];
 
-/** The facts about itself in the nodes.conf of a member whose cluster was formed before the run. */
+/** A node's own entry in nodes.conf, for a cluster that was formed before the run. */
 export interface MemberSetup {
-  /** 40 hex digits; absent = the run draws them. */
+  /** The node ID, 40 hex digits. Generated randomly if absent. */
   readonly id?: string;
-  /** Its configEpoch. */
+  /** The node's configEpoch. */
   readonly epoch: number;
-  /** Slots it owns, ascending; absent = none. */
+  /** The node's slots, if any, in ascending order. */
   readonly slots?: readonly SlotRange[];
-  /** Number of the process that it replicates; absent = it is a master. */
+  /** Index of the node's master. Absent for a master. */
   readonly replicaOf?: number;
-  /** How far a master's replication stream is at a settled start, bytes; absent = as far as an idle hour takes it. */
+  /**
+   * A master's replication offset in bytes for a steady-state start. Defaults to the offset after
+   * an idle hour.
+   */
   readonly offset?: number;
 }
 
 /** The files that a process finds in its directory when it first starts. */
 export interface FilesSetup {
   /**
-   * All members of a setup are in one cluster and know each other; who is `alone` has an ID and knows nobody.
-   * Absent: there is no such file.
+   * All members of a setup are in one cluster and know each other. A node that is `alone` has an ID
+   * but knows no other node. If absent, there is no nodes.conf.
    */
   readonly nodesConf?: MemberSetup | 'alone';
 }
@@ -44,59 +48,70 @@ export interface ProcessSetup {
   /** `A` for a shard's first master, `A/1` for its first replica. */
   readonly name: string;
   /**
-   * Shard among which the page draws it, 0-based; a node that belongs to none has a number of its own. Sentinels, who
-   * have nothing to do with slots, have -1.
+   * The 0-based shard in which the page draws the node. A node that belongs to no shard gets a
+   * number of its own. Sentinels use -1.
    */
   readonly shard: number;
-  /** Its host's place in the list of hosts. */
+  /** Index of the process's host in `hosts`. */
   readonly host: number;
-  /** Its bus listens 10000 higher. */
+  /** The client port. The cluster bus port is 10000 higher. */
   readonly port: number;
   /**
-   * Directives of its own, over the run's common ones. A Sentinel has these alone; a line that names a master is
-   * called by all but its value: `sentinel monitor a` is `10.0.0.1 7000 1`.
+   * The process's own directives, which override the run's shared ones. A Sentinel uses only these.
+   * A line that names a master is keyed by everything but its value: `sentinel monitor a` maps to
+   * `10.0.0.1 7000 1`.
    */
   readonly config?: Readonly<Record<string, string>>;
-  /** Absent: an empty directory. */
+  /** If absent, the data directory is empty. */
   readonly files?: FilesSetup;
 }
 
-/** A world that real programs talk to: where they come from, and what time it is there. */
+/**
+ * Settings of a live world, which real clients connect to: the clients' address and the wall-clock
+ * time.
+ */
 export interface LiveSetup {
-  /** Address of the programs' host, as text. */
+  /** IP address of the external clients' host. */
   readonly ip: string;
   /** Wall clock (Unix epoch, µs) at virtual time 0. */
   readonly startWallUs: number;
 }
 
-/** Data centres. Clients are equally near to all of them. */
+/** Data centres. Clients have the same latency to all of them. */
 export interface SitesSetup {
-  /** The site of each host, from 0; a host that is not listed stands in the first. */
+  /** The 0-based site of each host. A host that is not listed is in the first site. */
   readonly ofHost: readonly number[];
-  /** One-way latency that is added between hosts of two sites, whole µs, 0..10_000_000. */
+  /** One-way latency added between hosts in different sites, in integer µs, 0..10_000_000. */
   readonly latencyUs: number;
 }
 
 export interface NetworkSetup {
-  /** Median one-way latency between two hosts, whole µs, 1..10_000_000. */
+  /** Median one-way latency between two hosts, in integer µs, 1..10_000_000. */
   readonly latencyUs: number;
-  /** Spread of the latency (about the distance from the median to the 90th percentile), whole µs. */
+  /**
+   * Latency jitter (roughly the distance from the median to the 90th percentile), in integer µs.
+   */
   readonly jitterUs: number;
   /** Segments lost per 1000, 0..900; a loss shows as a retransmission delay, never as missing data. */
   readonly lossPermille: number;
   /** Bits per second of each host's link; 0 = unlimited. */
   readonly bandwidthBps: number;
-  /** One-way latency between a client and a node, whole µs. */
+  /** One-way latency between a client and a node, in integer µs. */
   readonly clientLatencyUs: number;
-  /** Absent: all hosts stand in one place. */
+  /** If absent, all hosts are in one site. */
   readonly sites?: SitesSetup;
 }
 
-/** CPU, wake-up and disk costs; `recorded` is the machine of the
- * reference runs, `contended` the same under the load of the recording, `free` costs nothing. */
+/**
+ * A profile of CPU, wake-up and disk costs. `recorded` is the machine of the reference runs,
+ * `contended` is the same machine under the load of recording, and `free` has no costs.
+ */
 export type MachineName = 'typical' | 'recorded' | 'contended' | 'free';
 
-/** Client libraries whose conduct simulated clients can show, each as it is without any setting. */
+/**
+ * Client libraries whose retry behaviour the simulated clients can imitate, each with its default
+ * settings.
+ */
 export const CLIENT_LIBRARIES = [
   'ioredis',
   'node-redis',
@@ -110,11 +125,11 @@ export type ClientLibrary = (typeof CLIENT_LIBRARIES)[number];
 export interface WorkloadSetup {
   /** Closed-loop clients, 0..1000. */
   readonly clients: number;
-  /** Target commands per second of all clients together; 0 = as fast as replies come. */
+  /** Target commands per second across all clients, or 0 for as fast as replies arrive. */
   readonly ratePerSecond: number;
   /** Distinct keys `key:<n>`, 1..10_000_000. */
   readonly keySpace: number;
-  /** Share of reads, 0..100. */
+  /** Percentage of reads, 0..100. */
   readonly readPercent: number;
   /** Bytes of each written value, 0..1_048_576. */
   readonly valueBytes: number;
@@ -122,19 +137,25 @@ export interface WorkloadSetup {
   readonly pipeline: number;
   /** Reads go to replicas (READONLY connections). */
   readonly readFromReplicas: boolean;
-  /** A recorded stream of commands to replay with its own timing instead of drawn commands. */
+  /** Recorded commands to replay with their original timing, instead of generated commands. */
   readonly replay: readonly ReplayCommand[] | null;
-  /** The library whose conduct the clients show; absent = a client of ours that gives up and asks anew after 1 s. */
+  /**
+   * The library that the clients imitate. The default is a generic client that times out and
+   * retries after 1 s.
+   */
   readonly library?: ClientLibrary;
-  /** How long they wait for an answer or a connection, ms, 1..600_000; absent = as their library does. */
+  /** Timeout for replies and connections in ms, 1..600_000. Defaults to the library's timeout. */
   readonly timeoutMs?: number;
-  /** Each write is followed by `WAIT 1 <waitMs>`, 1..600_000, and counts if a replica has it; absent = none. */
+  /**
+   * If set (1..600_000), each write is followed by `WAIT 1 <waitMs>` and counts only if a replica
+   * has received it.
+   */
   readonly waitMs?: number;
-  /** They have the address of their master at the start written down, and ask nobody where it is now; absent = they ask. */
+  /** Clients hard-code their master's initial address instead of discovering the current master. */
   readonly fixedAddress?: true;
 }
 
-/** Nobody writes or reads. */
+/** A workload with no clients. */
 export const NO_WORKLOAD: WorkloadSetup = {
   clients: 0,
   ratePerSecond: 0,
@@ -146,7 +167,7 @@ export const NO_WORKLOAD: WorkloadSetup = {
   replay: null,
 };
 
-/** The same clients, who know no address by heart. */
+/** Returns the same workload without `fixedAddress`. */
 export function asking({ fixedAddress: _former, ...workload }: WorkloadSetup): WorkloadSetup {
   return workload;
 }
@@ -155,9 +176,12 @@ export function asking({ fixedAddress: _former, ...workload }: WorkloadSetup): W
 export interface ReplayCommand {
   /** µs after the start of the replay, non-decreasing. */
   readonly atUs: number;
-  /** Which of the recorded connections sent it, 0-based. */
+  /** 0-based index of the recorded connection that sent the command. */
   readonly client: number;
-  /** Database that its connection goes to before it; absent = it stays where it is, at first in 0. */
+  /**
+   * The database to select before the command. If absent, the connection keeps its current
+   * database, initially 0.
+   */
   readonly db?: number;
   readonly argv: readonly string[];
 }
@@ -168,9 +192,15 @@ export interface RunSetup {
   readonly seed: number;
   readonly scenario: string;
   readonly hosts: readonly HostSetup[];
-  /** Processes of the start: the number of a node is its place here. Those that join later follow. */
+  /**
+   * The initial processes. A node's index is its position in this list, and nodes added later
+   * follow.
+   */
   readonly processes: readonly ProcessSetup[];
-  /** Shards that share the slots, evenly unless their files say otherwise: 0 to this, exclusive. */
+  /**
+   * Number of shards that own slots. The slots are divided evenly unless the nodes' files assign
+   * them.
+   */
   readonly shards: number;
   /** CONFIG directives given to every redis-server at boot, e.g. `{'cluster-node-timeout': '2000'}`. */
   readonly config: Readonly<Record<string, string>>;
@@ -178,10 +208,11 @@ export interface RunSetup {
   readonly machine: MachineName;
   readonly workload: WorkloadSetup;
   /**
-   * The members of its cluster have run for an hour: links are up, tables fresh, replicas in step. Absent: a cold start,
-   * in which all processes boot at once and every link has to be made.
+   * Start in a steady state, as if the cluster had run for an hour: links are up, node tables are
+   * current and replicas are in sync. Otherwise the run starts cold: all processes boot at once and
+   * must establish every link.
    */
   readonly settled?: true;
-  /** Absent in a run of the page's own. */
+  /** Present only in a live world. */
   readonly live?: LiveSetup;
 }

@@ -1,9 +1,9 @@
-/** A node's scripts and functions, for the inspector. Words of commands are binary strings. */
+/** A node's scripts and functions, for the inspector. Command arguments are binary strings. */
 
-/** A command of a script. */
+/** A command that a script executed. */
 export interface ScriptStep {
   readonly argv: readonly string[];
-  /** `wrote`: it changed data. */
+  /** `wrote` means that the command changed data. */
   readonly outcome: 'read' | 'wrote' | 'failed';
 }
 
@@ -13,29 +13,29 @@ export interface ScriptRecord {
   readonly name: string;
   readonly isEval: boolean;
   readonly startUs: number;
-  /** Null while it runs. */
+  /** Null while the script is running. */
   durationUs: number | null;
-  /** The first of its commands, shortened. */
+  /** The script's first few commands, truncated. */
   readonly steps: ScriptStep[];
   commands: number;
-  /** Commands that changed data, and the first key among them. */
+  /** The number of commands that changed data, and the first key that they changed. */
   writes: number;
   firstKey: string | null;
-  /** The error that it answered. */
+  /** The error that the script returned, if any. */
   error: string | null;
 }
 
 export interface ScriptRunView extends Readonly<ScriptRecord> {
-  /** Counts the runs of this process, from 1. */
+  /** 1-based sequence number of the script run within this process. */
   readonly number: number;
-  /** The beginning of a script's text; empty for a function, and after SCRIPT FLUSH. */
+  /** The start of the script's source. Empty for a function, and after SCRIPT FLUSH. */
   readonly text: string;
 }
 
 export interface ScriptViews {
-  /** Scripts in its cache. */
+  /** Number of scripts in the node's cache. */
   readonly cached: number;
-  /** The first of its libraries, with the names of their first functions. */
+  /** The node's first few libraries, each with the names of its first few functions. */
   readonly libraries: readonly { readonly name: string; readonly functions: readonly string[] }[];
   /** The latest runs, newest first. */
   readonly runs: readonly ScriptRunView[];

@@ -1,7 +1,7 @@
-/** Slots that move between masters, and the operator's programs that move them. */
+/** Slot migrations between masters, and the operator jobs that perform them. */
 import type { NodeIndex } from './WorldInput.ts';
 
-/** Neighbouring slots that go from one master to another. */
+/** A contiguous range of slots that migrates from one master to another. */
 export interface SlotTransfer {
   readonly first: number;
   /** Inclusive. */
@@ -10,25 +10,31 @@ export interface SlotTransfer {
   readonly target: NodeIndex;
 }
 
-/** An operator's program: each that runs, and the last one that set out to move slots. */
+/**
+ * An operator job. The summary lists every running job and the last job that started a slot
+ * migration.
+ */
 export interface OperatorView {
   readonly console: number;
   readonly argv: readonly string[];
   readonly state:
     | 'running'
-    /** It was told to stop, and goes on when it is told to. */
+    /** The job is suspended until the user resumes it. */
     | 'stopped'
-    /** It has asked something, and waits for a line. */
+    /** The job has shown a prompt and is waiting for input. */
     | 'asking'
     | 'ended';
   readonly startedAtUs: number;
-  /** -1 = it runs. */
+  /** -1 while the job is running. */
   readonly endedAtUs: number;
-  /** The slots that it set out to move, in its order; empty = none, or it has not decided yet. */
+  /**
+   * The slots that the job plans to migrate, in order. Empty if there are none or it has no plan
+   * yet.
+   */
   readonly transfers: readonly SlotTransfer[];
-  /** Slots of these that their new owner has. */
+  /** Number of planned slots that have reached their new owner. */
   readonly done: number;
-  /** How the workload's clients fared meanwhile. */
+  /** The replies that the workload's clients received during the job. */
   readonly answers: AnswerCounts;
 }
 
@@ -39,21 +45,21 @@ export interface AnswerCounts {
   readonly errors: number;
 }
 
-/** A slot that is on its way from one master to another, or was left there. */
+/** A slot that is migrating between masters or is stuck in migration. */
 export interface OpenSlot {
   readonly slot: number;
-  /** Masters that hold it for open, own it or have keys of it. */
+  /** The masters that have the slot open, own it or hold keys in it. */
   readonly sides: readonly SlotSide[];
 }
 
 export interface SlotSide {
   readonly node: NodeIndex;
   readonly state: 'migrating' | 'importing' | 'closed';
-  /** The node that its keys go to, or come from; -1 = none. */
+  /** The target of the migration or the source of the import, or -1 if there is none. */
   readonly other: NodeIndex;
-  /** By its own belief. */
+  /** Whether the node owns the slot according to its own slot table. */
   readonly isOwner: boolean;
   readonly keyCount: number;
-  /** The first of them, in the order in which they would leave. */
+  /** The first few keys, in the order in which they would be migrated. */
   readonly keys: readonly string[];
 }

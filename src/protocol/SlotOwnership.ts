@@ -5,16 +5,18 @@ export interface SlotRange {
   readonly first: number;
   /** Inclusive. */
   readonly last: number;
-  /** -1 = the slots are unassigned. */
+  /** -1 if the slots are unassigned. */
   readonly owner: NodeIndex;
 }
 
 export interface ClaimedRange extends SlotRange {
-  /** A second running master that claims the same slots with a lower epoch; -1 = there is none. */
+  /**
+   * A second running master that claims the same slots with a lower epoch, or -1 if there is none.
+   */
   readonly rival: NodeIndex;
 }
 
-/** The slot table of one node, which stands for its side of a network partition. */
+/** The slot table of one node, which represents its side of a network partition. */
 export interface SideView {
   readonly observer: NodeIndex;
   readonly ranges: readonly SlotRange[];

@@ -1,6 +1,6 @@
 /**
- * The summary that the page gets at most ten times a second: names, shards, failovers, clients, ledger.
- * Plain objects; the fast-moving numbers live in `Frame`.
+ * The run summary that the page receives at most ten times a second: nodes, shards, failovers,
+ * clients and write counts. It consists of plain objects; fast-changing numbers are in `Frame`.
  */
 import type { ProgramGroup } from './Programs.ts';
 import type { ClientLibrary } from './RunSetup.ts';
@@ -29,47 +29,56 @@ import type { SlotOwnership } from './SlotOwnership.ts';
 export interface NodeCard {
   readonly index: NodeIndex;
   readonly kind: NodeKind;
-  /** `A`, `A/1`, …: the shard's letter and the initial place in it; stays with the process. */
+  /**
+   * The display name (`A`, `A/1`, …), made of the shard's letter and the node's initial position in
+   * it. It never changes.
+   */
   readonly name: string;
-  /** The identity it now answers to, 40 characters; changes on a restart without files. */
+  /** The current 40-character node ID. It changes after a restart with no persisted data. */
   readonly id: string;
   readonly ip: string;
   readonly port: number;
-  /** -1 = it is a Sentinel. */
+  /** -1 for a Sentinel. */
   readonly shard: number;
 }
 
-/** A shard's colour and letter follow its initial slots; `ownerNode` is who most nodes believe owns them. */
+/** A shard. Its colour and letter are tied to its initial slots. */
 export interface ShardCard {
   readonly index: number;
   readonly letter: string;
   readonly nodes: readonly NodeIndex[];
 }
 
-/** One failover, measured from the fault that led to it. All moments in virtual µs, -1 = not (yet) reached. */
+/**
+ * The phases of one failover, measured from the fault that caused it. All times are in virtual µs,
+ * or -1 if the phase has not been reached.
+ */
 export type FailoverAnatomy = ClusterFailover | SentinelFailover;
 
-/** The fields of all failovers, whoever carries them out. */
+/** The fields common to Cluster and Sentinel failovers. */
 interface Failover {
   readonly id: number;
   readonly master: NodeIndex;
   readonly shard: number;
   /** The master's process was killed, crashed, shut down or lost power before it was replaced. */
   readonly hasMasterEnded: boolean;
-  /** An operator asked for it, by CLUSTER FAILOVER or SENTINEL FAILOVER. */
+  /** An operator requested the failover with CLUSTER FAILOVER or SENTINEL FAILOVER. */
   readonly isForced: boolean;
   readonly winner: NodeIndex;
   readonly epoch: number;
   readonly outcome: 'running' | 'won' | 'noFailover' | 'returned';
   readonly faultAtUs: number;
   readonly faultKind: string;
-  /** The command that kept the master from answering; empty = none did. */
+  /** The slow command that blocked the master, or empty if there was none. */
   readonly command: string;
-  /** From here on another node is the master, and nothing can take it back. */
+  /** The time at which another node irrevocably became the master. */
   readonly wonAtUs: number;
   /** First acknowledged client write to the shard after the fault. */
   readonly writeOkAtUs: number;
-  /** In a world with real clients: the first write that the new master acknowledged, to the millisecond. */
+  /**
+   * In a world with real clients, the time of the first write that the new master acknowledged, to
+   * the millisecond.
+   */
   readonly externalWriteAtUs?: number;
   readonly votes: number;
   readonly votesNeeded: number;
@@ -79,7 +88,9 @@ interface Failover {
 
 export interface ClusterFailover extends Failover {
   readonly by: 'cluster';
-  /** The cluster-node-timeout of the nodes that had to agree; the median, if they differ. */
+  /**
+   * The cluster-node-timeout of the nodes that had to agree, or the median if their values differ.
+   */
   readonly nodeTimeoutMs: number;
   readonly firstPfailAtUs: number;
   readonly failAtUs: number;
@@ -87,13 +98,13 @@ export interface ClusterFailover extends Failover {
   readonly delayMs: number;
   readonly rank: number;
   readonly startedAtUs: number;
-  /** The last live node that accepts the new owner. */
+  /** The time at which the last running node accepted the new owner. */
   readonly spreadAtUs: number;
   readonly reports: number;
   readonly reportsNeeded: number;
   /** Masters that own slots, including the failed one. `reportsNeeded` is a majority of them. */
   readonly votingMasters: number;
-  /** The reason why it is waiting now, or cannot happen; null once won. */
+  /** Why the failover is waiting or cannot happen. Null once it has succeeded. */
   readonly waitingFor: FailoverWait | null;
 }
 
@@ -101,59 +112,68 @@ export interface SentinelFailover extends Failover {
   readonly by: 'sentinels';
   /** The Sentinels' name for the master. */
   readonly name: string;
-  /** The Sentinel that leads it, or tried last; -1 = none has tried. */
+  /**
+   * The Sentinel that leads the failover or made the last attempt, or -1 if there has been no
+   * attempt.
+   */
   readonly leader: NodeIndex;
-  /** Tries that were given up, and why the last of them was. */
+  /** The number of aborted attempts, and the reason for the last abort. */
   readonly aborts: number;
   readonly lastAbort: FailoverAbort | null;
-  /** Settings of the Sentinel that leads, else of the first that runs. */
+  /** The settings of the leader or, if there is none, of the first running Sentinel. */
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   readonly parallelSyncs: number;
-  /** Sentinels that found it down, and how many it took. */
+  /** The number of Sentinels that marked the master as down, and the number required. */
   readonly agreed: number;
   readonly quorum: number;
-  /** First Sentinel that finds the master down, and first that knows enough others to agree. */
+  /** The times of the first SDOWN and the first ODOWN at any Sentinel. */
   readonly sdownAtUs: number;
   readonly odownAtUs: number;
-  /** The try that counts. */
+  /** The start of the attempt that these times describe. */
   readonly startedAtUs: number;
   readonly electedAtUs: number;
   readonly chosenAtUs: number;
-  /** Other replicas that were told to follow the winner, and those of them that do. */
+  /**
+   * The number of other replicas that were told to replicate from the new master, and the number
+   * that do.
+   */
   readonly told: number;
   readonly following: number;
-  /** The leader is done with the other replicas. */
+  /** The time at which the leader finished reconfiguring the other replicas. */
   readonly reconfiguredAtUs: number;
-  /** The last Sentinel that runs sends clients to the winner. */
+  /** The time at which the last running Sentinel began directing clients to the new master. */
   readonly switchedAtUs: number;
-  /** Why it was replaced though it ran, where the Sentinels alone are to blame. */
+  /** Why a healthy master was failed over, if the Sentinels alone caused it. */
   readonly unrest: ReignCause | null;
   readonly waitingFor: SentinelWait | null;
 }
 
-/** Why a Sentinel gave up a try: `-failover-abort-…`. */
+/** Why a Sentinel aborted a failover attempt, as in `-failover-abort-…`. */
 export type FailoverAbort = 'not-elected' | 'no-good-slave' | 'slave-timeout';
 
 export interface SentinelWait {
   readonly kind:
-    | 'sdown' // no Sentinel has waited down-after-milliseconds yet
-    | 'odown' // too few agree so far; they ask each other once a second
+    | 'sdown' // down-after-milliseconds has not yet elapsed at any Sentinel
+    | 'odown' // too few Sentinels agree so far; they poll each other once a second
     | 'votes'
-    | 'choice' // of a replica, at the leader's next tick
-    | 'promotion' // the order is given, and INFO has to show that it was carried out
-    | 'retry' // not before `untilUs`
-    | 'blocked'; // by `block`: time alone does not help
+    | 'choice' // the leader selects a replica at its next tick
+    | 'promotion' // the promotion was sent, and INFO has yet to confirm it
+    | 'retry' // the next attempt cannot start before `untilUs`
+    | 'blocked'; // blocked by `block`; waiting will not help
   readonly block: FailoverCause | 'none';
-  /** The Sentinel that is nearest to it; -1 = none in particular. */
+  /** The Sentinel that is closest to completing the failover, or -1. */
   readonly sentinel: NodeIndex;
-  /** The replica that was chosen, and one that is out and would help if it were back; -1 = none. */
+  /**
+   * The selected replica, and an unavailable node whose return would help. Each is -1 if there is
+   * none.
+   */
   readonly candidate: NodeIndex;
   readonly missing: NodeIndex;
   readonly have: number;
   readonly need: number;
   readonly untilUs: number;
-  /** Keys of the candidate, where that matters. */
+  /** The candidate's key count, when it is relevant. */
   readonly keys: number;
   /** Replicas that cannot be promoted now, with the reason for each. */
   readonly unfit: readonly UnfitReplica[];
@@ -166,87 +186,113 @@ export interface UnfitReplica {
 
 export interface FailoverWait {
   readonly kind:
-    | 'pfail' // observers still wait for node-timeout
-    | 'agreement' // too few masters report it
-    | 'noMajority' // fewer live voting masters than needed: nothing can happen
-    | 'apart' // a majority lives, but the network keeps every replica from it
-    | 'noReplica' // nobody to promote
-    | 'alone' // no other node lives: nobody notices
+    | 'pfail' // the node timeout has not yet elapsed at the other nodes
+    | 'agreement' // too few masters have reported the failure
+    | 'noMajority' // too few voting masters are running, so no failover is possible
+    | 'apart' // a majority is running, but no replica can reach it
+    | 'noReplica' // there is no replica to promote
+    | 'alone' // no other node is running to detect the failure
     | 'schedule'
-    | 'delay' // until `untilUs`, and then until its next cron tick
+    | 'delay' // the replica waits until its first cron tick after `untilUs`
     | 'votes'
     | 'blocked';
-  /** The replica that this concerns: the nearest to being elected. -1 = none, or none in particular. */
+  /** The replica that is closest to being elected, or -1 if there is no specific one. */
   readonly candidate: NodeIndex;
   readonly have: number;
   readonly need: number;
   readonly block: FailoverBlock;
   readonly untilUs: number;
-  /** The candidate's data: keys, and the age of what it knows, µs; -1 = it never knew anything. */
+  /** The candidate's key count, and the age of its data in µs (-1 if it has never synced). */
   readonly keys: number;
   readonly ageUs: number;
-  /** Why it was not in sync while its master lived; null = it was. */
+  /** Why the candidate was not in sync while its master was running, or null if it was. */
   readonly trouble: SyncCause | null;
-  /** Why somebody refused it a vote; null = nobody did. */
+  /** Why a master denied the candidate its vote, or null if none did. */
   readonly denial: VoteDenial | null;
   readonly denier: NodeIndex;
 }
 
-/** A reason in force for which replicas are not in sync, masters take no writes, or something else is not as it looks. */
+/**
+ * A current reason why replicas are out of sync, masters reject writes, or another problem
+ * persists.
+ */
 export interface StandingCause {
   readonly id: SyncCause | WriteCause | TrustCause | RedirectCause | ProgramCause;
   readonly stops: 'sync' | 'write' | 'trust' | 'redirect' | 'program';
-  /** The nodes that it concerns; the other fields are the first one's. */
+  /** The affected nodes. The other fields describe the first of them. */
   readonly nodes: readonly NodeIndex[];
   readonly master: NodeIndex;
-  /** The command that the master is busy with; empty = none. */
+  /** The command that is blocking the master, or empty. */
   readonly command: string;
-  /** Good replicas, and how many are asked for; or ms that an answer takes, and that are waited for it. */
+  /**
+   * Actual and required values: the number of good replicas and the minimum, or the response time
+   * and the timeout in ms.
+   */
   readonly have: number;
   readonly need: number;
-  /** First word of what a program is answered; empty = it is about no program. */
+  /**
+   * First word of the error that an external client gets, or empty if the cause is not about
+   * external clients.
+   */
   readonly error: string;
-  /** The Sentinels' name for the master; empty = it is about none. */
+  /** The Sentinels' name for the master, or empty if not applicable. */
   readonly name: string;
 }
 
-/** A replica that took over because somebody said so (CLUSTER FAILOVER). Moments in µs; -1 = not reached. */
+/**
+ * A manual failover (CLUSTER FAILOVER or FAILOVER). Times are in µs, or -1 if the phase has not
+ * been reached.
+ */
 export interface Handover {
-  /** `force` and `takeover` ask nothing of the master, which may be gone; `plain` is FAILOVER, without Cluster. */
+  /**
+   * `force` and `takeover` do not involve the master, which may be down. `plain` is the FAILOVER
+   * command, outside Cluster.
+   */
   readonly how: 'default' | 'force' | 'takeover' | 'plain';
   readonly master: NodeIndex;
   readonly replica: NodeIndex;
   readonly orderedAtUs: number;
-  /** The master takes no more writes. */
+  /** The time at which the master paused writes. */
   readonly pausedAtUs: number;
-  /** The replica has all that its master had, and asks for votes. */
+  /** The time at which the replica had caught up with its master and requested votes. */
   readonly startedAtUs: number;
   readonly wonAtUs: number;
-  /** The old master's clients go on, elsewhere if it was replaced. */
+  /**
+   * The time at which the old master's clients were unpaused. If it was replaced, they continue on
+   * the new master.
+   */
   readonly releasedAtUs: number;
 }
 
-/** Two clusters that met, and owned the same slots: the losers' masters follow the winners', and have dropped their keys. */
+/**
+ * A merge of two clusters that owned the same slots. The losing masters dropped their keys and now
+ * replicate from the winning masters.
+ */
 export interface Merger {
   readonly atUs: number;
   readonly losers: readonly NodeIndex[];
   readonly winners: readonly NodeIndex[];
 }
 
-/** A reason for which nobody could replace masters that run, if they failed now. */
+/** A reason why running masters could not be failed over if they failed now. */
 export interface ExposedMaster {
   readonly id: ForeseenCause;
-  /** The other fields are the first one's. */
+  /** The affected masters. The other fields describe the first of them. */
   readonly masters: readonly NodeIndex[];
-  /** The replica that could not take over, or a Sentinel that is missing; -1 = nobody in particular. */
+  /**
+   * The replica that could not be promoted, or a missing Sentinel; -1 if there is no specific node.
+   */
   readonly node: NodeIndex;
-  /** The Sentinel that is nearest to a failover, and what it calls the master; -1 and empty = there is none. */
+  /**
+   * The Sentinel best placed to run a failover, and its name for the master; -1 and empty if there
+   * is none.
+   */
   readonly sentinel: NodeIndex;
   readonly name: string;
-  /** Number of nodes that could agree or vote, and how many it takes. */
+  /** The number of nodes that could agree or vote, and the number required. */
   readonly have: number;
   readonly need: number;
-  /** The replica's copy; -1 = its age does not matter. */
+  /** The replica's key count and the age of its data (-1 if the age is irrelevant). */
   readonly keys: number;
   readonly ageUs: number;
 }
@@ -261,52 +307,54 @@ export interface LedgerSummary {
   readonly lostByReason: Readonly<Record<string, number>>;
 }
 
-/** How the clients of one master that Sentinels watch come to it. */
+/** How clients find one Sentinel-monitored master. */
 export interface MasterPath {
-  /** The Sentinels' name for it. */
+  /** The Sentinels' name for the master. */
   readonly name: string;
-  /** The node that they connect to; -1 = they do not know it yet. */
+  /** The node that the clients connect to, or -1 if they have not discovered it yet. */
   readonly node: NodeIndex;
-  /** The Sentinel that told them; -1 = none did: the address is written down. */
+  /** The Sentinel that supplied the address, or -1 if the address is hard-coded. */
   readonly toldBy: NodeIndex;
-  /** They are looking for it just now. */
+  /** Whether the clients are currently looking up the master. */
   readonly isSearching: boolean;
 }
 
 export interface ClientsSummary {
   readonly clients: number;
-  /** The library whose conduct they show; null = clients of our own. */
+  /** The library that the clients imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;
-  /** They ask nobody where their master is. */
+  /** Whether the clients use a hard-coded master address. */
   readonly hasFixedAddress: boolean;
   /** The workload has no writes. */
   readonly isReadOnly?: boolean;
-  /** The paths to each master that has clients; none = there are no clients, or no Sentinels. */
+  /** One entry for each master that has clients. Empty if there are no clients or no Sentinels. */
   readonly masters: readonly MasterPath[];
-  /** Over the last virtual second. */
+  /** Rates over the last full virtual second. */
   readonly okPerSecond: number;
   readonly errorsPerSecond: number;
   readonly redirectsPerSecond: number;
-  /** In that second, and in the one that has begun since. */
+  /** Errors in the last full second and the current partial second. */
   readonly errorsLately: number;
-  /** Since the start of the run. */
+  /** Totals since the start of the run. */
   readonly ok: number;
   readonly errors: number;
   readonly moved: number;
   readonly ask: number;
   readonly timeouts: number;
-  /** Writes that were given up: their callers were told so. */
+  /** Writes that the clients gave up on and reported to their callers as failed. */
   readonly failedWrites: number;
   readonly latencyP50Us: number;
   readonly latencyP99Us: number;
-  /** Per shard: 1 = its last operation succeeded, 0 = failed, -1 = none yet. */
+  /**
+   * For each shard: 1 if its last operation succeeded, 0 if it failed, -1 if there has been none.
+   */
   readonly shardOk: readonly number[];
 }
 
 export interface BusTraffic {
-  /** PINGs and PONGs that the nodes have sent, each since it started. */
+  /** Total PINGs and PONGs sent, counted for each node since its last start. */
   readonly heartbeats: number;
-  /** Of one, while all know each other and nobody is suspected. */
+  /** Size of one heartbeat when all nodes know each other and none is marked PFAIL. */
   readonly heartbeatBytes: number;
 }
 
@@ -315,18 +363,21 @@ export interface RunSummary {
   readonly nodes: readonly NodeCard[];
   readonly shards: readonly ShardCard[];
   readonly faults: readonly LinkFault[];
-  /** Faults that are in force on single machines. */
+  /** The active faults on individual machines. */
   readonly nodeFaults: readonly NodeFault[];
   readonly failovers: readonly FailoverAnatomy[];
   readonly causes: readonly StandingCause[];
   readonly exposed: readonly ExposedMaster[];
-  /** The last fifty, oldest first. */
+  /** The last fifty manual failovers, oldest first. */
   readonly handovers: readonly Handover[];
-  /** The last meeting of two clusters, if there was any. */
+  /** The most recent merge of two clusters, if any. */
   readonly mergers: readonly Merger[];
-  /** The beliefs of each running Sentinel about each master that it watches. */
+  /** Each running Sentinel's view of each master that it monitors. */
   readonly sentinels: readonly SentinelView[];
-  /** The streams of masters that are followed, the first forty and those that the page asks for. */
+  /**
+   * The replication streams of masters with replicas: the first forty, plus any that the page
+   * requests.
+   */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;
   /** The largest groups of lost writes, then of writes at risk. */
@@ -340,9 +391,9 @@ export interface RunSummary {
   readonly slots?: SlotOwnership;
   /** Open connections of real clients; absent in a world that has none. */
   readonly externalConnections?: number;
-  /** Programs that are not simply served, the worst off first. */
+  /** External clients that are failing, waiting or subscribed, most affected first. */
   readonly programs: readonly ProgramGroup[];
   readonly operators: readonly OperatorView[];
-  /** In order of number; of very many the first. */
+  /** The open slots in ascending order, truncated if there are very many. */
   readonly openSlots: readonly OpenSlot[];
 }

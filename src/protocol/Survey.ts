@@ -1,35 +1,47 @@
-/** What would come of losing each node, machine and site: each was lost once, in a copy of the run. */
+/**
+ * The single-failure analysis: the effect of losing each node, machine and site, each tested in a
+ * what-if simulation.
+ */
 import type { Future } from './Diagnosis.ts';
 import type { NodeIndex } from './WorldInput.ts';
 
-/** Processes that can end together. */
+/** A failure domain: processes that can fail together. */
 export interface Place {
-  /** A `node` is killed; a `machine` and a `site` lose their power. */
+  /** A `node` is killed; a `machine` or `site` loses power. */
   readonly kind: 'node' | 'machine' | 'site';
-  /** The machine's address, the site's number from 1; empty for a node. */
+  /** The machine's address or the 1-based site number. Empty for a node. */
   readonly name: string;
   readonly nodes: readonly NodeIndex[];
-  /** Those of them that are masters now. */
+  /** The domain's nodes that are currently masters. */
   readonly masters: readonly NodeIndex[];
 }
 
 export interface Risk extends Future {
   readonly place: Place;
-  /** Slots that are not served in the end. */
+  /** Number of slots that are still unserved at the end. */
   readonly unserved: number;
 }
 
 export interface Survey {
-  /** The moment from which the copies go on: later than it was asked for, where replicas still had to copy. */
+  /**
+   * The time at which the simulations start. It is later than requested if replicas were still
+   * syncing.
+   */
   readonly atUs: number;
-  /** How long each was watched: longer than a failover takes with these time-outs. */
+  /**
+   * How long each simulation was observed, which is longer than a failover takes with these
+   * timeouts.
+   */
   readonly watchedUs: number;
-  /** False = writes fail as it is: nothing was tried. */
+  /** False if writes were already failing, in which case nothing was tested. */
   readonly isServed: boolean;
   readonly masters: number;
-  /** The worst first. */
+  /** The results, worst first. */
   readonly risks: readonly Risk[];
-  /** Places to try in all, and those that are left out because the cluster is too large for all. */
+  /**
+   * The total number of failure domains to test, and the number skipped because the cluster is too
+   * large.
+   */
   readonly toTry: number;
   readonly untried: number;
   readonly isComplete: boolean;

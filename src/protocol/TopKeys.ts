@@ -1,10 +1,13 @@
-/** The keys of a node that stand out, as the inspector shows them. Names are binary strings, cut short. */
+/**
+ * A node's hottest and biggest keys, as the inspector shows them. Names are truncated binary
+ * strings.
+ */
 
 export interface HotKey {
   readonly key: string;
   /** -1 outside a cluster. */
   readonly slot: number;
-  /** Of the latest commands, those that began with this key. */
+  /** Number of recent commands whose first key was this key. */
   readonly commands: number;
 }
 
@@ -14,22 +17,22 @@ export interface BigKey {
   readonly type: string;
   /** Elements of a collection; 0 for a string. */
   readonly elements: number;
-  /** As MEMORY USAGE answers. */
+  /** Size as reported by MEMORY USAGE. */
   readonly bytes: number;
 }
 
 export interface TopKeys {
-  /** The latest commands with a key that were looked at. */
+  /** Number of recent keyed commands in the sample. */
   readonly commands: number;
   readonly hottest: readonly HotKey[];
-  /** Keys of all databases. */
+  /** Number of keys in all databases. */
   readonly count: number;
   readonly biggest: readonly BigKey[];
 }
 
 declare module './messages.ts' {
   interface InspectAnswer {
-    /** Of the topic `keys`, if the process runs and holds data. */
+    /** Present for the topic `keys` if the process is running and holds data. */
     readonly topKeys?: TopKeys;
   }
 }

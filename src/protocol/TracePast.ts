@@ -1,19 +1,22 @@
 import type { TraceEvent, TraceKind } from './Trace.ts';
 
-/** The kept events of one branch, for observers that go on reading where they stopped. */
+/** The retained events of one branch, for observers that read the trace incrementally. */
 export interface TracePast {
-  /** Events with a smaller number are gone. */
+  /** Events with a lower `seq` have been dropped. */
   readonly droppedBefore: number;
   bySeq(seq: number): TraceEvent | undefined;
-  /** Of an event that is kept, without the cost of making it. */
+  /** Returns the kind of a retained event without materializing the event. */
   kindOf(seq: number): TraceKind | undefined;
-  /** Millions of events: who has read those that are dropped goes on, and does not read all others again. */
+  /**
+   * True for a trace of millions of events. An observer that has already read the dropped events
+   * then continues instead of rereading the rest.
+   */
   readonly isLong: boolean;
-  /** Each observer's reading of them so far, by its name: nobody else looks into it. */
+  /** Each observer's private incremental state, keyed by the observer's name. */
   readonly readings: Map<string, unknown>;
 }
 
-/** The past of a list without gaps. */
+/** Wraps a list of consecutive events as a `TracePast`. */
 export function pastOf(events: readonly TraceEvent[]): TracePast {
   const first = events[0]?.seq ?? 0;
   return {

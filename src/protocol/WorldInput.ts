@@ -1,13 +1,16 @@
 /**
- * The inputs a person or a script can give a run: faults, heals, commands, workload changes.
- * Plain data; node and cut numbers are validated by the engine, never trusted. Faults are described in
- * `faults/faults.table.ts`.
+ * The inputs that a user or script can apply to a run: faults, heals, commands and workload
+ * changes. They are plain data, and the engine validates all node and fault numbers. Faults are
+ * defined in `faults/faults.table.ts`.
  */
 import type { FaultInput, FaultType } from './faults/faults.table.ts';
 import type { ForcedError } from './Outside.ts';
 import type { ProcessSetup, WorkloadSetup } from './RunSetup.ts';
 
-/** Index of a process in the run's node list (not an identity: a restart without files keeps it). */
+/**
+ * Index of a process in the run's node list. Unlike the node ID, it survives a restart with no
+ * persisted data.
+ */
 export type NodeIndex = number;
 
 export type WorldInput =
@@ -22,8 +25,9 @@ export type WorldInput =
       readonly follow: boolean;
     }
   /**
-   * Ctrl-C: this redis-cli ends, whatever it waits for or listens to; its next command is another's first.
-   * A program (`redis-cli --cluster`) can also be told to `stop` where it is, as by Ctrl-Z, and to `continue`.
+   * Ctrl-C: ends this redis-cli, even if it is blocked or subscribed. The console's next command
+   * starts a new redis-cli. A `redis-cli --cluster` job can also be suspended with `stop`, like
+   * Ctrl-Z, and resumed with `continue`.
    */
   | {
       readonly type: 'console.interrupt';
@@ -34,68 +38,76 @@ export type WorldInput =
   | ProcessAddInput
   | ProcessCrashInput
   | { readonly type: 'workload.set'; readonly workload: WorkloadSetup }
-  /** Median one-way latency between two hosts from now on, whole µs. */
+  /** Sets the median one-way latency between hosts, in integer µs. */
   | { readonly type: 'network.latency'; readonly latencyUs: number }
   | OutsideInput;
 
-/** Files of a real server take the place of a node's own, and it starts with them. */
+/** Replaces a node's files with those of a real server and starts the node with them. */
 export interface FilesInput {
   readonly type: 'files.give';
   readonly node: NodeIndex;
-  /** A dump, an append-only file, or an append-only folder with its manifest. */
+  /** An RDB file, an append-only file, or an append-only directory with its manifest. */
   readonly files: readonly GivenFile[];
 }
 
 export interface GivenFile {
-  /** Without a folder. */
+  /** The file name, without a directory. */
   readonly name: string;
-  /** Its bytes, a character each. */
+  /** The contents as a binary string. */
   readonly text: string;
 }
 
-/** A process starts, with an empty directory, and is the next node: numbers are given once. */
+/**
+ * Starts a new process with an empty data directory. It gets the next node index; indices are never
+ * reused.
+ */
 export interface ProcessAddInput {
   readonly type: 'process.add';
   readonly process: Omit<ProcessSetup, 'host' | 'files'>;
-  /** The machine of a node, or one of its own at this address. */
+  /**
+   * Where the process runs: on an existing node's machine, or on a new machine with this address.
+   */
   readonly on: { readonly node: NodeIndex } | { readonly ip: string };
 }
 
 /**
- * The code of a process has failed, and the process ends here, in place of the event that it could not handle.
- * Written by the host when it happens; a replay obeys it before the same could happen again.
+ * Crashes a process instead of delivering the event on which its code threw. The host records this
+ * input when the exception happens, and a replay applies it before the exception can recur.
  */
 export interface ProcessCrashInput {
   readonly type: 'process.crash';
-  /** A node; -2 = the simulated clients, -3 = the connections of programs outside. */
+  /** A node index, -2 for the simulated clients, or -3 for the external clients' connections. */
   readonly process: NodeIndex;
   /**
-   * Events of the run before it: others may share its microsecond. Where a later engine counts otherwise, its
-   * microsecond alone decides.
+   * Number of events handled before the crash, which orders it among events in the same
+   * microsecond. If a later engine counts events differently, only the time is used.
    */
   readonly events: number;
   /** The error that was thrown. */
   readonly error: string;
-  /** The command that was being executed, shortened; empty = none. */
+  /** The command that was executing, truncated, or empty if there was none. */
   readonly words: readonly string[];
 }
 
-/** Inputs from outside a live world: the programs connected to it, and the true time. */
+/** Inputs from outside a live world: its external clients and the real clock. */
 export type OutsideInput =
   | {
       readonly type: 'outside.open';
-      /** Numbers of connections are given once. */
+      /** Connection numbers are never reused. */
       readonly conn: number;
       readonly node: NodeIndex;
-      /** `ip:port` of the program, as the node sees it. */
+      /** The client's `ip:port`, as the node sees it. */
       readonly caller: string;
     }
   | { readonly type: 'outside.data'; readonly conn: number; readonly bytes: string }
-  /** The program sends nothing more (`end`), or is gone. */
+  /** The client has half-closed the connection (`end`) or disconnected (`gone`). */
   | { readonly type: 'outside.close'; readonly conn: number; readonly how: 'end' | 'gone' }
-  /** So many more bytes of what the program was sent are out of the bridge's hands. */
+  /** Reports that this many more bytes of the client's output have left the bridge's buffers. */
   | { readonly type: 'outside.taken'; readonly conn: number; readonly bytes: number }
-  /** Adds one-way latency between these nodes and the programs: a link fault, healed like the others. */
+  /**
+   * Adds one-way latency between these nodes and the external clients. It is healed like any other
+   * link fault.
+   */
   | {
       readonly type: 'outside.slow';
       readonly nodes: readonly NodeIndex[];
@@ -103,28 +115,30 @@ export type OutsideInput =
     }
   | { readonly type: 'outside.forceError'; readonly forced: ForcedError }
   | { readonly type: 'outside.endErrors' }
-  /** The wall clock of every host is off by this much from now on, whole µs. */
+  /** Sets the offset of every host's wall clock, in integer µs. */
   | { readonly type: 'clock.set'; readonly offsetUs: number };
 
-/** Which connections a cut concerns: the cluster bus, or replication and commands. */
+/**
+ * The connections that a partition affects: the cluster bus, or replication and client commands.
+ */
 export type CutPlane = 'bus' | 'data';
 
-/** An input and the virtual moment it was given. */
+/** An input and the virtual time at which it was applied. */
 export interface TimedInput {
   readonly atUs: number;
   readonly input: WorldInput;
 }
 
-/** A fault that is in force on the machine of a process. */
+/** An active fault on a process's machine. */
 export interface NodeFault {
   readonly type: FaultType;
   readonly node: NodeIndex;
-  /** The number that it was given with (µs), added up where it adds up; 0 = it has none. */
+  /** The fault's amount in µs, summed for cumulative faults, or 0 if it has no amount. */
   readonly amount: number;
   readonly sinceUs: number;
 }
 
-/** A link fault that is in force. */
+/** An active link fault. */
 export interface LinkFault {
   readonly id: number;
   readonly kind: 'cut' | 'slow' | 'lossy';

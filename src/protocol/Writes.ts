@@ -1,4 +1,4 @@
-/** Acknowledged writes and what has become of them. `engine/ledger/WriteClassifier.ts` defines the statuses. */
+/** Acknowledged writes and their statuses, which `engine/ledger/WriteClassifier.ts` defines. */
 import type { NodeIndex } from './WorldInput.ts';
 
 export type WriteStatus = 'safe' | 'atRisk' | 'lost';
@@ -25,22 +25,22 @@ export const WRITE_LOSS_REASONS = [
 
 export type WriteLossReason = (typeof WRITE_LOSS_REASONS)[number];
 
-/** A write of an external client that has its reply. */
+/** A write by an external client that has been acknowledged. */
 export interface AckedWrite {
   /** Identifies the write within its run. */
   readonly serial: number;
-  /** The command's first key; of a script, the first key that it changed. */
+  /** The command's first key or, for a script, the first key that it changed. */
   readonly key: string;
   readonly argv: readonly string[];
 }
 
 export interface UnsafeWrite {
   readonly serial: number;
-  /** The node that acknowledged it. */
+  /** The node that acknowledged the write. */
   readonly node: NodeIndex;
-  /** When it was executed, virtual ms. */
+  /** When the write was executed, in virtual ms. */
   readonly atMs: number;
-  /** Null = it is at risk, not lost. */
+  /** Null if the write is at risk rather than lost. */
   readonly reason: WriteLossReason | null;
 }
 
@@ -49,16 +49,19 @@ export interface UnsafeGroup {
   readonly node: NodeIndex;
   /** As in the trace event `write.lost`. */
   readonly shard: number;
-  /** Null = they are at risk, not lost. */
+  /** Null if the writes are at risk rather than lost. */
   readonly reason: WriteLossReason | null;
   readonly writes: number;
-  /** When the first and the last were executed, virtual ms. */
+  /** When the first and last writes were executed, in virtual ms. */
   readonly firstMs: number;
   readonly lastMs: number;
-  /** How and when the node left that role; null = it still has it. */
+  /** How and when the node left that role, or null if it still has it. */
   readonly roleEnd: { readonly how: 'died' | 'demoted' | 'promoted'; readonly atMs: number } | null;
-  /** The running master for their keys; -1 = there is none. */
+  /** The running master for the writes' keys, or -1 if there is none. */
   readonly master: NodeIndex;
-  /** One node that still has all of them; null = they are lost, in transit, or their keys have migrated. */
+  /**
+   * A node that still has all the writes. Null if they are lost or in transit, or if their keys
+   * have migrated.
+   */
   readonly holder: { readonly node: NodeIndex; readonly medium: 'memory' | 'file' } | null;
 }

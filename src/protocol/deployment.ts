@@ -1,14 +1,14 @@
 /**
- * The terms of a deployment: the kinds of process that it has, what its servers are to each other, and the questions
- * that everybody asks of both. A new kind is a row here; the compiler names the tables that lack it.
+ * The kinds of process in a deployment, the deployment modes, and predicates on both. To add a
+ * kind, add a row here; the compiler then reports the tables that lack it.
  */
 
 interface KindRow {
-  /** It stands in a setup, has a number, and is drawn. */
+  /** The process is listed in the setup, has a node index and is drawn. */
   readonly isNode: boolean;
-  /** It has a dataset, as a master or as a replica. */
+  /** The process has a dataset, as a master or a replica. */
   readonly holdsData: boolean;
-  /** It watches masters, and puts a replica in the place of one that is down. */
+  /** The process monitors masters and promotes a replica when a master is down. */
   readonly isSentinel: boolean;
 }
 
@@ -18,7 +18,7 @@ const KINDS = {
   sentinel: { isNode: true, holdsData: false, isSentinel: true },
   /** All simulated clients together. */
   clients: { isNode: false, holdsData: false, isSentinel: false },
-  /** Real programs, whose connections come in through the bridge. */
+  /** Real clients, which connect through the bridge. */
   outside: { isNode: false, holdsData: false, isSentinel: false },
 } as const satisfies Readonly<Record<string, KindRow>>;
 
@@ -31,14 +31,17 @@ export type NodeKind = {
 export const PROCESS_KINDS = Object.keys(KINDS) as readonly ProcessKind[];
 export const NODE_KINDS = PROCESS_KINDS.filter((kind): kind is NodeKind => KINDS[kind].isNode);
 
-/** A process as a setup, a card of the page or the engine has it; absent = there is none of that number. */
+/**
+ * Any representation of a process (setup, summary or engine). Null or undefined if the process does
+ * not exist.
+ */
 type Kinded = { readonly kind: ProcessKind } | null | undefined;
 
 export function isSentinel(process: Kinded): boolean {
   return process ? KINDS[process.kind].isSentinel : false;
 }
 
-/** Its connections lead out of the simulation. */
+/** Whether this is the process that represents external clients. */
 export function isOutside(process: Kinded): boolean {
   return process?.kind === 'outside';
 }
@@ -47,11 +50,14 @@ export function holdsData(process: Kinded): boolean {
   return process ? KINDS[process.kind].holdsData : false;
 }
 
-/** The modes, by who replaces a dead master: people, Sentinels, or the other masters. */
+/**
+ * The deployment modes, which differ in who performs a failover: an operator, Sentinels or the
+ * other masters.
+ */
 export const MODES = ['replication', 'sentinel', 'cluster'] as const;
 export type Mode = (typeof MODES)[number];
 
-/** Its servers are nodes of a Redis Cluster: the keys lie in slots, and nodes gossip and vote. */
+/** Whether the deployment is a Redis Cluster, where keys map to slots and nodes gossip and vote. */
 export function hasSlots({
   config,
 }: {
@@ -60,7 +66,7 @@ export function hasSlots({
   return config['cluster-enabled'] === 'yes';
 }
 
-/** The name of the process of a number; `nobody` where there is none. */
+/** Returns the name of the process at an index, or `nobody` if there is none. */
 export function nameAt(
   processes: readonly { readonly name: string }[] | undefined,
   number: number,

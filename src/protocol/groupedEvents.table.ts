@@ -1,6 +1,7 @@
 /**
- * The kinds of events that nearly every node of a cluster has about the same thing, with the facts that name that thing.
- * Their number grows with the square of the nodes: a thousand that lose a site have more than a million.
+ * Event kinds that nearly every cluster node emits about the same subject, with the facts that
+ * identify the subject. Their number grows with the square of the node count: a thousand nodes that
+ * lose a site emit more than a million.
  */
 import type { TraceKind } from './Trace.ts';
 
@@ -16,7 +17,7 @@ export const GROUPED_BY: Readonly<Partial<Record<TraceKind, readonly string[]>>>
   'cluster.state': ['state', 'reason'],
   'failover.voted': ['candidate', 'epoch'],
   'failover.denied': ['candidate', 'reason'],
-  // These are all of one node, the candidate.
+  // These events all come from one node, the candidate.
   'failover.voteCounted': ['node'],
   'slots.taken': ['to', 'from', 'slots'],
 };

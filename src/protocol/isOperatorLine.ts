@@ -1,7 +1,13 @@
-/** Moves the slots that are named: what `redis-cli --cluster reshard`, which takes the lowest, cannot do. */
+/**
+ * A tool that migrates specific slots. `redis-cli --cluster reshard` cannot do that, because it
+ * always takes the lowest slots.
+ */
 export const MOVE_SLOTS = 'move-slots';
 
-/** Whether a line of the console starts an operator's program, as a shell would, and is no command for a server. */
+/**
+ * Whether a console line starts an operator job, as in a shell, rather than being a command for a
+ * server.
+ */
 export function isOperatorLine(argv: readonly string[]): boolean {
   return argv[0] === MOVE_SLOTS || (argv[0] === 'redis-cli' && argv.includes('--cluster'));
 }

@@ -1,35 +1,49 @@
-/** Bounds of what strangers may ask for; beyond them a request is refused, with the bound in the answer. */
+/**
+ * Limits on untrusted requests. A request beyond a limit is rejected with an error that states the
+ * limit.
+ */
 
-/** A run ends here: a month of virtual time. */
+/** Maximum length of a run: a month of virtual time. */
 export const RUN_US_MAX = 30 * 24 * 3_600 * 1_000_000;
-/** Processes of one run. */
+/** Maximum number of processes in a run. */
 export const NODES_MAX = 1_024;
-/** Masters of a setup by counts: the size that Redis Cluster is made for. */
+/**
+ * Maximum number of masters in a counted setup, which is the size that Redis Cluster is designed
+ * for.
+ */
 export const MASTERS_MAX = 1_000;
 export const INPUTS_MAX = 10_000;
-/** CONFIG directives of one setup: Redis has fewer. */
+/** Maximum number of directives in a setup. Redis itself has fewer. */
 export const DIRECTIVES_MAX = 256;
-/** Lines of a configuration file, without comments. */
+/** Maximum number of lines in a configuration file, not counting comments. */
 export const CONFIG_LINES_MAX = 10_000;
-/** Bound of a run file; the largest replay that the page takes fits several times. */
+/** Maximum size of a run file, several times the largest replay that the page accepts. */
 export const RUN_FILE_CHARS_MAX = 64 * 2 ** 20;
-/** Files given to a node, together: they are part of the run's history. */
+/** Limits on the files uploaded to a node, which become part of the run's history. */
 export const GIVEN_FILES_MAX = 64;
 export const GIVEN_BYTES_MAX = 16 * 2 ** 20;
-/** Text of commands to replay, as it comes; who only asks for its size does without its readers. */
+/**
+ * Maximum size of a replay file. It is defined here so that the size check does not need to load
+ * the parsers.
+ */
 export const REPLAY_BYTES_MAX = 8 * 2 ** 20;
 export const REPLAY_COMMANDS_MAX = 100_000;
-/** One command, all words together: each is part of the run's history and of its link. */
+/**
+ * Maximum total size of a command's arguments, which become part of the run's history and its link.
+ */
 export const COMMAND_BYTES_MAX = 64 * 1024;
 export const ARGUMENTS_MAX = 1_024;
-/** Bound of the message of an error that a process crashed on. */
+/** Maximum length of a crash's error message. */
 export const ERROR_CHARS_MAX = 300;
-/** Where a replication stream may start, bytes: 4 PB, which leaves as much again to count exactly. */
+/**
+ * Maximum initial replication offset: 4 PB, which leaves as much again before integers lose
+ * precision.
+ */
 export const OFFSET_MAX = 2 ** 52;
 export const PORT_MAX = 65_535;
-/** An IPv6 address, as text. */
+/** The length of the longest textual IPv6 address. */
 export const IP_CHARS_MAX = 45;
-/** Sentinels of a setup by counts: more would only vote more slowly. */
+/** Maximum number of Sentinels in a counted setup. More would only slow down elections. */
 export const SENTINELS_MAX = 15;
-/** down-after-milliseconds and failover-timeout: a day. */
+/** Maximum for down-after-milliseconds and failover-timeout: one day. */
 export const DOWN_AFTER_MS_MAX = 86_400_000;

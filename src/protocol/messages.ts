@@ -1,8 +1,8 @@
 /**
- * Every message that crosses the wall between the page and the engine's host (worker, later the bridge).
+ * All messages between the page and the engine's host (the worker or the bridge).
  *
- * One typed map from request to answer; events go one way. Plain data only. A request that cannot be
- * carried out answers `{ok: false, error}`: nothing throws across the wall.
+ * One typed map pairs each request with its response, and events are one-way. Messages are plain
+ * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
@@ -20,7 +20,10 @@ import type { LagMoment } from './LagMoment.ts';
 
 export const PROTOCOL_VERSION = 1;
 
-/** `code` is stable and translated by the page; `params` fill its sentence; `text` is English. */
+/**
+ * A failed request. The page translates the stable `code` and interpolates `params`; `text` is the
+ * English message.
+ */
 export interface RequestError {
   readonly code: string;
   readonly text: string;
@@ -31,7 +34,7 @@ export type Answer<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: RequestError };
 
-/** A branch of history: inputs up to `forkedAtUs` are those of its parent. */
+/** A branch of the run's history. It shares its parent's inputs up to `forkedAtUs`. */
 export interface BranchCard {
   readonly id: number;
   readonly parent: number;
@@ -42,42 +45,45 @@ export interface BranchCard {
 
 export interface TransportState {
   readonly playing: boolean;
-  /** Wanted virtual seconds per wall second; 0 = as fast as possible. 0.001..1000. */
+  /** Requested virtual seconds per wall-clock second, 0.001..1000, or 0 for as fast as possible. */
   readonly speed: number;
   readonly nowUs: number;
-  /** Furthest computed moment of this branch; `nowUs < headUs` = looking back. */
+  /** The latest computed time on this branch. After a rewind, `nowUs < headUs`. */
   readonly headUs: number;
   readonly pace: number;
   readonly behind: boolean;
   readonly branch: number;
   readonly seeking: boolean;
-  /** Parts of a span that are still to be played in their own time, the present one included; 0 = none. */
+  /** Number of slow-motion segments left to play, including the current one. */
   readonly legsLeft: number;
 }
 
-/** Part of a span that takes as long on screen as it takes to read about it. */
+/** A slow-motion segment, timed to last as long on screen as its caption takes to read. */
 export interface Leg {
   readonly untilUs: number;
-  /** On screen, 0 or more: 0 = it is passed as fast as possible. */
+  /** Duration on screen, or 0 to play the segment as fast as possible. */
   readonly seconds: number;
 }
 
-/** The future if nobody does anything. */
+/** A look-ahead: what will happen if the user does nothing. */
 export interface Ahead {
-  /** When each of the claims came true, one after the other; fewer than were asked for = time was up. */
+  /**
+   * The time at which each claim became true, in order. Has fewer entries than requested if the
+   * time limit was reached.
+   */
   readonly foundUs: readonly number[];
-  /** How far was looked; the rest is as of then. */
+  /** The time that the look-ahead reached. The other fields describe the run at that time. */
   readonly nowUs: number;
   readonly summary: RunSummary;
-  /** From now until then. */
+  /** The events from the current time to `nowUs`. */
   readonly events: readonly TraceEvent[];
   readonly replies: readonly ConsoleReply[];
-  /** All that was given to the run, and what it has in store. */
+  /** All inputs of the run, both applied and scheduled. */
   readonly inputs: readonly TimedInput[];
 }
 
 export type RunUntil =
-  /** Stops at `atMostUs` if nothing of the kind happens before. */
+  /** Runs until one of these events occurs, or until `atMostUs`. */
   | {
       readonly kind: 'traceEvent';
       readonly eventKinds: readonly string[];
@@ -101,13 +107,14 @@ export const INSPECT_TOPICS = [
 export type InspectTopic = (typeof INSPECT_TOPICS)[number];
 
 /**
- * How deep the writes of a master and its replicas lie, a row for each that runs: until when (µs of the run) it has
- * executed, written and made durable everything, how many confirmed writes it would lack after an orderly stop, a kill and
- * a power cut, and the moments until which its latest fsyncs reach.
+ * The columns of the durability table, which has a row for each running node of a shard. They give
+ * the times (in µs of the run) up to which all writes are executed, written and durable; the number
+ * of acknowledged writes that the node would lose on a clean shutdown, a kill and a power cut; and
+ * the times covered by its latest fsyncs.
  */
 export const DEPTH_FIELDS = [
   'node',
-  /** 1: it keeps an append-only file; 0: dumps at most. */
+  /** 1 if the node has an append-only file, 0 if it has at most RDB snapshots. */
   'hasAof',
   'executedUs',
   'writtenUs',
@@ -126,48 +133,48 @@ export interface InspectAnswer {
   readonly text: string;
   /** Rows of structured topics: `[name, value]`, or log lines `[atUs, level, line]`, files `[path, bytes]`, `DEPTH_FIELDS`. */
   readonly rows: readonly (readonly (string | number)[])[];
-  /** Of the topic `streams`, if the process runs. */
+  /** Present for the topic `streams` if the process is running. */
   readonly streams?: QueueViews;
-  /** Of the topic `scripts`, if the process runs and holds data. */
+  /** Present for the topic `scripts` if the process is running and holds data. */
   readonly scripts?: ScriptViews;
 }
 
-/** The effect of a line of a redis.conf on a node here. */
+/** The effect of a redis.conf line on a simulated node. */
 export interface DirectiveVerdict {
-  /** Its present name, for one that was written by its old name. */
+  /** The directive's current name, even if the line used an old alias. */
   readonly name: string;
   /**
-   * `idle`: kept, and changes nothing here. `own`: differs from node to node, so the run gives it. `unknown`: there is no
-   * such directive, or what it loads is not simulated.
+   * `idle`: stored, but has no effect in the simulation. `own`: specific to each node, so the run
+   * sets it. `unknown`: there is no such directive, or what it loads is not simulated.
    */
   readonly kind: 'taken' | 'idle' | 'own' | 'unknown' | 'wrong';
   /** The value that CONFIG GET prints. */
   readonly value?: string;
-  /** Why it cannot have this value, in Redis's words. */
+  /** Redis's error message for an invalid value. */
   readonly reason?: string;
 }
 
 export interface SlotAnswer {
   readonly slot: number;
-  /** Node that `seenBy` believes owns it, -1 = nobody. */
+  /** The slot's owner according to `seenBy`, or -1 if it is unassigned. */
   readonly owner: NodeIndex;
   readonly hashedPart: string;
 }
 
-/** The outcome of an operator's program if nothing else were done. */
+/** The result of a dry run of an operator job, assuming no other inputs. */
 export interface Foresight {
-  /** False = it would still be at work after `lastsUs`. */
+  /** False if the job would still be running after `lastsUs`. */
   readonly isOver: boolean;
   readonly lastsUs: number;
-  /** The text that it would print. */
+  /** The output that the job would print. */
   readonly text: string;
   readonly transfers: readonly SlotTransfer[];
-  /** Keys of the slots that it would move, and about how many bytes they are on their way. */
+  /** The number of keys that the job would migrate, and their approximate size in transit. */
   readonly keys: number;
   readonly bytes: number;
-  /** To the workload's clients meanwhile; null = it moves nothing. */
+  /** The workload's replies during the job, or null if the job migrates nothing. */
   readonly answers: AnswerCounts | null;
-  /** The owners that the slots which are open now would have. */
+  /** The currently open slots, with the owners that they would have afterwards. */
   readonly slots: readonly OpenSlot[];
 }
 
@@ -179,37 +186,44 @@ export interface RunMoment {
 
 /** Request name → [payload, answer value]. */
 export interface Requests {
-  /** Starts a new run (and forgets the old one's branches). `inputs` replay a shared run up to `atUs`. */
+  /** Starts a new run, discarding the old one. `inputs` replay a shared run up to `atUs`. */
   'run.open': [RunMoment, RunOpened];
-  /** The outcome of a run by `untilUs`: computed beside the open one, which goes on. */
+  /** Computes the summary of a run at `untilUs` without affecting the open run. */
   'run.try': [
     { readonly setup: RunSetup; readonly inputs: readonly TimedInput[]; readonly untilUs: number },
     RunSummary,
   ];
   /**
-   * Diagnoses a run at a moment: what is wrong, why, and what helps; what is known so far comes as `diagnosis`. Takes a
-   * second of work or more: for a host that has nothing else to do. A live world takes null, and looks at itself now.
+   * Diagnoses a run at a given time, and streams partial results as `diagnosis` events. It takes a
+   * second or more, so it should go to an otherwise idle host. A live world takes null and
+   * diagnoses its current state.
    */
   'run.diagnose': [RunMoment | null, null];
-  /** In the same way: what would come of losing each node, machine and site, told as `survey`. */
+  /**
+   * Like `run.diagnose`, but tests the loss of each node, machine and site, and streams `survey`
+   * events.
+   */
   'run.survey': [RunMoment | null, null];
-  /** The figures of each run of a plan. The host does nothing else meanwhile. */
+  /** Returns the metrics of each run of a plan. It blocks the host until it is done. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
-  /** When claims will come true, each after the one before; the run stays where it is, and may go on meanwhile. */
+  /**
+   * Finds when a sequence of claims will become true. The look-ahead does not move the run, which
+   * may keep playing.
+   */
   'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Ahead];
-  /** Goes back to `atUs` on a branch on which nothing was done from then on but `inputs`, and stays there. */
+  /** Rewinds to `atUs` on a branch whose only later inputs are `inputs`, and pauses there. */
   'run.again': [{ readonly atUs: number; readonly inputs: readonly TimedInput[] }, null];
-  /** Gives up whatever the run still has in store: from here on nothing happens but what somebody does. */
+  /** Cancels all scheduled inputs, so that only the user's own actions happen from now on. */
   'run.free': [null, null];
-  /** Joins the run that the host has going already: a live world's only way to be opened. */
+  /** Attaches to the host's existing run. This is the only way to open a live world. */
   'run.attach': [null, RunOpened];
   /** Parses and opens a shared link's payload. */
   'run.openLink': [{ readonly link: string }, RunOpened];
-  /** The same of a run file's text. */
+  /** Parses and opens the text of a run file. */
   'run.openFile': [{ readonly text: string }, RunOpened];
-  /** The link (without `#`) that reopens this branch at this moment. */
+  /** Returns the link (without `#`) that reopens this branch at the current time. */
   'run.link': [null, string];
-  /** The same as the text of a file, which holds runs that are too long for a link. */
+  /** Returns the text of a run file, which can hold runs that are too long for a link. */
   'run.file': [null, string];
   'run.hash': [null, string];
   'transport.play': [null, null];
@@ -217,26 +231,26 @@ export interface Requests {
   'transport.speed': [{ readonly speed: number }, null];
   'transport.step': [{ readonly by: 'event' | 'message' | 'tick'; readonly back: boolean }, null];
   'transport.runUntil': [RunUntil, null];
-  /** Plays these parts in turn, each in its own time, and then stands still or goes on as before. */
+  /** Plays these segments in order, each at its own speed, then pauses or resumes playback. */
   'transport.glide': [{ readonly legs: readonly Leg[]; readonly stops: boolean }, null];
   'transport.seek': [{ readonly atUs: number }, null];
-  /** Acts now; when looking back it first makes a branch (`branched` true). */
+  /** Applies an input now. After a rewind, it first creates a branch (`branched` is true). */
   'input.give': [WorldInput, { readonly branched: boolean; readonly branch: number }];
-  /** Several at once, as one deed: see `giveTogether` in `host/giveTogether.ts`. */
+  /** Applies several inputs as one action: see `giveTogether` in `host/giveTogether.ts`. */
   'input.giveAll': [readonly WorldInput[], { readonly branched: boolean; readonly branch: number }];
   'branch.switch': [{ readonly branch: number }, null];
   'branch.list': [null, readonly BranchCard[]];
   'view.subscribe': [ViewWants, null];
   'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
-  /** Tries a line such as `redis-cli --cluster reshard …` on a copy of the world: the run goes on without it. */
+  /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.foresee': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, Foresight];
   /** Names of commands and their syntax, for completion in the console. */
   'console.commands': [
     null,
     readonly { readonly name: string; readonly syntax: string; readonly summary: string }[],
   ];
-  /** The effects of the directives of a redis.conf, in their order; nothing is changed. */
+  /** Returns the effect of each redis.conf directive, in order, without changing anything. */
   'config.read': [
     readonly { readonly name: string; readonly value: string }[],
     readonly DirectiveVerdict[],
@@ -250,18 +264,18 @@ export interface RunOpened {
   readonly setup: RunSetup;
   readonly summary: RunSummary;
   readonly nowUs: number;
-  /** Only for links and run files. */
+  /** Present only for runs opened from a link or file. */
   readonly shared?: SharedNote;
 }
 
-/** Which sections of frames are wanted. Looking never changes the run. */
+/** The frame sections that the page subscribes to. Subscriptions never change the run. */
 export interface ViewWants {
   readonly beliefs: boolean;
   readonly slots: boolean;
-  /** The node whose view the slots show; -1 = god view. */
+  /** The node whose slot table is shown, or -1 for the actual state. */
   readonly seenBy: NodeIndex;
   readonly packets: boolean;
-  /** A shard whose streams summaries are to have, however many others there are. */
+  /** A shard whose replication streams are always included in summaries. */
   readonly streamsOf?: number;
 }
 
@@ -276,15 +290,18 @@ export interface ConsoleReply {
     | 'error'
     | 'redirect'
     | 'connection'
-    /** The output of a program (`redis-cli --cluster`): pieces that join without a break. */
+    /** A chunk of a `redis-cli --cluster` job's output. Chunks join without line breaks. */
     | 'output'
-    /** The program is over. */
+    /** The job has ended. */
     | 'ended';
-  /** Of `connection`: the command never reached the server. Of `ended`: the program failed or found nothing to do, and moved no slot. */
+  /**
+   * For `connection`: the command never reached the server. For `ended`: the job failed or found
+   * nothing to do, and migrated no slots.
+   */
   readonly hasFailed?: true;
-  /** Of `ended`: the program failed after it had moved some slots. */
+  /** For `ended`: the job failed after migrating some slots. */
   readonly isAborted?: true;
-  /** Of `ended`: lines that were typed while the program ran, and that it never read. */
+  /** For `ended`: the number of lines typed during the job that it never read. */
   readonly unreadLines?: number;
 }
 
@@ -312,25 +329,34 @@ export interface WallEvents {
   'transport.state': TransportState;
   /** The buffer is transferred; the page returns it with `frame.return`. */
   frame: { readonly buffer: ArrayBuffer };
-  /** `hasSameCards`, in a large run: `nodes` and `shards` are empty, and stand for those that were told last. */
+  /**
+   * In a large run, `hasSameCards` means that `nodes` and `shards` are sent empty because they have
+   * not changed.
+   */
   summary: RunSummary & { readonly hasSameCards?: true };
-  /** Appended events; `reset` = forget all former ones (after a seek or branch switch). */
+  /** New trace events. `reset` discards all earlier events, after a seek or branch switch. */
   trace: {
     readonly events: readonly TraceEvent[];
-    /** Of a large run: what led to them, and may be folded into other events. */
+    /** In a large run, the causes of these events, which may have been merged into other events. */
     readonly causes?: readonly TraceEvent[];
     readonly reset: boolean;
     readonly droppedBefore: number;
   };
-  /** Seconds passed for the first time; `reset` = forget all former ones. A live world tells none. */
+  /**
+   * Workload results for newly computed seconds. `reset` discards all earlier ones. A live world
+   * does not send this.
+   */
   'clients.seconds': { readonly seconds: readonly ClientSecond[]; readonly reset: boolean };
-  /** The lag at moments that a seek passed without sending frames. `validUntilUs`: forget the samples after it. */
+  /**
+   * Lag samples for the times that a seek skipped without sending frames. Samples after
+   * `validUntilUs` must be discarded.
+   */
   'lag.passed': { readonly moments: readonly LagMoment[]; readonly validUntilUs: number | null };
   branches: readonly BranchCard[];
   diagnosis: Diagnosis;
   survey: Survey;
   'console.reply': ConsoleReply;
-  /** Something could not be shown, and why, in English; the run goes on. */
+  /** An English message explaining why something could not be displayed. The run continues. */
   problem: { readonly text: string };
   crashed: CrashReport;
 }

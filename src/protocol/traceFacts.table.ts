@@ -1,4 +1,6 @@
-/** Names of the facts that each kind of event has, and their words where these come from a known set: see `Trace.ts`. */
+/**
+ * The fact names of each event kind, and the allowed values of enumerated facts. See `Trace.ts`.
+ */
 import { FAULT_ROWS, type FaultTrace } from './faults/faults.table.ts';
 import { SENTINEL_EVENTS } from './sentinel/events.table.ts';
 import type { TraceKind } from './Trace.ts';
@@ -67,7 +69,7 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'write.judged': 'acked kept lost',
 };
 
-/** Beside the fields of its input, a fault of the network has its number, and how much is slowed or lost. */
+/** Besides its input's fields, a network fault has an ID and an amount of latency or loss. */
 const OF_FAULTS = Object.values(FAULT_ROWS).map(
   ({ trace, fields }) => [trace, ['fault', 'amount', ...Object.keys(fields)]] as const,
 );
@@ -79,7 +81,7 @@ export const TRACE_FACTS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(OF_FAULTS),
 };
 
-/** By kind and name. */
+/** The allowed values of enumerated facts, keyed by event kind and fact name. */
 export const FACT_WORDS: Readonly<Record<string, readonly string[]>> = {
   'sentinel.event event': Object.keys(SENTINEL_EVENTS),
   'cluster.state state': ['ok', 'fail'],
@@ -90,7 +92,10 @@ export const FACT_WORDS: Readonly<Record<string, readonly string[]>> = {
   'write.lost reason': WRITE_LOSS_REASONS,
 };
 
-/** Facts that are nodes: a claim calls them by their names. A Sentinel's master is called as it calls it. */
+/**
+ * Facts that hold a node, which a claim refers to by name. A Sentinel event's `master` is instead
+ * the Sentinel's name for the master.
+ */
 const NODES = 'subject reporter candidate voter replica master other from to'.split(' ');
 
 export function isNodeFact(kind: string, name: string): boolean {

@@ -1,17 +1,24 @@
 /**
- * One row of `causes.table.ts`: a reason why something that people wait for does not happen. Story line,
- * failover panel and event list all speak out of the rows.
+ * The type of a row in `causes.table.ts`: a reason why an expected event, such as a sync or a
+ * failover, does not happen. The headline, the failover panel and the event list all take their
+ * explanations from these rows.
  */
 
-/** A replica that is not in sync, and whom it follows, as they are now. */
+/** The current state of an out-of-sync replica and its master. */
 export interface LinkNow {
-  /** `nobody`: no server belongs at the address; `itself`: it is its own. */
+  /**
+   * The master's state. `nobody` means that no server has the address, and `itself` that it is the
+   * replica's own address.
+   */
   readonly master: 'nobody' | 'itself' | 'down' | 'paused' | 'busy' | 'loading' | 'up';
-  /** The network lets nothing through, one way at least. */
+  /** The network is partitioned in at least one direction. */
   readonly isCut: boolean;
-  /** Its masteruser and masterauth beside the master's users; `powerless`: that user may not replicate. */
+  /**
+   * The result of checking masteruser and masterauth against the master's users. `powerless` means
+   * that the user lacks permission to replicate.
+   */
   readonly login: 'fine' | 'missing' | 'wrong' | 'needless' | 'powerless';
-  /** The master takes connections from its own machine only (protected-mode). */
+  /** The master accepts only local connections (protected-mode). */
   readonly isTurnedAway: boolean;
   /** The master has as many connections as maxclients allows. */
   readonly isFull: boolean;
@@ -19,64 +26,70 @@ export interface LinkNow {
   readonly isMisconfigured: boolean;
   /** The master is itself a replica that has lost its master. */
   readonly isOrphan: boolean;
-  /** Snapshots go by way of the master's disk, and that is full. */
+  /** A full sync uses the master's disk, which is full. */
   readonly isSourceFull: boolean;
   /** The replica's own disk is full. */
   readonly isTargetFull: boolean;
-  /** The master closed the connection lately: too much lay unsent in client-output-buffer-limit. */
+  /** The master recently closed the connection because it exceeded client-output-buffer-limit. */
   readonly hasOverflowed: boolean;
 }
 
-/** A running server to which clients want to write, as it is now. */
+/** The current state of a running server that clients are trying to write to. */
 export interface MasterNow {
-  /** It was a master when its clients got its address, and takes no writes any more. */
+  /** The server was a master when its clients got its address, but is now a read-only replica. */
   readonly isReplica: boolean;
-  /** One command keeps it from everything else. */
+  /** A slow command is blocking the server. */
   readonly isBusy: boolean;
   readonly isLoading: boolean;
-  /** It requires a login, and does not accept the credentials of the simulated clients. */
+  /** The server requires authentication and rejects the simulated clients' credentials. */
   readonly wantsPassword: boolean;
-  /** Its cluster_state is fail, and why. */
+  /** `ok`, or the reason why cluster_state is fail. */
   readonly cluster: 'ok' | 'minority' | 'uncovered';
-  /** It was told to forget masters that are up and own slots. */
+  /** The server was told to forget running masters that own slots. */
   readonly hasForgottenOwners: boolean;
-  /** It looks for the other masters where they were once. */
+  /** The server still has outdated addresses for the other masters. */
   readonly havePeersMoved: boolean;
-  /** It started without its nodes.conf, and those that remember it wait for who it was: nobody serves those slots. */
+  /**
+   * The server restarted without its nodes.conf. Other nodes still assign slots to its old ID, so
+   * no node serves those slots.
+   */
   readonly isForgetful: boolean;
   readonly isOutOfMemory: boolean;
   readonly isMisconfigured: boolean;
-  /** Its append-only file does not take the commands that it executed. */
+  /** Writes to the append-only file are failing. */
   readonly isAofStuck: boolean;
   /** Fewer good replicas than min-replicas-to-write. */
   readonly lacksReplicas: boolean;
   readonly isPaused: boolean;
 }
 
-/** Advice against a cause. */
+/** Advice on how to fix a cause. */
 export interface Advice {
   readonly do: string;
   /**
-   * The data that it can lose, and how much of it, as a sentence; null = none. Nobody may be led into a loss unwarned.
+   * A sentence that says what data the fix can lose and how much, or null if it loses none. Advice
+   * must always warn of data loss.
    */
   readonly loses: string | null;
 }
 
 export interface CauseWords {
-  /** Ends a sentence that says what does not happen: `A/1 does not copy A: …`. */
+  /** The reason clause that completes a sentence about what is not happening. */
   readonly why: string;
-  /** Absent where time, or whoever broke it, will end it. */
+  /** Absent if the problem ends on its own or when the fault is undone. */
   readonly advice?: Advice;
-  /** The cure while the master still runs, where that is another one: a sentence. */
+  /**
+   * A sentence that describes the fix while the master is still running, if that fix is different.
+   */
   readonly beforehand?: string;
 }
 
-/** Rows of one kind are tried in order: the first that holds is told. */
+/** Rows of the same kind are tested in order, and the first match is reported. */
 export type CauseRow =
   | {
       readonly stops: 'sync';
       readonly holds: (now: LinkNow) => boolean;
-      /** It follows from a fault or a death that is told already. */
+      /** The cause follows from a fault or crash that has already been reported. */
       readonly isKnown?: true;
     }
   | {
@@ -85,13 +98,19 @@ export type CauseRow =
       /** First word of the error that clients get. */
       readonly error?: string;
     }
-  /** A refusal by a replica, or a voter, itself: the engine's own answer is the row's key. */
+  /**
+   * A decision made by the replica or voter itself. The row's key is the reason that the engine
+   * reports.
+   */
   | { readonly stops: 'election' | 'vote' | 'majority' | 'failover' | 'promotion' }
-  /** Why a master that runs does not stay one. */
+  /** Why a healthy master gets failed over. */
   | { readonly stops: 'reign' }
-  /** The error that a program gets over and over and does not act on; empty = any other one. */
+  /**
+   * An error that an external client gets repeatedly and does not handle. Empty matches any other
+   * error.
+   */
   | { readonly stops: 'program'; readonly error: string }
   /** Why redirected clients do not reach a master that is running. */
   | { readonly stops: 'redirect' }
-  /** Why nodes that run take each other for failed. */
+  /** Why healthy nodes mark each other as failing. */
   | { readonly stops: 'trust' };

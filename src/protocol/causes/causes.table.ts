@@ -1,14 +1,17 @@
 /**
- * Every reason known here for which a replica is not in sync, a write is refused, a replica does not stand for
- * election, a master does not vote, Sentinels do not replace a master, or replace one that runs, nodes that run take each
- * other for failed, or a program is not served. A new one is a row here, with its words in `english.table.ts` and `chinese.table.ts`, and a test that makes it happen (`causes.test.ts` and
- * `electionCauses.test.ts` in `test/engine/observers`). In each: where redis 7.0.15 decides it, and what it answers or
- * logs, as far as that tells it from others.
+ * Every known reason why a replica is out of sync, a write is rejected, a replica does not start an
+ * election, a master denies its vote, Sentinels fail to replace a master or replace a healthy one,
+ * healthy nodes mark each other as failing, or an external client is not served.
+ *
+ * To add a cause, add a row here, its text in `english.table.ts` and `chinese.table.ts`, and a test
+ * that triggers it (`causes.test.ts` and `electionCauses.test.ts` in `test/engine/observers`). Each
+ * row's comment gives the place in redis 7.0.15 that makes the decision, and the reply or log line
+ * that identifies it.
  */
 import type { CauseRow } from './CauseRow.ts';
 
 const CAUSES = {
-  // Why a replica is not in sync, in the order in which it would meet them.
+  // Why a replica is not in sync, in the order in which it would hit each problem.
   followsItself: {
     stops: 'sync',
     // replication.c, syncCommand: -NOMASTERLINK from itself
@@ -106,12 +109,14 @@ const CAUSES = {
 
   streamStalled: {
     stops: 'sync',
-    // tcp_retransmit_timer: after a cut TCP sends again when its back-off ends; replication.c: repl-timeout. Only who
-    // knows both ends can tell: see `standingCauses.ts`.
+    // tcp_retransmit_timer: after a partition, TCP retransmits only when its backoff expires;
+    // replication.c: repl-timeout. Detecting this needs the state of both ends: see
+    // `standingCauses.ts`.
     holds: () => false,
   },
 
-  // Why a running master does not take writes, in the order of processCommand; silence comes first.
+  // Why a running master rejects writes, in the order of processCommand. A blocked server, which
+  // sends no reply, comes first.
   busy: {
     stops: 'write',
     // ae.c, aeProcessEvents: one thread, one command at a time
@@ -195,7 +200,7 @@ const CAUSES = {
     holds: ({ isPaused }) => isPaused,
   },
 
-  // Why a replica does not stand for election: what clusterHandleSlaveFailover returns for.
+  // Why a replica does not start an election: the early returns of clusterHandleSlaveFailover.
   masterNotFail: {
     stops: 'election',
     // cluster.c, clusterHandleSlaveFailover: !nodeFailed(myself->slaveof)
@@ -233,7 +238,7 @@ const CAUSES = {
     // cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_EXPIRED
   },
 
-  // Why a master does not vote: what clusterSendFailoverAuthIfNeeded returns for.
+  // Why a master denies its vote: the early returns of clusterSendFailoverAuthIfNeeded.
   oldEpoch: {
     stops: 'vote',
     // cluster.c, clusterSendFailoverAuthIfNeeded: reqEpoch < curEpoch
@@ -273,14 +278,14 @@ const CAUSES = {
     // cluster.c, clusterHandleSlaveFailover: failover_auth_count < needed_quorum
   },
 
-  // Why Sentinels do not replace a master, in the order in which they would meet it.
+  // Why Sentinels do not fail over a master, in the order in which they would hit each problem.
   noSentinel: {
     stops: 'failover',
-    // sentinel.c, sentinelTimer: runs nowhere
+    // sentinel.c, sentinelTimer: no Sentinel is running it
   },
   noAuthPass: {
     stops: 'failover',
-    // sentinel.c, sentinelPingReplyCallback: -NOAUTH is no valid answer
+    // sentinel.c, sentinelPingReplyCallback: -NOAUTH is not a valid reply
   },
   inTilt: {
     stops: 'failover',
@@ -320,20 +325,22 @@ const CAUSES = {
   },
   emptyReplica: {
     stops: 'failover',
-    // sentinel.c, sentinelSelectSlave: by priority and offset; a replica that never had a copy has an offset, too
+    // sentinel.c, sentinelSelectSlave: selects by priority and offset; even a replica that never
+    // synced has an offset
   },
   waitingRetry: {
     stops: 'failover',
     // sentinel.c, sentinelStartFailoverIfNeeded: failover_start_time + failover_timeout * 2
   },
 
-  // Why Sentinels replace a master that runs.
+  // Why Sentinels fail over a healthy master.
   hastySentinels: {
     stops: 'reign',
-    // sentinel.c, sentinelReconnectInstance: once in sentinel_ping_period; sentinelResetMasterAndChangeAddress
+    // sentinel.c, sentinelReconnectInstance: once per sentinel_ping_period;
+    // sentinelResetMasterAndChangeAddress
   },
 
-  // Why nodes that run take each other for failed.
+  // Why healthy nodes mark each other as failing.
   timeoutTooShort: {
     stops: 'trust',
     // cluster.c, clusterCron: the link is closed after node_timeout / 2 without an answer, and the PING is lost with it
@@ -349,7 +356,7 @@ const CAUSES = {
     // cluster.c, clusterRedirectClient, getPreferredEndpoint
   },
 
-  // Errors that a program gets over and over, and does not act on.
+  // Errors that an external client gets repeatedly and does not handle.
   notFollowing: {
     stops: 'program',
     // cluster.c, clusterRedirectClient
@@ -380,7 +387,7 @@ const CAUSES = {
     error: '',
   },
 
-  // Why a replica cannot be promoted: what sentinelSelectSlave passes it over for.
+  // Why a replica cannot be promoted: the reasons for which sentinelSelectSlave skips it.
   down: {
     stops: 'promotion',
     // sentinel.c, sentinelSelectSlave: SRI_S_DOWN
@@ -413,7 +420,7 @@ const CAUSES = {
 
 type Causes = typeof CAUSES;
 export type CauseId = keyof Causes;
-/** Rows that stop this. */
+/** The IDs of the rows whose `stops` field is `What`. */
 type StopperOf<What> = {
   [Id in CauseId]: Causes[Id]['stops'] extends What ? Id : never;
 }[CauseId];
@@ -425,12 +432,12 @@ export type VoteDenial = StopperOf<'vote'>;
 /** Why Sentinels do not replace a master, and why a replica cannot be promoted. */
 export type FailoverCause = StopperOf<'failover'>;
 export type PromotionCause = StopperOf<'promotion'>;
-/** Why a master that runs was replaced. */
+/** Why a healthy master was failed over. */
 export type ReignCause = StopperOf<'reign'>;
 export type TrustCause = StopperOf<'trust'>;
 export type RedirectCause = StopperOf<'redirect'>;
 export type ProgramCause = StopperOf<'program'>;
-/** The causes that can keep anybody from replacing a master, and be known before it fails. */
+/** The causes that can prevent a failover and can be detected before the master fails. */
 export type ForeseenCause = StopperOf<'election' | 'majority' | 'failover' | 'promotion'>;
 
 export const CAUSE_ROWS: Readonly<Record<CauseId, CauseRow>> = CAUSES;

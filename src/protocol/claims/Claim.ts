@@ -1,24 +1,26 @@
 /**
- * A claim about a run, as data: a lesson waits for it, bets are judged by it, and a puzzle is solved when it holds.
- * Nodes are called by their names.
+ * A condition on a run, expressed as data. Lessons use claims to wait for events, to score
+ * predictions and to check that a puzzle is solved. Nodes are identified by name.
  */
 import type { TraceKind } from '../Trace.ts';
 import type { ClaimMetricName } from './metricNames.table.ts';
 
 export type Claim =
-  /** Something of the kind has happened. */
+  /** A trace event of this kind has occurred. */
   | {
       readonly event: TraceKind;
-      /** Name of the node whose event it is. */
+      /** Name of the node that must have emitted the event. */
       readonly node?: string;
-      /** Facts that it must have; a node's name stands for its number. */
+      /** Facts that the event must have. A node's name stands for its index. */
       readonly facts?: Readonly<Record<string, string | number>>;
-      /** How many of them; absent = one. */
+      /** Required number of such events. Defaults to one. */
       readonly times?: number;
     }
-  /** A console at this node, `*` = at any, was answered something that holds these words. */
+  /**
+   * A console connected to this node (`*` for any node) received a reply that contains this text.
+   */
   | { readonly reply: string; readonly like: string }
-  /** Bounds are part of the range; a figure that is not known yet lies in none. */
+  /** A metric is within these inclusive bounds. False while the metric is unknown. */
   | { readonly figure: ClaimMetricName; readonly atLeast?: number; readonly atMost?: number }
   | { readonly all: readonly Claim[] }
   | { readonly any: readonly Claim[] }

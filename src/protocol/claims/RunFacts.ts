@@ -1,4 +1,4 @@
-/** The facts of a run that claims and figures read: all that is known of it at one moment. */
+/** The state of a run at one point in time, on which claims and metrics are evaluated. */
 import type { RunSetup } from '../RunSetup.ts';
 import type { RunSummary } from '../Summary.ts';
 import type { TraceEvent } from '../Trace.ts';
@@ -7,10 +7,10 @@ import type { NodeIndex } from '../WorldInput.ts';
 export interface RunFacts {
   readonly setup: RunSetup;
   readonly summary: RunSummary;
-  /** When what is told of began. */
+  /** The start of the period being evaluated. */
   readonly sinceUs: number;
-  /** Events since the moment from which they count, oldest first. */
+  /** The events of the period being evaluated, oldest first. */
   readonly events: readonly TraceEvent[];
-  /** Replies at consoles. */
+  /** Console replies. */
   readonly replies: readonly { readonly node: NodeIndex; readonly text: string }[];
 }

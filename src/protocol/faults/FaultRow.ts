@@ -1,15 +1,16 @@
 /**
- * One row of `faults.table.ts`: all facts about a fault. Everybody who deals with faults reads the rows: the
- * checks of inputs, the palette, menus, keys, help, the timeline, the control port and random runs.
+ * The type of a row in `faults.table.ts`, which fully describes one fault. Input validation, the
+ * command palette, menus, shortcuts, help, the timeline, the control port and random runs all read
+ * these rows.
  */
 
-/** One field of the input that gives the fault, with its bounds and how a random run draws it. */
+/** One field of a fault's input, with its bounds and how random runs generate it. */
 export type Field =
-  /** The process that it concerns. */
+  /** The target process. */
   | { readonly is: 'node' }
   /** One side of a link fault. */
   | { readonly is: 'group' }
-  /** `drawn`: one of these. */
+  /** An integer. Random runs pick one of the values in `drawn`. */
   | {
       readonly is: 'whole';
       readonly min: number;
@@ -17,7 +18,10 @@ export type Field =
       readonly drawn: readonly number[];
       readonly isOptional?: true;
     }
-  /** `drawn`: percent of the second word; `isRare`: only in storms that lose files. */
+  /**
+   * One of two options. Random runs pick the second in `drawn` percent of cases; with `isRare`,
+   * only in runs that may lose files.
+   */
   | {
       readonly is: 'choice';
       readonly of: readonly [string, string];
@@ -28,7 +32,7 @@ export type Field =
   | { readonly is: 'flag'; readonly drawn: number }
   /** Directives as on redis-server's command line: `--appendonly yes`. */
   | { readonly is: 'directives'; readonly isOptional: true }
-  /** Number of a link fault, or all of them. */
+  /** The ID of a link fault, or all link faults. */
   | { readonly is: 'linkFault' };
 
 type ValueOf<F> = F extends { readonly is: 'node' }
@@ -47,17 +51,19 @@ type ValueOf<F> = F extends { readonly is: 'node' }
 
 type Optional = { readonly isOptional: true };
 
-/** Fields of an input as its row describes them. */
+/** The field types of an input, derived from its row. */
 export type FieldValues<Fields> = {
   readonly [F in keyof Fields as Fields[F] extends Optional ? never : F]: ValueOf<Fields[F]>;
 } & {
   readonly [F in keyof Fields as Fields[F] extends Optional ? F : never]?: ValueOf<Fields[F]>;
 };
 
-/** How a process is; `off`: its machine has no power. */
+/** The state of a process. `off` means that its machine has no power. */
 export type NodeState = 'up' | 'paused' | 'dead' | 'off';
 
-/** Conditions for a fault to concern a process, and the states in which each holds. */
+/**
+ * The preconditions that a fault can place on its target, and the process states that satisfy each.
+ */
 export const NEEDS = {
   alive: ['up', 'paused'],
   running: ['up'],
@@ -68,76 +74,93 @@ export const NEEDS = {
 } as const satisfies Readonly<Record<string, readonly NodeState[]>>;
 export type Need = keyof typeof NEEDS;
 
-/** An offer of the page in words. */
+/** The UI text of a fault action. */
 export interface OfferWords {
-  /** On buttons and in menus: a verb. */
+  /** The label on buttons and in menus: a verb. */
   readonly name: string;
-  /** The effect as the nodes and their kernels feel it. */
+  /** Describes the effect on the nodes and their kernels. */
   readonly signal: string;
-  /** On the menu of a link: what it does to that link alone. */
+  /** The label in a link's menu, where the action applies to that link only. */
   readonly link?: string;
 }
 
 /**
- * The sentence of its event in the list, and its mark on the timeline. `{{node}}` and the event's facts are filled in,
- * a number of µs as `{{amount}}`.
+ * The text of a fault's event in the event list, and its label on the timeline. `{{node}}` and the
+ * event's facts are interpolated, and a duration in µs is available as `{{amount}}`.
  */
 export interface EventWords {
   readonly event: string;
   readonly mark: string;
 }
 
-/** One way in which the page offers the fault. */
+/** One UI action that injects the fault. */
 export interface Offer extends OfferWords {
-  /** The keys as `Kbd` shows them. A key that several offers share runs the first that can act. */
+  /**
+   * The shortcut, as `Kbd` shows it. If several actions share a shortcut, it runs the first
+   * applicable one.
+   */
   readonly keys: string;
   readonly icon: string;
-  /** Its button under the Stage, with its name or as an icon; absent = in menus only. */
+  /**
+   * Shows a toolbar button below the topology, as a label or an icon. If absent, the action is only
+   * in menus.
+   */
   readonly toolbar?: 'word' | 'icon';
-  /** Fields that are not the selection. */
+  /** Values for the fields that do not come from the selection. */
   readonly with?: Readonly<Record<string, number | string | boolean>>;
-  /** The narrower condition under which the page offers it, if the engine takes it in more states. */
+  /**
+   * A stricter precondition for offering the action, if the engine accepts the fault in more
+   * states.
+   */
   readonly needs?: Need;
 }
 
-/** One way in which people write the fault; what they do not say of its fields stands in `with`. */
+/**
+ * One syntax for writing the fault. Fields that the syntax does not mention get their values from
+ * `with`.
+ */
 export interface FaultForm {
   /**
-   * As the control port's help lists it; both forms are accepted everywhere. `port` is the node, `a` and `b` are groups, `ms` is the number (its field holds µs), capitals
-   * are said as they are, `[CAPITALS]` may be said, `[CAPITALS port]` with a number. `bytes` is the number as it is,
-   * `--directive value ...` any directives. ASCII alone: not every terminal shows more.
+   * The control port's syntax, as its help lists it. Both syntaxes are accepted everywhere. `port`
+   * is the node, `a` and `b` are groups, `ms` is the number (stored in µs), and `bytes` is an
+   * unscaled number. Words in capitals are literal, `[CAPITALS]` is optional, `[CAPITALS port]` is
+   * optional with a number, and `--directive value ...` is any directives. Use only ASCII, which
+   * every terminal can show.
    */
   readonly control?: string;
-  /** The words of HELP about it. */
+  /** The description that HELP prints. */
   readonly about?: string;
   /**
-   * As a sentence. `{node}` are nodes, to each of which it happens, `{a}` and `{b}` groups; `{ms}` and `{percent}` are the
-   * number, whose field holds µs or permille.
+   * The sentence syntax. `{node}` is a list of target nodes, and `{a}` and `{b}` are groups. `{ms}`
+   * and `{percent}` are the number, stored in µs or permille.
    */
   readonly lesson?: string;
   readonly with?: Readonly<Record<string, number | string | boolean>>;
-  /** Fields that each word in brackets changes. */
+  /** The fields that each optional keyword sets. */
   readonly options?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-/** Its words are English; other languages have tables of their own. */
+/** The description of one fault. Its text is English; other languages have their own tables. */
 export interface FaultRow extends EventWords {
   readonly fields: Readonly<Record<string, Field>>;
-  /** Absent: it concerns links, not a process. */
+  /** The precondition on the target process. Absent for link faults. */
   readonly needs?: Need;
-  /** How it leaves the process; absent = as it was. */
+  /** The process's state after the fault. If absent, the state is unchanged. */
   readonly leaves?: NodeState;
-  /** Every process on the machine of that one is concerned as much. */
+  /** The fault affects every process on the target's machine. */
   readonly isOfMachine?: true;
-  /** Type of the input that undoes it; absent = it is itself an undoing. */
+  /** The input type that undoes this fault. Absent if this input itself undoes a fault. */
   readonly undoneBy?: string;
   /**
-   * It stays in force on the process's machine until it is undone: given again it has no effect (`once`), or
-   * its number is added to the former one (`adds`).
+   * The fault stays active on the machine until it is undone. Repeating it either has no effect
+   * (`once`) or adds to its amount (`adds`).
    */
   readonly lasts?: 'once' | 'adds';
   readonly trace: string;
-  /** Faces of the die that random runs throw, or its weight among the faults that are drawn when asked for. */
+  /**
+   * How random runs choose this fault: the die faces that select it, or its weight among the opt-in
+   * faults.
+   */
   readonly storm?: { readonly faces: readonly number[] } | { readonly weight: number };
   readonly offers: Readonly<Record<string, Offer>>;
   readonly forms: readonly FaultForm[];

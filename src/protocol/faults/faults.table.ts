@@ -1,7 +1,7 @@
 /**
- * Every fault that a person, a script, the control port or a random run can give, one row each; the key is
- * the type of its input. What it does to a world stands in `engine/faults/deeds.ts`, and its words in Chinese in
- * `chinese.table.ts`, under the same key.
+ * Every fault that a user, a script, the control port or a random run can inject, keyed by input
+ * type. The effects are implemented in `engine/faults/deeds.ts`, and the Chinese text is in
+ * `chinese.table.ts` under the same key.
  */
 import type { FaultRow, FieldValues } from './FaultRow.ts';
 
@@ -41,11 +41,11 @@ const FAULTS = {
     fields: {
       node: NODE,
       files: { is: 'choice', of: ['kept', 'lost'], drawn: 30, isRare: true },
-      /** Over its configuration file, for this start alone. */
+      /** These override the configuration file for this start only. */
       directives: { is: 'directives', isOptional: true },
-      /** `new`: its machine has another IP from now on, as a container that is started anew. */
+      /** `new` gives the machine a different IP address, like a recreated container. */
       address: { is: 'choice', of: ['same', 'new'], drawn: 0, isOptional: true },
-      /** Machines that real programs connect to all have one IP: there the new address is another port. */
+      /** In a live world all machines share one IP address, so a new address means a new port. */
       port: { is: 'whole', min: 1, max: 65_535, drawn: [], isOptional: true },
     },
     needs: 'powered',
@@ -200,15 +200,21 @@ const FAULTS = {
       },
     ],
   },
-  /** Nothing that leaves a host of `from` reaches a host of `to`; `both` also the other way. */
+  /**
+   * Drops all traffic from the hosts of `from` to the hosts of `to`. With `both`, it also drops the
+   * reverse direction.
+   */
   'link.cut': {
     fields: {
       from: GROUP,
       to: GROUP,
       ways: { is: 'choice', of: ['both', 'one'], drawn: 25 },
-      /** Also cut `from` off from the workload's clients (one way: their requests still arrive). */
+      /**
+       * Also partitions `from` from the workload's clients. If one-way, their requests still
+       * arrive.
+       */
       clients: { is: 'flag', drawn: 40 },
-      /** Only the bus, or only everything else; absent = both. */
+      /** Partitions only the cluster bus, or only the other traffic. Defaults to both. */
       plane: { is: 'choice', of: ['bus', 'data'], drawn: 0, isOptional: true },
     },
     undoneBy: 'link.heal',
@@ -270,7 +276,8 @@ const FAULTS = {
         with: { addedUs: 200_000 },
       },
     },
-    // At the control port LATENCY also sets the network's own: see `formats/faults/faultPhrases.ts`.
+    // At the control port, LATENCY can also set the base network latency: see
+    // `formats/faults/faultPhrases.ts`.
     forms: [{ lesson: 'slow {a} to {b} by {ms} ms' }],
   },
   'link.lossy': {
@@ -297,7 +304,7 @@ const FAULTS = {
     },
     forms: [{ lesson: 'lose {percent} % from {a} to {b}' }],
   },
-  /** No room is left: files can be written over, not grow; no file can be written anew. */
+  /** The disk is full: existing bytes can be overwritten, but files cannot grow or be rewritten. */
   'disk.fill': {
     fields: { node: NODE },
     needs: 'powered',
@@ -319,7 +326,7 @@ const FAULTS = {
     },
     forms: [{ control: 'DISK port FULL', about: 'no room is left on its disk: snapshots fail' }],
   },
-  /** Each fsync takes so much longer. */
+  /** Adds latency to each fsync. */
   'disk.slow': {
     fields: {
       node: NODE,
@@ -367,7 +374,7 @@ const FAULTS = {
     },
     forms: [{ control: 'DISK port FREE', about: 'room and speed as before' }],
   },
-  /** The end of its newest increment is gone. */
+  /** Truncates the newest incremental append-only file. */
   'disk.tear': {
     fields: { node: NODE, bytes: { is: 'whole', min: 1, max: 1_000_000_000, drawn: [5] } },
     needs: 'dead',
@@ -422,7 +429,7 @@ const FAULTS = {
       { control: 'DISK port SPOIL RDB', about: 'the same of its dump', with: { file: 'rdb' } },
     ],
   },
-  /** Its wall clock jumps, ahead or back; time itself passes as ever. */
+  /** The machine's wall clock jumps forward or back. Elapsed time is unaffected. */
   'clock.jump': {
     fields: {
       node: NODE,
@@ -482,8 +489,8 @@ const FAULTS = {
     forms: [{ control: 'CLOCK port RIGHT', about: 'it shows the true time again' }],
   },
   /**
-   * Nobody finds the node by its name any more, as when a container is gone. A server that asks gets that answer after
-   * so long, and does nothing else meanwhile.
+   * The node's hostname stops resolving, as when a container is removed. A server that looks it up
+   * blocks for `answerUs` before the lookup fails.
    */
   'name.lose': {
     fields: {
@@ -525,7 +532,7 @@ const FAULTS = {
       },
     ],
   },
-  /** It leads to wherever the node's machine is now. */
+  /** The hostname resolves again, to the machine's current address. */
   'name.back': {
     fields: { node: NODE },
     needs: 'powered',
@@ -560,7 +567,7 @@ const FAULTS = {
         with: { fault: 'all' },
       },
     },
-    // So does HEAL, which takes back the network's own latency.
+    // HEAL does the same, and also restores the base network latency.
     forms: [{ lesson: 'heal', with: { fault: 'all' } }],
   },
 } as const satisfies Readonly<Record<string, FaultRow>>;
@@ -568,26 +575,26 @@ const FAULTS = {
 type Faults = typeof FAULTS;
 export type FaultType = keyof Faults;
 
-/** The input that gives a fault. */
+/** The input that injects a fault. */
 export type FaultInput<Type extends FaultType = FaultType> = {
   [T in Type]: { readonly type: T } & FieldValues<Faults[T]['fields']>;
 }[Type];
 
-/** The page's names for the ways in which it offers one. */
+/** The names of a fault's UI actions. */
 export type ActionOf<Type extends FaultType> = keyof Faults[Type]['offers'];
 export type FaultAction = { [T in FaultType]: ActionOf<T> }[FaultType];
 
 type IconOf<Offers> = Offers[keyof Offers] extends { readonly icon: infer Icon } ? Icon : never;
 export type FaultIcon = { [T in FaultType]: IconOf<Faults[T]['offers']> }[FaultType];
 
-/** The trace's name for it. */
+/** The trace event kinds of faults. */
 export type FaultTrace = Faults[FaultType]['trace'];
 
-/** A row as somebody reads it who does not know which one it is. */
+/** The type of an arbitrary row of the fault table. */
 export type AnyFault = FaultRow & { readonly trace: FaultTrace; readonly undoneBy?: FaultType };
 export const FAULT_ROWS: Readonly<Record<FaultType, AnyFault>> = FAULTS;
 export const FAULT_TYPES = Object.keys(FAULTS) as readonly FaultType[];
-/** The row behind an event of the trace, if it is a fault's. */
+/** Maps a fault's trace event kind to its row. */
 export const FAULT_BY_TRACE: Readonly<Record<string, AnyFault | undefined>> = Object.fromEntries(
   FAULT_TYPES.map((type) => [FAULT_ROWS[type].trace, FAULT_ROWS[type]]),
 );

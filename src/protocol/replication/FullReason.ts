@@ -1,4 +1,4 @@
-/** Why a replica that asks to go on (PSYNC) gets everything instead. */
+/** Why a PSYNC request results in a full sync instead of a partial resync. */
 export type FullReason =
   | 'noHistory'
   | 'otherId'

@@ -1,41 +1,47 @@
-/** A master's stream of writes as its replicas stand to it, for the page. */
+/** A master's replication stream and its replicas' positions in it, for the page. */
 import type { FullReason } from './FullReason.ts';
 import type { NodeIndex } from '../WorldInput.ts';
 
 export interface StreamView {
   readonly master: NodeIndex;
   readonly replId: string;
-  /** The history that it continues, up to this byte; 40 zeros and -1 = none. */
+  /**
+   * The previous replication ID and the offset up to which it is valid; 40 zeros and -1 if there is
+   * none.
+   */
   readonly replId2: string;
   readonly secondOffset: number;
-  /** First byte that the backlog still has, and the newest of all; first > newest = it is empty. */
+  /**
+   * Offsets of the oldest byte in the backlog and of the newest byte. The backlog is empty if first
+   * > newest.
+   */
   readonly firstByte: number;
   readonly newestByte: number;
   /** repl-backlog-size. */
   readonly backlogBytes: number;
-  /** How long it stood still for its last fork, µs. */
+  /** How long the master was blocked by its last fork, in µs. */
   readonly forkUs: number;
-  /** A replica whose unsent output is larger is closed; 0 = there is no limit. */
+  /** The output buffer limit above which a replica is disconnected, or 0 for no limit. */
   readonly outputMaxBytes: number;
   readonly replicas: readonly FollowerView[];
 }
 
 export interface FollowerView {
   readonly node: NodeIndex;
-  /** The newest byte that it has been sent; -1 = it gets its dataset first. */
+  /** Offset of the last byte sent to the replica, or -1 during a full sync. */
   readonly sentByte: number;
-  /** The newest byte that it said it had executed. */
+  /** Offset of the last byte that the replica acknowledged. */
   readonly ackedByte: number;
-  /** Unsent output that the master keeps for it. */
+  /** Size of the replica's output buffer on the master. */
   readonly outputBytes: number;
   readonly verdict: SyncVerdict | null;
   readonly sync: FullSyncView | null;
 }
 
-/** The numbers that were compared when it asked to go on (PSYNC), and what came of it. */
+/** The values that the master compared to answer a PSYNC request, and its decision. */
 export interface SyncVerdict {
   readonly atUs: number;
-  /** `?` and -1 = it knows no history. */
+  /** The requested replication ID and offset; `?` and -1 if the replica has none. */
   readonly askedId: string;
   readonly askedByte: number;
   readonly replId: string;
@@ -43,18 +49,20 @@ export interface SyncVerdict {
   readonly secondOffset: number;
   readonly firstByte: number;
   readonly newestByte: number;
-  /** Why it gets everything; null = it goes on. */
+  /** Why a full sync is needed, or null for a partial resync. */
   readonly fullReason: FullReason | null;
 }
 
-/** Moments in µs; -1 = not reached. */
+/** The phases of a full sync. Times are in µs, or -1 if the phase has not been reached. */
 export interface FullSyncView {
   readonly askedAtUs: number;
   readonly forkedAtUs: number;
-  /** All of it is there, and it begins to load; loading from the socket, both end together. */
+  /**
+   * When the transfer completed and loading began. When loading from the socket, both end together.
+   */
   readonly receivedAtUs: number;
   readonly loadedAtUs: number;
-  /** Writes reach it again. */
+  /** When the replica began to receive the replication stream again. */
   readonly onlineAtUs: number;
   readonly isDiskless: boolean;
   readonly bytes: number;

@@ -1,4 +1,4 @@
-/** One Sentinel's beliefs about one master, for the page: the inspector's table and the Stage's gauges. */
+/** One Sentinel's view of one master, for the inspector's table and the topology's gauges. */
 import type { NodeIndex } from '../WorldInput.ts';
 
 /** Steps of a failover as SENTINEL MASTER names them. */
@@ -23,19 +23,19 @@ export type Unfitness =
 export interface ReplicaView {
   readonly node: NodeIndex;
   readonly isDown: boolean;
-  /** Null = it may be promoted. */
+  /** Null if the replica is eligible for promotion. */
   readonly unfit: Unfitness | null;
   readonly priority: number;
   readonly offset: number;
 }
 
-/** Another Sentinel, as this one knows it. */
+/** Another Sentinel, as seen by this one. */
 export interface PeerView {
   readonly node: NodeIndex;
   readonly isDown: boolean;
-  /** It said last that the master is down. */
+  /** Whether the peer's last reply said that the master is down. */
   readonly agrees: boolean;
-  /** The Sentinel that it voted for in the present epoch, as far as this one heard; -1 = nobody. */
+  /** The Sentinel that the peer is known to have voted for in the current epoch, or -1. */
   readonly votedFor: NodeIndex;
 }
 
@@ -44,39 +44,48 @@ export interface SentinelView {
   readonly node: NodeIndex;
   /** The master's name, e.g. `mymaster`. */
   readonly name: string;
-  /** The node to which it sends clients that ask for the master; -1 = no node is there. */
+  /** The node whose address this Sentinel gives to clients, or -1 if no node has that address. */
   readonly address: NodeIndex;
-  /** The node that it watches as the master; another one while a failover is near its end. */
+  /**
+   * The node that this Sentinel monitors as the master. It differs from `address` near the end of a
+   * failover.
+   */
   readonly master: NodeIndex;
-  /** Since when the master owes it an answer; -1 = it answers. SDOWN follows after `downAfterMs`. */
+  /**
+   * When the master stopped responding, or -1 if it is responding. SDOWN follows after
+   * `downAfterMs`.
+   */
   readonly silentSinceUs: number;
   readonly isSdown: boolean;
   readonly isOdown: boolean;
-  /** Sentinels that find the master down, itself included, and how many it takes to agree. */
+  /** The number of Sentinels that consider the master down, including this one, and the quorum. */
   readonly agreed: number;
   readonly quorum: number;
-  /** All Sentinels that it has ever known and itself: who is dead counts, too. */
+  /** Number of Sentinels ever known, including this one and any that are down. */
   readonly known: number;
-  /** Votes that an election takes: more than half of `known`, and the quorum. */
+  /** Votes needed to win an election: a majority of `known`, and at least the quorum. */
   readonly votesNeeded: number;
-  /** Votes for itself in the present epoch. */
+  /** Votes for this Sentinel in the current epoch. */
   readonly votes: number;
   readonly epoch: number;
-  /** Version of the configuration: the greater one wins. */
+  /** The configuration's version. The higher epoch wins. */
   readonly configEpoch: number;
-  /** The Sentinel that it voted for, and when; -1 = nobody. */
+  /** The Sentinel that this one voted for (-1 if none), and the epoch of that vote. */
   readonly votedFor: NodeIndex;
   readonly voteEpoch: number;
-  /** Until when an election can count that vote; -1 = there is none to count. */
+  /** The time until which an election can count that vote, or -1 if there is no valid vote. */
   readonly voteUntilUs: number;
   readonly step: FailoverStep;
   readonly stepSinceUs: number;
-  /** When it gives the step up; -1 = nothing ends it. */
+  /** When the current step times out, or -1 if it has no timeout. */
   readonly stepUntilUs: number;
-  /** Before this it starts no other failover of the master; -1 = it may now. */
+  /** The earliest time for another failover attempt on this master, or -1 if one may start now. */
   readonly nextTryUs: number;
   readonly promoted: NodeIndex;
-  /** It trusts no clock until then, and judges nobody; -1 = it does. */
+  /**
+   * The end of TILT mode, in which the Sentinel distrusts its clock and takes no action; -1 if it
+   * is not in TILT mode.
+   */
   readonly tiltUntilUs: number;
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;

@@ -1,10 +1,10 @@
 /**
- * The events of a Sentinel, by the names of its channels, with the level at which it logs each.
+ * Sentinel events by channel name, each with its log level.
  *
  * Source: redis 7.0.15, sentinel.c, the calls of sentinelEvent that are not for debugging.
  */
 export const SENTINEL_EVENTS = {
-  // whom it watches
+  // monitoring and discovery
   '+monitor': 'warning',
   '-monitor': 'warning',
   '+set': 'warning',
@@ -14,7 +14,7 @@ export const SENTINEL_EVENTS = {
   '+sentinel-address-update': 'notice',
   '+sentinel-invalid-addr': 'notice',
   '+reset-master': 'warning',
-  // what it thinks of them
+  // instance state
   '+reboot': 'notice',
   '+role-change': 'verbose',
   '-role-change': 'verbose',
@@ -45,7 +45,7 @@ export const SENTINEL_EVENTS = {
   '+slave-reconf-sent-be': 'notice',
   '+failover-end': 'warning',
   '+switch-master': 'warning',
-  // what others decided, and what it puts right
+  // configuration updates from other Sentinels, corrections and TILT mode
   '+config-update-from': 'warning',
   '+convert-to-slave': 'notice',
   '+fix-slave-config': 'notice',
