@@ -1,26 +1,34 @@
 /**
- * What every node believes of every other, as frames hold it. A cell is a `Belief` with its bit for the link.
+ * Every node's view of every other node, as stored in a frame. A cell is a `Belief` plus a bit for
+ * the state of the link.
  *
- * A small run has the whole matrix, a byte a cell, row = observer. A large one has only what differs from "fine and
- * linked": first `HEAD` words for each observer, which say where its list lies and how long it is, then the lists.
- * Nodes that believe alike share one. So its size grows with the disagreement, and not with the square of the nodes.
+ * A small run stores the full matrix, one byte per cell and one row per observer. A large run
+ * stores only the cells that differ from "healthy and connected": first `HEAD` words per observer,
+ * which give the offset and length of its list, then the lists. Nodes with the same view share a
+ * list, so the size grows with the amount of disagreement and not with the square of the node
+ * count.
  */
 export type Beliefs = Uint8Array | Uint16Array;
 
-/** The cell that no list holds: fine, and linked. */
+/** The default cell, which the lists omit: healthy and connected. */
 export const TRUSTED = 9;
 export const UNKNOWN = 0;
 
-/** A difference is one word: the subject above the four bits of the cell. Lists are sorted. */
+/**
+ * A list entry is one 16-bit word: the subject's index above the four bits of the cell. Lists are
+ * sorted.
+ */
 export const CELL_BITS = 4;
 const CELL_MASK = 15;
 
-/** Low and high half of where a list begins, and its length. */
+/**
+ * Header words per observer: the low and high halves of its list's offset, and the list's length.
+ */
 export const HEAD = 3;
-/** Length of the list of a process that has ended: it knows nobody. */
+/** The list length that marks a process that has exited and so has no view of other nodes. */
 export const NO_LIST = 0xffff;
 
-/** The cell of one pair; a node has none about itself. */
+/** Returns the observer's view of the subject. A node has no cell for itself. */
 export function beliefAt(
   beliefs: Beliefs,
   nodeCount: number,
@@ -41,7 +49,7 @@ export function beliefAt(
   return TRUSTED;
 }
 
-/** Where the list of an observer begins. */
+/** Returns the offset of an observer's list. */
 export function startOf(words: Uint16Array, observer: number): number {
   return (words[observer * HEAD] ?? 0) + ((words[observer * HEAD + 1] ?? 0) << 16);
 }

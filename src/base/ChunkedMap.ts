@@ -1,50 +1,64 @@
 /**
- * A map from binary strings to values whose copies are cheap: about one chunk pointer per 128 entries.
+ * A map from binary strings to values that is cheap to copy: about one chunk pointer per 128
+ * entries.
  *
- * Keys are spread by hash over chunks of at most `SPLIT_AT` entries (more only when hashes collide in all
- * 32 bits). A copy shares every chunk; the first write to a chunk after a copy clones that chunk alone
- * (copy on write, by generation stamps). Growth is linear hashing: one chunk splits at a time, so no
- * single write pays for a whole rehash; when three quarters are gone, chunks merge again one by one.
+ * Keys are hashed into chunks of at most `SPLIT_AT` entries (more only when hashes collide in all
+ * 32 bits). A copy shares every chunk; the first write to a chunk after a copy clones only that
+ * chunk (copy-on-write, using generation stamps). The map grows by linear hashing: one chunk splits
+ * at a time, so no single write pays for a full rehash. When three quarters of the entries are
+ * gone, chunks merge again one by one.
  *
- * Values are shared between copies: replace them, never change them in place, unless they carry their
+ * Values are shared between copies. Replace them instead of mutating them, unless they carry their
  * own generation and are fetched for writing through `Cow`.
  *
- * A copy that is kept for later can be packed (`pack`): the values of its chunks are then held in less room,
- * and made anew where somebody looks.
+ * A copy that is kept for later can be packed (`pack`): the values of its chunks are then stored
+ * compactly and rebuilt on access.
  *
- * Iteration order depends only on the history of writes, never on when copies were taken. Entries move when
- * chunks split or merge: write nothing while iterating (a copy may be iterated meanwhile).
+ * Iteration order depends only on the history of writes, never on when copies were taken. Entries
+ * move when chunks split or merge, so do not write while iterating (iterating over a copy is safe).
  */
 import { fnv1a } from './fnv.ts';
 import { SmallTable, type Entries } from './SmallTable.ts';
 
 const SPLIT_AT = 256;
 const MEAN = 96;
-/** Mean below which the last chunk joins the one it was split from. */
+/** Mean chunk size below which the last chunk is merged back into the chunk it was split from. */
 const MEAN_MIN = 24;
 
-/** Values of a chunk in less room; `undefined` stands for a gap. */
+/** The values of a chunk in compact form. `undefined` marks a removed entry. */
 export interface Packed<V> {
   unpack(): (V | undefined)[];
 }
 
 interface Chunk<V> {
   owner: object;
-  /** Without its values while these are packed. */
+  /** The chunk's entries. Holds only the keys while the values are packed. */
   readonly table: SmallTable<V>;
   readonly packed: Packed<V> | null;
-  /** The latest sum that `sum` measured; -1 = none since the last write. Shared by copies, like the entries. */
+  /**
+   * The cached result of `sum`, or -1 if the chunk was written since. Shared between copies, like
+   * the entries.
+   */
   sum: number;
 }
 
 export class ChunkedMap<V> {
   size = 0;
   private chunks: Chunk<V>[];
-  /** Stamp of this copy: a chunk whose `owner` is another stamp is shared and must be cloned to write. */
+  /**
+   * This copy's generation stamp. A chunk with a different `owner` is shared and must be cloned
+   * before a write.
+   */
   private stamp: object = {};
-  /** Low bits that tell chunks apart: one more than the whole doublings reached so far. */
+  /**
+   * Mask of the low hash bits that select a chunk: one bit more than the number of completed
+   * doublings.
+   */
   private mask = 1;
-  /** The key asked for last and its hash: a read is often followed by a write of the same key. */
+  /**
+   * The most recently used key and its hash, cached because a read is often followed by a write to
+   * the same key.
+   */
   private lastKey = '';
   private lastHash = fnv1a('');
 
@@ -93,7 +107,7 @@ export class ChunkedMap<V> {
     this.mask = 1;
   }
 
-  /** Number of chunks; `entriesOfChunk(i)` for i below it visits everything once. */
+  /** Number of chunks. Calling `entriesOfChunk` for each index visits every entry once. */
   get chunkCount(): number {
     return this.chunks.length;
   }
@@ -102,15 +116,20 @@ export class ChunkedMap<V> {
     return this.chunkAt(index).table;
   }
 
-  /** The chunk that holds every key whose hash ends in the bits of `hash`, if it has enough of them. */
+  /**
+   * Returns the chunk for a hash. It holds every key with the same low hash bits, provided that
+   * `hash` supplies enough bits.
+   */
   chunkOf(hash: number): Entries<V> {
     return this.chunkAt(this.chunkFor(hash)).table;
   }
 
   /**
-   * Sum of a number over all entries; chunks that were not written since the last time are not looked at.
+   * Sums a measure over all entries. Chunks that have not changed since the last call use their
+   * cached sum.
    *
-   * @param measure the same function at every call of one map, of the entry alone; not negative
+   * @param measure must be the same function on every call for a given map, depend only on the
+   *   entry, and not be negative
    */
   sum(measure: (key: string, value: V) => number): number {
     let total = 0;
@@ -150,10 +169,11 @@ export class ChunkedMap<V> {
   }
 
   /**
-   * Packs the chunks that `present` no longer shares: a copy made later, of which this one is the past.
+   * Packs the chunks that this map no longer shares with `present`, a later copy of it.
    *
-   * @param twins chunks packed already, with what became of them: copies go on sharing them
-   * @returns whether there were any
+   * @param twins maps chunks that are already packed to their packed form, so that copies keep
+   *   sharing them
+   * @returns whether any chunk was packed
    */
   pack(
     present: ChunkedMap<V>,
@@ -173,7 +193,7 @@ export class ChunkedMap<V> {
     return isAny;
   }
 
-  /** A chunk with its values. */
+  /** Returns a chunk, unpacking its values if necessary. */
   private chunkAt(index: number): Chunk<V> {
     const chunk = this.chunks[index] as Chunk<V>;
     return chunk.packed === null ? chunk : this.unpack(index, chunk.packed);
@@ -209,12 +229,18 @@ export class ChunkedMap<V> {
     return own.table;
   }
 
-  /** Whether splitting ahead of the mean is still worth it for one crowded chunk. */
+  /**
+   * Whether there are few enough chunks that an overfull one justifies a split before the mean size
+   * is reached.
+   */
   private sparse(): boolean {
     return this.chunks.length * 8 < this.size;
   }
 
-  /** Linear hashing: the next chunk in turn gives the entries that now belong to the new one. */
+  /**
+   * Linear hashing: adds a chunk and moves into it the entries of the next chunk in line that now
+   * hash to it.
+   */
   private split(): void {
     const added = this.chunks.length;
     const from = added & (this.mask >>> 1);
@@ -229,7 +255,7 @@ export class ChunkedMap<V> {
     if (this.chunks.length > this.mask) this.mask = this.mask * 2 + 1;
   }
 
-  /** The undoing of the last split. */
+  /** Reverses the last split. */
   private merge(): void {
     const removed = this.chunks.length - 1;
     const { table } = this.chunkAt(removed);

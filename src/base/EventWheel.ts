@@ -1,51 +1,59 @@
 /**
- * The pending events of a world: a hierarchical timing wheel, first in first out within a microsecond.
+ * The pending events of a world: a hierarchical timing wheel that is FIFO within a microsecond.
  *
- * Level 0 holds the current 4096 µs, one FIFO list a µs; level 1 the current 16.8 s, one list per
- * 4.096 ms; everything later waits in one overflow list. Lists keep scheduling order when they move
- * down, so popping is in (time, order of scheduling) without ever comparing two events.
+ * Level 0 covers the current 4096 µs with one list per µs. Level 1 covers the current 16.8 s with
+ * one list per 4.096 ms. Later events wait in one overflow list. Lists keep their scheduling order
+ * when they move down a level, so events pop in order of time and then of scheduling, without any
+ * comparisons.
  *
- * Events are records of numbers plus one immutable payload: data, never closures. All numbers lie in one
- * array, `cells`: what an engine checks when code first touches an array costs more than what is read there.
+ * An event is a record of numbers plus one immutable payload, never a closure. All numbers are in a
+ * single array, `cells`, because the checks that a JavaScript engine makes on first access to an
+ * array cost more than the reads themselves.
  */
 import { assert } from './assert.ts';
 import { SLOTS, SLOT_BITS, clearSlot, isNoSlotSet, lowestSlot, setSlot } from './slotBits.ts';
 
-/** Level 1 covers this much, µs. */
+/** Time span of level 1, in µs. */
 const SPAN = SLOTS * SLOTS;
 const NONE = -1;
 
-/** Places in `cells`: of each level two numbers a slot, head and tail of its list, and which slots have one. */
+/**
+ * Offsets in `cells`. Each level has two numbers per slot (the head and tail of its list) and a
+ * bitmap of non-empty slots.
+ */
 const LISTS0 = 0;
 const LISTS1 = LISTS0 + SLOTS * 2;
 const BITS0 = LISTS1 + SLOTS * 2;
 const BITS1 = BITS0 + SLOT_BITS;
-/** Records start at multiples of their length: their places are made by `|`, which needs no check for overflow. */
+/**
+ * Records are aligned to their length, so field offsets can be computed with `|`, which needs no
+ * overflow check.
+ */
 const RECORDS = (BITS1 + SLOT_BITS + 7) & ~7;
 
 /**
- * An event is known by the place of its record: kind, a, b, c, the event behind it in its list, its µs since
- * `start1` while in level 1, and its number, by which `times` and `payloads` know it.
+ * An event is identified by the offset of its record. The fields are: kind, a, b, c, the next event
+ * in its list, its µs since `start1` while in level 1, and its index in `times` and `payloads`.
  */
 const RECORD = 8;
 const NEXT = 4;
 const OFFSET = 5;
 const NUMBER = 6;
-/** Bit of the kind of an event with a payload. */
+/** Flag in the kind field that marks an event with a payload. */
 const HAS_PAYLOAD = 0x10000;
 
 export class EventWheel {
-  /** When the event popped last was due, its kind and its first number. */
+  /** The due time, kind and first argument of the last popped event. */
   time = 0;
   kind = 0;
   a = 0;
-  /** The payload that came with it. */
+  /** The payload of the last popped event. */
   payload: unknown = undefined;
-  /** Its record, which the next push may write over. */
+  /** The record of the last popped event. The next push may overwrite it. */
   private last = RECORDS;
 
   private cells = new Int32Array(RECORDS);
-  /** When the events of the overflow list are due. */
+  /** Due times of the events in the overflow list. */
   private times = new Float64Array(0);
   private payloads: unknown[] = [];
   private free = NONE;
@@ -62,7 +70,7 @@ export class EventWheel {
     this.grow(256);
   }
 
-  /** Numbers of the event popped last that stand beside `kind` and `a`, until the next push. */
+  /** The remaining arguments of the last popped event. Valid until the next push. */
   get b(): number {
     return this.cells[this.last | 2] as number;
   }
@@ -70,14 +78,17 @@ export class EventWheel {
     return this.cells[this.last | 3] as number;
   }
 
-  /** Events waiting. */
+  /** Number of pending events. */
   get size(): number {
     let free = 0;
     for (let event = this.free; event !== NONE; event = this.cells[event | NEXT] as number) free++;
     return this.times.length - free;
   }
 
-  /** Schedules an event; `time` (whole µs) must not lie before the event popped last. */
+  /**
+   * Schedules an event. `time` is an integer in µs and must not be earlier than the last popped
+   * event.
+   */
   push(time: number, kind: number, a = 0, b = 0, c = 0, payload?: unknown): void {
     assert(time >= this.time, 'nothing is scheduled in the past');
     if (this.free === NONE) this.grow(this.times.length * 2);
@@ -98,7 +109,10 @@ export class EventWheel {
     else this.fileLater(event, time);
   }
 
-  /** Takes the next event at or before `until` into the public fields; false when there is none. */
+  /**
+   * Pops the next event due at or before `until` into the public fields. Returns false if there is
+   * none.
+   */
   pop(until: number): boolean {
     while (isNoSlotSet(this.cells, BITS0)) if (!this.advance(until)) return false;
     const { cells } = this;
@@ -120,7 +134,7 @@ export class EventWheel {
     return true;
   }
 
-  /** Tells the wheel that time has passed to `time` without an event. */
+  /** Advances the wheel's clock to `time` without popping an event. */
   rest(time: number): void {
     assert(time >= this.time, 'time does not run backwards');
     this.time = time;
@@ -144,7 +158,7 @@ export class EventWheel {
     return twin;
   }
 
-  /** Calls `visit` for every pending event, in no promised order. Changes nothing. */
+  /** Calls `visit` for every pending event, in unspecified order, without modifying the wheel. */
   forEach(
     visit: (time: number, kind: number, a: number, b: number, c: number, payload: unknown) => void,
   ): void {
@@ -169,7 +183,10 @@ export class EventWheel {
     this.payloads[number] = undefined;
   }
 
-  /** Level 0 is empty: brings the next lists down, if they may hold an event at or before `until`. */
+  /**
+   * Refills an empty level 0 from the next lists, if they may hold an event due at or before
+   * `until`.
+   */
   private advance(until: number): boolean {
     const { cells } = this;
     if (isNoSlotSet(cells, BITS1)) return this.advanceOverflow(until);
@@ -213,7 +230,7 @@ export class EventWheel {
     return true;
   }
 
-  /** Beyond level 0. */
+  /** Inserts an event that is due after the range of level 0. */
   private fileLater(event: number, time: number): void {
     const { cells } = this;
     const ahead = time - this.start1;
@@ -227,7 +244,7 @@ export class EventWheel {
     this.overflowTail = event;
   }
 
-  /** Room for `size` events. The new ones are free, the lowest first. */
+  /** Grows the capacity to `size` events. The new records join the free list, lowest first. */
   private grow(size: number): void {
     const before = this.times.length;
     const cells = new Int32Array(RECORDS + size * RECORD);
@@ -246,7 +263,7 @@ export class EventWheel {
   }
 }
 
-/** Puts an event behind the others of its slot. */
+/** Appends an event to the list of its slot. */
 function append(cells: Int32Array, lists: number, bits: number, slot: number, event: number): void {
   const at = lists + slot * 2;
   if (cells[at] === NONE) {

@@ -1,10 +1,11 @@
 /**
- * Numbers as pairs of doubles, the second holding what the first rounds away.
+ * Double-double arithmetic: a number is a pair of doubles, and the second holds the rounding error
+ * of the first.
  *
  * After T. J. Dekker, "A floating-point technique for extending the available precision" (1971).
  */
 
-/** The sum of both, |low| at most half a unit of high's last place. */
+/** Represents `high + low`, where |low| is at most half an ulp of `high`. */
 export interface Pair {
   readonly high: number;
   readonly low: number;
@@ -43,7 +44,7 @@ export function negated({ high, low }: Pair): Pair {
   return { high: -high, low: -low };
 }
 
-/** 1 / divisor, for divisors that a double holds. */
+/** Returns 1 / divisor, for a divisor that is exactly representable as a double. */
 export function inverse(divisor: number): Pair {
   const high = 1 / divisor;
   const { high: whole, low: rest } = productOf(high, divisor);

@@ -1,4 +1,4 @@
-/** Outcome of something a user asked for: refusals are values, never exceptions. */
+/** The outcome of a user's request. Errors are returned as values, never thrown. */
 export type Result<T, E = string> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: E };

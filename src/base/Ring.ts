@@ -6,12 +6,12 @@
 const BLOCK = 256;
 
 export class Ring<T> {
-  /** Items in the list. */
+  /** Number of items in the list. */
   length = 0;
   private blocks: T[][] = [];
-  /** The last block while it has room; null = the next item begins a new one. */
+  /** The last block if it has free space, or null if the next item starts a new block. */
   private last: T[] | null = null;
-  /** Items of `blocks[0]` already taken. */
+  /** Number of items already removed from `blocks[0]`. */
   private skipped = 0;
   private lastIsShared = false;
 
@@ -22,7 +22,7 @@ export class Ring<T> {
     this.length++;
   }
 
-  /** A block with room that no copy shares. */
+  /** Returns a last block that has free space and is not shared with any copy. */
   private ownLast(): T[] {
     const last = this.last === null ? [] : this.last.slice();
     if (this.last !== null) this.blocks.pop();
@@ -47,7 +47,7 @@ export class Ring<T> {
     return item;
   }
 
-  /** The item `index` places after the oldest. */
+  /** Returns the item at `index`, counting from the oldest. */
   at(index: number): T | undefined {
     if (index < 0 || index >= this.length) return undefined;
     const place = index + this.skipped;

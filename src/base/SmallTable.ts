@@ -1,22 +1,25 @@
 /**
- * A map of some hundred binary strings in the order of their insertion: a chunk of a ChunkedMap.
+ * An insertion-ordered map of a few hundred binary strings: one chunk of a ChunkedMap.
  *
- * A copy shares the names and the index that leads to them until one side adds or removes a name; the values
- * are a flat array of its own. While only values change, that is all a copy costs.
+ * A copy shares the keys and their index until either side adds or removes a key. Each copy has its
+ * own flat array of values, so that array is the only cost of a copy while only values change.
  *
- * Callers bring each key's hash. Keys stand in insertion order; an index of at least twice as many
- * places leads to them by open addressing. A removed entry leaves a gap until the index is built anew.
- * Meanwhile nothing may be written while it is iterated, except values of entries that are there.
+ * Callers supply each key's hash. Keys are stored in insertion order and found through an
+ * open-addressing index with at least twice as many buckets. A removed entry leaves a gap until the
+ * index is rebuilt. During iteration, only the values of existing entries may be written.
  */
 import { fnv1a } from './fnv.ts';
 
-/** Parts of a place in the index: bits of the key's hash, and the entry's number plus one (0 = free place). */
+/**
+ * The fields of an index bucket: some bits of the key's hash, and the entry number plus one (0 =
+ * empty bucket).
+ */
 const TAG = 0x7f00_0000;
 const NUMBER = 0x00ff_ffff;
 const PLACES_MIN = 8;
 const NONE = -1;
 
-/** A chunk as its readers see it. */
+/** Read-only view of a chunk. */
 export interface Entries<V> extends Iterable<[string, V]> {
   readonly size: number;
   keys(): IterableIterator<string>;
@@ -24,13 +27,13 @@ export interface Entries<V> extends Iterable<[string, V]> {
 
 export class SmallTable<V> implements Entries<V> {
   size = 0;
-  /** Oldest first; undefined = a gap. */
+  /** Keys in insertion order; undefined marks a removed entry. */
   private names: (string | undefined)[];
-  /** A power of two of places. */
+  /** The hash index. Its length is a power of two. */
   private index: Int32Array;
-  /** `names` and `index` are a copy's too: replaced before they change. */
+  /** Whether `names` and `index` are shared with a copy and must be cloned before a change. */
   private isShared = false;
-  /** By number of entry. */
+  /** Values, indexed by entry number. */
   private held: (V | undefined)[];
 
   constructor(
@@ -43,7 +46,9 @@ export class SmallTable<V> implements Entries<V> {
     this.held = held;
   }
 
-  /** Number of a key's entry, good until the next `add`; -1 = not there. */
+  /**
+   * Returns a key's entry number, which is valid until the next `add`, or -1 if the key is absent.
+   */
   find(key: string, hash: number): number {
     const { index, names } = this;
     const mask = index.length - 1;
@@ -64,9 +69,9 @@ export class SmallTable<V> implements Entries<V> {
     this.held[entry] = value;
   }
 
-  /** Appends a key that is not there. */
+  /** Appends a key that is not yet in the table. */
   add(key: string, hash: number, value: V): void {
-    // Twice as many places as names and gaps: half of them are free.
+    // Keep at least half of the buckets empty. Removed entries still count as used.
     if (this.names.length * 2 >= this.index.length) this.rebuild();
     else this.ownNames();
     this.names.push(key);
@@ -86,7 +91,7 @@ export class SmallTable<V> implements Entries<V> {
     return this.holding(this.held.slice());
   }
 
-  /** The same names with other values, by number of entry. */
+  /** Returns a table with the same keys and the given values, which are indexed by entry number. */
   holding<W>(held: (W | undefined)[]): SmallTable<W> {
     const twin = new SmallTable<W>(this.names, this.index, held);
     twin.size = this.size;
@@ -94,7 +99,7 @@ export class SmallTable<V> implements Entries<V> {
     return twin;
   }
 
-  /** Values by number of entry; undefined = a gap. */
+  /** Values, indexed by entry number; undefined marks a removed entry. */
   get entries(): readonly (V | undefined)[] {
     return this.held;
   }
@@ -121,7 +126,7 @@ export class SmallTable<V> implements Entries<V> {
     this.isShared = false;
   }
 
-  /** Closes the gaps and makes room for as many entries again. */
+  /** Drops removed entries and resizes the index so that the number of entries can double. */
   private rebuild(): void {
     const { held, names } = this;
     let places = PLACES_MIN;

@@ -1,4 +1,6 @@
-/** A broken assumption of ours. The host turns it into a crash report; users' mistakes never raise it. */
+/**
+ * A violated internal invariant. The host turns it into a crash report. User errors never throw it.
+ */
 export class AssertionFailure extends Error {
   readonly claim: string;
   constructor(claim: string) {
@@ -8,7 +10,7 @@ export class AssertionFailure extends Error {
   }
 }
 
-/** States a claim that must hold; `claim` is the sentence that was true until now. */
+/** Throws if `condition` is false. `claim` describes the invariant that is expected to hold. */
 export function assert(condition: boolean, claim: string): asserts condition {
   if (!condition) throw new AssertionFailure(claim);
 }
@@ -18,7 +20,7 @@ export function unreachable(value: never): never {
   throw new AssertionFailure(`unreachable value ${String(value)}`);
 }
 
-/** The value, which is there. */
+/** Returns the value, asserting that it is neither null nor undefined. */
 export function must<T>(value: T | undefined | null, claim: string): T {
   if (value === undefined || value === null) throw new AssertionFailure(claim);
   return value;

@@ -1,4 +1,4 @@
-/** C's `atoi`: the whole number that a text begins with, else 0. Without its limits. */
+/** Like C's `atoi`, but without its range limits: parses the leading integer, or returns 0. */
 export function atoi(text: string): number {
   const value = Number.parseInt(text, 10);
   return Number.isNaN(value) ? 0 : value;

@@ -1,7 +1,10 @@
-/** The lists of differences that `Beliefs` of a large run are made of: making them, and reading them whole. */
+/** Builds and reads the per-observer difference lists that make up the `Beliefs` of a large run. */
 import { CELL_BITS, HEAD, NO_LIST, startOf, TRUSTED, UNKNOWN, type Beliefs } from './Beliefs.ts';
 
-/** Whom an observer holds for anything but fine and linked, a word each; null = it believes nothing. */
+/**
+ * Returns one word for each node that the observer does not see as healthy and connected, or null
+ * if the observer has no view.
+ */
 export function differencesOf(
   beliefs: Beliefs,
   nodeCount: number,
@@ -16,7 +19,7 @@ export function differencesOf(
   return length === NO_LIST ? null : beliefs.subarray(start, start + length);
 }
 
-/** The list of one row of the matrix. */
+/** Converts one row of the matrix to a difference list. */
 export function differencesIn(row: Uint8Array, observer: number): Uint16Array {
   const words = new Uint16Array(row.length);
   let count = 0;
@@ -27,7 +30,10 @@ export function differencesIn(row: Uint8Array, observer: number): Uint16Array {
   return words.slice(0, count);
 }
 
-/** @param lists of each observer, as `differencesOf` gives them; one that stands there twice is written once */
+/**
+ * @param lists one per observer, as returned by `differencesOf`; a list that appears twice is
+ *   stored once
+ */
 export function packBeliefs(lists: readonly (Uint16Array | null)[]): Uint16Array {
   const starts = new Map<Uint16Array, number>();
   let end = lists.length * HEAD;

@@ -23,7 +23,7 @@ for (let byte = 0; byte < 256; byte++) {
   TABLE_HIGH[byte] = high;
 }
 
-/** A checksum of bytes that come in parts. */
+/** An incremental CRC-64 checksum. */
 export class Crc64 {
   #low = 0;
   #high = 0;
@@ -40,13 +40,13 @@ export class Crc64 {
     this.#high = high;
   }
 
-  /** Its 8 bytes, lowest first, as a binary string. */
+  /** The checksum's 8 bytes, little-endian, as a binary string. */
   get text(): string {
     return wordText(this.#low) + wordText(this.#high);
   }
 }
 
-/** The checksum's 8 bytes, lowest first, as a binary string. */
+/** Returns the checksum's 8 bytes, little-endian, as a binary string. */
 export function crc64(text: string): string {
   const sum = new Crc64();
   sum.add(text);

@@ -1,11 +1,11 @@
-/** Rows as a file of comma-separated values (RFC 4180) that spreadsheets read as it is meant. */
+/** Writes rows as CSV (RFC 4180) in a form that spreadsheets read correctly. */
 
-/** Null and NaN: an empty cell. */
+/** Null and NaN are written as empty cells. */
 export type Cell = string | number | null;
 /** The first row names the columns. */
 export type Rows = readonly (readonly Cell[])[];
 
-/** Without this mark Excel does not take a file for UTF-8. */
+/** Excel needs the byte-order mark to recognize a file as UTF-8. */
 const BYTE_ORDER_MARK = '\uFEFF';
 
 export function csvOf(rows: Rows): string {
@@ -14,8 +14,10 @@ export function csvOf(rows: Rows): string {
 
 function cellText(cell: Cell): string {
   if (typeof cell !== 'string') return cell === null || !Number.isFinite(cell) ? '' : String(cell);
-  // A spreadsheet would run what begins like a formula; after an apostrophe it stays text.
+  // A spreadsheet would evaluate text that starts like a formula. A leading apostrophe prevents
+  // that.
   const text = /^(?:\s*[=+\-@]|[\t\r])/.test(cell) ? `'${cell}` : cell;
-  // Where a semicolon or a tab parts cells, a formula could begin after it.
+  // Some spreadsheets split cells at a semicolon or tab, and a formula could start there, so quote
+  // those too.
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

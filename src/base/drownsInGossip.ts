@@ -1,9 +1,12 @@
-/** Smaller clusters bear any timeout that makes sense. */
+/** Clusters up to this size cope with any reasonable node timeout. */
 const NODES_MIN = 100;
-/** Redis's default of 15000 ms gives each of 1000 nodes 15. */
+/** For comparison, Redis's default of 15000 ms is 15 ms per node in a cluster of 1000. */
 const TIMEOUT_MS_PER_NODE_MIN = 10;
 
-/** Whether a cluster-node-timeout is so short for so many nodes that they exchange several times the usual heartbeats. */
+/**
+ * Whether cluster-node-timeout is so short for the cluster's size that nodes exchange several times
+ * the normal number of heartbeats.
+ */
 export function drownsInGossip(nodes: number, timeoutMs: number): boolean {
   return nodes > NODES_MIN && timeoutMs < TIMEOUT_MS_PER_NODE_MIN * nodes;
 }

@@ -1,27 +1,34 @@
 /**
- * Text that somebody gave, made fit to stand among the page's own words: it cannot turn them round, and shows what it
- * hides. It is a string as before, so it serves in HTML, on canvases and in labels alike.
+ * Makes user-supplied text safe to embed in UI strings: it cannot change the direction of the
+ * surrounding text, and its invisible characters are shown. The result is a plain string, so it
+ * works in HTML, on canvases and in labels.
  */
 
-/** Characters that lay out text from right to left: letters, and marks that ask for it. */
+/** Right-to-left letters and directional marks. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\u200f\ufb1d-\ufdff\ufe70-\ufefc]|[\ud802\ud803\ud83a\ud83b]/;
-/** Overrides and embeddings, controls, and characters without width; line breaks and tabs are none. */
+/**
+ * Bidirectional overrides and embeddings, control characters and zero-width characters, except line
+ * breaks and tabs.
+ */
 // oxlint-disable-next-line no-control-regex
 const HIDDEN = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u00ad\u200b\u202a-\u202e\u2060-\u2067\ufeff]/g;
 const [BEGIN, END] = ['\u2068', '\u2069'];
 
-/** @returns the text itself if nothing in it could do harm */
+/** @returns the text unchanged if it has no invisible or right-to-left characters */
 export function isolate(text: string): string {
   const shown = balance(text.replaceAll(HIDDEN, nameOf));
   return RIGHT_TO_LEFT.test(shown) ? `${BEGIN}${shown}${END}` : shown;
 }
 
-/** A character as programmers write it: `\u202e`. */
+/** Formats a character as an escape sequence, such as `\u202e`. */
 function nameOf(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-/** Isolated parts stay so; an end without a beginning would let the rest out. */
+/**
+ * Balances the isolate marks. An unmatched end mark would let the rest of the text escape the
+ * isolation.
+ */
 function balance(text: string): string {
   if (!text.includes(BEGIN) && !text.includes(END)) return text;
   let open = 0;

@@ -1,9 +1,9 @@
-/** Guesses the word that somebody meant who wrote one that there is not. */
+/** "Did you mean" suggestions for misspelled words. */
 
-/** More letters that are wrong make another word. */
+/** Beyond this edit distance, the input is treated as a different word and not as a typo. */
 const WRONG_MAX = 3;
 
-/** @returns null when none is near */
+/** @returns null if no known word is close enough */
 export function nearestWord(word: string, known: readonly string[]): string | null {
   let best: string | null = null;
   let least = Math.min(WRONG_MAX, Math.floor(word.length / 3)) + 1;
@@ -15,7 +15,7 @@ export function nearestWord(word: string, known: readonly string[]): string | nu
   return best;
 }
 
-/** Letters that are missing, too many, another one, or two in each other's place. */
+/** Edit distance, counting insertions, deletions, substitutions and transpositions. */
 function lettersWrong(a: string, b: string): number {
   let [before, last] = [[] as number[], Array.from({ length: b.length + 1 }, (_, at) => at)];
   for (let i = 1; i <= a.length; i++) {
@@ -35,10 +35,12 @@ function lettersWrong(a: string, b: string): number {
   return last[b.length] ?? 0;
 }
 
-/** Fewer can be read through. */
+/** Error messages list the known words only when the list is short enough to read. */
 const LISTED_MAX = 40;
 
-/** Why a word is refused: `there is no event node.pfial, did you mean node.pfail?` */
+/**
+ * Formats the error for an unknown word: `there is no event node.pfial, did you mean node.pfail?`
+ */
 export function refuseWord(kind: string, word: string, known: readonly string[]): string {
   const nearest = nearestWord(word, known);
   if (nearest !== null) return `there is no ${kind} ${word}, did you mean ${nearest}?`;

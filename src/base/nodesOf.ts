@@ -1,4 +1,7 @@
-/** The node of a trace event, and those of the events that a large run has folded into it. */
+/**
+ * Returns the node of a trace event, plus the nodes of the equivalent events that a large run
+ * merged into it.
+ */
 export function nodesOf(event: {
   readonly node: number;
   readonly alike?: readonly number[];

@@ -1,9 +1,9 @@
-/** Below this length a part of a string is always a string of its own (V8). */
+/** V8 always copies substrings shorter than this instead of referencing the parent string. */
 const SHARED_LENGTH_MIN = 13;
 
 /**
- * Part of a string, as a string of its own: a slice would keep the whole of what it was cut from alive,
- * a key of 20 bytes the 16 KB in which it came.
+ * Returns a substring that does not reference its parent. A plain slice keeps the parent alive, so
+ * a 20-byte key would retain the 16 KB buffer that it arrived in.
  */
 export function ownCopy(text: string, from = 0, to = text.length): string {
   if (to - from < SHARED_LENGTH_MIN) return text.slice(from, to);

@@ -34,7 +34,7 @@ export function randomStream(streams: RandomStreams, name: string): number {
   return index;
 }
 
-/** Uniform whole number 0..2^32-1. */
+/** Uniform integer in 0..2^32-1. */
 export function nextUint32(streams: RandomStreams, stream: number): number {
   const w = streams.words;
   const i = stream * WORDS;
@@ -50,18 +50,21 @@ export function nextUint32(streams: RandomStreams, stream: number): number {
   return result >>> 0;
 }
 
-/** The number that `nextUint32` will draw; it stays undrawn. */
+/** Returns the next value of `nextUint32` without advancing the stream. */
 export function peekUint32({ words }: RandomStreams, stream: number): number {
   const i = stream * WORDS;
   return ((words[i] as number) + (words[i + 1] as number) + (words[i + 3] as number)) >>> 0;
 }
 
-/** Uniform whole number 0..bound-1; `bound` 1..2^32. Bias below 2^-21 for bounds up to 2048. */
+/**
+ * Uniform integer in 0..bound-1, for `bound` in 1..2^32. The bias is below 2^-21 for bounds up to
+ * 2048.
+ */
 export function nextBelow(streams: RandomStreams, stream: number, bound: number): number {
   return Math.floor((nextUint32(streams, stream) * bound) / 4294967296);
 }
 
-/** Lower-case hex digits, `length` of them. */
+/** Returns `length` random lower-case hex digits. */
 export function nextHex(streams: RandomStreams, stream: number, length: number): string {
   let text = '';
   while (text.length < length) {

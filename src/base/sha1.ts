@@ -1,20 +1,18 @@
-/**
- * SHA-1 of a binary string. A digest is five 32-bit words, the first byte highest.
- */
+/** SHA-1 of a binary string. A digest is five big-endian 32-bit words. */
 import { assert } from './assert.ts';
 
 export type Digest = Int32Array;
 
 const BLOCK_BYTES = 64;
 const schedule = new Int32Array(80);
-/** The last bytes with their padding. */
+/** Buffer for the final bytes and their padding. */
 const tail = new Uint8Array(BLOCK_BYTES * 2);
 
 export function sha1(text: string): Digest {
   return sha1OfParts([text]);
 }
 
-/** The digest of a text in parts; all but the last are whole blocks of 64 bytes. */
+/** Hashes a string given in parts. Every part but the last must be a multiple of 64 bytes long. */
 export function sha1OfParts(parts: Iterable<string>): Digest {
   const state = Int32Array.of(0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476, 0xc3d2e1f0);
   let bytes = 0;
@@ -28,7 +26,7 @@ export function sha1OfParts(parts: Iterable<string>): Digest {
   return state;
 }
 
-/** Adds the whole blocks of a text. @returns where they end */
+/** Hashes the complete blocks of a string and returns the offset after the last one. */
 function addBlocks(state: Int32Array, text: string): number {
   let at = 0;
   for (; at + BLOCK_BYTES <= text.length; at += BLOCK_BYTES) {
@@ -38,7 +36,7 @@ function addBlocks(state: Int32Array, text: string): number {
   return at;
 }
 
-/** Adds the last bytes, their end mark and the length of all. */
+/** Hashes the remaining bytes, the end marker and the total length. */
 function addEnd(state: Int32Array, rest: string, length: number): void {
   tail.fill(0);
   for (let i = 0; i < rest.length; i++) tail[i] = rest.charCodeAt(i);
@@ -66,7 +64,7 @@ function rotate(word: number, by: number): number {
   return (word << by) | (word >>> (32 - by));
 }
 
-/** One block, from `schedule`. */
+/** Compresses the block in `schedule` into the state. */
 function compress(state: Int32Array): void {
   const w = schedule as unknown as number[];
   for (let i = 16; i < 80; i++)

@@ -6,10 +6,10 @@
 
 const BLOCK_BYTES = 64;
 const ROUNDS = 64;
-/** Behind the last byte stand a mark and the length of all, 8 bytes. */
+/** The last byte is followed by an end marker and the 8-byte total length. */
 const END_BYTES = 9;
 
-/** The first 32 bits of what follows the point in `root(prime)`. */
+/** Returns the first 32 bits of the fractional part of a prime's root. */
 function fractionOf(value: number): number {
   return Math.floor((value % 1) * 2 ** 32) | 0;
 }
@@ -25,7 +25,9 @@ function firstPrimes(count: number): number[] {
   return primes;
 }
 
-/** By whole numbers: engines may differ in the last digit of a cube root. */
+/**
+ * Uses integer arithmetic because JavaScript engines may differ in the last digit of a cube root.
+ */
 function cubeRootFraction(prime: number): number {
   const wanted = BigInt(prime) << 96n;
   let root = 0n;

@@ -1,4 +1,4 @@
-/** The start of a text that is longer than this, with a mark that it goes on. */
+/** Truncates text longer than `charsMax` and appends an ellipsis. */
 export function shorten(text: string, charsMax: number): string {
   return text.length > charsMax ? `${text.slice(0, charsMax)}…` : text;
 }

@@ -1,4 +1,7 @@
-/** A process of the simulation stops either on a bug or at a documented limit. The text of its error tells which. */
+/**
+ * A simulated process can stop because of a bug or a documented limit. This error prefix marks a
+ * limit.
+ */
 const PREFIX = 'limit of the simulation: ';
 
 /** The error for a limit that real Redis does not have. */
@@ -6,7 +9,7 @@ export function limitError(limit: string): string {
   return PREFIX + limit;
 }
 
-/** @returns null = the error is not that of a limit */
+/** @returns null if the error is not about a simulation limit */
 export function limitIn(error: string): string | null {
   return error.startsWith(PREFIX) ? error.slice(PREFIX.length) : null;
 }

@@ -1,6 +1,7 @@
 /**
- * A set of 4096 slot numbers that knows its lowest, in `SLOT_BITS` cells from `at`: bits in 128 words, words
- * that are not 0 in four groups, groups that are not 0 in one word on top.
+ * A set of 4096 slot numbers with fast lookup of the minimum, stored in `SLOT_BITS` cells starting
+ * at `at`. It is a three-level bitmap: 128 words of slots, four words that mark the non-zero words,
+ * and one word that marks the non-zero groups.
  */
 
 export const SLOTS = 4_096;
@@ -12,7 +13,7 @@ export function isNoSlotSet(cells: Int32Array, at: number): boolean {
   return cells[at + TOP] === 0;
 }
 
-/** The lowest slot; there must be one. */
+/** Returns the lowest slot in the set, which must not be empty. */
 export function lowestSlot(cells: Int32Array, at: number): number {
   const group = lowestBit(cells[at + TOP] as number);
   const word = (group << 5) | lowestBit(cells[at + GROUPS + group] as number);

@@ -1,6 +1,6 @@
 /**
- * One line into words, as redis-cli, redis.conf and inline commands do: quotes and escapes.
- * Source: redis 7.0.15, sds.c, sdssplitargs.
+ * Splits a line into arguments, handling quotes and escapes as redis-cli, redis.conf and inline
+ * commands do. Source: redis 7.0.15, sds.c, sdssplitargs.
  */
 import { cString } from './cString.ts';
 import { ownCopy } from './ownCopy.ts';
@@ -13,12 +13,15 @@ const ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
 };
 
-/** The run of characters up to a quote or what ends a word: a vertical tab does not, though it is a space. */
+/**
+ * Matches characters up to a quote or a separator. A vertical tab is whitespace but does not end an
+ * argument.
+ */
 const PLAIN = /[^ \t\n\r"']+/y;
 const WORD_END = ' \t\n\r';
 const SPACES = /[ \t-\r]*/y;
 
-/** Words of a line; null = unbalanced quotes. */
+/** Returns the arguments of a line, or null if its quotes are unbalanced. */
 export function splitWords(given: string): string[] | null {
   const line = cString(given);
   const words: string[] = [];
@@ -31,7 +34,7 @@ export function splitWords(given: string): string[] | null {
   return words;
 }
 
-/** An argument as it must be typed so that `splitWords` reads just it. */
+/** Quotes an argument so that `splitWords` reads it back unchanged. */
 export function quoteArgument(text: string): string {
   const isPlain = text !== '' && !/[\s"'\\]/.test(text);
   return isPlain ? text : `"${text.replaceAll(/["\\]/g, '\\$&')}"`;

@@ -1,9 +1,9 @@
 /**
- * Copies and hashes of a world's state, which is plain data: objects, arrays, Map, Set, typed arrays and
- * the containers of this folder that know how to copy themselves cheaply.
+ * Copies and hashes a world's state, which is plain data: objects, arrays, Map, Set, typed arrays,
+ * and this folder's containers, which have their own cheap `copy` method.
  *
- * Two references to one object stay two references to one object. A field listed in `SHARED_FIELDS` is
- * not state and is carried over as it is (copy) or skipped (hash).
+ * Copying preserves aliasing: two references to one object still refer to one object. A field
+ * listed in `SHARED_FIELDS` is not state, so it is copied by reference and left out of the hash.
  */
 import { assert } from './assert.ts';
 import { mix32 } from './fnv.ts';
@@ -15,25 +15,30 @@ interface SelfCopying {
 /** Object keys that hold no state: observers, and immutable payloads shared on purpose. */
 const SHARED_FIELDS: ReadonlySet<string> = new Set(['trace', 'shared']);
 
-/** @param moved parts that the copy takes over, from an original that is given up */
+/** @param moved parts that are moved instead of copied, because the original is being discarded */
 export function copyState<T extends object>(state: T, moved: readonly object[] = []): T {
   return copyObject(state, new Map(moved.map((part) => [part, part]))) as T;
 }
 
 /**
- * The object with the layout that its copies have. Engines compile code for the layouts they meet, and run
- * it slower for each one more: what the hot path works with is made by this, so that restored worlds run
- * as fast as new ones. (Filling an empty object field by field would make a dictionary of a large one.)
+ * Gives an object the same hidden class that its copies will have. JavaScript engines optimize code
+ * for the object shapes they see and slow down with each additional shape, so hot-path objects are
+ * created through this function and restored worlds run as fast as new ones. (Filling an empty
+ * object field by field would put a large one in dictionary mode.)
  */
 export function laidOut<T extends object>(fresh: T): T {
   return { ...fresh };
 }
 
-// The first few kinds of objects that an engine sees here once the function is warm get layouts of their own.
+// Warm-up: once the function is hot, the first few object shapes that it sees get separate hidden
+// classes, so use those up here.
 const KINDS = [{ a: 0 }, { b: 0 }, { c: 0 }, { d: 0 }, { e: 0 }, { f: 0 }];
 for (let round = 0; round < 200; round++) for (const kind of KINDS) laidOut(kind);
 
-/** Does so with the plain objects in an object's fields, and in theirs; nobody else may hold them yet. */
+/**
+ * Applies `laidOut` recursively to the plain objects in an object's fields. There must be no other
+ * references to them yet.
+ */
 export function layOutFields(owner: object): void {
   const fields = owner as Record<string, unknown>;
   for (const name in fields) {
@@ -69,7 +74,7 @@ function copyObject(value: object, seen: Map<object, object>): object {
 
 function copyContainer(value: object, seen: Map<object, object>): object | undefined {
   if (Array.isArray(value)) {
-    // A slice has the layout of its original, also when it is empty: see `laidOut`.
+    // `slice` preserves the original's memory layout, even for an empty array. See `laidOut`.
     const twin: unknown[] = value.slice();
     seen.set(value, twin);
     for (let i = 0; i < twin.length; i++) {
@@ -104,8 +109,8 @@ function isSelfCopying(value: object): value is SelfCopying {
 }
 
 /**
- * 16 hex digits that differ when any part of the state differs (up to hash collisions). Only contents count: a copied
- * world holds its own copy of what its original shares with the code that sends it.
+ * Hashes the state to 16 hex digits. Only contents count, not object identity, because a copied
+ * world has its own copy of objects that the original shares with the sending code.
  */
 export function hashState(state: object): string {
   const hasher = new StateHasher();
@@ -118,13 +123,13 @@ const words = new Uint32Array(floats.buffer);
 
 const LOW = 0x9747b28c;
 const HIGH = 0x3c6ef372;
-/** An object's number within itself. */
+/** The value hashed for a circular reference to an object that is still being hashed. */
 const ITSELF = 16;
 
 class StateHasher {
   private low = LOW;
   private high = HIGH;
-  /** Object → its digest, 52 bits. */
+  /** Maps each visited object to its 52-bit digest. */
   private readonly seen = new Map<object, number>();
 
   digest(): string {
@@ -177,7 +182,10 @@ class StateHasher {
     for (const item of items) this.value(item);
   }
 
-  /** Contents only: the stamps with which containers share blocks differ between equal states. */
+  /**
+   * Hashes contents only, because the copy-on-write stamps of containers differ between equal
+   * states.
+   */
   private fields(value: Record<string, unknown>): void {
     const content = value as {
       entries?: () => Iterable<unknown>;

@@ -1,5 +1,6 @@
 /**
- * Folders of plain files as one file, as `tar` makes and reads them. Texts are bytes, a character each.
+ * Reads and writes tar archives of regular files. Contents are binary strings, one character per
+ * byte.
  *
  * Source: POSIX.1-1988, ustar.
  */
@@ -33,7 +34,10 @@ function header(name: string, bytes: number): string {
   return `${front}${sum.toString(8).padStart(6, '0')}\0 ${back}`.padEnd(BLOCK, '\0');
 }
 
-/** Its plain files, folders left out of their names; null: it is no such file. */
+/**
+ * Returns the archive's regular files with directories stripped from their names, or null if it is
+ * not a tar archive.
+ */
 export function readTar(text: string): TarFile[] | null {
   const files: TarFile[] = [];
   for (let at = 0; at + BLOCK <= text.length;) {
@@ -44,7 +48,7 @@ export function readTar(text: string): TarFile[] | null {
     const name = head.slice(0, NAME_BYTES).replace(/\0.*$/s, '').replace(/^.*\//, '');
     const from = at + BLOCK;
     const isPlain = ['0', '\0'].includes(head.charAt(TYPE_AT));
-    // macOS adds `._name` to each file, for what only it keeps of it.
+    // macOS adds a `._name` entry with extended attributes for each file.
     if (isPlain && name !== '' && !name.startsWith('._'))
       files.push({ name, text: text.slice(from, from + size) });
     at = from + Math.ceil(size / BLOCK) * BLOCK;
