@@ -3,7 +3,10 @@ import { shorten } from '../base/shorten.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import { redact } from './redact.ts';
 
-/** Typed text that cannot be read. `reading` turns it into an error value for callers outside the parsers. */
+/**
+ * Thrown for user input that cannot be parsed. `reading` turns it into an error value for callers
+ * outside the parsers.
+ */
 export class InputError extends Error {
   readonly refusal: RequestError;
 
@@ -22,13 +25,13 @@ export function reading<T>(read: () => T): Result<T, RequestError> {
   }
 }
 
-/** The value of a check that others made. */
+/** Unwraps a validation result, throwing `InputError` on failure. */
 export function taken<T>(checked: Result<T, RequestError>): T {
   if (checked.ok) return checked.value;
   throw new InputError(checked.error.code, checked.error.text, checked.error.params);
 }
 
-/** Adds the line to an error that does not name it yet. */
+/** Runs `read` and adds the input line to any error that does not already include it. */
 export function inLine<T>(line: string, read: () => T): T {
   try {
     return read();
@@ -41,7 +44,7 @@ export function inLine<T>(line: string, read: () => T): T {
   }
 }
 
-/** Typed text as an error message may quote it: short, and without passwords. */
+/** Shortens user input and redacts its passwords, for quoting in an error message. */
 export function shortened(text: string): string {
   return shorten(redact(text), 60);
 }

@@ -1,26 +1,30 @@
 import { RAW_BYTE } from './toBytes.ts';
 
 /**
- * Text of a file as people's programs write it: UTF-8, or the UTF-16 of Windows PowerShell's `>`.
+ * Decodes a text file in UTF-8, or in the UTF-16 that Windows PowerShell's `>` writes.
  *
- * A line in another encoding keeps its bytes, each as half a surrogate pair, which no text has: `toBytes` makes the same
- * bytes of them, as Redis takes them out of its files. Which characters they are, nobody can know.
+ * A line in any other encoding cannot be decoded, so its bytes are preserved as lone surrogates,
+ * which valid text never contains. `toBytes` turns them back into the original bytes, which is what
+ * Redis would read from the file.
  */
 export function decodeText(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
-  // The decoder takes a byte-order mark for what it is.
+  // The decoder strips the byte-order mark.
   if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes);
   return decodeUtf8(bytes) ?? decodeLines(bytes);
 }
 
-/** Whether some of it is no text in UTF-8, or was lost. */
+/** Whether the text contains bytes that are not valid UTF-8, or replacement characters. */
 export function hasNoText(text: string): boolean {
   return NOT_TEXT.test(text);
 }
 
 const NOT_TEXT = /[\uFFFD\uDC80-\uDCFF]/u;
 
-/** Read for a guess where a mark is missing: every second byte of plain text in UTF-16 is zero. */
+/**
+ * Number of bytes sampled to guess the encoding when there is no byte-order mark. In UTF-16, every
+ * second byte of ASCII text is zero.
+ */
 const SAMPLE_BYTES = 64;
 const LINE_END = 0x0a;
 
@@ -35,7 +39,7 @@ function encodingOf(bytes: Uint8Array): string {
   return isZeroAt(0) ? 'utf-16be' : 'utf-8';
 }
 
-/** Null: some of it is not UTF-8. */
+/** Returns null if the bytes are not valid UTF-8. */
 function decodeUtf8(bytes: Uint8Array): string | null {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);

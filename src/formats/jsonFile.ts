@@ -1,31 +1,41 @@
-/** Runs and lessons are JSON. People save it in other encodings, and copy it with the fence that a page or a chat shows around it. */
+/**
+ * Reads the JSON files of runs and lessons. Users may save them in other encodings, or copy them
+ * with the Markdown code fence from a web page or chat.
+ */
 import { decodeText } from './decodeText.ts';
 
 const BEGINNING_BYTES = 512;
-/** No command that could be replayed begins like that, nor does a directive. */
+/** Matches the start of a JSON file. No replayable command or directive starts this way. */
 const BEGINNING = /^\s*(?:`{3,}\w*\s+)?(?:(?:\/\/.*[\r\n]|\/\*(?:(?!\*\/)[^])*\*\/)\s*)*\{/;
 
 export async function isJsonFile(file: Blob): Promise<boolean> {
   return BEGINNING.test(await decodeFile(file.slice(0, BEGINNING_BYTES)));
 }
 
-/** Whether it is meant as a lesson, and not as a saved run. */
+/** Whether the JSON looks like a lesson rather than a saved run. */
 export function isLessonText(json: string): boolean {
   return /"(?:steps|says|opensAtS)"\s*:/.test(json);
 }
 
-/** Whether it is meant as a question. A text in a run or a lesson has no unescaped quote, and no line break. */
+/**
+ * Whether the JSON looks like a question. Strings in a run or lesson cannot match, because they
+ * have no unescaped quotes or line breaks.
+ */
 export function isQuestionText(json: string): boolean {
   return /(?:"question"|(?:^[ \t]*|\{\s?)['“”‘’]?question['“”‘’]?)\s*[:：]\s*["'“”‘’]?\d/m.test(
     json,
   );
 }
 
-/** The text without the fence and the comments before it. Their lines stay, empty, so that errors give the right line. */
+/**
+ * Reads the file without its code fence and leading comments. Their lines are left blank, so that
+ * errors report the right line number.
+ */
 export async function readJsonFile(file: Blob): Promise<string> {
   const text = await decodeFile(file);
   const fence = /^\s*(?:`{3,}\w*\s+)?/.exec(text)?.[0] ?? '';
-  // One comment at a time: a pattern that repeats overflows its stack on millions of them.
+  // Match one comment at a time, because a repeating pattern overflows the regex stack on millions
+  // of comments.
   const comment = /\/\/.*[\r\n]\s*/y;
   let start = (comment.lastIndex = fence.length);
   while (comment.test(text)) start = comment.lastIndex;

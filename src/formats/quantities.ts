@@ -1,6 +1,6 @@
 /** Numbers with units, as they are typed in settings, faults and command-line flags. */
 
-/** A unit's name in lower case, and how many of the base unit it stands for. */
+/** Maps a lower-case unit name to its size in base units. */
 export type Units = Readonly<Record<string, number>>;
 
 function named(factor: number, names: string): Units {
@@ -56,14 +56,18 @@ export function parseQuantity(text: string, units: Units, unit = 1): number {
   const factor = name === undefined ? unit : Object.hasOwn(units, name) ? units[name] : undefined;
   if (sign === undefined || factor === undefined) return NaN;
   const isGrouped = GROUPED.test(digits);
-  // "1,500 s" is 1.5 s in Berlin and 25 minutes in London. Of small units no fraction is meant.
+  // "1,500 s" is 1.5 s in German and 1500 s in English. With small units a fraction is implausible,
+  // so the comma is a thousands separator.
   const isLarge = units === TIME_UNITS ? factor > 1e3 : factor > unit;
   if (isGrouped && isLarge && digits.includes(',')) return NaN;
   const plain = isGrouped ? digits.replaceAll(/\D/g, '') : digits.replace(',', '.');
   return Number(`${sign}${plain}`) * (factor / unit);
 }
 
-/** The same for a whole number. "1.000" is refused, because it means a thousand in many countries. */
+/**
+ * Like `parseQuantity`, for integers. "1.000" is rejected because it means one thousand in many
+ * countries.
+ */
 export function parseInteger(text: string, units: Units, unit = 1): number {
   const value = parseQuantity(text, units, unit);
   const isUnscaled = value === Number.parseFloat(text);
@@ -72,7 +76,7 @@ export function parseInteger(text: string, units: Units, unit = 1): number {
   return Math.abs(value - Math.round(value)) < 1e-6 ? Math.round(value) : NaN;
 }
 
-/** Whole microseconds of a duration. A bare number counts in `unitUs`. */
+/** Parses a duration to integer microseconds. A number without a unit is a multiple of `unitUs`. */
 export function parseDurationUs(text: string, unitUs: number): number {
   return Math.round(parseQuantity(text, TIME_UNITS, unitUs) * unitUs);
 }

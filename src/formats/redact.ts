@@ -1,9 +1,15 @@
-/** Hides passwords in text that is shown, printed or exported. Answers are made to be shared, and end up in CI logs. */
+/**
+ * Redacts passwords in text that is displayed, printed or exported. Results are meant to be shared
+ * and often end up in CI logs.
+ */
 import { maskQuoted, normalizeTyped, splitUnquoted } from './typedText.ts';
 
 export const REDACTED = '***';
 
-/** Loose on purpose: a misspelt name is quoted in an error message, and its value is still a password. */
+/**
+ * Deliberately loose: an error message quotes a misspelled directive, whose value is still a
+ * password.
+ */
 const SECRET_NAME = String.raw`(?:req[\w-]*pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
 const SECRET_DIRECTIVE = new RegExp(
   `(?:^| )${SECRET_NAME}(?: |$)|^(?:user|rename-command)\\b`,
@@ -11,7 +17,10 @@ const SECRET_DIRECTIVE = new RegExp(
 );
 const NAMED = String.raw`(?:^|[\s,>])(?:--)?["']?(?:sentinel auth-pass [^\s"']+(?= [^#\s])|rename-command \S+|${SECRET_NAME})["']?(?: ?[=:] ?| )`;
 
-/** In each rule the first group leads up to a password, and the second group is the password. */
+/**
+ * In each pattern, the first group is the text before a password and the second group is the
+ * password.
+ */
 const RULES = {
   /** The value runs to the next directive, step or comment. */
   directive: new RegExp(
@@ -20,28 +29,33 @@ const RULES = {
   ),
   /** `CONFIG SET requirepass x`, `SENTINEL SET mymaster auth-pass x`. */
   argument: new RegExp(String.raw`(${NAMED}|\bredis-cli(?: \S+)*? -a )(\S+)`, 'gi'),
-  /** AUTH by itself, and as an option of HELLO and MIGRATE. */
+  /** AUTH as a command, and as an option of HELLO and MIGRATE. */
   auth: /((?:^|[ >])["']?auth2?["']? )(.+?)(?= keys | setname |$)/gi,
   url: /(\brediss?:\/\/(?:[^\s:@]*:)?)(\S+)(?=@)/gi,
   /** ACL rules that add or remove a password or its hash. */
   acl: /( ["']?[<>#!])(\S+?)(?=["']?(?: |$))/g,
-  /** A word among ACL rules that is no rule is most likely a password without its `>`. */
+  /**
+   * An argument among ACL rules that is not a valid rule is most likely a password without its `>`.
+   */
   aclWord:
     /( )(?<=(?:^ ?user|setuser) \S+(?: [^,]*)? )(?!(?:on|off|no(?:pass|commands)|(?:reset|all|clear)[a-z]*|[a-z-]*sanitize-payload)(?:[ ,)]|$))([a-z\d]\S*)/gi,
 } as const;
 
 type Span = readonly [from: number, to: number];
 
-/** Whether the value of this directive is a secret. The new name of a renamed command serves as one. */
+/**
+ * Whether this directive's value is a secret. The new name of a renamed command counts as a secret.
+ */
 export function isSecretDirective(name: string): boolean {
   return SECRET_DIRECTIVE.test(name);
 }
 
 /**
- * Replaces passwords by `***`.
+ * Replaces passwords with `***`.
  *
- * @param passwords what to hide in free text, such as a name or an error message. Without it the text is read as
- *   settings or faults, and passwords are recognized by their position.
+ * @param passwords the strings to hide in free text, such as a name or an error message. If
+ *   omitted, the text is parsed as settings or faults, and passwords are recognized by their
+ *   position.
  */
 export function redact(text: string, passwords?: readonly string[]): string {
   if (passwords !== undefined) return passwords.reduce(hideEverywhere, text);
@@ -74,7 +88,10 @@ function isCommand(text: string): boolean {
   return /^[^>;]*\w> ?[a-z"'-]/i.test(text) && !/^[^>]*(?:pass|auth)/i.test(text);
 }
 
-/** In order, without overlaps. An empty value is not a password, and shows that none is set. */
+/**
+ * Returns the positions of passwords, in order and without overlaps. Empty values are left visible,
+ * to show that no password is set.
+ */
 function spansIn(part: string): readonly Span[] {
   const mask = maskQuoted(part);
   const rules = [
@@ -99,7 +116,10 @@ function hideSpan(text: string, [from, to]: Span): string {
   return `${text.slice(0, from)}${REDACTED}${text.slice(to)}`;
 }
 
-/** A short password is hidden only as a whole word, and `A` or `1` not at all: the gaps would give it away. */
+/**
+ * A short password is hidden only as a whole word, and a trivial one such as `A` or `1` is not
+ * hidden at all, because the pattern of redactions would reveal it.
+ */
 function hideEverywhere(text: string, password: string): string {
   if (/^(?:.?|\d{2,3})$/s.test(password)) return text;
   if (password.length >= 6) return text.replaceAll(password, REDACTED);

@@ -1,10 +1,11 @@
 /**
- * JSON as it is written by hand: with comments, trailing commas, unquoted field names, and single or typographic quotes.
- * Errors give the line and the cause, but never quote the text, which may hold a password.
+ * Parses hand-written JSON, allowing comments, trailing commas, unquoted field names, and single or
+ * typographic quotes. Errors give the line and the cause but never quote the text, which may
+ * contain a password.
  */
 import { InputError } from './InputError.ts';
 
-/** What the next token has to be. */
+/** The kind of token that the parser expects next. */
 type Expected = 'value' | 'name' | 'colon' | 'comma' | 'end';
 
 const CAUSES: Readonly<Record<Expected, string>> = {
@@ -17,7 +18,10 @@ const CAUSES: Readonly<Record<Expected, string>> = {
 const SKIPPED = /[\s\u200b]+|(?:\/\/|#).*|\/\*[^]*?\*\//y;
 /** The bound on escapes keeps the regular expression's own stack from overflowing. */
 const STRING = /"[^"\\\n]*(?:\\.[^"\\\n]*){0,100000}"(?=\s*(?:[,:}\]，："/#]|$))/my;
-/** It ends at the first quote that punctuation follows, so it may contain other quotes. */
+/**
+ * A string in single or typographic quotes. It ends at the first quote followed by punctuation, so
+ * it may contain other quotes.
+ */
 const OTHER_STRING =
   /(?:[“”„]|"(?=[^"\n]*[“”]))([^"\n]*?|[^“”\n]*?(?=[“”]))[“”"](?=\s*(?:[,:}\]，：/#]|$))|[‘’'](.*?)[‘’'](?=\s*(?:[,:}\]，：/#]|$))/my;
 const WORD = /[\w.+$-]+/y;
@@ -33,15 +37,18 @@ export function parseRelaxedJson(text: string): unknown {
   }
 }
 
-/** Checks and rewrites token by token. It does not recurse, so deep nesting cannot overflow the stack. */
+/**
+ * Validates the input and rewrites it to strict JSON token by token. It does not recurse, so deep
+ * nesting cannot overflow the stack.
+ */
 class Rewriter {
   private readonly text: string;
   private readonly out: string[] = [];
-  /** The closing brackets that are still due. */
+  /** Stack of the closing brackets that are still expected. */
   private readonly open: string[] = [];
   private expected: Expected = 'value';
   private at = 0;
-  /** Where the last token ended: a missing comma belongs on that line. */
+  /** End offset of the previous token. A missing comma is reported on that line. */
   private previousEnd = 0;
 
   constructor(text: string) {
@@ -97,7 +104,7 @@ class Rewriter {
     throw this.error(CAUSES[this.expected], start);
   }
 
-  /** Valid escapes stay. Other backslashes, quotes and tabs are taken literally. */
+  /** Keeps valid escapes and treats other backslashes, quotes and tabs as literal characters. */
   private strictString(content: string): string {
     // oxlint-disable-next-line no-control-regex
     const special = /\\(?:["\\/bfnrt']|u[\da-fA-F]{4})|["\\\0-\x1f]/g;

@@ -1,7 +1,10 @@
-/** Added to a byte from 0x80 on, it is the second half of a surrogate pair. */
+/** Adding this to a byte of 0x80 or above gives a low surrogate. */
 export const RAW_BYTE = 0xdc00;
 
-/** UTF-8 bytes of a text, one code unit a byte; what was none keeps the bytes that it came with (see `decodeText`). */
+/**
+ * Encodes text as UTF-8, one code unit per byte. Undecodable input gets its original bytes back
+ * (see `decodeText`).
+ */
 export function toBytes(text: string): string {
   if (!NOT_ASCII.test(text)) return text;
   return text

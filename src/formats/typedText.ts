@@ -1,7 +1,9 @@
 /** Lexical rules that settings and faults share: quotes, comments, and characters that editors and input methods substitute. */
 import { toBytes } from './toBytes.ts';
 
-/** A quote counts only around a whole argument, so the apostrophe in `it's` opens nothing. */
+/**
+ * Quotes count only around a whole argument, so the apostrophe in `it's` does not open a string.
+ */
 const BEFORE = String.raw`(?<=^|[\s=:;,；，>])`;
 const AFTER = String.raw`(?=$|[\s;,；，])`;
 const STRAIGHT = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'`;
@@ -10,7 +12,7 @@ const ANY_QUOTED = new RegExp(
   `${BEFORE}(?:${STRAIGHT}|[“”„"]([^“”"]*)[“”"]|[‘’']([^‘’']*)[‘’'])${AFTER}`,
   'gs',
 );
-/** Zero-width spaces and direction marks, which come along when text is copied. */
+/** Zero-width spaces and direction marks, which copied text often includes. */
 const INVISIBLE = String.raw`\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069`;
 const BLANK = new RegExp(`^[\\s${INVISIBLE}]`);
 const QUOTED_OR_SUBSTITUTE = new RegExp(
@@ -20,7 +22,7 @@ const QUOTED_OR_SUBSTITUTE = new RegExp(
 const FULL_WIDTH_OFFSET = 0xfee0;
 const PUNCTUATION: Readonly<Record<string, string>> = { '、': ',', '。': '.', '…': '...' };
 
-/** Replaces typographic quotes around an argument by the straight ones. */
+/** Replaces typographic quotes around an argument with straight quotes. */
 export function straightenQuotes(text: string): string {
   return text.replaceAll(ANY_QUOTED, (all, double?: string, single?: string) => {
     if (double !== undefined) return `"${double}"`;
@@ -28,14 +30,17 @@ export function straightenQuotes(text: string): string {
   });
 }
 
-/** Replaces the full-width characters of Chinese input methods by their ASCII forms, one for one. */
+/** Replaces each full-width character from a Chinese input method with its ASCII form. */
 export function foldWidth(text: string): string {
   return text.replaceAll(/[\uff01-\uff5e]/g, (char) =>
     String.fromCharCode(char.charCodeAt(0) - FULL_WIDTH_OFFSET),
   );
 }
 
-/** One line with straight quotes, ASCII punctuation and single spaces. Quoted text is not changed. */
+/**
+ * Normalizes a line to straight quotes, ASCII punctuation and single spaces. Quoted text is not
+ * changed.
+ */
 export function normalizeTyped(line: string): string {
   const text = straightenQuotes(line);
   const plain = text.replaceAll(QUOTED_OR_SUBSTITUTE, (found, quoted?: string, at: number = 0) => {
@@ -54,7 +59,7 @@ export function maskQuoted(text: string): string {
   return text.replaceAll(QUOTED, (quoted) => quoted.replaceAll(/[\s;,]/g, '_'));
 }
 
-/** Splits at every match of a global pattern that lies outside quotes. */
+/** Splits at every match of a global pattern outside quotes. */
 export function splitUnquoted(text: string, separator: RegExp): readonly string[] {
   const parts: string[] = [];
   let from = 0;
@@ -65,13 +70,16 @@ export function splitUnquoted(text: string, separator: RegExp): readonly string[
   return [...parts, text.slice(from)];
 }
 
-/** The text before the first match that lies outside quotes. */
+/** Returns the text before the first match outside quotes. */
 export function beforeUnquoted(text: string, pattern: RegExp): string {
   const at = maskQuoted(text).search(pattern);
   return at < 0 ? text : text.slice(0, at);
 }
 
-/** Text that already consists of bytes stays as it is, because stored questions hold bytes. Other text becomes UTF-8. */
+/**
+ * Converts text to a UTF-8 binary string. Text that is already a binary string is unchanged,
+ * because stored questions contain binary strings.
+ */
 export function asBytes(text: string): string {
   return /[^\0-\xff]/.test(text) ? toBytes(text) : text;
 }

@@ -1,4 +1,6 @@
-/** The nodes that a fault can name: by name, port or address, and sites by number. */
+/**
+ * Resolves the nodes that a fault refers to: nodes by name, port or address, and sites by number.
+ */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { InputError, shortened } from '../InputError.ts';
@@ -17,7 +19,7 @@ const SITE = /^site[ -]?(\d+)$/i;
 export class NodeDirectory {
   readonly setup: RunSetup;
   readonly nodes: NodeEntry[];
-  /** What `heal` has to undo. */
+  /** The changes that `heal` has to undo. */
   isLatencyChanged = false;
   hasLinkFault = false;
 
@@ -33,7 +35,7 @@ export class NodeDirectory {
     });
   }
 
-  /** The directory after these inputs. */
+  /** Builds the directory that results from applying these inputs. */
   static after(setup: RunSetup, inputs: readonly WorldInput[]): NodeDirectory {
     const directory = new NodeDirectory(setup);
     for (const input of inputs) directory.apply(input);
@@ -44,7 +46,7 @@ export class NodeDirectory {
     return nodesBySite(this.setup, this.nodes.length);
   }
 
-  /** Records what later lines need to know about an input. */
+  /** Records the effects of an input that matter for parsing later lines. */
   apply(input: WorldInput): void {
     if (input.type === 'network.latency')
       this.isLatencyChanged = input.latencyUs !== this.setup.network.latencyUs;
@@ -61,7 +63,7 @@ export class NodeDirectory {
     return this.resolve(splitNames(text));
   }
 
-  /** Each node once, in the order in which they are named. @throws InputError */
+  /** Resolves names to nodes, in order and without duplicates. @throws InputError */
   resolve(names: readonly string[]): readonly number[] {
     return [...new Set(names.flatMap((name) => this.find(name) ?? this.refuse(name)))];
   }
@@ -70,7 +72,7 @@ export class NodeDirectory {
     return this.find(name) !== null;
   }
 
-  /** One of these nodes for each machine, so that a machine's power is cut only once. */
+  /** Keeps one node per machine, so that a machine is powered off only once. */
   onePerMachine(nodes: readonly number[]): readonly number[] {
     const hosts = nodes.map((node) => this.setup.processes[node]?.host ?? -1 - node);
     return nodes.filter((_, at) => hosts.indexOf(hosts[at] ?? 0) === at);
@@ -128,7 +130,9 @@ export function splitNames(text: string): readonly string[] {
   return text.split(/,? and (?=\S)|, ?/i);
 }
 
-/** Whether a group stands for whatever nodes there are, as `site 2` and `all` do, instead of listing them. */
+/**
+ * Whether a group is a selector, such as `site 2` or `all`, rather than an explicit list of nodes.
+ */
 export function isCollective(text: string): boolean {
   return splitNames(text).some((name) => ALL.test(name) || SITE.test(name));
 }

@@ -6,7 +6,7 @@ import type { NodeDirectory } from './NodeDirectory.ts';
 
 const FIRST_PORT = 7_000;
 
-/** On a machine of its own, at the next free address and port. @throws InputError */
+/** Adds a server on its own machine, at the next free address and port. @throws InputError */
 export function addServer(name: string, { nodes }: NodeDirectory): ProcessAddInput {
   if (nodes.some((node) => node.name === name))
     throw new InputError('nameTaken', `There is a node ${name} already.`, { name });
@@ -38,7 +38,10 @@ function addressOf({ nodes }: NodeDirectory, node: number): string {
   return `${nodes[node]?.ip}:${nodes[node]?.port}`;
 }
 
-/** Each runs in its own console, so that it does not take other commands for answers to its prompts. */
+/**
+ * Each job runs in its own console, so that it does not read other commands as answers to its
+ * prompts.
+ */
 function clusterManager(console: number, line: string): WorldInput {
   const argv = `redis-cli --cluster ${line}`.split(' ');
   return { type: 'console.command', console, node: 0, argv, follow: false };

@@ -2,24 +2,30 @@
 import { asBytes, straightenQuotes } from '../typedText.ts';
 
 export interface CommandLine {
-  /** The nodes before the prompt. */
+  /** The node names before the prompt. */
   readonly target: string;
   readonly follow: boolean;
   readonly command: string;
 }
 
 const COMMAND_LINE = /^((?:[^\s>＞,]+, )*[^\s>＞]+)\s?[>＞]\s*(-c\s+)?(\S.*)$/s;
-/** Other backslashes stay as they are, unlike in redis-cli: stored scripts rely on that. */
+/**
+ * Matches one argument. Unlike redis-cli, it leaves other backslash escapes untouched, because
+ * stored scripts rely on that.
+ */
 const ARGUMENT = /"((?:[^"\\]|\\.)*)"(?=\s|$)|'([^']*)'(?=\s|$)|"[^"]*"|\S+/gs;
 /** Commands after which `#` cannot be a key or a value, and so begins a comment. */
 const BEFORE_COMMENT =
   /^(?:cluster|debug|failover|replicaof|slaveof|sentinel|shutdown|b?g?save|bgrewriteaof|flush(?:all|db)|client|redis-cli|(?:config )?set \S+ \S+|(?:get|incr) \S+)(?: |$)/i;
 
-/** Commands whose last argument cannot end in punctuation, which is then left over from a list. */
+/**
+ * Commands whose last argument cannot end in punctuation, so trailing punctuation must come from a
+ * pasted list.
+ */
 const WITHOUT_DATA =
   /^(?:cluster (?!keyslot)|debug sleep|sentinel failover|failover|replicaof|slaveof|shutdown|bg|save|flush)/i;
 
-/** Null = the text is not a command. */
+/** Returns null if the text is not a command line. */
 export function splitCommandLine(text: string): CommandLine | null {
   const [, target, follow, command = ''] = COMMAND_LINE.exec(text.trim()) ?? [];
   return target === undefined ? null : { target, follow: follow !== undefined, command };
@@ -43,7 +49,7 @@ export function commandArguments(command: string): readonly string[] {
     .map(asBytes);
 }
 
-/** An argument as it must be typed for `commandArguments`. */
+/** Quotes an argument so that `commandArguments` reads it back unchanged. */
 export function quoteCommandArgument(argument: string): string {
   return /^[^\s"'#]\S*$/.test(argument) && !argument.includes('"')
     ? argument

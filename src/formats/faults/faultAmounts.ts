@@ -1,11 +1,14 @@
-/** The number in a fault, in the unit of its input's field and within the bounds of its row. */
+/**
+ * Parses the number in a fault, converts it to the unit of the input's field, and checks it against
+ * the bounds in the fault table.
+ */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { LATENCY_US_MAX } from '../../protocol/Outside.ts';
 import { InputError, shortened } from '../InputError.ts';
 import { BYTE_UNITS, parseQuantity, PERCENT_UNITS, TIME_UNITS } from '../quantities.ts';
 import type { Fields, Phrase } from './faultPhrases.ts';
 
-/** How many units of the field (µs, permille) one unit of the placeholder is. */
+/** Conversion factors from a placeholder's unit to the field's unit (µs, permille). */
 export const FIELD_UNITS: Readonly<Record<string, number>> = { ms: 1_000, percent: 10 };
 
 interface NumberField {
@@ -14,7 +17,10 @@ interface NumberField {
   readonly max: number;
 }
 
-/** A fault has at most one such field. A latency of 0 takes an earlier one back. */
+/**
+ * Returns a fault's numeric field; it has at most one. A latency of 0 cancels an earlier latency
+ * fault.
+ */
 export function numberField(type: Phrase['type']): NumberField {
   if (type === 'network.latency') return { name: 'latencyUs', min: 0, max: LATENCY_US_MAX };
   const [found] = Object.entries(FAULT_ROWS[type].fields).flatMap(([name, field]) =>
@@ -25,7 +31,10 @@ export function numberField(type: Phrase['type']): NumberField {
   return found ?? { name: '', min: 0, max: 0 };
 }
 
-/** @param typed what stands in the placeholders of a phrase @throws InputError */
+/**
+ * @param typed the text that matched each placeholder of a phrase
+ * @throws InputError
+ */
 export function readAmount(
   type: Phrase['type'],
   typed: Readonly<Record<string, string | undefined>>,

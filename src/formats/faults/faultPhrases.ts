@@ -33,7 +33,7 @@ const PATTERNS: Readonly<Record<string, string>> = {
   '{fault}': String.raw`#?(?<fault>\S+)`,
 };
 
-/** Forms that the table has no column for. */
+/** Additional forms that the fault table has no column for. */
 const FURTHER: readonly (readonly [Phrase['type'], string, Fields?])[] = [
   ['link.heal', 'heal {fault}'],
   ['link.slow', 'LATENCY {ms} {a} {b}'],
@@ -41,7 +41,10 @@ const FURTHER: readonly (readonly [Phrase['type'], string, Fields?])[] = [
   ['host.powerCut', 'lose {node}'],
 ];
 
-/** Lower-case forms first: a fault is written with the first phrase that reads back to it. */
+/**
+ * Lower-case forms come first, because a fault is formatted with the first phrase that parses back
+ * to it.
+ */
 export const PHRASES: readonly Phrase[] = [
   ...fromTable(({ lesson }) => lesson),
   ...FURTHER.map(([type, text, fixed = {}]) => phraseOf(type, text, fixed)),
@@ -66,7 +69,10 @@ function phraseOf(type: Phrase['type'], text: string, fixed: Fields): Phrase {
   return { type, text, fixed, pattern: new RegExp(`^${source}$`, 'i') };
 }
 
-/** The longest phrase that matches: in `CLOCK A RIGHT` the last word is not a number of ms. */
+/**
+ * Returns the longest matching phrase, so that the last word of `CLOCK A RIGHT` is not read as a
+ * number of ms.
+ */
 export function phraseFor(text: string): Phrase | undefined {
   const matching = PHRASES.filter(({ pattern }) => pattern.test(text));
   return matching.toSorted((a, b) => b.text.length - a.text.length)[0];
@@ -119,7 +125,7 @@ const EXAMPLES = [
   'A> SET k v',
 ];
 
-/** Examples that begin like this text; all of them if none does. */
+/** Returns the examples that start like this text, or all examples if none does. */
 export function examplesLike(text: string): readonly string[] {
   const start = text.slice(0, 3).toLowerCase();
   const similar = EXAMPLES.filter((one) => one.toLowerCase().startsWith(start));

@@ -14,19 +14,22 @@ import type { NodeDirectory } from './NodeDirectory.ts';
 import { phraseInputs } from './phraseInputs.ts';
 import { readRestartDirectives } from './restartOptions.ts';
 
-/** Inputs that happen at the same time. Their bounds are checked, but not whether the caller can apply them. */
+/**
+ * Inputs that are applied at the same time. Their bounds are checked, but not whether the caller
+ * can apply them.
+ */
 export interface FaultStep {
-  /** Since the start of the line. */
+  /** Delay from the line's start time. */
   readonly afterUs: number;
   readonly inputs: readonly WorldInput[];
   /** The nodes were named as a site or as `all`, not one by one. */
   readonly isCollective?: boolean;
-  /** It adds a node that later lines rely on, so its time must not vary between runs. */
+  /** The step adds a node that later lines rely on, so its time must not vary between runs. */
   readonly isFixed?: boolean;
 }
 
 const SECOND_US = 1_000_000;
-/** A new server is listening by then. */
+/** Time allowed for a new server to start listening. */
 const STARTUP_US = 500_000;
 
 /** `1 s later`, `after 1 s`, `1 秒后`, with the duration in one of two groups. */
@@ -39,7 +42,7 @@ const STEP_SEPARATOR = new RegExp(
 const LASTING = new RegExp(`^(.+) for (${DURATION}|${NUMBER})$`, 'i');
 
 /**
- * @param directory learns of the nodes that the line adds
+ * @param directory is updated with the nodes that the line adds
  * @returns no steps for an empty line or a comment
  * @throws InputError
  */
@@ -55,7 +58,10 @@ export function parseFault(line: string, directory: NodeDirectory): readonly Fau
   return steps;
 }
 
-/** Among directives a value may begin with `#`, and `heal #2` names a fault. */
+/**
+ * Strips a trailing comment. A `#` does not start one in a directive's value or in `heal #2`, which
+ * names a fault.
+ */
 export function withoutComment(normalized: string): string {
   return beforeUnquoted(normalized, /(?:^| )(?=#|\/\/)(?<!\bheal | --.*)| #(?!\S)/i);
 }
@@ -142,13 +148,13 @@ function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[
 function reversalOf(input: WorldInput): readonly WorldInput[] {
   const type = Object.entries(FAULT_ROWS).find(([one]) => one === input.type)?.[1].undoneBy;
   if (type === undefined || !('node' in input)) return [];
-  // Every reversal takes only the node, except a restart.
+  // Every reversal except a restart needs only the node.
   return [
     { type, node: input.node, ...(type === 'node.restart' && { files: 'kept' }) } as WorldInput,
   ];
 }
 
-/** A duration must have a unit: faults count in both s and ms. @throws InputError */
+/** Parses a duration. The unit is required because faults use both s and ms. @throws InputError */
 export function durationUs(text: string): number {
   const us = /\d$/.test(text) ? NaN : parseDurationUs(text, SECOND_US);
   if (us >= 0) return us;

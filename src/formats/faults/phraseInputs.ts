@@ -26,7 +26,8 @@ export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInp
     a === undefined
       ? nodeInputs(phrase, nodes, fields, directory)
       : linkInputs(phrase, [a, b], fields, directory);
-  // The row says which fields each phrase fills; a test reads every phrase and checks its input.
+  // The cast is safe: the fault table lists the fields of each phrase, and a test validates every
+  // phrase's input.
   return { inputs: all as readonly WorldInput[], isCollective: isCollective(node ?? '') };
 }
 
@@ -52,7 +53,10 @@ function nodeInputs(
   return each.map((node) => ({ type, node, ...fields }));
 }
 
-/** A node that both groups name is on the first side, so that `cut A from all` means all others. */
+/**
+ * A node that is in both groups goes to the first side, so that `cut A from all` means all other
+ * nodes.
+ */
 function linkInputs(
   { type }: Phrase,
   [a, b]: readonly [string, string],

@@ -1,6 +1,7 @@
 /**
- * Lists of faults in questions and lessons: `0 kill A`, `2..8 DISK B FULL`, `30 heal`. The number is the time in seconds
- * since the list began; within a range each seed samples its own time. `parseFault.ts` reads the rest of the line.
+ * Parses the fault lists of questions and lessons: `0 kill A`, `2..8 DISK B FULL`, `30 heal`. The
+ * number is the time in seconds from the start of the list; for a range, each seed samples its own
+ * time. `parseFault.ts` parses the rest of the line.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
@@ -13,9 +14,9 @@ import { NodeDirectory } from './NodeDirectory.ts';
 import { DELAY, durationUs, parseFault, withoutComment, type FaultStep } from './parseFault.ts';
 
 export interface FaultLine {
-  /** As it was written. A line with several steps gives several of these. */
+  /** The original text. A line with several steps produces one `FaultLine` per step. */
   readonly line: string;
-  /** It happens between these, both included. */
+  /** The inclusive time range in which the fault occurs. */
   readonly fromUs: number;
   readonly toUs: number;
   readonly inputs: readonly WorldInput[];
@@ -27,7 +28,7 @@ interface Start extends Pick<FaultLine, 'fromUs' | 'toUs'> {
 }
 
 const SECOND_US = 1_000_000;
-/** A list is no longer than a day. */
+/** A fault list can span at most one day. */
 const SECONDS_MAX = 86_400;
 const BULLET = String.raw`^[\s\u200b\u200e\u2068]*(?:[-*•]\s+)?`;
 const TIME = String.raw`(${NUMBER})(?:\s*(${TIME_UNIT}))?`;
@@ -37,7 +38,7 @@ const ABSOLUTE = new RegExp(
 );
 const RELATIVE = new RegExp(`${BULLET}(?:then )?${DELAY}`, 'i');
 
-/** The faults of a case in a question. @throws InputError */
+/** Parses the faults of one case of a question. @throws InputError */
 export function readFaults(lines: readonly string[], setup: RunSetup): readonly FaultLine[] {
   if (lines.length > FAULTS_MAX || lines.some(({ length }) => length > LINE_CHARS_MAX)) {
     const text = `A list has at most ${FAULTS_MAX} lines of ${LINE_CHARS_MAX} characters.`;
@@ -46,7 +47,7 @@ export function readFaults(lines: readonly string[], setup: RunSetup): readonly 
   return readLines(lines, new NodeDirectory(setup));
 }
 
-/** The script of a lesson, which has the same times in every run. @throws InputError */
+/** Parses a lesson's script, whose times are the same in every run. @throws InputError */
 export function readScript(
   lines: readonly string[],
   directory: NodeDirectory,
@@ -60,7 +61,10 @@ export function readScript(
   return timed.toSorted((a, b) => a.atUs - b.atUs);
 }
 
-/** A line without a start time; the times count from the moment when it is applied. @throws InputError */
+/**
+ * Parses a line that has no start time. The resulting times are relative to when it is applied.
+ * @throws InputError
+ */
 export function readAction(line: string, directory: NodeDirectory): readonly TimedInput[] {
   const steps = checkedSteps(line, directory).map(({ afterUs, inputs }) => ({
     line,
@@ -85,7 +89,10 @@ function readLines(lines: readonly string[], directory: NodeDirectory): readonly
   return withLatencyRestored(read, directory);
 }
 
-/** Leaves out comments, and splits `0 kill A; 3 restart A`. A command keeps its semicolons. */
+/**
+ * Strips comments and splits a line such as `0 kill A; 3 restart A`. A command keeps its
+ * semicolons.
+ */
 function splitLine(line: string): readonly string[] {
   const code = withoutComment(normalizeTyped(line));
   if (code === '') return [];
@@ -124,7 +131,7 @@ function absoluteStart(line: string): Start {
   return { fromUs, toUs, text: line.slice(all.length) };
 }
 
-/** `1 s later kill B` counts from the line before it, which must have exactly one time. */
+/** `1 s later kill B` is relative to the previous line, which must have exactly one time. */
 function relativeStart(line: string, previous: readonly FaultLine[]): Start | null {
   const [all, later, after] = RELATIVE.exec(foldWidth(line)) ?? [];
   if (all === undefined) return null;
@@ -172,7 +179,7 @@ function withLatencyRestored(
   } as const;
   const expand = (input: WorldInput): readonly WorldInput[] => {
     const isDue = input.type === 'link.heal' && input.fault === 'all' && directory.isLatencyChanged;
-    // The engine refuses to heal if no link has a fault.
+    // The engine rejects a heal if no link has a fault.
     const inputs = isDue ? [...(directory.hasLinkFault ? [input] : []), restore] : [input];
     for (const one of inputs) if (one.type !== 'process.add') directory.apply(one);
     return inputs;

@@ -1,4 +1,7 @@
-/** What may follow `restart A`: `without files`, `at another address`, `AT 7100`, and directives such as `--appendonly yes`. */
+/**
+ * The options of `restart A`: `without files`, `at another address`, `AT 7100`, and directives such
+ * as `--appendonly yes`.
+ */
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { InputError, reading, shortened } from '../InputError.ts';
@@ -12,7 +15,10 @@ import type { Fields } from './faultPhrases.ts';
 const OPTIONS = FAULT_ROWS['node.restart'].forms[0]?.options ?? {};
 const LAST_OPTION = / (?:(without[- ]files)|at another address|at(?: port)?(?: (\S+))?)$/i;
 
-/** @returns the text without its options, and the fields that they set. Of two like options the later one counts. */
+/**
+ * @returns the text without its options, and the fields that they set. If an option is repeated,
+ *   the last one wins.
+ */
 export function takeRestartOptions(text: string): readonly [rest: string, fields: Fields] {
   const found = /^restart \S+ /i.test(text) ? LAST_OPTION.exec(text) : null;
   if (found === null) return [text, {}];
@@ -23,9 +29,12 @@ export function takeRestartOptions(text: string): readonly [rest: string, fields
   return [rest, { ...earlier, ...OPTIONS['AT'], ...address }];
 }
 
-/** Directives as redis-server takes them. Text that it takes already is returned unchanged; the engine checks it. */
+/**
+ * Normalizes directives to redis-server's command-line syntax. Text that is already in that syntax
+ * is returned unchanged for the engine to validate.
+ */
 export function readRestartDirectives(typed: string): string {
-  // Punctuation at the end is left over from a list, unless it can belong to a password.
+  // Strip trailing punctuation left over from a pasted list, unless it could be part of a password.
   const text = asBytes(redact(typed) === typed ? typed.replace(/[,;]+$/, '') : typed);
   const words = splitWords(text);
   if (words === null) {

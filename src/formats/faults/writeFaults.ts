@@ -1,4 +1,4 @@
-/** Writes the inputs of a run as a list of timed faults that reads back to the same inputs. */
+/** Formats the inputs of a run as a list of timed faults that parses back to the same inputs. */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { reading } from '../InputError.ts';
@@ -8,7 +8,10 @@ import { PHRASES, type Fields, type Phrase } from './faultPhrases.ts';
 import { NodeDirectory } from './NodeDirectory.ts';
 import { readAction } from './readFaults.ts';
 
-/** The first is at second 0. An input that has no syntax stays in the list as a comment, so that its absence is visible. */
+/**
+ * Times are relative to the first input. An input that has no fault syntax is written as a comment,
+ * so that the omission is visible.
+ */
 export function writeFaults(inputs: readonly TimedInput[], setup: RunSetup): readonly string[] {
   const added: WorldInput[] = [];
   const firstUs = inputs[0]?.atUs ?? 0;

@@ -1,6 +1,7 @@
 /**
- * A lesson as data: a world, and steps that each wait for something to happen in it. Nothing in it is code, so a file that
- * somebody wrote is as good as those that come with the page; docs/lessons.md tells how.
+ * The data format of a lesson: a deployment, and steps that each wait for an event in it. A lesson
+ * contains no code, so user-written lessons can do everything that the built-in ones can. See
+ * docs/lessons.md.
  */
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
@@ -10,20 +11,29 @@ export interface Said {
   readonly zh: string;
 }
 
-/** The lesson's deployment, where it differs from the page's own cluster. */
+/** The lesson's deployment, as overrides of the default cluster. */
 export interface LessonWorld {
-  /** A name that `modeNamed` knows, such as `plain` (without Cluster) or `watched` (by Sentinels). Absent = a cluster. */
+  /**
+   * A name accepted by `modeNamed`, such as `plain` (standalone) or `watched` (Sentinel). Defaults
+   * to a cluster.
+   */
   readonly kind?: string;
   readonly masters?: number;
-  /** Replicas of each master. */
+  /** Replicas per master. */
   readonly replicas?: number;
-  /** Further nodes without slots. */
+  /** Additional nodes without slots. */
   readonly emptyNodes?: number;
-  /** Every node alone at the start. */
+  /** The nodes start without having joined a cluster. */
   readonly strangers?: boolean;
-  /** The cluster has run for an hour. Absent: all nodes boot at once, which takes hundreds of them long. */
+  /**
+   * Start from a cluster that has already run for an hour. Otherwise all nodes boot at once, which
+   * is slow with hundreds of nodes.
+   */
   readonly settled?: boolean;
-  /** Racks or data centres, 1 ms apart: masters go round them, and each replica stands one further. */
+  /**
+   * Number of racks or data centres, 1 ms apart. Masters are placed round-robin, and each replica
+   * goes in the next site.
+   */
   readonly sites?: number;
   readonly sentinels?: Partial<SentinelCounts>;
   readonly config?: CountedSetup['config'];
@@ -31,7 +41,7 @@ export interface LessonWorld {
   readonly network?: Partial<CountedSetup['network']>;
 }
 
-/** A question to which people answer before they see the outcome. */
+/** A prediction question that the learner answers before seeing the outcome. */
 export interface Bet {
   readonly asks: Said;
   readonly options: readonly Option[];
@@ -39,46 +49,63 @@ export interface Bet {
 
 export interface Option {
   readonly says: Said;
-  /** The run decides, never the author. */
+  /**
+   * The condition under which this option is correct. It is evaluated on the run, never hard-coded
+   * by the author.
+   */
   readonly isTrue: Claim;
 }
 
-/** An action that the learner may do; the world stands still until it is done. */
+/** An action offered to the learner. The simulation is paused until the action is taken. */
 export interface Act {
   readonly says: Said;
   /** Faults or commands without a time, such as `kill A` or `A> GET user:1`. */
   readonly does?: readonly string[];
-  /** The run begins anew with these changes, and comes to the same moment. */
+  /** Restarts the run with these setup changes and replays it to the same time. */
   readonly world?: LessonWorld;
-  /** Faults that then happen by themselves, with the second before each: `9.5 resume A`. */
+  /**
+   * Faults that then occur automatically, each prefixed with its time in seconds: `9.5 resume A`.
+   */
   readonly script?: readonly string[];
-  /** Leads to the goal: "Show me" does it. */
+  /** Marks the action that leads to the goal. "Show me" performs it. */
   readonly solves?: true;
 }
 
 export interface Step {
-  /** The event that must have happened before it is said; the way there is played. Absent = it is said at once. */
+  /**
+   * The event to play up to before the step's text is shown. If absent, the text is shown
+   * immediately.
+   */
   readonly waits?: Claim;
-  /** If it has not happened after so many virtual seconds, `orElse` is said instead. */
+  /** Timeout for `waits`, in virtual seconds. When it expires, `orElse` is shown instead. */
   readonly waitsS?: number;
-  /** The way there takes no longer than 8 s on screen: it has been seen before. */
+  /** Play up to the event in at most 8 s of screen time, because the learner has seen it before. */
   readonly quickly?: true;
-  /** It has the number of the step before it: addresses of later steps stay when it is added. */
+  /**
+   * The step shares the previous step's number, so that adding it does not change the URLs of later
+   * steps.
+   */
   readonly joins?: true;
-  /** Figures in braces are read from the run: `{outage}`. */
+  /** The step's text. Placeholders such as `{outage}` are filled with metrics from the run. */
   readonly says: Said;
   readonly orElse?: Said;
   readonly bet?: Bet;
-  /** The bet before is decided here. */
+  /** This step reveals the answer to the preceding prediction. */
   readonly reveals?: true;
   readonly acts?: readonly Act[];
-  /** The goal of a line that the learner types, in words: it is reached by what the next step waits for. */
+  /**
+   * Describes a task that the learner solves by typing a command. It is complete when the next
+   * step's `waits` condition holds.
+   */
   readonly task?: Said;
-  /** First back to the opening moment; the list is what then happens by itself. */
+  /** Rewinds to the lesson's opening time first. The list is the fault script for the replay. */
   readonly again?: readonly string[];
-  /** With `again`: in another world than before. */
+  /** With `again`: replay in a different deployment. */
   readonly world?: LessonWorld;
-  /** A panel that shows beside the nodes; `timeout` is a slider with what the node timeout costs. */
+  /**
+   * The panel to show beside the nodes. `timeout` is a slider that shows the cost of each node
+   * timeout.
+   */
   readonly look?:
     | 'console'
     | 'slots'
@@ -90,20 +117,20 @@ export interface Step {
 }
 
 export interface Lesson {
-  /** Its address behind `#`: small letters and hyphens. */
+  /** The lesson's URL fragment: lower-case letters and hyphens. */
   readonly name: string;
   readonly title: Said;
   readonly world: LessonWorld;
-  /** Faults that happen by themselves: `15.5 restart A`. */
+  /** Faults that occur automatically: `15.5 restart A`. */
   readonly script?: readonly string[];
-  /** Virtual second at which it opens, standing still. */
+  /** The virtual time in seconds at which the lesson opens, paused. */
   readonly opensAtS: number;
   readonly steps: readonly Step[];
-  /** The sentence to take home. */
+  /** The lesson's one-sentence takeaway. */
   readonly knows?: Said;
-  /** Holds at the end if the acts that solve were chosen. */
+  /** A condition that holds at the end if the learner chose the actions marked `solves`. */
   readonly goal: Claim;
-  /** The claim that comes true within 30 virtual seconds if nobody does anything. */
+  /** A condition that becomes true within 30 virtual seconds if the learner does nothing. */
   readonly idle: Claim;
 }
 

@@ -1,4 +1,4 @@
-/** Brings a lesson file of an earlier version up to date. */
+/** Migrates a lesson file from an earlier format version. */
 
 export const LESSON_VERSION = 2;
 

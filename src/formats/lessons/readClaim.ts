@@ -1,12 +1,12 @@
-/** Reads a claim out of data from outside: a message, or a lesson that somebody wrote. */
+/** Validates a claim from untrusted data: a message or a user-written lesson. */
 import { nearestWord, refuseWord } from '../../base/nearestWord.ts';
 import { FACT_WORDS, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 
 /**
- * @param names of the nodes that it may speak of; absent = whoever asks knows them
- * @returns the claim, or a text: what is wrong with it
+ * @param names the nodes that the claim may refer to; null skips this check
+ * @returns the claim, or an error message
  */
 export function readClaim(value: unknown, names: readonly string[] | null = null): Claim | string {
   if (!isRecord(value))
@@ -30,10 +30,10 @@ type Given = Readonly<Record<string, unknown>>;
 type Names = readonly string[] | null;
 
 interface Form {
-  /** The word that tells it apart. */
+  /** The field that identifies this form of claim. */
   readonly key: string;
   readonly fields: readonly string[];
-  /** The fault in it; null = none. */
+  /** Returns an error message, or null if the claim is valid. */
   readonly refuse: (given: Given, names: Names) => string | null;
 }
 

@@ -1,4 +1,4 @@
-/** Reads a lesson that somebody wrote. What is wrong with it is said with its place, so that it can be mended. */
+/** Parses and validates a user-written lesson. Each error names its position in the lesson. */
 import { readClaim } from './readClaim.ts';
 import { MASTERS_MAX, NODES_MAX } from '../../protocol/limits.ts';
 import { SITES_MAX } from '../setup/sites.ts';
@@ -21,14 +21,17 @@ import { LESSON_VERSION, migrateLesson } from './migrateLesson.ts';
 type Given = Readonly<Record<string, unknown>>;
 type Names = readonly string[];
 
-/** The world in which a step's faults are read. */
+/** The context in which a step's faults are parsed. */
 interface Scope {
   readonly world: LessonWorld;
-  /** The inputs of the lesson that add a node, as far as it has been read. Later lines and claims may name these nodes. */
+  /** The inputs parsed so far that add a node. Later lines and claims may refer to these nodes. */
   readonly added: WorldInput[];
 }
 
-/** The fields of each part of a lesson. A name that begins with `_`, `$` or `//` is a note of its author. */
+/**
+ * The allowed fields of each part of a lesson. A field whose name starts with `_`, `$` or `//` is a
+ * comment.
+ */
 const FIELDS = {
   lesson: 'version name title world script opensAtS steps knows goal idle',
   world:
@@ -41,7 +44,10 @@ const FIELDS = {
 } as const;
 const PANELS = ['console', 'slots', 'clients', 'replication', 'sentinels', 'disk', 'timeout'];
 const KINDS = ['cluster', 'plain', 'watched'];
-/** Fields of each part of a world; those that only some runs have are added. */
+/**
+ * The allowed fields of each part of a world, including optional fields that the default setup
+ * lacks.
+ */
 const SETTINGS = {
   workload: Object.keys(DEFAULT_SETUP.workload).concat([
     'library',
@@ -56,7 +62,7 @@ const SETTINGS = {
 /** Thrown and caught in this file only. */
 class Objection extends Error {}
 
-/** @returns the lesson, or a text: the first thing that is wrong with it */
+/** @returns the lesson, or a message for the first error */
 export function readLesson(text: string): Lesson | string {
   try {
     const given = part(
@@ -74,7 +80,10 @@ export function readLesson(text: string): Lesson | string {
   }
 }
 
-/** Runs a parser that lessons share with questions, and puts the position in the lesson before its error. */
+/**
+ * Runs a parser that lessons share with questions, and prefixes its error with the position in the
+ * lesson.
+ */
 function parsed<T>(position: string, read: () => T): T {
   const result = reading(read);
   if (result.ok) return result.value;
@@ -111,7 +120,7 @@ function readWhole(given: Given): Lesson {
   ];
   const whole = { ...given, name: given['name'], title, world, opensAtS, script };
   const knows = given['knows'] === undefined ? {} : { knows: said(given['knows'], 'knows') };
-  // Nodes have the names of the world that was opened last.
+  // Node names come from the most recently opened world.
   let here = world;
   return {
     ...whole,
@@ -127,7 +136,10 @@ function readWhole(given: Given): Lesson {
   };
 }
 
-/** The worlds of the lesson, its steps and its acts: a claim may speak of any node that there can be. */
+/**
+ * Collects the worlds of the lesson, its steps and its actions. A claim may refer to a node in any
+ * of them.
+ */
 function worldsIn(steps: readonly unknown[], world: LessonWorld): readonly LessonWorld[] {
   const others = steps.flatMap((step, at) => {
     const { acts = [], world: own } = record(step, `step ${at + 1}`);
@@ -238,14 +250,14 @@ function record(value: unknown, place: string): Given {
   throw new Objection(`${place} must be an object in braces`);
 }
 
-/** Absent, or a word of a known set. */
+/** Checks that a value is either absent or one of the known strings. */
 function oneOf(value: unknown, place: string, kind: string, known: readonly string[]): void {
   if (value === undefined) return;
   if (typeof value !== 'string') throw new Objection(`${place}: ${kind} must be a text`);
   if (!known.includes(value)) throw new Objection(`${place}: ${refuseWord(kind, value, known)}`);
 }
 
-/** An object that holds nothing but what there is. */
+/** Checks that a value is an object with no unknown fields. */
 function part(value: unknown, place: string, kind: keyof typeof FIELDS): Given {
   const given = record(value, place);
   const fields = FIELDS[kind].split(' ');
@@ -263,7 +275,7 @@ function list(value: unknown, place: string): readonly unknown[] {
   throw new Objection(`${place} must be a list in brackets`);
 }
 
-/** One text does for both languages. */
+/** Reads localized text. A single string is used for both languages. */
 function said(value: unknown, place: string) {
   const { en, zh = en } = typeof value === 'string' ? { en: value } : part(value, place, 'text');
   if (typeof en !== 'string' || typeof zh !== 'string')
@@ -271,7 +283,7 @@ function said(value: unknown, place: string) {
   return { en, zh };
 }
 
-/** Figures are read while a step is told, and nowhere else. */
+/** Reads a step's text, the only place where metric placeholders are allowed. */
 function told(value: unknown, place: string) {
   const { en, zh } = said(value, place);
   const unknown = placeholdersIn(en + zh).find(
@@ -288,14 +300,17 @@ function claim(value: unknown, place: string, everybody: Names) {
   return read;
 }
 
-/** A script starts with the nodes of its world; an act also knows the nodes that were added before it. */
+/**
+ * Parses fault lines. A script can refer to the nodes of its world; an action can also refer to
+ * nodes added before it.
+ */
 function readLines(
   value: unknown,
   place: string,
   { world, added }: Scope,
   kind: 'timed' | 'untimed',
 ): readonly string[] {
-  // This refuses counts that are too large before a setup is built from them.
+  // This call rejects counts that are too large before a setup is built from them.
   namesOf(world);
   const setup = setupOf({ name: '', world });
   const lines = list(value, place).map(String);
@@ -305,7 +320,7 @@ function readLines(
       ? readScript(lines, directory)
       : lines.flatMap((line) => readAction(line, directory));
   };
-  // Acts are alternatives, so two of them may add the same node.
+  // A step's actions are alternatives, so two of them may add the same node.
   const alone = reading(() => read([]));
   const inputs = alone.ok ? alone.value : parsed(place, () => read(kind === 'timed' ? [] : added));
   added.push(...inputs.map(({ input }) => input).filter(({ type }) => type === 'process.add'));

@@ -1,4 +1,4 @@
-/** The world of a lesson, in full. */
+/** Expands a lesson's world into a complete setup. */
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { expandSetup } from '../setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -10,10 +10,10 @@ import { modeNamed } from '../settings/defaults.ts';
 import { overlayDirectives, readDirectives } from '../settings/directives.ts';
 import type { Lesson, LessonWorld } from './Lesson.ts';
 
-/** One way. */
+/** One-way latency between sites. */
 const SITE_LATENCY_US = 500;
 
-/** Every setup that a lesson can come to, with its place in the lesson. */
+/** Returns every setup that a lesson can reach, with its position in the lesson. */
 export function setupsOf(lesson: Lesson): readonly (readonly [place: string, setup: RunSetup])[] {
   const others = lesson.steps.flatMap(({ world, acts = [] }, at) =>
     [world, ...acts.map((act) => act.world)].flatMap((changes) =>
@@ -23,7 +23,7 @@ export function setupsOf(lesson: Lesson): readonly (readonly [place: string, set
   return [['world', setupOf(lesson)], ...others];
 }
 
-/** @param changes of an act, the last one first */
+/** @param changes overrides from an action, which take precedence over the lesson's world */
 export function setupOf(
   { name, world }: Pick<Lesson, 'name' | 'world'>,
   changes: LessonWorld = {},
@@ -52,7 +52,10 @@ export function setupOf(
   return overSites(setup, all.sites ?? 1, SITE_LATENCY_US);
 }
 
-/** A file may give a number without quotes. @throws InputError */
+/**
+ * Reads a world's directives. A lesson file may give a numeric value without quotes. @throws
+ * InputError
+ */
 export function directivesIn({ config }: LessonWorld): RunSetup['config'] {
   return readDirectives(
     Object.entries(config ?? {}).map(([name, value]: [string, unknown]) => ({

@@ -1,43 +1,50 @@
 /**
- * A question that many runs answer: every choice meets every case, once for each seed. Choices and cases are written in
- * people's words (`readSettings.ts`, `readFaults.ts`), so that the page, a link and a file hold the same.
+ * An experiment made of many runs: every choice is run against every case, once per seed. Choices
+ * and cases are stored as the text that the user typed (see `readSettings.ts` and `readFaults.ts`),
+ * so the page, links and files share one format.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { MetricName } from './metrics.ts';
 
 export interface Question {
-  /** The deployment; its own seed does not matter. */
+  /** The deployment. Its seed is ignored. */
   readonly setup: RunSetup;
-  /** Settings that all runs have over it: `sites 2; cluster-node-timeout 5000`. */
+  /** Settings applied to the deployment in every run: `sites 2; cluster-node-timeout 5000`. */
   readonly given: string;
-  /** What is decided: the settings of each choice; empty = the deployment as it is. */
+  /**
+   * The alternatives to compare, each as a settings string. An empty string is the unchanged
+   * deployment.
+   */
   readonly choices: readonly string[];
   readonly cases: readonly Case[];
-  /** Seeds from `firstSeed` on. */
+  /** Number of consecutive seeds, starting at `firstSeed`. */
   readonly seeds: number;
   readonly firstSeed: number;
   readonly must: readonly Requirement[];
-  /** The search for the worst tries so many faults in a row, 1 to 3; 0 = there is no search. */
+  /** Length of the fault sequences in the worst-case search, from 1 to 3. 0 disables the search. */
   readonly worst: number;
 }
 
-/** What happens. */
+/** A fault scenario. */
 export interface Case {
-  /** Empty = it is called by its faults. */
+  /** If empty, the case is labelled with its faults. */
   readonly name: string;
-  /** `0 kill A`, `30 restart A`: seconds from a moment that each seed draws. */
+  /**
+   * Timed faults such as `0 kill A` and `30 restart A`. Times are seconds from a start time sampled
+   * per seed.
+   */
   readonly faults: readonly string[];
-  /** The figures that it is there for, the main one first. */
+  /** The metrics to report for this case, with the primary metric first. */
   readonly figures: readonly MetricName[];
 }
 
-/** What must hold: "writes back within 10 s in 95 of 100". */
+/** A requirement (SLO), such as "writes resume within 10 s in 95 % of runs". */
 export interface Requirement {
   readonly figure: MetricName;
   readonly atMost: number;
-  /** In so many of 100 runs, 1 to 100. */
+  /** Percentage of runs that must meet the limit, from 1 to 100. */
   readonly percent: number;
-  /** Its place among the cases; null = in each of them. */
+  /** Index of the case that the requirement applies to, or null for every case. */
   readonly case: number | null;
 }
 
@@ -46,11 +53,11 @@ export const CASES_MAX = 12;
 export const DEMANDS_MAX = 12;
 export const FAULTS_MAX = 500;
 export const SEEDS_MAX = 10_000;
-/** Seeds are 32 bits: the last of a question still is one. */
+/** The largest first seed for which a question's last seed still fits in 32 bits. */
 export const SEED_MAX = 2 ** 32 - 1 - SEEDS_MAX;
-/** All choices, cases and seeds together. */
+/** Limit on choices × cases × seeds. */
 export const RUNS_MAX = 100_000;
-/** A line of faults, or the settings of a choice. */
+/** Length limit for a fault line or for the settings of a choice. */
 export const LINE_CHARS_MAX = 4_000;
 export const NAME_CHARS_MAX = 80;
 

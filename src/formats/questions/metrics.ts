@@ -1,14 +1,14 @@
-/** The figures that a question can ask for, each in the unit in which people say it. */
+/** The metrics that a question can report, each in its display unit. */
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 
 interface Metric {
-  /** `runs`: what counts is in how many runs it happens at all. */
+  /** With the unit `runs`, the metric is the number of runs in which the event occurs at all. */
   readonly unit: 's' | 'ms' | 'count' | 'runs';
   readonly of: (run: RunMetrics) => number;
 }
 
 export const METRICS = {
-  /** Infinity: clients were still not served when the run ended. */
+  /** Infinity means that clients had not recovered when the run ended. */
   outage: { unit: 's', of: ({ isBack, outageUs }) => (isBack ? outageUs / 1e6 : Infinity) },
   replaced: { unit: 'runs', of: ({ replaced }) => replaced },
   lost: { unit: 'count', of: ({ lost }) => lost },
@@ -24,20 +24,20 @@ export const METRICS = {
 export type MetricName = keyof typeof METRICS;
 export const METRIC_NAMES = Object.keys(METRICS) as readonly MetricName[];
 
-/** How the values of many runs lie. Each of these is the value of some run. */
+/** The distribution of a metric over many runs. Each quantile is the value of an actual run. */
 export interface Spread {
   readonly runs: number;
-  /** Runs in which it is more than 0. */
+  /** Number of runs with a value above 0. */
   readonly some: number;
   readonly least: number;
-  /** 5 and 95 in 100 lie at or below. */
+  /** `low` and `high` are the 5th and 95th percentiles. */
   readonly low: number;
   readonly median: number;
   readonly high: number;
   readonly most: number;
 }
 
-/** By nearest rank; all 0 of no values. */
+/** Uses nearest-rank percentiles. All fields are 0 for an empty list. */
 export function spreadOf(values: readonly number[]): Spread {
   const sorted = Float64Array.from(values).toSorted();
   const at = (percent: number): number =>

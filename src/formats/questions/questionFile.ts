@@ -1,6 +1,6 @@
 /**
- * A question as a file and as a link: the same JSON, which people may write by hand. Its setup stands as in the link of a
- * run, by what it has otherwise than the usual one.
+ * Reads and writes a question as a file or a link. Both use the same JSON, which users may write by
+ * hand. As in a run's link, the setup is stored as its differences from the default setup.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { fromBase64Url, toBase64Url } from '../runs/base64Url.ts';
@@ -28,7 +28,7 @@ import {
 
 const FORMAT = 1;
 const LINK_START = 'ask.';
-/** As for the link of a run: longer ones do not survive chat programs. */
+/** Same limit as for a run's link: chat applications truncate longer links. */
 const LINK_CHARS_MAX = 64_000;
 const FIELDS = [
   'question',
@@ -46,7 +46,7 @@ function packQuestion({ setup, ...rest }: Question): object {
   return { question: FORMAT, ...rest, setup: packSetup(setup) };
 }
 
-/** Whether a file would hold the same of both, whatever their seeds and names. */
+/** Whether two setups serialize identically, ignoring their seeds and scenario names. */
 export function isSameDeployment(one: RunSetup, other: RunSetup): boolean {
   const written = (setup: RunSetup): string =>
     JSON.stringify(packSetup({ ...setup, seed: 0, scenario: '' }));
@@ -57,13 +57,15 @@ export function writeQuestionFile(question: Question): string {
   return `${JSON.stringify(packQuestion(question), null, 2)}\n`;
 }
 
-/** What stands behind `#`; null = it is too long for a link. */
+/** Returns the URL fragment, or null if the question is too long for a link. */
 export function writeQuestionLink(question: Question): string | null {
   const bytes = new TextEncoder().encode(JSON.stringify(packQuestion(question)));
   return bytes.length * 4 > LINK_CHARS_MAX * 3 ? null : LINK_START + toBase64Url(bytes);
 }
 
-/** @param address what stands behind `#`, maybe with the end of somebody's sentence */
+/**
+ * @param address the URL fragment, possibly followed by punctuation from the surrounding sentence
+ */
 export function readQuestionLink(address: string): Result<Question, RequestError> {
   const [, data = ''] = /^ask\.([\w-]+)/.exec(address.slice(0, 2 * LINK_CHARS_MAX)) ?? [];
   const read = readQuestionFile(new TextDecoder().decode(fromBase64Url(data) ?? undefined));
@@ -95,7 +97,7 @@ function readQuestion(json: unknown): Result<Question, RequestError> {
   if (format !== FORMAT)
     check.refuse('badFormat', '"question" is the version of the format: write "question": 1.');
   const whole = unpackSetup(check.record(given['setup'] ?? {}, 'setup'));
-  // Whether Redis has its directives, the engine says when the runs begin.
+  // Directives are not validated here; the engine does that when the runs start.
   const setup = readSetup({ ...whole, engineVersion: ENGINE_VERSION }, () => null);
   const rest = readFields(check, given);
   if (check.error !== null) return fail(check.error);
@@ -165,7 +167,7 @@ function readRequirement(check: Checker, value: unknown, cases: number): Require
   };
 }
 
-/** A number may be in quotes. Any other value is left for the caller to refuse. */
+/** Accepts a quoted number. Any other value is passed through for the caller to reject. */
 function numberIn(value: unknown): unknown {
   return typeof value === 'string' && /^\s*\d+(?:\.\d+)?\s*$/.test(value) ? Number(value) : value;
 }
@@ -185,7 +187,10 @@ function isEmptyList(value: unknown): boolean {
   return Array.isArray(value) && value.length === 0;
 }
 
-/** A misspelt `must` would let every build pass. */
+/**
+ * Rejects unknown fields. Otherwise a misspelled `must` would be ignored and every build would
+ * pass.
+ */
 function refuseOthers(check: Checker, given: Fields, known: readonly string[]): void {
   const other = Object.keys(given).find((name) => !known.includes(name));
   if (other === undefined) return;

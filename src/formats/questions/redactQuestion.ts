@@ -1,9 +1,15 @@
-/** What a question may show of itself. Only its own file and link keep the passwords, because the runs need them. */
+/**
+ * Redacts the passwords in a question for display. Only the question's own file and link keep them,
+ * because the runs need them.
+ */
 import { quoteArgument } from '../../base/splitWords.ts';
 import { isSecretDirective, passwordsIn, redact } from '../redact.ts';
 import type { Case, Question } from './Question.ts';
 
-/** Questions are immutable, and the page asks for each chart while the runs come in. */
+/**
+ * Cached because questions are immutable and the page needs the passwords for every chart update
+ * while results arrive.
+ */
 const cache = new WeakMap<Question, readonly string[]>();
 
 /** Every password in the deployment, the settings and the faults. */

@@ -1,6 +1,6 @@
 /**
- * Reads commands as people keep them: one a line, a copied redis-cli session, or calls of redis-cli in a shell. They
- * carry no times and are spaced evenly.
+ * Reads commands in three formats: one per line, a copied redis-cli session, or redis-cli calls in
+ * a shell script. These have no timestamps, so the commands are spaced evenly.
  */
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { splitWords } from '../../base/splitWords.ts';
@@ -10,10 +10,10 @@ import { PROMPT, SHELL } from './prompts.ts';
 import { readCall } from './readCall.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
 
-/** Space between two commands: 1,000 a second. */
+/** Interval between commands, which gives 1,000 per second. */
 const GAP_US = 1_000;
 
-/** `session`: only what stands behind a prompt is a command, the rest are answers. */
+/** In a `session`, only text after a prompt is a command; the other lines are replies. */
 export type CommandFormat = 'commands' | 'session' | 'shell';
 
 export function formatOfCommands(lines: readonly string[]): CommandFormat {
@@ -43,7 +43,7 @@ export class CommandReader implements ReplayReader {
       return read === null ? 'shell' : this.#take(read.argv, read.db);
     }
     const { typed, db, address } = PROMPT.exec(text)?.groups ?? {};
-    // Without an address the prompt is an example's, which never shows the number.
+    // A prompt without an address comes from documentation, which never shows the database number.
     if (typed !== undefined)
       return this.#takeTyped(typed, address === undefined ? null : Number(db ?? 0));
     return this.#format === 'session' ? null : 'notCommand';
@@ -54,7 +54,7 @@ export class CommandReader implements ReplayReader {
     return argv === null ? 'quotes' : this.#take(argv, db);
   }
 
-  /** @param db null = the one that the commands before it led to */
+  /** @param db null keeps the database that the previous commands selected */
   #take(argv: readonly string[], db: number | null): ReplayFault | null {
     const [name = ''] = argv;
     if (name === '' || OWN_WORDS.has(name.toLowerCase())) return null;
@@ -66,11 +66,17 @@ export class CommandReader implements ReplayReader {
   }
 }
 
-/** Spaces that do not break, as web pages have them between words; between quotes they are meant. */
+/**
+ * Matches non-breaking spaces copied from web pages. Those inside quotes are intentional and are
+ * kept.
+ */
 const WEB_SPACES = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')|\u00A0/g;
 
-/** Names of commands, those of modules (`JSON.SET`) too. Figures, answers and other files begin otherwise. */
+/**
+ * Matches command names, including module commands (`JSON.SET`). Numbers, replies and other kinds
+ * of file do not match.
+ */
 const NAME = /^[a-z][a-z\d]*(?:[._-][a-z\d]+)*$/i;
 
-/** Commands of redis-cli itself. */
+/** Commands that redis-cli handles itself. */
 const OWN_WORDS: ReadonlySet<string> = new Set(['exit', 'quit', 'help', '?', 'clear', 'connect']);

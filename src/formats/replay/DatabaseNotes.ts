@@ -1,23 +1,25 @@
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 
-/** Notes with which command a recorded connection has come to another database. */
+/** Tracks the database of each recorded connection, and marks the commands at which it changes. */
 export class DatabaseNotes {
-  /** Whether any command is for another one than 0. */
+  /** Whether any command uses a database other than 0. */
   hasOthers = false;
-  /** By connection, as the replay knows it without another word; missing = 0. */
+  /**
+   * The database that the replay will have selected on each connection. A missing entry means 0.
+   */
   readonly #known = new Map<number, number>();
 
   /**
-   * The command with its database, if that has to be told.
+   * Returns the command, tagged with its database if the replay has to switch to it.
    *
-   * @param db null = nothing tells it, so it is where the one before was
+   * @param db null if unknown, in which case the previous command's database is kept
    */
   mark(command: ReplayCommand, db: number | null): ReplayCommand {
     const { client, argv } = command;
     const [name = '', index] = argv;
     if (/^(?:select|reset)$/i.test(name)) {
       this.hasOthers ||= Number(index) > 0;
-      // SELECT may be refused where it is replayed, so the next one tells its own.
+      // The replay target may reject SELECT, so the next command must carry its own database.
       this.#known.set(client, UNKNOWN);
       return command;
     }

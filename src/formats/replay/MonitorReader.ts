@@ -1,4 +1,4 @@
-/** Reads what MONITOR printed, with its timing and its connections. */
+/** Reads MONITOR output, preserving its timing and connections. */
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../toBytes.ts';
@@ -7,19 +7,20 @@ import { PROMPT } from './prompts.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
 
 /**
- * `1339518083.107412 [0 127.0.0.1:60866] "keys" "*"`. An IPv6 address has brackets of its own, a script's call is
- * `[0 lua]`, and a `+` begins the line where telnet or nc printed the reply as it came.
+ * Matches `1339518083.107412 [0 127.0.0.1:60866] "keys" "*"`. An IPv6 address has its own brackets,
+ * a call from a script shows `[0 lua]`, and the line starts with `+` if telnet or nc printed the
+ * raw reply.
  */
 const LINE = /^\s*\+?(\d+)\.(\d{6}) \[(\d+) (\[[^\]]*\]:\d+|[^\]]+)\] (.+)$/;
 
-/** The beginning of such a line. */
+/** Matches a truncated MONITOR line. */
 const TORN = /^\s*\+?\d+(\.\d*( (\[.*)?)?)?$/;
 
-/** Other lines of a terminal: the command that started it, its OK, what telnet says, and what ended it. */
+/** Terminal lines to skip: the MONITOR command, its OK, telnet's messages and the final Ctrl-C. */
 const AROUND =
   /^(\+?OK|\^C|monitor|Trying .*|Connected to .*|Escape character is .*|Connection closed.*|.*redis-cli\b.*|[^"]*[$#%>] *(\^C)?)$/i;
 
-/** Calls that run a script: what the script did stands in lines of its own. */
+/** Commands that run a script. MONITOR prints the script's own commands on separate lines. */
 const SCRIPTS: ReadonlySet<string> = new Set(
   ['eval', 'evalsha', 'fcall'].flatMap((name) => [name, `${name}_ro`]),
 );
@@ -34,7 +35,7 @@ export class MonitorReader implements ReplayReader {
   readonly #clients = new Map<string, number>();
   readonly #databases = new DatabaseNotes();
   #startUs = -1;
-  /** Connection that ran the last script. */
+  /** The connection that ran the last script. */
   #scriptOf: string | null = null;
 
   get clients(): number {
@@ -54,7 +55,10 @@ export class MonitorReader implements ReplayReader {
     return null;
   }
 
-  /** A script's own calls stand for the script, so that what it did is done once, whether scripts run or not. */
+  /**
+   * Replays a script's commands instead of the script itself, so that its effects happen exactly
+   * once whether or not scripting is available.
+   */
   #take(command: ReplayCommand, db: number, from: string): void {
     if (SCRIPTS.has((command.argv[0] ?? '').toLowerCase())) {
       this.#scriptOf = from;
@@ -62,7 +66,8 @@ export class MonitorReader implements ReplayReader {
       return;
     }
     const connection = from === 'lua' ? this.#scriptOf : from;
-    // The recording began in the middle of a script: its first half is missing, and who ran it.
+    // The recording started in the middle of a script, so its first commands and its connection are
+    // unknown.
     if (connection === null) return;
     const client = this.#clients.get(connection) ?? this.#clients.size;
     this.#clients.set(connection, client);

@@ -1,6 +1,6 @@
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 
-/** A fault of a line, or of the file as a whole. */
+/** An error in one line or in the file as a whole. */
 export type ReplayFault =
   | 'quotes'
   | 'notMonitor'
@@ -16,14 +16,17 @@ export type ReplayFault =
   | 'timeBack'
   | 'serverFile';
 
-/** Parts that were read otherwise than they stand there; `databases`: only towards a Cluster. */
+/**
+ * Warnings about parts of the file that are not replayed literally. `databases` applies only to a
+ * Cluster.
+ */
 export type ReplayRemark = 'torn' | 'scripts' | 'databases';
 
-/** Reads one kind of file, line by line. */
+/** A line-by-line reader for one file format. */
 export interface ReplayReader {
   readonly commands: readonly ReplayCommand[];
   readonly clients: number;
   readonly remarks: ReadonlySet<ReplayRemark>;
-  /** @param isLast no other line with text follows */
+  /** @param isLast whether this is the last non-blank line */
   read(line: string, isLast: boolean): ReplayFault | null;
 }

@@ -1,7 +1,8 @@
 /**
- * Reads a file of commands to replay: either what MONITOR printed, with its timing and its connections, or commands for
- * redis-cli, spaced evenly. Both come as people have them: through telnet, copied from a terminal, cut off. Data from
- * outside: every refusal names its line, nothing is executed and nothing throws.
+ * Parses a file of commands to replay: either MONITOR output, with its timing and connections, or
+ * redis-cli commands, which are spaced evenly. It tolerates files that were captured through
+ * telnet, copied from a terminal or truncated. The input is untrusted: every error names its line,
+ * nothing is executed and nothing throws.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import {
@@ -18,14 +19,16 @@ import { isMonitorLine, MonitorReader } from './MonitorReader.ts';
 import { stripColours } from './stripColours.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
 
-/** How a dump begins, and an append-only file. */
+/** Matches the start of an RDB file or an append-only file. */
 const SERVER_FILE = /^(?:REDIS\d{4}|\*\d+\r\n\$\d+\r\n)/;
 
-/** Problems listed before we stop reading; a wrong file would list thousands. */
+/**
+ * Parsing stops after this many errors, because a file of the wrong kind would produce thousands.
+ */
 const PROBLEMS_MAX = 8;
 
 export interface ReplayProblem {
-  /** 1-based; 0 = the file as a whole. */
+  /** 1-based line number, or 0 for the file as a whole. */
   readonly line: number;
   readonly code: ReplayFault;
 }
@@ -75,7 +78,7 @@ function readLine(reader: ReplayReader, line: string, isLast: boolean): ReplayFa
   return code ?? (added === undefined ? null : faultOf(added));
 }
 
-/** The refusal that the engine would give, said while the line is known. */
+/** Checks the engine's limits early, while the line number is still known. */
 function faultOf({ argv, atUs }: ReplayCommand): ReplayFault | null {
   const bytes = argv.reduce((sum, word) => sum + word.length, 0);
   if (bytes > COMMAND_BYTES_MAX || argv.length > ARGUMENTS_MAX) return 'tooLong';

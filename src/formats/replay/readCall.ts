@@ -1,4 +1,4 @@
-/** Reads a call of redis-cli in a shell: what it sends, and to which database. */
+/** Parses a redis-cli call in a shell into the command that it sends and the target database. */
 import { toBytes } from '../toBytes.ts';
 import { splitShell } from './splitShell.ts';
 
@@ -12,13 +12,19 @@ const WITH_VALUE: ReadonlySet<string> = new Set(
   '-h -p -s -a -u -i -n -d -D --user --pass --sni --cacert --cacertdir --cert --key'.split(' '),
 );
 
-/** Options that change nothing of what is sent. */
+/** Options that do not affect the command that is sent. */
 const PLAIN = /^(-[c23e]|--(raw|no-raw|csv|json|tls|insecure|no-auth-warning|verbose))$/;
 
-/** Ends in the number of the database, if it names one. Source: redis 7.0.15, cli_common.c, parseRedisUri. */
+/**
+ * Matches a Redis URI that ends in a database number. Source: redis 7.0.15, cli_common.c,
+ * parseRedisUri.
+ */
 const URI = /^rediss?:\/\/(?:[^@]*@)?[^/]*\/(\d+)/i;
 
-/** @param text behind the program's name; null where the command is not all that is sent */
+/**
+ * @param text the arguments after `redis-cli`
+ * @returns null if the call would send anything other than the command
+ */
 export function readCall(text: string): CliCall | null {
   const words = splitShell(text);
   if (words === null) return null;

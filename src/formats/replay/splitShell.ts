@@ -1,8 +1,9 @@
 /**
- * Splits a line of a shell script into words, as far as that needs no shell.
+ * Splits a shell command line into arguments, as far as that is possible without a shell.
  *
- * Quotes and backslashes mean what they mean to sh. The line ends at a comment, at a pipe and where output is sent to a
- * file. What only a shell could know (variables, patterns, further commands) makes it null.
+ * Quotes and backslashes follow sh rules. The line ends at a comment, a pipe or an output
+ * redirection. Returns null for anything that needs a real shell: variables, globs or further
+ * commands.
  */
 export function splitShell(line: string): readonly string[] | null {
   const words: string[] = [];
@@ -21,7 +22,7 @@ export function splitShell(line: string): readonly string[] | null {
   return word === null ? words : [...words, word];
 }
 
-/** Escapes within double quotes; a backslash before anything else is itself. */
+/** Escapes inside double quotes. A backslash before any other character is literal. */
 const ESCAPED = /\\(["\\$`])/g;
 
 const PARTS = [

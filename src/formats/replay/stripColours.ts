@@ -1,7 +1,10 @@
-/** The codes by which a terminal colours; in a value they would be written as \x1b. */
+/**
+ * ANSI colour codes. A value cannot contain them literally, because the escape character is printed
+ * as \x1b.
+ */
 const COLOURS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 
-/** Text as it was copied from a terminal, without its colours. */
+/** Removes ANSI colour codes from text copied from a terminal. */
 export function stripColours(text: string): string {
   return text.replaceAll(COLOURS, '');
 }

@@ -1,6 +1,6 @@
 /** Raw deflate (RFC 1951). Platforms offer it only asynchronously, hence the callbacks. */
 export interface Codec {
   deflate(bytes: Uint8Array, done: (packed: Uint8Array) => void): void;
-  /** `null`: damaged, or longer than `bytesMax` once inflated. */
+  /** Passes null to `done` if the data is corrupt or inflates to more than `bytesMax`. */
   inflate(packed: Uint8Array, bytesMax: number, done: (bytes: Uint8Array | null) => void): void;
 }

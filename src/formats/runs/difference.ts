@@ -1,7 +1,8 @@
 /**
- * The fields in which a record differs from another one: a run that begins like most needs few words.
+ * Diffs one record against a base record, so that a run with mostly default settings serializes
+ * compactly.
  *
- * A field that is absent is written as null; no field that may be absent can be null itself.
+ * A removed field is written as null, so an optional field must never have the value null.
  */
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,12 +1,16 @@
 /**
- * A run's record by names in alphabetical order: tools that write JSON anew (`jq -S`, editors, databases) may sort them.
+ * Canonicalizes a run's JSON by sorting its keys, because tools that rewrite JSON (`jq -S`,
+ * editors, databases) may reorder them.
  *
- * Only directives mean something by their order, as the lines of a file do. It is kept beside them, in lists, which
- * nobody sorts.
+ * Key order matters only for directives, as it does for the lines of a configuration file. Their
+ * order is stored separately in arrays, which such tools leave alone.
  */
 import type { Fields } from './difference.ts';
 
-/** Names of the directives of each setup that has some, in the order in which `inOrder` comes upon them. */
+/**
+ * The directive names of each setup that has directives, in the order in which `inOrder` visits the
+ * setups.
+ */
 export type DirectiveOrders = readonly (readonly string[])[];
 
 const DIRECTIVES = 'config';
@@ -20,7 +24,9 @@ export function ordersIn(value: unknown): DirectiveOrders {
   return orders;
 }
 
-/** The same content, whatever order its names had; directives in theirs. */
+/**
+ * Returns the value with its keys in canonical order and its directives in their recorded order.
+ */
 export function inOrder(value: unknown, orders: DirectiveOrders): unknown {
   let next = 0;
   return sorted(value, (directives) => {

@@ -1,9 +1,9 @@
 /**
- * A run as text for an address bar.
+ * Encodes a run as a URL fragment.
  *
- * `s2.<check>.<data>`: the version of this format, a checksum (deflate has none), and base64url of deflated JSON.
- * `s1` is read for ever. What stands behind a link in somebody's sentence or was added by a mailing program is
- * not part of it.
+ * The format is `s2.<check>.<data>`: the format version, a checksum (raw deflate has none), and
+ * base64url of the deflated JSON. `s1` links must remain readable forever. Trailing characters from
+ * the surrounding sentence or an email client are ignored.
  */
 import { fnv1a } from '../../base/fnv.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -21,9 +21,9 @@ import {
 } from './packedRun.ts';
 
 const FORMAT = 2;
-/** Longer ones do not survive chat programs and address bars. */
+/** Chat applications and address bars truncate longer links. */
 const LINK_CHARS_MAX = 64_000;
-/** A link that inflates to more is a bomb, not a run. */
+/** Guards against decompression bombs. */
 const INFLATED_BYTES_MAX = 4 * 1024 * 1024;
 
 export function encodeLink(
@@ -67,7 +67,7 @@ function parseJson(json: string): unknown {
   }
 }
 
-/** JSON in which every character is one ASCII byte. */
+/** Serializes to JSON with all non-ASCII characters escaped. */
 function asciiJson(value: unknown): string {
   return JSON.stringify(value).replace(
     /[^\x20-\x7e]/g,

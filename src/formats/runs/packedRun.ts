@@ -1,9 +1,10 @@
 /**
- * Everything that makes a run's history, and the moment to stand at, with short keys and times as differences:
- * what links and run files have in common.
+ * The payload shared by links and run files: everything that determines a run's history, plus the
+ * time to open it at. It uses short keys and delta-encoded times.
  *
- * They are strangers: each is checked as strictly as any other request. Only a directive that nodes cannot have
- * (any more) does not keep a run from opening: it is left out and named.
+ * Links and files are untrusted and are validated as strictly as any other request. The one
+ * exception is an unsupported directive, which is dropped and reported instead of preventing the
+ * run from opening.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -21,15 +22,15 @@ import { INPUTS_MAX, NODES_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
 import { packSetup, unpackSetup } from './packedSetup.ts';
 
 export interface SharedRun {
-  /** The engine that it was shared from. */
+  /** The engine version that the run was shared from. */
   readonly engineVersion: number;
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
-  /** Everything up to and including this moment has happened. */
+  /** The run's position. All events up to and including this time have happened. */
   readonly atUs: number;
-  /** State hash at that moment. */
+  /** State hash at `atUs`. */
   readonly hash: string;
-  /** The run's outcome by then; null in the first format. */
+  /** The run's outcome at `atUs`, or null in format 1. */
   readonly outcome: RunOutcome | null;
 }
 
@@ -38,7 +39,7 @@ export interface OpenedRun {
   readonly dropped: SharedNote['dropped'];
 }
 
-/** The reader's side: the engine version at work, and the directives that its nodes know. */
+/** Describes the engine that opens the run: its version and the directives that it supports. */
 export interface RunReader {
   readonly engineVersion: number;
   readonly refuseConfig: RefuseConfig;
@@ -50,9 +51,12 @@ export interface PackedRun {
   readonly i: readonly (readonly [waitUs: number, input: unknown])[];
   readonly t: number;
   readonly h: string;
-  /** Acknowledged, lost, and then number and slots of each master. */
+  /**
+   * The outcome: acknowledged writes, lost writes, then the node index and slot count of each
+   * master.
+   */
   readonly f: readonly number[];
-  /** Present: each master's number in `f` is counted from the one before it, which deflates to next to nothing. */
+  /** If present, the masters' indices in `f` are delta-encoded, which compresses much better. */
   readonly d?: 1;
 }
 
@@ -72,13 +76,14 @@ function packOutcome(
   { acked, lost, masters }: RunOutcome,
   { settled }: RunSetup,
 ): Pick<PackedRun, 'f' | 'd'> {
-  // The files of earlier versions are checked by writing them again: a cold start is packed as they did it.
+  // Files from earlier versions are verified by re-serializing them, so a cold start must keep the
+  // old encoding.
   if (settled === undefined) return { f: [acked, lost, ...masters.flat()] };
   const steps = masters.flatMap(([node, slots], at) => [node - (masters[at - 1]?.[0] ?? 0), slots]);
   return { f: [acked, lost, ...steps], d: 1 };
 }
 
-/** @param format 1 holds the whole setup, by counts, and no facts */
+/** @param format format 1 stores the complete setup as counts and has no outcome */
 export function readPackedRun(
   packed: unknown,
   format: 1 | 2,
@@ -106,7 +111,7 @@ export function readPackedRun(
   return check.error === null ? ok({ run, dropped: setup.value.dropped }) : fail(check.error);
 }
 
-/** A setup by counts or by lists; directives that nodes cannot have are left out. */
+/** Reads a setup given as counts or as lists. Unsupported directives are dropped. */
 export function readSetup(
   given: Fields,
   refuseConfig: RefuseConfig,
@@ -151,7 +156,7 @@ function readOutcome(check: Checker, facts: unknown, hasSteps: boolean): RunOutc
   return { masters, acked, lost };
 }
 
-/** Nothing here can know what it holds. */
+/** The error for data from a later version, which this version cannot interpret. */
 export function laterVersion(what: 'engine' | 'format', given: number): RequestError {
   const text = `It was made by a later version of this page (${what} ${given}).`;
   return { code: 'laterVersion', text, params: { what, given } };

@@ -1,6 +1,6 @@
 /**
- * A setup as links and run files hold it: what it has otherwise than the usual one, and counts instead of lists
- * where the lists come from counts.
+ * Packs a setup for links and run files. It stores only the differences from a fixed default, and
+ * uses counts instead of lists when the lists can be regenerated from counts.
  */
 import { countSetup } from '../setup/countSetup.ts';
 import { expandSetup } from '../setup/expandSetup.ts';
@@ -8,8 +8,9 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { differenceFrom, withDifference, type Fields } from './difference.ts';
 
 /**
- * Frozen with format 2: a changed value would change every run that was ever shared. What the page opens by
- * itself is `DEFAULT_SETUP`, which may go its own way; links only get longer then.
+ * The defaults of format 2, which are frozen: changing a value would change every run that was ever
+ * shared. The page's initial run, `DEFAULT_SETUP`, may diverge from these; that only makes links
+ * longer.
  */
 const USUAL = {
   seed: 42,
@@ -40,7 +41,9 @@ const USUAL = {
   },
 } as const;
 
-/** Records whose fields are compared one by one; directives are kept whole, in their order. */
+/**
+ * The parts that are diffed field by field. Directives are stored in full, in their original order.
+ */
 const PARTS = ['topology', 'network', 'workload'] as const;
 
 export function packSetup(setup: RunSetup): Fields {
@@ -58,14 +61,14 @@ export function packSetup(setup: RunSetup): Fields {
   );
 }
 
-/** Whether a setup's lists are those that counts gave. */
+/** Whether a setup's lists equal those generated from its counts. */
 function isMadeOf(setup: RunSetup, expanded: RunSetup): boolean {
   const lists = ({ hosts, processes, shards, live }: RunSetup): string =>
     JSON.stringify([hosts, processes, shards, live]);
   return lists(setup) === lists(expanded);
 }
 
-/** The packed setup, not checked yet. */
+/** Unpacks a setup without validating it. */
 export function unpackSetup(packed: Fields): Fields {
   const parts = PARTS.filter((name) => isRecord(packed[name])).map((name) => [
     name,

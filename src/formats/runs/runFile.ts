@@ -1,9 +1,10 @@
 /**
- * A run as a file: what a link holds, and what is too long for one (many actions, recorded traffic).
+ * Reads and writes run files. A file holds the same data as a link, including runs that are too
+ * long for a link (many actions, recorded traffic).
  *
- * JSON that says what it is. Its checksums are over the content, not the text: an editor may have changed indentation,
- * line ends or the byte-order mark, and a tool may have sorted the names. `check` is what every version writes and looks
- * at first; `sum` holds in any order of names.
+ * The file is self-describing JSON. Its checksums cover the content, not the text, because an
+ * editor may change indentation, line endings or the byte-order mark, and a tool may sort the keys.
+ * Every version writes `check` and verifies it first; `sum` is independent of key order.
  */
 import { fnv1a } from '../../base/fnv.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -22,9 +23,9 @@ import {
 } from './packedRun.ts';
 import { readSortedRun } from './sortedRun.ts';
 
-/** Run files began with the second format of links. */
+/** Run files were introduced with link format 2. */
 const FORMAT = 2;
-/** How one begins that was cut off: as it was written, or sorted. */
+/** Recognizes the start of a truncated run file, with its keys in original or sorted order. */
 const BEGINNING = /^\s*\{\s*"(?:slotscope"\s*:|check"\s*:\s*"\w+"\s*,\s*"(?:directives|run)"\s*:)/;
 
 export function writeRunFile(
@@ -42,7 +43,7 @@ export function writeRunFile(
 export function readRunFile(text: unknown, reader: RunReader): Result<OpenedRun, RequestError> {
   if (typeof text !== 'string') return fail(notRunFile());
   if (text.length > RUN_FILE_CHARS_MAX) return fail(tooLarge());
-  // `\s` takes the byte-order mark, too; JSON does not.
+  // `\s` and `trimStart` treat the byte-order mark as whitespace, but JSON does not.
   const whole = parseJson(text.trimStart());
   if (whole === null)
     return fail(BEGINNING.test(text) ? damaged('it ends too early, or was changed') : notRunFile());
@@ -57,7 +58,7 @@ export function readRunFile(text: unknown, reader: RunReader): Result<OpenedRun,
   return opened ?? fail(damaged('its checksum does not fit'));
 }
 
-/** Null: more was changed than the order of names. */
+/** Returns null if anything other than the key order was changed. */
 function readInOrder(
   run: unknown,
   directives: unknown,

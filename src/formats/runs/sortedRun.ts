@@ -1,8 +1,10 @@
 /**
- * Run files that were written without a checksum for any order of names, and then sorted by a tool.
+ * Recovers run files that have no order-independent checksum and whose keys were later sorted by a
+ * tool.
  *
- * Whoever writes a run gives its names one and the same order, so writing it again shows whether it is whole. Only the
- * order of directives was the person's own: with a few of them, each is tried.
+ * The writer always emits keys in the same order, so re-serializing the run shows whether it is
+ * intact. Only the order of the directives was chosen by the user. If there are few of them, every
+ * permutation is tried.
  */
 import type { Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -14,10 +16,10 @@ import {
   type RunReader,
 } from './packedRun.ts';
 
-/** Characters to look through, all orders together: a second's work. */
+/** Budget of characters to check over all permutations, which takes about a second. */
 const WORK_MAX = 100_000_000;
 
-/** @returns null when no order gives what was written */
+/** @returns null if no permutation matches the checksum */
 export function readSortedRun(
   run: unknown,
   reader: RunReader,
@@ -39,7 +41,7 @@ export function readSortedRun(
   return null;
 }
 
-/** Every order of a list, its own first. */
+/** Yields every permutation of a list, starting with its current order. */
 function* ordersOf<T>(list: readonly T[]): Generator<readonly T[]> {
   if (list.length < 2) return yield list;
   for (const [at, first] of list.entries())

@@ -1,4 +1,6 @@
-/** Splits typed text into settings, and reads their values. Arguments are split as in redis.conf. */
+/**
+ * Splits user input into settings and parses their values. Arguments are split as in redis.conf.
+ */
 import { splitWords } from '../../base/splitWords.ts';
 import { InputError, shortened } from '../InputError.ts';
 import { COUNT_UNITS, parseInteger, TIME_UNITS, type Units } from '../quantities.ts';
@@ -14,17 +16,17 @@ import { currentName } from './directives.ts';
 import { INITIAL_VALUES } from './initialValues.table.ts';
 
 export interface Setting {
-  /** Its first word, in lower case. */
+  /** The setting's first word, in lower case. */
   readonly name: string;
-  /** The arguments after the name, without their quotes; null = a quote is not closed. */
+  /** The unquoted arguments after the name, or null if a quote is not closed. */
   readonly args: readonly string[] | null;
   /** The arguments, joined by spaces. */
   readonly value: string;
-  /** Name and value as typed, without a comment. It reads back to the same setting. */
+  /** The name and value as typed, without any comment. Parsing it again gives the same setting. */
   readonly text: string;
 }
 
-/** The units that a number may have, and the one that it is counted in. */
+/** The units accepted for a number, and the unit of the result. */
 export interface Scale {
   readonly units: Units;
   readonly unit?: number;
@@ -35,21 +37,27 @@ export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
 /** Names that can follow a comma, besides the directives in `INITIAL_VALUES`. */
 const OTHER_NAMES =
   /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|masterauth|masteruser|user|rename-command)$/;
-/** The bridge's flags for two settings. */
+/** Maps two of the bridge's flag names to their settings. */
 const FLAG_NAMES: ReadonlyMap<string, string> = new Map([
   ['node-timeout', 'cluster-node-timeout'],
   ['down-after', 'down-after-milliseconds'],
 ]);
-/** A list bullet, the command that sets a directive at run time, or the hyphens of a command line. */
+/** Prefixes to ignore: a list bullet, `CONFIG SET`, or the `--` of a command-line option. */
 const LEAD = /^(?:[-*•] )?(?:config set |--)?/i;
 /** `name value`, `name=value`, `name = value` or `name: value`. A password may itself begin with `=`. */
 const NAME_AND_VALUE = /^"?([a-z][\w-]*)"?(?:[=:] ?| [=:] | =(?=\d+$)| )(.*)$/is;
 
-/** The first argument is a value even if it begins like a comment, and a later `#` can begin an ACL rule. */
+/**
+ * Matches the start of a comment. The first argument is a value even if it looks like a comment,
+ * and a later `#` can start an ACL rule.
+ */
 const COMMENT = /^#|^\/\/| (?:#|\/\/)(?= |$)|(?<=[ =]\S+) (?:#|\/\/)/;
 const COMMENT_AFTER_SECRET = /^#|^\/\/|(?<=[ =]\S+) (?:#|\/\/) /;
 
-/** Semicolons and line ends separate settings. This never throws: the page also splits text that is being typed. */
+/**
+ * Splits at semicolons and line breaks. It never throws, because the page also calls it on
+ * incomplete input as the user types.
+ */
 export function splitSettings(text: string): readonly Setting[] {
   return text
     .split(/[\r\n]+/)
@@ -90,19 +98,22 @@ function settingOf(part: string): Setting {
     NAME_AND_VALUE.exec(line) ?? /^(\S*) ?(.*)$/s.exec(line) ?? [];
   const lower = typedName.toLowerCase().replaceAll(/(?<=[a-z])_(?=[a-z])/g, '-');
   const name = FLAG_NAMES.get(lower) ?? lower;
-  // A comma at the end is left over from a list, unless it can belong to a password.
+  // Strip a trailing comma left over from a pasted list, unless it could be part of a password.
   const isSecret = isSecretDirective(`${name} ${typedValue.split(' ')[0]}`);
   const rest = typedValue.replace(isSecret ? /(?<=["']),$/ : / ?,$|(?<=\d ?[a-z%]*)\.$/, '');
   const args = splitArguments(rest);
   return { name, args, value: args?.join(' ') ?? rest, text: `${typedName} ${rest}`.trim() };
 }
 
-/** Redis refuses the apostrophe in `it's`; it is kept here, because stored questions may have it. */
+/**
+ * Redis rejects the unbalanced apostrophe in `it's`. It is accepted here because stored questions
+ * may contain one.
+ */
 function splitArguments(text: string): readonly string[] | null {
   return splitWords(text) ?? (/(?:^| )["'“‘]/.test(text) ? null : text.split(' '));
 }
 
-/** The arguments as bytes. @throws InputError */
+/** Returns the arguments as binary strings. @throws InputError */
 export function argumentsOf({ args, text }: Setting): readonly string[] {
   if (args !== null) return args.map(asBytes);
   const line = shortened(text);
@@ -110,7 +121,7 @@ export function argumentsOf({ args, text }: Setting): readonly string[] {
   throw new InputError('openQuote', message, { line });
 }
 
-/** The last of that name. */
+/** Returns the last setting with this name. */
 export function settingCalled(settings: readonly Setting[], name: string): Setting | undefined {
   return settings.findLast((one) => one.name === name);
 }
@@ -130,7 +141,7 @@ export function wholeOf(
   throw new InputError('notWithin', text, { name: label, min, max, given });
 }
 
-/** In any letter case. @throws InputError */
+/** Matches a value against the known ones, ignoring case. @throws InputError */
 export function oneOf<T extends string>({ name, value }: Setting, known: readonly T[]): T {
   const found = known.find((one) => one.toLowerCase() === value.toLowerCase());
   if (found !== undefined) return found;

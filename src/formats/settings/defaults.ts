@@ -1,7 +1,10 @@
-/** Names and defaults of a deployment that questions, lessons and the bridge share. */
+/** Deployment mode names and defaults shared by questions, lessons and the bridge. */
 import type { Mode } from '../../protocol/deployment.ts';
 
-/** Questions say `replication`, the bridge says `standalone` and lessons say `plain`; each accepts all of them. */
+/**
+ * Aliases of each mode. Questions use `replication`, the bridge uses `standalone` and lessons use
+ * `plain`; each accepts all of them.
+ */
 const MODE_NAMES: ReadonlyMap<string, Mode> = new Map([
   ['cluster', 'cluster'],
   ['sentinel', 'sentinel'],
@@ -17,14 +20,14 @@ export function modeNamed(name: string): Mode | undefined {
 
 export const STARTS = ['settled', 'cold'] as const;
 
-/** Replicas of each master. */
+/** Maximum number of replicas per master. */
 export const REPLICAS_MAX = 5;
 
-/** A cluster with more nodes starts settled by default, because its cold start takes long. */
+/** Larger clusters start in a steady state by default, because their cold start is slow. */
 export const COLD_NODES_MAX = 100;
 
 /**
- * The same limit in questions, which count each master with one replica. Counting the actual nodes there would change
- * the runs of stored questions that have another number of replicas.
+ * The same limit for questions, which assume one replica per master. Counting the actual nodes
+ * would change the runs of stored questions that have a different number of replicas.
  */
 export const COLD_MASTERS_MAX = COLD_NODES_MAX / 2;

@@ -1,17 +1,23 @@
-/** How lines of a redis.conf become the directives of a setup. Source: redis 7.0.15, config.c, loadServerConfigFromString. */
+/**
+ * Converts the lines of a redis.conf to the directives of a setup. Source: redis 7.0.15, config.c,
+ * loadServerConfigFromString.
+ */
 import { quoteArgument } from '../../base/splitWords.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import { plainValue } from './plainValue.ts';
 
 export interface Directive {
-  /** In lower case. It includes the subject of `user app` and `rename-command KEYS`, which may be repeated. */
+  /**
+   * The lower-case name. For repeatable directives such as `user app` and `rename-command KEYS`, it
+   * includes the first argument.
+   */
   readonly name: string;
   readonly value: string;
 }
 
 const BUFFER_LIMIT = 'client-output-buffer-limit';
 
-/** Directives of which each line adds to those before it. Of all others the last line counts. */
+/** Directives whose lines accumulate. For all other directives, the last line wins. */
 const ADDING: ReadonlySet<string> = new Set(['save', BUFFER_LIMIT]);
 const WITH_SUBJECT: ReadonlySet<string> = new Set(['user', 'rename-command']);
 
@@ -22,7 +28,7 @@ export function directiveOf([first = '', ...args]: readonly string[]): Directive
   return { name: `${name} ${args[0]}`, value: args.slice(1).map(quoteArgument).join(' ') };
 }
 
-/** The value after one more line. `save ""` discards the lines before it. */
+/** Returns a directive's value after one more line. `save ""` discards the earlier lines. */
 export function addedUp(name: string, former: string, value: string): string {
   return ADDING.has(name) && former !== '' && value !== '' ? `${former} ${value}` : value;
 }
@@ -36,9 +42,10 @@ export function currentName(name: string): string {
 }
 
 /**
- * Reads directives as the lines of one file: old names and units are converted, and repeated lines add up.
+ * Reads directives as if they were the lines of one file: old names and units are converted, and
+ * repeated lines accumulate.
  *
- * @param earlier the result of the lines before them
+ * @param earlier the result of the preceding lines
  * @throws InputError
  */
 export function readDirectives(lines: readonly Directive[], earlier: Directives = {}): Directives {

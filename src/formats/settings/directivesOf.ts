@@ -1,4 +1,6 @@
-/** The directives by which a deployment differs from Redis as it comes, as lines of a redis.conf. */
+/**
+ * Lists the directives in which a deployment differs from Redis's defaults, as redis.conf lines.
+ */
 import { shorten } from '../../base/shorten.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -7,11 +9,13 @@ import { countSentinels } from '../setup/sentinelProcesses.ts';
 import { INITIAL_VALUES } from './initialValues.table.ts';
 
 const TIMEOUT = 'cluster-node-timeout';
-/** The kind of deployment says these. */
+/** Directives that the deployment mode implies. */
 const OF_TOPOLOGY: ReadonlySet<string> = new Set(['cluster-enabled', 'replicaof']);
 const VALUE_CHARS = 60;
 
-/** The time-out comes first, and is named even where it is Redis's own: most figures follow from it. */
+/**
+ * The node timeout is listed first, even at its default value, because most metrics depend on it.
+ */
 export function directivesOf(setup: RunSetup): readonly string[] {
   const { [TIMEOUT]: timeout = INITIAL_VALUES[TIMEOUT] ?? '', ...config } = setup.config;
   const shared = Object.entries(config).filter(([name, value]) => value !== initialOf(name));

@@ -1,6 +1,7 @@
 /**
- * The defaults of Redis 7.0.15 as CONFIG GET prints them, but for the empty ones: the page has no engine to ask.
- * A test compares them with those of the engine.
+ * The non-empty defaults of Redis 7.0.15 as CONFIG GET prints them. They are duplicated here
+ * because the page cannot call the engine directly. A test compares them with the engine's
+ * defaults.
  */
 export const INITIAL_VALUES: Readonly<Record<string, string>> = {
   'acl-pubsub-default': 'resetchannels',

@@ -3,7 +3,7 @@ import { InputError, shortened } from '../InputError.ts';
 import { BYTE_UNITS, COUNT_UNITS, parseInteger, TIME_UNITS } from '../quantities.ts';
 import { INITIAL_VALUES } from './initialValues.table.ts';
 
-/** Directives that are durations, by their unit. */
+/** Directives whose values are durations, grouped by unit. */
 const DURATIONS: Readonly<Record<string, RegExp>> = {
   µs: /^(?:slowlog-log-slower-than|rdb-key-save-delay|key-load-delay)$/,
   ms: /^(?:cluster-node-timeout|busy-reply-threshold|latency-monitor-threshold|watchdog-period)$/,
@@ -15,9 +15,9 @@ const YES = /^(?:true|on)$/i;
 const NO = /^(?:false|off)$/i;
 
 /**
- * A value that Redis accepts is returned as it is.
+ * A value that Redis already accepts is returned unchanged.
  *
- * @throws InputError if a numeric directive has no readable number
+ * @throws InputError if the value of a numeric directive cannot be parsed
  */
 export function plainValue(name: string, value: string): string {
   if (name === 'save' || name === 'client-output-buffer-limit') return plainNumbers(value);
@@ -35,7 +35,7 @@ export function plainValue(name: string, value: string): string {
   throw new InputError('notInteger', text, { name, given, example });
 }
 
-/** In a list of sizes, counts and seconds, converts the items that Redis would refuse. */
+/** In a list of sizes, counts and seconds, converts the items that Redis would reject. */
 function plainNumbers(value: string): string {
   return value.replaceAll(/(?<!\S)\d[\d.,]*(?: ?(?:[kmg]i?b|s|min|h))?(?!\S)/gi, (item) => {
     const isSize = /b$/i.test(item);

@@ -1,6 +1,7 @@
 /**
- * Applies settings to a deployment: `min-replicas-to-write 1; replicas 2; WAIT 1 500; S3 in site 2`. Any name that is not
- * a setting of Slotscope is a directive of redis.conf; the engine checks those when the runs begin.
+ * Applies settings to a deployment: `min-replicas-to-write 1; replicas 2; WAIT 1 500; S3 in site
+ * 2`. Any name that is not a Slotscope setting is treated as a redis.conf directive, which the
+ * engine validates when the runs start.
  */
 import { checkSetup } from '../validation/checkSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
@@ -40,7 +41,7 @@ const CLIENT_NUMBERS: Readonly<Record<string, ClientNumber>> = {
   'client-timeout': ['timeoutMs', 1, 600_000, MILLISECONDS],
 };
 
-/** Of each host's link; 0 = unlimited. */
+/** Maximum bandwidth of a host's link. A bandwidth of 0 means unlimited. */
 const MBIT_MAX = 100_000;
 
 /**
@@ -92,7 +93,7 @@ function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup
       readDirectives([directiveOf([line.name, ...argumentsOf(line)])], read),
     );
   }, {});
-  // A node's own line would override the shared one.
+  // Remove these directives from individual nodes, where they would override the shared values.
   const processes = setup.processes.map((process) => {
     const own = Object.entries(process.config ?? {});
     const others = own.filter(([name]) => !Object.hasOwn(directives, currentName(name)));

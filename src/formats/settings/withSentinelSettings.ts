@@ -9,7 +9,7 @@ import { argumentsOf, MILLISECONDS, wholeOf, type Setting } from './Setting.ts';
 
 interface SentinelOption {
   readonly option: string;
-  /** Null = every monitored master. */
+  /** The master's name, or null for every monitored master. */
   readonly master: string | null;
   readonly args: readonly string[];
   readonly line: string;
@@ -19,7 +19,10 @@ const DURATIONS = ['down-after-milliseconds', 'failover-timeout'];
 const NUMBERS = ['quorum', 'parallel-syncs', ...DURATIONS];
 /** These may be written without `sentinel` and the master's name. */
 const SHORT_FORMS = [...NUMBERS, 'auth-pass', 'auth-user'];
-/** Identity, addresses and state of one real Sentinel. The simulated ones have their own. */
+/**
+ * Options that hold the identity, addresses and state of one real Sentinel. They are ignored,
+ * because simulated Sentinels have their own.
+ */
 const OF_REAL_SENTINEL = /^(?:myid|known-\w+|\w+-epoch|announce-(?:ip|port))$/;
 
 export function isOfSentinels({ name }: Setting): boolean {
@@ -64,7 +67,10 @@ function optionsOf(setting: Setting): readonly SentinelOption[] {
   return [{ option, master, args, line }];
 }
 
-/** Lines about one master apply to the only master of the deployment, whatever they call it. */
+/**
+ * If the lines name one master and the deployment has one master, they apply to it regardless of
+ * its name.
+ */
 function withKnownMasters(
   options: readonly SentinelOption[],
   known: readonly string[],

@@ -1,4 +1,7 @@
-/** Settings that say where nodes stand: `sites 2`, `site-latency 10` (ms there and back), `S3, C/1 in site 3`. */
+/**
+ * Settings for node placement: `sites 2`, `site-latency 10` (round trip in ms), `S3, C/1 in site
+ * 3`.
+ */
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite, SITES_MAX, spreadOverSites, USUAL_SITE_LATENCY_US } from '../setup/sites.ts';
 import { NodeDirectory } from '../faults/NodeDirectory.ts';
@@ -16,7 +19,10 @@ export function isPlacing({ name, text }: Setting): boolean {
   );
 }
 
-/** @param base the deployment before any setting: its nodes stay where they stand, unless there are others now */
+/**
+ * @param base the deployment before any settings; its nodes keep their sites unless the set of
+ *   nodes has changed
+ */
 export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Setting[]): RunSetup {
   const { sites: former, ...network } = setup.network;
   const [counted, distance] = ['sites', 'site-latency'].map((name) =>
@@ -44,10 +50,10 @@ function oneWayUs(setting: Setting): number {
 }
 
 /**
- * Refuses a `site-latency` that has no effect on any of the deployments that it applies to. An explicit `sites 1`
- * switches sites off on purpose, and may keep the latency for later.
+ * Rejects a `site-latency` that has no effect on any deployment that it applies to. An explicit
+ * `sites 1` disables sites on purpose, so the latency is allowed then.
  *
- * @param text the settings that may hold `site-latency`
+ * @param text the settings that may contain `site-latency`
  * @param others the settings that are applied together with them
  */
 export function checkSiteLatency(

@@ -1,4 +1,4 @@
-/** Settings that change the mode, the number of nodes and how they start. */
+/** Settings that change the mode, the number of nodes and how the nodes start. */
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { countSetup } from '../setup/countSetup.ts';
 import { hasSlots, isSentinel, MODES, type Mode } from '../../protocol/deployment.ts';
@@ -22,7 +22,10 @@ export function modeOf(setup: RunSetup): Mode {
   return setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
 }
 
-/** Other counts make the usual deployment of that size, with the directives and the clients of this one. */
+/**
+ * If the counts change, builds the default topology of that size and keeps the base deployment's
+ * directives and workload.
+ */
 export function withTopology(base: RunSetup, settings: readonly Setting[]): RunSetup {
   const own = countSetup(base);
   const counted = inMode(own, modeOf(base), settingCalled(settings, 'mode'));

@@ -1,4 +1,7 @@
-/** The counts that a setup of the usual kind was made of: what the form shows, and what the page tells by. */
+/**
+ * Recovers the counts that a regular setup was expanded from. The setup form and the page's
+ * descriptions use them.
+ */
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { holdsData, hasSlots } from '../../protocol/deployment.ts';
@@ -9,7 +12,7 @@ export function countSetup(setup: RunSetup): CountedSetup {
   return { ...common, topology: topologyOf(setup) };
 }
 
-/** The nearest counts for an unusual setup: its first shard stands for all. */
+/** Approximates an irregular setup with counts, taking its first shard as representative. */
 export function topologyOf({ processes, shards, config }: RunSetup): TopologySetup {
   const nodes = processes.filter(holdsData);
   const isCluster = hasSlots({ config });

@@ -2,8 +2,9 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { SlotRange } from '../../protocol/RunSetup.ts';
 
 /**
- * How `redis-cli --cluster create` splits the slots: a cursor in 32-bit floats, each end rounded half away
- * from zero. Source: redis 7.0.15, redis-cli.c, clusterManagerCommandCreate.
+ * Splits the slots exactly as `redis-cli --cluster create` does: the cursor is a 32-bit float, and
+ * each range end is rounded half away from zero. Source: redis 7.0.15, redis-cli.c,
+ * clusterManagerCommandCreate.
  */
 export function evenSlots(masters: number): SlotRange[] {
   const each = Math.fround(SLOT_COUNT / masters);

@@ -1,18 +1,18 @@
 /**
- * From counts to the list of hosts and processes: a host for each node, masters first, then everybody's first
- * replica, then the second ones, then the empty nodes, then the Sentinels.
+ * Expands counts into lists of hosts and processes, with one host per node. The order is: masters,
+ * each master's first replica, each master's second replica and so on, empty nodes, Sentinels.
  *
- * Links of the first format are opened by this: for the same counts it gives the same list for ever.
+ * Format 1 links are opened with this function, so its output for given counts must never change.
  */
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
 import { evenSlots } from './evenSlots.ts';
 import type { FilesSetup, ProcessSetup, RunSetup, SlotRange } from '../../protocol/RunSetup.ts';
 import { sentinelProcesses } from './sentinelProcesses.ts';
 
-/** Port of node 0; node i listens at this plus i. */
+/** Port of node 0. Node i listens on this port plus i. */
 const FIRST_PORT = 7_000;
 
-/** Initial place of a node: shard, and 0 for the master, 1.. for its replicas. */
+/** A node's initial position: its shard, and 0 for the master or 1.. for a replica. */
 interface NodePlace {
   readonly shard: number;
   readonly place: number;
@@ -29,7 +29,8 @@ export function expandSetup({ topology, live, config, ...common }: CountedSetup)
     return {
       ...process,
       port: portOf(index),
-      // Outside Cluster a shard's master has its number, and its replicas are told so.
+      // Outside Cluster, a master's node index equals its shard number, and its replicas point to
+      // it with `replicaof`.
       ...(topology.mode === 'standalone' && place.place > 0
         ? { config: { replicaof: `${ipOf(shard)} ${portOf(shard)}` } }
         : {}),
@@ -82,7 +83,7 @@ export function shardLetter(shard: number): string {
   return shard < 26 ? last : shardLetter(Math.floor(shard / 26) - 1) + last;
 }
 
-/** Address of a machine of the page's own runs, by its place among them. */
+/** Returns the IP address of a simulated machine from its index. */
 export function hostIp(index: number): string {
   return `10.0.${Math.floor(index / 250)}.${(index % 250) + 1}`;
 }

@@ -1,7 +1,7 @@
-/** The masters that a Sentinel's configuration names. */
+/** Lists the masters that a Sentinel's configuration monitors. */
 
 export interface NamedMaster {
-  /** `sentinel monitor <name>`, whose value is the rest. */
+  /** The directive's key, `sentinel monitor <name>`. The rest of the line is its value. */
   readonly line: string;
   readonly name: string;
   readonly ip: string;

@@ -1,4 +1,7 @@
-/** Sentinels of a setup by counts: each watches every master. `countSentinels` finds the counts again. */
+/**
+ * Generates the Sentinels of a counted setup, each monitoring every master. `countSentinels` is the
+ * inverse.
+ */
 import type { SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -14,7 +17,7 @@ function masterName(shard: number): string {
   return shard === 0 ? 'mymaster' : `mymaster${shard + 1}`;
 }
 
-/** @param first number of the first of them: they come behind all nodes */
+/** @param first index of the first Sentinel; Sentinels come after all data nodes */
 export function sentinelProcesses(
   { masters, replicasPerMaster, sentinels }: TopologySetup,
   first: number,
@@ -24,7 +27,7 @@ export function sentinelProcesses(
   if (sentinels === undefined) return [];
   const addressOf = (index: number): string => `${ipOf(index)} ${portOf(index)}`;
   const lines = Array.from({ length: masters }, (_, shard) => {
-    // Behind all masters come everybody's first replicas, then the second ones.
+    // After the masters come all the first replicas, then all the second replicas, and so on.
     const replicas = Array.from({ length: replicasPerMaster }, (_each, place) =>
       addressOf((place + 1) * masters + shard),
     );
@@ -41,7 +44,7 @@ export function sentinelProcesses(
   }));
 }
 
-/** A Sentinel's lines about one master; what is at its default is left out. */
+/** Returns a Sentinel's directives for one master, omitting default values. */
 function linesOf(
   { quorum, downAfterMs, failoverTimeoutMs, parallelSyncs, knowReplicas }: SentinelCounts,
   name: string,
@@ -64,7 +67,10 @@ function linesOf(
   ];
 }
 
-/** Counts Sentinels; of those that differ, the first stands for all. */
+/**
+ * Recovers the Sentinel counts of a setup. If the Sentinels differ, the first one is taken as
+ * representative.
+ */
 export function countSentinels(processes: readonly ProcessSetup[]): {
   readonly sentinels?: SentinelCounts;
 } {

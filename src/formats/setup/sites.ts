@@ -1,14 +1,17 @@
-/** Data centres: which nodes stand where. Sites are numbered from 0 here, and from 1 where people read of them. */
+/**
+ * Placement of nodes in sites (data centres). Sites are numbered from 0 in code and from 1 in
+ * user-facing text.
+ */
 import type { ProcessSetup, RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 
 export const SITES_MAX = 9;
-/** 10 ms there and back. */
+/** One-way latency, for a round trip of 10 ms. */
 export const USUAL_SITE_LATENCY_US = 5_000;
 
 /**
- * The nodes of each site; none = the run has no sites.
+ * Returns the nodes of each site, or an empty list if the run has no sites.
  *
- * @param nodeCount nodes that joined later stand in the first site
+ * @param nodeCount may include nodes added later, which are placed in the first site
  */
 export function nodesBySite(
   { network, processes }: Pick<RunSetup, 'network' | 'processes'>,
@@ -22,7 +25,10 @@ export function nodesBySite(
   return sites;
 }
 
-/** Masters go round the sites, each replica stands one site further than the node before it, Sentinels go round, too. */
+/**
+ * Places masters and Sentinels round-robin, and each replica one site after the previous node of
+ * its shard.
+ */
 export function spreadOverSites(
   { hosts, processes }: Pick<RunSetup, 'hosts' | 'processes'>,
   count: number,
@@ -38,7 +44,9 @@ export function spreadOverSites(
   return { ofHost: hosts.map((_, host) => sites.get(host) ?? 0), latencyUs };
 }
 
-/** The setup with its nodes spread over so many sites; with fewer than two it stays as it is. */
+/**
+ * Returns the setup with its nodes spread over `count` sites, or unchanged if `count` is below two.
+ */
 export function overSites(setup: RunSetup, count: number, latencyUs: number): RunSetup {
   if (count < 2) return setup;
   const sites = spreadOverSites(setup, count, latencyUs);

@@ -1,15 +1,15 @@
-/** One text of somebody's, by lines, without what had carried it here. */
+/** A user-supplied text, split into lines, with quoting and other wrapping removed. */
 import { repliesIn, type Reply } from './replies.ts';
 
 export interface SourceLine {
-  /** In what was given, from 1. */
+  /** 1-based line number in the original input. */
   readonly line: number;
   readonly text: string;
 }
 
 export class InputText {
   readonly lines: readonly string[];
-  /** Number of the first line in what was given, from 1. */
+  /** 1-based number of the first line in the original input. */
   readonly from: number;
   #replies: readonly Reply[] | null = null;
 
@@ -18,7 +18,7 @@ export class InputText {
     this.from = from;
   }
 
-  /** Lists as redis-cli prints them. */
+  /** The array replies in the text, parsed from redis-cli's output format. */
   get replies(): readonly Reply[] {
     this.#replies ??= repliesIn(this.lines);
     return this.#replies;

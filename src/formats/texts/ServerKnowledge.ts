@@ -1,6 +1,8 @@
 import type { DirectiveVerdict, Requests } from '../../protocol/messages.ts';
 
-/** What the readers of pasted texts need to ask the engine. In the page, the worker answers. */
+/**
+ * The engine queries that the readers of pasted text need. In the page, the worker implements them.
+ */
 export interface ServerKnowledge {
   /** The effect of each directive; empty when there are too many to check. */
   checkDirectives(lines: Requests['config.read'][0]): Promise<readonly DirectiveVerdict[]>;

@@ -1,4 +1,7 @@
-/** The facts that a text gives about a Redis deployment. Each part is there where the text has it. */
+/**
+ * The information that a text gives about a Redis deployment. Each field is present only if the
+ * text provides it.
+ */
 import type { Mode } from '../../protocol/deployment.ts';
 import type { BadLine, NodeLine } from './clusterNodes/NodeLine.ts';
 import type { ToldStream } from './clusterNodes/withOffsets.ts';
@@ -22,19 +25,20 @@ export type KindName =
   | 'unknown';
 
 /**
- * The page's use of a text: opens a cluster, sets up a new run, replays it; of the rest it says what to bring instead.
+ * The data extracted from a text. The page uses it to open a cluster, set up a new run or replay
+ * commands; for other texts it suggests what to paste instead.
  */
 export interface Findings {
   readonly nodes?: readonly NodeLine[];
   readonly stream?: ToldStream;
-  /** A line of CLUSTER NODES that cannot be read. */
+  /** A CLUSTER NODES line that could not be parsed. */
   readonly badLine?: BadLine;
   /** Directives for the settings of a new run, or for its Sentinels. */
   readonly confs?: readonly ConfFile[];
   readonly counts?: Counts;
-  /** Its other facts, in sentences. */
+  /** Other observations about the text, shown as sentences. */
   readonly facts?: readonly Fact[];
-  /** Commands to replay, as they stand there. */
+  /** Commands to replay, verbatim. */
   readonly traffic?: string;
 }
 
@@ -42,16 +46,16 @@ export interface TextReading extends Findings {
   readonly kind: KindName;
 }
 
-/** How many servers it names, and who replaces a master among them. */
+/** The number of servers that a text describes, and their failover mode. */
 export interface Counts {
   readonly mode: Mode;
   readonly masters?: number;
-  /** Replicas of each master. */
+  /** Replicas per master. */
   readonly replicas?: number;
   readonly sentinels?: number;
 }
 
-/** A sentence among the page's strings, with what is filled in. */
+/** The key of a UI string, with its parameters. */
 export interface Fact {
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;

@@ -1,9 +1,12 @@
-/** Characters that programs put in the place of others on a text's way. Between quotes they may be meant, and stay. */
+/**
+ * Undoes the character substitutions that editors and web pages make in pasted text. Characters
+ * inside quotes may be intentional and are kept.
+ */
 
 const ODD = /[\u00A0\u2000-\u200B\u202F\u2060\u3000\uFEFF“”„‟‘’‚‛]/;
 const ODDS = new RegExp(ODD, 'g');
 
-/** Spaces that do not break, and quotes as word processors turn them. */
+/** Replaces non-breaking spaces and typographic quotes with their ASCII forms. */
 export function plainCharacters(text: string): string {
   if (!ODD.test(text)) return text;
   return eachLine(text, (line) =>
@@ -27,7 +30,7 @@ const ENTITY_CHARACTERS: Readonly<Record<string, string>> = {
   '&nbsp;': ' ',
 };
 
-/** A text of which some stands escaped outside quotes was escaped as a whole. */
+/** Unescapes HTML entities. An entity outside quotes shows that the whole text was escaped. */
 export function unescapeHtml(text: string): string {
   if (!ENTITY.test(text)) return text;
   let isEscaped = false;
@@ -43,7 +46,10 @@ export function unescapeHtml(text: string): string {
   return text.replaceAll(ENTITIES, (entity) => ENTITY_CHARACTERS[entity] ?? "'");
 }
 
-/** One line with escaped ends of lines, as programs print a reply; a command with such a value is left alone. */
+/**
+ * Expands a single line with escaped line breaks, which is how client libraries print a reply. A
+ * command whose value contains such escapes is left alone.
+ */
 export function unescapeLine(text: string): string {
   const line = text.trim();
   if (!/\\n/.test(line) || /[\r\n]/.test(line)) return text;
@@ -52,7 +58,7 @@ export function unescapeLine(text: string): string {
   const inner = isString ? line.slice(start + 1, -1) : line;
   if (!isString && !hasEndsOutside(line)) return text;
   const plain = inner.replaceAll(/\\(r\\n|[nrt"'\\])/g, (_, code: string) => ESCAPES[code] ?? code);
-  // A reply as it passes the wire tells its length first.
+  // A raw RESP reply starts with its length.
   return plain.replace(/^[$=]\d+\n/, '');
 }
 
@@ -71,7 +77,10 @@ function eachLine(text: string, change: (line: string) => string): string {
   return text.split('\n').map(change).join('\n');
 }
 
-/** Changes what stands outside quotes. A quote that nothing closes is an apostrophe: all after it is outside. */
+/**
+ * Applies `change` to the parts of a line outside quotes. An unclosed quote is treated as an
+ * apostrophe.
+ */
 function outsideQuotes(line: string, change: (part: string) => string): string {
   let done = '';
   let from = 0;
@@ -86,7 +95,7 @@ function outsideQuotes(line: string, change: (part: string) => string): string {
   return done + change(line.slice(from));
 }
 
-/** @returns where the quote that opens at `start` closes; -1 = nowhere */
+/** @returns the index of the quote that closes the one at `start`, or -1 if there is none */
 function endOfQuoted(line: string, start: number): number {
   for (let at = start + 1; at < line.length; at++) {
     if (line[at] === '\\') at++;

@@ -1,25 +1,29 @@
 /**
- * Reads an answer of CONFIG GET: all that people have of the settings of a server whose files they do not see.
- * redis-cli numbers names and values in a terminal; into a file it writes them below each other.
+ * Reads a CONFIG GET reply, which is all that users have when they cannot access a server's files.
+ * In a terminal, redis-cli numbers the names and values; redirected to a file, it writes one per
+ * line.
  */
 import { isRedisConf } from './isRedisConf.ts';
 import { quoteArgument } from '../../base/splitWords.ts';
 
-/** The call that was copied with it. */
+/** Matches the command line that was copied along with the reply. */
 const CALL = /^\s*$|\bredis-cli\b|\bconfig +get\b/i;
-/** The prompt below it. */
+/** Matches the prompt after the reply. */
 const END = /^\s*$|[$#%>]\s*$/;
 const NUMBERED = /^ *\d+\) (".*")$/;
 /** RESP3: `1# "hz" => "10"`. */
 const MAPPED = /^ *\d+# "([^"]*)" => (".*")$/;
 const NAME = /^[a-z][\w-]*$/;
 
-/** Whether settings stand there, in either form. */
+/** Whether the lines contain settings, as either a redis.conf or a CONFIG GET reply. */
 export function holdsConf(lines: readonly string[]): boolean {
   return isRedisConf(lines) || confOfAnswer(lines) !== null;
 }
 
-/** @returns it as a redis.conf, each directive in the line of its name; null = it is something else */
+/**
+ * @returns the reply as redis.conf lines, with each directive on the line of its name, or null if
+ *   it is not a CONFIG GET reply
+ */
 export function confOfAnswer(lines: readonly string[]): readonly string[] | null {
   const from = lines.findIndex((line) => !CALL.test(line));
   if (from < 0) return null;
@@ -40,7 +44,10 @@ function numbered(lines: readonly string[]): readonly string[] | null {
   return inPairs(words.map((word) => word ?? '')).map((line) => line.replace(/^"(.*?)"/, '$1'));
 }
 
-/** An empty value is an empty line, so every second line has to be a name; the last value may be gone. */
+/**
+ * Reads the unnumbered format. An empty value is an empty line, so every second line must be a
+ * name. The last value may have been trimmed.
+ */
 function bare(lines: readonly string[]): readonly string[] | null {
   const end = lines.findLastIndex((line) => line !== '') + 1;
   if (!lines.every((line, at) => at % 2 > 0 || at >= end || NAME.test(line))) return null;

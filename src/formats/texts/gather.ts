@@ -1,31 +1,34 @@
-/** Sums up all texts of one deployment: a sentinel.conf and a redis.conf hold together, in whatever order they come. */
+/**
+ * Merges all the texts about one deployment, such as a sentinel.conf and a redis.conf, in any
+ * order.
+ */
 import type { NodeLine } from './clusterNodes/NodeLine.ts';
 import { withOffsets, type ToldStream } from './clusterNodes/withOffsets.ts';
 import type { ConfFile } from './readRedisConf.ts';
 import type { Counts, Fact, KindName, TextReading } from './TextReading.ts';
 
 export interface Gathered {
-  /** Settings of the servers; where files differ, the last one holds. */
+  /** The servers' settings. Where files differ, the last one wins. */
   readonly settings: readonly NamedConf[];
-  /** The masters that Sentinels watch. */
+  /** The configuration with the masters that the Sentinels monitor. */
   readonly watched: NamedConf | null;
-  /** Somebody's own cluster. */
+  /** The nodes of the user's cluster. */
   readonly nodes: readonly NodeLine[] | null;
-  /** An offset of one of its shards, which may be told before the nodes are. */
+  /** The replication offset of one shard, which may arrive before the node list. */
   readonly stream: ToldStream | null;
   readonly counts: Counts | null;
-  /** Commands to replay, or what should be. */
+  /** Text to be replayed as commands. It may still turn out to be invalid. */
   readonly traffic: { readonly source: string; readonly text: string } | null;
   readonly sayings: readonly Saying[];
 }
 
 export interface NamedConf {
-  /** Name of the file, or of the field that it was pasted into. */
+  /** Name of the file, or of the input field that the text was pasted into. */
   readonly source: string;
   readonly conf: ConfFile;
 }
 
-/** The page's words about a text. */
+/** The feedback that the page shows about a text. */
 export interface Saying {
   readonly kind: KindName;
   readonly facts: readonly Fact[];
@@ -41,7 +44,10 @@ export const NOTHING: Gathered = {
   sayings: [],
 };
 
-/** A text that comes again from the same place replaces what it said before; parts that do not change stay the same. */
+/**
+ * Adds a text, replacing any earlier text from the same source. Unchanged parts keep their
+ * identity.
+ */
 export function gather(before: Gathered, source: string, told: TextReading): Gathered {
   const { kind, confs = [], nodes, counts, facts = [], traffic } = told;
   const watched = confs.find(({ sentinels }) => sentinels !== null);
@@ -72,7 +78,7 @@ function nodesAfter(before: Gathered, { nodes, stream }: TextReading): Gathered[
   return withOffsets(listed, before.nodes ?? [], stream ?? before.stream);
 }
 
-/** Without what came from there. */
+/** Removes everything that came from the given source. */
 export function withoutSource(before: Gathered, source: string): Gathered {
   const settings = before.settings.filter((one) => one.source !== source);
   return {
@@ -83,12 +89,12 @@ export function withoutSource(before: Gathered, source: string): Gathered {
   };
 }
 
-/** The settings of all files together. */
+/** Merges the settings of all files. */
 export function configOfAll(settings: readonly NamedConf[]): ConfFile['config'] {
   return Object.assign({}, ...settings.map(({ conf }) => conf.config));
 }
 
-/** Directives that not all files have alike. */
+/** Returns the directives whose values differ between the files. */
 export function differencesOf(settings: readonly NamedConf[]): readonly string[] {
   const values = new Map<string, Set<string>>();
   for (const { conf } of settings)

@@ -1,10 +1,11 @@
 import { isPromptLine } from './isPromptLine.ts';
 
 /**
- * Whether a text is a configuration file: its directives would otherwise be taken for commands to replay.
+ * Detects a configuration file, whose directives would otherwise be mistaken for commands to
+ * replay.
  *
- * No command has a hyphen in its name, and most directives have one. The rest stand here; `save`, `replicaof` and
- * `slaveof` are commands as well and decide nothing.
+ * Most directives have a hyphen in their name, and commands do not. This set lists the other
+ * directives. `save`, `replicaof` and `slaveof` are omitted because they are also commands.
  */
 const DIRECTIVES: ReadonlySet<string> = new Set(
   (
@@ -16,8 +17,8 @@ const DIRECTIVES: ReadonlySet<string> = new Set(
 const UNDECIDED: ReadonlySet<string> = new Set(['save', 'replicaof', 'slaveof']);
 
 /**
- * Options of a sentinel.conf, behind `sentinel`; with a value no command but MONITOR looks like that, which means the
- * same.
+ * Options that follow `sentinel` in a sentinel.conf. The only command of the same form is SENTINEL
+ * MONITOR, which has the same meaning.
  */
 const SENTINEL_OPTIONS: ReadonlySet<string> = new Set(
   (
@@ -28,7 +29,10 @@ const SENTINEL_OPTIONS: ReadonlySet<string> = new Set(
   ).split(' '),
 );
 
-/** No command looks like that; but RESTORE-ASKING, and programs that a shell calls. */
+/**
+ * Matches hyphenated directive names, excluding the command RESTORE-ASKING and common shell
+ * programs.
+ */
 const HYPHENATED = /^(?!redis-|restore-|apt-|docker-)[a-z]+(?:-[a-z]+)+$|_cpulist$/;
 
 export function isRedisConf(lines: readonly string[]): boolean {

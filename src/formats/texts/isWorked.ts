@@ -1,9 +1,12 @@
-/** Whether a text is traffic for certain: MONITOR printed it, or somebody typed more in it than questions on the deployment. */
+/**
+ * Whether a text is definitely traffic: MONITOR output, or a session with commands other than
+ * diagnostic queries.
+ */
 import { isMonitorLine } from '../replay/MonitorReader.ts';
 import { PROMPT } from '../replay/prompts.ts';
 import type { InputText } from './InputText.ts';
 
-/** Questions that people ask a server about itself, and commands that redis-cli answers by itself. */
+/** Diagnostic commands, and commands that redis-cli handles itself. */
 const QUESTION =
   /^(?:$|info|slowlog|cluster (?:info|nodes|slots|shards|links|myid|replicas|slaves|countkeysinslot|keyslot)|config get|sentinel|role|client|latency|memory|auth|hello|select|ping|dbsize|time|lastsave|command|acl|readonly|exit|quit|clear|help|monitor|\?)(?:\s|$)/i;
 

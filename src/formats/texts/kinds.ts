@@ -1,6 +1,6 @@
 /**
- * Every kind of text that people bring, and the one place that tells them apart: the first row whose mark a text has, and
- * whose reader finds in it what it looks for. Readers are fetched when they are needed.
+ * The table of all recognized kinds of pasted text. A text belongs to the first row whose `isLike`
+ * test passes and whose reader returns a result. Readers are loaded on demand.
  */
 import { isNodeLine } from './clusterNodes/NodeLine.ts';
 import { holdsConf } from './configAnswer.ts';
@@ -13,18 +13,18 @@ import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 export interface TextKind {
   readonly name: KindName;
-  /** A mark that takes one look at each line. */
+  /** A cheap test that makes one pass over the lines. */
   readonly isLike: (text: InputText) => boolean;
-  /** Null: it only looked like one. */
+  /** Returns null if the text turns out not to be of this kind. */
   readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<Findings | null>;
 }
 
 const CHECKED_NODE = /^\s*[MS]: [0-9a-f]{40} /;
 const SENTINEL_EVENT = / [#*] [+-][a-z-]+ (?:master|slave|sentinel|\S+ \S+ \d+) \S+ \S+/;
-/** `1:M 14 Mar 2024 09:12:44.089 # `; before 5.0 without the year. */
+/** Matches `1:M 14 Mar 2024 09:12:44.089 # `. Versions before 5.0 omit the year. */
 const LOG_LINE = /\b\d+:[XCSM] \d\d [A-Z][a-z]{2} (?:\d{4} )?[\d:.]+ [.*#-] /;
 const INFO_LINE = /^\s*(?:redis_version|role|master_replid|used_memory|connected_clients):\S/;
-/** CLIENT LIST, `redis-cli --cluster info`, lists, errors. */
+/** Matches other output: CLIENT LIST, `redis-cli --cluster info`, arrays and errors. */
 const ANSWER_LINE =
   /^\s*(?:id=\d+ addr=|\d+\) |\((?:error|integer|nil)\b|\S+:\d+ \([0-9a-f]{8}\.{3}\) ->)/;
 const YAML_LINE = /^\s*(?:- )?["']?[\w./-]+["']?:(?:\s|$)/;
@@ -40,7 +40,7 @@ export const KINDS: readonly TextKind[] = [
     isLike: (text) => text.has(CHECKED_NODE),
     read: async (text) => (await import('./clusterNodes/readCheck.ts')).readCheck(text),
   },
-  // Commands that were typed among other things were asked by the way.
+  // In a session that has real traffic, any diagnostic commands are incidental.
   { name: 'traffic', isLike: isWorked, read: async ({ lines }) => ({ traffic: lines.join('\n') }) },
   {
     name: 'sentinelLog',

@@ -1,4 +1,7 @@
-/** Reads a configuration file of either kind, or what CONFIG GET answered: what begins with `sentinel` stands in a Sentinel's alone. */
+/**
+ * Reads a redis.conf, a sentinel.conf or a CONFIG GET reply. A line that starts with `sentinel`
+ * identifies a sentinel.conf.
+ */
 import { confOfAnswer } from './configAnswer.ts';
 import type { InputText, SourceLine } from './InputText.ts';
 import { readRedisConf, type ConfFile } from './readRedisConf.ts';
@@ -17,7 +20,7 @@ export function readConf(
   );
 }
 
-/** Directives wherever they stood, by the lines of what was given. */
+/** Reads directives from any source, keeping their line numbers in the original input. */
 export function readConfLines(
   lines: readonly SourceLine[],
   knowledge: ServerKnowledge,

@@ -1,4 +1,7 @@
-/** Reads somebody's redis.conf: which settings a new run takes of it, and what becomes of the other lines. */
+/**
+ * Reads a user's redis.conf to decide which settings a new run adopts and how the other lines are
+ * treated.
+ */
 import type { DirectiveVerdict } from '../../protocol/messages.ts';
 import type { SourceLine } from './InputText.ts';
 import { isPromptLine } from './isPromptLine.ts';
@@ -9,11 +12,11 @@ import { toBytes } from '../toBytes.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 export interface ConfFile {
-  /** Settings that nodes here obey or at least keep, as CONFIG GET prints them. */
+  /** The settings that simulated nodes implement or at least store, as CONFIG GET prints them. */
   readonly config: Readonly<Record<string, string>>;
-  /** Every directive of the file once, in its order, with the last line that has it. */
+  /** Each directive once, in file order, with the last line that sets it. */
   readonly directives: readonly ConfDirective[];
-  /** Its lines about masters to be watched; null = it is a redis.conf. */
+  /** The monitored masters of a sentinel.conf, or null for a redis.conf. */
   readonly sentinels: SentinelFile | null;
 }
 
@@ -24,7 +27,7 @@ export interface ConfDirective extends DirectiveVerdict {
 interface ConfLine {
   readonly line: number;
   readonly name: string;
-  /** Null: quotes that do not close. */
+  /** Null if the line has unbalanced quotes. */
   readonly value: string | null;
 }
 

@@ -1,4 +1,4 @@
-/** Finds out what a text says of a deployment, whatever kind of text it is. */
+/** Extracts information about a deployment from any kind of pasted text. */
 import type { InputText } from './InputText.ts';
 import { isTraffic } from './isTraffic.ts';
 import { KINDS } from './kinds.ts';
@@ -8,9 +8,10 @@ import type { TextReading } from './TextReading.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 /**
- * A ticket may hold several, each between fences; what says nothing beside them is passed over.
+ * Reads every text in the input. A ticket may contain several fenced blocks, and unrecognized text
+ * around them is skipped.
  *
- * @returns none where nothing marks the text: it may be commands, or anything
+ * @returns an empty list if nothing is recognized; the input may still be commands
  */
 export async function readTexts(
   given: string,
@@ -25,7 +26,7 @@ export async function readTexts(
   return told;
 }
 
-/** Reads a text as commands to replay, which nothing marks. */
+/** Reads an unrecognized text as commands to replay. */
 export function readCommands(given: string): TextReading {
   const texts = textsIn(given);
   const [only] = texts;
@@ -33,7 +34,7 @@ export function readCommands(given: string): TextReading {
   return { kind: 'traffic', traffic: isOne ? only.lines.join('\n') : given };
 }
 
-/** Reads a text as the lines of a configuration file, each of which is then told whether it is known. */
+/** Reads a text as a configuration file, reporting for each line whether its directive is known. */
 export async function readDirectives(
   given: string,
   knowledge: ServerKnowledge,
@@ -50,7 +51,7 @@ export async function readUnmarked(
   return (await isTraffic(told.traffic ?? '', knowledge)) ? told : { kind: 'unknown' };
 }
 
-/** Null: nothing marks it. */
+/** Returns null if the text is of no recognized kind. */
 async function readText(text: InputText, knowledge: ServerKnowledge): Promise<TextReading | null> {
   for (const { name, isLike, read } of KINDS) {
     const found = isLike(text) ? await read(text, knowledge) : null;

@@ -1,10 +1,13 @@
-/** Reads nested lists as redis-cli prints them in a terminal: ` 1) 1) (integer) 411`, the rest below in columns. */
+/**
+ * Parses nested array replies as redis-cli prints them in a terminal: ` 1) 1) (integer) 411`, with
+ * further items aligned in columns below.
+ */
 
-/** Numbers stay text. */
+/** A parsed reply. Numbers are kept as strings. */
 export type Reply = string | readonly Reply[];
 
 interface Level {
-  /** The column in which its numbers end: they are aligned to the right. */
+  /** The column in which this level's right-aligned item numbers end. */
   readonly column: number;
   readonly items: Reply[];
 }
@@ -49,7 +52,7 @@ function valueOf(text: string): Reply {
   return /^".*"$/.test(plain) ? plain.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') : plain;
 }
 
-/** `name value name value …` as a record; null = it is something else. */
+/** Converts `name value name value …` to a map, or returns null if the reply has another shape. */
 export function pairsOf(reply: Reply): ReadonlyMap<string, Reply> | null {
   if (typeof reply === 'string' || reply.length % 2 > 0) return null;
   const pairs = new Map<string, Reply>();

@@ -1,25 +1,28 @@
-/** Takes off what stands before each line of a text and is none of it: quote marks, names of containers, numbers. */
+/**
+ * Strips line prefixes that are not part of the content: email quote marks, container names and
+ * line numbers.
+ */
 
 interface Carrier {
   readonly mark: RegExp;
-  /** Fewer lines may begin like that by themselves. */
+  /** Minimum number of prefixed lines. Fewer lines could start that way by coincidence. */
   readonly linesMin: number;
 }
 
 const CARRIERS: readonly Carrier[] = [
   { mark: /^ {0,3}> ?/, linesMin: 1 },
-  // Docker Compose: the name of the container. Old mails have the bar alone.
+  // Docker Compose prefixes the container name. Old email clients quote with the bar alone.
   { mark: /^ *(?:[\w./-]+ *)?\|(?: |$)/, linesMin: 2 },
   // kubectl logs --prefix
   { mark: /^\[pod\/[^\]]+\] /, linesMin: 2 },
-  // kubectl logs --timestamps, and the files below /var/log/containers
+  // kubectl logs --timestamps, and the files in /var/log/containers
   {
     mark: /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d) (?:(?:stdout|stderr) [FP] )?/,
     linesMin: 2,
   },
 ];
 
-/** A mail that quotes a mail that quotes a mail. */
+/** Maximum depth of nested prefixes, as in a chain of quoted emails. */
 const DEPTH_MAX = 4;
 
 export function takeOff(lines: readonly string[]): readonly string[] {
@@ -33,7 +36,10 @@ export function takeOff(lines: readonly string[]): readonly string[] {
   return now;
 }
 
-/** An introduction may stand above, a greeting below; between them every line is carried. */
+/**
+ * The lines before and after a block, such as an introduction or a signature, may lack the prefix.
+ * Every line within the block must have it.
+ */
 function without(lines: readonly string[], { mark, linesMin }: Carrier): readonly string[] {
   const first = lines.findIndex((line) => mark.test(line));
   if (first < 0) return lines;
@@ -51,7 +57,7 @@ function countText(lines: readonly string[]): number {
 
 const NUMBERED = /^\s*(\d+)(?:[:.|] ?|\t| {1,2})(?!\))/;
 
-/** Each is one more than the one before; `nl` leaves blank lines out. */
+/** Strips line numbers, which must be consecutive. `nl` does not number blank lines. */
 function withoutNumbers(lines: readonly string[]): readonly string[] {
   let former: { readonly number: number; readonly index: number } | null = null;
   let count = 0;

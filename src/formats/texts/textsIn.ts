@@ -1,17 +1,18 @@
 /**
- * Texts as they arrive: quoted by a mail program, numbered by an editor, between fences of Markdown or Jira, escaped for
- * a web page, as one line with \n in it. What carried them is taken off; what they say, and its line numbers, stay.
+ * Unwraps pasted text, which may be quoted by an email client, numbered by an editor, fenced in
+ * Markdown or Jira, HTML-escaped, or flattened to one line with escaped line breaks. The content
+ * and its line numbers are preserved.
  */
 import { stripColours } from '../replay/stripColours.ts';
 import { plainCharacters, unescapeHtml, unescapeLine } from './characters.ts';
 import { InputText } from './InputText.ts';
 import { takeOff } from './takeOff.ts';
 
-/** Lines that programs print before the answer that they were asked for. */
+/** Notices that tools print before the requested output. */
 const NOISE =
   /^(?:Default(?:ed|ing) container |Unable to use a TTY|Warning: Using a password with '-a'|If you don't see a command prompt)/;
 
-/** In each block between fences stands a text of its own. */
+/** Each fenced block becomes a separate text. */
 export function textsIn(given: string): readonly InputText[] {
   const plain = unescapeHtml(stripColours(given.replace(/^\uFEFF/, '')));
   const lines = plainCharacters(unescapeLine(plain)).split(/\r\n|\n|\r/);
@@ -38,7 +39,10 @@ export function textsIn(given: string): readonly InputText[] {
   return texts;
 }
 
-/** Alone in its line, perhaps with a language; Slack lets the text begin and end beside it. */
+/**
+ * A fence is normally alone on its line, with an optional language. Slack also allows content on
+ * the same line.
+ */
 function readFence(line: string): { readonly isEnd: boolean; readonly text: string } | null {
   if (/^(?:`{3,}|~{3,})[\w.+-]*$|^\{(?:noformat|code|quote)[^}]*\}$/i.test(line))
     return { isEnd: false, text: '' };

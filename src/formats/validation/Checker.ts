@@ -1,8 +1,9 @@
 /**
- * Checks data from outside and keeps the first objection.
+ * Validates untrusted data and records the first error.
  *
- * Every method returns a usable value, so that a check reads like the shape it checks; whoever asks for
- * `error` at the end must not use the values when there is one.
+ * Every method returns a value of the right type even on failure, so that validation code reads
+ * like the shape that it checks. Callers must check `error` at the end and discard the values if it
+ * is set.
  */
 import type { RequestError } from '../../protocol/messages.ts';
 
@@ -13,7 +14,7 @@ export class Checker {
     this.error ??= { code, text, params };
   }
 
-  /** A whole number from `min` to `max`, both included. */
+  /** Expects an integer from `min` to `max`, inclusive. */
   whole(value: unknown, name: string, min: number, max: number): number {
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max)
       return value;
@@ -38,7 +39,7 @@ export class Checker {
     return allowed[0] as T;
   }
 
-  /** A text of at most `lengthMax` characters. */
+  /** Expects a string of at most `lengthMax` characters. */
   text(value: unknown, name: string, lengthMax: number): string {
     if (typeof value === 'string' && value.length <= lengthMax) return value;
     const text = `${name} must be a text of at most ${lengthMax} characters.`;
@@ -46,7 +47,7 @@ export class Checker {
     return '';
   }
 
-  /** A text whose characters are bytes (0..255). */
+  /** Expects a binary string (code units 0..255). */
   bytes(value: unknown, name: string, lengthMax: number): string {
     const text = this.text(value, name, lengthMax);
     for (let i = 0; i < text.length; i++) {
@@ -73,7 +74,7 @@ export class Checker {
   }
 }
 
-/** A value as an error may show it: short, and never executed or followed. */
+/** Formats a value briefly for an error message, without calling its methods or traversing it. */
 function shown(value: unknown): string {
   if (typeof value === 'string') return `'${value.slice(0, 40)}'`;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);

@@ -1,6 +1,6 @@
 /**
- * A setup by counts, as links of the first format hold it, checked and expanded. A directive that is no longer
- * taken, or never was, does not keep the run from opening: it is left out and named.
+ * Validates and expands a setup given as counts, as in format 1 links. An unsupported directive
+ * does not prevent the run from opening: it is dropped and reported.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { CountedLive, SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
@@ -22,7 +22,7 @@ import {
 
 export interface ExpandedSetup {
   readonly setup: RunSetup;
-  /** Directives that the setup had and the run has not. */
+  /** The directives that were dropped from the setup. */
   readonly dropped: readonly BadDirective[];
 }
 
@@ -76,7 +76,7 @@ function checkSentinels(check: Checker, sentinels: unknown): SentinelCounts {
     count: whole('count', SENTINELS_MAX),
     quorum: whole('quorum', SENTINELS_MAX),
     downAfterMs: whole('downAfterMs', DOWN_AFTER_MS_MAX),
-    // Fields that links of earlier versions do not have stay absent.
+    // Fields that are missing from older links must stay absent.
     ...(given['failoverTimeoutMs'] !== undefined && {
       failoverTimeoutMs: whole('failoverTimeoutMs', DOWN_AFTER_MS_MAX),
     }),
@@ -87,7 +87,7 @@ function checkSentinels(check: Checker, sentinels: unknown): SentinelCounts {
   };
 }
 
-/** Only the bridge's own setups have it, and links made of them. */
+/** Only the bridge's setups, and links made from them, have a `live` field. */
 function checkCountedLive(check: Checker, live: unknown): { readonly live?: CountedLive } {
   if (live === undefined) return {};
   const { firstPort } = check.record(live, 'live');

@@ -1,9 +1,12 @@
-/** A crash in a shared run. */
+/** Validates a `process.crash` input in a shared run. */
 import type { ProcessCrashInput } from '../../protocol/WorldInput.ts';
 import type { Checker } from './Checker.ts';
 import { COMMAND_BYTES_MAX, ERROR_CHARS_MAX } from '../../protocol/limits.ts';
 
-/** The simulated clients and the connections of programs outside are processes, too. */
+/**
+ * The simulated clients and the external clients' connections also count as processes, with
+ * negative numbers.
+ */
 const FIRST_PROCESS = -3;
 const WORDS_MAX = 16;
 

@@ -1,4 +1,7 @@
-/** CONFIG directives of a setup, checked: which of them Redis would not start with, and why. */
+/**
+ * Validates the directives of a setup, reporting which ones would stop Redis from starting, and
+ * why.
+ */
 import { isSentinel, type NodeKind } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Checker } from './Checker.ts';
@@ -6,16 +9,17 @@ import { keepWithin } from './keepWithin.ts';
 import type { Directives, RefuseConfig } from '../../protocol/Directives.ts';
 
 /**
- * A line that may be there several times is called by all but its value, `sentinel monitor mymaster`, `user app`; one
- * that may say several things of the same master by the whole of it: `sentinel known-replica mymaster 10.0.0.2 7001`.
+ * A repeatable directive is keyed by everything but its value: `sentinel monitor mymaster`, `user
+ * app`. A directive that can repeat for the same master is keyed by the whole line: `sentinel
+ * known-replica mymaster 10.0.0.2 7001`.
  */
 const NAME =
   /^([a-z0-9_-]{1,64}|sentinel [a-z-]{1,32}( [!-~]{1,64}){0,4}|(user|rename-command) [!-~]{1,64})$/;
 
-/** A directive that no node can have. */
+/** An invalid or unsupported directive. */
 export interface BadDirective {
   readonly name: string;
-  /** In English. */
+  /** The error message, in English. */
   readonly reason: string;
 }
 
@@ -24,7 +28,10 @@ export interface SortedDirectives {
   readonly bad: readonly BadDirective[];
 }
 
-/** Tells the directives that nodes can have from the others; only the form of the whole is objected to. */
+/**
+ * Separates valid directives from invalid ones. Only a malformed `config` object is recorded as an
+ * error.
+ */
 export function sortDirectives(
   check: Checker,
   config: unknown,
@@ -47,7 +54,7 @@ export function sortDirectives(
   return { good, bad };
 }
 
-/** Refuses the whole because of one bad directive. */
+/** Rejects the entire configuration if any directive is invalid. */
 export function checkDirectives(
   check: Checker,
   config: unknown,

@@ -1,4 +1,7 @@
-/** A fault from outside, field by field as its row in `protocol/faults/faults.table.ts` describes them. */
+/**
+ * Validates an untrusted fault input against the fields of its row in
+ * `protocol/faults/faults.table.ts`.
+ */
 import { unreachable } from '../../base/assert.ts';
 import { FAULT_ROWS, type FaultInput, type FaultType } from '../../protocol/faults/faults.table.ts';
 import type { Field } from '../../protocol/faults/FaultRow.ts';
@@ -21,7 +24,7 @@ export function readFault(
   }
   const { from, to } = read;
   if (Array.isArray(from) && Array.isArray(to)) refuseBothSides(check, from, to);
-  // The row gave each field its type.
+  // The cast is safe because each field was checked against its type in the table row.
   return read as FaultInput;
 }
 
@@ -37,7 +40,7 @@ function readField(
     case 'node':
       return check.whole(value, name, 0, nodeCount - 1);
     case 'group':
-      // The other side may be the clients alone.
+      // The other side may consist of just the clients.
       return readGroup(check, value, name, nodeCount, name === 'to' && given['clients'] === true);
     case 'whole':
       return check.whole(value, name, field.min, field.max);
@@ -54,7 +57,7 @@ function readField(
   }
 }
 
-/** Different nodes, in order. */
+/** Reads a group as distinct nodes in order. */
 function readGroup(
   check: Checker,
   group: unknown,

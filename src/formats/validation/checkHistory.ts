@@ -1,4 +1,4 @@
-/** A run as requests give it: its setup, what was done to it, and a moment of it. */
+/** A run as a request describes it: its setup, its inputs and a point in time. */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -15,7 +15,7 @@ export interface History {
   readonly momentUs: number;
 }
 
-/** @param moment what the request calls the moment */
+/** @param moment the name of the request's time field */
 export function checkHistory(
   { look }: { readonly look: { readonly refuseConfig: RefuseConfig } },
   payload: unknown,

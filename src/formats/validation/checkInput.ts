@@ -1,4 +1,6 @@
-/** Inputs from outside: every node, fault and number is checked before the engine sees it. */
+/**
+ * Validates untrusted inputs. Every node, fault and number is checked before it reaches the engine.
+ */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
@@ -8,7 +10,7 @@ import { readOutsideInput } from './readOutsideInput.ts';
 import { keepWithin } from './keepWithin.ts';
 import { INPUTS_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
 
-/** One that a person gives now. */
+/** Validates an input that the user applies interactively. */
 export function checkInput(input: unknown, nodeCount: number): Result<WorldInput, RequestError> {
   const check = new Checker();
   const checked = readInput(check, input, nodeCount);
@@ -17,7 +19,10 @@ export function checkInput(input: unknown, nodeCount: number): Result<WorldInput
   return check.error === null ? ok(checked) : fail(check.error);
 }
 
-/** Inputs of a shared run, in order of time; `nodeCount` is that of its start. */
+/**
+ * Validates the inputs of a shared run, which must be in time order. `nodeCount` is the initial
+ * number of nodes.
+ */
 export function checkInputs(
   inputs: unknown,
   nodeCount: number,

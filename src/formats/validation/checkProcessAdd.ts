@@ -1,11 +1,14 @@
-/** A process that is to join a run, checked for its form; whether there is room for it, the engine knows. */
+/**
+ * Validates the shape of a `process.add` input. The engine checks whether the process can actually
+ * be added.
+ */
 import type { ProcessAddInput } from '../../protocol/WorldInput.ts';
 import type { Checker } from './Checker.ts';
 import { checkHost, checkProcess } from './checkProcesses.ts';
 import { keepWithin } from './keepWithin.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 
-/** The engine refuses what a directive cannot be: it knows them. */
+/** Accepts every directive here, because the engine validates them later. */
 const LATER = (): null => null;
 
 export function checkProcessAdd(

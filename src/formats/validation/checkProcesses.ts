@@ -1,4 +1,4 @@
-/** The list of hosts and processes of a setup, checked. */
+/** Validates the host and process lists of a setup. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type {
   FilesSetup,
@@ -43,7 +43,7 @@ export function checkProcesses(
       host: check.whole(host, 'host', 0, hosts.length - 1),
       ...(files === undefined ? {} : { files: checkFiles(check, files) }),
     };
-    // Only a redis-server owns slots, and has the file that tells of it.
+    // Only a redis-server owns slots and has a nodes.conf.
     if (isSentinel(one) && files !== undefined)
       check.refuse('badFiles', 'A Sentinel starts without files.', { name: 'files' });
     if (check.error !== null) return checked;
@@ -58,9 +58,10 @@ export function checkProcesses(
 }
 
 /**
- * Checks a process by itself, wherever it runs.
+ * Validates a process independently of its host.
  *
- * @param shards that the processes before it are in: it may be in one of them, or in the next one
+ * @param shards the number of shards among the preceding processes; this one may join one of them
+ *   or start the next
  */
 export function checkProcess(
   check: Checker,
@@ -113,7 +114,7 @@ function checkId(check: Checker, id: unknown): string {
   return text;
 }
 
-/** Ascending and apart. */
+/** Slot ranges must be ascending and must not overlap. */
 function checkRanges(check: Checker, ranges: unknown): readonly SlotRange[] {
   let free = 0;
   return check.list(ranges, 'slots', 1, SLOT_COUNT / 2).map((range) => {
@@ -125,7 +126,10 @@ function checkRanges(check: Checker, ranges: unknown): readonly SlotRange[] {
   });
 }
 
-/** Each slot has one owner at most, and who replicates does so from a master that is a member, too. */
+/**
+ * Checks that each slot has at most one owner, and that each replica's master is also a cluster
+ * member.
+ */
 function checkMembers(check: Checker, processes: readonly ProcessSetup[]): void {
   const isOwned = new Uint8Array(SLOT_COUNT);
   const ids = new Set<string>();

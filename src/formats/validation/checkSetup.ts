@@ -1,4 +1,4 @@
-/** Checks the setup that a run may start from: a form, a link and a program are all strangers. */
+/** Validates the setup of a run. Forms, links and API callers are all untrusted. */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import {
@@ -50,7 +50,7 @@ type CommonSetup = Pick<
   'engineVersion' | 'seed' | 'scenario' | 'network' | 'machine' | 'workload' | 'settled'
 >;
 
-/** Checks the fields that setups by list and setups by counts have alike. */
+/** Validates the fields that list-based and count-based setups have in common. */
 export function checkCommon(check: Checker, given: Readonly<Record<string, unknown>>): CommonSetup {
   const version = given['engineVersion'];
   if (version !== ENGINE_VERSION) {
@@ -69,18 +69,18 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
       'free',
     ]),
     workload: checkWorkload(check, given['workload']),
-    // Runs of earlier versions do not have it, and keep their cold start.
+    // Runs from earlier versions lack this field and keep their cold start.
     ...(given['settled'] !== undefined &&
       check.flag(given['settled'], 'settled') && { settled: true }),
   };
 }
 
-/** Nodes at the start of a run; their numbers are 0 to this, exclusive. */
+/** Returns the number of nodes at the start of a run. */
 export function nodeCountOf({ processes }: RunSetup): number {
   return processes.length;
 }
 
-/** The history of another engine version cannot be repeated here. */
+/** The error for a run from another engine version, which cannot be reproduced by this one. */
 function otherVersion(version: unknown): Required<RequestError> {
   const given = typeof version === 'number' ? version : -1;
   return {
@@ -90,7 +90,7 @@ function otherVersion(version: unknown): Required<RequestError> {
   };
 }
 
-/** Only the bridge's own setups have it, and links made of them. */
+/** Only the bridge's setups, and links made from them, have a `live` field. */
 export function checkLive(check: Checker, live: unknown): LiveSetup {
   const given = check.record(live, 'live');
   return {
@@ -137,7 +137,7 @@ export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup 
   };
 }
 
-/** Checks fields that runs of earlier versions do not have: a field that is absent stays absent. */
+/** Validates the fields that runs from earlier versions lack. An absent field stays absent. */
 function checkConduct(
   check: Checker,
   { library, timeoutMs, waitMs, fixedAddress }: Readonly<Record<string, unknown>>,
@@ -151,7 +151,7 @@ function checkConduct(
   };
 }
 
-/** Redis counts its databases by an int (config.c, `databases`). */
+/** Redis stores the number of databases in an int (config.c, `databases`). */
 const DATABASE_MAX = 2 ** 31 - 2;
 
 function checkReplay(check: Checker, replay: unknown): readonly ReplayCommand[] {
@@ -172,7 +172,9 @@ function checkReplay(check: Checker, replay: unknown): readonly ReplayCommand[] 
   return checked;
 }
 
-/** Words of one command: binary strings, together no longer than the console takes. */
+/**
+ * Validates a command's arguments: binary strings whose total length is within the console's limit.
+ */
 export function checkArgv(check: Checker, argv: unknown): readonly string[] {
   keepWithin(check, 'commandWords', 'argv', argv);
   const words = check

@@ -1,4 +1,6 @@
-/** Bounds that people meet with their own files and forms, told in words of theirs. */
+/**
+ * Limits that users can hit with their own files and forms, each with a user-facing description.
+ */
 import {
   ARGUMENTS_MAX,
   COMMAND_BYTES_MAX,
@@ -23,7 +25,10 @@ const BOUNDS = {
 
 export type Bound = keyof typeof BOUNDS;
 
-/** @param name of the field, for programs @param given a list, or how many there are */
+/**
+ * @param name the field's name, for API callers
+ * @param given a list or a count
+ */
 export function keepWithin(check: Checker, bound: Bound, name: string, given: unknown): void {
   const isList = Array.isArray(given);
   const error = beyond(bound, name, isList ? given.length : Number(given), isList);

@@ -1,4 +1,7 @@
-/** One input from outside, field by field; what nobody has done yet is not checked, so this can come later. */
+/**
+ * Validates one untrusted input field by field. A run without inputs does not need this module, so
+ * it can be loaded later.
+ */
 import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import { GIVEN_BYTES_MAX, GIVEN_FILES_MAX } from '../../protocol/limits.ts';
 import type { GivenFile, WorldInput } from '../../protocol/WorldInput.ts';
@@ -19,7 +22,7 @@ const TYPES = [
   ...FAULT_TYPES,
 ] as const satisfies readonly WorldInput['type'][];
 
-/** More redis-clis than a page opens. */
+/** More redis-cli consoles than the page ever opens. */
 const CONSOLES_MAX = 16;
 
 export function readInput(check: Checker, input: unknown, nodeCount: number): WorldInput {

@@ -1,4 +1,4 @@
-/** The inputs that only a live world gets, as a link or a file made of one holds them. */
+/** Validates the inputs that only a live world receives, as stored in a link or run file. */
 import { unreachable } from '../../base/assert.ts';
 import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import {
@@ -25,11 +25,11 @@ const TYPES = [
 ] as const satisfies readonly LiveInput['type'][];
 
 const ANY = Number.MAX_SAFE_INTEGER;
-/** Connections are numbered in the network's columns of 32 bits. */
+/** The network stores connection numbers in 32-bit columns. */
 const CONN_MAX = 2 ** 31 - 1;
 const NAME_CHARS_MAX = 64;
 
-/** Null: it is none of these. */
+/** Returns null if the input is not one of these types. */
 export function readOutsideInput(
   check: Checker,
   input: unknown,

@@ -1,4 +1,4 @@
-/** Reads what INFO printed: settings that show in it, and how a replica stands to its master. */
+/** Reads INFO output: the settings that it reveals, and a replica's replication state. */
 import { readOffset } from '../clusterNodes/withOffsets.ts';
 import type { InputText } from '../InputText.ts';
 import { readConfLines } from '../readConf.ts';
@@ -7,7 +7,7 @@ import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
 type Fields = ReadonlyMap<string, string>;
 
-/** Fields that repeat a directive. Source: redis 7.0.15, server.c, genRedisInfoString. */
+/** INFO fields that mirror a directive. Source: redis 7.0.15, server.c, genRedisInfoString. */
 const DIRECTIVES: Readonly<Record<string, string>> = {
   maxmemory: 'maxmemory',
   maxmemory_policy: 'maxmemory-policy',
@@ -40,7 +40,7 @@ export async function readInfo(
   return { confs: [conf], counts: countsOf(fields), facts: factsOf(fields), ...streamOf(fields) };
 }
 
-/** A replica names its master, and has its offset. */
+/** A replica's INFO gives its master's address and the replication offset. */
 function streamOf(fields: Fields): Pick<Findings, 'stream'> {
   const { offset } = readOffset(fields.get('master_repl_offset'));
   if (offset === undefined) return {};
@@ -58,10 +58,13 @@ function serverLines(fields: Fields): readonly string[] {
   });
 }
 
-/** `master0:name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3`, of a Sentinel. */
+/**
+ * Matches a Sentinel's
+ * `master0:name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3`.
+ */
 const MASTER = /^name=([^,]+),.*address=(.+):(\d+),slaves=(\d+),sentinels=(\d+)/;
 
-/** It tells no quorum: a majority is what most have. */
+/** INFO does not report the quorum, so assume a majority, which is the most common choice. */
 function sentinelLines(fields: Fields): readonly string[] {
   return [...fields].flatMap(([field, value]) => {
     const [, name, ip, port, , count] = (/^master\d+$/.test(field) && MASTER.exec(value)) || [];

@@ -1,13 +1,14 @@
 /**
- * Reads what SLOWLOG GET answered.
+ * Reads the reply to SLOWLOG GET.
  *
- * Source: redis 7.0.15, slowlog.c, slowlogCommand: id, time, µs, arguments, client, its name.
+ * Source: redis 7.0.15, slowlog.c, slowlogCommand. The fields are ID, time, µs, arguments, client
+ * address and client name.
  */
 import type { InputText } from '../InputText.ts';
 import type { Reply } from '../replies.ts';
 import type { Fact, Findings } from '../TextReading.ts';
 
-/** More would not be read. */
+/** Limits the list to a readable length. */
 const SHOWN_MAX = 10;
 const TEXT_CHARS = 120;
 

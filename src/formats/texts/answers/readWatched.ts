@@ -1,5 +1,6 @@
 /**
- * Reads what SENTINEL MASTERS, MASTER, REPLICAS and SENTINELS answered, as the sentinel.conf that it comes from.
+ * Reconstructs a sentinel.conf from the replies to SENTINEL MASTERS, MASTER, REPLICAS and
+ * SENTINELS.
  *
  * Source: redis 7.0.15, sentinel.c, addReplySentinelRedisInstance.
  */
@@ -22,7 +23,7 @@ export async function readWatched(
     instances.filter((one) => one.get('flags')?.split(',').includes(role));
   const masters = of('master');
   const replicas = of('slave');
-  // REPLICAS alone tells whom they follow, and not what the Sentinels call it.
+  // The REPLICAS reply alone gives the master's address but not its Sentinel name.
   const [first] = replicas;
   const unnamed = masters.length === 0 && first !== undefined ? [masterOf(first)] : [];
   const watched = [...masters, ...unnamed];

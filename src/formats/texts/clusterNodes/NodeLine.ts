@@ -5,7 +5,7 @@
  */
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
 
-/** A slot on its way, and the ID of the node at its other end. */
+/** A migrating or importing slot, with the ID of the other node. */
 export interface OpenSlot {
   readonly slot: number;
   readonly way: 'migrating' | 'importing';
@@ -14,30 +14,30 @@ export interface OpenSlot {
 
 export interface NodeLine {
   readonly id: string;
-  /** Empty: the node that was asked did not know it. */
+  /** Empty if the queried node did not know the address. */
   readonly ip: string;
   readonly port: number;
-  /** 0 = it said none. */
+  /** 0 if the line gives no bus port. */
   readonly busPort: number;
   readonly hostname: string;
   readonly flags: ReadonlySet<string>;
-  /** ID of its master; null = it has none. */
+  /** ID of the node's master, or null if it has none. */
   readonly master: string | null;
   readonly epoch: number;
-  /** Ascending. */
+  /** Slot ranges in ascending order. */
   readonly slots: readonly SlotRange[];
   readonly open: readonly OpenSlot[];
-  /** How far its replication stream is, bytes; absent = not told, as by CLUSTER NODES itself. */
+  /** The replication offset in bytes, if known. CLUSTER NODES itself does not report it. */
   readonly offset?: number;
 }
 
-/** The line that cannot be read, from 1, and its text. */
+/** The 1-based number and the text of a line that could not be parsed. */
 export interface BadLine {
   readonly line: number;
   readonly text: string;
 }
 
-/** A healthy node of which little was told; masters have an epoch each. */
+/** Builds a healthy node from minimal information. Each master gets a distinct epoch. */
 export function nodeAt(
   { id, ip, port }: Pick<NodeLine, 'id' | 'ip' | 'port'>,
   master: string | null,
@@ -59,10 +59,16 @@ export function nodeAt(
 }
 
 const NODE_LINE = /^[0-9a-f]{40}\s+\S*:\d+\S*\s+[a-z?,]+\s+(?:[0-9a-f]{40}|-)(?:\s|$)/;
-/** CLUSTER REPLICAS answers with a list of such lines. */
+/**
+ * Matches the numbering and quotes around a line, because CLUSTER REPLICAS returns these lines as
+ * an array.
+ */
 const AROUND = /^\s*(?:\d+\) )?"?|"?\s*$/g;
 
-/** No command, no directive and no other answer begins like that. */
+/**
+ * Whether a line comes from CLUSTER NODES. No command, directive or other reply starts the same
+ * way.
+ */
 export function isNodeLine(line: string): boolean {
   return NODE_LINE.test(bareNodeLine(line));
 }

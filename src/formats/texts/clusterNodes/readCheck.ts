@@ -1,5 +1,6 @@
 /**
- * Reads what `redis-cli --cluster check` prints, and `create` and `fix` too: a node in two or three lines.
+ * Reads the output of `redis-cli --cluster check`, `create` and `fix`, which describe each node in
+ * two or three lines.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerNodeInfo.
  */
@@ -19,7 +20,7 @@ export function readCheck({ lines }: InputText): Pick<Findings, 'nodes'> | null 
     const [, ownId, ip = '', port] = HEAD.exec(line) ?? [];
     if (ownId !== undefined) {
       id = ownId;
-      // `create` shows a plan first and what came of it then.
+      // `create` prints the plan first and the result afterwards, so the later entry wins.
       nodes.set(id, nodeAt({ id, ip, port: Number(port) }, null, nodes.size));
     }
     const node = nodes.get(id);
@@ -32,7 +33,7 @@ export function readCheck({ lines }: InputText): Pick<Findings, 'nodes'> | null 
   return nodes.size === 0 ? null : { nodes: [...nodes.values()] };
 }
 
-/** `[0-5460],[5462]`; before 5.0 without brackets. */
+/** Parses `[0-5460],[5462]`. Versions before 5.0 print no brackets. */
 function rangesIn(text: string): readonly SlotRange[] {
   return [...text.matchAll(/(\d{1,5})(?:-(\d{1,5}))?/g)].map(
     ([, from, to = from]) => [Number(from), Number(to)] as const,

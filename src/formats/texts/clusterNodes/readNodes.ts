@@ -1,6 +1,7 @@
 /**
- * Reads what CLUSTER NODES prints, as people copy it. What stands around it belongs to a prompt, to a nodes.conf or to
- * other commands, and is passed over; a line that begins like a node's and cannot be read is refused.
+ * Reads pasted CLUSTER NODES output. Surrounding lines, such as prompts, the rest of a nodes.conf
+ * or other commands, are skipped. A line that starts like a node line but cannot be parsed is an
+ * error.
  *
  * Source: redis 7.0.15, cluster.c, clusterGenNodeDescription, clusterLoadConfig.
  */
@@ -15,7 +16,7 @@ const FLAGS = /^(?:myself|master|slave|fail\??|handshake|noaddr|nofailover|nofla
 const ID = /^[0-9a-f]{40}$/;
 const ADDRESS = /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*))?(?:,.*)?$/;
 const BEGINNING = /^[0-9a-f]{40}\s+\S*:\d/;
-/** Mail programs break long lines: what follows below. */
+/** Matches the continuation of a long line that an email client has wrapped. */
 const REST =
   /^(?:(?:-|\d+(?:-\d+)?|(?:dis)?connected|[0-9a-f]{40}|\[\d+-[<>]-[0-9a-f]{40}\]|(?:myself,)?(?:master|slave)\S*)(?:\s+|$))+$/;
 
@@ -26,13 +27,14 @@ export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'badLine'> 
     if (node === null) {
       return { badLine: { line, text: words.join(' ').slice(0, TEXT_CHARS) } };
     }
-    // When several nodes were asked, the first answer counts, and the others add the nodes that it does not know.
+    // If the text has replies from several nodes, the first one wins, and the others only add nodes
+    // that it lacks.
     if (!nodes.has(node.id)) nodes.set(node.id, node);
   }
   return { nodes: [...nodes.values()] };
 }
 
-/** Enough to find the line by. */
+/** Length of the excerpt in an error message, which is enough to identify the line. */
 const TEXT_CHARS = 60;
 
 interface NodeRecord {

@@ -1,5 +1,5 @@
 /**
- * Reads what CLUSTER SLOTS and CLUSTER SHARDS answer.
+ * Reads the replies to CLUSTER SLOTS and CLUSTER SHARDS.
  *
  * Source: redis 7.0.15, cluster.c, clusterReplyMultiBulkSlots, clusterReplyShards.
  */
@@ -12,7 +12,7 @@ import { readOffset } from './withOffsets.ts';
 
 const ID = /^[0-9a-f]{40}$/;
 
-/** A master first, then its replicas. */
+/** A shard. Its nodes list the master first, then the replicas. */
 interface Shard {
   readonly slots: readonly SlotRange[];
   readonly nodes: readonly ShardNode[];

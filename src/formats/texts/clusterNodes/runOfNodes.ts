@@ -1,6 +1,7 @@
 /**
- * A run in the state that CLUSTER NODES tells of: everybody by its own ID, address, epoch and slots. Nodes that had
- * failed die once replicas have their data, open slots are opened, and whoever was in a handshake is met anew.
+ * Builds a run that reproduces the state in CLUSTER NODES output, keeping each node's ID, address,
+ * epoch and slots. Failed nodes are killed once the replicas have synced, open slots are reopened,
+ * and nodes that were in a handshake are sent a new MEET.
  */
 import type { ProcessSetup, RunSetup } from '../../../protocol/RunSetup.ts';
 import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
@@ -11,19 +12,19 @@ import type { NodeLine } from './NodeLine.ts';
 export interface RunOfNodes {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
-  /** The moment at which the run is opened. */
+  /** The time at which the run opens. */
   readonly atUs: number;
 }
 
-/** Redis's own. */
+/** Redis's defaults. */
 const NODE_TIMEOUT_MS = 15_000;
 const BUS_PORT_OFFSET = 10_000;
-/** By then everybody serves, and replicas are in sync. */
+/** By this time all nodes are serving and the replicas are in sync. */
 const SETTLED_US = 4_000_000;
 
 /**
- * @param like whose clients, network and machines it has
- * @param told settings of its servers, which CLUSTER NODES does not tell
+ * @param like the setup that supplies the workload, network and machine profile
+ * @param told server settings, which CLUSTER NODES does not report
  */
 export function runOfNodes(
   lines: readonly NodeLine[],
@@ -32,7 +33,7 @@ export function runOfNodes(
   start: 'settled' | 'cold' = 'settled',
 ): RunOfNodes {
   const config = { ...CONFIG, ...told, 'cluster-enabled': 'yes' };
-  // The silence of the dead is about to be noticed.
+  // The time just before the killed nodes are detected as failing.
   const nearlyNoticedUs = SETTLED_US + Number(config['cluster-node-timeout']) * 1_000;
   const known = lines.filter(({ flags }) => !flags.has('handshake'));
   const byId = new Map(known.map((one) => [one.id, one]));
@@ -40,7 +41,7 @@ export function runOfNodes(
   const masters = known.filter((one) => !isReplica(one)).toSorted(byFirstSlot);
   const members = [...masters, ...known.filter(isReplica)];
   const shards = new Map(masters.map((master, shard) => [master, shard]));
-  /** Nodes of each shard so far. */
+  /** Number of nodes assigned to each shard so far. */
   const counts = masters.map(() => 0);
   const places = placesOf(members);
   const ips = [...new Set(places.map(({ ip }) => ip))];
@@ -84,22 +85,22 @@ export function runOfNodes(
   };
 }
 
-/** Where the hosts of another run stand, and how it started, says nothing of these. */
+/** Drops the other run's site placement and start mode, which do not apply to these hosts. */
 function commonOf(like: RunSetup | CountedSetup): RunSetup {
   const { settled: _start, ...common } = 'topology' in like ? expandSetup(like) : like;
   const { sites: _places, ...network } = common.network;
   return { ...common, network };
 }
 
-/** Replicas have their data before anybody dies. */
+/** No sync delay, so that replicas have their data before any node is killed. */
 const CONFIG = {
   'cluster-node-timeout': String(NODE_TIMEOUT_MS),
   'repl-diskless-sync-delay': '0',
 };
 
 /**
- * The master that it follows in the end, over replicas of replicas. Null: it is a master, its master is not listed, or
- * replicas follow each other: then each is drawn as a master.
+ * Returns a node's top-level master, following chains of replicas. Returns null if the node is a
+ * master, its master is not listed, or the replicas form a cycle; such a node is shown as a master.
  */
 function masterOf(byId: ReadonlyMap<string, NodeLine>, one: NodeLine): NodeLine | null {
   const passed = new Set([one]);
@@ -128,7 +129,10 @@ interface Place {
   readonly port: number;
 }
 
-/** Addresses for documentation, and when those are used up, for benchmarks (RFC 2544): nobody is there. */
+/**
+ * Returns an unused address from the documentation range or, when that runs out, from the
+ * benchmarking range (RFC 2544).
+ */
 function nowhere(index: number): string {
   return index < 254
     ? `192.0.2.${index + 1}`
@@ -136,7 +140,8 @@ function nowhere(index: number): string {
 }
 
 /**
- * The place of each node. One whose address was lost, or is another's by now, gets another place; it is down anyway.
+ * Returns each node's address. A node whose address is unknown or was reused by another node gets a
+ * substitute; it is down anyway.
  */
 function placesOf(members: readonly NodeLine[]): readonly Place[] {
   const taken = new Set<string>();
@@ -162,12 +167,15 @@ function memberOf({ id, epoch, slots }: NodeLine) {
   return { id, epoch, ...(slots.length === 0 ? {} : { slots }) };
 }
 
-/** A master's; its replicas are in step with it at a settled start. */
+/**
+ * Returns a master's replication offset. In a steady-state start, its replicas have the same
+ * offset.
+ */
 function offsetOf({ offset = 0 }: NodeLine): { readonly offset?: number } {
   return offset === 0 ? {} : { offset };
 }
 
-/** The inputs that bring the cluster into the state of these lines. */
+/** Returns the inputs that bring the cluster into the state that these lines describe. */
 function deedsOf(lines: readonly NodeLine[], members: readonly NodeLine[]): readonly WorldInput[] {
   const asked = Math.max(
     0,

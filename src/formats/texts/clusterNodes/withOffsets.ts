@@ -1,17 +1,20 @@
-/** CLUSTER NODES tells no offsets. CLUSTER SHARDS tells everybody's, and INFO that of one shard. */
+/**
+ * Adds replication offsets, which CLUSTER NODES does not report. CLUSTER SHARDS reports them for
+ * all nodes, and INFO for one shard.
+ */
 import { OFFSET_MAX } from '../../../protocol/limits.ts';
 import type { NodeLine } from './NodeLine.ts';
 
-/** How far a master's stream is by an INFO, and which master that is. */
+/** A replication offset from INFO, and the address of the master that it belongs to. */
 export interface ToldStream {
   readonly offset: number;
-  /** Null: it is the node that was asked. */
+  /** Null if the master is the queried node itself. */
   readonly ip: string | null;
-  /** 0 = not told. */
+  /** 0 if unknown. */
   readonly port: number;
 }
 
-/** Nothing where the text is no offset that a run can start at. */
+/** Returns an empty object if the text is not a valid starting offset for a run. */
 export function readOffset(text: unknown): { readonly offset?: number } {
   const offset = typeof text === 'string' && /^\d+$/.test(text) ? Number(text) : NaN;
   return offset <= OFFSET_MAX ? { offset } : {};

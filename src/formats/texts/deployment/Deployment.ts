@@ -1,4 +1,4 @@
-/** Looks through the value of a YAML file for servers of Redis and for what they are told. */
+/** Searches a parsed YAML file for Redis servers and their configuration. */
 import { quoteArgument } from '../../../base/splitWords.ts';
 import type { SourceLine } from '../InputText.ts';
 import { isRedisConf } from '../isRedisConf.ts';
@@ -11,17 +11,17 @@ type Entries = Readonly<Record<string, unknown>>;
 
 export class Deployment {
   readonly commands: ServerCommand[] = [];
-  /** Configuration files that stand in it. */
+  /** Configuration files embedded in the YAML. */
   readonly files: (readonly SourceLine[])[] = [];
   counts: Counts | null = null;
   readonly #places: ReadonlyMap<string, number>;
 
-  /** @param places the line in which a text begins */
+  /** @param places maps each string in the file to the line on which it starts */
   constructor(places: ReadonlyMap<string, number>) {
     this.#places = places;
   }
 
-  /** @param copies how many there are of whatever stands here */
+  /** @param copies the number of instances of the enclosing service or workload */
   look(value: unknown, copies: number): void {
     if (typeof value === 'string') this.#lookAtFile(value);
     else if (Array.isArray(value)) for (const one of value) this.look(one, copies);
@@ -48,7 +48,7 @@ export class Deployment {
       if (command.length === 0 || !COMMAND_KEYS.includes(name)) this.look(value, own);
   }
 
-  /** A container's command; an image of Redis without one starts a server. */
+  /** Returns a container's command. A Redis image with no command starts a server. */
   #commandOf(entries: Entries, copies: number): readonly ServerCommand[] {
     const words = COMMAND_KEYS.flatMap((name) => wordsOf(entries[name]));
     const isImage = typeof entries['image'] === 'string' && IMAGE.test(entries['image']);
@@ -67,7 +67,7 @@ export class Deployment {
   }
 }
 
-/** In the order in which a container puts them together. */
+/** In the order in which a container concatenates them. */
 const COMMAND_KEYS: readonly string[] = ['entrypoint', 'command', 'args'];
 const IMAGE = /(?:^|\/)(?:redis|valkey)(?:-stack-server)?(?:[:@]|$)/;
 
@@ -75,7 +75,10 @@ function isEntries(value: unknown): value is Entries {
   return typeof value === 'object' && value !== null;
 }
 
-/** A word of a list may hold spaces; a script for `sh -c` is one word, and stays as it is. */
+/**
+ * An item of a command list may contain spaces. A script for `sh -c` is a single item and is left
+ * unchanged.
+ */
 function wordsOf(command: unknown): readonly string[] {
   if (typeof command === 'string') return [command];
   if (!Array.isArray(command)) return [];
@@ -83,7 +86,7 @@ function wordsOf(command: unknown): readonly string[] {
   return words.map((word) => (/\bredis-|^--\S+ /.test(word) ? word : quoteArgument(word)));
 }
 
-/** Number of copies in a Deployment or a StatefulSet, or of a service of Compose. */
+/** Returns the instance count of a Deployment, a StatefulSet or a Compose service. */
 function copiesOf({ replicas, scale, deploy }: Entries): number {
   const told = replicas ?? scale ?? (isEntries(deploy) && deploy['replicas']);
   return Math.max(1, wholeOf(told) ?? 1);

@@ -1,5 +1,6 @@
 /**
- * A command line that starts a redis-server or a Sentinel. Its options are lines of the configuration file.
+ * Parses a command line that starts a redis-server or a Sentinel. Its options are equivalent to
+ * lines of the configuration file.
  *
  * Source: redis 7.0.15, server.c, main.
  */
@@ -11,24 +12,27 @@ import type { Counts } from '../TextReading.ts';
 export interface ServerCommand {
   readonly isSentinel: boolean;
   readonly lines: readonly SourceLine[];
-  /** So many start like this. */
+  /** Number of instances started with this command. */
   readonly copies: number;
 }
 
 const CALL = /(^\s*(?:\S*\/)?)?\bredis-(server|sentinel)(?=[\s"',\]]|$)([^;&|>\n]*)/g;
-/** The word behind a server that is started: an option, its file, a variable; or the address that `ps` shows. */
+/**
+ * Matches the first argument of a real server invocation: an option, a configuration file, a
+ * variable, or the address that `ps` shows.
+ */
 const STARTED = /^(?:--|\S+\.conf\b|[\w.*:[\]]+:\d+$|\$|\{\{)/;
 
-/** The commands in a piece of shell, or in a list of words as containers have them. */
+/** Finds the server commands in a shell snippet or in a container's argument list. */
 export function serverCommandsIn(text: string, line: number, copies = 1): readonly ServerCommand[] {
   const calls = text.replaceAll(/\\\r?\n/g, ' ').matchAll(CALL);
   return [...calls].flatMap(([, start, program, listed = '']) => {
     const rest = listed
       .replaceAll(/["']?\s*,\s*["']/g, ' ')
-      // Word processors join two hyphens.
+      // Word processors turn two hyphens into a dash.
       .replaceAll(/(^|\s)[\u2013\u2014](?=\w)/g, '$1--')
       .replace(/["']\s*\]\s*$/, '');
-    // The quote of `sh -c "…"` closes behind it.
+    // Strip the closing quote of `sh -c "…"`.
     const plain = rest.replace(/["']\s*$/, '').trim();
     const words = splitWords(toBytes(rest)) ?? splitWords(toBytes(plain)) ?? plain.split(/\s+/);
     const isStarted = words.length === 0 ? start !== undefined : STARTED.test(words[0] ?? '');
@@ -48,7 +52,7 @@ function readCommand(
     else options.push(...joined(name));
   }
   const isSentinel = isCalledSentinel || options.some(([name, ...rest]) => isMode(name, rest));
-  // `ps` shows where it listens, and what it is.
+  // `ps` shows the server's address and its mode.
   const isCluster = words.includes('[cluster]');
   return {
     isSentinel: isSentinel || words.includes('[sentinel]'),
@@ -65,25 +69,25 @@ function readCommand(
   };
 }
 
-/** `--port=7000` is none of Redis's; people write it all the same. */
+/** Accepts `--port=7000`, which users often write although Redis does not support it. */
 function joined(name: string): readonly string[][] {
   const [, first = name, value] = /^([\w-]+)=(.*)$/.exec(name) ?? [];
   return [value === undefined ? [first] : [first, value]];
 }
 
-/** `--sentinel` alone makes a Sentinel; with more words it is a directive. */
+/** `--sentinel` alone starts a Sentinel; with arguments it is a directive. */
 function isMode(name: string | undefined, rest: readonly string[]): boolean {
   return name === 'sentinel' && rest.length === 0;
 }
 
-/** Only the shell, or the template, knows what stands there. */
+/** Whether the arguments contain a shell or template variable, whose value is unknown. */
 function isUnknown(words: readonly string[]): boolean {
   return words.some((word) => /\$[\w({]|\{\{/.test(word));
 }
 
 const USUAL_MASTERS = 3;
 
-/** @param text may say how many replicas each master is given */
+/** @param text the surrounding text, which may give the number of replicas per master */
 export function countServers(commands: readonly ServerCommand[], text: string): Counts | null {
   const count = (some: readonly ServerCommand[]) => some.reduce((sum, one) => sum + one.copies, 0);
   const has = (pattern: RegExp) => (one: ServerCommand) =>

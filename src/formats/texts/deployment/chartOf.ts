@@ -1,4 +1,4 @@
-/** Values of the Helm charts that people deploy Redis by, under the names that bitnami's charts gave them. */
+/** Reads the values of Redis Helm charts, using the key names of Bitnami's charts. */
 import type { Counts } from '../TextReading.ts';
 import { wholeOf } from './wholeOf.ts';
 
@@ -16,7 +16,10 @@ const SENTINEL_VALUES = {
   parallelSyncs: 'parallel-syncs',
 } as const;
 
-/** Nobody is at it: the address of a master that gets one when it is deployed. */
+/**
+ * An unused placeholder address for the master, which only gets its real address when it is
+ * deployed.
+ */
 const ADDRESS = '192.0.2.1 6379';
 
 export function chartOf(values: Entries): Chart | null {

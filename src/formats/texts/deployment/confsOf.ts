@@ -1,4 +1,7 @@
-/** Sums up the command lines and files that stand in one text: settings of all servers, and a Sentinel's. */
+/**
+ * Merges the command lines and files in one text into one configuration for the servers and one for
+ * the Sentinels.
+ */
 import type { SourceLine } from '../InputText.ts';
 import { readConfLines } from '../readConf.ts';
 import type { ConfFile } from '../readRedisConf.ts';
@@ -16,14 +19,16 @@ export async function confsOf(
   const isWatching = (lines: readonly SourceLine[]) => lines.some(isSentinelLine);
   const sentinels = [...files.filter(isWatching).flat(), ...linesOf(true)];
   const servers = [...files.filter((lines) => !isWatching(lines)).flat(), ...linesOf(false)];
-  // A Sentinel's other settings say nothing without its masters.
+  // A Sentinel's other settings are meaningless without a monitored master.
   const all = [distinct(servers), isWatching(sentinels) ? distinct(sentinels) : []];
   return Promise.all(
     all.filter((lines) => lines.length > 0).map((lines) => readConfLines(lines, knowledge)),
   );
 }
 
-/** Servers that are told alike are told once: some directives add up. */
+/**
+ * Removes duplicate lines from identically configured servers, because some directives accumulate.
+ */
 function distinct(lines: readonly SourceLine[]): readonly SourceLine[] {
   const texts = new Set<string>();
   return lines.filter(({ text }) => {

@@ -1,4 +1,6 @@
-/** Reads command lines of redis-server, wherever they stand: a script, a unit of systemd, `docker run`, `ps`. */
+/**
+ * Reads redis-server command lines from any source: a script, a systemd unit, `docker run` or `ps`.
+ */
 import type { InputText } from '../InputText.ts';
 import type { Findings } from '../TextReading.ts';
 import { confsOf } from './confsOf.ts';
@@ -13,7 +15,7 @@ export async function readCommands(
   const commands = lines.flatMap((text, index) => {
     if (/^\s*#/.test(text)) return [];
     parts.push(text.replace(/\\\s*$/, ' '));
-    // The command goes on in the next line.
+    // The command continues on the next line.
     if (/\\\s*$/.test(text)) return [];
     const whole = parts.join('');
     const first = from + index + 1 - parts.length;

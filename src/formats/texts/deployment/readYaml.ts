@@ -1,6 +1,6 @@
 /**
- * Reads files that deploy Redis: Docker Compose, objects of Kubernetes, values of a Helm chart. Configuration files in
- * them are read as such, and what redis-server is started with is taken for its lines.
+ * Reads files that deploy Redis: Docker Compose files, Kubernetes manifests and Helm values.
+ * Embedded configuration files are parsed, and redis-server's arguments are treated as directives.
  */
 import { LineCounter, parseAllDocuments, visit, type Document } from 'yaml';
 import type { InputText } from '../InputText.ts';
@@ -10,7 +10,7 @@ import { Deployment } from './Deployment.ts';
 import { countServers } from './ServerCommand.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
-/** More than any such file has. */
+/** Larger than any realistic deployment file. */
 const BYTES_MAX = 1_000_000;
 
 export async function readYaml(
@@ -24,7 +24,7 @@ export async function readYaml(
     lineCounter: counter,
     logLevel: 'silent',
     merge: true,
-    // People's files go on where a program would stop.
+    // Parse leniently, because users' files often have errors that a strict parser would stop at.
     strict: false,
     uniqueKeys: false,
   });
@@ -43,7 +43,7 @@ export async function readYaml(
   return { confs, ...(counts !== null && { counts }) };
 }
 
-/** A block begins below the line that announces it. */
+/** Reports the position of each string. A block scalar starts on the line after its header. */
 function placeTexts(
   document: Document,
   place: (value: string, offset: number, isBlock: boolean) => void,
@@ -56,7 +56,7 @@ function placeTexts(
   });
 }
 
-/** A template may lead nowhere. */
+/** Returns null if the document cannot be resolved, as can happen with a template. */
 function valueOf(document: Document): unknown {
   try {
     return document.toJS();

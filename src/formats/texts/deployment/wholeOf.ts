@@ -1,4 +1,4 @@
-/** A count as YAML has it; some people quote their numbers. */
+/** Reads a count from YAML, where the number may be quoted. */
 export function wholeOf(value: unknown): number | null {
   const isWhole =
     (typeof value === 'number' || typeof value === 'string') && /^\d{1,6}$/.test(`${value}`);

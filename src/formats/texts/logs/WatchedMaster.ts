@@ -1,13 +1,13 @@
-/** Turns a Sentinel's log about one master into the lines that its sentinel.conf must have had. */
+/** Reconstructs the sentinel.conf lines for one master from a Sentinel's log. */
 import type { Fact } from '../TextReading.ts';
 
 interface Other {
-  /** A Sentinel's ID; a replica is called by its address. */
+  /** A Sentinel's ID, or a replica's address. */
   readonly id: string;
   readonly address: string;
 }
 
-/** Without a line that tells it: what most deployments have. */
+/** The most common quorum, assumed when the log does not give one. */
 const QUORUM = 2;
 
 export class WatchedMaster {
@@ -27,7 +27,7 @@ export class WatchedMaster {
     this.#address = address;
   }
 
-  /** @param more `quorum 2` of +monitor, `2/2` of +odown */
+  /** @param more the rest of the line: `quorum 2` for +monitor, `2/2` for +odown */
   note(event: string, address: string, more: string): void {
     this.#address = address;
     const told = event === '+odown' ? /^\d+\/(\d+)/.exec(more)?.[1] : undefined;
@@ -50,7 +50,7 @@ export class WatchedMaster {
       : { code: 'logWatchesQuorum', params: { name, address, quorum: this.#quorum } };
   }
 
-  /** The general reason, and what this log shows of it. */
+  /** Explains an aborted failover: the general reason, and the evidence in this log. */
   whyAborted(code: string, event: string, at: string): readonly Fact[] {
     const params = { name: this.#name, event, at };
     const isOfReplicas = code === 'abortNoGoodReplica';

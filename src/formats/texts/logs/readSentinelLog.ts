@@ -1,8 +1,8 @@
 /**
- * Reads the log of a Sentinel: whom it watches, and why its last failover came to nothing.
+ * Reads a Sentinel's log to find which masters it monitors and why its last failover was aborted.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelEvent, sentinelFailoverWaitStart, sentinelFailoverSelectSlave,
- * sentinelFailoverSendSlaveOfNoOne.
+ * Source: redis 7.0.15, sentinel.c, sentinelEvent, sentinelFailoverWaitStart,
+ * sentinelFailoverSelectSlave, sentinelFailoverSendSlaveOfNoOne.
  */
 import type { InputText } from '../InputText.ts';
 import { readConfLines } from '../readConf.ts';
@@ -11,7 +11,9 @@ import { WatchedMaster } from './WatchedMaster.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
 const EVENT = / [#*] ([+-][a-z-]+) (.*)$/;
-/** The instance that an event is about, and its master where it is none itself. */
+/**
+ * Matches the instance that an event is about, followed by its master unless it is a master itself.
+ */
 const ABOUT =
   /^(master|slave|sentinel) (\S+) (\S+) (\d+)(?: @ (\S+) (\S+) (\d+))?(?: #?(?:quorum )?(.*))?$/;
 const SWITCHED = /^(\S+) (\S+) (\d+) (\S+) (\d+)$/;

@@ -1,12 +1,14 @@
-/** The parts of somebody's sentinel.conf that a run takes. Addresses are `ip port`, as they stand there. */
+/**
+ * The parts of a user's sentinel.conf that a run uses. Addresses keep the file's `ip port` form.
+ */
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 
 type Directives = RunSetup['config'];
 
 export interface SentinelFile {
-  /** The Sentinel's whose file it was; null = it never ran. */
+  /** The ID of the Sentinel that wrote the file, or null if it has never run. */
   readonly id: string | null;
-  /** Lines about the Sentinel itself. */
+  /** Directives about the Sentinel itself. */
   readonly own: Directives;
   readonly masters: readonly FileMaster[];
 }
@@ -15,10 +17,10 @@ export interface FileMaster {
   readonly name: string;
   readonly address: string;
   readonly quorum: number;
-  /** Other lines that name it, without addresses. */
+  /** This master's other directives, excluding those with addresses. */
   readonly options: Directives;
-  /** Addresses of its replicas; none = the Sentinel had not met any. */
+  /** Addresses of the master's replicas. Empty if the Sentinel had not discovered any. */
   readonly replicas: readonly string[];
-  /** IDs of the other Sentinels that watch it. */
+  /** IDs of the other Sentinels that monitor this master. */
   readonly peers: readonly string[];
 }

@@ -1,4 +1,7 @@
-/** `sentinel` lines of a file, called as the engine calls them: by all but their value, or by the whole of them. */
+/**
+ * Parses the `sentinel` lines of a file and keys them as the engine does: by everything but the
+ * value, or by the whole line.
+ */
 import { splitWords } from '../../../base/splitWords.ts';
 import { toBytes } from '../../toBytes.ts';
 import type { SourceLine } from '../InputText.ts';
@@ -8,11 +11,14 @@ export interface FileLine {
   readonly line: number;
   readonly name: string;
   readonly value: string;
-  /** The words behind `sentinel`, the option in small letters; null = its quotes do not close. */
+  /**
+   * The arguments after `sentinel`, with the option in lower case, or null if the quotes are
+   * unbalanced.
+   */
   readonly words: readonly string[] | null;
 }
 
-/** Options about the Sentinel itself: no master's name follows them. */
+/** Options about the Sentinel itself, which take no master name. */
 export const OWN_OPTIONS: ReadonlySet<string> = new Set([
   'myid',
   'current-epoch',
@@ -25,7 +31,7 @@ export const OWN_OPTIONS: ReadonlySet<string> = new Set([
   'announce-hostnames',
 ]);
 
-/** May stand there several times for one master. */
+/** Options that may appear several times for one master. */
 const SEVERAL: ReadonlySet<string> = new Set(['known-replica', 'known-sentinel']);
 
 export interface SplitFile {
@@ -47,13 +53,13 @@ export function isSentinelLine({ text }: SourceLine): boolean {
 function lineOf(text: string, line: number): FileLine {
   const words = splitWords(toBytes(text))?.slice(1) ?? null;
   if (words === null) return { line, name: 'sentinel', value: '', words };
-  // Before 5.0 a replica was a slave.
+  // Versions before 5.0 write `known-slave`.
   const option = (words[0] ?? '').toLowerCase().replace('known-slave', 'known-replica');
   const rest = words.slice(1);
   return { line, ...sentinelDirective(option, rest), words: [option, ...rest] };
 }
 
-/** A line with more words than its option takes keeps them in its name, where they are counted. */
+/** Surplus arguments stay in the directive's name, where a later check counts them. */
 export function sentinelDirective(
   option: string,
   rest: readonly string[],

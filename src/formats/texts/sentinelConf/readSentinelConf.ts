@@ -1,6 +1,6 @@
 /**
- * Reads somebody's sentinel.conf: the masters that it names, and what a run takes of the rest. What Redis would not
- * start with is refused line by line, in Redis's words.
+ * Reads a user's sentinel.conf: the monitored masters and the other settings that a run uses. Each
+ * line that would stop Redis from starting is rejected with Redis's own error message.
  */
 import type { DirectiveVerdict } from '../../../protocol/messages.ts';
 import type { SourceLine } from '../InputText.ts';
@@ -9,7 +9,7 @@ import { splitFile, type FileLine } from './fileLines.ts';
 import type { FileMaster, SentinelFile } from './SentinelFile.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
-/** Options for the place of this one Sentinel: the run says it of each. */
+/** Options that give one Sentinel's own address. The run assigns each Sentinel's address itself. */
 const OF_ONE: ReadonlySet<string> = new Set(['announce-ip', 'announce-port']);
 
 interface Judged {
@@ -43,7 +43,10 @@ export async function readSentinelConf(
 
 const IP = /^[\d.]+$|:/;
 
-/** With resolve-hostnames all names can be resolved: each is a machine of the run. */
+/**
+ * With resolve-hostnames, every hostname counts as resolvable, because each becomes a machine in
+ * the run.
+ */
 function asked({ name, value, words }: FileLine, hasNames: boolean) {
   const [option = '', master = '', host = '', ...rest] = words ?? [];
   const isPlace = ['monitor', 'known-replica', 'known-sentinel'].includes(option);
@@ -65,7 +68,10 @@ function judge(line: FileLine, verdict: DirectiveVerdict, seen: Set<string>): Co
   return { name, kind, value, line: line.line };
 }
 
-/** Redis's refusal of a second one; the last of other lines counts. Source: sentinelCheckCreateInstanceErrors. */
+/**
+ * Returns Redis's error for a duplicate instance. For other repeated lines, the last one wins.
+ * Source: sentinelCheckCreateInstanceErrors.
+ */
 function sayTwice([option, master, ...rest]: readonly string[], seen: Set<string>): string | null {
   const [key, reason] =
     option === 'monitor'
@@ -100,7 +106,7 @@ interface TakenLine {
   readonly words: readonly string[];
 }
 
-/** Lines about the Sentinel itself have one word after their option. */
+/** Whether a line is about the Sentinel itself. Such lines have one argument after the option. */
 function isOfNobody({ length }: readonly string[]): boolean {
   return length === 2;
 }
@@ -120,7 +126,7 @@ function masterOf(
     quorum: Number.parseInt(quorum, 10),
     options: Object.fromEntries(options.map((line) => [line.name, line.value])),
     replicas: of('known-replica').map(([, , at, atPort]) => `${at} ${atPort}`),
-    // The old form without an ID is passed over, as in Redis.
+    // The old form without an ID is ignored, as in Redis.
     peers: of('known-sentinel').flatMap(([, , , , id]) => (id === undefined ? [] : [id])),
   };
 }

@@ -1,4 +1,7 @@
-/** The run that a sentinel.conf describes: a machine for each address in it, and for what it did not know yet. */
+/**
+ * Builds the run that a sentinel.conf describes, with a machine for each address in the file and
+ * for each node that the Sentinel had not discovered yet.
+ */
 import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
 import { expandSetup, hostIp, shardLetter } from '../../setup/expandSetup.ts';
 import { hostnameOf } from '../../setup/hostnameOf.ts';
@@ -9,11 +12,14 @@ const FIRST_PORT = 7_000;
 
 export interface FileRun {
   readonly setup: RunSetup;
-  /** Which node stands for an address of the file, `ip:port`. */
+  /** Maps each `ip:port` address in the file to the node that represents it. */
   readonly places: readonly (readonly [address: string, node: string])[];
 }
 
-/** @param counted has the number of replicas and of Sentinels where the file knows none, and everything else */
+/**
+ * @param counted supplies all other settings, and the numbers of replicas and Sentinels if the file
+ *   lists none
+ */
 export function runOfFile(counted: CountedSetup, file: SentinelFile): FileRun {
   const { topology } = counted;
   const nodes: ProcessSetup[] = [];
@@ -68,27 +74,30 @@ export function runOfFile(counted: CountedSetup, file: SentinelFile): FileRun {
 
 interface Watched {
   readonly master: FileMaster;
-  /** Here, as those of its replicas. */
+  /** The simulated addresses of the master and its replicas. */
   readonly address: string;
   readonly replicas: readonly string[];
 }
 
-/** Its Sentinels look masters up by their names. */
+/** Whether the file refers to any master by hostname. */
 export function hasNames({ masters }: SentinelFile): boolean {
   return masters.some(({ address }) => isNamed(address));
 }
 
-/** Whether an address of the file, `host port`, names its host. */
+/** Whether a `host port` address uses a hostname. */
 function isNamed(address: string): boolean {
   return address !== '' && !/^[\d.]+ |:/.test(address);
 }
 
-/** Replicas that the Sentinel had not met have no address in the file. */
+/** Replicas that the Sentinel had not discovered have no address in the file. */
 function unmet(count: number): readonly string[] {
   return Array.from({ length: count }, () => '');
 }
 
-/** The file's own Sentinel first, then those that it knew; who knew nobody is given company. */
+/**
+ * Lists the file's own Sentinel first, then its known peers. If it knew no peers, new ones are
+ * generated.
+ */
 function sentinelsOf(
   { id, own, masters }: SentinelFile,
   watched: readonly Watched[],
@@ -117,7 +126,10 @@ function sentinelsOf(
   });
 }
 
-/** The lines of its file about a master here. The Sentinels find each other by themselves. */
+/**
+ * Returns a Sentinel's directives for one simulated master. The Sentinels discover each other on
+ * their own.
+ */
 function linesOf({ master, address, replicas }: Watched): readonly (readonly [string, string])[] {
   const { name, quorum, options } = master;
   return [
