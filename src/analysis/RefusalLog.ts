@@ -1,4 +1,7 @@
-/** Finds the inputs that had no effect: faults that the engine refused, and commands that failed or never got a reply. */
+/**
+ * Finds the inputs that had no effect: faults that the engine rejected, and commands that failed or
+ * never got a reply.
+ */
 import type { Result } from '../base/Result.ts';
 import { shorten } from '../base/shorten.ts';
 import { isOperatorLine } from '../protocol/isOperatorLine.ts';
@@ -6,26 +9,29 @@ import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
 import type { ConsoleCommand, WorldInput } from '../protocol/WorldInput.ts';
 
 export interface Refusal {
-  /** The place of the input among all that were applied, from 0. */
+  /** 0-based index of the input among all applied inputs. */
   readonly input: number;
-  /** In English, or the server's own error. */
+  /** The reason in English, or the server's own error. */
   readonly text: string;
-  /** The input had a part of its effect. */
+  /** The input took effect only partly. */
   readonly isPartial?: true;
 }
 
 interface PendingCommand {
   readonly input: number;
   readonly console: number;
-  /** In lower case. */
+  /** The command name in lower case. */
   readonly name: string;
-  /** It starts `redis-cli --cluster` or a similar program, which runs beside the console's commands. */
+  /**
+   * The line starts `redis-cli --cluster` or a similar job, which runs alongside the console's
+   * commands.
+   */
   readonly isProgram: boolean;
-  /** Its node was running when it was typed. */
+  /** Whether the target node was running when the command was sent. */
   readonly isNodeUp: boolean;
-  /** What the program printed last. */
+  /** The job's most recent output. */
   output: string;
-  /** The places of the lines that were typed while the program ran. */
+  /** Input indices of the lines typed while the job was running. */
   readonly typed: number[];
 }
 
@@ -34,9 +40,9 @@ const PROMPT = /[?:] $/;
 const AT_PROMPT = 'redis-cli was still waiting for the answer to a prompt';
 const UNREAD =
   'redis-cli --cluster was still running in the same console, and never read this line';
-/** These commands have done their job if the server closes the connection. */
+/** For these commands, a closed connection counts as success. */
 const CLOSING = /^(?:shutdown|debug|client|quit|acl)$/;
-/** These have done it if they wait. */
+/** For these commands, blocking without a reply counts as success. */
 const WAITING = /^(?:b[lrz]|xread|wait|debug|monitor|eval|fcall)/;
 
 export class RefusalLog {
@@ -45,7 +51,7 @@ export class RefusalLog {
   private inputs = 0;
   private hasFault = false;
 
-  /** @param isUp tells whether a node is running */
+  /** @param isUp returns whether a node is running */
   noteInput(
     input: WorldInput,
     result: Result<null, RequestError>,
@@ -87,7 +93,7 @@ export class RefusalLog {
   }
 
   private noteCommand(input: number, { console, argv }: ConsoleCommand, isNodeUp: boolean): void {
-    // A program that is running takes the line as the answer to its next prompt.
+    // A running job reads the line as the answer to its next prompt.
     const program = this.pending.find((one) => one.console === console && one.isProgram);
     if (program !== undefined) return void program.typed.push(input);
     const name = argv[0]?.toLowerCase() ?? '';
@@ -98,7 +104,8 @@ export class RefusalLog {
   private noteEnd({ input, output, typed }: PendingCommand, reply: ConsoleReply): void {
     const { hasFailed, isAborted, unreadLines = 0 } = reply;
     const refusal = refusalOf(input, errorLine(output));
-    // A program that a fault interrupts may be the point of the experiment. One that gives up by itself is not.
+    // Interrupting a job with a fault may be the point of the experiment, but a job that fails on
+    // its own is an error.
     const wasDisturbed = this.hasFault || this.inputs > input + 1 + typed.length;
     if (isAborted && wasDisturbed) this.refusals.push({ ...refusal, isPartial: true });
     else if (isAborted || hasFailed) this.refusals.push(refusal);
@@ -107,7 +114,10 @@ export class RefusalLog {
   }
 }
 
-/** The arguments that Redis quotes after an unknown command may be passwords, cut off or without their quotes. */
+/**
+ * Drops the arguments that Redis quotes after an unknown command, because they may be truncated or
+ * unquoted passwords.
+ */
 function refusalOf(input: number, text: string): Refusal {
   const line = text.replace(/^\(error\) /, '').replace(/, with args beginning with:.*/s, '');
   return { input, text: shorten(line.trim(), TEXT_CHARS_MAX) };

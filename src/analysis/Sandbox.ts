@@ -1,6 +1,7 @@
 /**
- * The one place where a what-if run is computed: a private world that takes timed inputs, runs ahead, and keeps its trace,
- * its console replies and the inputs that were refused. The open run never notices it.
+ * Runs every what-if simulation. A sandbox is a private world that takes timed inputs, runs ahead,
+ * and records its trace, its console replies and the rejected inputs. It never affects the open
+ * run.
  */
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
@@ -13,10 +14,10 @@ import { RefusalLog, type Refusal } from './RefusalLog.ts';
 import { runUpToInput } from './runUpToInput.ts';
 import type { Result } from '../base/Result.ts';
 
-/** Work that pauses often, so that its caller can keep a thread responsive. */
+/** A computation that yields often, so that its caller can keep the thread responsive. */
 export type Steps<T> = Generator<undefined, T, undefined>;
 
-/** Does all steps at once. */
+/** Runs the computation to completion synchronously. */
 export function finish<T>(steps: Steps<T>): T {
   for (;;) {
     const step = steps.next();
@@ -24,7 +25,7 @@ export function finish<T>(steps: Steps<T>): T {
   }
 }
 
-/** Where a sandbox keeps its trace. */
+/** Storage for a sandbox's trace. */
 export interface SandboxTrace {
   append(events: readonly TraceEvent[]): void;
   between(fromSeq: number, toSeq: number): readonly TraceEvent[];
@@ -32,7 +33,7 @@ export interface SandboxTrace {
 }
 
 export interface SandboxStart {
-  /** The trace so far; absent = the sandbox knows only its own events. */
+  /** The trace so far. If absent, the sandbox has only its own events. */
   readonly trace?: SandboxTrace;
   /** Events that the world has handled since it was created. A scheduled crash is timed by this count. */
   readonly handled?: number;
@@ -76,13 +77,16 @@ export class Sandbox {
     return this.world.nowUs;
   }
 
-  /** A sandbox that goes on from here with the same trace, but without scheduled inputs, replies and refusals. */
+  /**
+   * Returns a sandbox that continues from here with the same trace, but without the scheduled
+   * inputs, replies and rejections.
+   */
   fork(): Sandbox {
     const trace = listTrace([...this.eventsFrom(0)]);
     return Sandbox.ofWorld(this.engine, this.world, { trace, handled: this.handled });
   }
 
-  /** Replaces the inputs that are applied as their times come. They are in order of time. */
+  /** Replaces the scheduled inputs, which must be in time order. */
   schedule(inputs: readonly TimedInput[]): void {
     this.scheduled = inputs;
     this.nextInput = 0;
@@ -98,7 +102,11 @@ export class Sandbox {
     return result;
   }
 
-  /** Handles events and scheduled inputs up to and including `untilUs`, at most `eventsMax` events. @returns whether it got there */
+  /**
+   * Processes at most `eventsMax` events and scheduled inputs, up to and including `untilUs`.
+   *
+   * @returns whether `untilUs` was reached
+   */
   advance(untilUs: number, eventsMax: number): boolean {
     for (let left = eventsMax; left > 0;) {
       const next = this.scheduled[this.nextInput];
@@ -122,7 +130,7 @@ export class Sandbox {
     yield;
   }
 
-  /** Runs for `forUs` at most, and asks `isDone` every `everyUs`. */
+  /** Runs for at most `forUs`, checking `isDone` every `everyUs`. */
   *runUntil(isDone: () => boolean, everyUs: number, forUs: number): Steps<void> {
     const endUs = this.nowUs + forUs;
     while (!isDone() && this.nowUs < endUs)
@@ -133,7 +141,7 @@ export class Sandbox {
     return this.engine.look.summarize(this.world, this.trace.past());
   }
 
-  /** The events that are kept, from the one with this number on. */
+  /** Returns the retained events from this sequence number on. */
   eventsFrom(seq: number): readonly TraceEvent[] {
     return this.trace.between(seq, this.world.traceSeq);
   }
@@ -159,7 +167,7 @@ export class Sandbox {
   }
 }
 
-/** A trace in a plain list, which it takes over. */
+/** A trace backed by a plain array, which it takes ownership of. */
 export function listTrace(events: TraceEvent[]): SandboxTrace {
   let past: TracePast | null = null;
   return {
@@ -170,7 +178,8 @@ export function listTrace(events: TraceEvent[]): SandboxTrace {
       const first = events[0]?.seq ?? 0;
       return events.slice(Math.max(0, fromSeq - first), Math.max(0, toSeq - first));
     },
-    // A past remembers how far it has been read, and needs the list's first event to find the others.
+    // A `TracePast` caches its readers' progress, so it is reused. It can be created only once the
+    // first event exists.
     past: () => (events.length === 0 ? pastOf(events) : (past ??= pastOf(events))),
   };
 }

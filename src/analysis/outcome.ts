@@ -1,9 +1,10 @@
 /**
- * The outcome of a run, defined once for the page, Many runs, `slotscope try`, lessons and the diagnosis: outages,
- * masters that were replaced unnecessarily, and the writes that are lost or at risk.
+ * Defines the outcome of a run for the page, Many runs, `slotscope try`, lessons and the diagnosis:
+ * outages, unnecessary failovers, and writes that are lost or at risk.
  *
- * The engine reports the facts in a run's summary. The status of a write is decided where the data is, in
- * `engine/ledger/WriteClassifier.ts`; the control port and the library list the same writes that are counted here.
+ * The engine reports the underlying data in the run's summary. The status of each write is decided
+ * in `engine/ledger/WriteClassifier.ts`, so the control port and the library list the same writes
+ * that are counted here.
  */
 import type { FailoverAnatomy, RunSummary } from '../protocol/Summary.ts';
 import type { WriteLossReason } from '../protocol/Writes.ts';
@@ -15,13 +16,13 @@ type Facts = Pick<RunSummary, 'nowUs' | 'failovers' | 'interruptions'>;
 export interface Outage {
   readonly shard: number;
   readonly fromUs: number;
-  /** If it is not over, the present. */
+  /** The end of the outage, or the current time if it is ongoing. */
   readonly toUs: number;
   readonly isOver: boolean;
 }
 
 export interface Outcome {
-  /** The longest outage of any shard; null = there was none. */
+  /** The longest outage of any shard, or null if there was none. */
   readonly outage: Outage | null;
   /** Some shard has not been served for a second or more. */
   readonly isDown: boolean;
@@ -30,15 +31,17 @@ export interface Outcome {
   readonly acked: number;
   readonly atRisk: number;
   readonly lost: number;
-  /** The most frequent reason of the lost writes. */
+  /** The most common reason for the lost writes. */
   readonly lossReason: WriteLossReason | null;
 }
 
-/** A reply that was on its way when the fault came can still reach its client this much later. */
+/**
+ * A reply that was in flight at the time of the fault can still reach its client this much later.
+ */
 const IN_FLIGHT_US = 100_000;
 const DOWN_US = 1_000_000;
 
-/** @param sinceUs outages that ended and failovers that were won before this time do not count */
+/** @param sinceUs outages and failovers that ended before this time are ignored */
 export function outcomeOf(summary: Facts & Pick<RunSummary, 'ledger'>, sinceUs = 0): Outcome {
   const { acked, atRisk, lost, lostByReason } = summary.ledger;
   const outages = outagesOf(summary).filter(({ toUs }) => toUs >= sinceUs);
@@ -76,12 +79,17 @@ export function outageDuringUs(summary: Facts, failover: FailoverAnatomy): numbe
   return outages.length === 0 && writeOkAtUs < 0 ? null : lengthUs(longest(outages));
 }
 
-/** From the fault to the first write that is acknowledged after it; null = there has been none. */
+/**
+ * Returns the time from the fault to the next acknowledged write, or null if there has been none.
+ */
 export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverAnatomy): number | null {
   return writeOkAtUs < 0 ? null : writeOkAtUs - faultAtUs;
 }
 
-/** The first successful write after the fault, of simulated clients or else of real ones; -1 = there has been none. */
+/**
+ * Returns the time of the first successful write after the fault, by simulated clients or else by
+ * real ones, or -1 if there has been none.
+ */
 export function firstWriteAtUs({ writeOkAtUs, externalWriteAtUs = -1 }: FailoverAnatomy): number {
   return writeOkAtUs < 0 ? externalWriteAtUs : writeOkAtUs;
 }
@@ -113,7 +121,7 @@ function startUs(
   return cause?.faultAtUs ?? fromUs;
 }
 
-/** How far a time lies outside a period; 0 = inside. */
+/** Returns how far a time is outside an interval, or 0 if it is inside. */
 function distanceUs(atUs: number, fromUs: number, toUs: number): number {
   return Math.max(0, fromUs - atUs, atUs - toUs);
 }

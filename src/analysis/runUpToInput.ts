@@ -2,11 +2,11 @@ import type { Engine, EngineWorld } from '../engine/Engine.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 /**
- * Handles the events that precede an input, at most `eventsMax`. A crash takes the place of one event among others of its
- * microsecond; any other input follows them all.
+ * Processes at most `eventsMax` of the events that precede an input. A crash replaces one specific
+ * event within its microsecond; any other input comes after all events of its microsecond.
  *
- * @param handled events that the world has handled since it was created
- * @returns events handled now
+ * @param handled the number of events that the world has processed since it was created
+ * @returns the number of events processed by this call
  */
 export function runUpToInput(
   engine: Engine,

@@ -1,4 +1,7 @@
-/** Figures that a lesson's sentences show and its claims measure: each is read from the run, none is written down. */
+/**
+ * The metrics that lessons display and that claims test. Each is computed from the run; none is
+ * hard-coded.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClusterFailover, FailoverAnatomy } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
@@ -7,16 +10,16 @@ import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts
 import { outageDuringUs, recoveryUs } from '../outcome.ts';
 
 export interface ClaimMetric {
-  /** `us`: a span of time. */
+  /** `us` is a duration. */
   readonly unit: 'us' | 'count' | 'bytes';
-  /** Null = not known (yet). */
+  /** Returns null while the value is unknown. */
   readonly read: (facts: RunFacts) => number | null;
 }
 
 export const CLAIM_METRICS = {
-  /** How long a node waits for an answer before it suspects anybody. */
+  /** The failure detection timeout. */
   timeout: { unit: 'us', read: timeoutUs },
-  /** How long clients were not served during the last failover. */
+  /** The client outage during the last failover. */
   outage: {
     unit: 'us',
     read: (facts) => {
@@ -24,9 +27,9 @@ export const CLAIM_METRICS = {
       return failover && outageDuringUs(facts.summary, failover);
     },
   },
-  /** From the fault to the first suspicion. */
+  /** Time from the fault until a node first suspected the master. */
   silence: { unit: 'us', read: silenceUs },
-  /** From then to the first acknowledged write. */
+  /** Time from the first suspicion to the first acknowledged write. */
   rest: {
     unit: 'us',
     read: (facts) => {
@@ -36,10 +39,10 @@ export const CLAIM_METRICS = {
       return totalUs === null || silentUs === null ? null : totalUs - silentUs;
     },
   },
-  /** How long the replica that planned an election last chose to wait before it. */
+  /** The delay of the most recently scheduled election. */
   delay: { unit: 'us', read: (facts) => inUs(factOf(facts, 'failover.scheduled', 'delayMs')) },
   votes: { unit: 'count', read: (facts) => lastFailover(facts)?.votes ?? null },
-  /** From the request to the majority. */
+  /** Time from the vote request to winning a majority. */
   vote: {
     unit: 'us',
     read: (facts) => {
@@ -48,19 +51,19 @@ export const CLAIM_METRICS = {
       return won && started ? won.atUs - started.atUs : null;
     },
   },
-  /** Failovers that ended with a new master. */
+  /** Number of failovers that ended with a new master. */
   replaced: {
     unit: 'count',
     read: ({ summary }) => summary.failovers.filter(({ outcome }) => outcome === 'won').length,
   },
-  /** Masters that have failed, and are not replaced yet. */
+  /** Number of failed masters that have not been replaced yet. */
   waiting: {
     unit: 'count',
     read: ({ summary }) => summary.failovers.filter(({ outcome }) => outcome === 'running').length,
   },
-  /** Masters that have to suspect a node before it is FAIL. */
+  /** Number of masters that must report a node as PFAIL before it is marked FAIL. */
   quorum: { unit: 'count', read: (facts) => clusterFailover(facts)?.reportsNeeded ?? null },
-  /** Since the first node called the master of the last failover FAIL. */
+  /** Time since the master of the last failover was first marked FAIL. */
   sinceFail: {
     unit: 'us',
     read: (facts) => {
@@ -68,11 +71,11 @@ export const CLAIM_METRICS = {
       return failAtUs < 0 ? null : facts.summary.nowUs - failAtUs;
     },
   },
-  /** PINGs and PONGs a second of all nodes together, since the run began. */
+  /** PINGs and PONGs per second across all nodes, averaged over the run. */
   heartbeats: { unit: 'count', read: heartbeatsPerSecond },
-  /** The size of one of them. */
+  /** Size of one heartbeat. */
   heartbeat: { unit: 'bytes', read: ({ summary }) => summary.bus?.heartbeatBytes ?? null },
-  /** What they come to for each node, in a second. */
+  /** Heartbeat bytes per node per second. */
   gossip: {
     unit: 'bytes',
     read: (facts) => {
@@ -83,34 +86,34 @@ export const CLAIM_METRICS = {
         : null;
     },
   },
-  /** Shards whose clients' last command was answered. */
+  /** Number of shards whose last client command succeeded. */
   served: {
     unit: 'count',
     read: ({ summary }) => summary.clients.shardOk.filter((ok) => ok === 1).length,
   },
-  /** The same, of those that are not. */
+  /** Number of shards whose last client command failed. */
   unserved: {
     unit: 'count',
     read: ({ summary }) => summary.clients.shardOk.filter((ok) => ok === 0).length,
   },
-  /** Shards of this run's slots: what each master has of the 16384. */
+  /** Slots per master when the 16384 slots are divided evenly. */
   share: { unit: 'count', read: ({ setup }) => Math.floor(SLOT_COUNT / Math.max(1, setup.shards)) },
-  /** Sent for the last partial resync. */
+  /** Bytes sent in the last partial resync. */
   bytes: { unit: 'bytes', read: (facts) => factOf(facts, 'repl.continue', 'bytes') },
-  /** The offset that a replica asked for last. */
+  /** The offset in the last PSYNC request. */
   offset: { unit: 'count', read: (facts) => factOf(facts, 'repl.psyncSent', 'offset') },
   backlog: {
     unit: 'bytes',
     read: ({ setup }) => sizeOf(setup.config['repl-backlog-size'] ?? '1mb'),
   },
-  /** Answers to clients in the last full second. */
+  /** Successful client commands in the last full second. */
   rate: { unit: 'count', read: ({ summary }) => summary.clients.okPerSecond },
-  /** Programs of operators that are at work. */
+  /** Number of running operator jobs. */
   programs: {
     unit: 'count',
     read: ({ summary }) => summary.operators.filter(({ state }) => state !== 'ended').length,
   },
-  /** Slots that the last of them set out to move and has not. */
+  /** Number of slots that the last operator job has yet to migrate. */
   left: {
     unit: 'count',
     read: ({ summary }) => {
@@ -120,17 +123,17 @@ export const CLAIM_METRICS = {
       return all - program.done;
     },
   },
-  /** Commands of clients that were answered, and those that were sent elsewhere. */
+  /** Numbers of client commands that succeeded and that were redirected. */
   ok: { unit: 'count', read: ({ summary }) => summary.clients.ok },
   moved: { unit: 'count', read: ({ summary }) => summary.clients.moved },
   asked: { unit: 'count', read: ({ summary }) => summary.clients.ask },
   stale: { unit: 'count', read: ({ summary }) => summary.ledger.staleReads },
   latency: { unit: 'us', read: ({ summary }) => summary.clients.latencyP50Us },
-  /** From the first client that failed to the first that did not. */
+  /** Time from the first failed client command to the next successful one. */
   waited: { unit: 'us', read: (facts) => inUs(factOf(facts, 'client.recovered', 'outageMs')) },
-  /** Slots that are on their way. */
+  /** Number of slots in migration. */
   open: { unit: 'count', read: ({ summary }) => summary.openSlots.length },
-  /** Since the lesson's opening moment. */
+  /** Time since the lesson's opening. */
   elapsed: { unit: 'us', read: ({ summary, sinceUs }) => summary.nowUs - sinceUs },
   /** Writes at risk, and those that their master has not passed to a replica for more than a second. */
   unreplicated: { unit: 'count', read: ({ summary }) => summary.unreplicated },
@@ -148,7 +151,7 @@ const SIZES: Readonly<Record<string, number>> = {
   mb: 1_048_576,
 };
 
-/** Bytes in a size like `16kb`, as Redis reads it. */
+/** Parses a size such as `16kb` to bytes, as Redis does. */
 function sizeOf(text: string): number | null {
   const [, digits = '', unit = ''] = /^(\d+)([a-z]*)$/i.exec(text) ?? [];
   const size = SIZES[unit.toLowerCase()];

@@ -1,4 +1,4 @@
-/** Whether a claim holds. A pure function of what is known of the run: the run decides, and nobody else. */
+/** Evaluates claims. The result is a pure function of the run's state. */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
@@ -26,12 +26,15 @@ export function isTrue(claim: Claim, facts: RunFacts): boolean {
   return !isTrue(claim.not, facts);
 }
 
-/** Whether it is an event that the claim speaks of. */
+/** Whether an event matches the claim. */
 export function isLike(event: TraceEvent, claim: Happening, facts: RunFacts): boolean {
   return countLike(event, claim, facts) > 0;
 }
 
-/** In a large run one event stands for those of many nodes. */
+/**
+ * Counts the matches in one event. In a large run, one event can represent the events of many
+ * nodes.
+ */
 function countLike(event: TraceEvent, claim: Happening, facts: RunFacts): number {
   if (event.kind !== claim.event) return 0;
   const hasFacts = Object.entries(claim.facts ?? {}).every(([name, wanted]) => {
@@ -43,7 +46,7 @@ function countLike(event: TraceEvent, claim: Happening, facts: RunFacts): number
     .length;
 }
 
-/** Whether it may be such an event, as far as one can tell without knowing the names of nodes. */
+/** Whether an event could match the claim, ignoring conditions on node names. */
 export function couldBe(event: TraceEvent, { event: kind, facts = {} }: Happening): boolean {
   if (event.kind !== kind) return false;
   return Object.entries(facts).every(([name, wanted]) => {
@@ -56,7 +59,7 @@ function nameOf({ summary }: RunFacts, node: number): string | undefined {
   return summary.nodes[node]?.name;
 }
 
-/** Whether it can change between two events: then it has to be looked at again and again. */
+/** Whether the claim's value can change between trace events, so that it must be polled. */
 export function needsSummary(claim: Claim): boolean {
   if ('figure' in claim) return true;
   if ('all' in claim) return claim.all.some(needsSummary);

@@ -1,10 +1,11 @@
-/** A change of a run's history that might prevent a harm. */
+/** A change to a run's history that might prevent a symptom. */
 import type { Element } from '../../protocol/Diagnosis.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
 /**
- * How unexpected an element is, the most telling first: a time-out shorter than an answer, the manner in which something
- * was done, a setting, an unusual deed. A machine may be lost anywhere: that explains a harm only if nothing else does.
+ * The kinds of cause, from most to least informative: a timeout shorter than the response time, the
+ * way an action was performed, a setting, an unusual action, a lost machine, and a missing part.
+ * Any machine can fail, so a loss is named only if nothing else explains the symptom.
  */
 export const CAUSE_PRIORITY = ['relation', 'manner', 'setting', 'deed', 'loss', 'lack'] as const;
 export type CausePriority = (typeof CAUSE_PRIORITY)[number];
@@ -12,7 +13,7 @@ export type CausePriority = (typeof CAUSE_PRIORITY)[number];
 export interface Candidate {
   readonly element: Element;
   readonly surprise: CausePriority;
-  /** From here on the changed run may go otherwise; 0 = from its start. */
+  /** The earliest time at which the changed run can diverge, or 0 for the start. */
   readonly fromUs: number;
   readonly change: (run: WhatIfRun) => WhatIfRun;
 }

@@ -1,4 +1,7 @@
-/** A run as the diagnosis takes it: a history that can be changed, and played again from a snapshot on the way. */
+/**
+ * A run as the diagnosis sees it: a history that can be changed and replayed from an intermediate
+ * snapshot.
+ */
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -9,20 +12,25 @@ import { isTraffic } from './userActions.ts';
 export interface WhatIfRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
-  /** A live world has no record of its start: its inputs begin at this copy, which has the settings of this setup. */
+  /**
+   * A live world has no record of its start, so its inputs begin at this checkpoint, whose settings
+   * are in `setup`.
+   */
   readonly since?: { readonly world: EngineWorld; readonly setup: RunSetup };
 }
 
-/** A sandbox that is only ever forked. It has had all inputs up to its time. */
+/** A sandbox that is only forked, never advanced. All inputs up to its time have been applied. */
 export type Snapshot = Sandbox;
 
 export interface Played {
   readonly end: Snapshot;
-  /** Taken just before some of the inputs, the earliest first. */
+  /** Snapshots taken just before some of the inputs, earliest first. */
   readonly snapshots: readonly Snapshot[];
 }
 
-/** A snapshot for every input would cost more than the run. */
+/**
+ * Minimum time between snapshots. A snapshot for every input would cost more than the run itself.
+ */
 const SNAPSHOT_GAP_US = 5_000_000;
 
 /** Plays a run from its start. */
@@ -42,7 +50,10 @@ export function* playRun(engine: Engine, run: WhatIfRun, untilUs: number): Steps
   return { end, snapshots };
 }
 
-/** Plays the rest of a run, from a snapshot of a run that was the same until then. */
+/**
+ * Plays the rest of a run, starting from a snapshot of a run with the same history up to that
+ * point.
+ */
 export function* resumeRun(
   from: Snapshot,
   { inputs }: WhatIfRun,

@@ -1,6 +1,7 @@
 /**
- * Lists the possible causes of a harm: everything that was done, how it was done, settings that differ from Redis's
- * own, and what is missing. Each is a change of the history without it.
+ * Lists the possible causes of a symptom: each action, the way it was performed, settings that
+ * differ from Redis's defaults, and missing parts. Each candidate changes the history to remove
+ * that cause.
  */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
@@ -14,17 +15,17 @@ import { settingCandidates } from './settingCandidates.ts';
 import type { Observers } from '../../engine/Engine.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
-/** Losses that happen to machines everywhere. */
+/** Ordinary failures that can hit any machine. */
 const LOSSES: ReadonlySet<string> = new Set([
   'node.kill',
   'node.pause',
   'node.restart',
   'host.powerCut',
 ]);
-/** Done to several nodes within this time, it was one deed. */
+/** The same action on several nodes within this time counts as one action. */
 const TOGETHER_US = 5_000_000;
 
-/** A fault with what undid it. */
+/** A fault together with the input that undid it. */
 interface Episode {
   readonly atUs: number;
   readonly first: WorldInput;
@@ -49,7 +50,8 @@ function deedCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   const groups = groupAlike(episodesOf(inputs));
   return groups.flatMap((group) => {
     const all = candidateOf(group, isLoss(group) && !isMost(setup.processes, nodesOf(group)));
-    // If only one of them did it, the others are left out by themselves.
+    // In a small group, each episode is a separate candidate, because only one of them may be the
+    // cause.
     if (group.length === 1 || group.length > 3) return [all];
     return group.map((episode) => candidateOf([episode], isLoss([episode])));
   });
@@ -103,7 +105,10 @@ function groupAlike(episodes: readonly Episode[]): readonly (readonly Episode[])
   return groups;
 }
 
-/** The two nodes of a MEET make a difference: each is a deed of its own. */
+/**
+ * Returns the key for grouping inputs. Each MEET is a separate action, because it matters which two
+ * nodes it joins.
+ */
 function kindOf(input: WorldInput): string {
   if (input.type !== 'console.command') return input.type;
   const words = input.argv.slice(0, /^config$/i.test(input.argv[0] ?? '') ? 3 : 2);
@@ -115,8 +120,8 @@ function isLoss(group: readonly Episode[]): boolean {
 }
 
 /**
- * One machine may be lost anywhere. Nothing is built for the loss of most masters of a cluster, of most Sentinels, or of a
- * master with all its replicas.
+ * Whether these nodes are more than a deployment is designed to lose: most masters of a cluster,
+ * most Sentinels, or a master with all its replicas.
  */
 export function isMost(
   processes: WhatIfRun['setup']['processes'],
@@ -171,7 +176,7 @@ function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
       }),
     });
   };
-  // A replica may come back empty: it is there to be filled again.
+  // Restarting a replica without its data is harmless, because it resyncs.
   const isHarmful = emptied.some(({ input }) => !startsAsReplica(setup, input.node));
   add('withoutFiles', emptied, { files: 'kept' }, isHarmful ? 'manner' : 'loss');
   add('atNewAddress', moved, { address: 'same' }, 'manner');

@@ -1,15 +1,15 @@
-/** Commands as inputs of a trial. */
+/** Builds the console commands that what-if simulations use as inputs. */
 import { must } from '../../base/assert.ts';
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 
-/** The terminal in which people type: what is tried is what will be done. */
+/** The user's own console, so that a tested command is exactly the one that the user will run. */
 const CONSOLE = 0;
-/** A Sentinel's line of configuration, up to the name of the master. */
+/** The prefix of the Sentinel directive, before the master's name. */
 export const DOWN_AFTER = 'sentinel down-after-milliseconds ';
-/** The same of a line that describes a user, and the rules that let one do everything. */
+/** The prefix of an ACL user directive, and the rules that grant all permissions. */
 export const USER = 'user ';
 export const EVERY_RIGHT = '+@all ~* &*';
 
@@ -25,10 +25,15 @@ export function configSet(name: string, value: string): string {
   return `CONFIG SET ${name} ${quoteArgument(value)}`;
 }
 
-/** The first of the consoles that change settings, one for each node: a dead node keeps nobody else waiting. */
+/**
+ * The first console used to change settings. Each node gets its own, so that a dead node does not
+ * block the others.
+ */
 const SETTING_CONSOLE = 10_000;
 
-/** Commands that give the running nodes of one setup the directives of another. */
+/**
+ * Returns the commands that reconfigure the running nodes from one setup's directives to another's.
+ */
 export function settingInputs(from: RunSetup, to: RunSetup): readonly WorldInput[] {
   return to.processes.flatMap((process, node) => {
     const isServer = holdsData(process);

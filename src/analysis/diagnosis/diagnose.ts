@@ -1,6 +1,7 @@
 /**
- * Finds what is wrong with a run at a moment, why, and what helps. Nothing of it is known beforehand: the harm is
- * looked for as a client would meet it, causes are left out and remedies done in copies (`findCause`, `tryRemedy`).
+ * Diagnoses a run at a given time: what is wrong, why, and what helps. It uses no prior knowledge
+ * of the faults. It probes for symptoms as a client would see them, then removes causes and applies
+ * remedies in what-if simulations (`findCause`, `tryRemedy`).
  */
 import type { ProgramCause } from '../../protocol/causes/causes.table.ts';
 import type { Diagnosis, Symptom, Trial } from '../../protocol/Diagnosis.ts';
@@ -15,7 +16,10 @@ import { playRun, resumeRun, type WhatIfRun } from './WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
 import { rankTrials, tryRemedy, type Incident } from './tryRemedy.ts';
 
-/** An outage that passes within this is no harm to find a cause for: a failover takes its time. */
+/**
+ * An outage that ends within this time is treated as a normal failover, and no cause is searched
+ * for.
+ */
 const AHEAD_US = 15_000_000;
 
 const NOTHING_KNOWN: Omit<Diagnosis, 'atUs'> = {
@@ -30,7 +34,7 @@ const NOTHING_KNOWN: Omit<Diagnosis, 'atUs'> = {
   isComplete: false,
 };
 
-/** @param tell hears what is known so far, each time that it is more */
+/** @param tell called with the partial result after each update */
 export function* diagnose(
   engine: Engine,
   whole: WhatIfRun,
@@ -62,7 +66,10 @@ export function* diagnose(
   );
 }
 
-/** The worst that is there now and later. What comes again and again may have begun only just now. */
+/**
+ * Returns the worst symptom that is present both now and later. A recurring symptom may have only
+ * just begun.
+ */
 function lastingHarm(now: Impact, later: Impact): Symptom | null {
   const lasting = symptomsIn(now).find((one) => amountOf(later, one) > 0);
   const repeating = symptomsIn(later).find(
@@ -71,7 +78,10 @@ function lastingHarm(now: Impact, later: Impact): Symptom | null {
   return (lasting?.kind === 'unserved' ? lasting : (repeating ?? lasting)) ?? null;
 }
 
-/** Nothing has to be done: it tells when it is over, and what it would cost to undo the faults. */
+/**
+ * Diagnoses a symptom that needs no action: reports when it ends, and the cost of undoing the
+ * faults.
+ */
 function* diagnosePassing(
   engine: Engine,
   { setup }: WhatIfRun,
@@ -87,7 +97,7 @@ function* diagnosePassing(
   return { harm, passesAfterUs: waited?.servedAfterUs ?? -1, repairs, isComplete: true };
 }
 
-/** @param tell hears all so far after each, the best first */
+/** @param tell called after each remedy with all results so far, best first */
 function* tryEach(
   engine: Engine,
   patient: Incident,
@@ -108,7 +118,7 @@ function refusedProgram({ look }: Engine, world: EngineWorld): StandingCause | u
   return look.summarize(world, []).causes.find(({ stops }) => stops === 'program');
 }
 
-/** Errors that another way of asking can end. */
+/** Errors that the client can avoid by connecting differently. */
 const MISDIRECTED: ReadonlySet<string> = new Set<ProgramCause>(['notFollowing', 'writingReplica']);
 
 function* diagnoseProgram(

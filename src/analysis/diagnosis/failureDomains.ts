@@ -1,4 +1,4 @@
-/** Everything of a deployment that can be lost at once, and the inputs that lose it. */
+/** Lists a deployment's failure domains, each with the inputs that take it down. */
 import type { Standing } from '../../engine/index.ts';
 import type { NodeCard } from '../../protocol/Summary.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -11,7 +11,10 @@ export interface Loss {
   readonly inputs: readonly WorldInput[];
 }
 
-/** Those with the most masters first, then those with the most processes: where not all can be tried, they matter most. */
+/**
+ * Sorted by number of masters and then of processes, so that the most important domains come first
+ * if not all can be tested.
+ */
 export function failureDomains(
   setup: RunSetup,
   cards: readonly NodeCard[],
@@ -29,7 +32,7 @@ export function failureDomains(
   const sites = nodesBySite(setup, cards.length).map((nodes) =>
     nodes.filter((node) => running.includes(node)),
   );
-  // A node that joined later has a machine of its own.
+  // A node that was added later has its own machine.
   const cutPower = (nodes: readonly NodeIndex[]): readonly WorldInput[] =>
     groups(nodes, (node) => hostOf(node) ?? `${node}`).map(([node = -1]) => ({
       type: 'host.powerCut',
@@ -60,7 +63,7 @@ function isSeveral(nodes: readonly NodeIndex[]): boolean {
   return nodes.length > 1;
 }
 
-/** @param keyOf undefined = it belongs to none */
+/** @param keyOf returns undefined for a node that belongs to no group */
 function groups(
   nodes: readonly NodeIndex[],
   keyOf: (node: NodeIndex) => number | string | undefined,

@@ -1,6 +1,7 @@
 /**
- * Finds the cause of a harm. Each thing that was done or set is left out in turn, the latest first, and stays out where
- * the same harm remains: what is left is all that it took. Of these the least expected one is named.
+ * Finds the cause of a symptom by minimization. Each action and setting is removed in turn, latest
+ * first, and stays removed if the symptom remains. The remaining factors are all necessary, and the
+ * least expected one is reported as the cause.
  */
 import type { Cause, Symptom } from '../../protocol/Diagnosis.ts';
 import type { Engine } from '../../engine/Engine.ts';
@@ -15,11 +16,11 @@ const RESIDUAL_FRACTION = 0.15;
 
 export interface CaseFile {
   readonly run: WhatIfRun;
-  /** The run as it was, with copies on the way. */
+  /** The original run, with its intermediate snapshots. */
   readonly played: Played;
   readonly measure: Impact;
   readonly harm: Symptom;
-  /** Runs that may be spent on it. */
+  /** The budget of what-if simulations. */
   readonly trials: number;
 }
 
@@ -49,7 +50,10 @@ export function* findCause(engine: Engine, file: CaseFile): Steps<Cause | null> 
   );
 }
 
-/** Only losses that a deployment must survive: were they too many at once, or did it lack something? */
+/**
+ * Handles the case where only ordinary failures remain: either too many happened at once, or the
+ * deployment lacked something.
+ */
 function* findLack(
   engine: Engine,
   file: CaseFile,
@@ -69,7 +73,7 @@ function* findLack(
   return null;
 }
 
-/** @returns null when such a run cannot be */
+/** @returns null if the changed run is not possible */
 function* measureWithout(
   engine: Engine,
   { run, played }: CaseFile,
@@ -85,7 +89,7 @@ function* measureWithout(
       : (yield* playRun(engine, changed, endUs)).end;
     return yield* measureImpact(changed.setup, end);
   } catch {
-    // Nothing follows from a run that the engine cannot compute.
+    // A run that the engine cannot compute is no evidence either way.
     return null;
   }
 }
@@ -98,7 +102,10 @@ function isSame(was: Impact, now: Impact, harm: Symptom): boolean {
 const CHANCE_LOSSES = 5;
 const CHANCE_FRACTION = 0.1;
 
-/** The symptom is gone, no other has taken its place, and clients still wrote at least half as much as before. */
+/**
+ * Whether the symptom is gone, no other has replaced it, and clients still wrote at least half as
+ * much as before.
+ */
 function isPrevented(was: Impact, now: Impact, harm: Symptom): boolean {
   const unsafe = ({ writes }: Impact): number => writes.lost + writes.atRisk;
   const allowed = unsafe(was) + CHANCE_LOSSES + was.writes.acked * CHANCE_FRACTION;

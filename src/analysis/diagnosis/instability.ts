@@ -1,15 +1,18 @@
-/** Harms that no single moment shows: failovers and lost links that come again and again, a hand-over that was given up. */
+/**
+ * Detects symptoms that are not visible at a single point in time: repeated failovers, flapping
+ * replication links, and an aborted manual failover.
+ */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
-/** How often it happened to one node, or in its shard. */
+/** How many times an event occurred on one node or in its shard. */
 export interface Repetition {
   readonly node: NodeIndex;
   readonly times: number;
 }
 
-/** Null = there is none of this kind. */
+/** Each field is null if that kind of instability is absent. */
 export interface Instability {
   readonly restless: Repetition | null;
   readonly flapping: Repetition | null;
@@ -17,14 +20,14 @@ export interface Instability {
 }
 
 const LOOKED_BACK_US = 30_000_000;
-/** Twice may be chance, or two faults. */
+/** Minimum number of repetitions. Two could be chance or two separate faults. */
 const AGAIN_AND_AGAIN = 3;
-/** Without another one for so long it is over. */
+/** Instability counts as over after this long without a recurrence. */
 const CALM_US = 15_000_000;
 /** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
 const MANUAL_FAILOVER_US = 5_000_000;
 
-/** @param follows the master of each node now */
+/** @param follows each node's current master */
 export function instabilityIn(
   events: readonly TraceEvent[],
   nowUs: number,
@@ -57,7 +60,7 @@ function repeated(
   return most;
 }
 
-/** The latest hand-over, if its time is over and its replica never took over. */
+/** Returns the latest manual failover if it timed out without promoting its replica. */
 function abandoned(
   events: readonly TraceEvent[],
   nowUs: number,

@@ -1,4 +1,4 @@
-/** Measures what is wrong for the clients at one moment of a run. */
+/** Measures the impact on clients at one point in a run. */
 import type { Standing } from '../../engine/index.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
 import type { Symptom, SymptomKind } from '../../protocol/Diagnosis.ts';
@@ -48,7 +48,7 @@ export function hasReplica(standing: Standing, master: NodeIndex): boolean {
   return replicasOf(standing, master) > 0;
 }
 
-/** In a Cluster replicas move by themselves, but only to a master that has had one. */
+/** Cluster replicas migrate automatically, but only to a master that has had a replica before. */
 function orphanedMasters(setup: RunSetup, standing: Standing): readonly NodeIndex[] {
   const { masters } = standing;
   if (!hasSlots(setup) || masters.every((node) => replicasOf(standing, node) < 2)) return [];
@@ -66,7 +66,7 @@ export function startsAsReplica({ processes }: RunSetup, node: NodeIndex): boole
   return typeof conf === 'object' && conf.replicaOf !== undefined;
 }
 
-/** How much of a harm there is. */
+/** Returns the size of a symptom in a measurement. */
 export function amountOf(measure: Impact, { kind, node, amount }: Symptom): number {
   switch (kind) {
     case 'unserved':
@@ -86,13 +86,15 @@ export function amountOf(measure: Impact, { kind, node, amount }: Symptom): numb
     case 'flapping':
     case 'abandoned':
       return measure[kind]?.times ?? 0;
-    // What a program does is not in a copy.
+    // What-if simulations do not include external clients.
     case 'refused':
       return 0;
   }
 }
 
-/** The worst first, and what can still be mended before what is over. */
+/**
+ * Lists the symptoms, worst first, with those that can still be fixed before those that are over.
+ */
 export function symptomsIn(measure: Impact): readonly Symptom[] {
   const { unserved, writes, replaced, uncopied, answer } = measure;
   const harm = (kind: SymptomKind, amount: number, node: NodeIndex = -1): Symptom => ({

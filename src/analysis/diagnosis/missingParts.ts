@@ -1,4 +1,7 @@
-/** Lists missing parts that might have prevented the harm: more of what a deployment has, and settings that protect. */
+/**
+ * Lists missing parts that might have prevented the symptom: additional nodes and protective
+ * settings.
+ */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { Element } from '../../protocol/Diagnosis.ts';
 import type { MemberSetup, ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
@@ -6,7 +9,7 @@ import type { Candidate } from './Candidate.ts';
 import { withSetting } from './settingCandidates.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
-/** Protections that Redis does not switch on by itself, the most useful first. */
+/** Protective settings that Redis does not enable by default, most useful first. */
 const PROTECTIONS: readonly (readonly [name: string, value: string])[] = [
   ['appendonly', 'yes'],
   ['appendfsync', 'always'],
@@ -15,12 +18,13 @@ const PROTECTIONS: readonly (readonly [name: string, value: string])[] = [
   ['cluster-require-full-coverage', 'no'],
   ['cluster-replica-validity-factor', '0'],
 ];
-/** With more nodes one replica for each master is a run of another size. */
+/** Above this size, adding a replica to each master would make the run much larger. */
 const NODES_MAX = 40;
 
 export function missingParts({ setup, inputs, since }: WhatIfRun): readonly Candidate[] {
   const isCluster = hasSlots(setup);
-  // A process that joined later has the number after the first ones: one more of these would be taken for it.
+  // Nodes added during the run take the indices after the initial nodes, so an extra initial node
+  // would collide with them.
   const isNumberFree = inputs.every(({ input }) => input.type !== 'process.add');
   const canGrow = isNumberFree && since === undefined;
   return [...(canGrow ? parts(setup) : []), ...protections(setup, isCluster)];
@@ -41,7 +45,7 @@ function protections(setup: RunSetup, isCluster: boolean): readonly Candidate[] 
   ).map(([name, value]) =>
     lack({ kind: 'unset', name, value }, (one) => {
       const next = withSetting(one, name, value);
-      // A replica counts as one that has the writes for so many seconds.
+      // A replica counts as good only while its lag is within this many seconds.
       return name.startsWith('min-') ? withSetting(next, 'min-replicas-max-lag', '1') : next;
     }),
   );
@@ -74,7 +78,7 @@ function parts(setup: RunSetup): readonly Candidate[] {
   ];
 }
 
-/** On a machine of its own. Its port is free: machines have one process each. */
+/** Adds a process on a new machine, where its port cannot be in use. */
 function withProcess(setup: RunSetup, like: ProcessSetup, at: number): RunSetup {
   const host = setup.hosts.length;
   const process: ProcessSetup = { ...like, name: `${like.name}+${at}`, host };
@@ -82,7 +86,7 @@ function withProcess(setup: RunSetup, like: ProcessSetup, at: number): RunSetup 
   return { ...setup, hosts, processes: [...setup.processes, process] };
 }
 
-/** Epochs above all others: members of a cluster have one each. */
+/** Higher than all existing epochs, because each cluster member needs a distinct one. */
 const FIRST_EPOCH = 10_000;
 
 function withReplicas(setup: RunSetup, heads: readonly Head[]): RunSetup {
@@ -92,7 +96,7 @@ function withReplicas(setup: RunSetup, heads: readonly Head[]): RunSetup {
   }, setup);
 }
 
-/** It takes half of the last master's slots. */
+/** Adds a master that takes half of the last master's slots. */
 function withMaster(setup: RunSetup, { node, process, conf }: Head): RunSetup {
   const [[first, last] = [0, 0], ...others] = conf.slots ?? [];
   const middle = (first + last) >> 1;

@@ -5,22 +5,27 @@ import { NO_WORKLOAD } from '../../protocol/RunSetup.ts';
 import { Sandbox, type Steps } from '../Sandbox.ts';
 
 export interface Service {
-  /** Slots. */
+  /** Number of slots that do not accept writes. */
   readonly unserved: number;
-  /** The first word of the error that most of them get; empty = no reply. */
+  /** The first word of the most common error, or empty if the probes get no reply. */
   readonly answer: string;
 }
 
 interface Probe {
   readonly group: number;
-  /** `OK`, the first word of an error, or empty for a broken connection; null = no reply yet. */
+  /**
+   * `OK`, the first word of an error, empty for a broken connection, or null if there is no reply
+   * yet.
+   */
   word: string | null;
 }
 
-/** Longer than a client waits for a redirection and a reply. */
+/** The probe timeout, which is longer than a client waits for a redirection and a reply. */
 const PATIENCE_US = 2_500_000;
 const CHECK_US = 20_000;
-/** Probes use consoles from this number on, so that no other reply is taken for theirs. */
+/**
+ * Probes use consoles from this number on, so that their replies cannot be confused with others.
+ */
 export const FIRST_CONSOLE = 1_000;
 
 /** A copy of a world in which only probes reach the servers. */

@@ -1,4 +1,7 @@
-/** Everything that somebody could do now, obvious or not: what comes of it is for trials to say. */
+/**
+ * Lists every remedy that an operator could try now, obvious or not. What-if simulations then show
+ * which ones help.
+ */
 import { quoteArgument } from '../../base/splitWords.ts';
 import type { Standing } from '../../engine/index.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
@@ -14,7 +17,7 @@ import { directivesOf, settingInstead } from './settingCandidates.ts';
 import { configSet, EVERY_RIGHT, consoleCommand, USER } from './consoleCommands.ts';
 import type { NodeState } from '../../protocol/faults/FaultRow.ts';
 
-/** With what it comes to, given one after the other at one moment. */
+/** A remedy with the inputs that implement it, which are applied in order at the same time. */
 export interface Proposal {
   readonly remedy: Remedy;
   readonly inputs: readonly WorldInput[];
@@ -26,13 +29,13 @@ interface Scene extends Standing {
   readonly summary: RunSummary;
   readonly look: Observers;
   readonly isCluster: boolean;
-  /** Servers that run; Sentinels that run. */
+  /** The running servers and the running Sentinels. */
   readonly servers: readonly NodeIndex[];
   readonly sentinels: readonly NodeIndex[];
   readonly dead: readonly NodeIndex[];
 }
 
-/** One by one where there are few. */
+/** Up to this many nodes, a remedy is also proposed for each node individually. */
 const FEW = 4;
 
 export const WAIT: Proposal = { remedy: { kind: 'wait' }, inputs: [] };
@@ -56,7 +59,7 @@ function sceneOf(world: EngineWorld, setup: RunSetup, look: Observers): Scene {
   };
 }
 
-/** Each fault that is in force is undone. */
+/** Proposes undoing each active fault. */
 export function repairsOf(
   world: EngineWorld,
   setup: RunSetup,
@@ -89,7 +92,7 @@ export function remediesOf(
   });
 }
 
-/** The hand-over is ordered again, and then without waiting for the master. */
+/** Proposes retrying the manual failover, and forcing it without waiting for the master. */
 function insisting(replica: NodeIndex, scene: Scene): readonly Proposal[] {
   return scene.isCluster ? takeOvers([replica]) : [promote(replica, scene)];
 }
@@ -118,7 +121,7 @@ function set(name: string, value: string, { servers }: Scene): readonly Proposal
   ];
 }
 
-/** The remedies that an element of the cause suggests: its opposite. */
+/** Proposes remedies that reverse one factor of the cause. */
 function against(element: Element, scene: Scene): readonly Proposal[] {
   switch (element.kind) {
     case 'impatience':
@@ -142,7 +145,7 @@ function against(element: Element, scene: Scene): readonly Proposal[] {
   }
 }
 
-/** Every server gets the directives that some have. */
+/** Sets on every server the directives that only some servers have. */
 function alike(names: readonly string[], { setup, servers }: Scene): Proposal {
   const values = directivesOf(setup);
   const lines = names.map((name) => configSet(name, values.get(name) ?? ''));
@@ -150,7 +153,10 @@ function alike(names: readonly string[], { setup, servers }: Scene): Proposal {
   return { remedy: { kind: 'alike', names }, inputs };
 }
 
-/** Values of which people think, from twice the answer on: the shortest that holds leaves the quickest failover. */
+/**
+ * Commonly used timeouts, tried from twice the response time upwards. The shortest one that works
+ * gives the fastest failover.
+ */
 const PATIENCE_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
 
 function patience(
@@ -169,7 +175,7 @@ function patience(
   }));
 }
 
-/** The same was typed at each of these nodes; it is taken back where it was typed. */
+/** Reverts a command on each node where it was run. */
 function takeBack(inputs: readonly WorldInput[], scene: Scene): readonly Proposal[] {
   const typedIn = inputs.flatMap((input) => (input.type === 'console.command' ? [input] : []));
   const { argv = [] } = typedIn[0] ?? {};
@@ -178,7 +184,7 @@ function takeBack(inputs: readonly WorldInput[], scene: Scene): readonly Proposa
   const rest = argv.slice(2).join(' ');
   if (first === 'config' && second === 'set') {
     const value = settingInstead(name, scene.look);
-    // A person who sets a password has to give it from then on.
+    // After setting a password, the console must authenticate with it.
     const unlock = name === 'requirepass' ? [`AUTH ${quoteArgument(argv[3] ?? '')}`] : [];
     const lines = [...unlock, configSet(name, value)];
     const back = nodes.flatMap((node) => lines.map((line) => consoleCommand(node, line)));
@@ -254,12 +260,15 @@ function clusterCommands(scene: Scene): readonly Proposal[] {
     ...set('cluster-require-full-coverage', 'no', scene),
     ...takeOvers(uncopied.slice(0, FEW)),
     ...(others.length > 0 ? [meet, ...command(fix, [first])] : []),
-    // For a key that lies on both sides of an open slot.
+    // Needed if a key exists on both sides of an open slot.
     ...(scene.openSlots.length > 0 ? command(`${fix} --cluster-replace`, [first]) : []),
   ];
 }
 
-/** No node has a slot any more: whoever was a master at first gets its share again, and the others meet it. */
+/**
+ * Re-forms a cluster in which no node has slots: the original masters get their slots back, and the
+ * other nodes meet them.
+ */
 function formAnew({ setup, servers }: Scene, meet: Proposal): Proposal {
   const heads = servers.filter((node) => !startsAsReplica(setup, node));
   const ranges = evenSlots(heads.length);
@@ -275,7 +284,7 @@ function formAnew({ setup, servers }: Scene, meet: Proposal): Proposal {
 
 function aloneCommands(scene: Scene): readonly Proposal[] {
   const { sentinels, summary, masters, uncopied, servers } = scene;
-  // A Sentinel is asked about the master that it finds down itself.
+  // Prefer a Sentinel that has itself marked the master as down.
   const views = summary.sentinels.filter(({ node }) => sentinels.includes(node));
   const view = views.find(({ isSdown }) => isSdown) ?? views[0];
   const [master] = masters;
@@ -299,7 +308,7 @@ function following(master: NodeIndex, { summary }: Scene): string {
   return `REPLICAOF ${summary.nodes[master]?.ip} ${summary.nodes[master]?.port}`;
 }
 
-/** The replicas of the same master follow it. */
+/** Promotes a replica and points its siblings at it. */
 function promote(node: NodeIndex, scene: Scene): Proposal {
   const { servers, follows } = scene;
   const siblings = servers.filter((other) => other !== node && follows[other] === follows[node]);

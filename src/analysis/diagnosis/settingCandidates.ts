@@ -1,4 +1,7 @@
-/** Settings that a harm may come of: those that are not as Redis has them, and time-outs shorter than an answer takes. */
+/**
+ * Lists the settings that may cause a symptom: non-default values, and timeouts shorter than the
+ * response time.
+ */
 import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { PatienceSetting } from '../../protocol/Diagnosis.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
@@ -9,9 +12,12 @@ import type { Impact } from './measureImpact.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 import { DOWN_AFTER, EVERY_RIGHT, USER } from './consoleCommands.ts';
 
-/** Directives that say what a node is, and what it copies. */
+/** Directives that define a node's identity and its master. */
 const IDENTITY = new Set(['cluster-enabled', 'replicaof', 'port', 'bind']);
-/** They protect data or let somebody look: never what harms, unless clients are answered just that. */
+/**
+ * Directives that protect data or enable inspection. They are blamed only if clients get the
+ * corresponding error.
+ */
 const PROTECTION =
   /^(?:appendonly yes|min-replicas|requirepass|masterauth|masteruser|enable-|repl-diskless-sync-delay)/;
 const ANSWERED_BY: Readonly<Record<string, RegExp>> = {
@@ -19,7 +25,10 @@ const ANSWERED_BY: Readonly<Record<string, RegExp>> = {
   NOAUTH: /^requirepass/,
   OOM: /^maxmemory/,
 };
-/** Time-outs that people choose within reason, and what is tried in place of others: Redis's default is no better guess. */
+/**
+ * The reasonable range of each timeout, and the value to try when it is outside that range. Redis's
+ * default would be no better a guess.
+ */
 const SANE: Readonly<Record<string, readonly [least: number, most: number, instead: string]>> = {
   'cluster-node-timeout': [1_000, 30_000, '5000'],
   'repl-timeout': [2, 600, '60'],
@@ -75,7 +84,10 @@ function ownValues(setup: RunSetup, { answer }: Impact, look: Observers): readon
   });
 }
 
-/** A user's line is tried with every right: its passwords stay. Rights are restricted on purpose: other settings are named first. */
+/**
+ * Tries each ACL user with all permissions and its original passwords. Permissions are restricted
+ * on purpose, so other settings are blamed first.
+ */
 function userRights(setup: RunSetup): readonly Candidate[] {
   return [...directivesOf(setup)]
     .filter(([name]) => name.startsWith(USER))
@@ -86,12 +98,15 @@ function userRights(setup: RunSetup): readonly Candidate[] {
     );
 }
 
-/** The value that is tried in place of the one that a directive has. */
+/** Returns the value to try instead of a directive's current value. */
 export function settingInstead(name: string, look: Observers): string {
   return SANE[name]?.[2] ?? look.initialOf(name) ?? '';
 }
 
-/** The directives of the run; of those that nodes have for themselves, the first value stands for all. */
+/**
+ * Returns the run's directives. For per-node directives, the first node's value is taken as
+ * representative.
+ */
 export function directivesOf({ config, processes }: RunSetup): ReadonlyMap<string, string> {
   const own = processes.flatMap((one) => (holdsData(one) ? Object.entries(one.config ?? {}) : []));
   return new Map([...own.toReversed(), ...Object.entries(config)]);
@@ -110,7 +125,8 @@ export function withSetting(setup: RunSetup, name: string, value: string): RunSe
 }
 
 /**
- * Directives that some nodes have and others lack, all at once: a user's name is worth nothing without the password.
+ * Treats the directives that only some nodes have as one candidate, because a user name is useless
+ * without its password.
  */
 function unlikeNodes(setup: RunSetup): readonly Candidate[] {
   const servers = setup.processes.filter(holdsData);
@@ -134,7 +150,8 @@ function impatience(setup: RunSetup, answerMs: number): readonly Candidate[] {
     valueMs: number,
     change: (one: RunSetup) => RunSetup,
   ): readonly Candidate[] =>
-    // Nodes ping each other after half of it, and a Sentinel once a second: an answer must be back well before.
+    // Nodes ping each other after half the timeout, and Sentinels once a second, so a reply must
+    // arrive well within the timeout.
     answerMs * 2 <= valueMs
       ? []
       : [changing({ kind: 'impatience', setting, valueMs, answerMs }, 'relation', change)];
@@ -157,7 +174,7 @@ function impatience(setup: RunSetup, answerMs: number): readonly Candidate[] {
   ];
 }
 
-/** A missing line means half a minute: nobody finds that too short. */
+/** Changes only explicit lines. Without one the timeout is 30 s, which is never too short. */
 function withDownAfter(process: ProcessSetup, ms: number): ProcessSetup {
   const lines = Object.entries(process.config ?? {}).map(([name, value]) => [
     name,

@@ -1,4 +1,7 @@
-/** Finds out whether a deployment is safe: each machine, site and node is lost once, in a copy. */
+/**
+ * Checks a deployment's resilience by failing each machine, site and node once in a what-if
+ * simulation.
+ */
 import { WATCHED_US } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { Risk, Survey } from '../../protocol/Survey.ts';
@@ -12,19 +15,22 @@ import { watchFuture, type Present } from './watchFuture.ts';
 import { probeService } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
-/** A run that has just begun is given so long to serve and to fill its replicas, in steps. */
+/**
+ * A run that has just started gets up to this long to serve clients and sync its replicas, checked
+ * at each step.
+ */
 const SETTLING_US = 30 * SECOND_US;
 const SETTLING_STEP_US = 5 * SECOND_US;
-/** No time-out is waited out for longer. */
+/** Upper limit on the observation time, however long the timeouts are. */
 const WATCHED_US_MAX = 180 * SECOND_US;
 
 /**
- * Among many nodes a FAIL takes two node-timeouts. Replicas of a lost site then split the votes, and stand again four
- * node-timeouts later.
+ * Observation time for a large cluster, in node timeouts. FAIL takes two timeouts; the replicas of
+ * a lost site then split the vote and retry four timeouts later.
  */
 const TIMEOUTS_OF_CROWD = 7;
 
-/** @param tell hears what is known so far, each time that it is more */
+/** @param tell called with the partial result after each update */
 export function* analyzeSingleFailures(
   engine: Engine,
   whole: WhatIfRun,
@@ -73,7 +79,10 @@ function* settle(engine: Engine, run: WhatIfRun, askedUs: number): Steps<Present
   }
 }
 
-/** Twice the time that anybody waits for an answer, more in a large run, and half a minute at least. */
+/**
+ * Returns the observation time: twice the longest failure detection timeout, more in a large run,
+ * and at least 30 s.
+ */
 function longEnoughUs({ look }: Engine, world: EngineWorld): number {
   const { sentinels } = look.summarize(world, []);
   const [master = 0] = look.standingOf(world).masters;
@@ -89,7 +98,7 @@ function longEnoughUs({ look }: Engine, world: EngineWorld): number {
   return Math.min(WATCHED_US_MAX, Math.max(WATCHED_US, seconds * SECOND_US));
 }
 
-/** Of equal harms the one that it takes least for. */
+/** Sorts by impact. Ties go to the smaller failure domain. */
 function worstFirst(a: Risk, b: Risk): number {
   return (
     b.unserved - a.unserved ||

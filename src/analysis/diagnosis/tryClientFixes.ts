@@ -1,4 +1,4 @@
-/** Tries what a program that is sent elsewhere would get if it asked in another way. */
+/** Tests what a redirected external client would get if it connected differently. */
 import type { ProgramTrial } from '../../protocol/Diagnosis.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -10,10 +10,13 @@ import type { Steps } from '../Sandbox.ts';
 const WRITES = 300;
 const LOOK_US = 100_000;
 const PATIENCE_US = 10_000_000;
-/** Other nodes that are asked instead, masters first. */
+/** Maximum number of other nodes to try, masters first. */
 const OTHERS_MAX = 3;
 
-/** First as it does, at `node`; then by a client in cluster mode, and at other nodes. */
+/**
+ * Tests the client's current behaviour at `node` first, then a cluster-mode client, then other
+ * nodes.
+ */
 export function* tryClientFixes(
   engine: Engine,
   world: EngineWorld,

@@ -1,4 +1,4 @@
-/** Tries the next half minute with something done now, and judges it by the harm that it was to end. */
+/** Applies a remedy, simulates the next 30 seconds, and checks whether the symptom ended. */
 import { WATCHED_US, type Symptom, type Remedy, type Trial } from '../../protocol/Diagnosis.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { hasReplica } from './measureImpact.ts';
@@ -7,13 +7,16 @@ import type { Steps } from '../Sandbox.ts';
 import { watchFuture, type Present, type Watched } from './watchFuture.ts';
 
 const SECOND_US = 1_000_000;
-/** The share of lost writes that makes a remedy of what brings them back. */
+/** The fraction of lost writes that a remedy must recover to count as helping. */
 const BROUGHT = 0.1;
-/** What was under way may still happen once; after this there must be calm. */
+/**
+ * An event that was already under way may still occur during this time. After it, the run must be
+ * stable.
+ */
 const SETTLING_US = 10 * SECOND_US;
 
 export interface Incident extends Present {
-  /** Null = there is none: whatever leaves everything served helps. */
+  /** Null if there is no symptom, in which case any remedy that leaves all slots served helps. */
   readonly harm: Symptom | null;
 }
 
@@ -67,14 +70,17 @@ function isEnded(
       return brings > harm.amount * BROUGHT;
     case 'uncopied':
       return uncopied.length < harm.amount;
-    // A master that was replaced stays so, and a program as it is.
+    // No remedy undoes a completed failover or changes an external client's behaviour.
     case 'replaced':
     case 'refused':
       return false;
   }
 }
 
-/** What somebody would rather wait than do. A network or a disk is seldom theirs to mend. */
+/**
+ * The effort of each remedy, as the seconds that an operator would rather wait. Operators can
+ * seldom repair a network or disk themselves.
+ */
 const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   wait: -3,
   restart: 0,
@@ -90,7 +96,10 @@ const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   undoAll: 20,
 };
 
-/** Serving with slots missing, or giving a user every right, helps and leaves a trouble of its own. */
+/**
+ * Stopgaps, which help but create a new problem: serving with missing slots, or granting a user all
+ * permissions.
+ */
 const STOPGAP = /^(?:cluster-require-full-coverage|ACL SETUSER)/;
 const STOPGAP_S = 5;
 
@@ -99,7 +108,7 @@ function effortOf(remedy: Remedy): number {
   return STOPGAP.test(words) ? STOPGAP_S : EFFORT_S[remedy.kind];
 }
 
-/** Served and kept first; then what asks for the least, and comes the soonest. */
+/** Ranks remedies that restore service and keep data first, then by effort and recovery time. */
 export function rankTrials(trials: readonly Trial[]): readonly Trial[] {
   const costOf = ({ helps, servedAfterUs, costs, atRisk, remedy }: Trial): number =>
     (helps ? 0 : 1e12) + (costs + atRisk) * 1e6 + servedAfterUs / SECOND_US + effortOf(remedy);

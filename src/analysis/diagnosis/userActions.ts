@@ -1,24 +1,27 @@
-/** Picks what somebody did to a run out of its inputs: faults, and commands that change more than a value. */
+/**
+ * Extracts the user's actions from a run's inputs: faults, and commands that do more than read or
+ * write a value.
+ */
 import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { RespReader } from '../../engine/RespReader.ts';
 
 export interface UserAction {
   readonly timed: TimedInput;
-  /** The same input; a real program's command as if it had been typed at the console. */
+  /** The input itself or, for a real client's command, the equivalent console command. */
   readonly deed: WorldInput;
 }
 
-/** Commands that only ask or write one value. */
+/** Commands that only read, or write a single value. */
 const HARMLESS =
   /^(?:set|mset|get|incr|exists|ping|info|role|dbsize|keys|scan|cluster (?:info|nodes|slots|shards)|config get|sentinel (?:get|masters?|replicas|slaves|sentinels|ckquorum))\b/i;
-/** Of all that real programs send, only the commands of operators are looked at. */
+/** Administrative commands, the only external client traffic that is considered. */
 const OPERATING =
   /^(?:config set|acl (?:set|del)user|client pause|replicaof|slaveof|failover|shutdown|flush(?:all|db)|cluster (?:meet|forget|failover|replicate|reset|setslot|flushslots|(?:add|del)slots)|sentinel (?:set|failover|remove|reset))/i;
 const MAY_OPERATE = /^\*\d+\r\n\$\d+\r\n(?:c[lo]|acl|repl|slave|f[al]|sh|sen)/i;
-/** An operator's command is short. */
+/** Administrative commands are short, so longer data is skipped. */
 const COMMAND_BYTES_MAX = 4_096;
 
-/** What real programs and the bridge's clock give a live world all the time. */
+/** Whether an input is routine traffic from external clients or the bridge's clock. */
 export function isTraffic({ type }: WorldInput): boolean {
   return type.startsWith('outside.') || type === 'clock.set';
 }
@@ -36,7 +39,7 @@ export function userActionsIn(inputs: readonly TimedInput[]): readonly UserActio
   });
 }
 
-/** @param node undefined = the connection is older than these inputs */
+/** @param node undefined if the connection was opened before these inputs */
 function commandIn(bytes: string, node: NodeIndex | undefined): WorldInput | null {
   if (node === undefined || bytes.length > COMMAND_BYTES_MAX || !MAY_OPERATE.test(bytes))
     return null;
@@ -49,6 +52,6 @@ function commandIn(bytes: string, node: NodeIndex | undefined): WorldInput | nul
 
 function isHarmless(input: WorldInput): boolean {
   if (input.type === 'console.command') return HARMLESS.test(input.argv.join(' '));
-  // A cure alone harms nobody.
+  // Inputs that only repair something cannot cause a symptom.
   return input.type === 'console.interrupt' || input.type === 'link.heal' || isTraffic(input);
 }

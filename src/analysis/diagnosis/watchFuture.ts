@@ -1,4 +1,4 @@
-/** Gives a copy of the run some inputs, and watches what clients get from then on. */
+/** Applies inputs to a copy of the run and records how clients are served afterwards. */
 import type { Future } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -12,15 +12,15 @@ import type { LedgerSummary } from '../../protocol/Summary.ts';
 import { probeService, type Service } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
-/** Once everything is served it is looked at less often: does it last? */
+/** Once all slots are served, they are probed only this often, to confirm that service lasts. */
 const LOOKS_AGAIN_S = 10;
-/** Redirections and a late answer are no outage. */
+/** The tolerated error rate. Redirections and an occasional late reply are not an outage. */
 const ERRORS_MAX = 0.05;
-/** A longer trace is of a cluster whose lanes nobody could read. */
+/** A longer trace comes from a cluster too large for its timeline lanes to be readable. */
 const EVENTS_MAX = 3_000;
 const CROWD_EVENTS_MAX = 20_000;
 
-/** A moment of a run, and the clients' service then. */
+/** A snapshot of a run, with the client impact at that time. */
 export interface Present {
   readonly at: Snapshot;
   readonly measure: Impact;
@@ -28,11 +28,11 @@ export interface Present {
 
 export interface Watched {
   readonly future: Future;
-  /** The copy at the end. */
+  /** The simulated world at the end. */
   readonly world: EngineWorld;
   readonly events: readonly TraceEvent[];
   readonly writes: LedgerSummary;
-  /** Why the first input without effect was refused; empty = all had one. */
+  /** Why the first rejected input was rejected, or empty if all inputs took effect. */
   readonly refusal: string;
 }
 
@@ -60,7 +60,10 @@ export function* watchFuture(
   return { future, world, writes, events, refusal: sandbox.refusals()[0]?.text ?? '' };
 }
 
-/** The bands of a crowd are drawn without what each node thinks of each other one. */
+/**
+ * The timeline of a large cluster does not need each node's view of every other node, so those
+ * events are dropped.
+ */
 function eventsToShow(events: readonly TraceEvent[], nodeCount: number): Future['events'] {
   if (events.length <= EVENTS_MAX) return events;
   if (nodeCount <= FEW_NODES_MAX) return null;
@@ -84,7 +87,7 @@ function* watchService(sandbox: Sandbox, forUs: number): Steps<Served> {
     yield* sandbox.runTo(startUs + sinceUs);
     const clients = look.clientSecond(world);
     const isQuiet = clients.errors <= clients.ok * ERRORS_MAX;
-    // Without clients of its own a run gives no sign when the service ends.
+    // A run without a workload shows no errors when service stops, so probe it more often.
     const isDue = second % (clients.ok > 0 ? LOOKS_AGAIN_S : 2) === 0;
     if (isServed && isQuiet && !isDue && sinceUs < forUs) continue;
     const service: Service | null =

@@ -10,21 +10,24 @@ import { delayedEffectUs } from './delayedEffectUs.ts';
 export interface WatchedRun {
   readonly first: RunSummary;
   readonly last: RunSummary;
-  /** Clients were served in its last second. */
+  /** Whether clients were served in the run's last second. */
   readonly isServed: boolean;
   readonly slowestUs: number;
 }
 
 const SECOND_US = 1_000_000;
-/** A run has converged when this many checks in a row find it calm. */
+/** A run has converged after this many consecutive stable checks. */
 const LOOKS_AT_REST = 3;
-/** A failover, a second election and a full sync fit into this, two timeouts and the time that a fault takes to act. */
+/**
+ * Added to two timeouts and the time that a fault takes to act, this is long enough for a failover,
+ * a second election and a full sync.
+ */
 const PATIENCE_US = 30 * SECOND_US;
-/** A program that moves slots is waited for so long. */
+/** Maximum time to wait for a slot migration job. */
 const PROGRAM_US = 3_600 * SECOND_US;
-/** With this mean, a shard gets no write in one of 20,000 runs. */
+/** With this mean, a shard gets no write in only one of 20,000 runs. */
 const WRITES_PER_SHARD = 10;
-/** Clients that send fewer commands a second may well be silent for one. */
+/** Below this command rate, a second without traffic can be normal. */
 const BUSY_PER_SECOND = 10;
 
 export class ConvergenceWatch {
@@ -32,14 +35,20 @@ export class ConvergenceWatch {
   private readonly first: RunSummary;
   private readonly standing: Standing;
   private readonly noticeUs: number;
-  /** How long a fault that remains may take to have its effect. */
+  /** How long an active fault may take to have an effect. */
   private readonly effectUs: number;
-  /** The same for commands, which may stall a replica while every node stays up. */
+  /**
+   * How long a command may take to have an effect. A command can stall a replica while every node
+   * stays up.
+   */
   private readonly commandEffectUs: number;
-  /** The time in which every shard gets some writes. Before that, quiet says nothing about writes. */
+  /**
+   * The time needed for every shard to get some writes. Until then, a lack of errors does not show
+   * that writes work.
+   */
   private readonly samplingUs: number;
   private readonly lastInputUs: number;
-  /** From the earliest input that the nodes may not have noticed at the time of the last one, to that last one. */
+  /** Time from the earliest input that the nodes may not yet have detected to the last input. */
   private readonly spanUs: number;
   private readonly joining: number;
   private slowestUs = 0;
@@ -65,7 +74,7 @@ export class ConvergenceWatch {
     this.joining = script.filter(({ input }) => input.type === 'process.add').length;
   }
 
-  /** @returns null while the run has to go on */
+  /** @returns null until the run has converged */
   check(): WatchedRun | null {
     const { engine, world } = this.sandbox;
     const { ok, errors, latencyP99Us } = engine.look.clientSecond(world);
@@ -90,7 +99,10 @@ export class ConvergenceWatch {
     return { first: this.first, last, isServed, slowestUs: this.slowestUs };
   }
 
-  /** No failover is under way, no former master still takes itself for one, and replicas have their data. */
+  /**
+   * Whether no failover is in progress, no replaced master still acts as a master, and all replicas
+   * are synced.
+   */
   private isSettled(summary: RunSummary, { masters, uncopied }: Standing): boolean {
     const { failovers, clients } = summary;
     return (
@@ -103,8 +115,9 @@ export class ConvergenceWatch {
   }
 
   /**
-   * How long after the last input a fault may still have an effect. A connection may stay silent after a repair for
-   * as long again as it was broken, because TCP doubles its retransmission timeout.
+   * Returns how long after the last input a fault may still have an effect. After a repair, a
+   * connection may stay silent for as long as it was broken, because TCP doubles its retransmission
+   * timeout.
    */
   private waitUs({ faults, nodeFaults }: RunSummary, { states }: Standing): number {
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');

@@ -1,4 +1,4 @@
-/** All that a question has to have played: its runs, then its search for the worst. */
+/** The work needed to answer a question: its runs, followed by its worst-case search. */
 import { ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { ManyRuns } from './ManyRuns.ts';
@@ -12,7 +12,7 @@ export interface Experiment {
   readonly search: WorstSearch | null;
 }
 
-/** Reads the question's words; nothing is played yet. */
+/** Parses the question and plans its runs without executing them. */
 export function planExperiment(question: Question): Result<Experiment, RequestError> {
   const many = ManyRuns.of(question);
   if (!many.ok) return many;
@@ -21,7 +21,7 @@ export function planExperiment(question: Question): Result<Experiment, RequestEr
   return search.ok ? ok({ many: many.value, search: search.value }) : search;
 }
 
-/** @returns null when all has been played; else why not */
+/** @returns null when all runs have finished, or the error that stopped them */
 export async function playExperiment(
   { many, search }: Experiment,
   workers: Workers,
@@ -35,9 +35,9 @@ export function isAnswered({ many, search }: Experiment): boolean {
 }
 
 /**
- * `invalid`: the experiment did not take place for enough choices to decide.
+ * Returns the overall result. `invalid` means that too many choices had invalid runs to decide.
  *
- * @param isEach every choice must meet the requirements, not just one
+ * @param isEach whether every choice must meet the requirements, rather than at least one
  */
 export function conclusionOf(
   { many, search }: Experiment,

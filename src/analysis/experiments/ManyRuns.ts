@@ -1,4 +1,7 @@
-/** The runs of a question, and the figures of those that have been played. It can be stopped and taken up again. */
+/**
+ * The runs of a question, and the metrics of those that have finished. Execution can be stopped and
+ * resumed.
+ */
 import { ok, type Result } from '../../base/Result.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -17,7 +20,7 @@ export interface PlayedRun {
   readonly figures: RunMetrics;
 }
 
-/** One run, to be opened. */
+/** A complete run that the page can open. */
 export interface WholeRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
@@ -37,11 +40,11 @@ export function wholeRun(
 export class ManyRuns {
   readonly question: Question;
   readonly choices: readonly ReadChoice[];
-  /** Runs that have been played. */
+  /** Number of finished runs. */
   done = 0;
-  /** By choice and case. */
+  /** Indexed by choice and case. */
   readonly omissions: readonly (readonly Omissions[])[];
-  /** By choice and by the seed's place: the figures of each case. */
+  /** The metrics of each case, indexed by choice and seed index. */
   private readonly results: (readonly RunMetrics[] | undefined)[][];
 
   static of(question: Question): Result<ManyRuns, RequestError> {
@@ -57,10 +60,10 @@ export class ManyRuns {
   }
 
   /**
-   * Plays what is missing, seed after seed, so that all choices have come equally far at any time.
+   * Executes the remaining runs seed by seed, so that all choices progress equally.
    *
-   * @param onPlayed is told whenever there are more figures
-   * @returns null when all are there; else why not, which may be that the workers were stopped
+   * @param onPlayed called whenever new metrics are available
+   * @returns null when all runs have finished, or an error, such as the workers being stopped
    */
   play(workers: Workers, onPlayed: () => void): Promise<RequestError | null> {
     return shareOut(workers, this.missing(), async ({ choice, place, results, omissions }) => {
@@ -77,7 +80,7 @@ export class ManyRuns {
     });
   }
 
-  /** In the order of their seeds. */
+  /** Returns the finished runs of a choice and case, in seed order. */
   played(choice: number, inCase: number): readonly PlayedRun[] {
     return (this.results[choice] ?? []).flatMap((cases, place) => {
       const figures = cases?.[inCase];

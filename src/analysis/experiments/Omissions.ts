@@ -1,20 +1,28 @@
-/** What did not happen in the runs of one choice and case: lines that the servers refused, and a load that never ran. */
+/**
+ * Records what failed to happen in the runs of one choice and case: lines that the servers
+ * rejected, and a workload that never ran.
+ */
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
 import type { WrittenInput } from './planRuns.ts';
 
 export interface Omission {
   /**
+   * The kind of omission.
+   *
    * - `refused`: a line of the case had no effect.
-   * - `partlyRefused`: a line had only a part of its effect.
+   * - `partlyRefused`: a line took effect only partly.
    * - `noCommand`: no command succeeded before the first fault.
    * - `noWrite`: commands succeeded before the first fault, but no write did.
    */
   readonly kind: 'refused' | 'partlyRefused' | 'noCommand' | 'noWrite';
-  /** The line as it was written, and the server's error in the run with the lowest seed; empty for the load. */
+  /**
+   * The line as written, and the server's error in the run with the lowest seed. Both are empty for
+   * workload omissions.
+   */
   readonly line: string;
   readonly text: string;
-  /** The number of runs in which it was so. */
+  /** The number of affected runs. */
   readonly runs: number;
 }
 
@@ -22,7 +30,7 @@ export class Omissions {
   runs = 0;
   private readonly found = new Map<string, Omission & { readonly seed: number }>();
 
-  /** @param linesOfInputs gives the written line of each input of the run's script */
+  /** @param linesOfInputs returns the source line of each input in the run's script */
   add(seed: number, run: RunMetrics, linesOfInputs: () => readonly WrittenInput[]): void {
     this.runs++;
     if (run.ackedBefore === 0) this.count(seed, run.okBefore === 0 ? 'noCommand' : 'noWrite');
@@ -31,7 +39,7 @@ export class Omissions {
     for (const line of new Set(run.refusals.map(({ input }) => script[input]?.line))) {
       const refusals = run.refusals.filter(({ input }) => script[input]?.line === line);
       const whole = refusals.filter(({ isPartial }) => !isPartial);
-      // `add master D` has no effect without its redis-cli, although it starts a server.
+      // `add master D` has no effect if its redis-cli fails, even though it starts a server.
       const isRefused =
         whole.length === script.filter((one) => one.line === line).length ||
         whole.some(({ input }) => startsProgram(script[input]));
@@ -39,7 +47,7 @@ export class Omissions {
     }
   }
 
-  /** In an order that does not depend on the order in which the runs ended. */
+  /** Returns the omissions in an order that is independent of when the runs finished. */
   list(): readonly Omission[] {
     return [...this.found]
       .toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))

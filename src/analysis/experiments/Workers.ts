@@ -1,17 +1,17 @@
 import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { Answer, RequestError } from '../../protocol/messages.ts';
 
-/** Whoever plays runs: the page's background workers, or Node's threads. */
+/** A pool that executes runs: the page's Web Workers or Node's worker threads. */
 export interface Workers {
-  /** So many plans can be played at a time. */
+  /** Number of plans that can run concurrently. */
   readonly count: number;
   readonly measure: (plan: RunPlan) => Promise<Answer<readonly RunMetrics[]>>;
 }
 
 /**
- * Does the jobs in their order, as many at a time as there are workers. None is begun after one has failed.
+ * Runs the jobs in order, one per worker at a time. No new job starts after one has failed.
  *
- * @param work answers null, or why the job failed
+ * @param work resolves to null, or to the job's error
  */
 export async function shareOut<Job>(
   { count }: Workers,

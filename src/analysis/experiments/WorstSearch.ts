@@ -1,6 +1,7 @@
 /**
- * Searches for the faults that lose most acknowledged writes: all single ones, then rows of two and of three, each with
- * one seed. The worst are tried with more seeds, and cut down to the faults without which the loss would be smaller.
+ * Searches for the faults that lose the most acknowledged writes. It tries all single faults, then
+ * sequences of two and three, each with one seed. The worst sequences are rerun with more seeds and
+ * shrunk to the faults that contribute to the loss.
  */
 import type { Result } from '../../base/Result.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
@@ -22,39 +23,42 @@ export interface Losses {
 
 export interface Finding extends Losses {
   readonly row: FaultSequence;
-  /** With its undoing, as a case would have it. */
+  /** The fault lines, including those that undo the faults, in the format of a case. */
   readonly faults: readonly string[];
   /** The run with the median number of writes that are lost or at risk. */
   readonly middle: PlayedRun;
 }
 
-/** A setting that was tried against the worst. */
+/** A mitigation that was tested against the worst sequence. */
 export interface Cure extends Losses {
   readonly settings: string;
 }
 
 export const SEARCH_SEEDS = 9;
-/** Rows that get one fault more, and rows of each length that are tried again. */
+/**
+ * The number of sequences that are extended by one fault, and the number of each length that are
+ * rerun.
+ */
 const EXTENDED = 4;
 const FINALISTS = 4;
-/** A fault is left out where this share of the loss stays. */
+/** A fault is removed from a sequence if this fraction of the loss remains without it. */
 const HARM_KEPT = 0.9;
 const ROWS_PER_PLAN = 6;
 const CURES = ['appendonly yes', 'min-replicas-to-write 1; min-replicas-max-lag 1', 'WAIT 1 500'];
 
 export class WorstSearch {
   readonly deployment: Deployment;
-  /** Rows of faults that were tried, and runs that were played. */
+  /** The numbers of fault sequences tried and of runs finished. */
   tried = 0;
   done = 0;
-  /** The worst first; null = the search is not over. */
+  /** The findings, worst first, or null until the search has finished. */
   findings: readonly Finding[] | null = null;
   cures: readonly Cure[] = [];
   private readonly question: Question;
-  /** By settings, seed and faults: a search that is taken up again plays nothing twice. */
+  /** Results cached by settings, seed and faults, so that a resumed search repeats no runs. */
   private readonly known = new Map<string, RunMetrics>();
 
-  /** Searches in the deployment as it is given, without any choice. */
+  /** Creates a search on the question's base deployment, with no choice applied. */
   static of(question: Question): Result<WorstSearch, RequestError> {
     return reading(() => new WorstSearch(question));
   }
@@ -64,7 +68,7 @@ export class WorstSearch {
     this.deployment = readSettings(question.setup, question.given);
   }
 
-  /** @returns null when it is over; else why not */
+  /** @returns null when the search has finished, or the error that stopped it */
   async play(workers: Workers, onPlayed: () => void): Promise<RequestError | null> {
     const play: Play = (rows, seeds, settings = '') =>
       this.playRows(workers, onPlayed, { rows, seeds, settings });
@@ -95,7 +99,7 @@ export class WorstSearch {
     return wholeRun(this.deployment, readFaults(faults, this.deployment.setup), middle.seed);
   }
 
-  /** @returns the worst rows of each length */
+  /** @returns the worst sequences of each length */
   private async explore(play: Play): Promise<readonly FaultSequence[]> {
     const { setup } = this.deployment;
     let rows: readonly FaultSequence[] = singleFaults(setup).map((one) => [one]);
@@ -114,7 +118,8 @@ export class WorstSearch {
         ).slice(0, FINALISTS),
       );
       if (length === 1) shard = Math.max(0, sorted[0]?.[0]?.shard ?? 0);
-      // A harmless fault may prepare the worst: all in the weakest shard are followed up, and those that have none.
+      // A harmless first fault may set up the worst case, so extend every fault in the weakest
+      // shard and every fault without a shard.
       const heads =
         length === 1
           ? rows.filter(([one]) => one?.shard === shard || one?.shard === -1)
@@ -144,7 +149,10 @@ export class WorstSearch {
       .toSorted((a, b) => unsafeOf(b.middle) - unsafeOf(a.middle) || a.row.length - b.row.length);
   }
 
-  /** The others keep their moments: a later fault finds more writes to lose, whatever came before it. */
+  /**
+   * Removes unnecessary faults. The others keep their times, because a later fault has more writes
+   * to lose regardless of earlier faults.
+   */
   private async shrink(play: Play, row: FaultSequence): Promise<FaultSequence> {
     if (row.length === 1) return row;
     const shorter = row.map((_, at) => row.toSpliced(at, 1));
@@ -224,7 +232,10 @@ function fromZero(row: FaultSequence): FaultSequence {
   return row.map((one) => ({ ...one, second: one.second - (row[0]?.second ?? 0) }));
 }
 
-/** The first of those that do the same to nodes of the same place in their shards: `kill B` tells no more than `kill A`. */
+/**
+ * Keeps one of each set of sequences that apply the same faults to the same roles in their shards,
+ * because `kill B` shows no more than `kill A`.
+ */
 function oneOfEachKind(
   rows: readonly FaultSequence[],
   { processes }: Deployment['setup'],

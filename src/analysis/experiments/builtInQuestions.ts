@@ -1,4 +1,4 @@
-/** The questions that people who run Redis ask, each put to the deployment at hand. */
+/** Questions that Redis operators commonly ask, each adapted to the current deployment. */
 import type { Mode } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -24,11 +24,14 @@ export const TOPICS = [
 export type Topic = (typeof TOPICS)[number];
 
 interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
-  /** Deployments that it makes sense for; any other gives way to the usual one of the first. */
+  /**
+   * The modes that the question applies to. A deployment in another mode is replaced by the default
+   * deployment of the first mode.
+   */
   readonly modes?: readonly Mode[];
   readonly hasSites?: true;
   readonly given?: string;
-  /** What the choices cost: shown beside each case's own figure. */
+  /** Metrics for the cost of each choice, shown next to each case's own metric. */
   readonly costs?: readonly MetricName[];
   readonly cases: readonly (CaseKind | readonly ['site', number])[];
 }
@@ -100,7 +103,7 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   worst: () => ({ cases: [], worst: 3 }),
 };
 
-/** @param inputs what was done in the open run */
+/** @param inputs the inputs of the open run */
 export function builtInQuestion(
   topic: Topic,
   setup: RunSetup,
@@ -109,7 +112,7 @@ export function builtInQuestion(
   const { modes, hasSites, given = '', cases, costs = [], ...rest } = ASKED[topic](setup);
   const mode = modes === undefined || modes.includes(modeOf(setup)) ? '' : `mode ${modes[0]}`;
   const sites = hasSites && setup.network.sites === undefined ? 'sites 2; site-latency 10' : '';
-  // Without clients nothing could be lost or missed.
+  // Without a workload, no writes could be lost or fail.
   const clients = setup.workload.clients > 0 ? '' : 'clients 8; rate 300; reads 50; value-bytes 64';
   const settings = [mode, given, sites, clients].filter((text) => text !== '').join('; ');
   const deployed = deployedBy({ setup, given: settings });
@@ -130,13 +133,15 @@ export function builtInQuestion(
   return { ...asked, ...rest, cases: topic === 'incident' ? [caseOfRun(setup, inputs)] : usual };
 }
 
-/** What was done in a run; where nothing was, the usual first deed. */
+/** Builds a case from a run's inputs, or the default kill case if it has none. */
 export function caseOfRun(setup: RunSetup, inputs: readonly TimedInput[]): Case {
   if (inputs.length === 0) return defaultCase('kill', setup);
   return { name: '', faults: writeFaults(inputs, setup), figures: ['outage'] };
 }
 
-/** The deployment with the settings that all runs have; without them while they cannot be read. */
+/**
+ * Returns the deployment with the shared settings applied, or without them if they do not parse.
+ */
 export function deployedBy({ setup, given }: Pick<Question, 'setup' | 'given'>): RunSetup {
   const read = reading(() => readSettings(setup, given).setup);
   return read.ok ? read.value : setup;
@@ -146,7 +151,7 @@ function timeoutOf(setup: RunSetup): string {
   return modeOf(setup) === 'sentinel' ? 'down-after-milliseconds' : 'cluster-node-timeout';
 }
 
-/** Within the time that one failover takes, with room to spare. */
+/** A requirement that writes resume within the time of one failover, plus a margin. */
 function backInTime(setup: RunSetup): Requirement {
   const atMost = Math.max(10, Math.ceil(noticeMsOf(setup) / 500));
   return { figure: 'outage', atMost, percent: 95, case: null };

@@ -1,4 +1,7 @@
-/** What usually happens to a deployment, as lists of faults; a list that is one of these is called by its name. */
+/**
+ * Common failure scenarios, as fault lists. A list that matches one of them is labelled with its
+ * name.
+ */
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import { shardLetter } from '../../formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -7,7 +10,9 @@ import type { MetricName } from '../../formats/questions/metrics.ts';
 import type { Case } from '../../formats/questions/Question.ts';
 
 interface UsualCase {
-  /** With `{master}`, `{replica}`, `{newcomer}`, `{site}` and `{seconds}`. */
+  /**
+   * May contain the placeholders `{master}`, `{replica}`, `{newcomer}`, `{site}` and `{seconds}`.
+   */
   readonly faults: readonly string[];
   readonly figure: MetricName;
   readonly seconds?: number;
@@ -51,7 +56,7 @@ export function defaultCase(kind: CaseKind, setup: RunSetup, site = 1): Case {
   return { name: '', faults: filled, figures: [figure] };
 }
 
-/** Those that can happen to this deployment. */
+/** Returns the default cases that apply to this deployment. */
 export function defaultCases(setup: RunSetup): readonly Case[] {
   const sites = nodesBySite(setup).flatMap((nodes, site) => (nodes.length > 0 ? [site + 1] : []));
   const canHappen = (kind: CaseKind): boolean => {
@@ -65,7 +70,10 @@ export function defaultCases(setup: RunSetup): readonly Case[] {
   );
 }
 
-/** The usual case that a list is, maybe with other seconds; null = it is somebody's own. */
+/**
+ * Returns the default case that a fault list matches, possibly with a different duration, or null
+ * for a custom list.
+ */
 export function kindOf(
   faults: readonly string[],
   setup: RunSetup,
@@ -83,7 +91,7 @@ export function kindOf(
   return kind === undefined ? null : { kind, seconds, site };
 }
 
-/** The names of the first master, and of its first replica. */
+/** Returns the names of the first master and its first replica. */
 function firstShardOf({ processes }: RunSetup): { master: string; replica: string | undefined } {
   const servers = processes.filter(holdsData);
   const master = servers.find(({ config, files }) => {

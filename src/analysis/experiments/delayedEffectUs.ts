@@ -10,7 +10,7 @@ const SECOND_US = 1_000_000;
 /** Redis's longest default save point. */
 const SAVE_S_MAX = 3_600;
 
-/** @param writesPerSecond of the whole deployment */
+/** @param writesPerSecond the write rate of the whole deployment */
 export function delayedEffectUs(
   setup: RunSetup,
   script: readonly TimedInput[],

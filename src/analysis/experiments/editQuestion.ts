@@ -1,11 +1,13 @@
-/** Changes that the form makes to a question, where one field alone would leave it inconsistent. */
+/**
+ * Edits that the form makes to a question when changing a single field would leave it inconsistent.
+ */
 import { nodesBySite } from '../../formats/setup/sites.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { splitSettings, type Setting } from '../../formats/settings/Setting.ts';
 import { deployedBy } from './builtInQuestions.ts';
 import { isPlacing } from '../../formats/settings/withSites.ts';
 
-/** Its demands go with it; those of later cases follow theirs. */
+/** Removes a case and its requirements, and renumbers the requirements of later cases. */
 export function withoutCase(question: Question, index: number): Question {
   const cases = question.cases.toSpliced(index, 1);
   const must = question.must
@@ -16,7 +18,7 @@ export function withoutCase(question: Question, index: number): Question {
   return { ...question, cases, must };
 }
 
-/** Spreads the nodes anew. */
+/** Sets the number of sites and redistributes the nodes. */
 export function withSiteCount(question: Question, count: number): Question {
   return withGiven(
     question,
@@ -29,7 +31,7 @@ export function withSiteLatency(question: Question, roundTripMs: number): Questi
   return withGiven(question, ({ name }) => name === 'site-latency', `site-latency ${roundTripMs}`);
 }
 
-/** @param site from 1 */
+/** @param site 1-based site number */
 export function withNodeInSite(question: Question, name: string, site: number): Question {
   return withGiven(
     question,
@@ -38,7 +40,7 @@ export function withNodeInSite(question: Question, name: string, site: number): 
   );
 }
 
-/** The names of the nodes in each site, and the way there and back between two, ms. */
+/** Returns the node names in each site, and the round-trip time between sites in ms. */
 export function sitesOf(question: Question): {
   readonly names: readonly (readonly string[])[];
   readonly roundTripMs: number;

@@ -1,6 +1,6 @@
 /**
- * Plays the runs of a plan and returns their metrics. Their common start is played once, and each then goes on only until
- * it has converged: a minute in which nothing changes would cost more than the failover.
+ * Executes the runs of a plan and returns their metrics. Their common prefix is simulated once, and
+ * each run stops as soon as it converges, because an idle minute would cost more than the failover.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
@@ -17,7 +17,7 @@ import { finish, Sandbox } from '../Sandbox.ts';
 
 const SECOND_US = 1_000_000;
 
-/** Takes as long as it takes: for a host that has nothing else to do. */
+/** Runs synchronously to completion, so call it only on an otherwise idle host. */
 export function measureRuns(
   engine: Engine,
   payload: unknown,
@@ -60,7 +60,8 @@ function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
   const common = Sandbox.ofSetup(engine, plan.setup);
   common.schedule(plan.before);
   finish(common.runTo(plan.faultUs));
-  // The last script needs no copy, but the refusals of a sandbox are numbered from its first input.
+  // The last script can reuse the shared sandbox, unless earlier inputs would shift the indices of
+  // its rejections.
   const isReusable = (index: number): boolean =>
     index === plan.scripts.length - 1 && plan.before.length === 0;
   return plan.scripts.map((script, index) =>

@@ -1,4 +1,4 @@
-/** From a question's words to runs: a setup and timed inputs for each choice, case and seed. */
+/** Turns a question into runs: a setup and timed inputs for each choice, case and seed. */
 import { createRandomStreams, nextBelow, randomStream } from '../../base/random.ts';
 import type { Result } from '../../base/Result.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
@@ -14,23 +14,26 @@ import { readSettings, type Deployment } from '../../formats/settings/readSettin
 import { checkSiteLatency } from '../../formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
 
-/** A choice whose words have been read. */
+/** A parsed choice. */
 export interface ReadChoice extends Deployment {
-  /** The faults of each case, for the nodes that this choice has. */
+  /** The faults of each case, resolved against this choice's nodes. */
   readonly cases: readonly (readonly FaultLine[])[];
 }
 
 export type WrittenInput = TimedInput & Pick<FaultLine, 'line'>;
 
 const SECOND_US = 1_000_000;
-/** A cluster serves after 2 s, Sentinels have met after 4, and the last full second has been measured. */
+/**
+ * Warm-up time: a cluster serves after 2 s, Sentinels discover each other after 4 s, and one more
+ * second is needed for measurement.
+ */
 const SERVING_US = 5 * SECOND_US;
-/** Sentinels hear of replicas by their master's INFO, every 10 s. */
+/** Sentinels discover replicas from the master's INFO, which they poll every 10 s. */
 const INFO_US = 10 * SECOND_US;
 /** Redis's defaults. */
 const NODE_TIMEOUT_MS = 15_000;
 const SYNC_DELAY_S = 5;
-/** Three writes a key leave one key in twenty unwritten. */
+/** With an average of three writes per key, one key in twenty stays unwritten. */
 const WRITES_PER_KEY = 3;
 const FILL = { clients: 8, pipeline: 16, perSecond: 30_000, bytesPerSecond: 30_000_000 };
 
@@ -54,7 +57,7 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
   });
 }
 
-/** The runs of one seed. Where a run begins does not depend on what happens to it. */
+/** Plans the runs of one seed. The part before the first fault does not depend on the faults. */
 export function planRuns(
   deployment: Deployment,
   lists: readonly (readonly FaultLine[])[],
@@ -63,7 +66,8 @@ export function planRuns(
   const setup = { ...deployment.setup, seed, scenario: 'custom' };
   const before = deployment.isFilled ? filling(setup) : [];
   const noticeUs = noticeMsOf(setup) * 1_000;
-  // Heartbeats of nodes that started together need a round to drift apart; the fault meets any moment of the next.
+  // Heartbeats of nodes that started together need one round to drift apart. The fault then occurs
+  // at a random time in the next round.
   const roundUs = Math.min(Math.max(noticeUs / 2, SECOND_US), INFO_US);
   const earliestUs = Math.max(
     settledUs(setup),
@@ -77,18 +81,23 @@ export function planRuns(
   return { setup, before, faultUs, noticeUs, scripts };
 }
 
-/** The script that `planRuns` makes of these lines, with the written line of each input. */
+/**
+ * Returns the script that `planRuns` builds from these lines, with the source line of each input.
+ */
 export function linesOfInputs(lines: readonly FaultLine[], seed: number): readonly WrittenInput[] {
   return timed(lines, 0, seed);
 }
 
-/** The node timeout, or the Sentinels' down-after; 0 = there is no automatic failover. */
+/**
+ * Returns the node timeout or the Sentinels' down-after-milliseconds, or 0 if there is no automatic
+ * failover.
+ */
 export function noticeMsOf(setup: RunSetup): number {
   if (!hasSlots(setup)) return countSentinels(setup.processes).sentinels?.downAfterMs ?? 0;
   return numberOf(setup, 'cluster-node-timeout', NODE_TIMEOUT_MS);
 }
 
-/** The greatest that any server has. */
+/** Returns the highest value of a directive on any server. */
 function numberOf({ config, processes }: RunSetup, name: string, initial: number): number {
   const servers = processes.filter((process) => !isSentinel(process));
   const values = servers.map((one) => Number(one.config?.[name] ?? config[name] ?? initial));
@@ -102,7 +111,9 @@ function settledUs(setup: RunSetup): number {
   return SERVING_US + delayUs + (mustHear ? INFO_US : 0);
 }
 
-/** Clients write as many keys as their key space has, then go on as before. */
+/**
+ * Returns inputs that make the clients fill their key space and then resume their normal workload.
+ */
 function filling(setup: RunSetup): readonly TimedInput[] {
   const { waitMs: _none, ...workload } = setup.workload;
   const { clients, pipeline, perSecond, bytesPerSecond } = FILL;
@@ -116,7 +127,7 @@ function filling(setup: RunSetup): readonly TimedInput[] {
   ];
 }
 
-/** Draws whole ms from 0 to a time, as µs. */
+/** Returns a sampler of random durations in µs, from 0 to a maximum, in steps of 1 ms. */
 function drawer(seed: number, name: string): (mostUs: number) => number {
   const streams = createRandomStreams(seed);
   const stream = randomStream(streams, `question.${name}`);

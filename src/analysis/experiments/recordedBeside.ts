@@ -1,4 +1,4 @@
-/** Runs of a real redis-server 7.0.15 that met the same fault in a deployment of the same shape. */
+/** Finds recordings of a real redis-server 7.0.15 with the same fault and the same topology. */
 import { countSetup } from '../../formats/setup/countSetup.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -7,13 +7,18 @@ import type { FaultLine } from '../../formats/faults/readFaults.ts';
 import { RECORDED_OUTAGES } from './recordedOutages.table.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 
-/** Directives that change when writes are taken again; the recordings have none of them. */
+/** Directives that affect when writes resume. The recordings use none of them. */
 const OF_FAILOVER =
   /^(?:min-(?:replicas|slaves)-|hz$|(?:replica|slave)-priority|cluster-(?!enabled|node-timeout))/;
-/** The recordings were made on one machine: beyond this a network's own time would show. */
+/**
+ * The recordings were made on one machine, so they are not comparable above this network latency.
+ */
 const NEAR_US = 5_000;
 
-/** @returns seconds without a master; none = nothing like it was recorded */
+/**
+ * @returns the recorded write downtimes in seconds, or an empty list if there is no comparable
+ *   recording
+ */
 export function recordedBeside(setup: RunSetup, lines: readonly FaultLine[]): readonly number[] {
   const [input, ...more] = lines.flatMap(({ inputs }) => inputs);
   const { topology } = countSetup(setup);

@@ -1,7 +1,7 @@
 /**
- * Milliseconds from a fault to the next acknowledged write, in each clean run of the recordings that
- * `test/fidelity/recorded` holds under these names; a test compares them. By fault, mode, masters + replicas of each,
- * quorum / Sentinels, and time-out.
+ * Milliseconds from a fault to the next acknowledged write, for each clean run in the named
+ * recordings in `test/fidelity/recorded`. A test compares this table with those files. The key is
+ * the fault, the mode, masters + replicas per master, quorum / Sentinels, and the timeout.
  */
 export const RECORDED_OUTAGES: Readonly<
   Record<string, { readonly file: string; readonly ms: readonly number[] }>

@@ -1,32 +1,38 @@
-/** Decides for each choice whether it meets the requirements, from the runs that have been played. */
+/** Decides from the finished runs whether each choice meets the requirements. */
 import { METRICS, spreadOf, type Spread } from '../../formats/questions/metrics.ts';
 import type { Question, Requirement } from '../../formats/questions/Question.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { Omission } from './Omissions.ts';
 
-/** A requirement in one case. */
+/** The result of one requirement in one case. */
 export interface Judged extends Requirement {
   readonly case: number;
   readonly spread: Spread;
-  /** The number of runs that meet it. */
+  /** The number of runs that meet the requirement. */
   readonly within: number;
-  /** The number of runs that keep its bound on `lost`, but do not meet it because writes are at risk. */
+  /**
+   * The number of runs that are within the limit on `lost` but still fail the requirement because
+   * writes are at risk.
+   */
   readonly atRiskRuns: number;
   readonly holds: boolean;
 }
 
-/** Something that did not happen in the runs of one choice and case. */
+/** Something that failed to happen in the runs of one choice and case. */
 export interface Problem extends Omission {
   readonly choice: number;
   readonly case: number;
   readonly ofRuns: number;
-  /** The experiment did not take place, so the choice meets no requirement. Otherwise it is a warning. */
+  /**
+   * If true, the experiment is invalid and the choice meets no requirement. Otherwise the problem
+   * is a warning.
+   */
   readonly isFatal: boolean;
 }
 
 export interface Verdict {
-  /** By choice. */
+  /** Indexed by choice. */
   readonly judged: readonly (readonly Judged[])[];
   /** The choices that meet every requirement. */
   readonly holding: readonly number[];
@@ -89,7 +95,7 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
   );
 }
 
-/** A load that only reads is a valid experiment, unless the question is whether writes survive. */
+/** A read-only workload is a valid experiment, unless the question is whether writes survive. */
 function isAboutWrites({ must }: Question, inCase: number): boolean {
   return must.some(
     (one) => (one.case ?? inCase) === inCase && (one.figure === 'lost' || one.figure === 'atRisk'),

@@ -31,8 +31,9 @@ export function runMetrics(plan: RunPlan, run: WatchedRun): Omit<RunMetrics, 're
 }
 
 /**
- * Writes that were due at the workload's rate and were not acknowledged. Which commands would have been writes is
- * chance, so the count is kept between what is certain: no fewer than failed, no more than commands are missing.
+ * Estimates the writes that were due at the workload's rate but were not acknowledged. It is random
+ * which commands would have been writes, so the estimate is clamped between the number of failed
+ * writes and the number of missing commands.
  */
 function unwrittenOf({ setup }: RunPlan, { first, last }: WatchedRun): number {
   const { ratePerSecond, readPercent, clients, pipeline } = setup.workload;
@@ -40,7 +41,7 @@ function unwrittenOf({ setup }: RunPlan, { first, last }: WatchedRun): number {
   const rate = clients === 0 ? 0 : ratePerSecond || first.clients.okPerSecond;
   const due = (rate * (last.nowUs - first.nowUs)) / SECOND_US;
   const missing = due - (last.clients.ok - first.clients.ok);
-  // So many may be under way, or about to be.
+  // This many commands may be in flight or about to be sent.
   if (missing <= clients * pipeline) return failed;
   const share = 1 - readPercent / 100;
   const counted = due * share - (last.ledger.acked - first.ledger.acked);

@@ -1,4 +1,4 @@
-/** Every run that was played as a row of a table, for a spreadsheet. */
+/** Exports the finished runs as spreadsheet rows. */
 import { METRIC_NAMES, METRICS } from '../../formats/questions/metrics.ts';
 import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import type { Experiment } from './Experiment.ts';
@@ -7,13 +7,17 @@ import type { WorstSearch } from './WorstSearch.ts';
 
 type Row = readonly (string | number)[];
 
-/** `at_risk` is the last column, so that the others keep their places for scripts that count them. */
+/**
+ * `at_risk` is the last column, so that the other columns keep their positions for existing
+ * scripts.
+ */
 const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk');
 
 /**
- * The first row names the columns. An outage that was not over is as long as it was seen to be, with `back` 0.
+ * The first row is the header. An outage that had not ended is reported with its observed length
+ * and `back` 0.
  *
- * @param only one of the cases; absent = all
+ * @param only the index of a single case to export; defaults to all cases
  */
 export function runRows(many: ManyRuns, only?: number): readonly Row[] {
   const { choices, cases } = redactQuestion(many.question);
@@ -37,7 +41,10 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
   return [['choice', 'case', 'seed', ...columns, 'back', 'loss_reason', 'at_risk'], ...rows];
 }
 
-/** The faults that lost most, and the settings that were tried against the first of them. */
+/**
+ * Exports the fault sequences that lost the most writes, and the mitigations tested against the
+ * worst one.
+ */
 export function worstRows({ findings, cures }: WorstSearch): readonly Row[] {
   const worst = findings?.[0]?.faults ?? [];
   const rows = [
@@ -60,7 +67,7 @@ export function worstRows({ findings, cures }: WorstSearch): readonly Row[] {
   return [['faults', 'settings', 'runs', ...columns], ...rows];
 }
 
-/** Its runs; of a question that only searches, what was found. */
+/** Exports an experiment's runs, or its findings if the question has only a worst-case search. */
 export function inquiryRows({ many, search }: Experiment): readonly Row[] {
   return search !== null && many.question.cases.length === 0 ? worstRows(search) : runRows(many);
 }

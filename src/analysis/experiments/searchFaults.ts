@@ -1,16 +1,19 @@
-/** The faults that the search for the worst puts in a row, and those rows as lists of timed faults. */
+/**
+ * The faults that the worst-case search combines into sequences, and their conversion to lists of
+ * timed faults.
+ */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
 import { noticeMsOf } from './planRuns.ts';
 
-/** How each is written, and what undoes it. */
+/** The syntax of each fault and of the action that undoes it. */
 const ACTS = {
   kill: ['kill #', 'restart #'],
   powerOff: ['power off #', 'power on #'],
   pause: ['pause #', 'resume #'],
   isolate: ['cut # from all', 'heal'],
-  /** A supervisor starts it again at once. */
+  /** A supervisor restarts the node immediately. */
   restart: ['restart #', null],
 } as const;
 
@@ -20,14 +23,14 @@ export interface SearchFault {
   readonly act: FaultKind;
   /** A node's name, or `site 2`. */
   readonly who: string;
-  /** The shard of that node; -1 = it has none. */
+  /** The node's shard, or -1 if it has none. */
   readonly shard: number;
   readonly second: number;
 }
 
 export type FaultSequence = readonly SearchFault[];
 
-/** Of larger deployments the first shards stand for all. */
+/** In larger deployments, the first few shards are taken as representative. */
 const SHARDS_TRIED = 6;
 const UNDONE_AFTER_S = 30;
 
@@ -51,7 +54,10 @@ export function singleFaults(setup: RunSetup): readonly SearchFault[] {
   return [...ofNodes, ...ofSites];
 }
 
-/** A row and one fault more: to a node of this shard, the master of another, or a Sentinel; at once, or after a failover. */
+/**
+ * Extends a sequence by one fault on a node of this shard, another shard's master or a Sentinel,
+ * either immediately or after a failover.
+ */
 export function longerSequences(
   setup: RunSetup,
   row: FaultSequence,
@@ -76,7 +82,10 @@ export function longerSequences(
     );
 }
 
-/** How long after its last fault a row is undone: only then does the ledger know what is lost. */
+/**
+ * Returns how long after its last fault a sequence is undone. Only then can the ledger determine
+ * which writes are lost.
+ */
 export function undoneAfterS(setup: RunSetup): number {
   return Math.max(UNDONE_AFTER_S, Math.ceil(noticeMsOf(setup) / 500));
 }

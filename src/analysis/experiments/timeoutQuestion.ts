@@ -1,10 +1,13 @@
-/** What one node timeout costs both ways: how long a death is felt, and how often a freeze is taken for one. */
+/**
+ * Measures the trade-off of a node timeout: the outage after a crash, and how often a freeze causes
+ * an unnecessary failover.
+ */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { spreadOf, type Spread } from '../../formats/questions/metrics.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 
-/** Close together where the answer turns. */
+/** The timeouts to test, spaced more closely where the result changes. */
 export const TIMEOUTS_MS = [
   100, 200, 300, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000, 5_000, 10_000, 15_000,
 ] as const;
@@ -33,7 +36,7 @@ export interface TimeoutCosts {
   readonly replaced: Spread;
 }
 
-/** Of its first choice, as far as it has been played. */
+/** Returns the costs of the question's first choice, from the runs finished so far. */
 export function costsOf(many: ManyRuns): TimeoutCosts {
   return {
     outage: spreadOf(many.values(0, 0, 'outage')),

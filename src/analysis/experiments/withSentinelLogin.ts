@@ -8,8 +8,9 @@ import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 type Login = Readonly<Partial<Record<'auth-pass' | 'auth-user', string>>>;
 
 /**
- * Whether the question leaves the Sentinels' login open. It does not if a choice has `sentinel auth-pass`, or if the
- * deployment that it starts from has Sentinels and a password already: a missing `auth-pass` is then part of the test.
+ * Whether the question leaves the Sentinels' credentials unspecified. It does not if a choice sets
+ * `sentinel auth-pass`, or if the base deployment already has Sentinels and a password, in which
+ * case a missing `auth-pass` is part of the test.
  */
 export function leavesSentinelLoginOpen(base: RunSetup, choices: readonly RunSetup[]): boolean {
   if (base.processes.some(isSentinel) && loginOf(base)['auth-pass'] !== undefined) return false;

@@ -1,15 +1,15 @@
-/** Runs a sandbox ahead until each of some claims has come true, one after the other, and notes when. */
+/** Runs a sandbox ahead until each claim in a sequence has become true, and records the times. */
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { couldBe, isLike, isTrue, needsSummary } from '../claims/evaluateClaim.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 
-/** A claim that no event announces is checked this often. */
+/** Polling interval for claims that are not triggered by an event. */
 const CHECK_US = 50_000;
 
 export class ClaimSearch {
-  /** When each claim came true, as far as they have. */
+  /** The time at which each claim became true, for those found so far. */
   readonly foundUs: number[] = [];
   readonly replies: ConsoleReply[] = [];
   private readonly sandbox: Sandbox;
@@ -18,9 +18,9 @@ export class ClaimSearch {
   /** The first event and the first reply that count for the current claim. */
   private fromSeq: number;
   private fromReply = 0;
-  /** Events before this one have been checked. */
+  /** Events before this sequence number have been checked. */
   private seenSeq: number;
-  /** Checked events that may be what the current claim counts. */
+  /** Number of checked events that could match the current claim. */
   private candidates = 0;
   private checkedUs = -Infinity;
 
@@ -31,7 +31,7 @@ export class ClaimSearch {
     this.fromSeq = this.seenSeq = sandbox.world.traceSeq;
   }
 
-  /** Without claims it runs until `endUs`. */
+  /** With no claims, it simply runs until `endUs`. */
   *run(claims: readonly Claim[], endUs: number): Steps<void> {
     if (claims.length === 0) yield* this.sandbox.runTo(endUs);
     for (const claim of claims) if (!(yield* this.find(claim, endUs))) break;
@@ -48,7 +48,7 @@ export class ClaimSearch {
       this.replies.push(...replies);
       const hasNews = sandbox.world.traceSeq > seq || replies.length > 0;
       if (!this.isDue(claim, hasNews) || !this.holds(claim)) continue;
-      // The page moves in whole microseconds.
+      // The page seeks in whole microseconds, so finish the current one.
       yield* sandbox.runTo(sandbox.nowUs);
       this.beginNext();
       return true;
@@ -69,7 +69,8 @@ export class ClaimSearch {
     const isSingle = 'event' in claim && claim.times === undefined;
     const fresh = sandbox.eventsFrom(this.seenSeq);
     this.seenSeq = sandbox.world.traceSeq;
-    // A summary takes longer than a thousand events, and most claims need only the nodes' names from it.
+    // Filter first, because a summary costs more than a thousand events, and most claims need only
+    // the node names from it.
     if ('event' in claim) {
       const found = fresh.filter((event) => couldBe(event, claim)).length;
       this.candidates += found;

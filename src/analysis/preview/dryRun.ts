@@ -1,10 +1,13 @@
-/** Predicts what `redis-cli --cluster` or a similar program would do if it were started now and nothing else happened. */
+/**
+ * Predicts what `redis-cli --cluster` or a similar job would do if it started now and nothing else
+ * happened.
+ */
 import { ok } from '../../base/Result.ts';
 import type { Answer, Foresight } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 
-/** A program that takes longer is reported as far as it has come. */
+/** Time limit of a dry run. A job that takes longer is reported with its progress so far. */
 const WATCHED_US = 60_000_000;
 const EVENTS_PER_STEP = 256;
 

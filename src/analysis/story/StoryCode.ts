@@ -1,4 +1,7 @@
-/** The identity of each sentence that the story line can say; `tools/sentences/judges.ts` has the claim of each. */
+/**
+ * Identifies each sentence that the headline can show. `tools/sentences/judges.ts` checks the truth
+ * of each one.
+ */
 import type { MoveTopic } from './moveStory.ts';
 import type { SentinelCode } from './sentinelStory.ts';
 
@@ -52,7 +55,7 @@ export type StoryCode =
   | 'notServed'
   | 'dissolved'
   | 'merged'
-  // strangers on their way to a cluster
+  // nodes that are still forming a cluster
   | 'unacquainted'
   | 'homeless'
   | 'uncopied';

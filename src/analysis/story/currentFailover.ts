@@ -1,15 +1,18 @@
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import { isMasterUp, isOut, type StoryNode } from './storyNodes.ts';
 
-/** The failover to speak of: the last that still waits for something, else the one that ended last. */
+/**
+ * Returns the failover to describe: the last one that is still waiting or, if there is none, the
+ * one that ended last.
+ */
 export function currentFailover(failovers: readonly FailoverAnatomy[]): FailoverAnatomy | null {
   const waiting = failovers.findLast((one) => one.waitingFor !== null);
   return waiting ?? failovers.toSorted((a, b) => endOf(a) - endOf(b)).at(-1) ?? null;
 }
 
 /**
- * The same, unless its outcome has been undone since: the winner is no running master any more, and the master that
- * it replaced has not become a replica.
+ * Like `currentFailover`, but returns null if the outcome has since been undone: the winner is no
+ * longer a running master, and the old master has not become a replica.
  */
 export function failoverToTell(
   failovers: readonly FailoverAnatomy[],
@@ -22,7 +25,7 @@ export function failoverToTell(
   return hasRejoined || winner === undefined || isMasterUp(winner) ? last : null;
 }
 
-/** Events are numbered in the order of time. */
+/** Event sequence numbers are in time order, so the last one serves as the end time. */
 function endOf({ chain }: FailoverAnatomy): number {
   return chain.at(-1) ?? -1;
 }

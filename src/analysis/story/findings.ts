@@ -1,13 +1,16 @@
-/** Decides how much of the story line is given to what trials have found out. */
+/** Decides how much of the headline comes from the diagnosis. */
 import type { Diagnosis, SymptomKind, Trial } from '../../protocol/Diagnosis.ts';
 import type { Risk, Survey } from '../../protocol/Survey.ts';
 import type { Offer } from './offers.ts';
 import type { StoryCode } from './StoryCode.ts';
 
-/** Harms that go on until somebody acts. Lost writes and a replaced master are over, and a replica harms no client. */
+/**
+ * Symptoms that persist until an operator acts. Lost writes and a replaced master are in the past,
+ * and a broken replica does not affect clients.
+ */
 const ACUTE: ReadonlySet<SymptomKind> = new Set(['unserved', 'restless', 'flapping', 'abandoned']);
 
-/** Failovers that are under way, or cannot be: their stories say why nobody serves. */
+/** Headlines for running or blocked failovers, which already explain the outage. */
 const TOLD: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
   'noMajority',
   'apart',
@@ -23,23 +26,26 @@ const TOLD: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
   'slotlessDown',
 ]);
 
-/** There is a harm that does not pass by itself: the column *Why* has something to show. */
+/**
+ * Whether there is a symptom that will not end on its own, so that the diagnosis panel has
+ * something to show.
+ */
 export function isLasting(diagnosis: Diagnosis | null): boolean {
   return diagnosis !== null && diagnosis.harm !== null && diagnosis.passesAfterUs < 0;
 }
 
-/** Then only what was tried against the harm is offered. */
+/** Whether the symptom requires action. If so, only tested remedies are suggested. */
 export function needsRemedy(diagnosis: Diagnosis | null): boolean {
   const kind = diagnosis?.harm?.kind;
   return isLasting(diagnosis) && kind !== undefined && ACUTE.has(kind);
 }
 
-/** Whether the sentence is that of the trials, too. */
+/** Whether the headline's sentence also comes from the diagnosis. */
 export function isToldByTrials(diagnosis: Diagnosis | null, code: StoryCode | null): boolean {
   return needsRemedy(diagnosis) && diagnosis?.cause !== null && !TOLD.has(code);
 }
 
-/** The trial in which just this was done. */
+/** Returns the what-if result for exactly this suggested action. */
 export function trialOf({ deed, node }: Offer, { trials, repairs }: Diagnosis): Trial | undefined {
   return [...repairs, ...trials].find(({ remedy }) => {
     if (remedy.kind === 'healLinks') return deed === 'heal';
@@ -50,7 +56,7 @@ export function trialOf({ deed, node }: Offer, { trials, repairs }: Diagnosis): 
   });
 }
 
-/** The worst loss after which some slots stay without service; null = none is known. */
+/** Returns the worst single failure that leaves slots unserved, or null if none is known. */
 export function warningOf(survey: Survey | 'asked' | null): Risk | null {
   if (survey === null || survey === 'asked' || !survey.isComplete) return null;
   return survey.risks.find(({ unserved }) => unserved > 0) ?? null;

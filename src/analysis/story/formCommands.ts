@@ -12,7 +12,7 @@ export interface FormCommand {
   readonly line: string;
 }
 
-/** Masters are the first nodes, then come their first replicas, then the second ones. */
+/** The nodes are ordered as masters, then first replicas, then second replicas. */
 export function formCommands(
   step: FormStep,
   cards: readonly Pick<NodeCard, 'id' | 'ip' | 'port'>[],
@@ -23,7 +23,7 @@ export function formCommands(
   if (first === undefined) return [];
   switch (step) {
     case 'meet':
-      // Epochs can be set only while a node knows nobody; different ones save the cluster a quarrel.
+      // An epoch can be set only before a node knows any others. Distinct epochs avoid collisions.
       return [
         ...nodes.map((node) => ({ node, line: `CLUSTER SET-CONFIG-EPOCH ${node + 1}` })),
         ...nodes.slice(1).map((node) => ({ node, line: `CLUSTER MEET ${first.ip} ${first.port}` })),
@@ -41,7 +41,7 @@ export function formCommands(
   }
 }
 
-/** First slot of a master when all have the same share. */
+/** Returns a master's first slot when the slots are divided evenly. */
 function edge(master: number, masters: number): number {
   return Math.round((master * SLOT_COUNT) / masters);
 }

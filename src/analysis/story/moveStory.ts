@@ -1,4 +1,4 @@
-/** The story while slots change hands, or after a program left one half-way. */
+/** The headline for a slot migration that is running or was left incomplete. */
 import type { OpenSlot, OperatorView } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
@@ -13,7 +13,7 @@ export interface MoveTopic {
   readonly move: SlotMove;
 }
 
-/** Null = all slots are closed, and nobody moves any. */
+/** Returns null if no slot is open and no migration is running. */
 export function tellMove(
   operators: readonly OperatorView[],
   openSlots: readonly OpenSlot[],
@@ -30,7 +30,7 @@ export function tellMove(
   return null;
 }
 
-/** The source and the target of an open slot; null = nobody says so any more. */
+/** Returns the source and target of an open slot, or null if no node records them any more. */
 export function moveOf({ slot, sides }: OpenSlot): SlotMove | null {
   const side =
     sides.find(({ state, other }) => state === 'migrating' && other >= 0) ??
@@ -41,7 +41,7 @@ export function moveOf({ slot, sides }: OpenSlot): SlotMove | null {
     : { source: side.other, target: side.node, slot };
 }
 
-/** Between whom the first slot that is still to go will move. */
+/** Returns the source and target of the next slot to migrate. */
 function nextMove({ transfers, done }: OperatorView): SlotMove | null {
   let before = 0;
   for (const { first, last, source, target } of transfers) {

@@ -1,11 +1,11 @@
-/** The page's suggestions for what to do next. */
+/** The page's suggestions for the next action. */
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { FormStep } from './formCommands.ts';
 import type { StoryNode } from './storyNodes.ts';
 
-/** An action of the fault palette, a command or a few, or a look at what explains it. */
+/** A suggested action: a fault, one or more commands, or opening an explanation. */
 export type Deed =
   | Extract<FaultAction, 'kill' | 'restart' | 'resume' | 'powerOn' | 'heal' | 'isolate'>
   | FormStep
@@ -14,11 +14,11 @@ export type Deed =
 
 export interface Offer {
   readonly deed: Deed;
-  /** -1 = it concerns no node. */
+  /** The target node, or -1 if there is none. */
   readonly node: NodeIndex;
 }
 
-/** Undoes what keeps a node from running. */
+/** Suggests the action that gets a node running again. */
 export function bringBack(nodes: readonly StoryNode[], node: NodeIndex): Offer | null {
   const state = nodes[node]?.state;
   if (state === ProcessState.killed) return { deed: 'restart', node };

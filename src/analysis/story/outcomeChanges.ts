@@ -1,4 +1,4 @@
-/** Compares the outcome of a shared run where it was shared with its outcome here. */
+/** Compares the outcome recorded in a shared run with the outcome of its replay. */
 import type { RunOutcome, SharedNote } from '../../protocol/RunOutcome.ts';
 
 export interface OutcomeChange {
@@ -9,14 +9,14 @@ export interface OutcomeChange {
 
 export type SharedNews = 'none' | 'differs' | 'mayDiffer';
 
-/** A link of the first format has nothing to compare but its hash, which any change of the engine changes. */
+/** A format 1 link has only a state hash to compare, and any engine change alters that hash. */
 export function newsOf(note: SharedNote, engineVersion: number): SharedNews {
   if (note.isSameState) return 'none';
   if (note.told === null) return note.engineVersion === engineVersion ? 'none' : 'mayDiffer';
   return JSON.stringify(note.told) === JSON.stringify(note.found) ? 'none' : 'differs';
 }
 
-/** @param nameOf a node's name by its number */
+/** @param nameOf returns a node's name from its index */
 export function outcomeChanges(
   told: RunOutcome,
   found: RunOutcome,
@@ -34,7 +34,7 @@ export function outcomeChanges(
   return changes.filter((change) => change.told !== change.found);
 }
 
-/** Masters that the other one has not, or not with as many slots. */
+/** Lists the masters that the other outcome lacks, or has with a different slot count. */
 function sayMasters(one: RunOutcome, other: RunOutcome, nameOf: (node: number) => string): string {
   const names = one.masters.flatMap(([node, slots]) => {
     const same = other.masters.find(([its]) => its === node);

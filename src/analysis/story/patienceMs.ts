@@ -1,4 +1,7 @@
-/** A time-out that answers as slow as these do not run into, ms: several of them, in whole seconds. */
+/**
+ * Returns a timeout in ms that is safe for this response time: several times as long, rounded up to
+ * whole seconds.
+ */
 export function patienceMs(answerMs: number): number {
   return Math.ceil((answerMs * 5) / 1_000) * 1_000;
 }

@@ -1,9 +1,12 @@
-/** The settings of a setup's Sentinels for the masters that they watch, and the same setup with other settings. */
+/** Reads and changes the per-master settings of a setup's Sentinels. */
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 
-/** As `sentinel <option> <master's name>` has them, and the quorum, which stands with the address. */
+/**
+ * The options of `sentinel <option> <master name>`, plus the quorum, which is part of the `monitor`
+ * line.
+ */
 export interface SentinelOptions {
   readonly quorum?: number;
   readonly 'down-after-milliseconds'?: number;
@@ -15,7 +18,10 @@ const NAMES = ['down-after-milliseconds', 'parallel-syncs'] as const;
 
 type Processes = Pick<RunSetup, 'processes'>;
 
-/** Settings of the first Sentinel and its first master, who stand for all; null = nobody watches. */
+/**
+ * Returns the first Sentinel's settings for its first master, taken as representative, or null if
+ * no master is monitored.
+ */
 export function sentinelOptions({ processes }: Processes): Required<SentinelOptions> | null {
   const { config = {} } = processes.find(isSentinel) ?? {};
   const [master] = mastersNamed(config);
@@ -29,7 +35,7 @@ export function sentinelOptions({ processes }: Processes): Required<SentinelOpti
   };
 }
 
-/** All Sentinels are told so, of each master. */
+/** Applies the options to every master on every Sentinel. */
 export function withSentinelOptions<P extends Pick<ProcessSetup, 'kind' | 'config'>>(
   processes: readonly P[],
   options: SentinelOptions,
@@ -54,7 +60,7 @@ function changedLines(
   return changed;
 }
 
-/** Options that differ, with their value in the second setup. */
+/** Returns the options that differ, with their values in the second setup. */
 export function changedOptions(
   from: Processes,
   to: Processes,

@@ -1,4 +1,4 @@
-/** Tells a failover by Sentinels as a bystander would. */
+/** Chooses the headline for a Sentinel failover. */
 import { ENDED } from '../../protocol/Frame.ts';
 import type { SentinelFailover } from '../../protocol/Summary.ts';
 import { DEADLY, isOut, isUp, type StoryNode } from './storyNodes.ts';
@@ -21,9 +21,9 @@ export type SentinelCode =
   | 'promoted';
 
 /**
- * Null = it is over, and ended as any failover does.
+ * Returns null if the failover ended normally.
  *
- * @param isRefusing the master runs, and takes no writes
+ * @param isRefusing whether the master is running but rejects writes
  */
 export function sentinelCode(
   failover: SentinelFailover,
@@ -53,7 +53,9 @@ export function sentinelCode(
   }
 }
 
-/** Until a Sentinel tells it that it was replaced, a master that runs takes writes as before. */
+/**
+ * A replaced master that is still running keeps accepting writes until a Sentinel reconfigures it.
+ */
 function codeOfEnd(
   { outcome, writeOkAtUs, unrest }: SentinelFailover,
   master: StoryNode | undefined,

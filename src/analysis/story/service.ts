@@ -1,4 +1,7 @@
-/** Whom clients reach, and who is silent: what a story may claim of the service. */
+/**
+ * Determines which nodes clients can reach and which are unresponsive, so that the headline
+ * describes availability correctly.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import { ENDED } from '../../protocol/Frame.ts';
@@ -12,12 +15,12 @@ interface Service {
   readonly isCluster: boolean;
 }
 
-/** Clients stand on the far side of a cut that parts them from anybody. */
+/** Whether a partition separates a node from the clients, which are always on the `to` side. */
 function isCutFromClients(faults: readonly LinkFault[], node: NodeIndex): boolean {
   return faults.some(({ kind, clients, from }) => kind === 'cut' && clients && from.includes(node));
 }
 
-/** A master that clients reach, and that would take their writes. */
+/** Whether a node is a master that clients can reach and that would accept their writes. */
 export function isServing({ nodes, summary, isCluster }: Service, node: NodeIndex): boolean {
   const master = nodes[node];
   return (
@@ -37,13 +40,13 @@ export function hasUnservedKeys(service: Service): boolean {
   const isWritable = writableNodes(service);
   const serving = nodes.filter((_, node) => isWritable(node));
   if (isCluster) return serving.reduce((sum, { slots }) => sum + slots, 0) < SLOT_COUNT;
-  // Sentinels send new clients to the successor of a replaced master.
+  // Sentinels direct new clients to the successor of a replaced master.
   for (const { outcome, master } of summary.failovers)
     if (outcome === 'won') blocked.delete(master);
   return serving.length === 0 || blocked.size > 0;
 }
 
-/** Tells for a node whether a new client could write to it. */
+/** Returns a predicate for whether a new client could write to a node. */
 export function writableNodes(service: Service): (node: NodeIndex) => boolean {
   const blocked = blockedNodes(service.summary);
   return (node) => isServing(service, node) && !blocked.has(node);
@@ -59,20 +62,23 @@ function failsWrites({ id }: StandingCause): boolean {
   return row.stops === 'redirect' || (row.stops === 'write' && row.error !== undefined);
 }
 
-/** All may run, and somebody is refused: a master that has just come back waits, or clients have not found the new one. */
+/**
+ * Whether any client is being rejected. That can happen with all nodes running, while a restarted
+ * master waits or clients have not found the new master.
+ */
 export function isAnybodyRefused({ nodes, summary, isCluster }: Service): boolean {
   const isWaiting = nodes.some((one) => isMasterUp(one) && one.slots > 0 && !one.isClusterOk);
   return (isCluster && isWaiting) || areClientsFailing(summary.clients);
 }
 
-/** A shard whose reads succeed may refuse every write. */
+/** Checks recent errors too, because a shard whose reads succeed may still reject every write. */
 export function areClientsFailing({ shardOk, errorsLately }: RunSummary['clients']): boolean {
   return shardOk.includes(0) || errorsLately > 0;
 }
 
 /**
- * How a master is silent whom nobody suspects yet. The fault that it began with may not be the last one: who was cut off
- * can die as well.
+ * Returns why a master that is not yet suspected is unresponsive. The first fault may not be the
+ * latest: a partitioned node can also be killed.
  */
 export function silenceOf(
   { faultKind, master }: Pick<FailoverAnatomy, 'faultKind' | 'master'>,

@@ -1,6 +1,7 @@
 /**
- * Tells what is going on, as a bystander would, and what one could do next. Codes and numbers: the page
- * words them. It reads what happened and never what time it is: a story waits for its events.
+ * Chooses the headline, which describes what is happening, and suggests next actions. The result
+ * holds codes and numbers, which the page turns into text. It depends only on events, never on
+ * elapsed time.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
@@ -47,31 +48,37 @@ export interface StoryFacts {
   readonly nodes: readonly StoryNode[];
   readonly selected: NodeIndex | null;
   readonly isCluster: boolean;
-  /** A script or a link has more in store: nothing is suggested that could spoil it. */
+  /**
+   * A script or link has more inputs scheduled, so nothing is suggested that could interfere with
+   * them.
+   */
   readonly isScripted: boolean;
-  /** Somebody has broken something in this run, or cut a link. */
+  /** Whether this run has had any fault, and whether it has had a partition. */
   readonly wasBroken: boolean;
   readonly wasCut: boolean;
-  /** Null = the cluster was formed when the run began. */
+  /** The progress of forming a cluster, or null if the run started with a formed cluster. */
   readonly strangers: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
 }
 
 export interface Story {
   readonly code: StoryCode | null;
-  /** The failover that it tells of. */
+  /** The failover that the headline describes. */
   readonly failover: FailoverAnatomy | null;
-  /** How long that failover kept clients waiting; null = they still wait. */
+  /** The client outage during that failover, or null if it is ongoing. */
   readonly outageUs: number | null;
-  /** The node that it is about when there is no failover, or whom a master follows that was replaced. */
+  /**
+   * The node that the headline is about if there is no failover, or the new master of a replaced
+   * master.
+   */
   readonly node: NodeIndex;
-  /** The fault that it is about when nobody is out. */
+  /** The link fault that the headline is about if no node is down. */
   readonly fault: LinkFault | null;
-  /** Why replicas are not in sync, or masters take no writes, though nobody is out. */
+  /** Why replicas are out of sync or masters reject writes, although no node is down. */
   readonly cause: StandingCause | null;
-  /** Slots on their way. */
+  /** The slot migration in progress. */
   readonly move: SlotMove | null;
   readonly merger: Merger | null;
-  /** While the failover goes on every master refuses its clients, also those whose keys are at hand. */
+  /** During the failover every master rejects commands, even for keys that it has. */
   readonly isNobodyServing: boolean;
   /** The sentence reports a recovery or a harmless event, but some keys cannot be written. */
   readonly isPartlyUnserved: boolean;
@@ -119,7 +126,7 @@ export function tellStory(facts: StoryFacts): Story {
       ? null
       : (merging(facts, last) ?? aside(facts, last) ?? standing(facts, last) ?? moving(facts))) ??
     aboutFailover(facts, last);
-  // A long reason leaves no room for more.
+  // A long explanation leaves no space for an extra sentence.
   const isLong = topic.code === 'neverCopied';
   const isTold = isWaiting && topic.failover === last;
   const isNobodyServing = isTold && !isLong && isClusterDown(facts.nodes);
@@ -139,10 +146,13 @@ function isClusterDown(nodes: readonly StoryNode[]): boolean {
   return owners.length > 0 && owners.every(({ isClusterOk }) => !isClusterOk);
 }
 
-/** A topic that concerns everybody explains the failovers that come of it. */
+/**
+ * Finds a cluster-wide problem, which takes priority because it explains the resulting failovers.
+ */
 function aboutAll({ summary, nodes }: StoryFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'trust');
-  // Below its time-out a Sentinel misses an answer only if it gives the link up at the wrong moment.
+  // If replies arrive within the timeout, a Sentinel misses one only when it reconnects at the
+  // wrong moment.
   const isSure = cause?.id !== 'downAfterTooShort' || cause.have > cause.need;
   if (cause !== undefined) return { cause, code: isSure ? 'mistrusted' : 'impatient' };
   const isGone = summary.causes.some(({ id }) => id === 'filesGone');
@@ -157,7 +167,7 @@ function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Top
   if (failover !== null) {
     const cause = refusalOf(facts, failover.master);
     const code = codeOf(failover, facts, cause !== null);
-    // Its successor may have been replaced as well.
+    // The successor may have been replaced too.
     const node = code === 'rejoined' ? (facts.nodes[failover.master]?.master ?? -1) : -1;
     const outageUs = outageDuringUs(facts.summary, failover);
     return { failover, outageUs, code, node, cause: code === 'replacedRefusing' ? cause : null };
@@ -170,31 +180,38 @@ function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Top
   return { code: hasUnservedKeys(facts) ? 'unserved' : 'whole' };
 }
 
-/** Why a node that runs takes no writes; null = it takes them. */
+/** Returns why a running node rejects writes, or null if it accepts them. */
 function refusalOf({ summary }: StoryFacts, node: NodeIndex): StandingCause | null {
   const { causes } = summary;
   return causes.find(({ stops, nodes }) => stops === 'write' && nodes.includes(node)) ?? null;
 }
 
-/** A server that joined a cluster at work; -1 = there is none. */
+/** Returns a master that joined a running cluster and has no slots yet, or -1. */
 function slotlessMaster({ nodes, isCluster, strangers }: StoryFacts): NodeIndex {
   if (!isCluster || strangers !== null || nodes.every(({ slots }) => slots === 0)) return -1;
   return nodes.findIndex((node) => isMasterUp(node) && node.slots === 0);
 }
 
-/** Restarted without its files, a master is a new node: the others wait for the old one, and suspect nobody. */
+/**
+ * Whether running masters cover all slots. A master restarted without its files is a new node, so
+ * its old slots are unserved although no node is suspected.
+ */
 function isServed(nodes: readonly StoryNode[]): boolean {
   const served = nodes.reduce((sum, node) => sum + (isMasterUp(node) ? node.slots : 0), 0);
   return served >= SLOT_COUNT;
 }
 
-/** The latest events since the last failover that call for none; null = nothing worth telling. */
+/**
+ * Finds events since the last failover that do not trigger a failover. Returns null if there is
+ * nothing to report.
+ */
 function aside(facts: StoryFacts, last: FailoverAnatomy | null): Topic | null {
   const { nodes, summary, isCluster } = facts;
   const fault = summary.faults.findLast(({ sinceUs }) => sinceUs > (last?.faultAtUs ?? -1));
   if (fault !== undefined) return { fault, code: LINK_CODES[fault.kind] };
   if (last !== null && isOut(nodes[last.master]?.state ?? ProcessState.up)) return null;
-  // A master with slots has a failover of its own, even if nothing comes of it.
+  // Masters with slots are excluded, because each gets its own failover record even if it is never
+  // replaced.
   const node = nodes.findIndex(
     ({ state, isMaster, slots }) => isOut(state) && !(isMaster && isCluster && slots > 0),
   );
@@ -221,7 +238,7 @@ function withoutSentinel(facts: StoryFacts, last: FailoverAnatomy | null, node: 
   );
 }
 
-/** Until somebody breaks something else. */
+/** Reports a cluster merge until the next fault. */
 function merging({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic | null {
   const merger = summary.mergers.at(-1);
   const sinceUs = Math.max(last?.faultAtUs ?? -1, ...summary.faults.map((fault) => fault.sinceUs));
@@ -232,9 +249,12 @@ function moving({ summary }: StoryFacts): Topic | null {
   return tellMove(summary.operators, summary.openSlots);
 }
 
-/** For a master that was replaced, its failover tells better why it takes no writes. */
+/**
+ * Reports an active cause. A replaced master is skipped, because its failover better explains why
+ * it rejects writes.
+ */
 function standing({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic | null {
-  // Until everybody has heard of the winner, some still hold the slots for uncovered.
+  // Until the new configuration has reached every node, some still consider the slots uncovered.
   const isNewsUnderWay = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
   const replaced = last?.outcome === 'won' ? last.master : -1;
   const cause = summary.causes.find(
@@ -257,7 +277,10 @@ const CAUSE_CODES = {
 
 const FORMING = { meet: 'unacquainted', slots: 'homeless', replicas: 'uncopied' } as const;
 
-/** CLUSTER REPLICATE fails until gossip has told a node of its master. A node that sees all slots served knows all masters. */
+/**
+ * CLUSTER REPLICATE fails until a node has learned of its master through gossip. A node that sees
+ * all slots served knows all masters.
+ */
 function formingStory(step: FormStep, { nodes }: StoryFacts): Story {
   const isEarly =
     step === 'replicas' && nodes.some(({ state, isClusterOk }) => !isOut(state) && !isClusterOk);
@@ -291,10 +314,14 @@ function codeOf(
   return outageDuringUs(summary, failover) === null ? 'won' : 'replaced';
 }
 
-/** Cut off, a master stops to serve about when the others suspect it: before anybody can replace it. */
+/**
+ * A partitioned master stops serving at about the time that the others mark it PFAIL, which is
+ * before it can be replaced.
+ */
 function codeOfReturned({ isMaster, isClusterOk, slots }: StoryNode): StoryCode {
   if (!isMaster) return 'rejoined';
-  // Started without its files: who was replaced and kept them claims its slots until it hears of it.
+  // It restarted without its files. A replaced master that kept them would claim its slots until it
+  // learned of the failover.
   if (slots === 0) return 'emptied';
   return isClusterOk ? 'split' : 'minority';
 }
@@ -320,15 +347,17 @@ function codeOfWait(
 }
 
 /**
- * The next thing to break, or a fault to undo; commands and settings are offered only once they were tried (`analysis/diagnosis`).
- * Nothing is suggested while a failover goes on: it is worth watching.
+ * Suggests the next fault to inject or undo. Commands and settings are suggested only after they
+ * have been tested (`analysis/diagnosis`). Nothing is suggested during a failover, so that the user
+ * can watch it.
  */
 function offersOf(facts: StoryFacts, failover: FailoverAnatomy | null): readonly Offer[] {
   const why: readonly Offer[] = facts.summary.ledger.lost > 0 ? [{ deed: 'why', node: -1 }] : [];
   const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
   if (facts.isScripted || isGoingOn) return why;
   const move = moving(facts);
-  // Slots on their way are worth watching, too; one that was left there has its repair in its panel.
+  // Let the user watch a migration too. A slot that is stuck in migration is repaired from its
+  // panel.
   if (move?.code === 'moving') return why;
   if (move !== null) return [...why, { deed: 'openSlot', node: -1 }];
   if (isMisled(facts)) return why;
@@ -337,12 +366,18 @@ function offersOf(facts: StoryFacts, failover: FailoverAnatomy | null): readonly
   return [...why, ...[missing, next].filter((offer) => offer !== null)];
 }
 
-/** Nodes give up too soon, or look for each other at old addresses: only trials can say what helps. */
+/**
+ * Whether nodes time out too early or use outdated peer addresses. Only the diagnosis can say what
+ * helps then.
+ */
 function isMisled({ summary }: StoryFacts): boolean {
   return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
 }
 
-/** Nodes run, and somebody is not served: breaking something else would teach nothing, and help nobody. */
+/**
+ * Whether clients are failing although nodes are running. Suggesting another fault would not be
+ * useful then.
+ */
 function isInTrouble({ summary }: StoryFacts): boolean {
   return summary.causes.some(
     ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
@@ -353,12 +388,14 @@ function isStuck({ waitingFor }: FailoverAnatomy): boolean {
   return waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
 }
 
-/** A Sentinel or a replica that is out, and without whom the Sentinels cannot act. */
+/** Suggests restoring a Sentinel or replica whose absence blocks the Sentinel failover. */
 function missingOf({ nodes }: StoryFacts, last: FailoverAnatomy | null): Offer | null {
   return last?.by === 'sentinels' ? bringBack(nodes, last.waitingFor?.missing ?? -1) : null;
 }
 
-/** Whoever is out comes back first, the master that was lost before the others; then the network heals. */
+/**
+ * Suggests restoring nodes first, starting with the failed master, and then healing the network.
+ */
 function repair({ nodes, summary }: StoryFacts, failover: FailoverAnatomy | null): Offer | null {
   const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
   const node = isMasterOut
@@ -369,11 +406,13 @@ function repair({ nodes, summary }: StoryFacts, failover: FailoverAnatomy | null
   return summary.faults.length > 0 ? { deed: 'heal', node: -1 } : null;
 }
 
-/** First a death; then a master cut off from the others, which teaches how writes are lost. */
+/**
+ * Suggests killing a master first, and then partitioning a master, which shows how writes are lost.
+ */
 function nextFault({ nodes, selected, wasBroken, wasCut, isCluster }: StoryFacts): Offer | null {
   if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
   if (!wasBroken) {
-    // Nobody would miss a master without slots, nor replace it.
+    // Skip masters without slots, whose failure has no effect and triggers no failover.
     const isMissed = (one: StoryNode | undefined): boolean =>
       isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
     const node = isMissed(nodes[selected ?? -1]) ? (selected ?? -1) : nodes.findIndex(isMissed);

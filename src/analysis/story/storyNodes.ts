@@ -1,4 +1,7 @@
-/** Nodes as the story sees them: by their own belief, and whether they run. */
+/**
+ * The node state that the headline uses: each node's view of its own role, and whether it is
+ * running.
+ */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
@@ -11,7 +14,7 @@ export interface StoryNode {
   readonly slots: number;
   /** cluster_state:ok */
   readonly isClusterOk: boolean;
-  /** False: a replica that has had nothing of its master's since it started. */
+  /** False for a replica that has not synced with its master since it started. */
   readonly hasCopy?: boolean;
 }
 
@@ -31,12 +34,12 @@ export function isOut(state: number): boolean {
   );
 }
 
-/** One that runs; -1 = there is none. */
+/** Returns a running replica of the master, or -1. */
 export function replicaOf(nodes: readonly StoryNode[], master: NodeIndex): NodeIndex {
   return nodes.findIndex((one) => one.master === master && isUp(one.state));
 }
 
-/** One that runs and has its master's data; -1 = there is none. */
+/** Returns a running replica that has the master's data, or -1. */
 export function heirOf(nodes: readonly StoryNode[], master: NodeIndex): NodeIndex {
   return nodes.findIndex(
     (one) => one.master === master && isUp(one.state) && one.hasCopy !== false,
@@ -48,7 +51,7 @@ export function hasMajorityOfSentinels(nodes: readonly StoryNode[]): boolean {
   return sentinels.filter(({ state }) => isUp(state)).length * 2 > sentinels.length;
 }
 
-/** Faults that end a process: it answers nobody, and serves nobody either. */
+/** Faults that terminate a process. */
 export const DEADLY: ReadonlySet<string> = new Set([
   'fault.kill',
   'fault.powerCut',

@@ -1,4 +1,6 @@
-/** The trouble that somebody has made in a run so far: a story begins differently where nobody has touched anything. */
+/**
+ * Determines whether a run has had faults so far. The headline is different for a run without any.
+ */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
@@ -10,17 +12,17 @@ const BREAKING: ReadonlySet<string> = new Set(
   ),
 );
 
-/** Whether it breaks something: there is another input that undoes it. */
+/** Whether an input is a fault, which means that another input undoes it. */
 export function isBreaking({ type }: Pick<WorldInput, 'type'>): boolean {
   return BREAKING.has(type);
 }
 
-/** @param given types of the breaking inputs up to now */
+/** @param given the types of the fault inputs so far */
 export function troubleIn(
   given: readonly WorldInput['type'][],
   { faults, failovers }: Pick<RunSummary, 'faults' | 'failovers'>,
 ): Pick<StoryFacts, 'wasBroken' | 'wasCut'> {
   const wasCut = given.includes('link.cut') || faults.length > 0;
-  // A live world tells of no inputs: what is out or failed over says enough.
+  // A live world does not report its inputs, so active faults and failovers count as well.
   return { wasCut, wasBroken: wasCut || given.length > 0 || failovers.length > 0 };
 }
