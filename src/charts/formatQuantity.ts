@@ -1,4 +1,7 @@
-/** Bytes, rates and counts as short text with their unit; SI digits, binary byte units as Redis prints. */
+/**
+ * Formats bytes, rates and counts as short text with a unit. Counts use SI prefixes, and bytes use
+ * binary units as Redis does.
+ */
 import { groupDigits } from './time/formatTime.ts';
 
 const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
@@ -15,7 +18,7 @@ export function formatBytes(bytes: number): string {
   return `${bytes < 0 ? '−' : ''}${value.toFixed(digits)} ${BYTE_UNITS[unit] ?? 'B'}`;
 }
 
-/** A count short enough for an axis: `850`, `1.2k`, `34k`, `5.6M`. */
+/** Formats a count compactly for an axis: `850`, `1.2k`, `34k`, `5.6M`. */
 export function formatCount(value: number): string {
   const size = Math.abs(value);
   if (size < 10 && !Number.isInteger(value)) return value.toFixed(1);
@@ -24,12 +27,12 @@ export function formatCount(value: number): string {
   return `${trim(value / 1_000_000)}M`;
 }
 
-/** A count in full, grouped. */
+/** Formats a count in full, with digit grouping. */
 export function formatWhole(value: number): string {
   return groupDigits(value);
 }
 
-/** Share of a whole, `33.3 %`; never rounds something to nothing or nearly all to all. */
+/** Formats a fraction as a percentage, such as `33.3 %`. It never rounds to 0 % or 100 %. */
 export function formatShare(share: number): string {
   if (share > 0 && share < 0.001) return '< 0.1 %';
   if (share < 1 && share > 0.999) return '> 99.9 %';

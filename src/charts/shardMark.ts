@@ -1,8 +1,8 @@
 /**
- * Hue and pattern of a shard, the same everywhere: Stage, slot map, timeline, tables.
+ * A shard's hue and pattern, which are the same in the topology, slot map, timeline and tables.
  *
- * Eight hues and seven patterns have no common divisor, so the pair repeats only after 56 shards, and
- * two neighbours never share either: telling shards apart never needs colour sight.
+ * Eight hues and seven patterns are coprime, so a combination repeats only after 56 shards, and
+ * adjacent shards share neither. Shards can therefore be told apart without colour vision.
  */
 export const PATTERNS = ['solid', 'hatch', 'dots', 'rows', 'backhatch', 'grid', 'columns'] as const;
 export type Pattern = (typeof PATTERNS)[number];
@@ -15,7 +15,9 @@ export interface ShardMark {
   readonly pattern: Pattern;
 }
 
-/** @param shard 0-based; negative = nobody's, drawn as shard 7's grey without pattern by convention */
+/**
+ * @param shard 0-based; a negative value means no shard, drawn in hue 7 (grey) without a pattern
+ */
 export function shardMark(shard: number): ShardMark {
   if (shard < 0) return { hue: HUES - 1, pattern: 'solid' };
   return { hue: shard % HUES, pattern: PATTERNS[shard % PATTERNS.length] ?? 'solid' };

@@ -1,14 +1,20 @@
-/** A failover cut into the phases that make its duration, each beside what the configuration promises. */
+/** Splits a failover into phases, each with the duration range expected from the configuration. */
 import { unreachable } from '../../base/assert.ts';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import { clusterPhases, clusterPromiseUs } from './clusterPhases.ts';
 import type { AnatomyPhase, PhaseName } from './phase.ts';
 import { sentinelPhases, sentinelPromiseUs } from './sentinelPhases.ts';
 
-/** Clients are served meanwhile: these go on beside the others, and are no part of the sum. */
+/**
+ * Phases that run in parallel with the others while clients are already served. They do not count
+ * towards the total.
+ */
 const BESIDE: ReadonlySet<PhaseName> = new Set(['spread', 'reconfigure', 'switch']);
 
-/** @param hasClients somebody writes, so that a first write can tell the end of it */
+/**
+ * @param hasClients whether there is a write workload, whose first successful write ends the
+ *   failover
+ */
 export function anatomyPhases(
   failover: FailoverAnatomy,
   nowUs: number,
@@ -24,26 +30,34 @@ export function anatomyPhases(
   }
 }
 
-/** From the fault to the first write that may succeed, by the settings. */
+/**
+ * Returns the expected range of the time from the fault until writes can succeed, based on the
+ * settings.
+ */
 export function promisedTotalUs(
   failover: FailoverAnatomy,
 ): readonly [minUs: number, maxUs: number] {
   return failover.by === 'cluster' ? clusterPromiseUs(failover) : sentinelPromiseUs(failover);
 }
 
-/** The time that the bar's full width stands for: a round one that holds all phases and the promised worst case. */
+/**
+ * Returns the duration of the bar's full width: a round number that covers all phases and the
+ * expected worst case.
+ */
 export function anatomyScaleUs(phases: readonly AnatomyPhase[], promisedMaxUs: number): number {
   const last = phases.reduce((max, one) => Math.max(max, one.endUs), 0);
   const first = phases[0]?.startUs ?? 0;
   return Math.max(promisedMaxUs, (last - first) * 1.04);
 }
 
-/** Phases that follow each other: together they are the whole. */
+/** Returns the sequential phases, which add up to the total. */
 export function summedPhases(phases: readonly AnatomyPhase[]): readonly AnatomyPhase[] {
   return phases.filter(({ name }) => !BESIDE.has(name));
 }
 
-/** Whole ms, so that what is shown of the phases adds up to what is shown of the whole. */
+/**
+ * Rounds a phase to whole ms in such a way that the displayed phases add up to the displayed total.
+ */
 export function shownMs(
   { startUs, endUs }: Pick<AnatomyPhase, 'startUs' | 'endUs'>,
   originUs: number,
@@ -52,7 +66,7 @@ export function shownMs(
   return msAt(endUs) - msAt(startUs);
 }
 
-/** From the fault to the end of the last phase that was reached; -1 = nothing is under way. */
+/** Returns the end of the last phase reached, or -1 if no phase is in progress. */
 export function wholeEndUs(phases: readonly AnatomyPhase[]): number {
   const summed = summedPhases(phases);
   const isStuck =

@@ -1,18 +1,20 @@
 /**
- * A cluster's failover cut into the phases that make its duration, each beside what the configuration promises; and the
- * spreading of the news, which goes on beside the last of them and is no part of the sum.
+ * Splits a Cluster failover into phases, each with the duration range expected from the
+ * configuration. Propagation (`spread`) runs in parallel with the last phase and does not count
+ * towards the total.
  *
- * | phase  | from → to                         | promise                                                   |
- * |--------|-----------------------------------|-----------------------------------------------------------|
- * | detect | fault → first PFAIL               | node-timeout … 1.5 × node-timeout                         |
- * | agree  | first PFAIL → FAIL                | FAIL by 2 × node-timeout after the fault                  |
- * | delay  | FAIL → votes requested            | 500 … 999 ms + rank × 1000 ms, + up to two 100 ms ticks   |
- * | vote   | votes requested → won             | before the attempt expires, max(2 × node-timeout, 2 s)    |
- * | write  | won → first write that succeeds   | none: that is up to the clients                           |
- * | spread | won → last live node accepts      | one message; a node that missed it: by gossip, node-timeout; |
- * |        |                                   | no promise while the old master lives where no news arrives |
+ * | phase  | from → to                       | expected                                                |
+ * |--------|---------------------------------|---------------------------------------------------------|
+ * | detect | fault → first PFAIL             | node-timeout … 1.5 × node-timeout                       |
+ * | agree  | first PFAIL → FAIL              | FAIL within 2 × node-timeout of the fault               |
+ * | delay  | FAIL → votes requested          | 500 … 999 ms + rank × 1000 ms + up to two 100 ms ticks  |
+ * | vote   | votes requested → won           | before the attempt expires, max(2 × node-timeout, 2 s)  |
+ * | write  | won → first successful write    | no bound: it depends on the clients                     |
+ * | spread | won → last running node accepts | one message, or node-timeout by gossip if it is missed; |
+ * |        |                                 | no bound while the old master is alive but unreachable  |
  *
- * Source: redis 7.0.15, cluster.c, clusterCron, markNodeAsFailingIfNeeded, clusterHandleSlaveFailover.
+ * Source: redis 7.0.15, cluster.c, clusterCron, markNodeAsFailingIfNeeded,
+ * clusterHandleSlaveFailover.
  */
 import type { ClusterFailover } from '../../protocol/Summary.ts';
 import { firstWrite, isReachable, phase, TICK_US, type AnatomyPhase } from './phase.ts';
@@ -21,7 +23,10 @@ const DELAY_MIN_US = 500_000;
 const DELAY_MAX_US = 999_000;
 const RANK_US = 1_000_000;
 
-/** @param hasClients somebody writes, so that a first write can tell the end of it */
+/**
+ * @param hasClients whether there is a write workload, whose first successful write ends the
+ *   failover
+ */
 export function clusterPhases(
   failover: ClusterFailover,
   nowUs: number,
@@ -31,10 +36,11 @@ export function clusterPhases(
   const nodeTimeoutUs = failover.nodeTimeoutMs * 1_000;
   const rankUs = Math.max(0, failover.rank) * RANK_US;
   const detectedUs = firstPfailAtUs < 0 ? nodeTimeoutUs : firstPfailAtUs - faultAtUs;
-  // "No failover" with a reason can still turn into one when the reason goes.
+  // A blocked failover can still proceed once its obstacle is gone.
   const isWaiting = failover.outcome === 'noFailover' && failover.waitingFor !== null;
   const moments = { isOver: failover.outcome !== 'running' && !isWaiting, nowUs };
-  // Nobody is there to notice, or to be delayed: the phase has not begun, whatever the clock says.
+  // With no node to detect the failure or to start an election, the phase has not begun, however
+  // much time has passed.
   const wait = failover.waitingFor?.kind;
   const watchedAtUs = wait === 'alone' ? -1 : faultAtUs;
   const candidateFailAtUs = wait === 'noReplica' || wait === 'apart' ? -1 : failAtUs;
@@ -51,13 +57,13 @@ export function clusterPhases(
     ...(hasClients ? [firstWrite(failover, nowUs)] : []),
     phase('spread', [wonAtUs, spreadAtUs], [0, isReachable(failover) ? nodeTimeoutUs : Infinity], {
       nowUs,
-      // Winning ends the election, not the spreading of the news.
+      // Winning ends the election but not the propagation.
       isOver: moments.isOver && failover.outcome !== 'won',
     }),
   ];
 }
 
-/** The sum of what is promised: FAIL within one to two node-timeouts, then the election's delay. */
+/** Returns the expected total: FAIL within one to two node timeouts, plus the election delay. */
 export function clusterPromiseUs(
   failover: ClusterFailover,
 ): readonly [minUs: number, maxUs: number] {

@@ -1,22 +1,24 @@
 /**
- * A failover by hand cut into its phases. From the end of the first to the end of the last the master's clients wait.
+ * Splits a manual failover into phases. The master's clients wait from the end of the first phase
+ * to the end of the last.
  *
- * | phase   | from → to                                                       |
- * |---------|-----------------------------------------------------------------|
- * | pause   | CLUSTER FAILOVER → the master takes no more writes              |
- * | offsets | → the replica has all that its master had, and asks for votes   |
- * | vote    | → won                                                           |
- * | switch  | → the old master knows, and sends its clients to the new one    |
+ * | phase   | from → to                                                     |
+ * |---------|---------------------------------------------------------------|
+ * | pause   | CLUSTER FAILOVER → the master pauses writes                   |
+ * | offsets | → the replica has caught up and requests votes                |
+ * | vote    | → won                                                         |
+ * | switch  | → the old master learns the result and redirects its clients  |
  *
- * FAILOVER, without Cluster, begins with the pause and asks for no votes.
+ * The FAILOVER command, outside Cluster, starts with the pause and requests no votes.
  *
- * Source: redis 7.0.15, cluster.c, clusterHandleManualFailover; replication.c, updateFailoverStatus.
+ * Source: redis 7.0.15, cluster.c, clusterHandleManualFailover; replication.c,
+ * updateFailoverStatus.
  */
 import type { Handover } from '../../protocol/Summary.ts';
 
 export interface HandoverPhase {
   readonly name: 'pause' | 'offsets' | 'vote' | 'switch';
-  /** -1 = it has not come to its end. */
+  /** The phase's duration, or -1 if it has not ended. */
   readonly tookUs: number;
 }
 
@@ -45,7 +47,7 @@ export function handoverPhases(handover: Handover): readonly HandoverPhase[] {
   }));
 }
 
-/** How long the master's clients had to wait; -1 = they still do, or never had to. */
+/** Returns how long the master's clients were paused, or -1 if they still are or never were. */
 export function waitedUs({ pausedAtUs, releasedAtUs }: Handover): number {
   return pausedAtUs < 0 || releasedAtUs < 0 ? -1 : releasedAtUs - pausedAtUs;
 }

@@ -1,15 +1,18 @@
-/** One phase of a failover: from which moment to which, and how that compares with what is promised. */
+/**
+ * One phase of a failover: its start and end, and how its duration compares with the expected
+ * range.
+ */
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 
 export type PhaseName =
   | 'detect'
   | 'agree'
   | 'write'
-  // of a cluster
+  // Cluster phases
   | 'delay'
   | 'vote'
   | 'spread'
-  // of Sentinels
+  // Sentinel phases
   | 'elect'
   | 'choose'
   | 'promote'
@@ -17,11 +20,11 @@ export type PhaseName =
   | 'switch';
 
 export type PhaseState =
-  /** Not begun. */
+  /** The phase has not started. */
   | 'waiting'
   | 'running'
   | 'done'
-  /** The failover ended before it. */
+  /** The failover ended before this phase started. */
   | 'never';
 
 export interface AnatomyPhase {
@@ -31,28 +34,37 @@ export interface AnatomyPhase {
   readonly endUs: number;
   readonly promisedMinUs: number;
   readonly promisedMaxUs: number;
-  /** Against the promise, if there is one; a running phase is only ever `late` or `unknown`. */
+  /**
+   * The comparison with the expected range, if there is one. A running phase can only be `late` or
+   * `unknown`.
+   */
   readonly verdict: 'early' | 'within' | 'late' | 'unknown' | 'free';
 }
 
 /** A cluster's cron runs ten times a second, a Sentinel's timer at least as often. */
 export const TICK_US = 100_000;
-/** A promise is broken only beyond what one tick and one wake-up can add. */
+/** A phase is out of range only if it misses the range by more than one tick and one wake-up. */
 const TOLERANCE_US = TICK_US + 5_000;
-/** Faults that leave the old master alive, but out of reach: it learns of its successor afterwards. */
+/**
+ * Faults that leave the old master alive but unreachable, so that it learns of its successor only
+ * later.
+ */
 const UNREACHABLE = /(^|\.)(cut|pause|slow|lossy|busy|pfail)$/;
 
 export function isReachable({ faultKind }: Pick<FailoverAnatomy, 'faultKind'>): boolean {
   return !UNREACHABLE.test(faultKind);
 }
 
-/** When a phase is looked at, and whether the failover ended before it could be reached. */
+/** The current time, and whether the failover ended before the phase was reached. */
 export interface Moments {
   readonly nowUs: number;
   readonly isOver: boolean;
 }
 
-/** Behind a cut the old master's clients may never have failed: the new one takes its first write at once. */
+/**
+ * Returns the client recovery phase. In a partition, the old master's clients may never have
+ * failed, so the new master's first write can be immediate.
+ */
 export function firstWrite(failover: FailoverAnatomy, nowUs: number): AnatomyPhase {
   const { wonAtUs, writeOkAtUs, outcome, waitingFor } = failover;
   const endUs = writeOkAtUs < 0 ? -1 : Math.max(wonAtUs, writeOkAtUs);

@@ -1,27 +1,33 @@
 /**
- * A failover by Sentinels cut into phases. Two go on while clients are served again: the other replicas are led to the
- * new master, and the Sentinels change the address that they tell.
+ * Splits a Sentinel failover into phases. Two of them run while clients are already served: the
+ * other replicas are reconfigured, and the Sentinels switch the address that they report.
  *
- * | phase       | from → to                          | promise                                                   |
- * |-------------|------------------------------------|-----------------------------------------------------------|
- * | detect      | fault → first +sdown               | down-after-milliseconds, and up to a PING's period more   |
- * | agree       | first +sdown → +odown              | others find out as late as that, and are asked every 1 s  |
- * | elect       | +odown → +elected-leader           | a tick or two                                             |
- * | choose      | +elected-leader → +selected-slave  | a tick                                                    |
- * | promote     | +selected-slave → +promoted-slave  | the order at the next tick, INFO shows it within 1 s      |
- * | write       | +promoted-slave → first write      | none: that is up to the clients                           |
- * | reconfigure | +promoted-slave → +failover-end    | failover-timeout; parallel-syncs replicas at a time       |
- * | switch      | +promoted-slave → last +switch-master | the leader comes last, a tick after that               |
+ * | phase       | from → to                             | expected                                          |
+ * |-------------|---------------------------------------|---------------------------------------------------|
+ * | detect      | fault → first +sdown                  | down-after-milliseconds + up to one PING period   |
+ * | agree       | first +sdown → +odown                 | the others' detection time; polled every 1 s      |
+ * | elect       | +odown → +elected-leader              | one or two ticks                                  |
+ * | choose      | +elected-leader → +selected-slave     | one tick                                          |
+ * | promote     | +selected-slave → +promoted-slave     | sent at the next tick, seen in INFO within 1 s    |
+ * | write       | +promoted-slave → first write         | no bound: it depends on the clients               |
+ * | reconfigure | +promoted-slave → +failover-end       | failover-timeout; parallel-syncs replicas at once |
+ * | switch      | +promoted-slave → last +switch-master | the leader is last, one tick after +failover-end  |
  *
  * Source: redis 7.0.15, sentinel.c, sentinelFailoverStateMachine and what it calls.
  */
 import type { SentinelFailover } from '../../protocol/Summary.ts';
 import { firstWrite, isReachable, phase, TICK_US, type AnatomyPhase } from './phase.ts';
 
-/** Sentinels ask each other, and replicas for INFO, once a second; PING at least as often. */
+/**
+ * Sentinels poll each other, and replicas for INFO, once a second. They send PING at least as
+ * often.
+ */
 const PERIOD_US = 1_000_000;
 
-/** @param hasClients somebody writes, so that a first write can tell the end of it */
+/**
+ * @param hasClients whether there is a write workload, whose first successful write ends the
+ *   failover
+ */
 export function sentinelPhases(
   failover: SentinelFailover,
   nowUs: number,
@@ -40,7 +46,10 @@ export function sentinelPhases(
   ];
 }
 
-/** Nobody waits for these, so they are told of when they begin: room is for what the failover waits for. */
+/**
+ * Returns the phases after the promotion. Nothing waits for them, so they appear only once they
+ * start, to save space.
+ */
 function aftermath(failover: SentinelFailover, nowUs: number): readonly AnatomyPhase[] {
   const { wonAtUs, reconfiguredAtUs, switchedAtUs, failoverTimeoutMs } = failover;
   const timeoutUs = failoverTimeoutMs * 1_000;
@@ -52,7 +61,7 @@ function aftermath(failover: SentinelFailover, nowUs: number): readonly AnatomyP
   ];
 }
 
-/** Nobody has to notice anything where a failover is ordered. */
+/** Returns the detection and agreement phases, which a forced failover skips. */
 function consent(
   failover: SentinelFailover,
   moments: Parameters<typeof phase>[3],
@@ -69,7 +78,7 @@ function consent(
   ];
 }
 
-/** A Sentinel that was ordered to act waits for no agreement. */
+/** A Sentinel that runs a forced failover does not wait for agreement. */
 function agreedAtUs({ odownAtUs, isForced, startedAtUs }: SentinelFailover): number {
   return odownAtUs < 0 && isForced ? startedAtUs : odownAtUs;
 }
@@ -79,7 +88,7 @@ function detectionUs({ downAfterMs }: SentinelFailover): readonly [minUs: number
   return [downAfterUs, downAfterUs + Math.min(downAfterUs, PERIOD_US) + 2 * TICK_US];
 }
 
-/** The sum of what is promised; an order has to wait for nobody. */
+/** Returns the expected total duration. A forced failover needs no detection or agreement. */
 export function sentinelPromiseUs(
   failover: SentinelFailover,
 ): readonly [minUs: number, maxUs: number] {

@@ -1,8 +1,8 @@
 /**
- * Each node's belief about each other: the observer × subject matrix of a frame, for runs that are no crowd.
+ * Reads a frame's observer × subject matrix of node states, for small runs.
  *
- * A disagreement is a subject of whom two live observers think differently in a way that matters: one
- * holds FAIL or PFAIL and another does not. "Unknown" and handshakes are beginnings, not disagreements.
+ * A subject is disputed if one running observer has marked it FAIL or PFAIL and another has not.
+ * Unknown and handshake states do not count as disagreement.
  */
 import { beliefAt, type Beliefs } from '../../base/Beliefs.ts';
 import {
@@ -40,13 +40,13 @@ export function readBelief(
   return { belief: cell & BELIEF_MASK, isLinked: (cell & BELIEF_LINKED) !== 0 };
 }
 
-/** Is there a process that holds the belief? A killed node's row is the past. */
+/** Whether the node's process exists. A killed node's row is out of date. */
 export function isObserving(nodes: Float64Array, node: number): boolean {
   const state = nodes[node * NodeField.size + NodeField.state];
   return state === ProcessState.up || state === ProcessState.paused;
 }
 
-/** Sums the beliefs of `observers` about `subjects`, itself never counted. */
+/** Counts the views that `observers` have of `subjects`, excluding each node's view of itself. */
 export function countBeliefs(
   beliefs: Beliefs,
   nodes: Float64Array,
@@ -76,13 +76,13 @@ export function countBeliefs(
   return sum;
 }
 
-/** Do observers disagree about what is counted here? */
+/** Whether the counted views disagree. */
 export function isDisputed(counts: BeliefCounts): boolean {
   const opinions = [counts.fine, counts.pfail, counts.fail].filter((count) => count > 0);
   return opinions.length > 1;
 }
 
-/** The node of each row and column: shard by shard, then those of none. */
+/** Returns the node of each row and column: shard by shard, then the nodes without a shard. */
 export function matrixOrder(
   nodeCount: number,
   shards: readonly { readonly nodes: readonly number[] }[],

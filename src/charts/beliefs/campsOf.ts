@@ -1,32 +1,36 @@
 /**
- * A crowd's beliefs by camps: nodes that suspect the same nodes in the same way are one. While news spreads nearly each
- * has an opinion of its own; then those that stand together are a camp, and it is counted how many of them say what.
+ * Groups the nodes of a large cluster into camps that flag the same nodes in the same way. While
+ * gossip is spreading, nearly every node has a different view; then nodes are grouped by location
+ * instead, with a count for each flag.
  */
 import { differencesOf } from '../../base/beliefLists.ts';
 import { beliefAt, CELL_BITS, type Beliefs } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_MASK } from '../../protocol/Frame.ts';
 
-/** `strange`: unknown, in handshake or without an address. A link that is down is no opinion. */
+/**
+ * `strange` means unknown, in handshake or without an address. A disconnected link does not count
+ * as a flag.
+ */
 export const VERDICTS = ['fail', 'pfail', 'strange'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
 export interface Camp {
   readonly nodes: readonly number[];
-  /** For each subject, how many of them say so. */
+  /** For each flag and subject, the number of nodes in the camp that have set it. */
   readonly counts: Readonly<Record<Verdict, Uint16Array>>;
 }
 
-/** More cannot be read at a glance. */
+/** More camps than this cannot be read at a glance. */
 const CAMPS_MAX = 5;
 
-/** Place in `VERDICTS`; -1 = fine. */
+/** Returns the index in `VERDICTS`, or -1 for a healthy node. */
 function verdictOf(word: number): number {
   const belief = word & BELIEF_MASK;
   if (belief === Belief.fine) return -1;
   return belief === Belief.fail ? 0 : belief === Belief.pfail ? 1 : 2;
 }
 
-/** Undefined = it is fine, or the observer itself. */
+/** Returns undefined if the subject is healthy or is the observer itself. */
 export function verdictAbout(
   beliefs: Beliefs,
   nodeCount: number,
@@ -39,10 +43,10 @@ export function verdictAbout(
 }
 
 /**
- * The largest first.
+ * Returns the camps, largest first.
  *
- * @param observers nodes that run
- * @param placeOf for each node, a number that it shares with those that stand with it
+ * @param observers the running nodes
+ * @param placeOf a location ID for each node
  */
 export function campsOf(
   beliefs: Beliefs,
@@ -74,7 +78,9 @@ export function campOf(beliefs: Beliefs, nodeCount: number, nodes: readonly numb
   return { nodes, counts: { fail, pfail, strange } };
 }
 
-/** A checksum. Should two opinions have the same, their camp's counts are true all the same. */
+/**
+ * Returns a checksum of a node's view. If two views collide, their camp's counts are still correct.
+ */
 function opinionOf(beliefs: Beliefs, nodeCount: number, node: number): number {
   const list = differencesOf(beliefs, nodeCount, node);
   let sum = 1;
@@ -86,7 +92,7 @@ function opinionOf(beliefs: Beliefs, nodeCount: number, node: number): number {
   return sum;
 }
 
-/** Null = there are more than `max` groups. */
+/** Returns null if there are more than `max` groups. */
 function groupBy(
   nodes: readonly number[],
   keyOf: (node: number) => number,

@@ -1,16 +1,16 @@
 /**
- * Which rows or columns carry their name where there is no room for all: the most wanted first, then from
- * the start on.
+ * Chooses which rows or columns get a label when there is not enough space for all: by priority,
+ * then by position.
  *
- * @param ranks how much each is wanted, 0 = most, Infinity = only where there is room for all
- * @param apart places from one name to the next, at least 1
+ * @param ranks each label's priority; 0 is highest, and Infinity means only if all labels fit
+ * @param apart the minimum distance between labels, at least 1
  */
 export function labelledPlaces(ranks: readonly number[], apart: number): ReadonlySet<number> {
   const labelled = new Set<number>();
   const byRank = ranks
     .map((rank, at) => ({ rank, at }))
     .filter(({ rank }) => rank < Infinity || apart <= 1)
-    // Infinity less itself is no number.
+    // Infinity minus Infinity is NaN.
     .sort((a, b) => (a.rank === b.rank ? a.at - b.at : a.rank - b.rank));
   for (const { at } of byRank) {
     const isFree = [...labelled].every((other) => Math.abs(other - at) >= apart);

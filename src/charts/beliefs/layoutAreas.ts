@@ -1,6 +1,7 @@
 /**
- * Disagreement as area: a row for each camp, as high as it has nodes, and a sliver of the width for each subject. What is
- * marked is as large as the pairs of nodes that it stands for; only what would be too thin to see is drawn wider.
+ * Lays out disagreement as areas: one row per camp, with a height proportional to its node count,
+ * and a thin column per subject. Each marked area is proportional to the node pairs that it
+ * represents, but is widened if it would be too thin to see.
  */
 import { VERDICTS, type Camp, type Verdict } from './campsOf.ts';
 import type { Statement } from './statementsOf.ts';
@@ -14,14 +15,14 @@ interface Box {
 
 export interface Area extends Box {
   readonly verdict: Verdict;
-  /** It stands for one subject, which is named. */
+  /** The area represents a single named subject. */
   readonly isLine: boolean;
 }
 
 export interface Areas {
   readonly bands: readonly { readonly x: number; readonly width: number }[];
   readonly rows: readonly { readonly y: number; readonly height: number }[];
-  /** Lines last. */
+  /** In paint order, with lines last. */
   readonly areas: readonly Area[];
 }
 
@@ -32,7 +33,10 @@ export interface SpokenCamp extends Camp {
 const THIN_PX = 2;
 const ROW_PX_MIN = 5;
 
-/** Subjects that stand together, from left to right; within each those of whom masses are suspected come last. */
+/**
+ * Orders the bands of co-located subjects from left to right. Within a band, subjects that are
+ * suspected in bulk come last.
+ */
 export function orderBands(
   bands: readonly (readonly number[])[],
   camps: readonly SpokenCamp[],
@@ -79,7 +83,10 @@ export function layoutAreas(
   };
 }
 
-/** Start and length of each part; each has its least, and the rest goes by size. */
+/**
+ * Returns the start and length of each part. Each gets at least the minimum, and the rest is
+ * divided by size.
+ */
 function divide(sizes: readonly number[], room: number, least: number): [number, number][] {
   const all = sizes.reduce((sum, size) => sum + size, 0);
   const isThin = (size: number): boolean => (size / all) * room < least;
@@ -94,7 +101,7 @@ function divide(sizes: readonly number[], room: number, least: number): [number,
   });
 }
 
-/** Verdicts lie below each other; neighbours that look the same are one area. */
+/** Stacks the flags vertically and merges adjacent identical areas. */
 function areasIn(camp: SpokenCamp, band: readonly number[], box: Box): Area[] {
   const named = new Set(
     camp.statements.flatMap((one) => (one.scope === 'named' ? one.subjects : [])),

@@ -1,19 +1,22 @@
-/** What a camp says, in few statements: of masses by their sites, and of exceptions by name. */
+/** Summarizes a camp's view in a few statements: large groups by site, and exceptions by name. */
 import type { Crowd } from '../crowd/groupCrowd.ts';
 import { VERDICTS, type Camp, type Verdict } from './campsOf.ts';
 
 export interface Statement {
   readonly verdict: Verdict;
   readonly subjects: readonly number[];
-  /** `named`: few in their site, or in a run without sites. `rest`: all that are not of this smaller camp, nor named. */
+  /**
+   * `named`: a few nodes in their site, or in a run without sites. `rest`: all nodes that are
+   * neither in this smaller camp nor named.
+   */
   readonly scope: 'named' | 'many' | 'rest';
-  /** Of the pairs of a node of the camp and a subject, so many are so. */
+  /** The fraction of (camp node, subject) pairs that have this flag. */
   readonly share: number;
 }
 
 const NAMED_MAX = 3;
 
-/** FAIL first, masses before exceptions. */
+/** Returns the statements with FAIL first, and large groups before exceptions. */
 export function statementsOf(camp: Camp, crowd: Crowd): readonly Statement[] {
   const own = new Set(camp.nodes);
   return VERDICTS.flatMap((verdict) => {

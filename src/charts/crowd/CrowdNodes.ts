@@ -1,12 +1,15 @@
-/** The numbers of a frame's nodes, asked by name. */
+/** Named accessors for the node fields of a frame. */
 import { NodeField, NodeRole, ProcessState } from '../../protocol/Frame.ts';
 
 export class CrowdNodes {
   private readonly fields: Float64Array;
-  /** Every node's number. */
+  /** All node indices. */
   readonly all: readonly number[];
 
-  /** @param count nodes that have a card: a frame may know of a new one before the summary does */
+  /**
+   * @param count the number of nodes in the summary; a frame may include a new node before the
+   *   summary does
+   */
   constructor(fields: Float64Array, count: number) {
     this.fields = fields;
     const length = Math.min(count, Math.floor(fields.length / NodeField.size));
@@ -21,7 +24,7 @@ export class CrowdNodes {
     return this.read(node, NodeField.state) === ProcessState.up;
   }
 
-  /** Killed, paused or without power. */
+  /** Whether the node is killed, paused or without power. */
   isOut(node: number): boolean {
     const state = this.read(node, NodeField.state);
     return !this.isUp(node) && state !== ProcessState.loading && state !== ProcessState.starting;
@@ -35,7 +38,10 @@ export class CrowdNodes {
     return this.read(node, NodeField.role) === NodeRole.sentinel;
   }
 
-  /** Slots that it claims; of the dead, those that nobody has taken. */
+  /**
+   * Returns the number of slots that the node claims or, if it is down, that no other node has
+   * taken over.
+   */
   slots(node: number): number {
     return this.read(node, NodeField.slots);
   }

@@ -1,53 +1,64 @@
-/** How a crowd stands at one moment: what each node is to its shard, and what each shard is to its clients. */
+/**
+ * The status of a large cluster at one time: each node's role in its shard, and each shard's
+ * availability to clients.
+ */
 
 export const NodeMark = {
   serves: 0,
-  /** A master that runs and is not being replaced, but takes no commands: the cluster is down to it, or it loads. */
+  /**
+   * A running master that is not being replaced but rejects commands, because it is loading or sees
+   * the cluster as down.
+   */
   refuses: 1,
   copy: 2,
-  /** A replica that stands for election and has not lost it, or that Sentinels have chosen. */
+  /** A replica that is in an election and has not lost it, or that the Sentinels have selected. */
   candidate: 3,
-  /** A master that is out or cut off, and will be replaced. */
+  /** A master that is down or partitioned and will be replaced. */
   waits: 4,
-  /** The same, but nobody but a person can help. */
+  /** A master that is down or partitioned and needs manual action. */
   stuck: 5,
-  /** It runs and takes itself for the master, though another has its place. */
+  /** A running node that still acts as a master although it has been replaced. */
   replaced: 6,
-  /** It does not run, and no shard waits for it. */
+  /** A node that is down but that no shard depends on. */
   out: 7,
-  /** A master of a Cluster without slots. */
+  /** A Cluster master without slots. */
   idle: 8,
   sentinel: 9,
 } as const;
 
 export type StuckReason =
-  | 'noReplica' // no replica runs
-  | 'apart' // its replicas are cut off from the majority
-  | 'noMajority' // nobody reaches enough voters
-  | 'unfit' // its replicas have no data, too old data, or may not stand
-  | 'unwatched' // neither Cluster nor Sentinels
-  | 'forgotten'; // it has come back without its files, and nobody claims its slots
+  | 'noReplica' // no replica is running
+  | 'apart' // its replicas are partitioned from the majority
+  | 'noMajority' // no node can reach enough voters
+  | 'unfit' // its replicas have no data, have stale data or may not fail over
+  | 'unwatched' // there is neither Cluster nor Sentinel
+  | 'forgotten'; // it restarted without its files, and no node claims its slots
 
 export interface ShardStanding {
-  /** Who has the shard now, whether it runs or not. */
+  /** The shard's current master, whether or not it is running. */
   readonly master: number;
   readonly standing: 'served' | 'refused' | 'waits' | 'stuck';
-  /** Null unless it is stuck. */
+  /** Null unless the shard is stuck. */
   readonly reason: StuckReason | null;
-  /** 0 without Cluster. */
+  /** Number of slots, or 0 outside Cluster. */
   readonly slots: number;
-  /** Running nodes that follow the master, by their own belief. */
+  /** The running nodes that consider themselves replicas of the master. */
   readonly replicas: readonly number[];
 }
 
 export interface SiteStanding {
-  /** Nodes that do not run, and those behind a cut, running or not. */
+  /**
+   * The number of nodes that are down, and the number that are partitioned, whether running or not.
+   */
   readonly out: number;
   readonly cutOff: number;
-  /** Shards whose master stands here, runs and is not being replaced; and how many of them began elsewhere. */
+  /**
+   * The number of shards with a healthy master in this site, and how many of those started in
+   * another site.
+   */
   readonly masters: number;
   readonly gained: number;
-  /** Masters here that are out or cut off, by what has become of them. */
+  /** The site's masters that are down or partitioned, counted by status. */
   readonly waiting: number;
   readonly stuck: number;
   readonly replaced: number;
@@ -56,15 +67,18 @@ export interface SiteStanding {
 export interface Standing {
   /** `NodeMark` of each node. */
   readonly marks: Uint8Array;
-  /** 1 = a cut parts it from the side that has most voters. */
+  /** For each node, 1 if it is partitioned from the side with the most voters. */
   readonly cutOff: Uint8Array;
-  /** One for each master that has slots, or data without Cluster; in the order of nodes. */
+  /** One entry for each master with slots (outside Cluster, with data), in node order. */
   readonly shards: readonly ShardStanding[];
   /** In the order of `Crowd.sites`. */
   readonly sites: readonly SiteStanding[];
-  /** Masters that are out or cut off, and whose place another has. */
+  /** Masters that are down or partitioned and have been replaced. */
   readonly replaced: readonly number[];
-  /** Running voters (masters with slots, or Sentinels) that the best side reaches, and how many make a majority. */
+  /**
+   * The number of running voters (masters with slots, or Sentinels) that the best side can reach,
+   * and the number needed for a majority.
+   */
   readonly voters: number;
   readonly votersNeeded: number;
 }

@@ -1,35 +1,38 @@
-/** Coming nearer to a crowd: dots become the Stage's usual marks, then get names, then words. */
+/**
+ * The zoom camera for a large cluster. As it zooms in, dots become full node symbols, then gain
+ * names, then status text.
+ */
 import { labelPx, type NodePlace, type StageLayout } from '../stage/stageLayout.ts';
 import type { Point } from '../stage/stagePick.ts';
 import type { Column, CrowdLayout } from './crowdLayout.ts';
 
 export interface Camera {
-  /** 1 = the whole crowd. */
+  /** 1 shows the whole cluster. */
   readonly zoom: number;
-  /** The part of the enlarged layout that lies beyond the left and the upper edge, px. */
+  /** The scroll offset within the zoomed layout, in px. */
   readonly x: number;
   readonly y: number;
 }
 
 export const WHOLE: Camera = { zoom: 1, x: 0, y: 0 };
 
-/** The Stage as the camera sees it; `places` has every node, in view or not. */
+/** The topology as seen through the camera. `places` includes nodes that are out of view. */
 export interface CrowdView extends StageLayout {
   readonly pitch: number;
   readonly columns: readonly Column[];
   readonly inView: readonly NodePlace[];
-  /** Nodes have the Stage's usual marks; else they are dots. */
+  /** Whether nodes are drawn as full symbols rather than dots. */
   readonly isNear: boolean;
   readonly hasClients: boolean;
 }
 
 const PITCH_NEAREST = 132;
-/** Room for a line of words below each disc, and for rings around it. */
+/** The node spacing needed for a line of text below each disc, and for rings around it. */
 const PITCH_WORDS = 100;
 const PITCH_RINGS = 18;
-/** More of the usual marks take longer to draw than a frame lasts. */
+/** More full symbols than this take longer than a frame to draw. */
 const MARKS_MAX = 330;
-/** A name of four letters fits into the disc. */
+/** The radius at which a four-letter name fits in the disc. */
 const RADIUS_NAMES = 14;
 const RADIUS_MAX = 27;
 
@@ -37,14 +40,14 @@ export function zoomMax({ pitch }: CrowdLayout): number {
   return Math.max(1, PITCH_NEAREST / pitch);
 }
 
-/** Never further away than the whole, nor past its edges. */
+/** Clamps the camera's zoom and keeps it within the layout's edges. */
 export function bounded(layout: CrowdLayout, camera: Camera): Camera {
   const zoom = Math.max(1, Math.min(zoomMax(layout), camera.zoom));
   const within = (at: number, size: number): number => Math.max(0, Math.min(size * (zoom - 1), at));
   return { zoom, x: within(camera.x, layout.width), y: within(camera.y, layout.height) };
 }
 
-/** What lies under the point stays there. */
+/** Zooms while keeping the given point fixed. */
 export function zoomAt(layout: CrowdLayout, camera: Camera, at: Point, factor: number): Camera {
   const { zoom } = bounded(layout, { ...camera, zoom: camera.zoom * factor });
   const by = zoom / camera.zoom;
@@ -59,7 +62,7 @@ export function panBy(layout: CrowdLayout, camera: Camera, dx: number, dy: numbe
   return bounded(layout, { ...camera, x: camera.x - dx, y: camera.y - dy });
 }
 
-/** The same camera if the node is in view, else one that has it in the middle. */
+/** Returns the same camera if the node is in view, otherwise one that is centred on the node. */
 export function bringIntoView(layout: CrowdLayout, camera: Camera, node: number): Camera {
   const place = layout.places[node];
   if (place === undefined) return camera;
@@ -79,7 +82,8 @@ export function viewOf(layout: CrowdLayout, { zoom, x, y }: Camera): CrowdView {
   }));
   const radius = places[0]?.radius ?? 0;
   const isIn = (at: number, size: number): boolean => at > -pitch / 2 && at < size + pitch / 2;
-  // Not those in view: the marks would change while one moves along.
+  // Use an upper bound rather than the actual count in view, so that the symbols do not change
+  // while panning.
   const mostInView = Math.min(places.length, (width * height) / pitch ** 2);
   return {
     width,

@@ -1,6 +1,7 @@
 /**
- * Places a crowd on the Stage. Sites stand side by side, each with its first masters above its copies. Without sites the
- * nodes of a shard stay together: as on the Stage of a few while there is room for that, else in rows.
+ * Lays out the topology of a large cluster. Sites are side by side, each with its initial masters
+ * above its replicas. Without sites, each shard's nodes stay together: as trees, like a small
+ * cluster, if there is space, otherwise in rows.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { NodePlace } from '../stage/stageLayout.ts';
@@ -16,26 +17,26 @@ export interface Column {
 export interface CrowdLayout {
   readonly width: number;
   readonly height: number;
-  /** From one node to the next, px. */
+  /** Distance between adjacent nodes, in px. */
   readonly pitch: number;
-  /** By node index; the radius is that of the Stage's usual marks. */
+  /** Indexed by node. The radius is that of a full node symbol. */
   readonly places: readonly NodePlace[];
-  /** The room of each site; together they fill the width. */
+  /** The column of each site. Together they fill the width. */
   readonly columns: readonly Column[];
-  /** Null = there is no room for them. */
+  /** The clients' position, or null if there is no space for them. */
   readonly clients: Point | null;
 }
 
 const PITCH_MAX = 64;
 const PITCH_MIN = 2;
-/** A disc with its rings takes three times its radius. */
+/** A disc with its rings is three times as wide as its radius. */
 const RADIUS_SHARE = 0.3;
-/** Between two blocks of a site, and between two shards, as a share of the pitch. */
+/** The gap between a site's blocks and between shards, as a fraction of the pitch. */
 const GAP = 0.6;
 const EDGE_PX = 8;
-/** Between two sites: room for a wall. */
+/** The gap between sites, which leaves space for a partition line. */
 const GUTTER_PX = 28;
-/** Smaller discs than these are better dots. */
+/** Discs smaller than this are drawn as dots. */
 const TREE_RADIUS_MIN = 5;
 const STRETCHES = [1.3, 1.15, 1] as const;
 
@@ -58,7 +59,10 @@ function sentinelsOf({ cards }: Crowd): readonly number[] {
   return cards.filter(isSentinel).map(({ index }) => index);
 }
 
-/** The lens takes height that the Stage of a few has: the discs keep their size where closer rows leave room for them. */
+/**
+ * The shard detail row takes height from the topology, so rows are moved closer together if that
+ * lets the discs keep their size.
+ */
 function layoutTrees(crowd: Crowd, width: number, height: number) {
   const shards = crowd.shards.map(({ index, nodes }) => ({ shard: index, nodes }));
   for (const stretch of STRETCHES) {
@@ -87,7 +91,9 @@ function largestPitch(fits: (pitch: number) => boolean): number {
   return pitch;
 }
 
-/** Shards follow each other like words; one that is longer than a row goes on in the next. */
+/**
+ * Lays out shards like wrapped text. A shard that is longer than a row continues on the next row.
+ */
 function layoutRows(crowd: Crowd, width: number, height: number) {
   const words = [...crowd.shards.map(({ nodes }) => nodes), sentinelsOf(crowd)];
   const gap = words.some(({ length }) => length > 1) ? GAP : 0;
@@ -116,7 +122,10 @@ function layoutRows(crowd: Crowd, width: number, height: number) {
 
 type Blocks = readonly (readonly number[])[];
 
-/** First masters, copies by the site of their shard, Sentinels. */
+/**
+ * Splits a site into blocks: initial masters, replicas grouped by their shard's site, and
+ * Sentinels.
+ */
 function blocksOf({ cards, shards, homeOf }: Crowd, nodes: readonly number[]): Blocks {
   const shardOf = (node: number): number => cards[node]?.shard ?? -1;
   const blockOf = (node: number): number =>
@@ -135,7 +144,7 @@ function rowsOf(blocks: Blocks, across: number): number {
 
 function layoutSites(crowd: Crowd, width: number, height: number) {
   const sites = crowd.sites.map(({ nodes }) => blocksOf(crowd, nodes));
-  // A small site still needs room for its name.
+  // A small site still needs space for its name.
   const weights = crowd.sites.map(({ nodes }) =>
     Math.max(nodes.length, crowd.cards.length / sites.length / 2),
   );

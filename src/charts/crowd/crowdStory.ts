@@ -1,4 +1,7 @@
-/** What is wrong with a crowd when many nodes fail at once, and whether it needs a person: counts, which the page words. */
+/**
+ * The headline for a mass failure in a large cluster: what is wrong, and whether it needs manual
+ * action. The result holds counts, which the page turns into text.
+ */
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { CrowdNodes } from './CrowdNodes.ts';
 import type { Crowd, CrowdSite } from './groupCrowd.ts';
@@ -6,40 +9,42 @@ import { NodeMark, type Standing } from './Standing.ts';
 
 export interface CrowdDeed {
   readonly action: 'heal' | 'restart' | 'powerOn' | 'resume';
-  /** None for healing. */
+  /** The target nodes. Empty for `heal`. */
   readonly nodes: readonly number[];
 }
 
 export interface CrowdTrouble {
   readonly kind: 'down' | 'cut' | 'both';
-  /** The whole sites that it is about; none = it is about `nodes` nodes, wherever they stand. */
+  /** The sites that failed entirely. If empty, the failure affects `nodes` nodes in any site. */
   readonly sites: readonly CrowdSite[];
   readonly nodes: number;
-  /** Masters among those that it is about, by what has become of them. */
+  /** The number of affected masters, and how many of them have been replaced. */
   readonly masters: number;
   readonly replaced: number;
-  /** Nodes outside the sites that are out or cut off, too, without the stuck ones. */
+  /**
+   * Number of nodes outside these sites that are also down or partitioned, excluding stuck masters.
+   */
   readonly others: number;
-  /** Of the whole crowd. */
+  /** The waiting and stuck shards in the whole cluster. */
   readonly waiting: number;
   readonly stuck: readonly number[];
-  /** Null = there is a majority. */
+  /** Null if there is a majority. */
   readonly minority: { readonly have: number; readonly need: number } | null;
-  /** Every master that runs refuses commands. */
+  /** Every running master rejects commands. */
   readonly isNobodyServing: boolean;
   readonly deed: CrowdDeed | null;
 }
 
-/** All are back, and much is not as it was. */
+/** All nodes are back, but many roles have changed. */
 export interface CrowdAftermath {
   readonly kind: 'back';
-  /** Shards whose master is not the one that they began with. */
+  /** Number of shards whose master is not the original one. */
   readonly moved: number;
-  /** Masters that have not heard yet that they were replaced. */
+  /** Number of masters that have not yet learned that they were replaced. */
   readonly unaware: number;
 }
 
-/** The story of a single node is told as among a few. */
+/** A single failed node gets the same headline as in a small cluster. */
 const MANY = 2;
 
 const UNDOING: Readonly<Record<number, CrowdDeed['action']>> = {
@@ -48,7 +53,10 @@ const UNDOING: Readonly<Record<number, CrowdDeed['action']>> = {
   [ProcessState.paused]: 'resume',
 };
 
-/** @param fields `FrameView.nodes` @returns null when there is nothing that concerns many */
+/**
+ * @param fields `FrameView.nodes`
+ * @returns null if there is no mass failure
+ */
 export function tellCrowd(
   crowd: Crowd,
   standing: Standing,
@@ -80,7 +88,7 @@ export function tellCrowd(
       ? { have: standing.voters, need: standing.votersNeeded }
       : null,
     isNobodyServing: crowd.isCluster && !nodes.all.some(isOk),
-    // Elections are worth watching: nothing is suggested while they are all that it takes.
+    // Suggest nothing while elections alone will fix the problem, so that the user can watch them.
     deed: stuck.length > 0 || lost.length === 0 ? deedFor(stuck, hit, nodes, cutOff) : null,
   };
 }
@@ -94,7 +102,10 @@ function kindOf(
   return scope.every((node) => cutOff[node] === 1) ? 'cut' : 'both';
 }
 
-/** Masters that nobody can replace come back first; behind a cut that helps nobody, and healing does. */
+/**
+ * Suggests restoring irreplaceable masters first. If they are partitioned, that would not help, so
+ * it suggests healing.
+ */
 function deedFor(
   stuck: readonly number[],
   hit: readonly number[],

@@ -1,6 +1,7 @@
 /**
- * Where a link fault stands in a crowd: in the gutters between whole sites, or along the line that parts two groups.
- * Groups that lie among each other have no wall; a fence around them would hold strangers, too.
+ * Places the partition lines of a link fault in a large cluster: in the gutters between sites, or
+ * along a line that separates the two groups. Interleaved groups get no line, because an outline
+ * would also enclose unrelated nodes.
  */
 import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
@@ -11,7 +12,10 @@ import type { Crowd } from './groupCrowd.ts';
 
 type Ends = Pick<LinkFault, 'from' | 'to'>;
 
-/** A wall around a single node, which would cover its neighbours in a denser crowd. */
+/**
+ * Minimum pitch for an outline around a single node. In a denser layout it would cover the
+ * neighbours.
+ */
 const FENCE_PITCH_MIN = 24;
 const HANDLE_SHARE = 0.5;
 
@@ -36,14 +40,18 @@ function isWholeSites({ sites, siteOf }: Crowd, group: readonly number[]): boole
 }
 
 function lineBetween(view: CrowdView, { from, to }: Ends): Wall | null {
-  // Discs of no size, rings included: a line that was drawn between two dots parts them.
+  // Give the discs zero size, including their rings, so that any line between two dots separates
+  // them.
   const places = view.places.map((place) => ({ ...place, radius: -1.8 }));
   const directions = [from, to].flatMap((group) => acrossEdges(view, group));
   const wall = layoutWall({ ...view, places }, from, to, directions);
   return wall?.shape === 'line' ? wall : null;
 }
 
-/** If any line parts two groups, one does that runs along an edge of either's outline: between dots few others do. */
+/**
+ * Returns candidate directions for a separating line. If any line separates two groups, so does one
+ * parallel to an edge of either convex hull. In a dense layout few other directions work.
+ */
 function acrossEdges({ places }: CrowdView, group: readonly number[]): readonly Point[] {
   const points = group
     .flatMap((node) => places[node] ?? [])

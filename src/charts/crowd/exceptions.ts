@@ -1,4 +1,7 @@
-/** The nodes of a crowd that are not as they should be: what keys walk through, a finger finds and a screen reader gets. */
+/**
+ * The abnormal nodes of a large cluster, which keyboard navigation, touch and screen readers give
+ * priority to.
+ */
 import type { NodePlace } from '../stage/stageLayout.ts';
 import type { Point } from '../stage/stagePick.ts';
 import { NodeMark, type Standing } from './Standing.ts';
@@ -11,7 +14,7 @@ const WORST_FIRST = [
   NodeMark.out,
 ] as const;
 
-/** So far a finger may miss an exception, px. */
+/** Touch tolerance around an abnormal node, in px. */
 const FINGER_PX = 28;
 
 export function nodesMarked({ marks }: Pick<Standing, 'marks'>, mark: number): readonly number[] {
@@ -20,12 +23,15 @@ export function nodesMarked({ marks }: Pick<Standing, 'marks'>, mark: number): r
   return nodes;
 }
 
-/** The worst first. */
+/** Returns the abnormal nodes, worst first. */
 export function exceptionsOf(standing: Pick<Standing, 'marks'>): readonly number[] {
   return WORST_FIRST.flatMap((mark) => nodesMarked(standing, mark));
 }
 
-/** Round and round; from any other node to the worst. Null = there is no other to go to. */
+/**
+ * Cycles through the abnormal nodes, starting with the worst. Returns null if there is no other
+ * node to move to.
+ */
 export function nextException(
   exceptions: readonly number[],
   from: number | null,
@@ -49,7 +55,11 @@ export function nearestNode(
   return best;
 }
 
-/** A finger covers a dozen dots: it means the worst of them. @param places by node index */
+/**
+ * A tap covers about a dozen dots, so this picks the worst node among them.
+ *
+ * @param places indexed by node
+ */
 export function tappedNode(
   places: readonly NodePlace[],
   standing: Pick<Standing, 'marks'>,

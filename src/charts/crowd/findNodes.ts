@@ -1,20 +1,21 @@
-/** Finds nodes by what people know of them: a name, an address, the start of an ID, or a slot. */
+/** Finds nodes by name, address, ID prefix or slot. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeCard } from '../../protocol/Summary.ts';
 
-/** A shorter start of an ID is a name or a number by chance. */
+/** A shorter ID prefix could match a name or number by chance. */
 const ID_CHARS_MIN = 6;
 
-/** The slot that a text names; -1 = none. */
+/** Parses a slot number, or returns -1. */
 export function slotIn(text: string): number {
   const slot = /^\s*\d{1,5}\s*$/.test(text) ? Number(text) : -1;
   return slot < SLOT_COUNT ? slot : -1;
 }
 
 /**
- * The best first: the slot's owner, exact names and addresses, the rest of a named shard, then what begins alike.
+ * Returns matches, best first: the slot's owner, exact names and addresses, the rest of a named
+ * shard, then prefix matches.
  *
- * @param owners the owner of each slot, as frames have them; empty = slots are not looked for
+ * @param owners the owner of each slot, from a frame; if empty, slots are not searched
  */
 export function findNodes(
   cards: readonly NodeCard[],
@@ -24,7 +25,8 @@ export function findNodes(
   const wanted = text.trim().toLowerCase();
   if (wanted === '') return [];
   const owner = owners[slotIn(wanted)] ?? -1;
-  // A whole IP means that machine: who selects all that 10.0.0.1 finds does not want 10.0.0.10.
+  // A complete IP address matches only that machine, so that 10.0.0.1 does not also select
+  // 10.0.0.10.
   const isMachine = cards.some(({ ip }) => ip === wanted);
   const rankOf = ({ index, name, ip, port, id }: NodeCard): number => {
     const [lower, address] = [name.toLowerCase(), `${ip}:${port}`.toLowerCase()];
@@ -42,7 +44,10 @@ export function findNodes(
     .map(({ card }) => card.index);
 }
 
-/** The nodes that a list names, each word a name, an IP or `ip:port`; and the first word that names none. */
+/**
+ * Resolves a list of names, IP addresses or `ip:port` pairs to nodes, and reports the first unknown
+ * item.
+ */
 export function nodesCalled(
   cards: readonly NodeCard[],
   list: string,

@@ -1,6 +1,7 @@
 /**
- * The groups in which a crowd is shown: the run's sites, else the subnets of its addresses, else one for all.
- * A shard has the colour of the group in which its first master stands, so a takeover is colour that appears elsewhere.
+ * Groups a large cluster for display: by site if the run has sites, otherwise by subnet, otherwise
+ * as a single group. A shard takes the colour of its initial master's group, so a failover shows as
+ * that colour appearing in another group.
  */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -8,11 +9,11 @@ import type { NodeCard, RunSummary, ShardCard } from '../../protocol/Summary.ts'
 import { shardMark, type ShardMark } from '../shardMark.ts';
 
 export interface CrowdSite {
-  /** Its place in `Crowd.sites`. */
+  /** The site's index in `Crowd.sites`. */
   readonly index: number;
-  /** As people read it, from 1. */
+  /** The 1-based number shown to users. */
   readonly number: number;
-  /** `10.1.2.x`, where groups are made by address; else empty. */
+  /** A label such as `10.1.2.x` when grouping by address, otherwise empty. */
   readonly subnet: string;
   readonly nodes: readonly number[];
   readonly mark: ShardMark;
@@ -20,9 +21,12 @@ export interface CrowdSite {
 
 export interface Crowd {
   readonly by: 'site' | 'address' | 'none';
-  /** None is empty. */
+  /** The non-empty groups. */
   readonly sites: readonly CrowdSite[];
-  /** For each node the site in which it stands, and the one in which its shard began; a Sentinel's own. */
+  /**
+   * For each node, its own site and the site in which its shard started. For a Sentinel these are
+   * the same.
+   */
   readonly siteOf: Uint8Array;
   readonly homeOf: Uint8Array;
   readonly cards: readonly NodeCard[];
@@ -42,7 +46,7 @@ export function groupCrowd(
 ): Crowd {
   const ofHost = setup.network.sites?.ofHost;
   const subnets = ofHost === undefined ? subnetsOf(cards, shards) : null;
-  // Nodes that joined later stand in the first site.
+  // Nodes that were added later are in the first site.
   const keys = cards.map(
     ({ index }) => subnets?.[index] ?? String(ofHost?.[setup.processes[index]?.host ?? -1] ?? 0),
   );
@@ -72,8 +76,8 @@ function firstOf({ shard, index }: NodeCard, shards: readonly ShardCard[]): numb
 }
 
 /**
- * Each node's subnet, if a few of them look like zones: each has masters and replicas. Addresses that merely count up
- * have all masters in the first subnets, and mean nothing.
+ * Returns each node's subnet if there are a few subnets that look like zones, each with masters and
+ * replicas. Sequential addresses put all masters in the first subnets, so they do not qualify.
  */
 function subnetsOf(cards: readonly NodeCard[], shards: readonly ShardCard[]): string[] | null {
   if (!cards.every(({ ip }) => /^\d+\.\d+\.\d+\.\d+$/.test(ip))) return null;
@@ -97,14 +101,17 @@ function subnetsOf(cards: readonly NodeCard[], shards: readonly ShardCard[]): st
   return null;
 }
 
-/** Up to so many nodes without sites each shard keeps its own colour; among more, colours would hide the exceptions. */
+/**
+ * Without sites, each shard keeps its own colour up to this many nodes. Beyond that, colours would
+ * hide the abnormal nodes.
+ */
 const COLOURED_MAX = 240;
 
 export function hasShardColours({ by, cards }: Crowd): boolean {
   return by === 'none' && cards.length <= COLOURED_MAX;
 }
 
-/** What `shardMark` is given for a node's hue and pattern. */
+/** Returns the argument for `shardMark` that gives a node's hue and pattern. */
 export function tintOf(crowd: Crowd, node: number): number {
   return (hasShardColours(crowd) ? crowd.cards[node]?.shard : crowd.homeOf[node]) ?? -1;
 }

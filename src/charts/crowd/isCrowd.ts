@@ -1,6 +1,9 @@
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 
-/** Whether views show a run by its sites and its exceptions. A file apart: the first script asks this, and fetches the rest. */
+/**
+ * Whether a run is large enough to be shown by sites and abnormal nodes. This is a separate file so
+ * that the initial bundle can check it and load the rest on demand.
+ */
 export function isCrowd(nodeCount: number): boolean {
   return nodeCount > FEW_NODES_MAX;
 }

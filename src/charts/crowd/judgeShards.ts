@@ -1,4 +1,7 @@
-/** Who has each shard now, and whether it is served, will be without anybody's help, or needs a person. */
+/**
+ * Determines each shard's current master, and whether the shard is served, will recover on its own,
+ * or needs manual action.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
@@ -13,18 +16,21 @@ export interface ShardFacts {
   readonly majority: Majority;
   readonly isWatched: boolean;
   readonly followers: ReadonlyMap<number, readonly number[]>;
-  /** The last failover of each master, as far as the summary has them. */
+  /** The last failover of each master that the summary includes. */
   readonly failovers: ReadonlyMap<number, FailoverAnatomy>;
 }
 
-/** @param owners of a Cluster: the masters with slots */
+/** @param owners in a Cluster, the masters with slots */
 export function judgeShards(facts: ShardFacts, owners: readonly number[]): ShardStanding[] {
   const masters = facts.crowd.isCluster ? owners : plainMasters(facts);
   const shards = masters.map((master) => judge(facts, master));
   return [...shards, ...forgotten(facts, shards)].toSorted((a, b) => a.master - b.master);
 }
 
-/** Without slots a shard is with the master that runs, was not replaced, is heard, and is followed; in this order. */
+/**
+ * Picks each shard's master outside Cluster. In order of priority, it prefers one that is running,
+ * has not been replaced, is reachable, and has replicas.
+ */
 function plainMasters({ crowd, nodes, majority, followers, failovers }: ShardFacts): number[] {
   const worth = (node: number): number =>
     (nodes.isOut(node) ? 0 : 8) +
@@ -69,7 +75,10 @@ function whyStuck(
   return isMisled || isBarred ? 'unfit' : null;
 }
 
-/** The slots that nobody claims are those of the shards that had some, and now have an empty master alone. */
+/**
+ * Attributes unclaimed slots to the shards that started with slots and now have only an empty
+ * master.
+ */
 function forgotten({ crowd, nodes }: ShardFacts, known: readonly ShardStanding[]): ShardStanding[] {
   const unclaimed = SLOT_COUNT - known.reduce((sum, { slots }) => sum + slots, 0);
   if (!crowd.isCluster || unclaimed <= 0 || known.length === 0) return [];

@@ -1,20 +1,23 @@
-/** The lens: the shard of the selected node, as it is now, in a row of the Stage's usual marks. */
+/** The lens, a detail row that shows the selected node's current shard with full node symbols. */
 import type { NodePlace, StageLayout } from '../stage/stageLayout.ts';
 import type { Crowd } from './groupCrowd.ts';
 import type { ShardStanding, Standing } from './Standing.ts';
 
 export interface LensLayout extends StageLayout {
-  /** Where a cut parts the shard; null = none does. */
+  /** The position of a partition that splits the shard, or null if there is none. */
   readonly wallX: number | null;
 }
 
 const RADIUS_MAX = 24;
-/** The line of words below a disc, and the air above it. */
+/** Height of the text line below a disc, including its top margin. */
 const WORDS_PX = 28;
 const STRIDE_MIN_PX = 68;
 const STRIDE_MAX_PX = 170;
 
-/** The shard that a node has or follows, else the one in which it began; null = it belongs to none. */
+/**
+ * Returns the shard that a node is master or replica of, otherwise the one that it started in, or
+ * null.
+ */
 export function shardOfNode(
   crowd: Crowd,
   { shards }: Standing,
@@ -28,7 +31,10 @@ export function shardOfNode(
   );
 }
 
-/** The master, its replicas, and whoever else began there and belongs to no other. */
+/**
+ * Returns the master, its replicas, and any other node that started in the shard and has not joined
+ * another.
+ */
 export function membersOf(crowd: Crowd, standing: Standing, node: number): readonly number[] {
   const shard = shardOfNode(crowd, standing, node);
   if (shard === null) return [node];
@@ -38,7 +44,9 @@ export function membersOf(crowd: Crowd, standing: Standing, node: number): reado
 }
 
 export interface LensCast {
-  /** The master first; as many are shown as there is room for, and always the selected one. */
+  /**
+   * The shard's nodes, master first. As many as fit are shown, always including the selected node.
+   */
   readonly members: readonly number[];
   readonly selected: number;
   readonly cutOff: readonly number[];

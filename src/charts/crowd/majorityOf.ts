@@ -1,17 +1,20 @@
-/** Which nodes reach a majority of those who vote, and which a cut parts from the rest. */
+/**
+ * Determines which nodes can reach a majority of the voters, and which are partitioned from the
+ * rest.
+ */
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 import type { CrowdNodes } from './CrowdNodes.ts';
 import { sidesOf } from './sidesOf.ts';
 
 export interface Majority {
-  /** Running voters that the best side reaches. */
+  /** Number of running voters that the best side can reach. */
   readonly have: number;
   readonly need: number;
   readonly cutOff: Uint8Array;
   reaches(node: number): boolean;
 }
 
-/** @param voters whether they run or not; none = the side with most nodes counts as the best */
+/** @param voters all voters, running or not; if empty, the side with the most nodes is the best */
 export function majorityOf(
   nodes: CrowdNodes,
   voters: readonly number[],

@@ -1,4 +1,7 @@
-/** The masters of a Cluster whose claim to their slots stands: who was replaced goes on claiming until it hears of it. */
+/**
+ * Returns the Cluster masters with a valid claim to their slots. A replaced master keeps claiming
+ * its slots until it learns of the failover.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
@@ -17,7 +20,7 @@ export function ownersOf(
   const beaten = new Set(
     won.filter(({ master, epoch }) => epochOf(master) < epoch).map(({ master }) => master),
   );
-  // A replica that has migrated wins another shard than it began in.
+  // A replica that has migrated can be promoted in a different shard than it started in.
   const former = new Map(won.map(({ winner, master }) => [winner, master]));
   const shardOf = (node: number): number | undefined => cards[former.get(node) ?? node]?.shard;
   const greatest = new Map<number | undefined, number>();

@@ -1,6 +1,6 @@
 /**
- * Who can talk to whom under the cuts in force. Nodes that every cut treats alike are one side, so that questions about
- * a thousand nodes are questions about a few sides.
+ * Computes connectivity under the active partitions. Nodes that every partition treats the same
+ * form one side, which reduces a thousand nodes to a few sides.
  */
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 
@@ -17,7 +17,7 @@ const TO = 2;
 export function sidesOf(nodeCount: number, faults: readonly LinkFault[]): Sides {
   const cuts = faults.filter(({ kind, plane }) => kind === 'cut' && plane !== 'data');
   const sideOf = new Uint16Array(nodeCount);
-  /** For each side, the ends of each cut at which it stands. */
+  /** For each side, which ends of each partition it is on. */
   let sides: (readonly number[])[] = [[]];
   for (const { from, to } of cuts) {
     const ends = new Uint8Array(nodeCount);

@@ -1,4 +1,7 @@
-/** The slots of a crowd by what becomes of their commands, and the masters that have far more or fewer than the rest. */
+/**
+ * Counts a large cluster's slots by availability, and finds the masters with far more or fewer
+ * slots than the rest.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ShardStanding } from './Standing.ts';
 
@@ -18,10 +21,13 @@ export function mastersThat(
   return shards.filter((shard) => shard.standing === standing).map(({ master }) => master);
 }
 
-/** Further from the median than this share of it, and than one slot, a master is named. */
+/**
+ * A master is listed if its slot count differs from the median by more than this fraction and by
+ * more than one slot.
+ */
 const UNEVEN_SHARE = 0.25;
 
-/** @returns the usual number of slots, and those that are furthest from it first */
+/** @returns the median slot count, and the outliers, furthest first */
 export function unevenShards(shards: readonly ShardStanding[]): {
   readonly usual: number;
   readonly uneven: readonly ShardStanding[];

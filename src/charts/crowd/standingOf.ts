@@ -1,4 +1,7 @@
-/** The standing of a crowd in the god view, from a frame's nodes and the summary's cuts. Time grows with the nodes. */
+/**
+ * Computes the actual status of a large cluster from a frame's nodes and the summary's partitions,
+ * in time linear in the node count.
+ */
 import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { CrowdNodes } from './CrowdNodes.ts';
@@ -46,7 +49,7 @@ export function standingOf(
   return { marks, cutOff, shards, sites, replaced, voters: have, votersNeeded: need };
 }
 
-/** Of a node that has no shard. */
+/** Returns the mark of a node that is not a shard's master. */
 function markOf({ crowd, nodes, failovers }: ShardFacts, node: number, nowUs: number): number {
   if (nodes.isOut(node)) return NodeMark.out;
   if (nodes.isSentinel(node)) return NodeMark.sentinel;
@@ -60,7 +63,7 @@ function markOf({ crowd, nodes, failovers }: ShardFacts, node: number, nowUs: nu
   return isCandidate ? NodeMark.candidate : NodeMark.copy;
 }
 
-/** It is about to ask for votes, or they may still come. */
+/** Whether a replica is about to request votes or may still receive them. */
 function standsForElection(nodes: CrowdNodes, node: number, nowUs: number): boolean {
   const phase = nodes.read(node, NodeField.election);
   if (phase !== ElectionPhase.votes) return phase === ElectionPhase.delay;

@@ -1,4 +1,4 @@
-/** A dot for each value: along an axis from 0, stacked where they meet. */
+/** A dot plot: one dot per value on an axis from 0, with overlapping dots stacked. */
 import { nice } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 
@@ -7,7 +7,7 @@ export interface DotsFrame {
   readonly heightPx: number;
   /** The value at the right end of the axis. */
   readonly top: number;
-  /** Room behind the axis for values that are infinite. */
+  /** Whether to reserve space after the axis for infinite values. */
   readonly hasBeyond: boolean;
 }
 
@@ -18,10 +18,10 @@ export interface Dot {
 
 const MARGIN_PX = 5;
 const BEYOND_PX = 30;
-/** Fewer dots are larger. */
+/** Dots are drawn larger when there are only this few. */
 const FEW = 30;
 
-/** A round number that no finite value exceeds; 1 where all are 0. */
+/** Returns a round number that no finite value exceeds, or 1 if all values are 0. */
 export function axisTop(values: readonly number[]): number {
   const most = values.reduce(
     (top, value) => (Number.isFinite(value) ? Math.max(top, value) : top),
@@ -40,7 +40,10 @@ function dotRadiusPx(count: number): number {
   return count <= FEW ? 2.6 : 1.8;
 }
 
-/** In the order of the values. The tallest stack fits: its dots move into each other. */
+/**
+ * Returns a dot for each value, in the same order. Dots overlap as needed for the tallest stack to
+ * fit.
+ */
 export function layoutDots(values: readonly number[], frame: DotsFrame): readonly Dot[] {
   const radiusPx = dotRadiusPx(values.length);
   const stepPx = 2 * radiusPx + 0.4;
@@ -56,7 +59,10 @@ export function layoutDots(values: readonly number[], frame: DotsFrame): readonl
   return placed.map(({ x, level }) => ({ x, y: floorPx - level * risePx }));
 }
 
-/** One path for all; of dots that cover each other it has one, so that ten thousand cost what a few hundred do. */
+/**
+ * Builds a single SVG path for all dots. Coinciding dots are drawn once, so ten thousand cost no
+ * more than a few hundred.
+ */
 export function dotsPath(dots: readonly Dot[]): string {
   const r = dotRadiusPx(dots.length);
   const starts = new Set(dots.map(({ x, y }) => `M${(x - r).toFixed(1)} ${Math.round(y * 2) / 2}`));
@@ -64,7 +70,7 @@ export function dotsPath(dots: readonly Dot[]): string {
   return [...starts].map((start) => start + circle).join('');
 }
 
-/** @returns its place among the dots; -1 = there are none */
+/** @returns the index of the nearest dot, or -1 if there are no dots */
 export function nearestDot(dots: readonly Dot[], x: number, y: number): number {
   let [nearest, least] = [-1, Infinity];
   for (const [at, dot] of dots.entries()) {

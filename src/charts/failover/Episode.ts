@@ -1,16 +1,19 @@
-/** One change of master as the failover timeline frames it, whether automatic, manual or still waiting. */
+/** One change of master as the failover timeline shows it: automatic, manual or still pending. */
 import type { FailoverAnatomy, Handover } from '../../protocol/Summary.ts';
 import type { HandoverPhase } from '../anatomy/handoverPhases.ts';
 import type { PhaseName } from '../anatomy/phase.ts';
 
 export interface EpisodePhase {
-  /** `operator`: without Cluster and Sentinel, the wait for a manual promotion. */
+  /** `operator` is the wait for a manual promotion when there is neither Cluster nor Sentinel. */
   readonly name: PhaseName | HandoverPhase['name'] | 'operator';
-  /** `blocked`: time alone will not end it. `abandoned`: it had begun when the failover ended in another way. */
+  /**
+   * `blocked`: waiting will not end the phase. `abandoned`: the failover ended in another way
+   * during the phase.
+   */
   readonly state: 'waiting' | 'running' | 'blocked' | 'done' | 'abandoned' | 'skipped';
-  /** -1 = it has not begun. */
+  /** -1 if the phase has not started. */
   readonly startUs: number;
-  /** -1 = it has not ended. */
+  /** -1 if the phase has not ended. */
   readonly endUs: number;
 }
 
@@ -22,14 +25,17 @@ export type EpisodeSource =
 export interface Episode {
   readonly source: EpisodeSource;
   readonly master: number;
-  /** The new master, or until there is one the likeliest candidate; -1 = there is neither. */
+  /** The new master or, until there is one, the most likely candidate; -1 if there is neither. */
   readonly successor: number;
   readonly isReplaced: boolean;
-  /** The fault, or the command that began a manual failover. */
+  /** Time of the fault, or of the command that started a manual failover. */
   readonly startUs: number;
-  /** The first successful write, if clients write; -1 = the episode goes on. */
+  /**
+   * The end of the episode, which is the first successful write if there is a workload; -1 while it
+   * is ongoing.
+   */
   readonly endUs: number;
-  /** The longest that it should take, by the settings in force. */
+  /** The maximum expected duration under the current settings. */
   readonly expectedUs: number;
   readonly phases: readonly EpisodePhase[];
 }
@@ -38,7 +44,10 @@ export function episodeKey({ master, startUs }: Episode): string {
   return `${master}/${startUs}`;
 }
 
-/** A phase that has begun and ended at these times, each -1 if it has not, within an episode that ends at `untilUs`. */
+/**
+ * Builds a phase from its start and end times (each -1 if not reached), within an episode that ends
+ * at `untilUs`.
+ */
 export function phaseBetween(
   name: EpisodePhase['name'],
   [startUs, endUs]: readonly [number, number],

@@ -1,11 +1,14 @@
-/** A failover by Cluster or Sentinel as an episode. */
+/** Converts a Cluster or Sentinel failover to an episode. */
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import { anatomyPhases, promisedTotalUs, summedPhases } from '../anatomy/anatomyPhases.ts';
 import type { PhaseName } from '../anatomy/phase.ts';
 import { phaseBetween, type Episode, type EpisodePhase } from './Episode.ts';
 
 export interface FailoverContext {
-  /** Clients wait, or have waited, for a write to succeed. `writeOkAtUs` then ends the episode. */
+  /**
+   * Whether clients are or were waiting for a write to succeed. If so, `writeOkAtUs` ends the
+   * episode.
+   */
   readonly awaitsWrite: boolean;
   /** When the master came back, if it did. */
   readonly returnedUs: number;
@@ -19,7 +22,8 @@ export function automaticEpisode(failover: FailoverAnatomy, context: FailoverCon
   const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')];
   const phases = shown.map(({ name, state, startUs, endUs: doneUs }, at) => {
     if (name === 'write') return phaseBetween(name, [decidedUs, endUs], -1);
-    // The decision ends the phases before it. So does a later phase, to which an operator's command has skipped.
+    // The failover's outcome ends all earlier phases, and so does a later phase that an operator's
+    // command skipped to.
     const next = shown.slice(at + 1).find((later) => later.startUs >= 0);
     const untilUs = name === 'reconfigure' || decidedUs < 0 ? -1 : (next?.startUs ?? decidedUs);
     return phaseBetween(name, [startUs, state === 'done' ? doneUs : -1], untilUs);
@@ -36,7 +40,7 @@ export function automaticEpisode(failover: FailoverAnatomy, context: FailoverCon
   };
 }
 
-/** When the master was replaced or came back; -1 = neither has happened. */
+/** Returns when the master was replaced or came back, or -1 if neither has happened. */
 function decisionOf(failover: FailoverAnatomy, { returnedUs }: FailoverContext): number {
   const { outcome, waitingFor, wonAtUs, faultAtUs } = failover;
   if (outcome === 'won') return wonAtUs;
@@ -52,7 +56,9 @@ function endOf(
   return writeOkAtUs < 0 ? -1 : Math.max(decidedUs, writeOkAtUs);
 }
 
-/** The first phase that the failover's obstacle can hold up; null = it has no obstacle. */
+/**
+ * Returns the first phase that the failover's obstacle can block, or null if there is no obstacle.
+ */
 function earliestBlocked(failover: FailoverAnatomy): PhaseName | null {
   const { waitingFor } = failover;
   switch (waitingFor?.kind) {
@@ -67,7 +73,8 @@ function earliestBlocked(failover: FailoverAnatomy): PhaseName | null {
     case 'blocked':
       if (failover.by === 'cluster') return 'delay';
       if (waitingFor.block === 'noSentinel') return 'detect';
-      // After an aborted attempt the Sentinels hold no election until failover-timeout has passed twice.
+      // After an aborted attempt, the Sentinels wait for twice the failover-timeout before the next
+      // election.
       if (failover.aborts > 0) return 'agree';
       return ['noReplica', 'noGoodReplica'].includes(waitingFor.block) ? 'choose' : 'agree';
     default:

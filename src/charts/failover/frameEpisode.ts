@@ -1,11 +1,13 @@
-/** Chooses the episode that the failover timeline shows, and the stretch of time around it. */
+/** Chooses the episode that the failover timeline shows, and the time range around it. */
 import type { TimeView } from '../time/TimeView.ts';
 import type { Episode } from './Episode.ts';
 
-/** Shares of the episode's length that are shown before and after it. */
+/** The margins before and after an episode, as fractions of its length. */
 const BEFORE = 0.1;
 const AFTER = 0.26;
-/** An overdue episode widens its frame in steps, so that its bars do not shrink all the time. */
+/**
+ * An overdue episode widens its time range in steps, so that its bars do not shrink continuously.
+ */
 const GROWTH = 1.5;
 const SPAN_MIN_US = 1_000;
 
@@ -16,7 +18,10 @@ export function frameEpisode(episode: Episode, nowUs: number): TimeView {
   return { fromUs: startUs - spanUs * BEFORE, toUs: startUs + spanUs * (1 + after) };
 }
 
-/** A wait that may never end must not shrink the finished phases to slivers, so the frame does not follow it. */
+/**
+ * The time range does not grow with a wait that may never end, which would shrink the finished
+ * phases to slivers.
+ */
 function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs: number): number {
   const reachedUs = Math.max(startUs, ...phases.flatMap((one) => [one.startUs, one.endUs]));
   const mayNeverEnd = isReplaced || phases.some(({ state }) => state === 'blocked');
@@ -27,8 +32,9 @@ function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs:
 }
 
 /**
- * The episode that matters most at a moment: of those that began with the latest fault, one that is blocked, else one that
- * goes on, else the one that ended last. Among equals it is the last, as in the headline.
+ * Returns the most relevant episode at a given time. Among those that started with the latest
+ * fault, it prefers a blocked one, then an ongoing one, then the one that ended last. Ties go to
+ * the last, as in the headline.
  */
 export function leadingEpisode(episodes: readonly Episode[], atUs: number): Episode | undefined {
   const begun = episodes.filter(({ startUs }) => startUs <= atUs);

@@ -1,4 +1,7 @@
-/** The rows below a failover's phases, as spans that do not overlap: what a node was, and when clients were not served. */
+/**
+ * The rows below a failover's phases, as non-overlapping spans: each node's state, and the client
+ * outages.
+ */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { TimeView } from '../time/TimeView.ts';
 import type { SpanTrack } from '../timeline/SpanTrack.ts';
@@ -6,7 +9,7 @@ import { processAt, readRole, type NodeLane } from '../timeline/TimelineModel.ts
 
 export interface Period {
   readonly fromUs: number;
-  /** Infinity = it goes on. */
+  /** Infinity if the period is ongoing. */
   readonly toUs: number;
 }
 
@@ -51,7 +54,10 @@ function lookOf(state: number, shard: number, isMaster: boolean): NodeSpan['look
   return isMaster ? 'master' : 'replica';
 }
 
-/** The periods within a view in which at least one of the given ones lasted. Each keeps the fields of its first. */
+/**
+ * Returns the union of the periods that overlap the view. Each merged period keeps the other fields
+ * of its first member.
+ */
 export function unionIn<T extends Period>(periods: readonly T[], view: TimeView): readonly T[] {
   const union: T[] = [];
   const visible = periods.filter(({ fromUs, toUs }) => toUs > view.fromUs && fromUs < view.toUs);
@@ -63,7 +69,7 @@ export function unionIn<T extends Period>(periods: readonly T[], view: TimeView)
   return union.slice(-SPANS_MAX);
 }
 
-/** The periods from the start of the run that the given ones, in the order of time, leave free. */
+/** Returns the gaps between the given time-ordered periods, from the start of the run. */
 export function gapsBetween(periods: readonly Period[], startUs: number): readonly Period[] {
   const starts = [startUs, ...periods.map(({ toUs }) => toUs)];
   return starts

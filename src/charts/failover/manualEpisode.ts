@@ -1,11 +1,11 @@
-/** A failover by CLUSTER FAILOVER or FAILOVER as an episode. */
+/** Converts a manual failover (CLUSTER FAILOVER or FAILOVER) to an episode. */
 import type { Handover } from '../../protocol/Summary.ts';
 import { handoverSpans, type HandoverSpan } from '../anatomy/handoverPhases.ts';
 import { phaseBetween, type Episode } from './Episode.ts';
 
 /** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
 const TIMEOUT_US = 5_000_000;
-/** Between healthy nodes it takes a few round trips and at most a cron tick. */
+/** Between healthy nodes, a manual failover takes a few round trips and at most one cron tick. */
 const EXPECTED_US = 200_000;
 
 export function manualEpisode(handover: Handover, nowUs: number): Episode {

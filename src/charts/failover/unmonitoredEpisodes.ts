@@ -10,7 +10,7 @@ export interface ClientOutage {
   readonly isOver: boolean;
 }
 
-/** The width of the frame while the operator has not acted. */
+/** The width of the time range until the operator acts. */
 const EXPECTED_US = 10_000_000;
 const FAULT_KINDS: Readonly<Record<number, string>> = {
   [ProcessState.killed]: 'fault.kill',
@@ -18,7 +18,7 @@ const FAULT_KINDS: Readonly<Record<number, string>> = {
   [ProcessState.powerCut]: 'fault.powerCut',
 };
 
-/** @param nowUs the lanes may reach further, after a rewind */
+/** @param nowUs the current time; after a rewind, the lanes may extend beyond it */
 export function unmonitoredEpisodes(
   lanes: readonly NodeLane[],
   outages: readonly ClientOutage[],

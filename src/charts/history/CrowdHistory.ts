@@ -1,6 +1,7 @@
 /**
- * How a crowd stood over time: counts of shards for each site, and each loss of a master. Fed with the trace, event by
- * event. Judging costs a look at every node, so changes that follow each other closely are judged together.
+ * The history of a large cluster: shard counts per site over time, and each loss of a master. It
+ * consumes the trace event by event. Evaluating the status visits every node, so changes that are
+ * close in time are evaluated in one batch.
  */
 import { NodeField } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -13,19 +14,24 @@ import { SpanTrack } from '../timeline/SpanTrack.ts';
 import { Losses } from './Losses.ts';
 import { TracedNodes, type Present, type TracedSetup } from './TracedNodes.ts';
 
-/** Changes within so long count from the first of them: one tick of a node's cron. */
+/** Changes within one cron tick are batched and take the time of the first change. */
 const TOGETHER_US = 100_000;
 
-/** Counts of masters that stand in one site; each track has spans only while there are any. */
+/**
+ * Counts of the masters in one site over time. A track has spans only while its count is non-zero.
+ */
 export interface SiteTracks {
-  /** Those that serve, by the site in which their shard began. */
+  /** Serving masters, by the site in which their shard started. */
   readonly served: readonly SpanTrack[];
-  /** They run and stay the masters, but the cluster is down to them. */
+  /** Running masters that keep their role but see the cluster as down. */
   readonly refusing: SpanTrack;
-  /** Behind a cut: those that still take writes, and those that have noticed. */
+  /**
+   * Partitioned masters: those that still accept writes, and those that have detected the
+   * partition.
+   */
   readonly unaware: SpanTrack;
   readonly minority: SpanTrack;
-  /** Nodes of any role that do not run. */
+  /** Nodes of any role that are down. */
   readonly out: SpanTrack;
 }
 
@@ -37,19 +43,19 @@ export interface Stuck {
 export class CrowdHistory {
   readonly crowd: Crowd;
   readonly sites: readonly SiteTracks[];
-  /** Shards that wait for an election, by the site in which they began. */
+  /** Shards that are waiting for an election, by the site in which they started. */
   readonly waiting: readonly SpanTrack[];
-  /** Shards that nobody can replace; values are places in `stuckOnes`. */
+  /** Shards whose master cannot be replaced. The values are indices into `stuckOnes`. */
   readonly stuck = new SpanTrack();
   readonly stuckCount = new SpanTrack();
   readonly stuckOnes: Stuck[] = [];
   readonly losses = new Losses();
-  /** The most shards that one site had, and that had no master, at any time. */
+  /** The peak number of shards in one site, and the peak number without a master. */
   readonly most = { inSite: 1, masterless: 1 };
-  /** Grows with each judgement. */
+  /** Incremented on each evaluation. */
   version = 0;
   private readonly traced: TracedNodes;
-  /** The first of the changes that are judged together. */
+  /** Time of the first change in the current batch. */
   private sinceUs = 0;
   private resumedUs = -1;
   private isStale = true;
@@ -67,12 +73,15 @@ export class CrowdHistory {
     }));
   }
 
-  /** Begins at the present, where the first events of a run are forgotten: what came before it stays blank. */
+  /**
+   * Starts from the current state when the run's first events have been dropped. Earlier times stay
+   * blank.
+   */
   resume(present: Present): void {
     this.traced.resume(present);
     this.sinceUs = this.resumedUs = present.atUs;
     this.judge();
-    // Nobody knows when these were lost.
+    // The times at which these masters were lost are unknown.
     this.losses.waves.length = 0;
   }
 
@@ -87,7 +96,7 @@ export class CrowdHistory {
     if (isLater) this.sinceUs = event.atUs;
   }
 
-  /** Brings the tracks up to the last event that was taken. */
+  /** Updates the tracks to include the last consumed event. */
   judge(): void {
     if (!this.isStale) return;
     this.isStale = false;
@@ -111,7 +120,7 @@ export class CrowdHistory {
       const served = here.filter(({ standing }) => standing === 'served');
       this.countByHome(tracks.served, served);
       this.count(tracks.refusing, here.filter(({ standing }) => standing === 'refused').length);
-      // Those that were replaced meanwhile do not know it.
+      // These include masters that have been replaced without knowing it.
       const behind = (this.crowd.sites[site]?.nodes ?? []).filter(
         (node) => cutOff[node] === 1 && nodes.isUp(node) && nodes.isMaster(node),
       );
@@ -146,7 +155,7 @@ export class CrowdHistory {
   }
 }
 
-/** The value of a track of counts at a moment. */
+/** Returns the value of a count track at a given time. */
 export function countAt(track: SpanTrack, atUs: number): number {
   return track.values[track.indexAt(atUs)] ?? 0;
 }

@@ -1,25 +1,29 @@
 /**
- * The events of a crowd, summed up: those of one kind that concern one site and follow each other without a long pause
- * are one row. What concerns another site, or has another reason, keeps a row of its own.
+ * Aggregates the events of a large cluster. Events of one kind that concern one site and occur
+ * without a long gap form one row. Events about another site, or with another reason, get their own
+ * row.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface EventSum {
-  /** Those who did it, and those whom it was about; none of these = it is about who did it. */
+  /**
+   * The nodes that emitted the events, and their subjects. If there are no subjects, the events are
+   * about the emitting nodes.
+   */
   readonly nodes: Set<number>;
   readonly subjects: Set<number>;
   count: number;
   lastUs: number;
 }
 
-/** After a pause of this length the same thing is news again. */
+/** After a gap this long, the same kind of event starts a new row. */
 const PAUSE_US = 3_000_000;
 
-/** Facts that name whom an event is about, the first that it has. */
+/** The facts that can name an event's subject, in order of priority. */
 const ABOUT = ['subject', 'candidate', 'to'] as const;
 
-/** The node that an event of many observers is about; -1 = it is about its own. */
+/** Returns the subject of an event, or -1 if the event is about its own node. */
 export function subjectOf({ facts }: TraceEvent): number {
   const subject = ABOUT.map((name) => facts[name]).find((fact) => typeof fact === 'number');
   return subject ?? -1;
@@ -35,14 +39,14 @@ export class EventSums {
     this.siteOf = siteOf;
   }
 
-  /** @returns whether it begins a row; an event that was taken before changes nothing */
+  /** @returns whether the event starts a row; passing an event again has no effect */
   take(event: TraceEvent): boolean {
     if (event.seq <= this.lastSeq) return this.bySeq.has(event.seq);
     this.lastSeq = event.seq;
     const subject = subjectOf(event);
     const key = this.keyOf(event, subject < 0 ? event.node : subject);
     const known = this.open.get(key);
-    // Each deed keeps its row: it is one if it was done in one moment.
+    // Each user action gets its own row, so only simultaneous faults are merged.
     const pauseUs = event.kind.startsWith('fault.') ? 0 : PAUSE_US;
     const isNew = known === undefined || event.atUs - known.lastUs > pauseUs;
     const sum: EventSum = isNew
@@ -57,7 +61,7 @@ export class EventSums {
     return isNew;
   }
 
-  /** The sum of the row that this event begins. */
+  /** Returns the aggregate of the row that this event starts. */
   of(seq: number): EventSum | undefined {
     return this.bySeq.get(seq);
   }

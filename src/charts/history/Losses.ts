@@ -1,16 +1,19 @@
-/** Each time that a shard was without its master, in waves: a loss belongs to the wave in which others still wait. */
+/**
+ * Records each period in which a shard had no master, grouped into waves. A loss joins the current
+ * wave while other shards in it are still waiting.
+ */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { ShardStanding } from '../crowd/Standing.ts';
 
-/** Moments in µs; Infinity = not reached. */
+/** The loss of one master. Times are in µs, or Infinity if not reached. */
 export interface Loss {
   readonly master: number;
   readonly lostAtUs: number;
-  /** The first PFAIL and the first FAIL that anybody held against it. */
+  /** When any node first marked the master PFAIL, and FAIL. */
   pfailAtUs: number;
   failAtUs: number;
   endAtUs: number;
-  /** False = it came back itself. */
+  /** False if the master came back instead of being replaced. */
   isReplaced: boolean;
 }
 
@@ -38,7 +41,9 @@ export class Losses {
     this.isWaiting = shards.some(({ standing }) => standing === 'waits');
   }
 
-  /** Those that were lost, and neither replaced nor back, at a moment. */
+  /**
+   * Returns the masters that were lost and had been neither replaced nor restored at a given time.
+   */
   mastersAt(atUs: number): readonly number[] {
     return this.waves
       .flatMap(({ losses }) => losses)

@@ -1,6 +1,6 @@
 /**
- * What frames told of the nodes, made again from the trace: enough of their fields, and the cuts, for `standingOf`. So the
- * past of a crowd is judged by the same rules as its present.
+ * Reconstructs node fields and partitions from the trace, as far as `standingOf` needs them. This
+ * lets a large cluster's past be evaluated by the same rules as its present.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -13,7 +13,7 @@ import type { CutPlane, LinkFault } from '../../protocol/WorldInput.ts';
 import type { Crowd } from '../crowd/groupCrowd.ts';
 import { numberFact } from '../timeline/beliefs.ts';
 
-/** Reasons of a replica not to stand that time does not take away. */
+/** Reasons for not starting an election that do not go away with time. */
 const LASTING: ReadonlySet<string> = new Set([
   'noReplicaFailover',
   'masterTakenForReplica',
@@ -28,7 +28,7 @@ export interface Present {
   /** `FrameView.nodes`. */
   readonly fields: Float64Array;
   readonly cuts: readonly LinkFault[];
-  /** Masters that claim slots which are another's by now. */
+  /** Masters that still claim slots that another master now owns. */
   readonly replaced: readonly number[];
 }
 
@@ -46,14 +46,14 @@ export class TracedNodes {
     for (const card of crowd.cards) this.begin(card, setup, crowd);
   }
 
-  /** Takes what a frame tells in place of the events that led to it. */
+  /** Takes the state from a frame instead of from the events that led to it. */
   resume({ fields, cuts, replaced }: Present): void {
     this.fields.set(fields.subarray(0, this.fields.length));
     this.cuts = cuts;
     for (const node of replaced) this.write(node, NodeField.slots, 0);
   }
 
-  /** @returns whether it may have changed how a shard stands */
+  /** @returns whether the event may have changed a shard's status */
   take(event: TraceEvent): boolean {
     const { node, facts } = event;
     switch (event.kind) {
@@ -124,14 +124,14 @@ export class TracedNodes {
     return this.write(node, NodeField.state, state);
   }
 
-  /** Without its nodes.conf it is a master of nothing, at epoch 0. */
+  /** Without its nodes.conf, a node restarts as a master with no slots at epoch 0. */
   private forget(node: number): void {
     this.follow(node, null);
     this.write(node, NodeField.currentEpoch, 0);
     this.write(node, NodeField.slots, 0);
   }
 
-  /** @param master null = it is one itself */
+  /** @param master null if the node is itself a master */
   private follow(node: number, master: number | null): boolean {
     this.write(node, NodeField.role, master === null ? NodeRole.master : NodeRole.replica);
     this.write(node, NodeField.master, master ?? NOBODY);
@@ -143,7 +143,7 @@ export class TracedNodes {
     if (slots !== undefined) this.write(node, NodeField.slots, Math.max(0, slots + count));
   }
 
-  /** @returns whether that is news */
+  /** @returns whether the value changed */
   private write(node: number, field: number, value: number): boolean {
     const at = node * NodeField.size + field;
     const isNews = this.fields[at] !== value;

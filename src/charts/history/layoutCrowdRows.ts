@@ -1,9 +1,12 @@
-/** The timeline's rows for a crowd: a band for each site, one for shards without a master, then the chosen shard's lanes. */
+/**
+ * Lays out the timeline rows of a large cluster: a band for each site, one for shards without a
+ * master, then the lanes of the selected shard.
+ */
 import { layoutRows, type Row, type TimelineRows } from '../timeline/layoutRows.ts';
 
 const BAND_MIN_PX = 11;
 const BAND_MAX_PX = 40;
-/** A lane is given this height while the bands can spare it. */
+/** The preferred lane height, used while the bands can spare the space. */
 const LANE_PX = 18;
 
 export function layoutCrowdRows(size: {

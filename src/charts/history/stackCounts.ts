@@ -1,11 +1,14 @@
-/** Tracks of counts laid on each other, as steps in a view of time. The cost follows the pixels, not the run. */
+/**
+ * Stacks count tracks as a step chart over a time range. The cost depends on the pixel width, not
+ * on the length of the run.
+ */
 import { timeToPx, type TimeView } from '../time/TimeView.ts';
 import type { SpanTrack } from '../timeline/SpanTrack.ts';
 
 export interface CountStep {
   readonly x0: number;
   readonly x1: number;
-  /** One for each track. */
+  /** One count per track. */
   readonly counts: readonly number[];
 }
 
@@ -15,7 +18,10 @@ export interface StackSpace {
   readonly headUs: number;
 }
 
-/** Steps narrower than a pixel become one, with the greatest count of each track: a short outage must not vanish. */
+/**
+ * Steps narrower than a pixel are merged using each track's maximum, so that a short outage stays
+ * visible.
+ */
 export function stackCounts(tracks: readonly SpanTrack[], space: StackSpace): CountStep[] {
   const { view, widthPx, headUs } = space;
   const endUs = Math.min(view.toUs, headUs);

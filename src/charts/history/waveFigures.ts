@@ -1,10 +1,13 @@
-/** A wave of failovers in figures, as it stood at a moment. Times are ranges from the quickest to the slowest, never means. */
+/**
+ * Statistics of a wave of failovers at a given time. Durations are ranges from fastest to slowest,
+ * never means.
+ */
 import type { Loss, Wave } from './Losses.ts';
 
 export interface Step {
-  /** Masters that are through it. */
+  /** Number of masters that have completed this step. */
   readonly count: number;
-  /** How long it took them, µs; 0 while there are none. */
+  /** The shortest and longest duration in µs, or 0 if no master has completed the step. */
   readonly leastUs: number;
   readonly mostUs: number;
 }
@@ -17,18 +20,18 @@ export interface WaveFigures {
   readonly agree: Step;
   readonly replace: Step;
   readonly returned: number;
-  /** Those that are neither replaced nor back. */
+  /** The masters that have been neither replaced nor restored. */
   readonly open: readonly number[];
-  /** Replaced in a second, lately; 0 = none was. */
+  /** The recent rate of completed failovers per second. */
   readonly perSecond: number;
-  /** The last one that was replaced or came back; the wave's begin if there is none. */
+  /** When a master was last replaced or restored, or the start of the wave if none has been. */
   readonly lastEndUs: number;
 }
 
 const LATELY_US = 2_000_000;
 const SECOND_US = 1_000_000;
 
-/** @returns of the last wave that had begun; null = none had */
+/** @returns the statistics of the last wave that had started, or null if none had */
 export function waveFigures(waves: readonly Wave[], nowUs: number): WaveFigures | null {
   const wave = waves.findLast(({ atUs }) => atUs <= nowUs);
   if (wave === undefined) return null;
@@ -36,7 +39,7 @@ export function waveFigures(waves: readonly Wave[], nowUs: number): WaveFigures 
   const ended = losses.filter(({ endAtUs }) => endAtUs <= nowUs);
   const replaced = ended.filter(({ isReplaced }) => isReplaced);
   const step = (of: readonly Loss[], from: Moment, to: Moment): Step => {
-    // Who was told to take over has skipped a step.
+    // A manual takeover skips a step.
     const tookUs = of
       .filter((loss) => loss[to] <= nowUs)
       .map((loss) => Math.max(0, loss[to] - loss[from]));

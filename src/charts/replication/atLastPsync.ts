@@ -1,11 +1,11 @@
-/** A stream as it stood when a replica last asked to go on. */
+/** The state of a replication stream at the time of the last PSYNC request. */
 import type {
   FollowerView,
   StreamView,
   SyncVerdict,
 } from '../../protocol/replication/StreamView.ts';
 
-/** Whoever asked so shortly before the last one did so for the same reason. */
+/** PSYNC requests this close to the last one are assumed to have the same cause. */
 const TOGETHER_US = 1_000_000;
 
 export interface PastStream {
@@ -13,7 +13,10 @@ export interface PastStream {
   readonly stream: StreamView;
 }
 
-/** Null where nobody asked for a byte of the master's own history: there is no place on its ring. */
+/**
+ * Returns null if no replica requested an offset in this master's history, because there is then
+ * nothing to show on the backlog ring.
+ */
 export function atLastPsync(stream: StreamView): PastStream | null {
   const asked = stream.replicas.flatMap((follower) =>
     follower.verdict !== null && hasPlace(follower.verdict)

@@ -1,4 +1,7 @@
-/** Decides which replicas the lag chart lists: all of a few, or else the worst replica of each of the worst shards. */
+/**
+ * Decides which replicas the lag chart lists: all of them if there are few, otherwise the worst
+ * replica of each of the worst shards.
+ */
 
 /** From the healthiest to the worst. */
 const LINK_STATES = [
@@ -13,7 +16,7 @@ export type LinkState = (typeof LINK_STATES)[number];
 
 export interface LagRow {
   readonly shard: number;
-  /** -1 = the shard has no replica. */
+  /** -1 if the shard has no replica. */
   readonly replica: number;
   readonly master: number;
   readonly state: LinkState;
@@ -22,10 +25,10 @@ export interface LagRow {
 }
 
 const ROWS_MAX = 4;
-/** Lag below this comes and goes with every write, and must not reorder the rows. */
+/** Lag below this fluctuates with every write and must not reorder the rows. */
 const NOTABLE_US = 500_000;
 
-/** @param all a row for each replica, and one for each shard without any, in the order of the shards */
+/** @param all one row for each replica and for each shard without replicas, in shard order */
 export function chooseLagRows(all: readonly LagRow[]): readonly LagRow[] {
   if (all.length <= ROWS_MAX) return all;
   const worstFirst = all.toSorted((a, b) => severity(b) - severity(a));

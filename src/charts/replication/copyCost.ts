@@ -1,38 +1,43 @@
-/** The clients' results while a replica got its full copy, on the clock of the copy's phases. */
+/**
+ * The workload's throughput and latency during a replica's full sync, on the same time axis as the
+ * sync phases.
+ */
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { FullSyncView } from '../../protocol/replication/StreamView.ts';
 import { syncPhases, type SyncPhase } from './syncPhases.ts';
 
-/** Places and widths are shares of the whole, 0 to 1. */
+/** Position and width as fractions of the chart, from 0 to 1. */
 export interface Stretch {
   readonly left: number;
   readonly width: number;
 }
 
 export interface CostRow {
-  /** A bar for each second; the highest is 1. */
+  /** One bar per second, scaled so that the tallest has height 1. */
   readonly bars: readonly (Stretch & { readonly height: number })[];
-  /** Mean of the seconds before, as a height and as it was; null = none are known. */
+  /**
+   * The mean of the seconds before the sync, as a height and as a value, or null if there are none.
+   */
   readonly before: { readonly height: number; readonly value: number } | null;
-  /** The worst second of the copy for clients. */
+  /** The value in the worst second of the sync. */
   readonly worst: number;
 }
 
 export interface CopyCost {
   readonly phases: readonly (SyncPhase & Stretch)[];
-  /** Whole seconds since it was asked for, for the axis. */
+  /** Axis ticks, in whole seconds since the sync was requested. */
   readonly ticks: readonly { readonly left: number; readonly second: number }[];
-  /** Answers a second, and how long the slowest hundredth waited, µs; null = no second is known. */
+  /** Replies per second, and p99 latency in µs. Null if there is no data. */
   readonly answers: CostRow | null;
   readonly waits: CostRow | null;
 }
 
 const SECOND_US = 1_000_000;
-/** Shown before it, and after. */
+/** The time shown before and after the sync. */
 const BEFORE_US = 4 * SECOND_US;
 const AFTER_US = 3 * SECOND_US;
 const TICKS_MAX = 8;
-/** Later ones have no room for their label. */
+/** Ticks beyond this position have no space for their label. */
 const LAST_TICK = 0.94;
 const STEPS_S = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_800, 3_600];
 

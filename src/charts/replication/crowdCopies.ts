@@ -1,4 +1,7 @@
-/** The replicas of a crowd by how they stand, and the masters that have no copy to take their place. */
+/**
+ * Groups a large cluster's replicas by state, and finds the masters that have no replica to fail
+ * over to.
+ */
 import { NodeField, ReplLink } from '../../protocol/Frame.ts';
 import type { CrowdNodes } from '../crowd/CrowdNodes.ts';
 import type { Standing } from '../crowd/Standing.ts';
@@ -8,13 +11,16 @@ export const COPY_STATES = ['inStep', 'behind', 'copying', 'unlinked', 'down'] a
 export type CopyState = (typeof COPY_STATES)[number];
 
 export interface CrowdCopies {
-  /** Those that are behind come the furthest first, the others in the order of nodes. */
+  /**
+   * The replicas in each state. Lagging replicas are sorted by lag, worst first; the others are in
+   * node order.
+   */
   readonly replicas: Readonly<Record<CopyState, readonly number[]>>;
-  /** Masters that run, and that no running replica with their data follows on their side of a cut. */
+  /** Running masters that have no running, synced replica on their side of a partition. */
   readonly alone: readonly number[];
 }
 
-/** A replica whose oldest missing byte is older than this is named. */
+/** A replica is listed as lagging if its lag exceeds this. */
 export const BEHIND_US = 1_000_000;
 
 export function crowdCopies(nodes: CrowdNodes, { shards, cutOff }: Standing): CrowdCopies {
@@ -40,7 +46,10 @@ export function crowdCopies(nodes: CrowdNodes, { shards, cutOff }: Standing): Cr
   };
 }
 
-/** A link through a cut, or to a master that is out, is taken for connected until it times out: nothing passes it. */
+/**
+ * A link across a partition or to a dead master is reported as connected until it times out,
+ * although it carries no data.
+ */
 function stateOf(nodes: CrowdNodes, cutOff: Uint8Array, node: number): CopyState {
   if (nodes.isOut(node)) return 'down';
   const master = nodes.read(node, NodeField.master);

@@ -4,7 +4,7 @@ import { area, line } from 'd3-shape';
 
 export interface LagSample {
   readonly atUs: number;
-  /** NaN = the replica or its master was down, or the node was no replica. */
+  /** NaN if the replica or its master was down, or if the node was not a replica. */
   readonly bytes: number;
   readonly isFullSync: boolean;
 }
@@ -20,7 +20,7 @@ export interface LagPlot {
 export interface LagPaths {
   readonly line: string;
   readonly area: string;
-  /** The baseline where the lag is unknown. */
+  /** The baseline, drawn where the lag is unknown. */
   readonly gap: string;
   /** A cross where a gap begins. */
   readonly breaks: string;

@@ -1,11 +1,12 @@
 /**
- * The backlog as a ring: one turn is its whole size, the newest byte stands at the top, older ones lie
- * counter-clockwise. What has been overwritten lies outside, on a tail that goes on in the same sense.
+ * Lays out the replication backlog as a ring. One turn is the backlog's size, the newest byte is at
+ * the top, and older bytes run counter-clockwise. Overwritten bytes lie on an outer tail that
+ * continues in the same direction.
  */
 export interface RingPlace {
   readonly x: number;
   readonly y: number;
-  /** Turns back from the newest byte, 0 to `TURNS_MAX`. */
+  /** Distance from the newest byte in turns, from 0 to `TURNS_MAX`. */
   readonly turns: number;
   readonly isGone: boolean;
 }
@@ -13,11 +14,13 @@ export interface RingPlace {
 export interface Ring {
   readonly centre: number;
   readonly radius: number;
-  /** Radius of the tail, and of those who stand on it. */
+  /** Radius of the tail and of the replicas placed on it. */
   readonly outerRadius: number;
 }
 
-/** Whoever is further back stands here: the tail ends before it would hide itself. */
+/**
+ * Replicas that lag further are clamped to this position, so that the tail does not overlap itself.
+ */
 const TURNS_MAX = 1.45;
 
 export interface RingBytes {
@@ -26,7 +29,7 @@ export interface RingBytes {
   readonly backlogBytes: number;
 }
 
-/** @param nextByte the first byte that it has not */
+/** @param nextByte the offset of the first byte that the replica is missing */
 export function placeOnRing(ring: Ring, bytes: RingBytes, nextByte: number): RingPlace {
   const missed = Math.max(0, bytes.newestByte + 1 - nextByte);
   const isGone = nextByte < bytes.firstByte;
@@ -48,10 +51,10 @@ export function ringPath(ring: Ring, radius: number, fromTurns: number, toTurns:
   return `M${from.x.toFixed(2)} ${from.y.toFixed(2)}A${radius} ${radius} 0 ${isLong} 0 ${to.x.toFixed(2)} ${to.y.toFixed(2)}`;
 }
 
-/** Nearer than this, names would hide each other. */
+/** Labels closer than this would overlap. */
 const ROOM = 27;
 
-/** Places the names: each at its owner's place, or beside it where others stand already; a line leads back then. */
+/** Places each label at its replica's position or, if that is taken, nearby with a leader line. */
 export function spreadNames(
   ring: Ring,
   places: readonly RingPlace[],

@@ -1,4 +1,4 @@
-/** A full synchronisation in phases: each begins where the one before ended. */
+/** The consecutive phases of a full sync. */
 import type { FullSyncView } from '../../protocol/replication/StreamView.ts';
 
 export type SyncPhaseName = 'wait' | 'send' | 'load' | 'join';
@@ -9,7 +9,7 @@ export interface SyncPhase {
   readonly isRunning: boolean;
 }
 
-/** The phases that have begun. */
+/** Returns the phases that have started. */
 export function syncPhases(sync: FullSyncView, nowUs: number): readonly SyncPhase[] {
   const ends: readonly (readonly [SyncPhaseName, number])[] = [
     ['wait', sync.forkedAtUs],

@@ -1,8 +1,8 @@
 /**
- * The last stretch of a few sampled values, by virtual time: bucket `floor(atUs / stepUs)` of a ring.
+ * A ring buffer of recent samples, indexed by virtual time: the bucket is `floor(atUs / stepUs)`.
  *
- * One idea: the ring is addressed by the moment itself and every slot remembers which bucket it holds,
- * so pausing, seeking and jumping ahead need no bookkeeping: a slot of another time reads as "not sampled".
+ * Each slot records which bucket it holds, so pausing, seeking and fast-forwarding need no
+ * bookkeeping: a slot from another time reads as "not sampled".
  */
 export class RingSeries {
   readonly stepUs: number;
@@ -23,7 +23,7 @@ export class RingSeries {
     this.#values = new Float32Array(size.buckets * size.fields);
   }
 
-  /** Notes all fields of a moment; the last sample of a bucket stands. */
+  /** Records all fields at a given time. The last sample in a bucket wins. */
   sample(atUs: number, values: ArrayLike<number>): void {
     const id = Math.floor(atUs / this.stepUs);
     if (id < 0) return;
@@ -34,7 +34,7 @@ export class RingSeries {
     }
   }
 
-  /** As `sample`, but a bucket keeps the greatest of its samples: a short peak must not be missed. */
+  /** Like `sample`, but a bucket keeps its maximum, so that short peaks are not missed. */
   samplePeak(atUs: number, values: ArrayLike<number>): void {
     const id = Math.floor(atUs / this.stepUs);
     const slot = id % this.buckets;
@@ -47,7 +47,7 @@ export class RingSeries {
     }
   }
 
-  /** Forgets what lies after a moment (a branch was made there). */
+  /** Discards the samples after a given time, where a new branch starts. */
   forgetAfter(atUs: number): void {
     const last = Math.floor(atUs / this.stepUs);
     for (let slot = 0; slot < this.buckets; slot++) {
@@ -59,7 +59,7 @@ export class RingSeries {
     this.#ids.fill(-1);
   }
 
-  /** Value of a field in a bucket, NaN = not sampled. */
+  /** Returns a field's value in a bucket, or NaN if it was not sampled. */
   at(bucket: number, field: number): number {
     const slot = bucket % this.buckets;
     if (bucket < 0 || this.#ids[slot] !== bucket) return Number.NaN;

@@ -1,10 +1,13 @@
-/** A sampled value as a line: x and y in CSS pixels, one point a bucket, gaps where nothing was sampled. */
+/**
+ * Lays out a sampled series as a line in CSS pixels, with one point per bucket and gaps where there
+ * are no samples.
+ */
 import { tickStep, ticks } from 'd3-array';
 
 import type { RingSeries } from './RingSeries.ts';
 
 export interface SeriesSpace {
-  /** Right edge of the chart. */
+  /** The time at the chart's right edge. */
   readonly nowUs: number;
   readonly spanUs: number;
   readonly widthPx: number;
@@ -12,7 +15,10 @@ export interface SeriesSpace {
   readonly valueMax: number;
 }
 
-/** Samples further apart than this share of the span are not joined: nothing is known between them. */
+/**
+ * Samples further apart than this fraction of the span are not connected, because the values
+ * between them are unknown.
+ */
 const GAP_SHARE = 0.1;
 
 /**
@@ -44,7 +50,7 @@ export function layoutSeries(
   return written;
 }
 
-/** Greatest sampled value of a field in the span, 0 = nothing sampled. */
+/** Returns the maximum of the fields within the span, or 0 if there are no samples. */
 export function seriesMax(
   series: RingSeries,
   fields: readonly number[],
@@ -61,19 +67,21 @@ export function seriesMax(
   return max;
 }
 
-/** Top of a value axis: the next round number, so that an axis does not tremble with every sample. */
+/**
+ * Returns the top of a value axis, rounded up so that the axis does not change with every sample.
+ */
 export function niceTop(max: number, least: number): number {
   const wanted = Math.max(max, least);
   const step = tickStep(0, wanted, 4);
   return Math.ceil(wanted / step - 1e-9) * step;
 }
 
-/** The same for bytes: steps of 1, 2, 4 … 512 of a binary unit. */
+/** Like `niceTop`, for bytes: rounds up to a power of two. */
 export function niceByteTop(max: number, least: number): number {
   return 2 ** Math.ceil(Math.log2(Math.max(max, least, 1)));
 }
 
-/** Ticks from 0 to the top, about `count`. */
+/** Returns about `count` ticks from 0 to the top. */
 export function valueTicks(top: number, count: number): number[] {
   return ticks(0, top, count);
 }
@@ -91,15 +99,17 @@ export function bucketRange(
   return [first, last];
 }
 
-/** Spans of a "last so many seconds" chart. */
+/** The possible spans of a rolling time chart. */
 const SPANS_US = [10_000_000, 20_000_000, 30_000_000, 60_000_000] as const;
 
-/** The shortest of 10, 20, 30 and 60 s that holds all of a young run; 60 s from then on. */
+/**
+ * Returns the shortest of 10, 20, 30 and 60 s that covers the whole run, or 60 s for a longer run.
+ */
 export function chartSpanUs(nowUs: number): number {
   return SPANS_US.find((span) => span >= nowUs) ?? 60_000_000;
 }
 
-/** Seconds before now at which a time axis has its labels, oldest first, 0 = now. */
+/** Returns the label positions of a time axis in seconds before now, oldest first. */
 export function secondsAgo(spanUs: number, parts: number): number[] {
   const seconds = spanUs / 1_000_000;
   return Array.from({ length: parts + 1 }, (_, at) => (seconds * (parts - at)) / parts);

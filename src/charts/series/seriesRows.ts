@@ -1,8 +1,8 @@
-/** The samples that a chart of the last minute shows, as rows for a file. */
+/** Exports the samples of a rolling time chart as rows. */
 import { bucketRange, chartSpanUs } from './layoutSeries.ts';
 import type { RingSeries } from './RingSeries.ts';
 
-/** A row for each moment that was sampled: its second in the run, then the fields. */
+/** Returns one row per sample: its time in seconds, then the fields. */
 export function seriesRows(
   series: RingSeries,
   fields: readonly number[],

@@ -1,15 +1,15 @@
-/** The owner that each slot had before its latest change of owner, read from the trace as far as a given time. */
+/** Tracks each slot's previous owner by reading the trace up to a given time. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { parseRanges } from './slotRanges.ts';
 
 export class PreviousOwners {
-  /** -1 = the slot has had no other owner. */
+  /** The previous owner of each slot, or -1 if it has had none. */
   readonly owners = new Int16Array(SLOT_COUNT).fill(-1);
   #lastSeq = -1;
   #lastChangeUs = -1;
 
-  /** @param events in the order of time; those that were read before are skipped */
+  /** @param events in time order; events that were already read are skipped */
   readUntil(events: readonly TraceEvent[], untilUs: number): void {
     if (untilUs < this.#lastChangeUs) this.reset();
     const unread = events.findLastIndex(({ seq }) => seq <= this.#lastSeq) + 1;

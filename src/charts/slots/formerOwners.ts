@@ -1,16 +1,16 @@
-/** The former owners of slots, as the owners themselves told it. */
+/** The previous owners of a slot, according to the owners' own trace events. */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { parseRanges } from './slotRanges.ts';
 
 export interface FormerOwner {
-  /** -1 = nobody. */
+  /** -1 if the slot was unassigned. */
   readonly node: number;
   readonly untilUs: number;
 }
 
 /**
- * @param untilUs the moment that is looked at: what comes later has not happened
- * @returns the latest first
+ * @param untilUs the current time; later events are ignored
+ * @returns the owners, latest first
  */
 export function formerOwners(
   events: readonly TraceEvent[],

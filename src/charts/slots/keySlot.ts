@@ -1,8 +1,8 @@
 /**
- * The slot of a key: CRC16 of its hashed part, modulo 16384.
+ * Computes a key's slot: the CRC16 of its hashed part, modulo 16384.
  *
- * The hashed part is what stands between the first `{` and the first `}` after it, if anything does;
- * else the whole key. Source: redis 7.0.15, cluster.c, keyHashSlot.
+ * The hashed part is the hash tag between the first `{` and the next `}` if that is non-empty,
+ * otherwise the whole key. Source: redis 7.0.15, cluster.c, keyHashSlot.
  */
 import { crc16 } from '../../base/crc16.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -11,14 +11,14 @@ export interface KeySlot {
   readonly slot: number;
   /** CRC16 before the modulo. */
   readonly crc: number;
-  /** The key in three parts, of which `hashed` went into the CRC. */
+  /** The key split into three parts. `hashed` is the input of the CRC. */
   readonly before: string;
   readonly hashed: string;
   readonly after: string;
   readonly hasTag: boolean;
 }
 
-/** Slot of a key as typed; it is hashed as UTF-8. */
+/** Returns the slot of a key, which is hashed as UTF-8. */
 export function keySlot(key: string): KeySlot {
   const open = key.indexOf('{');
   const close = open < 0 ? -1 : key.indexOf('}', open + 1);

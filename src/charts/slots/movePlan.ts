@@ -1,9 +1,12 @@
-/** Plans a move of chosen slots to a master: which slots change hands, and how many everybody has afterwards. */
+/**
+ * Plans the migration of selected slots to a master: which slots change owner, and each master's
+ * resulting count.
+ */
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { SlotOwner, SlotRun } from './slotRanges.ts';
 import { joinSpans, type SlotSpan } from './slotSpans.ts';
 
-/** Slots that the target has already stay, and slots that nobody owns cannot move. */
+/** Skips slots that the target already owns, and unassigned slots, which cannot be migrated. */
 export function planTransfers(
   runs: readonly SlotRun[],
   spans: readonly SlotSpan[],
@@ -25,7 +28,10 @@ export function countTransfers(transfers: readonly SlotTransfer[]): number {
   return transfers.reduce((sum, { first, last }) => sum + last - first + 1, 0);
 }
 
-/** Whether these are the lowest slots of one owner: `redis-cli --cluster reshard` can choose no others. */
+/**
+ * Whether these are the lowest slots of a single owner, the only ones that `redis-cli --cluster
+ * reshard` can move.
+ */
 export function areLowest(
   byOwner: readonly SlotOwner[],
   transfers: readonly SlotTransfer[],
@@ -40,7 +46,7 @@ export function areLowest(
   });
 }
 
-/** By how much each node's slots change. */
+/** Returns the change in each node's slot count. */
 export function slotChanges(transfers: readonly SlotTransfer[]): ReadonlyMap<number, number> {
   const changes = new Map<number, number>();
   const add = (node: number, by: number): Map<number, number> =>
@@ -53,7 +59,7 @@ export function slotChanges(transfers: readonly SlotTransfer[]): ReadonlyMap<num
   return changes;
 }
 
-/** The transfers that are left after so many slots, taken in order. */
+/** Returns the transfers that remain after the first `done` slots. */
 export function transfersAfter(
   transfers: readonly SlotTransfer[],
   done: number,

@@ -1,4 +1,7 @@
-/** The 128×128 map: slot ↔ cell, row by row, and runs of slots as few rectangles. Units are cells. */
+/**
+ * The 128×128 slot map. Converts between slots and cells in row-major order, and covers slot ranges
+ * with a few rectangles. Units are cells.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { SlotRun } from './slotRanges.ts';
 
@@ -15,7 +18,7 @@ export function slotCell(slot: number): { readonly column: number; readonly row:
   return { column: slot % GRID_SIDE, row: Math.floor(slot / GRID_SIDE) };
 }
 
-/** Slot under a point of a square map, -1 = outside. */
+/** Returns the slot under a point of a square map, or -1 if the point is outside. */
 export function slotAtPoint(xPx: number, yPx: number, sidePx: number): number {
   const column = Math.floor((xPx / sidePx) * GRID_SIDE);
   const row = Math.floor((yPx / sidePx) * GRID_SIDE);
@@ -46,7 +49,9 @@ export function runRects({ from, to }: Pick<SlotRun, 'from' | 'to'>): CellRect[]
   return rects;
 }
 
-/** The cell an arrow, Home, End or page key leads to; the same slot for other keys. */
+/**
+ * Returns the slot that an arrow, Home, End or page key moves to. Other keys return the same slot.
+ */
 export function moveSlot(slot: number, key: string): number {
   const steps: Readonly<Record<string, number>> = {
     ArrowLeft: -1,

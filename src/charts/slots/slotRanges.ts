@@ -1,11 +1,13 @@
-/** The slot table as runs of one owner, and as counts: what a legend and a map are drawn from. */
+/**
+ * Converts the slot table to runs of one owner and to counts, for drawing the map and its legend.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 
 export interface SlotRun {
   readonly from: number;
   /** Inclusive. */
   readonly to: number;
-  /** Node index, -1 = nobody. */
+  /** The owner's node index, or -1 if unassigned. */
   readonly owner: number;
 }
 
@@ -29,7 +31,7 @@ export function slotRuns(owners: ArrayLike<number>): SlotRun[] {
   return runs;
 }
 
-/** Runs gathered by owner: node order, slots of nobody last. */
+/** Groups runs by owner, in node order, with unassigned slots last. */
 export function slotOwners(runs: readonly SlotRun[]): SlotOwner[] {
   const byOwner = new Map<number, SlotRun[]>();
   for (const run of runs) {

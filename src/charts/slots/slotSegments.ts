@@ -3,13 +3,13 @@ import { scaleLinear } from 'd3-scale';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClaimedRange, SlotRange } from '../../protocol/SlotOwnership.ts';
 
-/** In the order in which they are reported: the worst first. */
+/** Slot states in reporting order, worst first. */
 export const SLOT_STATES = ['down', 'unassigned', 'contested', 'rejected', 'served'] as const;
 export type SlotState = (typeof SLOT_STATES)[number];
 
 export interface SlotSegment extends ClaimedRange {
   readonly state: SlotState;
-  /** The previous owner; -1 = the owner has not changed. */
+  /** The previous owner, or -1 if the owner has not changed. */
   readonly previous: number;
 }
 
@@ -49,7 +49,7 @@ function stateOf({ owner, rival }: ClaimedRange, { isRunning, isWritable }: Owne
   return isWritable(owner) ? 'served' : 'rejected';
 }
 
-/** Joins neighbours that belong together into the first of them. */
+/** Merges adjacent ranges that belong together, keeping the fields of the first. */
 export function joinRanges<T extends Slots>(
   ranges: readonly T[],
   belongTogether: (left: T, right: T) => boolean,
@@ -69,7 +69,7 @@ export function countSlots(ranges: readonly Slots[]): number {
   return ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0);
 }
 
-/** In per cent of the bar. */
+/** Returns a range's position and width as percentages of the bar. */
 export function extentOf({ first, last }: Slots): {
   readonly left: number;
   readonly width: number;

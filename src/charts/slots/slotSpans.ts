@@ -1,10 +1,10 @@
-/** Chosen slots as spans, whoever owns them. */
+/** Selected slots as ranges, regardless of their owners. */
 import type { SlotRun } from './slotRanges.ts';
 
-/** First and last slot, both included. */
+/** First and last slot, inclusive. */
 export type SlotSpan = Pick<SlotRun, 'from' | 'to'>;
 
-/** In order, and apart from each other by at least one slot. */
+/** Sorts the ranges and merges those that overlap or touch. */
 export function joinSpans(spans: readonly SlotSpan[]): readonly SlotSpan[] {
   const joined: SlotSpan[] = [];
   for (const span of spans.toSorted((a, b) => a.from - b.from)) {

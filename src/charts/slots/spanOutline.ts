@@ -1,10 +1,13 @@
-/** The line around slots that follow each other on the map. Units are cells. */
+/** The outline of a contiguous slot range on the map. Units are cells. */
 import { GRID_SIDE, slotCell } from './slotGrid.ts';
 import type { SlotSpan } from './slotSpans.ts';
 
 export type Corner = readonly [column: number, row: number];
 
-/** Closed lines, clockwise: one, or two where the ends lie in neighbouring rows and do not touch. */
+/**
+ * Returns clockwise polygons: one, or two if the range's ends are in adjacent rows and do not
+ * touch.
+ */
 export function spanOutline({ from, to }: SlotSpan): readonly (readonly Corner[])[] {
   const first = slotCell(from);
   const last = slotCell(to);

@@ -1,7 +1,7 @@
 /**
- * The belief ring, the product's signature: around each node a tick for every other node, saying what
- * this node believes of it. A subject has the same angle on every ring, so that one node's death shows
- * as the same tick turning on ring after ring while the suspicion spreads.
+ * The ring around each node, with one tick per peer that shows the node's view of that peer. A peer
+ * has the same angle on every ring, so a node's failure shows as the same tick changing on one ring
+ * after another as detection spreads.
  */
 import { beliefAt, type Beliefs } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_LINKED, BELIEF_MASK } from '../../protocol/Frame.ts';
@@ -10,11 +10,11 @@ export interface BeliefTick {
   readonly subject: number;
   readonly belief: number;
   readonly isLinked: boolean;
-  /** Middle of the tick, radians, 0 = right, growing clockwise; the first node stands at the top. */
+  /** The tick's centre in radians, clockwise from the right. The first node is at the top. */
   readonly angle: number;
 }
 
-/** With more nodes than this a healthy tick is no longer drawn by itself. */
+/** With more nodes than this, healthy ticks are merged into one arc. */
 export const TICKS_MAX = 24;
 
 export function angleOf(subject: number, nodeCount: number): number {
@@ -27,9 +27,9 @@ export function tickSpan(nodeCount: number): number {
 }
 
 /**
- * Ticks of one observer's ring, in order of the subject, without itself.
+ * Returns the ticks of one observer's ring in subject order, excluding the observer.
  *
- * @param isMerged healthy and linked subjects are left out: one arc stands for them
+ * @param isMerged omit healthy, connected subjects, which a single arc represents
  */
 export function layoutBeliefRing(
   beliefs: Beliefs,

@@ -1,10 +1,10 @@
 /**
- * How far the way between the clients and a node is pushed aside, so that it ends where they connect and
- * seems to touch nobody else: the heir of a dead master often stands right behind it.
+ * Bends the path between the clients and a node so that it does not appear to touch other nodes. A
+ * dead master's replica is often drawn directly behind it.
  */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 
-/** Among more nodes the lines cross discs wherever they run. */
+/** With more nodes, every path crosses some disc. */
 const NODES_MAX = 24;
 const STEP = 0.05;
 const STEPS = 16;
@@ -14,8 +14,9 @@ const AIR_PX = 3;
 const known = new WeakMap<StageLayout, Map<number, number>>();
 
 /**
- * @param bendShare what each of the two directions bends aside by itself
- * @returns a share of the way's length, positive to the right of who looks from the clients to the node
+ * @param bendShare the base curvature of each of the two directions
+ * @returns a fraction of the path's length, positive to the right when facing from the clients to
+ *   the node
  */
 export function clientDetour(layout: StageLayout, node: number, bendShare: number): number {
   const detours = known.get(layout) ?? new Map<number, number>();
@@ -28,7 +29,7 @@ export function clientDetour(layout: StageLayout, node: number, bendShare: numbe
 function findDetour(layout: StageLayout, node: number, bendShare: number): number {
   const place = layout.places[node];
   if (!place || layout.places.length > NODES_MAX) return 0;
-  // Upwards first: words stand below the discs.
+  // Try upwards first, because labels are below the discs.
   const up = place.x < layout.clients.x ? 1 : -1;
   for (let step = 0; step <= STEPS; step++)
     for (const side of [up, -up]) {
@@ -39,7 +40,7 @@ function findDetour(layout: StageLayout, node: number, bendShare: number): numbe
   return 0;
 }
 
-/** Whether the curve stays on the Stage and clear of every disc but its own. */
+/** Whether the curve stays inside the topology and clear of every disc except its target. */
 function isFree(layout: StageLayout, node: number, share: number): boolean {
   const { clients, places, width, height } = layout;
   const end = places[node] ?? clients;

@@ -1,13 +1,16 @@
-/** The votes of a candidate in a cluster, where masters with slots vote. */
+/** The vote gauge of a candidate in a Cluster election, where masters with slots vote. */
 import { ENDED, NodeField, NodeRole, type FrameView } from '../../protocol/Frame.ts';
 import { voteGauge, type Segment, type VoteGauge } from './voteGauge.ts';
 
-/** A frame tells how many voted, not who: the dead are those that did not. */
+/**
+ * A frame gives the number of votes but not the voters, so dead masters are shown as those that did
+ * not vote.
+ */
 export function electionGauge({ nodes }: Pick<FrameView, 'nodes'>, candidate: number): VoteGauge {
   const votes = nodes[candidate * NodeField.size + NodeField.votes] ?? 0;
   const needed = Math.max(1, nodes[candidate * NodeField.size + NodeField.votesNeeded] ?? 0);
   const { all, dead } = countVoters(nodes);
-  // The candidate counts by what it knows: more than half of all are needed.
+  // Use the candidate's own view of the cluster size, of which it needs more than half.
   const voters = Math.max(votes, needed * 2 - 2, Math.min(needed * 2 - 1, all));
   const gone = Math.min(dead, voters - votes);
   const voterOf = (_: unknown, at: number): Segment => {

@@ -1,10 +1,13 @@
-/** The same picture for a room: every node where it was, its name, words and messages so large that the last row reads them. */
+/**
+ * Adapts a layout for presentation mode: nodes keep their positions, but names, labels and messages
+ * are large enough to read from the back of a room.
+ */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 
-/** From the last row, and from one's own chair while there is nothing else to read. */
+/** Text scales for presentation mode and for lessons, where there is little else to read. */
 export const WORD_SCALES = { room: 1.75, lesson: 1.3 } as const;
 const LABEL_PX_MAX = 20;
-/** Discs grow as far as their rings leave each other room, and no further. */
+/** Maximum growth of the discs. They grow only as far as their rings do not overlap. */
 const DISCS = 1.25;
 
 export function forRoom(layout: StageLayout, wordScale: number = WORD_SCALES.room): StageLayout {
@@ -16,13 +19,13 @@ export function forRoom(layout: StageLayout, wordScale: number = WORD_SCALES.roo
       layout.labelPx,
       Math.min(LABEL_PX_MAX, Math.round(layout.labelPx * wordScale)),
     ),
-    // Larger words take the room of both lines.
+    // Larger text takes the space of both label lines.
     labelLines: 1,
     wordScale,
   };
 }
 
-/** How much larger all could be before two of them touch. */
+/** Returns the factor by which all nodes can grow before two of them touch. */
 function roomToGrow({ places }: StageLayout): number {
   let least = Infinity;
   for (const [at, one] of places.entries())

@@ -1,41 +1,44 @@
 /**
- * Finds room for the words of a message: beside it, or a little on or back along its way, clear of discs and other
- * words.
+ * Finds a free position for a message's label, beside the message or slightly along its path, clear
+ * of discs and other labels.
  */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 import type { Point } from './stagePick.ts';
 import { pointOnRoute, type Route } from './stageRoutes.ts';
 
 export interface Box {
-  /** Its middle. */
+  /** The centre. */
   readonly x: number;
   readonly y: number;
-  /** Half of its width and of its height. */
+  /** Half the width and half the height. */
   readonly halfX: number;
   readonly halfY: number;
 }
 
 export interface Words {
   readonly route: Route;
-  /** The part of its way that the message has behind it. */
+  /** The fraction of its path that the message has travelled. */
   readonly progress: number;
   readonly halfX: number;
   readonly halfY: number;
-  /** Places for words, seen from the message; the first ones rather than the last. */
+  /** Candidate label offsets from the message, in order of preference. */
   readonly sides: readonly Point[];
 }
 
 const STEPS = 64;
-/** So much nearer to the message on the whole way, and words stand on another side. */
+/**
+ * A label moves to a less preferred side only if that brings it closer to the message by this
+ * factor over the whole path.
+ */
 const NEARER = 0.8;
 
 /**
- * The side is chosen for the whole way, so that words do not jump around a message that travels past a disc: they wait
- * where there is room again, or stay behind.
+ * Chooses one side for the whole path, so that the label does not jump when the message passes a
+ * disc. Instead, it waits at the nearest free position ahead or behind.
  *
- * @param fixed words that stay where they are
- * @param moving whatever else to keep clear of just now
- * @returns null when there is room nowhere
+ * @param fixed labels that do not move
+ * @param moving other boxes to avoid in this frame
+ * @returns null if there is no free position
  */
 export function freeSpot(
   layout: StageLayout,
@@ -69,7 +72,7 @@ export function freeSpot(
   return found ?? null;
 }
 
-/** Between a message and words on this side of it. */
+/** Returns the gap between a message and a label on this side of it. */
 function gapTo({ halfX, halfY }: Words, { x, y }: Point): number {
   return Math.hypot(Math.max(0, Math.abs(x) - halfX), Math.max(0, Math.abs(y) - halfY));
 }

@@ -1,4 +1,4 @@
-/** The link under a point: nodes are joined by the curves on which their messages travel. */
+/** Finds the link under a point. Links are the curves along which messages travel between nodes. */
 import type { StageLayout } from './stageLayout.ts';
 import type { Point } from './stagePick.ts';
 import { layoutRoute, pointOnRoute, type Route } from './stageRoutes.ts';
@@ -7,10 +7,10 @@ export type Link = readonly [a: number, b: number];
 
 const NEAR_PX = 5;
 const SAMPLES = 24;
-/** Among more nodes the lines lie too close to be told apart. */
+/** With more nodes, the lines are too close together to pick one. */
 const NODES_MAX = 24;
 
-/** @returns null when no link is near, or too many are there */
+/** @returns null if no link is nearby or there are too many nodes */
 export function pickLink(layout: StageLayout, at: Point): Link | null {
   const { places } = layout;
   if (places.length > NODES_MAX) return null;
@@ -19,7 +19,7 @@ export function pickLink(layout: StageLayout, at: Point): Link | null {
   for (const a of places)
     for (const b of places) {
       if (a.index === b.index) continue;
-      // Each way has a curve of its own; the tie of a replica runs straight between them.
+      // Each direction has its own curve, and a replication link runs straight between them.
       for (const bend of a.index < b.index ? [undefined, 0] : [undefined]) {
         const route = layoutRoute(layout, a.index, b.index, bend);
         const distance = route === null ? Infinity : distanceToRoute(route, at);

@@ -1,21 +1,24 @@
 /**
- * Sums up the Sentinels' beliefs for the Stage. There are two questions, asked in two places:
- * whether a master is down, around that master, and who may replace it, around the Sentinel that wants to.
+ * Summarizes the Sentinels' views for the topology. Whether a master is down is shown around that
+ * master, and the leader election is shown around the candidate Sentinel.
  */
 import { Belief, BELIEF_LINKED } from '../../protocol/Frame.ts';
 import type { PeerView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { voteGauge, type Segment, type VoteGauge } from './voteGauge.ts';
 
-/** Whether a process has ended, which a Sentinel learns later than we see it. */
+/** Whether a process has actually exited, which a Sentinel learns only later. */
 export type IsGone = (node: number) => boolean;
 
-/** Counts the Sentinels that find the master down, of all that this one knows, as far as it heard. */
+/**
+ * Counts the Sentinels that consider the master down, according to this Sentinel's latest
+ * information.
+ */
 export function quorumGauge({ isSdown, peers, quorum }: SentinelView, isGone: IsGone): VoteGauge {
   const others = peers.map((peer) => opinion(peer, peer.agrees, isGone));
   return voteGauge([isSdown ? 'yes' : 'open', ...others], quorum);
 }
 
-/** Counts the votes for it in the present epoch. */
+/** Counts the votes for this Sentinel in the current epoch. */
 export function majorityGauge(view: SentinelView, isGone: IsGone): VoteGauge {
   const { node, votedFor, voteEpoch, epoch, peers, votesNeeded } = view;
   const own = voteEpoch === epoch ? votedFor : -1;
@@ -32,7 +35,10 @@ function opinion({ node, isDown }: PeerView, hasSaidYes: boolean, isGone: IsGone
   return isDown || node < 0 || isGone(node) ? 'gone' : 'open';
 }
 
-/** The accusations against each master that somebody finds down: the count of the Sentinel that has heard of most. */
+/**
+ * For each master that a Sentinel considers down, returns the view of the Sentinel that has seen
+ * the most agreement.
+ */
 export function accusations(views: readonly SentinelView[]): readonly SentinelView[] {
   const best = new Map<number, SentinelView>();
   for (const view of views) {
@@ -48,9 +54,9 @@ function weightOf({ isOdown, agreed }: SentinelView): number {
 }
 
 /**
- * The master that a Sentinel's gauge and words are about, when it watches several: the one that it fails over; of
- * several such the one that it began with last, since that is news. Without a failover it is the one that is worst
- * off to it, and else the first.
+ * Chooses which master a Sentinel's gauge and label describe when it monitors several. It prefers
+ * the master whose failover it started most recently, then the master in the worst state, then the
+ * first.
  */
 export function worriesOf(
   views: readonly SentinelView[],
@@ -68,16 +74,19 @@ function worryOf({ step, isOdown, isSdown, silentSinceUs }: SentinelView): numbe
   return silentSinceUs >= 0 ? 1 : 0;
 }
 
-/** The node to which Sentinels send the clients of one master. */
+/** The node that Sentinels report to clients as the address of one master. */
 export interface Direction {
   /** The Sentinels' name for the master. */
   readonly name: string;
   readonly to: number;
-  /** The Sentinels that say so. */
+  /** The Sentinels that report this node. */
   readonly sentinels: readonly number[];
 }
 
-/** The answer that most give comes first: after a failover, and beyond a wall, they may disagree. */
+/**
+ * Returns the most common answer first. Sentinels may disagree after a failover or across a
+ * partition.
+ */
 export function directionsOf(views: readonly SentinelView[]): readonly Direction[] {
   const ways = new Map<string, Direction>();
   for (const { name, address, node } of views) {
@@ -88,13 +97,16 @@ export function directionsOf(views: readonly SentinelView[]): readonly Direction
   return [...ways.values()].toSorted((a, b) => b.sentinels.length - a.sentinels.length);
 }
 
-/** The Sentinels' rows of a matrix of beliefs, as `FrameView` holds those of a cluster: SDOWN as PFAIL, ODOWN as FAIL. */
+/**
+ * Builds the Sentinels' rows of a belief matrix in the format of `FrameView`, with SDOWN as PFAIL
+ * and ODOWN as FAIL.
+ */
 export function sentinelBeliefs(views: readonly SentinelView[], nodeCount: number): Uint8Array {
   const cells = new Uint8Array(nodeCount * nodeCount);
   for (const { node, master, isOdown, isSdown, replicas, peers } of views) {
     const note = (subject: number, belief: number): void => {
       const at = node * nodeCount + subject;
-      // Other Sentinels are known once for each master.
+      // A Sentinel tracks its peers separately for each master, so keep the worst state.
       if (subject >= 0) cells[at] = Math.max(cells[at] ?? 0, belief | BELIEF_LINKED);
     };
     note(master, isOdown ? Belief.fail : isSdown ? Belief.pfail : Belief.fine);

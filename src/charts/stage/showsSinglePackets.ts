@@ -1,17 +1,23 @@
-/** Whether single packets are drawn or the flows they add up to: one of the two, never in turns. */
+/**
+ * Decides whether to draw individual packets or aggregated flows. The choice is stable, so the two
+ * never alternate.
+ */
 
 export interface PacketTime {
   readonly isPlaying: boolean;
-  /** Virtual seconds per second; 0 = as fast as possible. */
+  /** Virtual seconds per wall-clock second, or 0 for as fast as possible. */
   readonly speed: number;
   /** The longest median one-way latency of the network, µs. */
   readonly latencyUs: number;
 }
 
-/** About one drawn frame: a flight shorter than this is seen now and then, by chance. */
+/** About one frame. A packet that is in flight for less would be seen only by chance. */
 export const SEEN_MS = 20;
 
-/** A packet is shown when its flight lasts long enough to be seen on the way, and whenever time stands. */
+/**
+ * Packets are shown individually when the run is paused, or when they are in flight long enough to
+ * be seen.
+ */
 export function showsSinglePackets({ isPlaying, speed, latencyUs }: PacketTime): boolean {
   if (!isPlaying) return true;
   return speed > 0 && latencyUs / 1_000 / speed >= SEEN_MS;

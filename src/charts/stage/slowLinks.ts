@@ -1,13 +1,16 @@
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 
-/** Tells whether packets between two ends travel slowly enough to be seen although time flies. */
+/**
+ * Whether packets between two endpoints are slow enough to be visible even at a high playback
+ * speed.
+ */
 export type IsSlow = (from: number, to: number) => boolean;
 
 const NEVER: IsSlow = () => false;
 
 /**
- * @param faults those in force
- * @param leastUs added latency from which a flight can be seen
+ * @param faults the active faults
+ * @param leastUs the minimum added latency that makes a packet visible
  */
 export function slowLinks(faults: readonly LinkFault[], leastUs: number): IsSlow {
   const slow = faults.filter((fault) => fault.kind === 'slow' && fault.amount >= leastUs);

@@ -1,8 +1,8 @@
 /**
- * Places every node on the Stage: shards as groups, on an ellipse while they are few and large,
- * in a grid when there are many. Pure: sizes in, places out; the same input gives the same picture.
+ * Lays out the topology. Shards are groups, placed on an ellipse when there are few and in a grid
+ * when there are many. The layout is a pure function of the sizes.
  *
- * The largest node radius is taken at which no two nodes, rings and labels included, touch each other.
+ * It uses the largest node radius at which no two nodes touch, including their rings and labels.
  */
 export interface StageShard {
   readonly shard: number;
@@ -15,47 +15,56 @@ export interface NodePlace {
   readonly shard: number;
   readonly x: number;
   readonly y: number;
-  /** Radius of the disc, px; what surrounds it is `ringWidth`. */
+  /** Radius of the disc in px, not including `ringWidth`. */
   readonly radius: number;
 }
 
 export interface StageLayout {
   readonly width: number;
   readonly height: number;
-  /** Those that are drawn; by node index, unless there is `byNode`. */
+  /** The positions of the drawn nodes. Indexed by node unless `byNode` is present. */
   readonly places: readonly NodePlace[];
-  /** Where only a part of a crowd is drawn: the places by node index, those out of view included. */
+  /** If only part of a large cluster is drawn, the positions of all nodes, indexed by node. */
   readonly byNode?: readonly NodePlace[];
-  /** The place that requests come from. */
+  /** The position of the clients. */
   readonly clients: { readonly x: number; readonly y: number };
-  /** `full`: names and facts; `names`: names only; `marks`: neither, the pointer tells. */
+  /**
+   * `full`: names and status. `names`: names only. `marks`: no text, which appears on hover
+   * instead.
+   */
   readonly detail: 'full' | 'names' | 'marks';
   /** `row`: one master between its clients and its replicas, below its Sentinels. */
   readonly arrangement: 'ellipse' | 'grid' | 'row';
-  /** Size of the words below the discs, px. */
+  /** Font size of the labels below the discs, in px. */
   readonly labelPx: number;
-  /** Lines of words below each disc; absent = one. */
+  /** Number of label lines below each disc. Defaults to one. */
   readonly labelLines?: 1 | 2;
-  /** Names and messages are so much larger than usual: 1, or more for a room. */
+  /** Scale factor for names and message labels: 1 normally, more in presentation mode. */
   readonly wordScale: number;
 }
 
-/** Discs of a laptop's page; a hall's screen has larger ones, so that the last row can read them. */
+/**
+ * Maximum disc radius on a laptop, and on a lecture hall screen, where discs must be readable from
+ * the back.
+ */
 const RADIUS_MAX = 38;
 const RADIUS_HALL = 70;
 const RADIUS_MIN = 3;
-/** Words of the usual size, and the room they need. */
+/** The default label font size, and the space that labels need. */
 const LABEL_PX = 11;
 const LABEL_BOXES = { 1: { width: 62, height: 21 }, 2: { width: 116, height: 35 } } as const;
-/** From this radius on, a node's role and its state have a line each. */
+/** From this radius on, a node's role and state get separate lines. */
 const TWO_LINES_RADIUS = 22;
 const MARGIN = 14;
-/** A wall around a node in the top row has its cross above it. */
+/** Space above the top row for the close button of a partition outline. */
 const WALL_ROOM = 10;
-/** The ellipse is never flatter than this: neighbours must stay recognisable as a ring. */
+/** Maximum aspect ratio of the ellipse, so that it still looks like a ring. */
 const ASPECT_MAX = 3.2;
 const CLIENTS_ROOM = 46;
-/** An ellipse reads better than a grid; it may cost this much of the radius, but not the words. */
+/**
+ * An ellipse is easier to read than a grid, so it wins even with a radius smaller by this factor,
+ * as long as the labels remain.
+ */
 const ELLIPSE_BONUS = 1.3;
 
 export function placeOf({ places, byNode }: StageLayout, node: number): NodePlace | undefined {
@@ -67,12 +76,12 @@ export function radiusMax(width: number, height: number): number {
   return Math.max(RADIUS_MAX, Math.min(RADIUS_HALL, room));
 }
 
-/** Size of the words below the discs, px. */
+/** Returns the font size of the labels below the discs, in px. */
 export function labelPx(radius: number): number {
   return Math.max(LABEL_PX, Math.min(15, Math.round(radius * 0.33)));
 }
 
-/** Width of what is drawn around a disc: slot arc and belief ring. */
+/** Returns the width of the rings around a disc: the slot arc and the peer-state ring. */
 export function ringWidth(radius: number): number {
   return Math.max(3, Math.min(20, radius * 0.5));
 }
@@ -149,7 +158,10 @@ function bestRadius(
   });
 }
 
-/** The largest radius, from `floor` up, whose places fit; by halves, because larger never fits better. */
+/**
+ * Finds the largest radius from `floor` up that fits. Binary search works because a larger radius
+ * never fits better.
+ */
 function largestThatFits(
   floor: number,
   ceiling: number,
@@ -159,7 +171,7 @@ function largestThatFits(
   let high = ceiling;
   let best: Candidate | null = null;
   while (low <= high) {
-    // The floor first: where that fails nothing else needs to be tried.
+    // Try the floor first. If that does not fit, nothing does.
     const radius: number = best ? (low + high + 1) >> 1 : low;
     const places = tryRadius(radius);
     if (places) {
@@ -173,7 +185,7 @@ function largestThatFits(
   return best;
 }
 
-/** The clients' place: amid the groups, so that their routes are about equally long. */
+/** Places the clients in the middle of the groups, so that their routes have similar lengths. */
 function centreOf(places: readonly NodePlace[], groups: number) {
   const sum = places.reduce((at, place) => ({ x: at.x + place.x, y: at.y + place.y }), {
     x: 0,
@@ -183,7 +195,7 @@ function centreOf(places: readonly NodePlace[], groups: number) {
   return groups > 1 ? { x: sum.x / count, y: sum.y / count } : null;
 }
 
-/** Half the box that belongs to one node. */
+/** Returns the half-extents of one node's bounding box. */
 export function halfBox(radius: number) {
   const reach = radius + ringWidth(radius);
   const air = radius < 6 ? 1 : 3;
@@ -221,7 +233,10 @@ function fits(
   return true;
 }
 
-/** Groups evenly on an ellipse that fills the room; even numbers are turned: pairs stand left and right. */
+/**
+ * Spaces the groups evenly on an ellipse that fills the area. An even number of groups is rotated
+ * so that pairs sit left and right.
+ */
 function onEllipse(
   groups: readonly StageShard[],
   width: number,
@@ -264,7 +279,10 @@ function unitCorners(count: number): readonly { readonly x: number; readonly y: 
   return raw.map((corner) => ({ x: x(corner.x), y: y(corner.y) }));
 }
 
-/** Room one group takes: its master and a file of replicas beside (wide) or below it (tall). */
+/**
+ * Returns the size of one group: its master, with a line of replicas beside it (wide) or below it
+ * (tall).
+ */
 function groupSpan(members: number, radius: number, isWide: boolean) {
   const half = halfBox(radius);
   const file = Math.max(1, members - 1);
@@ -275,7 +293,10 @@ function groupSpan(members: number, radius: number, isWide: boolean) {
   return isWide ? { x: wide + gap, y: tall * file } : { x: wide * file, y: tall + gap };
 }
 
-/** Distance from the master to its replicas: room for a line on which the lag can be read. */
+/**
+ * Returns the distance from a master to its replicas, which leaves space for a link that shows the
+ * lag.
+ */
 function memberGap(radius: number, isWide: boolean): number {
   const half = halfBox(radius);
   return (isWide ? half.x * 2 : half.up + half.down) + Math.max(4, radius * 1.5);
@@ -340,7 +361,10 @@ function onGrid(
   });
 }
 
-/** Nothing fits (a sliver of a window): a plain grid of the smallest marks, overlapping if it must. */
+/**
+ * The layout for a window in which nothing fits: a plain grid of the smallest symbols, overlapping
+ * if necessary.
+ */
 function fallback(groups: readonly StageShard[], width: number, height: number): Candidate {
   const columns = Math.ceil(Math.sqrt(groups.length));
   return { radius: RADIUS_MIN, places: onGrid(groups, width, height, RADIUS_MIN, columns, false) };

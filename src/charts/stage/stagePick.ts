@@ -1,4 +1,7 @@
-/** Finds the things under a point, the next node in a direction, the nodes inside a stroke. */
+/**
+ * Hit testing for the topology: the node under a point, the next node in a direction, and the nodes
+ * inside a stroke.
+ */
 import { ringWidth, type NodePlace } from './stageLayout.ts';
 
 export interface Point {
@@ -8,7 +11,7 @@ export interface Point {
 
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
-/** The node whose marks are nearest under the point, with a finger's tolerance; null for empty Stage. */
+/** Returns the node nearest to the point within a touch tolerance, or null. */
 export function pickNode(places: readonly NodePlace[], at: Point, slackPx = 4): number | null {
   let best: number | null = null;
   let bestPx = Infinity;
@@ -21,7 +24,10 @@ export function pickNode(places: readonly NodePlace[], at: Point, slackPx = 4): 
   return best;
 }
 
-/** The nearest node in a direction; sideways distance counts double, so that arrows go straight. */
+/**
+ * Returns the nearest node in a direction. Sideways distance counts double, so that arrow keys move
+ * in a straight line.
+ */
 export function neighbour(
   places: readonly NodePlace[],
   from: number,
@@ -100,7 +106,9 @@ function isInside(at: Point, stroke: readonly Point[]): boolean {
   return inside;
 }
 
-/** The two sides of the endless line through two points; left is the side of a counter-clockwise turn. */
+/**
+ * Splits the nodes by the infinite line through two points. `left` is the counter-clockwise side.
+ */
 export function sidesOfLine(
   places: readonly NodePlace[],
   a: Point,

@@ -1,6 +1,6 @@
 /**
- * The way of a packet from one end to the other: a slight curve, bent to its right, so that the two
- * directions of a link never lie on each other and diagonals do not all cross in the middle.
+ * A packet's route between two endpoints. It curves slightly to the right, so that the two
+ * directions of a link do not overlap and diagonals do not all cross in the centre.
  */
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import { clientDetour } from './clientDetour.ts';
@@ -21,8 +21,8 @@ const CLIENTS_RADIUS = 20;
 
 /**
  * @param from node index or `CLIENT_END`
- * @param bendShare sideways reach of the curve as a share of its length; 0 = straight
- * @returns null when an end is not on the Stage or both are the same
+ * @param bendShare the curve's sideways offset as a fraction of its length; 0 is straight
+ * @returns null if an endpoint is not drawn or both are the same
  */
 export function layoutRoute(
   layout: StageLayout,
@@ -52,7 +52,8 @@ export function layoutRoute(
       x1: b.x - ux * b.reach,
       y1: b.y - uy * b.reach,
     };
-  // A wide curve leaves and arrives in its own direction, or it would cut through its ends' rings.
+  // A wide curve must leave and arrive along its own tangent, or it would cross the rings of its
+  // endpoints.
   const start = towards(a, cx, cy);
   const stop = towards(b, cx, cy);
   return { x0: start.x, y0: start.y, cx, cy, x1: stop.x, y1: stop.y };
@@ -80,7 +81,10 @@ function end(layout: StageLayout, index: number): End | undefined {
   return place && { x: place.x, y: place.y, reach: place.radius + ringWidth(place.radius) };
 }
 
-/** The point at a share of the way, written into `out` so that thousands a frame cost no garbage. */
+/**
+ * Computes the point at a fraction of the route. It writes to `out` to avoid thousands of
+ * allocations per frame.
+ */
 export function pointOnRoute(route: Route, progress: number, out: { x: number; y: number }): void {
   const t = Math.max(0, Math.min(1, progress));
   const u = 1 - t;

@@ -1,6 +1,6 @@
 /**
- * How a link fault between two groups of nodes is drawn: a straight wall between them when a line can
- * part them, else a fence around the smaller group.
+ * Lays out a link fault between two groups of nodes: a straight line if one separates them,
+ * otherwise an outline around the smaller group.
  */
 import { polygonHull } from 'd3-polygon';
 import { ringWidth, type NodePlace, type StageLayout } from './stageLayout.ts';
@@ -8,9 +8,9 @@ import type { Point } from './stagePick.ts';
 
 export interface Wall {
   readonly shape: 'line' | 'fence';
-  /** Two ends of a line, or the corners of a closed fence. */
+  /** The two ends of a line, or the corners of a closed outline. */
   readonly points: readonly Point[];
-  /** The place of the handle and the cross. */
+  /** The position of the drag handle and the close button. */
   readonly handle: Point;
   /** Unit vector from the `from` side to the `to` side. */
   readonly across: Point;
@@ -18,7 +18,7 @@ export interface Wall {
 
 const DIRECTIONS = 48;
 const FENCE_PAD = 12;
-/** So far from the edge a handle is seen whole. */
+/** Minimum distance from the edge at which a handle is fully visible. */
 const EDGE = 14;
 
 const ALL_AROUND: readonly Point[] = Array.from({ length: DIRECTIONS }, (_, k) => {
@@ -27,8 +27,8 @@ const ALL_AROUND: readonly Point[] = Array.from({ length: DIRECTIONS }, (_, k) =
 });
 
 /**
- * @param directions unit vectors across which a gap is looked for
- * @returns null when one of the groups is empty or not on the Stage
+ * @param directions unit vectors along which to search for a gap
+ * @returns null if either group is empty or not drawn
  */
 export function layoutWall(
   layout: StageLayout,
@@ -52,7 +52,7 @@ interface Gap {
   readonly width: number;
 }
 
-/** The direction in which the two groups lie furthest apart, and the middle of that gap. */
+/** Finds the direction in which the two groups are furthest apart, and the middle of that gap. */
 function widestGap(
   a: readonly NodePlace[],
   b: readonly NodePlace[],
@@ -72,7 +72,7 @@ function along(at: Point, direction: Point): number {
   return at.x * direction.x + at.y * direction.y;
 }
 
-/** A wall reaches a little beyond what it parts. */
+/** A partition line extends slightly beyond the nodes that it separates. */
 function far(place: NodePlace): number {
   return place.radius + ringWidth(place.radius) + FENCE_PAD;
 }
@@ -81,7 +81,10 @@ function reach(place: NodePlace): number {
   return place.radius + ringWidth(place.radius) * 0.6;
 }
 
-/** The line across the gap: through the whole Stage if it concerns everybody, else as long as the groups. */
+/**
+ * Returns the line through the gap. It spans the whole topology if all nodes are involved,
+ * otherwise only the two groups.
+ */
 function lineWall(layout: StageLayout, gap: Gap, parted: readonly NodePlace[]): Wall {
   const { across, at } = gap;
   const base = { x: across.x * at, y: across.y * at };
@@ -98,7 +101,7 @@ function lineWall(layout: StageLayout, gap: Gap, parted: readonly NodePlace[]): 
   return { shape: 'line', points: ends, handle: freest(layout, ends), across };
 }
 
-/** The point of the wall that is furthest from nodes and clients, not too near its ends. */
+/** Returns the point of the line that is furthest from nodes and clients, avoiding its ends. */
 function freest(layout: StageLayout, ends: readonly Point[]): Point {
   const [a, b] = ends;
   if (!a || !b) return { x: 0, y: 0 };
@@ -108,7 +111,7 @@ function freest(layout: StageLayout, ends: readonly Point[]): Point {
   for (let share = 0.08; share <= 0.92; share += 0.04) {
     const point = { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
     const room = Math.min(...busy.map((one) => Math.hypot(one.x - point.x, one.y - point.y)));
-    // A little dearer towards the ends: of equally free places the middle one is found faster.
+    // Penalize the ends slightly, because a handle near the middle is easier to find.
     const worth = Math.min(room, 120) - Math.abs(share - 0.5) * 30;
     if (worth <= bestPx) continue;
     best = point;
@@ -148,7 +151,7 @@ function fenceWall(layout: StageLayout, group: readonly NodePlace[], sign: numbe
   return { shape: 'fence', points, handle: top, across: { x: 0, y: -sign } };
 }
 
-/** How far a point is from the wall, px. */
+/** Returns the distance from a point to the partition line, in px. */
 export function distanceToWall(wall: Wall, at: Point): number {
   const ends = wall.shape === 'fence' ? [...wall.points, wall.points[0]] : wall.points;
   let best = Infinity;

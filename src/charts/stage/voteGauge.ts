@@ -1,22 +1,22 @@
 /**
- * One grammar for every vote, whoever votes: a ring has a segment for each who has a say, filled clockwise from the
- * top to a notch, which is what is needed. A node that cannot help to fill it keeps a segment all the same: that is why
- * a majority of the living may be too few.
+ * The gauge used for every kind of vote: a ring with one segment per voter, filled clockwise from
+ * the top, with a notch at the required count. A node that cannot vote still has a segment, which
+ * shows why a majority of the surviving nodes may not be enough.
  */
 export type Segment =
-  /** Said yes. */
+  /** The voter has voted yes. */
   | 'yes'
-  /** May still say it. */
+  /** The voter may still vote yes. */
   | 'open'
-  /** Has given its one vote to another. */
+  /** The voter has voted for another candidate. */
   | 'spent'
-  /** Dead or out of reach: it counts, and cannot vote. */
+  /** The voter is down or unreachable. It counts towards the total but cannot vote. */
   | 'gone'
-  /** There is nobody: more votes are asked for than there are voters. */
+  /** A placeholder, used when more votes are required than there are voters. */
   | 'missing';
 
 export interface VoteGauge {
-  /** Clockwise from the top, those who said yes first. */
+  /** The segments clockwise from the top, with yes votes first. */
   readonly segments: readonly Segment[];
   readonly needed: number;
 }
@@ -33,7 +33,7 @@ function countOf({ segments }: VoteGauge, wanted: Segment): number {
   return segments.filter((one) => one === wanted).length;
 }
 
-/** Whether all who still can would be enough. */
+/** Whether the remaining possible votes would be enough. */
 export function canReach(gauge: VoteGauge): boolean {
   return countOf(gauge, 'yes') + countOf(gauge, 'open') >= gauge.needed;
 }

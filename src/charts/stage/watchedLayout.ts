@@ -1,6 +1,6 @@
 /**
- * The Stage of a run with Sentinels: they stand in a row above those whom they watch. A single master stands between
- * its clients, whom Sentinels send to it, and its replicas, one of which may have to follow it.
+ * Lays out the topology of a Sentinel deployment, with the Sentinels in a row above the monitored
+ * nodes. A single master is placed between its clients and its replicas.
  */
 import {
   detailOf,
@@ -14,25 +14,28 @@ import {
   type StageShard,
 } from './stageLayout.ts';
 
-/** Height of the row of Sentinels, with the words below it. */
+/** Height of the Sentinel row, including its labels. */
 const ROW_SHARE = 0.29;
 const ROW_MIN_PX = 96;
 const ROW_MAX_PX = 190;
-/** Above the rings of the row, and for the words below them. */
+/** Padding above the row's rings, and space for the labels below them. */
 const TOP_PX = 10;
 const WORDS_PX = 22;
-/** From one Sentinel to the next: further apart nobody sees them together. */
+/** Maximum distance between Sentinels, so that they still read as a group. */
 const STRIDE_MAX_PX = 250;
-/** Ring and gauge around a disc, as a multiple of its radius. */
+/** Outer radius of a disc's ring and gauge, as a multiple of the disc's radius. */
 const REACH = 1.5;
-/** Beside a master a Sentinel is the smaller one, for it has no data, but large enough for ring and gauge. */
+/**
+ * A Sentinel is drawn smaller than a master because it holds no data, but large enough for its ring
+ * and gauge.
+ */
 const BESIDE_MASTER = 0.78;
 const READABLE = 22;
 const RADIUS_MIN = 6;
-/** Places of clients, master and replicas, as shares of the width. */
+/** Horizontal positions of the clients, master and replicas, as fractions of the width. */
 const COLUMNS = { clients: 0.115, master: 0.43, replicas: 0.78 } as const;
 const WIDTH_MAX = 1_000;
-/** Two lines of words below an accused master. */
+/** Space for two lines of text below a master that is marked as down. */
 const VERDICT_PX = 44;
 
 export function layoutWatched(
@@ -84,7 +87,7 @@ function layoutRow(
   }));
 }
 
-/** The only shard: its replicas in a file beside it. */
+/** Lays out a single shard, with its replicas in a column beside the master. */
 function layoutOnly({ shard, nodes }: StageShard, width: number, height: number): StageLayout {
   const [master = 0, ...replicas] = nodes;
   const radius = largestRadius(replicas.length, width, height);

@@ -1,8 +1,8 @@
 /**
- * The stretch of virtual time a chart shows, and how it moves.
+ * The range of virtual time that a chart shows.
  *
- * One idea: a view is two numbers, and every gesture (wheel, WASD, drag, fit, follow) is a pure function
- * from view to view, so that mouse, keyboard and tests share one behaviour. All moments are virtual µs.
+ * A view is two numbers, and every gesture (wheel, WASD, drag, fit, follow) is a pure function from
+ * view to view, so mouse, keyboard and tests share one implementation. All times are in virtual µs.
  */
 
 export interface TimeView {
@@ -11,26 +11,31 @@ export interface TimeView {
   readonly toUs: number;
 }
 
-/** The time that may be seen at all: the run's first moment and a little beyond its head. */
+/**
+ * The viewable time range: from the start of the run to slightly beyond its latest computed time.
+ */
 export interface TimeBounds {
   readonly startUs: number;
   readonly headUs: number;
 }
 
-/** Closest zoom: 200 µs over the whole width still separates the votes of one election. */
+/** The closest zoom. At 200 µs across the full width, the votes of one election are separate. */
 export const SPAN_MIN_US = 200;
 
-/** The span that a following view shows at 1×. */
+/** The span shown while following playback at 1×. */
 export const FOLLOWED_SPAN_US = 12_000_000;
 const FOLLOWED_SPAN_MAX_US = 120_000_000;
 
-/** A tenth of the speed shows a third of the time: "now" still moves, and what surrounds it stays in sight. */
+/**
+ * The span scales with the square root of the speed, so that the cursor still moves visibly and its
+ * context stays in view.
+ */
 export function spanAtSpeed(speed: number): number {
   if (speed === 0) return FOLLOWED_SPAN_MAX_US;
   return Math.min(FOLLOWED_SPAN_MAX_US, FOLLOWED_SPAN_US * Math.sqrt(speed));
 }
 
-/** Share of the width kept empty to the right of "now" while following. */
+/** Fraction of the width kept empty to the right of the cursor while following playback. */
 const FOLLOW_MARGIN = 0.06;
 
 export function spanUs(view: TimeView): number {
@@ -70,9 +75,10 @@ export function fitView(fromUs: number, toUs: number, bounds: TimeBounds): TimeV
 }
 
 /**
- * Keeps the span and puts `nowUs` near the right edge; early in a run the view starts at its start.
+ * Keeps the span and puts `nowUs` near the right edge. Early in a run, the view begins at the run's
+ * start.
  *
- * @param margin share of the width to the right of it
+ * @param margin the fraction of the width to the right of `nowUs`
  */
 export function followView(
   view: TimeView,
@@ -85,7 +91,7 @@ export function followView(
   return { fromUs: toUs - span, toUs };
 }
 
-/** Moves as little as possible so that `atUs` is inside, with a tenth of the span around it. */
+/** Pans as little as possible to bring `atUs` into view, with a margin of a tenth of the span. */
 export function revealMoment(view: TimeView, atUs: number, bounds: TimeBounds): TimeView {
   const margin = spanUs(view) * 0.1;
   if (atUs < view.fromUs + margin) return panView(view, atUs - margin - view.fromUs, bounds);
@@ -98,7 +104,7 @@ function clampSpan(span: number, bounds: TimeBounds): number {
   return Math.min(spanMax, Math.max(SPAN_MIN_US, span));
 }
 
-/** Half a span beyond either end may be seen, so that an edge can be brought to the middle. */
+/** Allows up to half a span beyond the end, so that the end can be centred. */
 function clampView(view: TimeView, bounds: TimeBounds): TimeView {
   const span = spanUs(view);
   const lowest = bounds.startUs - span * 0.02;

@@ -1,11 +1,11 @@
 /**
- * Moments and durations as text, the same in every language: digits, a point and SI units.
- * `stepUs` is the finest difference worth showing; digits below it are left out.
+ * Formats times and durations the same way in every language, with digits, a decimal point and SI
+ * units. `stepUs` is the finest resolution to show.
  */
 
 const SECOND = 1_000_000;
 
-/** Virtual clock, `00:12.480`; with hours once there are any. */
+/** Formats virtual time as `00:12.480`, with hours only when needed. */
 export function formatClock(atUs: number, stepUs = 1_000): string {
   const digits = digitsOfSecond(stepUs);
   const scale = 10 ** digits;
@@ -16,7 +16,7 @@ export function formatClock(atUs: number, stepUs = 1_000): string {
   return whole >= 3_600 ? `${Math.floor(whole / 3_600)}:${clock}` : clock;
 }
 
-/** Signed distance from an origin: `+1.237 s`, `−12 ms`, `+3 min 20 s`. */
+/** Formats a signed time difference: `+1.237 s`, `−12 ms`, `+3 min 20 s`. */
 export function formatDelta(deltaUs: number, stepUs = 1_000): string {
   const sign = deltaUs < 0 ? '−' : '+';
   const size = Math.abs(deltaUs);
@@ -26,7 +26,7 @@ export function formatDelta(deltaUs: number, stepUs = 1_000): string {
   return `${sign}${(size / SECOND).toFixed(digitsOfSecond(stepUs))} s`;
 }
 
-/** A duration for people, to three significant digits: `735 ms`, `1.24 s`, `12.5 s`, `85 µs`. */
+/** Formats a duration to three significant digits: `735 ms`, `1.24 s`, `12.5 s`, `85 µs`. */
 export function formatDuration(us: number): string {
   const size = Math.abs(us);
   if (size < 1_000) return `${Math.round(us)} µs`;
@@ -37,14 +37,16 @@ export function formatDuration(us: number): string {
   return longDuration(us);
 }
 
-/** Whole milliseconds with thin grouping, for tables and bars: `3 838 ms`. */
+/** Formats a duration in milliseconds with digit grouping, for tables and bars: `3 838 ms`. */
 export function formatMs(us: number): string {
   if (Math.abs(us) < 1_000) return `${(us / 1_000).toFixed(us === 0 ? 0 : 2)} ms`;
   if (Math.abs(us) < 10_000) return `${(us / 1_000).toFixed(1)} ms`;
   return `${groupDigits(Math.round(us / 1_000))} ms`;
 }
 
-/** A range of durations, in ms as long as it is read easily: `500–999 ms`, `15–22.5 s`, `≤ 4000 ms`. */
+/**
+ * Formats a range of durations, in ms unless it is long: `500–999 ms`, `15–22.5 s`, `≤ 4000 ms`.
+ */
 export function formatRange(minUs: number, maxUs: number): string {
   const isLong = maxUs >= 10 * SECOND;
   const text = (us: number): string =>
@@ -53,7 +55,10 @@ export function formatRange(minUs: number, maxUs: number): string {
   return minUs === 0 ? `≤ ${text(maxUs)} ${unit}` : `${text(minUs)}–${text(maxUs)} ${unit}`;
 }
 
-/** `16384` → `16 384` (narrow no-break spaces, read alike in both languages); short numbers stay whole. */
+/**
+ * Groups digits with narrow no-break spaces, which work in both languages: `16384` → `16 384`.
+ * Short numbers are not grouped.
+ */
 export function groupDigits(value: number): string {
   const text = String(Math.round(Math.abs(value)));
   const sign = value < 0 ? '−' : '';

@@ -5,7 +5,9 @@ import { textEm } from '../textEm.ts';
 export interface AxisTick {
   readonly value: number;
   readonly label: string;
-  /** `event` marks a moment such as a fault, `now` the page's cursor; absent = a regular tick. */
+  /**
+   * `event` marks an event such as a fault, and `now` marks the cursor. Absent for a regular tick.
+   */
   readonly look?: 'event' | 'now';
 }
 
@@ -18,11 +20,14 @@ export interface AxisScale {
 
 export interface PlacedTick extends AxisTick {
   readonly xPx: number;
-  /** A label is centred on its tick, unless it then leaves the axis; null = there is no room for it. */
+  /**
+   * The label is centred on its tick unless it would then extend past the axis. Null if there is no
+   * space for it.
+   */
   readonly anchor: 'start' | 'middle' | 'end' | null;
 }
 
-/** Around each label, and within the box of `now`. */
+/** Padding around each label, and inside the box of the `now` label. */
 const PADDING_EM = 0.4;
 
 export function placeTicks(

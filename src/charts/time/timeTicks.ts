@@ -1,8 +1,9 @@
 /**
- * Round moments for a time axis: 1-2-5 steps of µs, ms and s, then 10, 15, 30 s, minutes and hours.
+ * Round tick values for a time axis: 1-2-5 steps of µs, ms and s, then 10, 15 and 30 s, minutes and
+ * hours.
  *
- * Ticks are counted from `originUs` (a selected fault, or 0 for the virtual clock), so that "+1 s" after
- * a fault is a round place too.
+ * Ticks are counted from `originUs` (a selected fault, or 0 for the virtual clock), so that "+1 s"
+ * after a fault also falls on a tick.
  */
 import { formatClock, formatDelta } from './formatTime.ts';
 import type { TimeView } from './TimeView.ts';

@@ -1,4 +1,7 @@
-/** Moments of one kind on one lane (votes, faults, lost writes), in typed arrays, oldest first. */
+/**
+ * Point events of one kind on one lane (votes, faults, lost writes), stored in typed arrays, oldest
+ * first.
+ */
 export class MarkTrack {
   times = new Float64Array(8);
   values = new Float64Array(8);

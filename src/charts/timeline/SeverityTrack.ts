@@ -1,18 +1,21 @@
 /**
- * The gravest event of each stretch of a run, kept as the run goes on: a strip that shows the whole of it is drawn from
- * as many stretches as ever, however many events there were.
+ * Records the highest event severity in each time bucket of a run. The minimap is drawn from a
+ * fixed number of buckets, however many events there are.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { eventSeverity } from './eventSeverity.ts';
 
-/** More than a strip has pixels; even, because two become one when the run outgrows them. */
+/**
+ * More buckets than the minimap has pixels. The number is even, because pairs are merged when the
+ * run outgrows them.
+ */
 const STRETCHES = 8_192;
 const FIRST_STRETCH_US = 1_000;
 
 type Judged = Pick<TraceEvent, 'kind' | 'facts' | 'atUs'>;
 
 export class SeverityTrack {
-  /** The highest severity of each stretch, plus 1; 0 = no event. */
+  /** The highest severity in each bucket plus 1, or 0 if it has no events. */
   private readonly gravest = new Uint8Array(STRETCHES);
   private stretchUs = FIRST_STRETCH_US;
 
@@ -23,7 +26,10 @@ export class SeverityTrack {
     if (severity > (this.gravest[at] ?? 0)) this.gravest[at] = severity;
   }
 
-  /** For each of `count` equal parts of `[0, headUs]` the highest severity in it, plus 1; 0 = no event. */
+  /**
+   * Divides `[0, headUs]` into `count` bins and returns each bin's highest severity plus 1, or 0 if
+   * it has no events.
+   */
   bins(headUs: number, count: number): Uint8Array {
     const out = new Uint8Array(count);
     const run = Math.max(1, headUs);
@@ -37,7 +43,7 @@ export class SeverityTrack {
     return out;
   }
 
-  /** Each stretch is twice as long from now on. */
+  /** Merges pairs of buckets, which doubles the bucket length. */
   private halve(): void {
     for (let at = 0; at < STRETCHES / 2; at++)
       this.gravest[at] = Math.max(this.gravest[at * 2] ?? 0, this.gravest[at * 2 + 1] ?? 0);

@@ -1,8 +1,9 @@
 /**
- * Rectangles to draw, in one reused set of typed arrays: laying out a frame allocates nothing.
+ * A list of rectangles to draw, stored in reused typed arrays so that laying out a frame allocates
+ * nothing.
  *
- * A shape is a box in CSS pixels, a kind (how to draw it), a value (count, role, …) and the `seq` of the
- * event behind it, so that the same list answers "what is under the pointer".
+ * A shape has a box in CSS pixels, a kind (how to draw it), a value (count, role, …) and the `seq`
+ * of its event, so the same list also serves for hit testing.
  */
 
 export const ShapeKind = {
@@ -36,7 +37,7 @@ export class ShapeList {
   boxes = new Float32Array(1_024);
   values = new Float64Array(256);
   refs = new Int32Array(256);
-  /** Row index the shape lies on. */
+  /** The row index of each shape. */
   rows = new Int32Array(256);
   count = 0;
 

@@ -8,11 +8,11 @@ export class SpanTrack {
   starts = new Float64Array(8);
   ends = new Float64Array(8);
   values = new Float64Array(8);
-  /** `seq` of the trace event that began the span, -1 = the start of the run. */
+  /** `seq` of the trace event that started each span, or -1 for the start of the run. */
   refs = new Int32Array(8);
   count = 0;
 
-  /** Begins a span; an open one ends here. The same value again goes on with the same span. */
+  /** Starts a span and closes any open one. If the value is unchanged, the open span continues. */
   open(atUs: number, value: number, ref: number): void {
     if (this.isOpen && this.lastValue === value) return;
     this.close(atUs);
@@ -24,7 +24,7 @@ export class SpanTrack {
     this.count++;
   }
 
-  /** Ends the open span, if any; one that never lasted is taken back. */
+  /** Closes the open span, if any. A zero-length span is removed. */
   close(atUs: number): void {
     if (!this.isOpen) return;
     const last = this.count - 1;
@@ -32,7 +32,7 @@ export class SpanTrack {
     else this.ends[last] = atUs;
   }
 
-  /** The first span, thought to be there from the start of the run, began only now. */
+  /** Moves the start of the first span, which was assumed to begin with the run, to `atUs`. */
   beginAt(atUs: number): void {
     if (this.count === 1 && this.refs[0] === -1) this.starts[0] = atUs;
   }

@@ -1,8 +1,8 @@
 /**
- * The trace list turned into tracks: for each node what it was and what the others thought of it, for
- * each shard whether its clients were served. Built event by event and never rebuilt but on a reset.
+ * The trace converted to tracks: each node's state and how other nodes saw it, and whether each
+ * shard's clients were served. It is built incrementally and rebuilt only on a reset.
  *
- * One idea: every lane holds a few sorted tracks, and drawing only ever asks "what is visible here".
+ * Every lane holds a few sorted tracks, so drawing only needs to query the visible range.
  */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeCard, RunSummary } from '../../protocol/Summary.ts';
@@ -10,39 +10,49 @@ import { holdsData } from '../../protocol/deployment.ts';
 import { MarkTrack } from './MarkTrack.ts';
 import { SpanTrack } from './SpanTrack.ts';
 
-/** Values of `NodeLane.election` spans; a Sentinel that was elected leads the failover. */
+/**
+ * Values of `NodeLane.election` spans. `leads` is an elected Sentinel that is leading the failover.
+ */
 export const ElectionSpan = { delay: 1, votes: 2, leads: 3 } as const;
-/** Values of `NodeLane.votes` marks: what this node, as a voter, answered. */
+/** Values of `NodeLane.votes` marks: this node's answer to a vote request. */
 export const VoteMark = { denied: 0, granted: 1 } as const;
 
 export interface NodeLane {
   readonly node: number;
   readonly name: string;
-  /** Shard whose hue the lane wears at the start. */
+  /** The shard that gives the lane its initial colour. */
   readonly shard: number;
   /** `roleValue(shard, isMaster)`. */
   readonly role: SpanTrack;
-  /** `ProcessState`, only while it is not up. */
+  /** The `ProcessState`, with spans only while the process is not up. */
   readonly process: SpanTrack;
-  /** How many live observers hold PFAIL against this node, only while any does. */
+  /**
+   * Number of live observers that have marked this node PFAIL, with spans only while it is
+   * non-zero.
+   */
   readonly pfail: SpanTrack;
-  /** How many Sentinels find this node subjectively down, only while any does. */
+  /** Number of Sentinels that have marked this node SDOWN, with spans only while it is non-zero. */
   readonly sdown: SpanTrack;
-  /** How many of them know besides that enough others agree (ODOWN); these are not in `sdown`. */
+  /** Number of Sentinels that have marked this node ODOWN. They are not counted in `sdown`. */
   readonly odown: SpanTrack;
-  /** How many live observers hold FAIL against this node, only while any does. */
+  /**
+   * Number of live observers that have marked this node FAIL, with spans only while it is non-zero.
+   */
   readonly fail: SpanTrack;
   /** `ElectionSpan`. */
   readonly election: SpanTrack;
-  /** Moment an election was scheduled; the value is the announced delay in µs. */
+  /** The times at which elections were scheduled. The value is the delay in µs. */
   readonly delays: MarkTrack;
-  /** `VoteMark` at this voter. */
+  /** This node's votes, as `VoteMark` values. */
   readonly votes: MarkTrack;
-  /** While this Sentinel trusts no clock. */
+  /** The periods in which this Sentinel is in TILT mode. */
   readonly tilt: SpanTrack;
-  /** Moments at which a Sentinel began to send clients here, or it was promoted by hand; the value is who did it. */
+  /**
+   * The times at which a Sentinel started directing clients to this node, or it was promoted
+   * manually. The value is the acting node.
+   */
   readonly switches: MarkTrack;
-  /** Moments at which slots were moved here; the value is how many. */
+  /** The times at which slots migrated to this node. The value is the slot count. */
   readonly arrivals: MarkTrack;
 }
 
@@ -51,17 +61,19 @@ export interface ShardLane {
   readonly letter: string;
   /** 1 while the last client operation on the shard failed. */
   readonly failing: SpanTrack;
-  /** 1 while its master takes no writes because it hands over. */
+  /** 1 while the master has paused writes for a manual failover. */
   readonly waiting: SpanTrack;
-  /** Value: acknowledged writes found lost. */
+  /** The value is the number of acknowledged writes found to be lost. */
   readonly lost: MarkTrack;
-  /** First success of its clients as far as events tell; NaN = none told yet. */
+  /**
+   * Time of the shard's first successful client command according to the trace, or NaN if unknown.
+   */
   firstServedUs: number;
 }
 
-/** A fault of links or of a machine, in force from `startUs` to `endUs` (Infinity = still). */
+/** A link or machine fault, active from `startUs` to `endUs` (Infinity if still active). */
 export interface FaultSpan {
-  /** Number of a link fault. */
+  /** The ID of a link fault. */
   readonly fault: number | string;
   readonly ref: number;
   readonly startUs: number;
@@ -70,18 +82,18 @@ export interface FaultSpan {
 
 export interface TimelineModel {
   readonly lanes: readonly NodeLane[];
-  /** Lane of each node index. */
+  /** The lane index of each node. */
   readonly laneOfNode: readonly number[];
-  /** Nodes of the run, with a lane or without, and the Sentinels among them. */
+  /** The number of nodes in the run, with or without a lane, and how many of them are Sentinels. */
   readonly nodeCount: number;
   readonly sentinelCount: number;
   readonly shards: readonly ShardLane[];
-  /** `fault.*` events; value = node index, -1 = a link. */
+  /** `fault.*` events. The value is the node index, or -1 for a link fault. */
   readonly faults: MarkTrack;
   readonly faultSpans: FaultSpan[];
-  /** How many shards fail their clients at once, only while any does. */
+  /** Number of shards whose clients are failing, with spans only while it is non-zero. */
   readonly failingShards: SpanTrack;
-  /** Events fed so far. */
+  /** Number of events consumed so far. */
   eventCount: number;
   /** `observer * 4096 + subject` → `Belief`, for live observers. */
   readonly beliefs: Map<number, number>;
@@ -92,7 +104,7 @@ export interface TimelineModel {
   readonly odownCounts: Int32Array;
   /** Latest `atUs` seen. */
   lastUs: number;
-  /** Grows with every change, so that a drawing knows when it is stale. */
+  /** Incremented on every change, so that views can detect a stale drawing. */
   version: number;
 }
 
@@ -100,7 +112,7 @@ export function roleValue(shard: number, isMaster: boolean): number {
   return (shard + 1) * 2 + (isMaster ? 1 : 0);
 }
 
-/** Its lane has no shard: it is a Sentinel's. */
+/** Only a Sentinel's lane has no shard. */
 export function isSentinelLane({ shard }: Pick<NodeLane, 'shard'>): boolean {
   return shard < 0;
 }
@@ -110,10 +122,10 @@ export function readRole(value: number): { readonly shard: number; readonly isMa
 }
 
 /**
- * An empty model with one lane per node, in the order of the shards.
+ * Creates an empty model with one lane per node, in shard order.
  *
- * @param areStrangers they boot as masters of nothing, whatever they are named
- * @param only the nodes that get a lane; absent = all
+ * @param areStrangers the nodes boot as masters without slots, regardless of their names
+ * @param only the nodes that get a lane; defaults to all
  */
 export function createTimelineModel(
   run: Pick<RunSummary, 'nodes' | 'shards'>,
@@ -160,16 +172,18 @@ export function createTimelineModel(
 }
 
 /**
- * From when on clients of a shard were served but for its failing spans; Infinity = not yet.
+ * Returns the time from which a shard's clients were served, apart from its failing spans, or
+ * Infinity if they have not been served yet.
  *
- * @param ok how the shard's last operation went: 1 well, 0 badly, -1 there was none
+ * @param ok the result of the shard's last operation: 1 for success, 0 for failure, -1 if there was
+ *   none
  */
 export function servedFromUs({ firstServedUs }: ShardLane, ok: number): number {
   if (!Number.isNaN(firstServedUs)) return firstServedUs;
   return ok === 1 ? 0 : Number.POSITIVE_INFINITY;
 }
 
-/** The process state a lane was in at a moment. */
+/** Returns a lane's process state at a given time. */
 export function processAt(lane: NodeLane, atUs: number): number {
   const index = lane.process.indexAt(atUs);
   return index < 0 ? ProcessState.up : (lane.process.values[index] ?? ProcessState.up);

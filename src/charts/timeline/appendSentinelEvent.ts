@@ -1,13 +1,13 @@
 /**
- * Puts the Sentinels' events on the lanes: whom they find down, who of them leads a failover, their votes, and since
- * when clients are sent to another master.
+ * Adds Sentinel events to the lanes: SDOWN and ODOWN marks, votes, the failover leader, and the
+ * switch to a new master.
  */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { Belief, beliefOf, believe, numberFact, setBelief } from './beliefs.ts';
 import { ElectionSpan, VoteMark, type NodeLane, type TimelineModel } from './TimelineModel.ts';
 
-/** @param lane of the Sentinel */
+/** @param lane the Sentinel's lane */
 export function appendSentinelEvent(
   model: TimelineModel,
   event: TraceEvent,
@@ -24,7 +24,7 @@ export function appendSentinelEvent(
       return onAlone(model, event);
     case '-sdown':
     case '+reset-master':
-    // It forgets whom it watched when the master changes, and begins anew with each.
+    // When the master changes, a Sentinel resets its instances and rediscovers each one as healthy.
     case '+slave':
     case '+sentinel':
       return believe(model, event, Belief.fine);
@@ -34,13 +34,13 @@ export function appendSentinelEvent(
   }
 }
 
-/** Too few others agree now; it may find the master down all the same. */
+/** Handles the end of ODOWN. The Sentinel may still consider the master SDOWN. */
 function onAlone(model: TimelineModel, event: TraceEvent): void {
   const isOdown = beliefOf(model, event.node, numberFact(event, 'subject')) === Belief.odown;
   if (isOdown) believe(model, event, Belief.sdown);
 }
 
-/** The old master is looked at anew, as a replica. */
+/** After a switch, the old master is monitored from scratch as a replica. */
 function onSwitch(model: TimelineModel, event: TraceEvent): void {
   const successor = numberFact(event, 'to');
   believe(model, event, Belief.fine);

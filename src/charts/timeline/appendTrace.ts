@@ -1,8 +1,9 @@
 /**
- * Feeds trace events into a `TimelineModel`, each in constant time (a dying observer costs one step per node).
+ * Feeds trace events into a `TimelineModel`, each in constant time (an observer's exit costs one
+ * step per node).
  *
- * The beliefs of others are counted per subject: PFAIL and FAIL are two marks and never added up. A killed
- * observer believes nothing any more; a paused one keeps its opinion, as the frozen process does.
+ * Flags are counted per subject, separately for PFAIL and FAIL. A killed observer's flags are
+ * cleared, but a paused observer keeps them, as the frozen process does.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import { FAULT_BY_TRACE, FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
@@ -14,7 +15,7 @@ import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts'
 import type { SpanTrack } from './SpanTrack.ts';
 import type { NodeLane, TimelineModel } from './TimelineModel.ts';
 
-/** @param from events before this index were fed already */
+/** @param from the index of the first event that has not been fed yet */
 export function appendTrace(model: TimelineModel, events: readonly TraceEvent[], from = 0): void {
   for (let at = from; at < events.length; at++) {
     const event = events[at];
@@ -39,7 +40,8 @@ function onFault(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'paused':
       return lane?.process.open(event.atUs, ProcessState.paused, event.seq);
     case 'up':
-      // Without its files it is somebody else: what others hold against the former one stays with that ID.
+      // A node restarted without its files has a new ID, so flags on the old ID no longer apply to
+      // its lane.
       if (event.facts['files'] === 'lost')
         for (let node = 0; node < model.nodeCount; node++)
           setBelief(model, event, node, event.node, Belief.fine);
@@ -55,12 +57,15 @@ function beginSpan(model: TimelineModel, event: TraceEvent): void {
   model.faultSpans.push(span);
 }
 
-/** Faults that are in force on a machine have no number. */
+/** Machine faults have no ID, so they are keyed by kind and node. */
 function spanOf({ kind, node }: Pick<TraceEvent, 'kind' | 'node'>): string {
   return `${kind}/${node}`;
 }
 
-/** A link fault is healed by its number, or all are; a machine's by what undoes it. */
+/**
+ * Ends fault spans. Link faults are healed by ID or all at once, and a machine fault is ended by
+ * its undo event.
+ */
 function endSpans(model: TimelineModel, event: TraceEvent): void {
   const healed = numberFact(event, 'fault');
   const isLink = event.facts['fault'] !== undefined;
@@ -79,7 +84,7 @@ function endSpans(model: TimelineModel, event: TraceEvent): void {
 function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
   switch (event.kind) {
     case 'node.started':
-      // The first start of all: a node that joined later has no past before it.
+      // On its first start, a node that was added later has no earlier history.
       if (lane?.process.count === 0) lane.role.beginAt(event.atUs);
       return lane?.process.close(event.atUs);
     case 'node.exited':
@@ -121,7 +126,7 @@ function laneOf({ lanes, laneOfNode }: TimelineModel, node: number): NodeLane | 
   return lanes[laneOfNode[node] ?? -1];
 }
 
-/** Clients of the shard that this node serves. */
+/** Returns the `waiting` track of the shard that this node serves. */
 function waitingAt(model: TimelineModel, lane: NodeLane | undefined): SpanTrack | undefined {
   return model.shards[readRole(lane?.role.lastValue ?? 0).shard]?.waiting;
 }
@@ -164,7 +169,7 @@ function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefi
   lane.role.open(event.atUs, roleValue(shard, false), event.seq);
 }
 
-/** Slots that a new master takes with its office are told by that. */
+/** Slots acquired through a promotion are already shown by the role change. */
 function onOwned(event: TraceEvent, lane: NodeLane | undefined): void {
   if (lane === undefined || numberFact(event, 'from') < 0) return;
   const isInOffice = lane.role.starts[lane.role.count - 1] !== event.atUs;
@@ -179,7 +184,8 @@ function onClients(model: TimelineModel, event: TraceEvent): void {
     return;
   }
   const wasFailing = shard.failing.isOpen;
-  // A shard that fails was served before; one that recovers without having failed was never served.
+  // A shard that starts failing was served before. One that recovers without having failed had
+  // never been served.
   if (Number.isNaN(shard.firstServedUs))
     shard.firstServedUs = event.kind === 'client.failing' ? 0 : event.atUs;
   if (event.kind === 'client.failing') shard.failing.open(event.atUs, 1, event.seq);
@@ -189,7 +195,7 @@ function onClients(model: TimelineModel, event: TraceEvent): void {
   setCount(model.failingShards, event.atUs, failing, event.seq);
 }
 
-/** Ends all that a process does and believes. */
+/** Closes a stopped process's activity spans and clears the flags that it had set. */
 function stopNode(
   model: TimelineModel,
   event: TraceEvent,

@@ -1,10 +1,16 @@
-/** The accusations of observers against a node: each one thing at a time, and all of it counted for the lanes. */
+/**
+ * Tracks the flag that each observer has set on each node (one at a time), and the totals shown on
+ * the lanes.
+ */
 import { nodesOf } from '../../base/nodesOf.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { SpanTrack } from './SpanTrack.ts';
 import type { NodeLane, TimelineModel } from './TimelineModel.ts';
 
-/** `sdown`: a Sentinel finds it down; `odown`: it knows besides that enough others do. */
+/**
+ * `sdown`: a Sentinel considers the node down. `odown`: it also knows that enough other Sentinels
+ * agree.
+ */
 export const Belief = { fine: 0, pfail: 1, fail: 2, sdown: 3, odown: 4 } as const;
 
 const SUBJECTS_MAX = 4_096;

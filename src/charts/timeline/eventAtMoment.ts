@@ -1,6 +1,9 @@
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
-/** Place of the last event that is not after a moment, in a list ordered by time; -1 before the first. */
+/**
+ * Returns the index of the last event at or before a time in a time-ordered list, or -1 if there is
+ * none.
+ */
 export function eventAtMoment(events: readonly TraceEvent[], atUs: number): number {
   let low = 0;
   let high = events.length;

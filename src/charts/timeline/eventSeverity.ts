@@ -1,4 +1,4 @@
-/** How much an event matters to somebody who looks at a whole run: the minimap's and the list's ranking. */
+/** Ranks events by their importance in a whole run, for the minimap and the event list. */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
@@ -12,7 +12,7 @@ export const Severity = {
   lost: 6,
 } as const;
 
-/** Severities of the Sentinels' events; the rest is worth a note. */
+/** Severities of Sentinel events. Unlisted events have the severity `note`. */
 const TOLD: Readonly<Partial<Record<SentinelEvent, number>>> = {
   '+odown': Severity.failed,
   '+sdown': Severity.suspect,
@@ -28,7 +28,7 @@ const TOLD: Readonly<Partial<Record<SentinelEvent, number>>> = {
   '+selected-slave': Severity.vote,
   '+promoted-slave': Severity.vote,
   '+switch-master': Severity.vote,
-  // Steps that others tell better, and what all of them learn in turn.
+  // Steps that other events describe better, and events that every Sentinel repeats.
   '+new-epoch': Severity.quiet,
   '+slave': Severity.quiet,
   '+sentinel': Severity.quiet,
@@ -73,7 +73,7 @@ export function eventSeverity({ kind, facts }: Judged): number {
     case 'failover.won':
       return Severity.vote;
     case 'slots.owned':
-      // One by one they come by the thousand.
+      // Single-slot changes come in thousands during a migration.
       return facts['slots'] === 1 ? Severity.quiet : Severity.note;
     case 'client.redirected':
     case 'write.judged':

@@ -1,4 +1,4 @@
-/** Height that each lane needs at a moment, where there is no room for all: see `layoutRows.ts`. */
+/** Determines how much height each lane needs when not all lanes fit. See `layoutRows.ts`. */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { LaneNeed } from './layoutRows.ts';
 import type { SpanTrack } from './SpanTrack.ts';
@@ -10,7 +10,7 @@ import {
   type TimelineModel,
 } from './TimelineModel.ts';
 
-/** @param chosen the selected node; null = none */
+/** @param chosen the selected node, or null */
 export function laneNeeds(
   { lanes }: Pick<TimelineModel, 'lanes'>,
   atUs: number,
@@ -23,7 +23,7 @@ export function laneNeeds(
   }));
 }
 
-/** A shard's nodes stay together; each Sentinel stands for itself. */
+/** A shard's nodes form one group, and each Sentinel is its own group. */
 function groupOf(lane: NodeLane): string {
   return isSentinelLane(lane) ? `node ${lane.node}` : `shard ${lane.shard}`;
 }

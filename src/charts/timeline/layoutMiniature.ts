@@ -1,4 +1,4 @@
-/** Shrinks the timeline of a run to the stretch in which something happens, and to the nodes that it happens to. */
+/** Shrinks a run's timeline to a thumbnail of its eventful period and the affected nodes. */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -17,9 +17,11 @@ import type {
 } from '../../protocol/Miniature.ts';
 
 const LANES_MAX = 3;
-/** Until then nodes boot, replicas get their first copy and clients are refused. */
+/**
+ * The start-up period, in which nodes boot, replicas do their first sync and clients are rejected.
+ */
 const BOOTED_US = 4_000_000;
-/** Marks that are nearer to each other than this are one. */
+/** Marks closer together than this are merged. */
 const LOSSES_APART = 80;
 const ARRIVALS_APART = 15;
 const SHOWN_US_MIN = 8_000_000;
@@ -35,7 +37,7 @@ interface Span extends Window {
   readonly value: number;
 }
 
-/** @param areStrangers its nodes boot as masters of nothing */
+/** @param areStrangers the nodes boot as masters without slots */
 export function layoutMiniature(
   summary: RunSummary,
   trace: readonly TraceEvent[],
@@ -45,7 +47,8 @@ export function layoutMiniature(
   const events = trace.filter(({ atUs }) => atUs <= summary.nowUs);
   const model = createTimelineModel(summary, areStrangers);
   appendTrace(model, events);
-  // The timeline takes a node that was stopped and started in one moment for one that has just joined.
+  // Otherwise the timeline would treat a node that was stopped and restarted at the same instant as
+  // newly added.
   for (const { node, role } of model.lanes)
     role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
   const late = events.filter(isAfterBoot);
@@ -76,7 +79,10 @@ export function layoutMiniature(
   };
 }
 
-/** What happens, with a margin on both sides; a failure that lasts is shown to its end. */
+/**
+ * Returns the eventful period with a margin on both sides. An ongoing failure is shown to the end
+ * of the run.
+ */
 function windowOf(events: readonly TraceEvent[], nowUs: number, isFailing: boolean): Window {
   const notable = events.filter(({ kind }) => NOTABLE.test(kind));
   const firstUs = notable[0]?.atUs ?? nowUs;
@@ -87,7 +93,10 @@ function windowOf(events: readonly TraceEvent[], nowUs: number, isFailing: boole
   return { fromUs, toUs: Math.max(fromUs + 1, Math.min(nowUs, toUs)) };
 }
 
-/** The busiest nodes in the timeline's order; the shard of the busiest one fills up. */
+/**
+ * Chooses the most active nodes, in timeline order. Spare lanes go to the shard of the most active
+ * node.
+ */
 function chooseLanes(
   lanes: readonly NodeLane[],
   events: readonly TraceEvent[],
@@ -122,7 +131,7 @@ function layoutLane(lane: NodeLane, events: readonly TraceEvent[], window: Windo
   return { name: lane.name, spans, arrivals: marksOf([lane.arrivals], window, ARRIVALS_APART) };
 }
 
-/** From each full resynchronization until it is loaded, or given up. */
+/** Returns a node's full sync periods, each until the data is loaded or the sync is aborted. */
 function copiesOf(node: number, events: readonly TraceEvent[]): readonly Window[] {
   const own = events.filter(
     (event) => event.node === node && /^repl\.(fullresync|loaded|lost|failed)/.test(event.kind),
@@ -158,7 +167,7 @@ function spansOf({ starts, ends, values, count }: SpanTrack): readonly Span[] {
   }));
 }
 
-/** Those that touch each other at this size become one. */
+/** Converts spans to thumbnail intervals, merging those that touch at this scale. */
 function stretchesOf(spans: readonly Window[], window: Window): readonly Stretch[] {
   const stretches: [number, number][] = [];
   for (const { fromUs, toUs } of spans) {

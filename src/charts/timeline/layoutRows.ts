@@ -1,26 +1,26 @@
 /**
- * Lays out the timeline's rows: fault row on top, one lane per node, and the client strips at the bottom, which never
- * scroll away. CSS pixels from the top of the drawing.
+ * Lays out the timeline's rows: the fault row at the top, one lane per node, and the client strips
+ * fixed at the bottom. Positions are CSS pixels from the top of the drawing.
  *
- * Lanes that do not fit are first compressed. Then those without a name become slim, what is wrong comes first, and the
- * rest is scrolled to.
+ * If the lanes do not fit, they are first compressed. Then unlabelled lanes become slim, shards
+ * with problems move to the top, and the rest scroll.
  */
 
 export interface TimelineRows {
   readonly axis: Row;
   readonly faults: Row;
-  /** Only a crowd has these: its lanes are those of the chosen shard alone. */
+  /** The bands of a large cluster, which has lanes only for the selected shard. */
   readonly crowd?: CrowdBands;
-  /** The window the node lanes scroll in. */
+  /** The viewport in which the node lanes scroll. */
   readonly lanes: Row;
-  /** The row of each lane, below the top of the first. */
+  /** The row of each lane, relative to the top of the first lane. */
   readonly laneRows: readonly Row[];
-  /** Height of all lanes; more than `lanes.heightPx` = they scroll. */
+  /** Total height of the lanes. They scroll if this exceeds `lanes.heightPx`. */
   readonly lanesTotalPx: number;
   readonly scrollPx: number;
   readonly clients: Row;
   readonly stripHeightPx: number;
-  /** One strip for all shards, because there are too many for one each. */
+  /** All shards share one client strip, because there are too many for one each. */
   readonly isMerged: boolean;
 }
 
@@ -29,11 +29,14 @@ export interface CrowdBands {
   readonly masterless: Row;
 }
 
-/** The need of a lane where there is no room for all. */
+/** A lane's priority when not all lanes fit. */
 export interface LaneNeed {
-  /** High enough for its name: a master's, a Sentinel's, that of the chosen node. */
+  /**
+   * The lane must be tall enough for its name. This applies to masters, Sentinels and the selected
+   * node.
+   */
   readonly isNamed: boolean;
-  /** Something is wrong in its shard. */
+  /** The lane's shard has a problem. */
   readonly isWrong: boolean;
 }
 
@@ -45,7 +48,7 @@ export interface Row {
 const AXIS_PX = 16;
 const FAULTS_PX = 20;
 const LANE_MIN_PX = 13;
-/** Heights where there are more lanes than room. */
+/** Lane heights for when not all lanes fit. */
 const NAMED_PX = 12;
 const SLIM_PX = 4;
 const LANE_MAX_PX = 24;
@@ -106,20 +109,20 @@ function layoutLanes(needs: readonly LaneNeed[], windowPx: number): readonly Row
 
 const NO_ROW: Row = { yPx: 0, heightPx: 0 };
 
-/** A lane on the drawing, scrolling included. */
+/** Returns a lane's row in drawing coordinates, after scrolling. */
 export function laneRow(rows: TimelineRows, lane: number): Row {
   const { yPx, heightPx } = rows.laneRows[lane] ?? NO_ROW;
   return { yPx: rows.lanes.yPx + yPx - rows.scrollPx, heightPx };
 }
 
-/** How far lanes must be scrolled, at the least, for one of them to be wholly in sight. */
+/** Returns the nearest scroll position at which a lane is fully visible. */
 export function scrollToLane(rows: TimelineRows, lane: number): number {
   const { yPx, heightPx } = rows.laneRows[lane] ?? NO_ROW;
   const low = yPx + heightPx - rows.lanes.heightPx;
   return Math.max(0, Math.min(yPx, Math.max(low, rows.scrollPx)));
 }
 
-/** Lanes that show at all. */
+/** Returns the lanes that are at least partly visible. */
 export function visibleLanes({ laneRows, lanes, scrollPx }: TimelineRows): readonly number[] {
   return [...laneRows.keys()].filter((lane) => {
     const { yPx, heightPx } = laneRows[lane] ?? NO_ROW;

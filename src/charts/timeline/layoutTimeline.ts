@@ -1,7 +1,8 @@
 /**
- * Tracks → shapes for one view of time. Finds the visible range of each track by binary search and
- * merges what is narrower than a pixel, so that the cost follows the pixels and not the length of the run:
- * a merged shape keeps the greatest value, because a FAIL of 200 µs must not vanish when zoomed out.
+ * Converts tracks to shapes for one time range. It finds each track's visible range by binary
+ * search and merges shapes narrower than a pixel, so the cost depends on the pixel width and not on
+ * the length of the run. A merged shape keeps the highest value, so that a 200 µs FAIL stays
+ * visible when zoomed out.
  */
 import type { TimeView } from '../time/TimeView.ts';
 import { laneRow, visibleLanes } from './layoutRows.ts';
@@ -16,21 +17,25 @@ import type { NodeLane, TimelineModel } from './TimelineModel.ts';
 export interface TimelineSpace {
   readonly view: TimeView;
   readonly widthPx: number;
-  /** Open spans end here: nothing is known beyond the head. */
+  /** The latest computed time, at which open spans end. */
   readonly headUs: number;
   readonly rows: TimelineRows;
-  /** How the last operation on each shard went: 1 well, 0 badly, -1 there was none. */
+  /**
+   * The result of each shard's last operation: 1 for success, 0 for failure, -1 if there was none.
+   */
   readonly shardOk: readonly number[];
 }
 
-/** Share of a lane that shows what others believe; the rest shows what the node is. */
+/**
+ * The fraction of a lane that shows how other nodes see the node. The rest shows its actual state.
+ */
 const BELIEF_SHARE = 0.38;
 const NARROW_PX = 1;
 const MARK_HALF_PX = 4;
-/** Equal marks nearer than this cannot be told apart: one stands for them. */
+/** Equal marks closer than this are indistinguishable, so only one is drawn. */
 const MARK_GAP_PX = 3;
 
-/** Refills `out` with all that shows. */
+/** Refills `out` with all visible shapes. */
 export function layoutTimeline(model: TimelineModel, space: TimelineSpace, out: ShapeList): void {
   out.clear();
   for (const at of visibleLanes(space.rows)) {
@@ -41,7 +46,7 @@ export function layoutTimeline(model: TimelineModel, space: TimelineSpace, out: 
   layoutClients(model, space, out);
 }
 
-/** Height of the strip of beliefs at the top of a lane; a slim one has a pixel for them. */
+/** Returns the height of the flag strip at the top of a lane. A slim lane gives it one pixel. */
 function beliefHeightPx(laneHeightPx: number): number {
   return Math.min(laneHeightPx / 2 - 1, Math.max(4, Math.round((laneHeightPx - 2) * BELIEF_SHARE)));
 }
@@ -166,7 +171,7 @@ function addMarks(
   }
 }
 
-/** A span that shares its pixel with the one before it: the greater value stays visible. */
+/** Merges a span into the previous shape in the same pixel, keeping the higher value. */
 function widenLast(out: ShapeList, value: number, ref: number): void {
   const last = out.count - 1;
   if (last < 0 || value <= (out.values[last] ?? 0)) return;

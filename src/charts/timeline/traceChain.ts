@@ -1,4 +1,7 @@
-/** Walking the cause links of the trace forwards: what came of an event. `TraceList` walks them back. */
+/**
+ * Follows the trace's cause links forwards to find an event's effects. `TraceList` follows them
+ * backwards.
+ */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 /** Position of `seq` in a list sorted by `seq`, -1 = not there (dropped or not yet known). */
@@ -7,7 +10,7 @@ export function indexOfSeq(events: readonly TraceEvent[], seq: number): number {
   return events[at]?.seq === seq ? at : -1;
 }
 
-/** Position of the first event whose `seq` is not less; `length` if there is none. */
+/** Returns the index of the first event with at least this `seq`, or `length` if there is none. */
 export function indexFromSeq(events: readonly TraceEvent[], seq: number): number {
   const base = events[0]?.seq ?? 0;
   if (events[seq - base]?.seq === seq) return seq - base;
@@ -33,15 +36,15 @@ export function effectsOf(events: readonly TraceEvent[], seq: number, limit = 20
 }
 
 /**
- * The effect a reader wants next: the one the story goes on with. An effect that itself led to something
- * wins over a dead end; among equals the oldest.
+ * Returns the effect that continues the causal chain: the oldest effect that has effects of its
+ * own, otherwise the oldest.
  */
 export function nextOnPath(events: readonly TraceEvent[], seq: number): TraceEvent | undefined {
   const effects = effectsOf(events, seq);
   return effects.find((event) => effectsOf(events, event.seq, 1).length > 0) ?? effects[0];
 }
 
-/** Index of the first event at or after a moment; `length` if there is none. */
+/** Returns the index of the first event at or after a time, or `length` if there is none. */
 export function indexAtTime(events: readonly TraceEvent[], atUs: number): number {
   let low = 0;
   let high = events.length;
