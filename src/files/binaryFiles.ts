@@ -1,13 +1,16 @@
-/** Files that are no text, by their first bytes. Where one belongs, or what to do with it, is said once for all of a kind. */
+/**
+ * Detects binary files by their first bytes. One notice per kind tells the user what to do with
+ * such files.
+ */
 import { notify } from '../store/notices.ts';
 
-/** `redis`: a dump or a part of an append-only folder. */
+/** `redis` is an RDB file or part of an append-only directory. */
 export type BinaryKind = 'redis' | 'packed' | 'zip' | 'document' | 'binary';
 
-/** A .tar says what it is behind the name of its first file. */
+/** Enough to include the tar signature, which follows the first file's name. */
 const SAMPLE_BYTES = 512;
 
-/** First bytes, a character each. */
+/** File signatures, as binary strings. */
 const BEGINNINGS: readonly (readonly [BinaryKind, readonly string[]])[] = [
   ['zip', ['PK\x03\x04', 'PK\x05\x06', '7z\xBC\xAF', 'Rar!']],
   ['packed', ['\x1F\x8B', 'BZh', '\xFD7zXZ', '\x28\xB5\x2F\xFD']],
@@ -16,13 +19,16 @@ const BEGINNINGS: readonly (readonly [BinaryKind, readonly string[]])[] = [
 const OF_REDIS =
   /^(?:REDIS\d{4}|(?:#TS:\d+\r?\n)?\*\d+\r\n\$\d+\r\n|file \S+ seq \d+ type [bhi]\b)/;
 
-/** Workbooks and letters are zipped, too: the name of their first file, at this place, tells them. */
+/**
+ * Office documents are zip files too. They are recognized by the name of their first entry, at this
+ * offset.
+ */
 const ZIPPED_NAME_AT = 30;
 const IN_DOCUMENTS = /^(?:\[Content_Types\]|_rels\/|docProps\/|word\/|xl\/|mimetype)/;
 const TAR_MARK_AT = 257;
 const WIDE_MARKS = ['\xFF\xFE', '\xFE\xFF'];
 
-/** Null: it may be text. */
+/** Returns null if the file may be text. */
 export async function binaryKind(file: Blob): Promise<BinaryKind | null> {
   const bytes = new Uint8Array(await file.slice(0, SAMPLE_BYTES).arrayBuffer());
   const sample = String.fromCharCode(...bytes);
@@ -34,7 +40,10 @@ export async function binaryKind(file: Blob): Promise<BinaryKind | null> {
   return kind ?? (WIDE_MARKS.some(begins) || isText(bytes) ? null : 'binary');
 }
 
-/** Bytes that no text has are rare in one; in UTF-16 without a mark they are every second one. */
+/**
+ * Control bytes are rare in text, except in UTF-16 without a byte-order mark, where every second
+ * byte is zero.
+ */
 function isText(bytes: Uint8Array): boolean {
   const zerosAt = (odd: number) => bytes.filter((byte, at) => at % 2 === odd && byte === 0).length;
   const [even, odd] = [zerosAt(0), zerosAt(1)];
@@ -42,7 +51,7 @@ function isText(bytes: Uint8Array): boolean {
   return bytes.filter((byte) => byte < 7 || (byte > 13 && byte < 27)).length * 10 <= bytes.length;
 }
 
-/** The files that may be text. */
+/** Returns the files that may be text. */
 export function withoutBinaries(files: readonly File[]): Promise<readonly File[]> {
   return withoutKinds(files, ALL_KINDS);
 }
@@ -56,7 +65,7 @@ const ALL_KINDS: ReadonlySet<string> = new Set([
   'unreadable',
 ] satisfies (BinaryKind | 'unreadable')[]);
 
-/** Keeps files that are of none of these kinds; of the others it is said why they are left out. */
+/** Filters out files of these kinds, and shows a notice that explains why they were skipped. */
 export async function withoutKinds(
   files: readonly File[],
   refused: ReadonlySet<string>,

@@ -1,4 +1,8 @@
-/** Lets the person choose files. @param accept kinds that the browser offers, as `<input>` takes them; empty = all */
+/**
+ * Opens the browser's file picker.
+ *
+ * @param accept file types in the format of `<input accept>`, or empty for all
+ */
 export function chooseFiles(accept: string, take: (files: readonly File[]) => void): void {
   const input = document.createElement('input');
   input.type = 'file';

@@ -1,4 +1,4 @@
-/** Hands a file to the browser's downloads. */
+/** Starts a browser download of a file. */
 export function download(content: Blob, name: string): void {
   const url = URL.createObjectURL(content);
   const anchor = document.createElement('a');

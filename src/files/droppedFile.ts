@@ -1,4 +1,6 @@
-/** Files dropped on the page, and what is pasted there: runs, lessons, and texts that tell of a deployment. */
+/**
+ * Handles files dropped or pasted on the page: runs, lessons, and texts that describe a deployment.
+ */
 import { REPLAY_BYTES_MAX } from '../protocol/limits.ts';
 import { withoutBinaries } from './binaryFiles.ts';
 import { giveTexts, readGivenText } from './givenTexts.ts';
@@ -7,7 +9,7 @@ import { notifyTooLarge } from '../store/notices.ts';
 import { openJson } from './openJson.ts';
 import { decodeText } from '../formats/decodeText.ts';
 
-/** Texts that come together belong together. */
+/** Text files that are dropped together are treated as one deployment. */
 export async function dropFiles(files: readonly File[]): Promise<void> {
   const texts: File[] = [];
   for (const file of await withoutBinaries(files)) {

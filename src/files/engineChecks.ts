@@ -1,4 +1,4 @@
-/** Answers the questions of the text readers by asking the worker. */
+/** Implements the text readers' engine queries by asking the worker. */
 import type { ServerKnowledge } from '../formats/texts/ServerKnowledge.ts';
 import { CONFIG_LINES_MAX } from '../protocol/limits.ts';
 import { askHost } from '../store/link/link.ts';

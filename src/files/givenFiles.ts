@@ -1,22 +1,25 @@
-/** Files of a real server as people keep them: alone, in a .tar, packed by gzip. */
+/** Reads uploaded files from a real server: plain, in a tar archive, or gzipped. */
 import { readTar } from '../base/tar.ts';
 import { GIVEN_BYTES_MAX } from '../protocol/limits.ts';
 import type { GivenFile } from '../protocol/WorldInput.ts';
 
-/** The files in a .tar, or the file itself. One that is too long comes as a beginning that is too long as well. */
+/**
+ * Returns the files in a tar archive, or the file itself. An oversized file is truncated to a
+ * length that is still over the limit.
+ */
 export async function readGiven(file: File): Promise<readonly GivenFile[]> {
   const text = (await unpack(file)) ?? (await readText(file.stream()));
   const folder = text.length > GIVEN_BYTES_MAX ? null : readTar(text);
   return folder ?? [{ name: file.name.replace(/\.gz$/, ''), text }];
 }
 
-/** Its size tells nothing of what it holds. */
+/** Whether a file is gzipped, in which case its size does not show the size of its contents. */
 export async function isPacked(file: Blob): Promise<boolean> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   return first === 0x1f && second === 0x8b;
 }
 
-/** @returns null when it is not packed, or damaged */
+/** @returns null if the file is not gzipped or is corrupt */
 async function unpack(file: Blob): Promise<string | null> {
   if (!(await isPacked(file))) return null;
   try {
@@ -26,14 +29,15 @@ async function unpack(file: Blob): Promise<string | null> {
   }
 }
 
-/** Bytes, a character each. A file that is too long is read only so far that it is seen to be. */
+/** Reads a stream as a binary string. It stops once the size limit is exceeded. */
 async function readText(stream: ReadableStream<Uint8Array>): Promise<string> {
   const reader = stream.getReader();
   const parts: string[] = [];
   for (let length = 0; length <= GIVEN_BYTES_MAX;) {
     const { done, value } = await reader.read();
     if (done) return parts.join('');
-    // Two bytes a character, of which one is zero: many times faster than to make each character alone.
+    // Widening each byte and decoding as UTF-16 is many times faster than building the string
+    // character by character.
     parts.push(wide.decode(new Uint16Array(value)));
     length += value.length;
   }

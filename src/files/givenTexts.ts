@@ -1,4 +1,7 @@
-/** Texts that were dropped, pasted or typed: those of one deployment belong together until another run is opened. */
+/**
+ * Collects texts that were dropped, pasted or typed. They are merged as one deployment until
+ * another run is opened.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { openRun } from '../store/actions.ts';
@@ -23,16 +26,21 @@ import { engineChecks } from './engineChecks.ts';
 
 interface GivenTexts {
   readonly gathered: Gathered;
-  /** The form shows them; else they are in force already, and wait for what else belongs to them. */
+  /**
+   * Whether the setup form shows the texts. If not, they have been applied and are kept in case
+   * related texts follow.
+   */
   readonly isShown: boolean;
-  /** Generation of the run that was open when they came, or that was made of them. */
+  /**
+   * The generation of the run that was open when the texts arrived, or that was created from them.
+   */
   readonly generation: number;
 }
 
 const NONE: GivenTexts = { gathered: NOTHING, isShown: false, generation: -1 };
 const givenTextsStore = createStore<GivenTexts>()(() => NONE);
 
-/** The texts that the form of a new run is to show. */
+/** Returns the texts that the setup form should show. */
 export function useGathered(): Gathered {
   return useStore(givenTextsStore, shownOf);
 }
@@ -42,7 +50,10 @@ function shownOf({ gathered, isShown }: GivenTexts): Gathered {
 }
 
 export interface GivenText extends TextReading {
-  /** Its file, or the field that it was typed into: a text from there replaces the former one. */
+  /**
+   * The file or form field that the text came from. A new text from the same source replaces the
+   * old one.
+   */
   readonly source: string;
 }
 
@@ -52,7 +63,10 @@ export async function readGivenText(source: string, text: string): Promise<reado
   return all.map((one) => ({ ...one, source }));
 }
 
-/** Somebody's own cluster opens at once, with the settings that came before. All else goes to the form of a new run. */
+/**
+ * A description of the user's cluster opens immediately, with any settings supplied earlier. Other
+ * texts go to the setup form.
+ */
 export async function giveTexts(texts: readonly GivenText[]): Promise<void> {
   const badLine = texts.find((one) => one.badLine !== undefined)?.badLine;
   if (badLine !== undefined) return notify('nodesLine', 'bad', { ...badLine });
@@ -66,7 +80,10 @@ export async function giveTexts(texts: readonly GivenText[]): Promise<void> {
   openDialog('setup');
 }
 
-/** Traffic for a run that is open already says nothing of the deployment. */
+/**
+ * Returns the earlier texts to merge with. Traffic for a run that is already open says nothing
+ * about the deployment.
+ */
 function gatheredBefore(texts: readonly GivenText[]): Gathered {
   const { gathered, isShown, generation } = givenTextsStore.getState();
   const isOfRun = generation === runStore.getState().generation;
@@ -82,7 +99,10 @@ async function openNodes({ nodes, settings }: Gathered): Promise<boolean> {
   return openRun(setup, inputs, atUs);
 }
 
-/** A run was made of them: another file of the same deployment may follow. */
+/**
+ * Keeps the texts after a run was created from them, because another file of the same deployment
+ * may follow.
+ */
 export function keepGathered(gathered = shownOf(givenTextsStore.getState())): void {
   const { generation } = runStore.getState();
   givenTextsStore.setState({ gathered, isShown: false, generation });
@@ -93,26 +113,28 @@ export function forgetGathered(): void {
   givenTextsStore.setState(NONE);
 }
 
-/** A text in a field that nothing else marks is read as the field expects it. */
+/** Fallback readers: unrecognized text is parsed as the kind that its field expects. */
 const FIELDS = { settings: readDirectives, traffic: readCommands } as const;
 export type TextField = keyof typeof FIELDS;
 
 let lastTyped = 0;
 
-/** Reads a text that was typed into a field of the form: it may be of any kind all the same. */
+/**
+ * Reads text typed into a form field. It may be of any recognized kind, regardless of the field.
+ */
 export async function giveTyped(field: TextField, text: string): Promise<void> {
   lastTyped += 1;
   const serial = lastTyped;
   const told = text.trim() === '' ? [] : await readTexts(text, engineChecks);
   const all =
     told.length > 0 || text.trim() === '' ? told : [await FIELDS[field](text, engineChecks)];
-  // Somebody types faster than a text is read.
+  // The user typed more while this text was being read.
   if (serial !== lastTyped) return;
   givenTextsStore.setState((now) => ({ gathered: withoutSource(now.gathered, field) }));
   if (all.length > 0) await giveTexts(all.map((one) => ({ ...one, source: field })));
 }
 
-/** Takes one thing back that texts had told. */
+/** Discards one part of the information extracted from the texts. */
 export function takeBack(part: 'watched' | 'nodes' | 'traffic'): void {
   givenTextsStore.setState((now) => ({ gathered: { ...now.gathered, [part]: null } }));
 }

@@ -1,4 +1,4 @@
-/** A node's dump and append-only folder on their way to and from the person's own disk. */
+/** Downloads and uploads a node's RDB file and append-only directory. */
 import { writeTar } from '../base/tar.ts';
 import { GIVEN_BYTES_MAX } from '../protocol/limits.ts';
 import type { GivenFile, NodeIndex } from '../protocol/WorldInput.ts';
@@ -8,7 +8,7 @@ import { isPacked, readGiven } from './givenFiles.ts';
 import { notifyTooLarge } from '../store/notices.ts';
 import { download } from './download.ts';
 
-/** @returns false when there is none */
+/** @returns false if the node has no RDB file */
 export async function downloadDump(node: NodeIndex, name: string): Promise<boolean> {
   const files = await filesOf(node);
   const dump = files.find((file) => !file.name.includes('/'));
@@ -16,7 +16,7 @@ export async function downloadDump(node: NodeIndex, name: string): Promise<boole
   return dump !== undefined;
 }
 
-/** @returns false when there is none */
+/** @returns false if the node has no append-only directory */
 export async function downloadFolder(node: NodeIndex, name: string): Promise<boolean> {
   const files = await filesOf(node);
   const folder = files.filter((file) => file.name.includes('/'));
@@ -30,7 +30,7 @@ async function filesOf(node: NodeIndex): Promise<GivenFile[]> {
   return answer.value.rows.map(([name, text]) => ({ name: String(name), text: String(text) }));
 }
 
-/** `A/1` is no name for a file. */
+/** A node name such as `A/1` is not a valid file name. */
 function fileName(name: string): string {
   return name.replaceAll('/', '-');
 }
@@ -40,7 +40,7 @@ function save(text: string, name: string): void {
   download(new Blob([bytes], { type: 'application/octet-stream' }), name);
 }
 
-/** Lets the person choose files for a node, which starts again with them. */
+/** Opens a file picker and restarts the node with the chosen files. */
 export function chooseFilesFor(node: NodeIndex): void {
   const input = document.createElement('input');
   input.type = 'file';
@@ -49,7 +49,11 @@ export function chooseFilesFor(node: NodeIndex): void {
   input.click();
 }
 
-/** Refuses files that a node cannot take before they are read to their end. @returns false when they were refused */
+/**
+ * Uploads files to a node, rejecting unsuitable ones before they are fully read.
+ *
+ * @returns false if the files were rejected
+ */
 export async function giveFiles(node: NodeIndex, chosen: readonly File[]): Promise<boolean> {
   const known = await withoutKinds(chosen, NOT_FOR_NODES);
   const sizes = await Promise.all(
@@ -64,7 +68,9 @@ export async function giveFiles(node: NodeIndex, chosen: readonly File[]): Promi
   return files.length > 0 && giveInput({ type: 'files.give', node, files });
 }
 
-/** A node unpacks no .zip; what else is no file of Redis, it finds out by itself. */
+/**
+ * A node cannot unpack a zip file. The node itself detects other files that are not Redis files.
+ */
 const NOT_FOR_NODES: ReadonlySet<string> = new Set(['zip', 'document', 'unreadable']);
 
 function tooLarge(code: string, names: string, bytes: number): false {

@@ -1,4 +1,4 @@
-/** Runs and lessons that somebody kept in a file. */
+/** Opens runs and lessons from JSON files. */
 import { chooseFiles } from './chooseFiles.ts';
 import { isLessonText, isQuestionText, readJsonFile } from '../formats/jsonFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
@@ -14,7 +14,7 @@ export async function openJson(file: File): Promise<void> {
   } else if (!(await openLessonFile(file))) await openRunFile(file);
 }
 
-/** Lets the person choose a run or a lesson. */
+/** Opens a file picker for a run or lesson. */
 export function chooseRunFile(): void {
   chooseFiles('.json,application/json', ([file]) => file && void openJson(file));
 }
@@ -23,10 +23,10 @@ async function isQuestionFile(file: File): Promise<boolean> {
   return file.size <= RUN_FILE_CHARS_MAX && isQuestionText(await readJsonFile(file));
 }
 
-/** More than a lesson has; a run may be longer. */
+/** Larger than any lesson. A run file may be larger. */
 const LESSON_BYTES_MAX = 1_000_000;
 
-/** @returns false when it is no lesson */
+/** @returns false if the file is not a lesson */
 async function openLessonFile(file: File): Promise<boolean> {
   const text = file.size > LESSON_BYTES_MAX ? '' : await readJsonFile(file);
   if (!isLessonText(text)) return false;

@@ -5,7 +5,11 @@ import { askHost } from '../store/link/link.ts';
 import { notify } from '../store/notices.ts';
 import { playLesson } from '../store/lesson/playLesson.ts';
 
-/** A lesson that somebody brought. @returns false when it was refused: it has a fault, whose cause is told */
+/**
+ * Opens a user-supplied lesson.
+ *
+ * @returns false if the lesson is invalid, in which case the reason is shown
+ */
 export async function openWritten(text: string): Promise<boolean> {
   const lesson = readLesson(text);
   const why = typeof lesson === 'string' ? lesson : await refuseWorlds(lesson);
@@ -14,7 +18,12 @@ export async function openWritten(text: string): Promise<boolean> {
   return false;
 }
 
-/** Only the host knows which settings there are, and what they may be. @returns the first that no node can have */
+/**
+ * Validates the lesson's settings with the host, which alone knows the supported directives and
+ * values.
+ *
+ * @returns the first error, or null
+ */
 async function refuseWorlds(lesson: Lesson): Promise<string | null> {
   for (const [place, setup] of setupsOf(lesson)) {
     const tried = await askHost('run.try', { setup, inputs: [], untilUs: 0 });

@@ -1,4 +1,4 @@
-/** Questions that leave the page and come back, as links and as files. */
+/** Exports and imports questions as links and files. */
 import type { Question } from '../formats/questions/Question.ts';
 import {
   readQuestionFile,
@@ -11,7 +11,9 @@ import { runStore } from '../store/run.ts';
 import { openQuestion } from '../store/runs/manyRuns.ts';
 import { download } from './download.ts';
 
-/** @returns false when the link is damaged or of a later version; the reason is kept for the page */
+/**
+ * @returns false if the link is corrupt or from a later version; the error is stored for display
+ */
 export function openQuestionLink(address: string): boolean {
   const read = readQuestionLink(address);
   if (read.ok) openQuestion(read.value);
@@ -32,7 +34,7 @@ export function saveQuestionFile(question: Question): void {
   );
 }
 
-/** Null: it is too long for a link. */
+/** Returns null if the question is too long for a link. */
 export function linkOfQuestion(question: Question): string | null {
   const link = writeQuestionLink(question);
   return link && `${location.origin}${location.pathname}#${link}`;

@@ -1,4 +1,4 @@
-/** Runs that leave the page and come back: links, and files for what is too long for one. */
+/** Exports and imports runs as links, or as files if they are too long for a link. */
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import { becomeOpened } from '../store/actions.ts';
@@ -8,10 +8,14 @@ import { notify, notifyTooLarge } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
 import { download } from './download.ts';
 
-/** Two bytes a character are the most that a run file has: nobody waits for a longer one to be read. */
+/**
+ * A run file has at most two bytes per character, so a larger file is rejected without being read.
+ */
 const FILE_BYTES_MAX = 2 * RUN_FILE_CHARS_MAX;
 
-/** @returns false when the link is damaged or of a later version; the reason is kept for the page */
+/**
+ * @returns false if the link is corrupt or from a later version; the error is stored for display
+ */
 export async function openLink(address: string): Promise<boolean> {
   const [link = '', query = ''] = address.split('?');
   const answer = await askHost('run.openLink', { link });
@@ -25,7 +29,7 @@ export async function openLink(address: string): Promise<boolean> {
   return answer.ok;
 }
 
-/** The open run goes on when the file is refused. */
+/** If the file is rejected, the open run continues. */
 export async function openRunFile(file: File): Promise<void> {
   if (file.size > FILE_BYTES_MAX)
     return notifyTooLarge('runFileTooLarge', file.name, file.size, RUN_FILE_CHARS_MAX);
@@ -38,7 +42,7 @@ function notifyFileError({ code, params = {}, text }: RequestError): void {
   notify(code, 'bad', params, text);
 }
 
-/** Hands the open run to the browser's downloads. */
+/** Downloads the open run as a file. */
 export async function saveRunFile(): Promise<void> {
   const answer = await askHost('run.file', null);
   const { setup } = runStore.getState();
