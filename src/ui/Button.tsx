@@ -3,12 +3,18 @@ import styles from './Button.module.css';
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly look?: 'plain' | 'strong' | 'danger' | 'quiet';
-  /** Why it would have no effect: shown as its title, and it turns grey but stays focusable. */
+  /**
+   * Why the button is disabled. The reason is shown as its title, and the button is greyed out but
+   * stays focusable.
+   */
   readonly whyNot?: string | null;
   readonly ref?: Ref<HTMLButtonElement>;
 }
 
-/** A button is a verb. One that cannot act stays reachable and says why. */
+/**
+ * A button, labelled with a verb. A disabled button stays focusable and explains why it is
+ * disabled.
+ */
 export function Button({ look = 'plain', whyNot, className, onClick, ...rest }: ButtonProps) {
   return (
     <button

@@ -7,9 +7,12 @@ import { Kbd } from './Kbd.tsx';
 export interface CommandRow {
   readonly name: string;
   readonly keys?: string;
-  /** Why it would have no effect. */
+  /** Why the command is disabled. */
   readonly whyNot?: string | null;
-  /** Of hundreds alike, one for each node: only the best matches of what is typed are listed. */
+  /**
+   * Marks a per-node command, of which there may be hundreds. Only the best matches for the query
+   * are listed.
+   */
   readonly isOneOfMany?: boolean;
   readonly run: () => void;
 }
@@ -20,14 +23,14 @@ interface CommandBoxProps {
   readonly label: string;
   readonly placeholder: string;
   readonly emptyText: string;
-  /** Says how many matches are not listed. */
+  /** Formats the number of matches that are not listed. */
   readonly moreText: (count: number) => string;
   readonly rows: readonly CommandRow[];
 }
 
 const MANY_SHOWN_MAX = 30;
 
-/** A list of commands that narrows as one types. */
+/** A list of commands that is filtered as the user types. */
 export function CommandBox({ open, ...choice }: CommandBoxProps) {
   return (
     <Command.Dialog
@@ -65,7 +68,8 @@ function Choice(props: Omit<CommandBoxProps, 'open'>) {
           <Item key={at} row={row} value={`${row.name} ${at}`} onClose={onClose} />
         ))}
         {best.map((row) => (
-          // Made anew for each search: cmdk leaves rows that match equally well in the order that they had.
+          // Remount the rows for each search, because cmdk keeps equally ranked rows in their
+          // previous order.
           <Item key={`${typed}/${row.name}`} row={row} value={row.name} onClose={onClose} />
         ))}
       </Command.List>

@@ -4,25 +4,25 @@ import styles from './DrawnSlider.module.css';
 
 interface DrawnSliderProps {
   readonly label: string;
-  /** The effect of the keys, said after the label. */
+  /** Keyboard help, announced after the label. */
   readonly help: string;
   readonly min: number;
   readonly max: number;
   readonly value: number;
   readonly valueText: string;
-  /** Assistive technology set another value. */
+  /** Called when assistive technology sets a new value. */
   readonly onValue: (value: number) => void;
-  /** @returns true when the key was ours; others keep their usual meaning */
+  /** @returns true if the key was handled; other keys keep their default behaviour */
   readonly onKey: (event: KeyboardEvent) => boolean;
   readonly className?: string | undefined;
   readonly children: ReactNode;
-  /** To tell a value that changes with every frame without a render. */
+  /** For updating a value that changes every frame without re-rendering. */
   readonly inputRef?: Ref<HTMLInputElement>;
 }
 
 /**
- * A drawing that can be walked with keys: behind it lies a native range input, which takes the focus,
- * is announced as a slider, and says the value in words.
+ * Makes a drawing keyboard-accessible. A native range input behind it takes the focus, is announced
+ * as a slider and describes the value in words.
  */
 export function DrawnSlider(props: DrawnSliderProps) {
   const { label, help, min, max, value, valueText, onValue, onKey, inputRef } = props;
@@ -36,7 +36,8 @@ export function DrawnSlider(props: DrawnSliderProps) {
       role="presentation"
       className={[styles.slider, props.className].filter(Boolean).join(' ')}
       onPointerDown={() => own.current?.focus({ preventScroll: true })}
-      // The press would take the focus away again: a drawing cannot have it.
+      // The drawing is not focusable, so the default action would take the focus away from the
+      // input.
       onMouseDown={(event) => event.preventDefault()}
     >
       <input

@@ -6,14 +6,14 @@ import styles from './Menu.module.css';
 import { Button } from './Button.tsx';
 
 interface DropMenuProps {
-  /** The button's purpose, where its content does not say it. */
+  /** The button's accessible name, if its content does not describe it. */
   readonly label?: string;
   /** Makes the trigger look like a `Button`. */
   readonly look?: 'plain' | 'quiet';
   readonly trigger: ReactNode;
   readonly className?: string | undefined;
   readonly align?: 'start' | 'center' | 'end';
-  /** One quiet line above the items. */
+  /** A muted heading above the items. */
   readonly head?: string;
   readonly children: ReactNode;
 }
@@ -54,11 +54,14 @@ interface DropItemProps {
   readonly children: ReactNode;
   readonly keys?: string;
   readonly note?: string;
-  /** Why it would have no effect: it is then greyed out, with this as its title. */
+  /** Why the item is disabled. It is greyed out and shows this as its title. */
   readonly whyNot?: string | null;
-  /** Present = one of a choice. */
+  /** If present, the item is one option of a radio group. */
   readonly isChosen?: boolean;
-  /** Id of the element that has the focus afterwards: on the menu's own button Space would open it again. */
+  /**
+   * ID of the element to focus afterwards. If the menu's button kept the focus, Space would reopen
+   * the menu.
+   */
   readonly leadsTo?: string;
 }
 

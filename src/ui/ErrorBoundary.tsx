@@ -15,7 +15,7 @@ interface ErrorBoundaryProps {
 }
 
 interface ErrorBoundaryState {
-  /** Null = the children are shown. */
+  /** The error message, or null if the children are shown. */
   readonly message: string | null;
   readonly resetKey: unknown;
 }

@@ -3,13 +3,13 @@ import styles from './Fold.module.css';
 
 interface FoldProps {
   readonly title: string;
-  /** The settings in it, for those who do not open it. */
+  /** A summary of the settings inside, visible while it is collapsed. */
   readonly note?: string;
   readonly isOpen?: boolean;
   readonly children: ReactNode;
 }
 
-/** A part of a form that is rarely needed. */
+/** A collapsible section for rarely needed form fields. */
 export function Fold({ title, note, isOpen = false, children }: FoldProps) {
   return (
     <details className={styles.fold} open={isOpen}>

@@ -5,7 +5,7 @@ import styles from './IconButton.module.css';
 
 interface IconButtonProps {
   readonly label: string;
-  /** Key that does the same, shown in the tip. */
+  /** The keyboard shortcut, shown in the tooltip. */
   readonly keys?: string;
   readonly icon: ReactNode;
   readonly onClick: () => void;

@@ -1,6 +1,6 @@
 import styles from './Kbd.module.css';
 
-/** A key, or several joined by spaces. */
+/** Shows one key, or several separated by spaces. */
 export function Kbd({ keys }: { readonly keys: string }) {
   return (
     <span className={styles.keys}>

@@ -14,17 +14,20 @@ export interface Surface extends Size {
 }
 
 interface LiveCanvasProps {
-  /** Registers a callback for every animation frame; returns how to stop. */
+  /** Registers a callback for every animation frame and returns a function that unsubscribes. */
   readonly subscribe: (tick: () => void) => () => void;
-  /** Changes whenever the drawing would: equal stamps, size and theme skip the frame. */
+  /**
+   * Returns a value that changes whenever the drawing would. A frame is skipped if the stamp, size
+   * and theme are unchanged.
+   */
   readonly stamp: () => string;
   readonly draw: (surface: Surface) => void;
   readonly className?: string | undefined;
 }
 
 /**
- * A canvas as large as its box, drawn in the page's one animation frame and only when it is stale.
- * It says nothing to a screen reader: whoever uses it names it and tells its facts in text.
+ * A canvas that fills its container and is redrawn in the page's animation loop only when stale. It
+ * is invisible to screen readers, so the caller must provide a label and a text alternative.
  */
 export function LiveCanvas({ subscribe, stamp, draw, className }: LiveCanvasProps) {
   const box = useRef<HTMLDivElement>(null);

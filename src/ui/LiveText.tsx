@@ -1,15 +1,15 @@
 import { useEffect, useRef } from 'react';
 
 interface LiveTextProps {
-  /** Registers a callback for every frame; returns how to stop. */
+  /** Registers a callback for every frame and returns a function that unsubscribes. */
   readonly subscribe: (draw: (timeMs: number) => void) => () => void;
   readonly read: () => string;
   readonly className?: string | undefined;
-  /** Milliseconds between changes, so that digits can be read. */
+  /** Minimum interval between updates in ms, so that the digits stay readable. */
   readonly everyMs?: number;
 }
 
-/** A number that changes many times a second, written straight to the page and never through React. */
+/** Text that changes many times a second. It is written directly to the DOM, bypassing React. */
 export function LiveText({ subscribe, read, className, everyMs = 100 }: LiveTextProps) {
   const element = useRef<HTMLSpanElement>(null);
   const reader = useRef(read);

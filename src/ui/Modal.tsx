@@ -13,7 +13,7 @@ interface ModalProps {
   readonly children: ReactNode;
 }
 
-/** A dialog that takes the keyboard and gives it back. */
+/** A modal dialog that traps the focus and restores it on close. */
 export function Modal({
   open,
   onClose,
@@ -33,7 +33,8 @@ export function Modal({
           style={{ width }}
           ref={content}
           onOpenAutoFocus={(event) => {
-            // Not the close button, which comes first: the field that matters, else the dialog itself.
+            // Focus the main field, or else the dialog itself, instead of the close button that
+            // comes first.
             event.preventDefault();
             const wanted = content.current?.querySelector<HTMLElement>('[data-autofocus]');
             (wanted ?? content.current)?.focus();

@@ -4,18 +4,18 @@ import styles from './NumberField.module.css';
 
 interface NumberFieldProps {
   readonly label: string;
-  /** Text, so that a half-typed or wrong number stays as it was typed. */
+  /** A string, so that incomplete or invalid input stays as typed. */
   readonly value: string;
   readonly min: number;
   readonly max: number;
-  /** Digits allowed after the point; 0 = whole numbers only. */
+  /** Number of decimal places allowed, or 0 for integers. */
   readonly decimals?: number | undefined;
   readonly onChange: (text: string) => void;
-  /** The allowed range in words; shown when the value is outside. */
+  /** Describes the allowed range. Shown when the value is out of range. */
   readonly rangeText: string;
 }
 
-/** A number with its range. Wrong input is kept and named, never silently corrected. */
+/** A numeric input with a range. Invalid input is kept and flagged, never silently corrected. */
 export function NumberField(props: NumberFieldProps) {
   const { label, value, min, max, decimals = 0, onChange, rangeText } = props;
   const id = useId();

@@ -1,7 +1,10 @@
 import { Fragment } from 'react';
 import { phrasesOf } from './phrasesOf.ts';
 
-/** Chinese has no spaces, and browsers end its lines anywhere, amid words too. Here they end between words. */
+/**
+ * Renders text so that Chinese wraps only between words. Chinese has no spaces, so browsers would
+ * otherwise break lines inside words.
+ */
 export function Phrases({ text, language }: { readonly text: string; readonly language: string }) {
   if (language !== 'zh') return text;
   return phrasesOf(text).map((phrase, at) => (

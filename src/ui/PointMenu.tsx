@@ -5,12 +5,12 @@ import { giveFocus, leadFocusTo } from './menuFocus.ts';
 import styles from './Menu.module.css';
 
 interface PointMenuProps {
-  /** The element whose context menu this is. */
+  /** The element that the context menu belongs to. */
   readonly children: ReactNode;
   readonly items: ReactNode;
 }
 
-/** A context menu: by right click, long press, Shift+F10 or the menu key. */
+/** A context menu, opened by right click, long press, Shift+F10 or the menu key. */
 export function PointMenu({ children, items }: PointMenuProps) {
   return (
     <ContextMenu.Root>
@@ -32,9 +32,9 @@ interface PointItemProps {
   readonly onSelect: () => void;
   readonly children: ReactNode;
   readonly keys?: string;
-  /** Id of the element that has the focus afterwards. */
+  /** ID of the element to focus afterwards. */
   readonly leadsTo?: string;
-  /** Why it would have no effect; it stays in the menu and says so. */
+  /** Why the item is disabled. It stays in the menu and shows this reason. */
   readonly whyNot?: string | null;
 }
 

@@ -3,18 +3,18 @@ import styles from './ShardSwatch.module.css';
 interface SwatchProps {
   /** 0..7. */
   readonly hue: number;
-  /** A name from charts/shardMark. */
+  /** A pattern name from charts/shardMark. */
   readonly pattern: string;
-  /** disc = master, ring = replica, the others say why it is neither. */
+  /** `disc` is a master and `ring` is a replica. The other shapes show why a node is down. */
   readonly shape?: 'disc' | 'ring' | 'killed' | 'paused' | 'powerCut';
-  /** A Sentinel belongs to no shard: it has corners, and no shard's hue. */
+  /** For a Sentinel, which is square and has no shard colour. */
   readonly isSquare?: boolean;
-  /** A key has corners, too, and the hue of whoever holds it. */
+  /** For a key, which is also square but has the colour of the shard that holds it. */
   readonly isKey?: boolean;
   readonly size?: number;
 }
 
-/** The small mark of a shard or a node, for text and tables. Says nothing by itself. */
+/** A small decorative symbol for a shard or node, used in text and tables. */
 export function ShardSwatch(props: SwatchProps) {
   const { hue, pattern, shape = 'disc', isSquare = false, isKey = false, size = 12 } = props;
   const colour = isSquare ? 'var(--ink-2)' : `var(--shard-${hue})`;

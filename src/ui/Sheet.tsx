@@ -10,8 +10,9 @@ interface SheetProps {
 }
 
 /**
- * A dialog beside which the page stays alive: whoever clicks there is back in it. A button that has `data-toggles-sheet`
- * closes it by itself, and a field that has `data-keeps-escape` has its own use for that key.
+ * A non-modal dialog that closes when the user clicks outside it. A button with
+ * `data-toggles-sheet` closes the sheet itself, and a field with `data-keeps-escape` handles Escape
+ * itself.
  */
 export function Sheet({ label, className, onClose, onKeyDown, children }: SheetProps) {
   const content = useRef<HTMLDivElement>(null);
@@ -38,7 +39,8 @@ export function Sheet({ label, className, onClose, onKeyDown, children }: SheetP
             if (isWithin(event.target, '[data-keeps-escape]')) event.preventDefault();
           }}
           onFocusOutside={(event) => {
-            // The menu that opened the sheet gives the focus back to its button as it closes.
+            // Ignore the focus change when the menu that opened the sheet closes and refocuses its
+            // button.
             if (isWithin(event.target, '[aria-haspopup="menu"]')) event.preventDefault();
           }}
           onInteractOutside={(event) => {

@@ -7,7 +7,7 @@ interface Pane<Name extends string> {
   readonly name: Name;
   readonly label: string;
   readonly render: () => ReactNode;
-  /** It has controls of its own: the pane itself needs no Tab stop. */
+  /** The pane has its own focusable controls, so it needs no tab stop itself. */
   readonly hasControls?: boolean;
 }
 
@@ -17,18 +17,18 @@ interface TabPanesProps<Name extends string> {
   readonly onChange: (name: Name) => void;
   readonly panes: readonly Pane<Name>[];
   readonly size?: 'small' | 'normal';
-  /** Stands at the end of the row of tabs. */
+  /** Content at the end of the tab row. */
   readonly extra?: ReactNode;
-  /** Stands above whichever pane shows. */
+  /** Content above the active pane. */
   readonly top?: ReactNode;
-  /** Puts the pane that shows among other things. */
+  /** Wraps the active pane in other content. */
   readonly around?: (pane: ReactNode) => ReactNode;
 }
 
-/** So much of the next tab is seen. */
+/** How much of the next tab stays visible after scrolling. */
 const NEXT_TAB_PX = 28;
 
-/** A row of tabs and the pane of the chosen one; the others are not rendered. */
+/** A row of tabs and the active pane. Inactive panes are not rendered. */
 export function TabPanes<Name extends string>(props: TabPanesProps<Name>) {
   const {
     label,
@@ -41,7 +41,7 @@ export function TabPanes<Name extends string>(props: TabPanesProps<Name>) {
     around = (pane) => pane,
   } = props;
   const list = useRef<HTMLDivElement>(null);
-  // Another part of the page may have chosen a tab that is out of sight.
+  // Another part of the page may have selected a tab that is scrolled out of view.
   useEffect(() => {
     const chosen = list.current?.querySelector<HTMLElement>('[data-state="active"]');
     if (list.current && chosen) scrollInto(list.current, chosen, NEXT_TAB_PX);

@@ -1,7 +1,7 @@
 import styles from './Term.module.css';
 import { Tip } from './Tip.tsx';
 
-/** A word of the trade, explained where it is first met: under the pointer, on focus, by a tap. */
+/** A technical term with a definition that appears on hover, focus or tap. */
 export function Term({ word, meaning }: { readonly word: string; readonly meaning: string }) {
   return (
     <Tip text={meaning} side="left">

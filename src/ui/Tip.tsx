@@ -10,7 +10,9 @@ interface TipProps {
   readonly side?: 'top' | 'bottom' | 'left' | 'right';
 }
 
-/** A word about what is under the pointer or focus. Never holds what is said nowhere else. */
+/**
+ * A tooltip shown on hover or focus. It must never be the only source of a piece of information.
+ */
 export function Tip({ text, keys, children, side = 'bottom' }: TipProps) {
   return (
     <Tooltip.Root>

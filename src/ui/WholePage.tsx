@@ -8,12 +8,12 @@ interface WholePageProps {
   readonly onClose: () => void;
   readonly title: string;
   readonly closeLabel: string;
-  /** The rest of its bar. */
+  /** The rest of the dialog's top bar. */
   readonly bar: ReactNode;
   readonly children: ReactNode;
 }
 
-/** A dialog as large as the window, with a bar of its own and the way back at its left. */
+/** A full-window dialog with its own top bar, which has a back button on the left. */
 export function WholePage({ onClose, title, closeLabel, bar, children }: WholePageProps) {
   return (
     <Dialog.Root open onOpenChange={onClose}>

@@ -1,9 +1,12 @@
-/** Narrows a long list of names to those that hold every word that was typed. */
+/** Filters a long list to the names that contain every word of the query. */
 
 export interface Matches<Row> {
-  /** Names in which the words stand whole come first: `A` finds A before AB. Else in the order of the list. */
+  /**
+   * The best matches. Whole-word matches come first, so `A` finds A before AB; otherwise the list's
+   * order is kept.
+   */
   readonly best: readonly Row[];
-  /** Matches beside these. */
+  /** Number of additional matches. */
   readonly more: number;
 }
 

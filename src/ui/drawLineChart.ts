@@ -1,11 +1,14 @@
-/** A small chart of lines on a canvas: hairline grid, labels with units, and lines told apart by their stroke. */
+/**
+ * Draws a small line chart on a canvas, with a hairline grid, labels with units, and lines
+ * distinguished by their dash pattern.
+ */
 import type { Surface } from './LiveCanvas.tsx';
 import { withAlpha } from './withAlpha.ts';
 
 export interface ChartLine {
   /** x, y pairs within the plot; NaN starts a new line. */
   readonly points: Float32Array;
-  /** Numbers used of `points`. */
+  /** Number of used entries in `points`. */
   readonly length: number;
   readonly colour: string;
   readonly dash: readonly number[];
@@ -68,7 +71,7 @@ function drawLine({ context: c }: Surface, line: ChartLine, baseline: number): v
   }
 }
 
-/** One unbroken piece; a single sample is a dot. */
+/** Draws one unbroken segment of a line. A single sample is drawn as a dot. */
 function drawPiece(
   c: CanvasRenderingContext2D,
   { points, colour, dash, isFilled }: ChartLine,

@@ -1,6 +1,6 @@
 /**
- * Whether a typed text is a number within the range: digits, and a point if decimals are allowed; no sign, no
- * exponent.
+ * Whether input text is a number within the range. It may have digits and, if allowed, a decimal
+ * point, but no sign or exponent.
  */
 export function isNumberIn(text: string, min: number, max: number, decimals = 0): boolean {
   const [whole = '', fraction, ...rest] = text.trim().split('.');

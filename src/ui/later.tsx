@@ -1,6 +1,7 @@
 /**
- * Parts of the page that its first picture does without. Their code comes in files of its own, fetched right after
- * that picture, so that nobody waits for them later. Until then a part shows nothing.
+ * Lazy loading for the parts of the page that the first paint does not need. Their code is in
+ * separate chunks that are fetched right after the first paint, so users do not wait for them
+ * later. A part renders nothing until it has loaded.
  */
 import { useEffect, useSyncExternalStore, type ComponentType } from 'react';
 
@@ -13,13 +14,16 @@ const listeners = new Set<() => void>();
 let loadCommon: Fetch = async () => {};
 let common: Promise<void> | null = null;
 
-/** @param load what all later parts need, such as their words: none of them is there before it */
+/**
+ * @param load loads what all lazy parts depend on, such as their strings; no part is shown before
+ *   it finishes
+ */
 export function loadBeforeLaterParts(load: Fetch): void {
   loadCommon = load;
   common = null;
 }
 
-/** If it fails, so does each part; the next one tries again. */
+/** If the shared load fails, every part fails, and the next fetch retries it. */
 function fetchCommon(): Promise<void> {
   common ??= loadCommon().catch((reason: unknown) => {
     common = null;
@@ -28,14 +32,14 @@ function fetchCommon(): Promise<void> {
   return common;
 }
 
-/** Code that is no component: null until it is there. */
+/** Lazy-loaded code that is not a component. `now` returns null until it has loaded. */
 export interface LaterPart<Part> {
   readonly now: () => Part | null;
-  /** @returns stops listening */
+  /** @returns a function that unsubscribes */
   readonly listen: (listener: () => void) => () => void;
 }
 
-/** @param load the part's code; called again if it could not be had */
+/** @param load imports the part's code; it is called again after a failure */
 export function laterPart<Part>(load: () => Promise<Part>): LaterPart<Part> & {
   readonly fetch: Fetch;
 } {
@@ -60,7 +64,7 @@ export function laterPart<Part>(load: () => Promise<Part>): LaterPart<Part> & {
   return { now: () => part, listen, fetch };
 }
 
-/** A component that comes later. */
+/** Creates a lazy-loaded component. */
 export function later<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> {
@@ -72,12 +76,12 @@ export function later<Props extends object>(
   };
 }
 
-/** Fetches every part that is not there yet. */
+/** Fetches every part that has not loaded yet. */
 export function fetchLaterParts(): void {
   for (const fetch of fetches) void fetch();
 }
 
-/** Whether a part could not be loaded when it was last tried. */
+/** Whether the last attempt to load any part failed. */
 export function useHasMissingParts(): boolean {
   return useSyncExternalStore(listen, () => failed.size > 0);
 }

@@ -1,9 +1,14 @@
-/** Moves the focus when a menu closes: back to what opened it, unless the chosen item leads elsewhere. */
+/**
+ * Moves the focus when a menu closes: back to its trigger, unless the selected item names another
+ * element.
+ */
 
-/** Id of what the chosen item leads to; one menu is open at a time. */
+/**
+ * ID of the element to focus next. One variable suffices, because only one menu is open at a time.
+ */
 let next: string | null = null;
 
-/** @param id the element that gets the focus; undefined = what opened the menu */
+/** @param id the element to focus, or undefined for the menu's trigger */
 export function leadFocusTo(id: string | undefined): void {
   next = id ?? null;
 }

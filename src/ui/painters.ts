@@ -1,5 +1,5 @@
-/** How each canvas of the page is drawn, for who wants the same drawing on something else: a file of SVG. */
+/** Records each canvas's draw function, so that the same drawing can be exported as SVG. */
 export type Painter = (context: CanvasRenderingContext2D) => void;
 
-/** A painter draws in CSS pixels, as the canvas was last drawn. */
+/** Each painter repeats its canvas's last drawing, in CSS pixels. */
 export const painters = new WeakMap<HTMLCanvasElement, Painter>();

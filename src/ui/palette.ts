@@ -1,6 +1,6 @@
 /**
- * The theme's colours as canvases need them: plain strings, read from CSS at run time so that the
- * tokens in theme.css stay the only place with colours. Cached until the theme changes.
+ * The theme's colours as plain strings for canvases. They are read from CSS at run time, so that
+ * theme.css stays the only source of colours, and are cached until the theme changes.
  */
 const TOKENS = [
   'paper',
@@ -38,7 +38,7 @@ export interface Palette {
   readonly shard: readonly string[];
   readonly sans: string;
   readonly mono: string;
-  /** Differs between any two palettes: a key for caches of drawn things. */
+  /** Unique to each palette, for use as a cache key. */
   readonly version: number;
 }
 
@@ -51,13 +51,13 @@ export function palette(): Palette {
   return cached;
 }
 
-/** The theme or the system's preference changed: read again at the next use. */
+/** Invalidates the cached palette after the theme or the system preference has changed. */
 export function refreshPalette(): void {
   cached = null;
   for (const listener of listeners) listener();
 }
 
-/** @returns stops listening */
+/** @returns a function that unsubscribes */
 export function onPaletteChange(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);

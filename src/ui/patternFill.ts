@@ -1,6 +1,6 @@
 /**
- * A canvas fill of one colour with the marks of a pattern in another: how a shard looks on a canvas.
- * Tiles are small and kept; the key holds everything that changes their pixels.
+ * Creates a shard's canvas fill: a base colour with a pattern in another colour. The small tiles
+ * are cached under a key that includes everything that affects their pixels.
  */
 const SIZE = 8;
 const tiles = new Map<string, CanvasPattern | string>();
@@ -9,7 +9,7 @@ const sources = new WeakMap<
   { readonly canvas: OffscreenCanvas; readonly sizePx: number }
 >();
 
-/** What a fill repeats: a pattern itself does not tell. */
+/** Returns the tile of a fill, which a CanvasPattern does not expose. */
 export function tileOf(fill: object): ReturnType<typeof sources.get> {
   return sources.get(fill);
 }

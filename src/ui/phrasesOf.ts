@@ -1,12 +1,13 @@
-/** They belong to the word before them. */
+/** Particles, which attach to the preceding word. */
 const PARTICLES = '的了吗呢吧得着过们地';
 
 /**
- * Words of a Chinese text, each with the signs that follow it: no line begins with a comma. A single character goes with the
- * next word: 主节点 is two words to a dictionary and one to its readers.
+ * Splits Chinese text into words, each with its trailing punctuation, so that no line starts with a
+ * comma. A single character joins the next word, because a dictionary splits 主节点 in two although
+ * readers see one word.
  */
 export function phrasesOf(text: string): readonly string[] {
-  // Browsers of 2023 may lack it.
+  // Some browsers from 2023 lack Intl.Segmenter.
   if (!('Segmenter' in Intl)) return [text];
   const phrases: string[] = [];
   let isOpen = true;

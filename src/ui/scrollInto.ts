@@ -1,7 +1,8 @@
 /**
- * Scrolls a list, and nothing around it, as little as brings one of its parts into sight.
+ * Scrolls a list, but not its ancestors, by the minimum needed to bring an item into view.
  *
- * @param asidePx what shows of its neighbours in a row, so that it is seen to go on
+ * @param asidePx how much of the adjacent items in a row stays visible, to show that the list
+ *   continues
  */
 export function scrollInto(list: HTMLElement, part: HTMLElement, asidePx: number = 0): void {
   const [outer, inner] = [list.getBoundingClientRect(), part.getBoundingClientRect()];

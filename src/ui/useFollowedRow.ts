@@ -2,11 +2,11 @@ import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
 /**
- * Keeps a row of a scrolled list in sight for as long as the person leaves it there: scrolling it out of
- * sight ends that, bringing it back begins it again, and so does another list.
+ * Keeps a row of a scrolling list in view. Following stops when the user scrolls the row out of
+ * view, and resumes when they scroll it back or the list changes.
  *
- * @param row its place, -1 = none
- * @param listId changes when the box shows another list
+ * @param row the row's index, or -1
+ * @param listId changes when the container shows a different list
  */
 export function useFollowedRow(
   box: RefObject<HTMLElement | null>,
@@ -34,7 +34,7 @@ export function useFollowedRow(
   }, [box, row, rowPx]);
 }
 
-/** Scrolls no further than it must. */
+/** Scrolls by the minimum needed to bring a row into view. */
 export function bringIntoSight(box: HTMLElement | null, top: number, rowPx: number): void {
   if (box === null) return;
   if (top < box.scrollTop) box.scrollTop = top;
@@ -42,7 +42,7 @@ export function bringIntoSight(box: HTMLElement | null, top: number, rowPx: numb
     box.scrollTop = top + rowPx - box.clientHeight;
 }
 
-/** With a row to spare: a list that grows while it is scrolled is still followed. */
+/** Allows one row of slack, so that a list that grows while scrolling is still followed. */
 function isInSight(box: HTMLElement, row: number, rowPx: number): boolean {
   const top = row * rowPx;
   return top >= box.scrollTop - rowPx && top <= box.scrollTop + box.clientHeight;

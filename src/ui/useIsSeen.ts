@@ -1,7 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
-/** Whether the element is within the window or its scrolling box; read it, it causes no render. */
+/**
+ * Tracks whether an element is visible in the window or its scroll container. The result is a ref,
+ * so changes cause no render.
+ */
 export function useIsSeen(element: RefObject<HTMLElement | null>): RefObject<boolean> {
   const isSeen = useRef(true);
   useEffect(() => {

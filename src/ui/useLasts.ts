@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'react';
 
-/** True once a state has lasted that long, ms: what passes sooner is not worth a word on the page. */
+/**
+ * Returns true once a condition has held for the given number of ms, so that brief states are not
+ * shown.
+ */
 export function useLasts(isSo: boolean, patienceMs: number): boolean {
   const [hasLasted, setHasLasted] = useState(false);
   useEffect(() => {

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 
-/** Whether a media query holds now. */
+/** Returns whether a media query currently matches. */
 export function useMedia(query: string): boolean {
   return useSyncExternalStore(
     (changed) => {
@@ -12,7 +12,7 @@ export function useMedia(query: string): boolean {
   );
 }
 
-/** Phones and upright tablets get one column. */
+/** Phones and tablets in portrait orientation get a single column. */
 export function useIsNarrow(): boolean {
   return useMedia('(max-width: 900px)');
 }

@@ -9,7 +9,9 @@ export interface RowWindow {
 
 const SPARE_ROWS = 8;
 
-/** Which of many equally high rows are in sight, with a few spare ones around. */
+/**
+ * Returns the range of visible rows in a list of equal-height rows, with a few extra on each side.
+ */
 export function useWindowedRows(
   box: RefObject<HTMLElement | null>,
   count: number,

@@ -1,4 +1,7 @@
-/** The path of a canvas as the `d` of SVG. Points are moved by the transform that holds when they are added. */
+/**
+ * Records a canvas path as an SVG `d` attribute. Each point is mapped by the transform that is
+ * current when it is added.
+ */
 import { short } from './markup.ts';
 
 const TURN = 2 * Math.PI;
@@ -40,7 +43,7 @@ export class SvgPath {
     this.closePath();
   }
 
-  /** @param radii one for all corners, or four from the top left on */
+  /** @param radii one radius for all corners, or four starting at the top left */
   roundRect(x: number, y: number, w: number, h: number, radii: number | number[] = 0): void {
     const given = [radii].flat();
     const radius = (at: number): number =>
@@ -54,7 +57,7 @@ export class SvgPath {
     this.closePath();
   }
 
-  /** In two halves: an arc of SVG cannot end where it begins. */
+  /** Draws the arc in two halves, because an SVG arc cannot end where it starts. */
   arc(x: number, y: number, radius: number, from: number, to: number, isBack = false): void {
     const asked = isBack ? from - to : to - from;
     const sweep = (asked >= TURN ? TURN : ((asked % TURN) + TURN) % TURN) * (isBack ? -1 : 1);
@@ -69,7 +72,7 @@ export class SvgPath {
     this.#add(command, ...at(from + sweep));
   }
 
-  /** As on a canvas, what has a point that is no number is left out. */
+  /** As on a canvas, a command with a non-finite coordinate is ignored. */
   #add(command: string, ...numbers: number[]): void {
     if (!numbers.every(Number.isFinite)) return;
     const { a, b, c, d, e, f } = this.#transform();
@@ -82,7 +85,7 @@ export class SvgPath {
   }
 }
 
-/** By how much lengths grow; the page scales both directions alike. */
+/** Returns a transform's scale factor. The page always scales both axes equally. */
 export function scaleOf({ a, b }: DOMMatrix): number {
   return Math.hypot(a, b);
 }

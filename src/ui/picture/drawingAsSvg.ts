@@ -1,8 +1,8 @@
 /**
- * What a painter draws on a canvas, as shapes and text of SVG.
+ * Converts a painter's canvas drawing to SVG shapes and text.
  *
- * The painter gets a real context, which keeps colours, fonts and transforms and measures text. Only the methods that
- * would change pixels are replaced.
+ * The painter gets a real context, which tracks colours, fonts and transforms and measures text.
+ * Only the methods that would change pixels are replaced.
  */
 import type { Painter } from '../painters.ts';
 import { tileOf } from '../patternFill.ts';
@@ -10,7 +10,7 @@ import { escaped, short, tag, type Attributes, type Definitions } from './markup
 import { fontOf, paint, pixelsOf, scratchContext } from './paint.ts';
 import { scaleOf, SvgPath } from './SvgPath.ts';
 
-/** @param paper the colour behind the canvas, which shows where the painter erases */
+/** @param paper the background colour, which shows where the painter erases */
 export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: string): string {
   const real = scratchContext(1, 1);
   const pen = new SvgPen(real, definitions, paper);
@@ -28,7 +28,10 @@ export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: 
   return pen.finish();
 }
 
-/** They draw, and nothing of the page uses them: a picture without their marks would be wrong. */
+/**
+ * Unsupported drawing methods, which the page does not use. Ignoring them would produce a wrong
+ * image.
+ */
 const NOT_KNOWN: ReadonlySet<string | symbol> = new Set(['arcTo', 'ellipse', 'putImageData']);
 
 const ANCHORS: Partial<Record<CanvasTextAlign, string>> = {
@@ -43,7 +46,7 @@ class SvgPen {
   readonly #definitions: Definitions;
   readonly #paper: string;
   #markup = '';
-  /** Groups that clip and are open, for each `save` under way. */
+  /** The number of open clip groups at each `save` level. */
   readonly #clips = [0];
 
   constructor(real: CanvasRenderingContext2D, definitions: Definitions, paper: string) {
@@ -116,7 +119,10 @@ class SvgPen {
     if (d !== '') this.#markup += tag('path', { d, ...look });
   }
 
-  /** On its alphabetic baseline: not every reader of SVG knows another. */
+  /**
+   * Places text on the alphabetic baseline, because not every SVG renderer supports other
+   * baselines.
+   */
   #text(text: string, x: number, y: number, look: Attributes): void {
     const real = this.#real;
     const { textBaseline, canvas } = real;
@@ -170,7 +176,7 @@ class SvgPen {
 
 type Box = [x: number, y: number, width: number, height: number];
 
-/** A tile fills hundreds of shapes, and never changes. */
+/** Cached because a tile fills hundreds of shapes and never changes. */
 const tiles = new WeakMap<OffscreenCanvas, string>();
 
 function tilePixels(canvas: OffscreenCanvas): string {

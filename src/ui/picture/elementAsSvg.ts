@@ -1,6 +1,7 @@
 /**
- * A part of the page as shapes and text of SVG, in the coordinates of the window: its boxes, texts, drawings and
- * canvases as they show now. Fields, buttons without words and whatever has `data-no-picture` are left out.
+ * Converts a DOM element to SVG in window coordinates, including its boxes, text, inline SVG and
+ * canvases as they currently appear. Form fields, icon-only buttons and elements with
+ * `data-no-picture` are omitted.
  */
 import { painters } from '../painters.ts';
 import { drawingAsSvg } from './drawingAsSvg.ts';
@@ -28,7 +29,7 @@ export function elementAsSvg(element: Element, definitions: Definitions): string
   return style.opacity === '1' ? markup : tag('g', { opacity: style.opacity }, markup);
 }
 
-/** The colour on which the element stands. */
+/** Returns the effective background colour behind an element. */
 export function paperOf(element: Element | null): string {
   if (element === null) return 'white';
   const colour = getComputedStyle(element).backgroundColor;
@@ -44,7 +45,7 @@ function childrenAsSvg(parent: Element, style: CSSStyleDeclaration, definitions:
   return markup;
 }
 
-/** A canvas whose painter is not known is taken as pixels. */
+/** A canvas without a registered painter is embedded as a bitmap. */
 function canvasAsSvg(canvas: HTMLCanvasElement, box: DOMRect, definitions: Definitions): string {
   if (box.width === 0 || box.height === 0) return '';
   const painter = painters.get(canvas);
@@ -60,7 +61,7 @@ function placeOf({ x, y, width, height }: DOMRect, inset = 0) {
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
 
-/** Its colour and its borders; pictures and gradients in the background are not taken along. */
+/** Converts a box's background colour and borders. Background images and gradients are omitted. */
 function boxAsSvg(box: DOMRect, style: CSSStyleDeclaration): string {
   if (box.width === 0 || box.height === 0) return '';
   const rx = radiusOf(box, style.borderTopLeftRadius) || undefined;

@@ -1,11 +1,11 @@
-/** A drawing in SVG that stands in the page, with what style sheets say of it written into its elements. */
+/** Serializes an inline SVG element, with its computed styles written as attributes. */
 import { escaped, tag, type Attributes } from './markup.ts';
 import { fontOf, paint } from './paint.ts';
 
-/** Of no use without the page. */
+/** Attributes that are useless outside the page. */
 const DROPPED = /^(?:class|style|role|tabindex|xmlns|aria-.*|data-.*)$/;
 
-/** Properties, and the values that need not be said. */
+/** The style properties to copy, each with the default value that can be omitted. */
 const PROPERTIES: Readonly<Record<string, string>> = {
   opacity: '1',
   'stroke-width': '',

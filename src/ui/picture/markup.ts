@@ -1,6 +1,6 @@
-/** Elements of SVG as text. Whatever a value or a text holds, it stays one. */
+/** Builds SVG markup as strings, escaping all attribute values and text. */
 
-/** What is undefined is left out. */
+/** Undefined attributes are omitted. */
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** @param inner markup */
@@ -20,17 +20,17 @@ export function escaped(text: string): string {
   return text.replaceAll(NOT_XML, '\uFFFD').replaceAll(/[&<>"]/g, (c) => `&#${c.charCodeAt(0)};`);
 }
 
-/** To a hundredth of a pixel. */
+/** Rounds to a hundredth of a pixel. */
 export function short(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-/** The parts of a picture that others refer to: clips and patterns. */
+/** The `<defs>` of an image: its clip paths and patterns. */
 export class Definitions {
   readonly #ids = new Map<string, string>();
   #markup = '';
 
-  /** @returns how an attribute refers to it; the same is defined once */
+  /** @returns the reference to use in an attribute; identical definitions are stored once */
   refer(name: string, attributes: Attributes, inner: string): string {
     const key = tag(name, attributes, inner);
     let id = this.#ids.get(key);

@@ -1,7 +1,10 @@
-/** Colours and fonts as attributes that every reader of SVG knows: programs for slides know no `oklch()`. */
+/**
+ * Converts colours and fonts to attributes that every SVG renderer supports. Presentation software
+ * does not understand `oklch()`.
+ */
 import type { Attributes } from './markup.ts';
 
-/** `fill` or `stroke` in a colour of CSS. */
+/** Converts a CSS colour to `fill` or `stroke` attributes. */
 export function paint(what: 'fill' | 'stroke', colour: string, opacity = 1): Attributes {
   const [red, green, blue, alpha] = channelsOf(colour);
   if (alpha * opacity === 0) return { [what]: 'none' };
@@ -34,7 +37,7 @@ function read(colour: string): Channels | null {
   return [Number(found[1]), Number(found[2]), Number(found[3]), Number(found[4] ?? 1)];
 }
 
-/** The browser knows every notation: it paints a pixel. */
+/** Resolves any colour notation by having the browser paint one pixel. */
 function painted(colour: string): Channels {
   const context = scratchContext(1, 1);
   context.fillStyle = colour;
@@ -54,7 +57,7 @@ export function fontOf({ fontFamily, fontSize, fontWeight, fontStyle }: CSSStyle
   } satisfies Attributes;
 }
 
-/** A canvas that is not in the page. */
+/** Creates a canvas that is not attached to the page. */
 export function scratchContext(width: number, height: number): CanvasRenderingContext2D {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d');
@@ -62,7 +65,7 @@ export function scratchContext(width: number, height: number): CanvasRenderingCo
   return context;
 }
 
-/** The pixels of a canvas, as an address that holds them. */
+/** Returns a canvas's pixels as a data URL. */
 export function pixelsOf(canvas: HTMLCanvasElement | OffscreenCanvas): string {
   const context = scratchContext(canvas.width, canvas.height);
   context.drawImage(canvas, 0, 0);

@@ -1,4 +1,4 @@
-/** A part of the page as a picture of its own, with a margin and a line that says what it shows. */
+/** Exports part of the page as a standalone image, with a margin and a caption. */
 import { palette } from '../palette.ts';
 import { elementAsSvg, paperOf } from './elementAsSvg.ts';
 import { Definitions, escaped, short, tag } from './markup.ts';
@@ -48,7 +48,9 @@ function framed(width: number, height: number, parts: readonly string[]): Pictur
   return { svg: `${tag('svg', { ...frame, width, height }, parts.join('\n'))}\n`, width, height };
 }
 
-/** A panel is often larger than its chart: this is how far from its top left corner anything is drawn. */
+/**
+ * Measures the drawn area from the top left corner, because a panel is often larger than its chart.
+ */
 async function usedSize(picture: Picture): Promise<{ width: number; height: number }> {
   const context = await painted(picture, 1);
   const { width, height, data } = context.getImageData(
@@ -71,9 +73,9 @@ export function svgFile({ svg }: Picture): Blob {
   return new Blob([svg], { type: 'image/svg+xml' });
 }
 
-/** Pixels of a PNG for each of the page: sharp on a slide. */
+/** PNG pixels per CSS pixel, so that the image is sharp on a slide. */
 const DENSITY = 2;
-/** The largest canvas of Safari on phones. */
+/** The maximum canvas size of mobile Safari. */
 const PIXELS_MAX = 4096 * 4096;
 
 async function painted(picture: Picture, wanted: number): Promise<CanvasRenderingContext2D> {

@@ -1,4 +1,7 @@
-/** A text of the page as SVG: a `text` for each of its lines, where the browser has laid it. */
+/**
+ * Converts a text node to SVG, with one `text` element per line at the position where the browser
+ * laid it out.
+ */
 import { escaped, tag } from './markup.ts';
 import { fontOf, paint, scratchContext } from './paint.ts';
 
@@ -15,14 +18,14 @@ export function textAsSvg(node: Text, style: CSSStyleDeclaration): string {
   const ascent = ascentOf(style);
   const lines = linesOf(node).map(({ text, left, top, right }) => {
     const shown = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
-    // Its length is told, so that it keeps its place where the reader has other fonts.
+    // Set the text length, so that the layout holds if the viewer has different fonts.
     const place = { x: left, y: top + ascent, textLength: right - left };
     return tag('text', { ...place, ...look }, escaped(shown));
   });
   return lines.join('');
 }
 
-/** Without the spaces at their ends. */
+/** Returns the text's rendered lines, without leading and trailing spaces. */
 function linesOf(node: Text): Line[] {
   const lines: Line[] = [];
   const range = document.createRange();
