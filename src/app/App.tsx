@@ -28,7 +28,10 @@ const RunsButton = later(() =>
 );
 const ScenarioLine = later(() => import('./ScenarioLine.tsx').then((part) => part.ScenarioLine));
 
-/** The page: bar, panels, dialogs; or what replaces the panels while no run is open. */
+/**
+ * The root component: the top bar, panels and dialogs, or a placeholder screen while no run is
+ * open.
+ */
 export function App({ onRestart }: { readonly onRestart: () => void }) {
   const t = useT();
   const phase = useRun((run) => run.phase);
@@ -36,7 +39,8 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   const isNarrow = useIsNarrow();
   useEffect(() => listenForKeys(), []);
   useEffect(() => listenForDrops(), []);
-  // Its first picture needs some of them, and there is time while its run is computed.
+  // A lesson's first paint needs some lazy-loaded parts, so fetch them while its run is being
+  // computed.
   useEffect(() => {
     if (isInLesson) fetchLaterParts();
   }, [isInLesson]);
@@ -95,7 +99,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   );
 }
 
-/** A lesson has the page for itself; in an article all has a frame. */
+/** A lesson takes over the whole page. When embedded, everything is wrapped in a frame. */
 function Running({ isNarrow }: { readonly isNarrow: boolean }) {
   const isInLesson = useLesson(isLessonOpen);
   if (EMBEDDING !== null)
@@ -104,7 +108,10 @@ function Running({ isNarrow }: { readonly isNarrow: boolean }) {
   return isNarrow ? <PhoneLayout /> : <DesktopLayout />;
 }
 
-/** The hash holds the run: the skip link must not overwrite it. */
+/**
+ * Moves the focus manually, because the URL fragment holds the run and the skip link must not
+ * overwrite it.
+ */
 function focusStage(event: { preventDefault: () => void }): void {
   event.preventDefault();
   const node = document.querySelector<HTMLElement>('[data-node][tabindex="0"]');

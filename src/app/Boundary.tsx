@@ -7,7 +7,10 @@ import { Button } from '../ui/Button.tsx';
 import { ErrorBoundary, type Failure } from '../ui/ErrorBoundary.tsx';
 import styles from './Boundary.module.css';
 
-/** For a panel or a bar. The message takes its place, and opening another run retries it. */
+/**
+ * The boundary for a panel or bar. The error message replaces its content, and opening another run
+ * retries it.
+ */
 export function Boundary({ children }: { readonly children: ReactNode }) {
   const generation = useRun((run) => run.generation);
   return (
@@ -22,12 +25,15 @@ function inPlace(failure: Failure): ReactNode {
 }
 
 interface OverlayBoundaryProps {
-  /** Absent = the children are not a dialog. */
+  /** The dialog's name, if the children are a dialog. */
   readonly dialog?: DialogName;
   readonly children: ReactNode;
 }
 
-/** For a dialog or a part that is too small to hold the message. The message floats above the page. */
+/**
+ * The boundary for a dialog or a part that is too small for the error message. The message floats
+ * above the page.
+ */
 export function OverlayBoundary({ dialog, children }: OverlayBoundaryProps) {
   const fallback = (failure: Failure): ReactNode => <OverlayFailure {...failure} dialog={dialog} />;
   return <ErrorBoundary fallback={fallback}>{children}</ErrorBoundary>;

@@ -12,7 +12,7 @@ import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { useIsShown } from './shownPanels.ts';
 
-/** The tabs, the headline, and the chosen view between the docks that are open. */
+/** The tabs, the headline and the selected view, between the open docks. */
 export function Centre() {
   const t = useT();
   const wanted = useLayout((layout) => layout.centreTab);
@@ -22,7 +22,7 @@ export function Centre() {
   const around = (pane: ReactNode): ReactNode => (
     <Columns>
       {pane}
-      {/* The Overview has the faults below its topology. */}
+      {/* The Overview shows the fault toolbar below its own topology. */}
       {tab !== 'overview' && (
         <div className={styles.faults}>
           <Boundary>

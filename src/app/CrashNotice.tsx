@@ -9,7 +9,10 @@ import { Button } from '../ui/Button.tsx';
 import { crashWords } from '../views/crashWords.ts';
 import styles from './LinkNotice.module.css';
 
-/** One process crashed on a fault of our own: what happened, that the run goes on, and what repeats it. */
+/**
+ * A notice that a simulator bug crashed one process. It says what happened, that the run continues,
+ * and how to reproduce it.
+ */
 export function CrashNotice() {
   const t = useT();
   const crash = useRun(latestCrash);
@@ -32,7 +35,7 @@ export function CrashNotice() {
   );
 }
 
-/** Another run may have a crash at the same place. */
+/** The key includes the run's generation, because another run may crash at the same point. */
 function keyOf({ process, events }: ProcessCrashInput, generation: number): string {
   return `${generation} ${process} ${events}`;
 }

@@ -5,7 +5,10 @@ import { Button } from '../ui/Button.tsx';
 import { copyText } from './copyText.ts';
 import styles from './Screens.module.css';
 
-/** The engine stopped itself or its worker is gone. The page lives: it says what happened and starts again. */
+/**
+ * Shown when the engine has stopped or its worker has died. It explains what happened and offers a
+ * restart.
+ */
 export function CrashScreen({ onRestart }: { readonly onRestart: () => void }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);

@@ -14,7 +14,7 @@ import styles from './DesktopLayout.module.css';
 import { Dock } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
 
-/** The chosen view above the failover timeline. A double-click on a separator resets its size. */
+/** The selected view above the failover timeline. Double-clicking a separator resets its size. */
 export function DesktopLayout() {
   const t = useT();
   const rows = useDefaultLayout({
@@ -49,7 +49,7 @@ export function DesktopLayout() {
   );
 }
 
-/** The future of a what-if simulation is drawn on the lanes, so they show for as long as it does. */
+/** A what-if simulation is drawn on the timeline lanes, so they stay visible while one is shown. */
 function Lower() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.openDocks.includes('lanes'));

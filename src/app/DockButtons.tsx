@@ -6,7 +6,7 @@ import { showSafety } from '../store/story/showSafety.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './DesktopLayout.module.css';
 
-/** At the end of the tabs: the panels that are one click away. */
+/** Buttons at the end of the tab bar that toggle the docked panels. */
 export function DockButtons() {
   const t = useT();
   const open = useLayout((layout) => layout.openDocks);

@@ -1,4 +1,7 @@
-/** The panels around the chosen view. They are closed at first; the browser remembers which are open, and their sizes. */
+/**
+ * The docked panels around the selected view. They start closed, and their open state and sizes are
+ * stored in the browser.
+ */
 import { Fragment, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
 import { useT } from '../i18n/useT.ts';
@@ -14,7 +17,10 @@ import { useIsShown } from './shownPanels.ts';
 
 const FIXED = { groupResizeBehavior: 'preserve-pixel-size' } as const;
 
-/** Node list | the view | inspector over redis-cli, or a panel that covers those two. */
+/**
+ * Three columns: the node list, the view, and the inspector above redis-cli (or a panel that covers
+ * both).
+ */
 export function Columns({ children }: { readonly children: ReactNode }) {
   const t = useT();
   const isPresenting = useLayout((layout) => layout.isPresenting);
@@ -65,13 +71,13 @@ export function Columns({ children }: { readonly children: ReactNode }) {
 }
 
 interface DockProps {
-  /** The browser remembers its panels' sizes by it. */
+  /** The key under which the panel sizes are stored. */
   readonly id: string;
   readonly at: 'right' | 'bottom';
   readonly open: readonly DockName[];
 }
 
-/** The open panels of one side, with a separator to drag between them. */
+/** The open panels on one side, with draggable separators between them. */
 export function Dock({ id, at, open }: DockProps) {
   const t = useT();
   const sizes = useDefaultLayout({

@@ -14,7 +14,10 @@ import { parentOrigin, talkToParent } from './embedMessages.ts';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 
-/** In an article: nothing moves before somebody clicks, and nothing while it is out of view. */
+/**
+ * The frame of an embedded page. Playback starts only after a click and pauses while the frame is
+ * out of view.
+ */
 export function EmbedFrame({ children }: { readonly children: ReactNode }) {
   const t = useT();
   const frame = useRef<HTMLDivElement>(null);
@@ -51,7 +54,10 @@ function pauseOutOfView(element: HTMLElement): () => void {
   return () => observer.disconnect();
 }
 
-/** A run in an article: what is going on, the topology, and the panels that its author chose. `overview` adds the charts. */
+/**
+ * An embedded run: the headline, the topology and the panels that the author chose. `overview` adds
+ * the charts.
+ */
 export function EmbeddedRun() {
   const wanted = EMBEDDING?.panels ?? [];
   const panels = PANELS.filter((panel) => panel.name !== 'overview' && wanted.includes(panel.name));

@@ -24,7 +24,10 @@ const Palette = later(() => import('./Palette.tsx').then((part) => part.Palette)
 const HarmWatch = later(() => import('./HarmWatch.ts').then((part) => part.HarmWatch));
 const Notices = later(() => import('./Notices.tsx').then((part) => part.Notices));
 
-/** Dialogs and toasts. With them come the panels that do not show yet (see their `panel.tsx`). */
+/**
+ * Lazy-loaded dialogs and toasts. Mounting this also fetches the panels that are not visible yet
+ * (see their `panel.tsx`).
+ */
 export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
   useEffect(fetchLaterParts, []);
   return (

@@ -16,7 +16,7 @@ import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 import { useNodeFacts } from '../store/nodeFacts.ts';
 
-/** The lesson's bar above the topology. Beside it stand the Overview's charts, or the panel that a step asks for. */
+/** The lesson bar above the topology, with the Overview's charts or the step's panel beside it. */
 export function LessonLayout() {
   const isRoom = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);

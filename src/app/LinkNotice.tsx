@@ -7,7 +7,9 @@ import { runStore, useRun } from '../store/run.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './LinkNotice.module.css';
 
-/** A notice about the link or file that was opened: once, above everything, until it is read. */
+/**
+ * A notice about the opened link or file, shown once at the top of the page until it is dismissed.
+ */
 export function LinkNotice() {
   const t = useT();
   const error = useRun((run) => run.linkError);

@@ -16,7 +16,7 @@ export function LoadingScreen() {
   );
 }
 
-/** How far a run has come that opens at a later moment, once that takes a while. */
+/** Shows progress when a run that opens at a later time takes a while to compute. */
 function Progress() {
   const t = useT();
   const time = useRun(({ transport: { seeking, nowUs } }) =>

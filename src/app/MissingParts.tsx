@@ -3,7 +3,10 @@ import { Button } from '../ui/Button.tsx';
 import { fetchLaterParts, useHasMissingParts } from '../ui/later.tsx';
 import styles from './LinkNotice.module.css';
 
-/** Some panels or dialogs could not be fetched. It stands in the page itself: toasts may be among them. */
+/**
+ * A notice that some panels or dialogs failed to load. It is rendered inline, because the toasts
+ * may be among the missing parts.
+ */
 export function MissingParts() {
   const t = useT();
   if (!useHasMissingParts()) return null;

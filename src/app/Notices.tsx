@@ -5,15 +5,17 @@ import { noticeStore, type Notice, type NoticeState } from '../store/notices.ts'
 import { useSettings } from '../store/settings.ts';
 import styles from './Notices.module.css';
 
-/** A narrow page's bar has two lines of 44 px, whose menus and clock stay in reach. */
+/**
+ * On a narrow page the top bar has two 44 px rows, and toasts must not cover its menus or clock.
+ */
 const UNDER_TWO_LINES_PX = 92;
 const UNDER_BAR_PX = 50;
 
-/** Words the store's notices and shows them as toasts. */
+/** Shows the store's notices as localized toasts. */
 export function Notices({ isNarrow }: { readonly isNarrow: boolean }) {
   const theme = useSettings((settings) => settings.theme);
   useEffect(() => {
-    // Notices from before this part of the page was there.
+    // Show the notices that were raised before this component loaded.
     const { standing } = noticeStore.getState();
     showChanged(standing, {});
     return noticeStore.subscribe((next, former) => showChanged(next.standing, former.standing));
@@ -21,7 +23,8 @@ export function Notices({ isNarrow }: { readonly isNarrow: boolean }) {
   return (
     <Toaster
       theme={theme}
-      // Over the inspector's head: neither the Stage nor the timeline, where what it speaks of is to be seen.
+      // Cover the inspector's header rather than the topology or timeline, which show what the
+      // notice is about.
       position="top-right"
       offset={{ top: isNarrow ? UNDER_TWO_LINES_PX : UNDER_BAR_PX, right: 2 }}
       mobileOffset={{ top: UNDER_TWO_LINES_PX, left: 12, right: 12 }}

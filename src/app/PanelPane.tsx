@@ -4,7 +4,7 @@ import { want } from '../store/link/wants.ts';
 import type { Panel } from '../views/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 
-/** A panel while it shows: frames hold what it reads. */
+/** Renders a panel and, while it is visible, subscribes to the frame sections that it reads. */
 export function PanelPane({ panel }: { readonly panel: Panel }) {
   const { wants } = panel;
   useEffect(() => (wants ? want(wants) : undefined), [wants]);
@@ -15,12 +15,12 @@ export function PanelPane({ panel }: { readonly panel: Panel }) {
   );
 }
 
-/** A component of its own, so that `render` runs inside the boundary. */
+/** A separate component, so that `render` runs inside the error boundary. */
 function PanelContent({ panel }: { readonly panel: Panel }) {
   return panel.render();
 }
 
-/** A panel as one of several behind tabs. */
+/** Describes a panel as a tab. */
 export function asTab(panel: Panel, t: T) {
   return {
     name: panel.name,

@@ -18,7 +18,10 @@ import { PANELS } from './panels.ts';
 import styles from './PhoneLayout.module.css';
 import { useIsShown } from './shownPanels.ts';
 
-/** One column: the headline, then the Overview's four pictures or another view. All actions are at the bottom. */
+/**
+ * A single column: the headline, then the Overview's four charts or another view. All actions are
+ * at the bottom.
+ */
 export function PhoneLayout() {
   const wanted = useLayout((layout) => layout.sheetTab);
   const isThere = useIsShown();

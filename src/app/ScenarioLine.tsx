@@ -1,7 +1,7 @@
 import { OFFERED } from '../scenarios/offered.ts';
 import { ScenarioLine as Line } from '../views/topbar/ScenarioLine.tsx';
 
-/** The bar's line about the open scenario; the first picture does without. */
+/** The top bar's description of the open scenario. It is loaded after the first paint. */
 export function ScenarioLine() {
   return <Line groups={OFFERED} />;
 }

@@ -5,7 +5,7 @@ import { isClusterRun, useRun } from '../store/run.ts';
 import { NodeSelect } from '../views/NodeSelect.tsx';
 import styles from './SeenBy.module.css';
 
-/** The choice of the beliefs that the page shows: everybody's own, or the world as one node knows it. */
+/** Selects the viewpoint: the actual state, or the cluster as one node sees it. */
 export function SeenBy() {
   const t = useT();
   const seenBy = useLayout((layout) => layout.seenBy);

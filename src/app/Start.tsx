@@ -1,4 +1,7 @@
-/** The sheet of lessons and runs, with what the page offers; while it is there, the open run is kept. */
+/**
+ * The start sheet, which lists lessons and scenarios. While this component is mounted, the open run
+ * is saved automatically.
+ */
 import { useEffect } from 'react';
 import { canOpenStart, useLayout } from '../store/layout.ts';
 import { keepOpenRuns } from '../views/start/keepOpenRun.ts';

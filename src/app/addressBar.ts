@@ -1,11 +1,11 @@
 /**
- * The address bar always holds a link to the run on the page: after each action and whenever the run
- * stands still. While it plays, the bar keeps the last such moment. A new run is a new entry of the
- * browser's history, so that Back returns to the former one: nothing is thrown away.
+ * Keeps a link to the open run in the address bar, updated after each action and whenever the run
+ * is paused. During playback the last link stays. Each new run gets a new history entry, so Back
+ * returns to the previous run.
  *
- * A link that was refused stays until the person does something that would be lost without a link, and
- * then in the history. What has no address leaves the bar empty: a run that is too long for one, and a lesson that
- * somebody brought, which its entry of the history holds instead.
+ * A rejected link stays in the bar until the user does something that needs a new link, and then
+ * remains in the history. The bar is empty if there is no link: for a run that is too long, or for
+ * a user-supplied lesson, which is stored in the history entry instead.
  */
 import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { openRun } from '../store/actions.ts';
@@ -18,12 +18,12 @@ import { runStore, type RunState } from '../store/run.ts';
 import { isOpeningAddress, isQuestionAddress, openAddress, openLast } from './openAddress.ts';
 
 const QUIET_MS = 400;
-/** The link to the present view, as the bar holds it. */
+/** The link that the address bar currently holds. */
 let written = '';
 let writtenGeneration = 0;
-/** The deeds on the page, as text, when the link in the bar was refused; null = none was. */
+/** The value of `deeds` when the link in the bar was rejected, or null if it was not rejected. */
 let refusedAfter: string | null = null;
-/** The run of which was said that it is too long. */
+/** The generation of the run for which the "too long for a link" notice was already shown. */
 let longGeneration = 0;
 let timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -43,7 +43,7 @@ export function keepAddressBar(): void {
   lessonStore.subscribe(({ state }, former) => {
     if (state?.at !== former.state?.at || state?.lesson !== former.state?.lesson) later();
   });
-  // Between two entries without a link only the first of these tells.
+  // Only `popstate` fires when moving between two entries that have no link.
   addEventListener('popstate', () => void follow());
   addEventListener('hashchange', () => void follow());
   const { linkError, sharedNote } = runStore.getState();
@@ -63,14 +63,20 @@ function isWorthWriting(run: RunState, former: RunState): boolean {
   );
 }
 
-/** Changes with everything that a person does to the run or in a lesson, and not with time. */
+/**
+ * Returns a fingerprint that changes with each user action in the run or lesson, but not with time.
+ */
 function deeds(): string {
   const { generation, branches } = runStore.getState();
   const inputs = branches.reduce((sum, one) => sum + one.inputs.length, 0);
   return `${generation}/${inputs}/${lessonStore.getState().state?.at ?? ''}`;
 }
 
-/** Opens what this entry of the browser's history stands for. @returns false when it was refused, or is nothing */
+/**
+ * Opens the content of the current history entry.
+ *
+ * @returns false if the entry is empty or was rejected
+ */
 export async function openEntry(): Promise<boolean> {
   const link = linkInAddressBar();
   if (link !== '') return openAddress(link);
@@ -87,25 +93,28 @@ function broughtLesson(): string | null {
   return typeof lesson === 'string' ? lesson : null;
 }
 
-/** The person went back, forward, or pasted another link. */
+/** Handles Back, Forward and a pasted link. */
 async function follow(): Promise<void> {
   const entry = entryNow();
   if (entry === written) return;
   written = entry;
   const isOpen = await (entry === '' ? openLast(() => openRun(DEFAULT_SETUP)) : openEntry());
-  // Another one came meanwhile.
+  // The user navigated again in the meantime.
   if (entry !== entryNow()) return;
   refusedAfter = isOpen ? null : deeds();
   if (isOpen && !isLessonOpen(lessonStore.getState())) await keepOpened();
   later();
 }
 
-/** One text for all that the entry holds; empty = nothing, as at a first visit. */
+/** Returns the current history entry's content as a string, which is empty on a first visit. */
 function entryNow(): string {
   return linkInAddressBar() || (broughtLesson() ?? '');
 }
 
-/** The bar holds this very run already, maybe in the words of an earlier version: they stay until it moves. */
+/**
+ * The bar already has a link to this run, possibly in an older format. Keep that link until the run
+ * changes.
+ */
 async function keepOpened(): Promise<void> {
   writtenGeneration = runStore.getState().generation;
   const answer = await askHost('run.link', null);
@@ -115,14 +124,14 @@ async function keepOpened(): Promise<void> {
 async function write(): Promise<void> {
   const { phase, generation } = runStore.getState();
   if (phase !== 'running' || isOpeningAddress() || deeds() === refusedAfter) return;
-  // The link of a question stays while its answer shows.
+  // Keep a question's link while its results are shown.
   if (layoutStore.getState().dialog === 'runs' && isQuestionAddress(linkInAddressBar())) return;
   if (lessonStore.getState().state !== null) return writeLesson();
   const before = entryNow();
   const answer = await askHost('run.link', null);
   const isTooLong = !answer.ok && answer.error.code === 'linkTooLong';
   if (!answer.ok && !isTooLong) return;
-  // Meanwhile the person went elsewhere.
+  // The user navigated away in the meantime.
   if (isOpeningAddress() || entryNow() !== before) return;
   const link = answer.ok ? answer.value : '';
   if (isTooLong && longGeneration !== generation) notify('linkTooLong');
@@ -134,7 +143,10 @@ async function write(): Promise<void> {
   putEntry(isNewEntry, link, null);
 }
 
-/** A lesson's address stays its own, whatever is done in it. Steps replace each other; another lesson is a new entry. */
+/**
+ * Writes a lesson's address, which does not depend on the actions taken in it. A new step replaces
+ * the history entry, and a new lesson adds one.
+ */
 function writeLesson(): void {
   const { state, isBrought } = lessonStore.getState();
   if (state === null) return;

@@ -1,4 +1,4 @@
-/** Carries theme, motion and language from the settings to the document. */
+/** Applies the theme, motion and language settings to the document. */
 import { speak } from './speak.ts';
 import { settingsStore, type SettingsState } from '../store/settings.ts';
 import { refreshPalette } from '../ui/palette.ts';

@@ -1,6 +1,7 @@
 /**
- * The page's words about reasons, out of their tables: `t('cause.why_noMasterauth')`; `advice_…` holds what to do
- * about it and what that can lose, `beforehand_…` what clears it while nothing has failed yet.
+ * Builds the UI strings for causes from their tables, such as `t('cause.why_noMasterauth')`.
+ * `advice_…` says how to fix the cause and what data that can lose; `beforehand_…` says how to fix
+ * it before anything fails.
  */
 import type { Translated } from '../i18n/Translated.ts';
 import type { Advice, CauseWords } from '../protocol/causes/CauseRow.ts';
@@ -20,7 +21,7 @@ export const loadChinese = async (): Promise<{ readonly chinese: Translated<type
   return { chinese: wordsOf(CHINESE_CAUSES, '') };
 };
 
-/** @param space between two sentences */
+/** @param space the separator between sentences */
 function wordsOf(
   causes: Readonly<Record<CauseId, CauseWords>>,
   space: string,

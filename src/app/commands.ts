@@ -1,4 +1,4 @@
-/** Everything the page can be told to do, for the command palette; keys are bound in shortcuts.ts. */
+/** All commands of the command palette. Their keys are bound in shortcuts.ts. */
 import { isCrowd } from '../charts/crowd/isCrowd.ts';
 import type { T } from '../i18n/useT.ts';
 import { isSentinel } from '../protocol/deployment.ts';
@@ -75,7 +75,8 @@ function faultCommands(t: T): readonly Command[] {
     ...FAULT_ACTIONS.map((action) => {
       const plan = planFault(action);
       const label = t(`fault.name_${action}`);
-      // Healing concerns all links; without a name "Pause" could be the run's.
+      // Heal applies to all links. Other commands name their target, because "Pause" alone could
+      // mean the run.
       const target = action === 'heal' ? undefined : selectionName(t);
       return {
         name: target === undefined ? label : `${label}: ${target}`,
@@ -96,7 +97,10 @@ function faultCommands(t: T): readonly Command[] {
   ];
 }
 
-/** Commands for nodes that can join the running world; Sentinels where there are some. */
+/**
+ * Commands that add a node to the running world, including a Sentinel if the deployment has
+ * Sentinels.
+ */
 function joinCommands(t: T): readonly Command[] {
   const { isLive, summary } = runStore.getState();
   const whyNot = isLive ? t('live.noOpen') : null;

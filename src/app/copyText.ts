@@ -1,6 +1,9 @@
 import { notify } from '../store/notices.ts';
 
-/** Copies and says so; browsers may refuse. */
+/**
+ * Copies text to the clipboard and shows a notice of success or failure, because browsers may deny
+ * access.
+ */
 export async function copyText(text: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);

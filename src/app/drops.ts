@@ -1,10 +1,11 @@
 /**
- * Files dropped anywhere on the page are saved runs, traffic to replay or texts on a deployment; the browser must not open them.
- * A paste where nobody types is taken like a file.
+ * Handles files dropped anywhere on the page (saved runs, traffic to replay or deployment
+ * descriptions) and stops the browser from opening them. A paste outside an input field is treated
+ * as a file.
  */
 import { isTypedInto } from './isTypedInto.ts';
 
-/** @returns stops listening */
+/** @returns a function that removes the listeners */
 export function listenForDrops(): () => void {
   addEventListener('dragover', onDragOver);
   addEventListener('drop', onDrop);
@@ -38,7 +39,7 @@ function onPaste(event: ClipboardEvent): void {
   void take(files);
 }
 
-/** Few people bring a file: what reads it comes when it is needed. */
+/** The file readers are loaded on demand, because few users drop a file. */
 async function take(files: readonly File[]): Promise<void> {
   const { dropFiles } = await import('../files/droppedFile.ts');
   await dropFiles(files);

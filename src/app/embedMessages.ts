@@ -1,6 +1,6 @@
 /**
- * Talk with the page around an embedded one, as docs/embedding.md tells it. Only that page is listened to, and only if it is
- * of the origin that embedded us; nobody else is told anything.
+ * Exchanges messages with the embedding page, as documented in docs/embedding.md. Messages are
+ * accepted from and sent to only the parent window, and only at the embedding origin.
  */
 import { readLessonAddress } from '../store/lesson/lessonAddress.ts';
 import { lessonStore } from '../store/lesson/lesson.ts';
@@ -8,7 +8,9 @@ import { order } from '../store/actions.ts';
 import { runStore } from '../store/run.ts';
 import { openAddress } from './openAddress.ts';
 
-/** Whoever has not touched the frame for so long means the deck around it. */
+/**
+ * After this long without interaction in the frame, key presses go to the surrounding slide deck.
+ */
 const OWN_KEYS_MS = 3_000;
 const FORWARD = ['PageDown', 'ArrowRight', ' '];
 const BACK = ['PageUp', 'ArrowLeft'];
@@ -18,13 +20,16 @@ export interface Surroundings {
   readonly nowMs: () => number;
 }
 
-/** Origin of the page around us; null = there is none, or it does not say. */
+/** Returns the parent page's origin, or null if there is no parent or its origin is unknown. */
 export function parentOrigin(search: string, referrer: string): string | null {
   const named = new URLSearchParams(search).get('origin') ?? referrer;
   return URL.canParse(named) ? new URL(named).origin : null;
 }
 
-/** Keys of a deck: those that mean nothing here go back to it. */
+/**
+ * Forwards slide navigation keys to the surrounding deck when the embedded page has no use for
+ * them.
+ */
 export class DeckKeys {
   private touchedMs = -Infinity;
   private readonly around: Surroundings;
@@ -37,7 +42,7 @@ export class DeckKeys {
     this.touchedMs = this.around.nowMs();
   }
 
-  /** @returns whether the deck was given it */
+  /** @returns whether the key was forwarded to the deck */
   handOver(key: string): boolean {
     const isForward = FORWARD.includes(key);
     if (!isForward && !BACK.includes(key) && key !== 'Escape') return false;
@@ -52,7 +57,7 @@ export class DeckKeys {
   }
 }
 
-/** @returns stops listening */
+/** @returns a function that removes the listeners */
 export function talkToParent(origin: string | null): () => void {
   if (origin === null || globalThis.parent === globalThis.window) return () => {};
   const post = (message: object): void => globalThis.parent.postMessage(message, origin);
@@ -84,7 +89,7 @@ export function talkToParent(origin: string | null): () => void {
   };
 }
 
-/** Obeys messages of the page around us. Anything unknown is passed over. */
+/** Handles a message from the parent page. Unknown messages are ignored. */
 async function obey(data: unknown): Promise<void> {
   const { slotscope, address } = (typeof data === 'object' && data !== null ? data : {}) as Record<
     string,

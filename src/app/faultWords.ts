@@ -1,4 +1,7 @@
-/** The page's words about faults, out of their tables: `t('fault.name_kill')`, `t('fault.event_kill')`. */
+/**
+ * Builds the UI strings for faults from their tables, such as `t('fault.name_kill')` and
+ * `t('fault.event_kill')`.
+ */
 import type { Translated } from '../i18n/Translated.ts';
 import {
   FAULT_ROWS,
@@ -10,7 +13,7 @@ import {
 import type { EventWords, OfferWords } from '../protocol/faults/FaultRow.ts';
 
 type Deed = FaultTrace extends `fault.${infer Name}` ? Name : never;
-/** `link`: the same between two groups of nodes. */
+/** `link_…` is the label of an action when it applies to the link between two groups of nodes. */
 type Key = `${'name' | 'signal' | 'link'}_${FaultAction}` | `${'event' | 'mark'}_${Deed}`;
 
 export const english = wordsOf(FAULT_ROWS);

@@ -1,4 +1,7 @@
-/** The strings of the first picture: the page itself, its bar, Stage, shards and story, and what all tabs are called. */
+/**
+ * The strings needed for the first paint: the page, top bar, topology, shards, headline and all tab
+ * names.
+ */
 import { english as app } from '../i18n/app/english.ts';
 import { english as live } from '../i18n/live/english.ts';
 import { english as notices } from '../i18n/notices/english.ts';

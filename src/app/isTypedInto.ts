@@ -1,4 +1,4 @@
-/** Fields in which letters are written; a checkbox or a slider is none. */
+/** Selects text input fields, which excludes checkboxes and sliders. */
 const FIELDS =
   'input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"]), textarea, select, [contenteditable]';
 

@@ -1,8 +1,11 @@
-/** The address to which this page attaches, when it was served by a bridge; null = it runs a world of its own. */
+/**
+ * Returns the WebSocket address of the bridge that served this page, or null if the page runs its
+ * own world.
+ */
 export function liveAddress(): string | null {
   const meta = document.querySelector<HTMLMetaElement>('meta[name="slotscope-live"]');
   if (meta === null) return null;
-  // The token, if there is one, came in the page's own address.
+  // Any access token is in the page's own query string.
   const address = new URL(meta.content + location.search, location.href);
   address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
   address.hash = '';

@@ -1,4 +1,7 @@
-/** The page's start: the real engine in a Web Worker, or the bridge that served the page. */
+/**
+ * The page's entry point. It connects to the engine in a Web Worker, or to the bridge that served
+ * the page.
+ */
 import { provideBackgroundHost } from '../store/link/backgroundHost.ts';
 import { fetchOpening } from '../store/link/opening/fetchOpening.ts';
 import { OpeningPort } from '../store/link/opening/OpeningPort.ts';

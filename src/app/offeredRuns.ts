@@ -1,4 +1,4 @@
-/** The scenarios as the sheet of lessons and runs shows them: whatever is offered has a card there. */
+/** The scenarios as the start sheet shows them, with one card for each. */
 import type { RunPicture } from '../protocol/Miniature.ts';
 import { openRunFile } from '../files/sharedRuns.ts';
 import { hasSlots, isSentinel } from '../protocol/deployment.ts';
@@ -19,14 +19,14 @@ const PICTURES = pictureLines
   .filter((line) => line.trim() !== '')
   .map((line) => JSON.parse(line) as RunPicture);
 
-/** The first rows show how different runs can be; all others follow in the order of their groups. */
+/** The first rows show a variety of scenarios. The rest follow in group order. */
 const FIRST = [
   ['three', 'noReplicas', 'watched', 'ten'],
   ['masterDies', 'minority', 'noMajority', 'powerAndFsync'],
   ['restartsEmpty', 'majorityLost', 'newerData', 'shortFreeze'],
 ].flat();
 
-/** With their titles in the language that is spoken now. */
+/** Returns the scenarios with their titles in the current language. */
 export function offeredRuns(): readonly OfferedRun[] {
   const all = OFFERED.flatMap(({ name: group, scenarios }) =>
     scenarios.flatMap(({ name, about, setting, choices }): OfferedRun[] => {
@@ -62,7 +62,10 @@ function offerOwn({ load, ...card }: OwnRun): OfferedRun {
   return { ...card, kind: 'course', group: '', about: undefined, runs: [], open };
 }
 
-/** Whether nobody needs to keep this run: it is a click away, or a world of the page's own in which nothing was done. */
+/**
+ * Whether a run does not need saving, because it is a built-in scenario or an untouched built-in
+ * world.
+ */
 export function isOffered({ scenario, seed }: RunSetup, inputCount: number): boolean {
   if (scenario.startsWith('lesson-')) return inputCount === 0;
   return OFFERED.flatMap(({ scenarios }) => scenarios)
@@ -79,7 +82,7 @@ function kindOf(setup: RunSetup): RunKind {
   return setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
 }
 
-/** Settings that all runs have tell nothing of one. */
+/** Returns a scenario's search text, leaving out the settings that all runs share. */
 function ownWordsOf({ label, setup, inputs }: Choice): unknown {
   const own = Object.entries(setup.config).filter(
     ([name, value]) => DEFAULT_SETUP.config[name] !== value,

@@ -1,14 +1,22 @@
-/** Whether the browser keeps this page for visits without a network (see `worker/serviceWorker.ts`). */
+/**
+ * Controls whether the browser caches this page for offline use (see `worker/serviceWorker.ts`).
+ */
 
-/** Keeps it, from the first visit on. Where the browser cannot, or may not, the page works all the same. */
+/**
+ * Registers the service worker on the first visit. The page still works if the browser cannot do
+ * that.
+ */
 export function keepForOffline(): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
-  // The path is relative to the page; updates are looked for past the browser's own cache. A refusal (private
-  // windows, a full disk) costs nothing but offline use.
+  // The path is relative to the page, and update checks bypass the HTTP cache. A failure (private
+  // window, full disk) only disables offline use.
   navigator.serviceWorker.register('serviceWorker.js', { updateViaCache: 'none' }).catch(() => {});
 }
 
-/** A page that a bridge serves belongs to its world: nothing kept may stand in its way. */
+/**
+ * Unregisters the service worker, so that a cached page cannot replace the page that a bridge
+ * serves.
+ */
 export async function forgetOffline(): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   const registration = await navigator.serviceWorker.getRegistration();

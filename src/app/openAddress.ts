@@ -1,4 +1,6 @@
-/** Opens the lesson, the question or the run behind `#`. Of several that are wanted at once the last one counts. */
+/**
+ * Opens the lesson, question or run in the URL fragment. If requests overlap, the last one wins.
+ */
 import { lessonStore } from '../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../store/lesson/lessonAddress.ts';
 import { oneAtATime } from '../store/oneAtATime.ts';
@@ -7,16 +9,16 @@ import { settingsStore } from '../store/settings.ts';
 import { openLink } from '../files/sharedRuns.ts';
 
 const inTurn = oneAtATime();
-/** How many were ever wanted, and how many of these are still to be opened. */
+/** The total number of open requests, and the number still pending. */
 let wishes = 0;
 let waiting = 0;
 
-/** Whether the page is about to show something else than it does. */
+/** Whether a request to open something else is pending. */
 export function isOpeningAddress(): boolean {
   return waiting > 0;
 }
 
-/** @returns false when it was refused, or another one was wanted meanwhile */
+/** @returns false if the address was rejected or superseded by a later request */
 export function openAddress(address: string): Promise<boolean> {
   return openLast(() => {
     if (isQuestionAddress(address)) return openQuestion(address);
@@ -25,7 +27,7 @@ export function openAddress(address: string): Promise<boolean> {
   });
 }
 
-/** The same of anything else that takes the page's place. */
+/** Like `openAddress`, for any other operation that replaces the page's content. */
 export function openLast(open: () => Promise<boolean>): Promise<boolean> {
   const wish = ++wishes;
   waiting++;

@@ -1,9 +1,12 @@
 import type { OfferedRun } from '../views/start/OfferedRun.ts';
 
 export interface OwnRun extends Pick<OfferedRun, 'name' | 'title' | 'picture' | 'nodes'> {
-  /** Its file is fetched when somebody opens it. */
+  /** Fetches the run file when the user opens it. */
   readonly load: () => Promise<{ readonly text: string }>;
 }
 
-/** The saved runs of whoever builds the page. `scripts/ownCourse.mjs` writes this module anew from their folder. */
+/**
+ * Saved runs for a custom build of the page. `scripts/ownCourse.mjs` regenerates this module from
+ * their folder.
+ */
 export const OWN_RUNS: readonly OwnRun[] = [];

@@ -1,12 +1,12 @@
-/** Remembers panel sizes; a browser that refuses storage just starts from the defaults. */
+/** Stores panel sizes. If the browser denies storage, the defaults are used. */
 import { recall, recallForeign, remember } from '../store/remembered.ts';
 
-/** The library's own, which any page of the same host may use. */
+/** The library's own key prefix, which other pages on the same host may also use. */
 const LIBRARY_PREFIX = 'react-resizable-panels:';
 
 export const panelStorage = {
   getItem(key: string): string | null {
-    // The first version kept them as the library names them: those count until there are newer ones.
+    // The first version stored sizes under the library's keys. Use those until newer sizes exist.
     const sizes = recall(ownKey(key)) ?? recallForeign(key);
     return areSizes(sizes) ? JSON.stringify(sizes) : null;
   },
@@ -19,7 +19,7 @@ function ownKey(key: string): string {
   return key.replace(LIBRARY_PREFIX, 'panels.');
 }
 
-/** Per cent by panel; anything else would keep the page from being drawn. */
+/** Checks for a map of percentages by panel. Any other value would break rendering. */
 function areSizes(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   return Object.values(value).every((size) => typeof size === 'number' && size >= 0 && size <= 100);

@@ -1,10 +1,10 @@
 /**
- * Every panel of the page: each folder of src/views with a `panel.tsx`. Tabs, docks, keys, the command palette, the help and
- * what frames must hold follow from that file.
+ * Collects the page's panels: every folder in src/views with a `panel.tsx`. Tabs, docks, shortcuts,
+ * the command palette, help and frame subscriptions are all derived from that file.
  */
 import type { Panel, PanelName } from '../views/Panel.ts';
 
-/** The order of a phone's tabs, and of docks beside each other; a panel that is not named here comes last. */
+/** The order of the tabs on a phone and of adjacent docks. Unlisted panels come last. */
 const ORDER: readonly PanelName[] = [
   'overview',
   'proof',
@@ -37,7 +37,7 @@ function placeOf({ name }: Panel): number {
   return at < 0 ? ORDER.length : at;
 }
 
-/** The large views in the middle, in the order of the keys that show them. */
+/** The main views, in the order of their shortcut keys. */
 export const CENTRE_PANELS = PANELS.flatMap((panel) =>
   panel.place.at === 'centre' ? [{ panel, key: panel.place.key }] : [],
 ).toSorted((a, b) => Number(a.key) - Number(b.key));

@@ -1,6 +1,6 @@
 /**
- * Keys of the whole page. Single letters can be switched off (WCAG 2.1.4), never act while something
- * is typed or a dialog is open, and leave alone what a panel has already taken for itself.
+ * Global keyboard shortcuts. Single-letter shortcuts can be disabled (WCAG 2.1.4). They are ignored
+ * while the user is typing, while a dialog is open, or if a panel has already handled the key.
  */
 import { setSpeed, wantedSpeed } from '../store/actions.ts';
 import {
@@ -27,7 +27,7 @@ import { listenForSpace } from './spaceKey.ts';
 import { showConsole } from '../store/console/openConsole.ts';
 import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 
-/** @returns stops listening */
+/** @returns a function that removes the listeners */
 export function listenForKeys(): () => void {
   const endSpace = listenForSpace();
   addEventListener('keydown', onKeyDown);
@@ -52,7 +52,10 @@ function onKeyDown(event: KeyboardEvent): void {
   run();
 }
 
-/** Typing, an open dialog or menu, or a control that uses the key itself. */
+/**
+ * Whether the user is typing, a dialog or menu is open, or the focused control handles the key
+ * itself.
+ */
 function isBusy(target: EventTarget | null): boolean {
   if (layoutStore.getState().dialog !== null) return true;
   if (!(target instanceof HTMLElement)) return false;
@@ -87,7 +90,7 @@ function escape(): void {
   else selectNode(null);
 }
 
-/** `Shift R` in the rows of faults, `Shift+r` here. */
+/** Converts the fault table's `Shift R` to `Shift+r`. */
 const FAULT_LETTERS = Object.fromEntries(
   FAULT_KEYS.map((keys) => [
     keys.replace(/(\w)$/, (letter) => letter.toLowerCase()).replace(' ', '+'),

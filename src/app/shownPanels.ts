@@ -2,12 +2,12 @@ import { runStore, useRun, type RunState } from '../store/run.ts';
 import type { Panel } from '../views/Panel.ts';
 import { PANELS } from './panels.ts';
 
-/** Panels for which the open run has nothing do not show: they have no tab, key or command. */
+/** Whether a panel applies to the open run. If not, it has no tab, shortcut or command. */
 export function isShown(panel: Panel, run: RunState = runStore.getState()): boolean {
   return panel.isFor?.(run) ?? true;
 }
 
-/** The same for components, which render again only when a panel comes or goes. */
+/** The hook version of `isShown`. It re-renders only when the set of shown panels changes. */
 export function useIsShown(): (panel: Panel) => boolean {
   const shown = useRun((run) =>
     PANELS.filter((panel) => isShown(panel, run))

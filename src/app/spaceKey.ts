@@ -1,7 +1,8 @@
 /**
- * Space plays and pauses, as in every player: a button that was just clicked has the focus and must not be pressed once
- * more by it. Enter presses the focused button. Where Space is the only key that does it (a checkbox), where one types,
- * and in menus and dialogs it keeps its meaning, and everywhere for those who switched letter keys off.
+ * Space toggles playback, as in a media player, instead of pressing the button that kept the focus
+ * after a click. Enter still presses the focused button. Space keeps its default behaviour on
+ * controls that need it (such as checkboxes), in text fields, menus and dialogs, and everywhere if
+ * letter shortcuts are disabled.
  */
 import { togglePlaying } from '../store/actions.ts';
 import { layoutStore } from '../store/layout.ts';
@@ -11,9 +12,9 @@ import { isTypedInto } from './isTypedInto.ts';
 const KEEPS_SPACE =
   '[type="checkbox"], [type="radio"], [role="menu"], [role="dialog"], [role="listbox"], [role="switch"]';
 
-/** @returns stops listening */
+/** @returns a function that removes the listeners */
 export function listenForSpace(): () => void {
-  // Before the page's controls hear of it.
+  // Listen in the capture phase, before the page's controls get the event.
   addEventListener('keydown', onDown, true);
   addEventListener('keyup', onUp, true);
   return () => {
@@ -28,7 +29,7 @@ function onDown(event: KeyboardEvent): void {
   if (!event.repeat) togglePlaying();
 }
 
-/** Some browsers press a button when the key is let go. */
+/** Some browsers activate a button on keyup. */
 function onUp(event: KeyboardEvent): void {
   if (isOurs(event)) take(event);
 }

@@ -1,4 +1,7 @@
-/** Starts with the strings of the first picture in English; all others, and another language, are fetched. */
+/**
+ * Registers the English strings for the first paint. The other strings and languages are loaded on
+ * demand.
+ */
 import { addWords, knowsLanguage } from '../i18n/translate.ts';
 import { sayAgain, speakIn } from '../i18n/useT.ts';
 import { loadBeforeLaterParts } from '../ui/later.tsx';
@@ -14,7 +17,7 @@ export async function startSpeaking(language: string): Promise<void> {
   await speak(language);
 }
 
-/** Changes the language; a chunk that cannot be loaded (offline) leaves the former one. */
+/** Switches the language. If its chunk cannot be loaded (offline), the current language stays. */
 export async function speak(language: string): Promise<void> {
   if (!knowsLanguage(language)) {
     const words = await import('./words.ts').then((all) => all.loadChinese()).catch(() => null);

@@ -1,4 +1,4 @@
-/** Composition root: strings, theme, host, first run, and the page around them. */
+/** The composition root: sets up strings, theme, host and the first run, and renders the page. */
 import { createRoot } from 'react-dom/client';
 import './theme.css';
 import { startSpeaking } from './speak.ts';
@@ -18,8 +18,8 @@ import { Boundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
 /**
- * @param makePort a new host each time: after a crash the page starts another
- * @param isLive the host has a world going, which the page joins
+ * @param makePort creates a new host on each call, because the page starts another after a crash
+ * @param isLive whether the host already has a running world for the page to attach to
  */
 export async function startPage(makePort: () => WallPort, isLive = false): Promise<void> {
   runStore.setState({ isLive });
@@ -39,14 +39,14 @@ export async function startPage(makePort: () => WallPort, isLive = false): Promi
   if (!isLive) keepAddressBar();
 }
 
-/** @param opensEntry whether the address says what to show */
+/** @param opensEntry whether to open the content of the current history entry */
 async function start(makePort: () => WallPort, opensEntry: boolean): Promise<void> {
   runStore.setState({ phase: 'loading', crash: null, linkError: null });
-  // A worker answers from its own first turn on, so `onmessage` is set before any message can come.
+  // A worker's messages arrive asynchronously, so `onmessage` is set before any can arrive.
   try {
     await connectHost(makePort());
   } catch {
-    // A policy of the site forbids workers, or its trusted types know none of ours.
+    // The site's policy forbids workers, or its Trusted Types policy rejects the worker's URL.
     runStore.setState({ phase: 'lost' });
     return;
   }
@@ -59,7 +59,7 @@ async function start(makePort: () => WallPort, opensEntry: boolean): Promise<voi
   sendWants(true);
 }
 
-/** Why it is not the run of the link stays said until another one is opened. */
+/** Opens the default run, keeping the link error visible until another run is opened. */
 async function openInstead(): Promise<void> {
   const { linkError } = runStore.getState();
   await openRun(DEFAULT_SETUP);

@@ -1,6 +1,7 @@
 /**
- * A site may demand that addresses of scripts pass a policy (`require-trusted-types-for 'script'`); the page's worker
- * would be refused. Ours lets in what lies beside the page, and nothing else.
+ * A site may require Trusted Types for script URLs (`require-trusted-types-for 'script'`), which
+ * would block the page's worker. This default policy allows only scripts in the page's own
+ * location.
  */
 interface TrustedTypes {
   createPolicy(name: 'default', rules: { createScriptURL(address: string): string | null }): void;
@@ -15,6 +16,6 @@ export function trustOwnScripts(): void {
         new URL(address, location.href).href.startsWith(folder) ? address : null,
     });
   } catch {
-    // The site has a default policy of its own, or forbids any: it decides.
+    // The site has its own default policy or forbids creating one, so its rules apply.
   }
 }

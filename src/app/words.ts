@@ -1,6 +1,7 @@
 /**
- * All strings of the page. A part of the page has them in its folder, in `english.ts` and `chinese.ts`; the folder's name is
- * the first part of their keys. They come right after the first picture, which needs those of `firstWords.ts` only.
+ * Collects all UI strings. Each part of the page has an `english.ts` and a `chinese.ts` in its
+ * folder, and the folder name is the prefix of their keys. They are loaded right after the first
+ * paint, which needs only those in `firstWords.ts`.
  */
 import type { PageWords } from '../i18n/translate.ts';
 import type { Translated } from '../i18n/Translated.ts';
@@ -8,7 +9,7 @@ import { english as cause, loadChinese as loadChineseCauses } from './causeWords
 import { english as fault, loadChinese as loadChineseFaults } from './faultWords.ts';
 
 type Strings = Readonly<Record<string, string>>;
-/** Parts of the page by the paths of their files. */
+/** String modules, keyed by file path. */
 type Found<Part> = Readonly<Record<string, Part>>;
 
 /** Makes `t('cause.why_noMasterauth')` a checked key, as each `english.ts` does with its own. */
@@ -36,7 +37,10 @@ export const english = {
 
 type Chinese = { readonly [Part in keyof PageWords]: Translated<PageWords[Part]> };
 
-/** 简体中文; the build lays all of it into one chunk, which a page in English never fetches. */
+/**
+ * Loads Simplified Chinese. The build puts all of it in one chunk, which an English page never
+ * fetches.
+ */
 export async function loadChinese(): Promise<Chinese> {
   const [{ chinese: causes }, { chinese: faults }, ...parts] = await Promise.all([
     loadChineseCauses(),
