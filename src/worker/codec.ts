@@ -1,7 +1,7 @@
-/** Raw deflate by the browser's own streams. */
+/** Raw deflate using the browser's compression streams. */
 import type { Codec } from '../formats/runs/Codec.ts';
 
-/** A copy on a buffer of its own: streams take no views on shared ones. */
+/** Bytes in a non-shared buffer, because streams do not accept views on shared buffers. */
 type Bytes = Uint8Array<ArrayBuffer>;
 
 export const streamCodec: Codec = {
@@ -15,7 +15,7 @@ export const streamCodec: Codec = {
   },
 };
 
-/** Null when the stream refuses its input or gives more than `bytesMax`. */
+/** Returns null if the stream rejects its input or produces more than `bytesMax`. */
 async function pump(
   stream: {
     readonly readable: ReadableStream<Bytes>;
@@ -25,7 +25,7 @@ async function pump(
   bytesMax: number,
 ): Promise<Uint8Array | null> {
   const writer = stream.writable.getWriter();
-  // A damaged input fails on the reading side too; there it is answered.
+  // Corrupt input also fails on the reading side, where the error is handled.
   writer.write(Uint8Array.from(bytes)).catch(() => {});
   writer.close().catch(() => {});
   const chunks: Bytes[] = [];

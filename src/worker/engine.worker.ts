@@ -1,4 +1,4 @@
-/** The Web Worker in which the simulation runs: nothing but the host and its surroundings. */
+/** The Web Worker that runs the simulation: a thin wrapper that gives the host its environment. */
 import { engineApi } from '../engine/engineApi.ts';
 import { Host } from '../host/Host.ts';
 import type { ToPage } from '../protocol/messages.ts';

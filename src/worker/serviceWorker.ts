@@ -1,17 +1,24 @@
 /**
- * Keeps the built page in the browser: after one visit it opens with the network off, under any path.
+ * Caches the built page, so that after one visit it opens offline, under any path.
  *
- * All files of a build are kept together or not at all, each compared with its SHA-256: a host that is just being
- * updated gives no mixture. The page comes from the latest build that is kept whole, and names its files by their
- * content, so that pages of two builds live side by side. The older one is forgotten when its last page is gone.
+ * A build's files are cached atomically and each is verified against its SHA-256, so a server that
+ * is being updated cannot produce a mix of builds. The page is served from the latest complete
+ * build. Its files have content-hashed names, so pages from two builds can be open at once. The
+ * older build is deleted when its last page closes.
  */
 declare const self: ServiceWorkerGlobalScope;
 
-/** Path below the scope → SHA-256 in hex, of every file of this build; written by `scripts/offlineFiles.mjs`. */
+/**
+ * Maps each file of this build, by its path within the scope, to its hex SHA-256. Written by
+ * `scripts/offlineFiles.mjs`.
+ */
 const FILES = JSON.parse('{"OFFLINE_FILES":""}') as Readonly<Record<string, string>>;
 const PAGE = 'index.html';
 
-/** Other copies of the page may live under other paths of the same host. */
+/**
+ * The cache name includes the scope, because other copies of the page may be served from other
+ * paths on the same host.
+ */
 const OURS = `slotscope ${self.registration.scope} `;
 const KEPT = OURS + (FILES[PAGE] ?? '');
 
@@ -34,7 +41,7 @@ async function keepAll(): Promise<void> {
   try {
     const others = Object.keys(FILES).filter((path) => path !== PAGE);
     await Promise.all(others.map((path) => keep(kept, path)));
-    // Last: where it is, everything is.
+    // Cache the page last, so that its presence means that the build is complete.
     await keep(kept, PAGE);
   } catch (problem) {
     await caches.delete(KEPT);
@@ -48,7 +55,7 @@ async function keep(kept: Cache, path: string): Promise<void> {
   const bytes = await response.clone().arrayBuffer();
   if (!response.ok || (await sumOf(bytes)) !== FILES[path])
     throw new Error(`${address.href} is not of the same build`);
-  // A response that was redirected may not answer a navigation.
+  // Store a new Response, because a redirected response cannot be used for a navigation.
   await kept.put(address, new Response(bytes, { headers: response.headers }));
 }
 
@@ -62,7 +69,7 @@ async function forgetOthers(): Promise<void> {
     if (name.startsWith(OURS) && name !== KEPT) await caches.delete(name);
 }
 
-/** From the latest build that has it. */
+/** Serves a file from the latest cached build that has it. */
 async function keptOr(path: string, load: () => Promise<Response>): Promise<Response> {
   const builds = (await caches.keys()).filter((name) => name.startsWith(OURS)).reverse();
   for (const build of builds) {
@@ -77,7 +84,9 @@ function openPage(event: FetchEvent): Promise<Response> {
   return keptOr(PAGE, () => fetch(event.request));
 }
 
-/** Another program may answer at this address today, as happens on one's own machine: then we step aside. */
+/**
+ * Steps aside if another application is now served at this address, as often happens on localhost.
+ */
 async function leaveToOthers(event: FetchEvent): Promise<void> {
   const answer = await fetch(self.registration.scope, { cache: 'no-cache' }).catch(() => null);
   if (answer === null || !answer.ok || isOurs(await answer.text())) return;
@@ -86,7 +95,10 @@ async function leaveToOthers(event: FetchEvent): Promise<void> {
   if (client instanceof WindowClient) await client.navigate(client.url);
 }
 
-/** A page that a bridge serves is attached to the bridge's world: that one is not kept either. */
+/**
+ * A page served by a bridge is attached to that bridge's world, so it does not count as the cached
+ * page either.
+ */
 function isOurs(html: string): boolean {
   return html.includes('<title>Slotscope</title>') && !html.includes('name="slotscope-live"');
 }

@@ -1,7 +1,8 @@
 /**
- * Runs a function after the messages that already wait.
+ * Runs a function after the messages that are already queued.
  *
- * `setTimeout(0)` is held back by 4 ms once it nests, half of a slice; a message to ourselves is not.
+ * Nested `setTimeout(0)` calls are delayed by 4 ms, which is half a time slice. A MessageChannel
+ * message has no such delay.
  */
 const channel = new MessageChannel();
 const turns: (() => void)[] = [];
