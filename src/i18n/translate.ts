@@ -1,16 +1,20 @@
 /**
- * Strings of the page by language and key: `part.name`.
+ * Looks up UI strings by language and key (`part.name`).
  *
- * `{{node}}` is filled in, whatever it holds, without turning the sentence round. With a `count` the form comes first that the language's grammar asks for: `nodes_one` or
- * `nodes_other`, and `nodes_zero` for none.
+ * Placeholders such as `{{node}}` are interpolated with bidirectional isolation, so a value cannot
+ * change the sentence's direction. With a `count`, the language's plural rules select `nodes_one`
+ * or `nodes_other`, or `nodes_zero` for 0.
  */
 
 import { isolate } from '../base/isolate.ts';
 
-/** All words of the page; `app/words.ts` adds them, which knows all parts of the page. */
+/**
+ * The types of all UI strings. `app/words.ts`, which knows every part of the page, extends this
+ * interface.
+ */
 export interface PageWords {}
 
-/** Names of strings, those with several forms without their endings. */
+/** A string's name without its plural suffix. */
 type Stem<Name extends string, All> = Name extends `${infer Start}_${'zero' | 'one' | 'other'}`
   ? `${Start}_one` extends All
     ? Start
@@ -22,7 +26,7 @@ type KeysOf<
 > = `${Part}.${Stem<Name & string, Name>}`;
 export type WordKey = { [Part in keyof PageWords]: KeysOf<Part> }[keyof PageWords];
 
-/** Values that are filled in; anything else that is given with them does no harm. */
+/** Values to interpolate. Unused entries are ignored. */
 export type Params = Readonly<Record<string, string | number | boolean | null | undefined>>;
 export type T = (key: WordKey, params?: Params) => string;
 
@@ -34,11 +38,11 @@ interface Language {
   readonly t: T;
 }
 
-/** Speaks for languages that lack a string. */
+/** The language used for missing strings. */
 const FALLBACK = 'en';
 const languages = new Map<string, Language>();
 
-/** Whole parts, beside those that are there or in their place. */
+/** Adds or replaces whole parts of a language's strings. */
 export function addWords(name: string, words: Strings): void {
   const known = languages.get(name);
   languages.set(name, {
@@ -52,13 +56,16 @@ export function knowsLanguage(name: string): boolean {
   return languages.has(name);
 }
 
-/** The same function until there are more words: then whoever speaks has something else to say. */
+/**
+ * Returns a language's translate function. Its identity changes only when strings are added, so
+ * that components re-render.
+ */
 export function wordsIn(name: string): T {
   const language = languages.get(name) ?? languages.get(FALLBACK);
   return language?.t ?? ((key) => key);
 }
 
-/** Null: nobody has written it. */
+/** Returns null if the key does not exist. */
 export function translate(name: string, key: string, params: Params): string | null {
   const text = find(name, key, params) ?? find(FALLBACK, key, params);
   return (

@@ -1,4 +1,4 @@
-/** The language that the page speaks now. */
+/** The page's current language. */
 import { useSyncExternalStore } from 'react';
 import { translate, wordsIn, type Params, type T } from './translate.ts';
 
@@ -7,18 +7,21 @@ export type { T };
 let spoken = 'en';
 const listeners = new Set<() => void>();
 
-/** Its words must be there. */
+/** Switches to a language whose strings are already loaded. */
 export function speakIn(language: string): void {
   spoken = language;
   for (const listener of listeners) listener();
 }
 
-/** More words have come: what was said without them is said again. */
+/** Re-renders all text after more strings have loaded. */
 export function sayAgain(): void {
   speakIn(spoken);
 }
 
-/** The words of the current language; the component renders again when it changes. */
+/**
+ * Returns the translate function of the current language, and re-renders the component when it
+ * changes.
+ */
 export function useT(): T {
   return useSyncExternalStore(listen, currentWords);
 }
@@ -32,7 +35,9 @@ function listen(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** For keys that are data, such as an error's code: the sentence, or the fallback when there is none. */
+/**
+ * Translates a dynamic key, such as an error code. Returns the fallback if the key does not exist.
+ */
 export function sayCode(key: string, params: Params, fallback: string): string {
   return translate(spoken, key, params) ?? fallback;
 }

@@ -1,4 +1,7 @@
-/** The words about faults, by the key of their row: every language but English, which the rows speak, has a table. */
+/**
+ * The type of a translation of the fault texts, keyed by fault type. The English texts are in the
+ * fault table itself.
+ */
 import type { EventWords, OfferWords } from '../../protocol/faults/FaultRow.ts';
 import type { ActionOf, FaultType } from '../../protocol/faults/faults.table.ts';
 

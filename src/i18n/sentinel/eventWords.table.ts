@@ -1,5 +1,5 @@
 /**
- * The meaning of each event of a Sentinel, in a few words. Redis's old word `slave` stands for replica in their names.
+ * A short explanation of each Sentinel event. Event names use Redis's old term `slave` for replica.
  */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 
