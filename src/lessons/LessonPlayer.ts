@@ -1,6 +1,7 @@
 /**
- * Leads through a lesson. It tells a step, plays the run up to what the next one waits for, and stands still there until
- * whoever watches goes on. It knows no page: `LessonHost` brings a run and the eyes that watch it.
+ * Drives a lesson. It shows a step, plays the run up to the event that the next step waits for, and
+ * pauses there until the learner continues. It is independent of the page: `LessonHost` supplies
+ * the run and the display.
  */
 import type { Ahead } from '../protocol/messages.ts';
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
@@ -22,14 +23,14 @@ import { readingSeconds } from './reading.ts';
 import { missedAt, truthsAt } from './secondRound.ts';
 import { aheadOf, isOpening, judgeLast, stepAfter, UNTOUCHED } from './stepStates.ts';
 
-/** An event that has not come after a minute will not come. */
+/** How long to wait for a step's event before giving up. */
 const PATIENCE_US = 60_000_000;
 const TRIES_MAX = 3;
 const OWN_WAY: Said = { en: 'your own way', zh: '你自己的办法' };
-/** Seeing the same way again, in another run, takes less time. */
+/** Screen time for replaying a sequence that the learner has already seen, with another seed. */
 const REPEAT_S = 8;
 
-/** A lesson that was left: enough to find back to every step of it. */
+/** A closed lesson, with enough state to return to any of its steps. */
 export interface LeftLesson {
   readonly state: LessonState;
   readonly places: readonly { readonly state: LessonState; readonly place: Place }[];
@@ -39,13 +40,13 @@ export class LessonPlayer {
   state: LessonState | null = null;
   private readonly host: LessonHost;
   private readonly world: LessonWorldKeeper;
-  /** The place in the run at which each step was told. */
+  /** The state and run position at which each step was shown. */
   places: LeftLesson['places'][number][] = [];
-  /** The future that was found on the way to the next step. */
+  /** The look-ahead result for the next step. */
   private ahead: Ahead | null = null;
-  /** Counts what was asked for: what an earlier wish still brings comes too late. */
+  /** A request counter, used to discard the results of superseded requests. */
   private wish = 0;
-  /** Goes ahead in a run of another seed. */
+  /** A second player that runs ahead with another seed. */
   private scout: LessonPlayer | null = null;
 
   constructor(host: LessonHost) {
@@ -53,7 +54,9 @@ export class LessonPlayer {
     this.world = new LessonWorldKeeper(host);
   }
 
-  /** @param at place of the step to begin with; those before it are passed as if somebody had solved them */
+  /**
+   * @param at index of the step to start at; earlier steps are passed as if they had been solved
+   */
   async open(lesson: Lesson, at: number, seed: number): Promise<void> {
     this.scout?.close();
     this.places = [];
@@ -64,7 +67,11 @@ export class LessonPlayer {
     for (let step = 1; step <= last; step++) await this.pass(step === last);
   }
 
-  /** Whatever is still under way is told to nobody. @returns what `resume` goes on with; null = nothing was told yet */
+  /**
+   * Closes the lesson and discards any pending results.
+   *
+   * @returns the state for `resume`, or null if no step was shown yet
+   */
   close(): LeftLesson | null {
     const { state, places } = this;
     this.stray();
@@ -72,21 +79,24 @@ export class LessonPlayer {
     return state && { state, places };
   }
 
-  /** To the step at which it was left, in the world that it had there. */
+  /** Returns to the step at which the lesson was closed, with the world that it had there. */
   async resume({ state, places }: LeftLesson): Promise<void> {
     this.places = [...places];
     this.state = state;
     await this.goTo(state.at);
   }
 
-  /** The run is on another way than the lesson: what was to come does not come, and `goTo` finds back. */
+  /**
+   * Handles a run that has diverged from the lesson by cancelling the pending step. `goTo` returns
+   * to the lesson.
+   */
   stray(): void {
     this.scout?.close();
     this.wish++;
     this.ahead = null;
   }
 
-  /** Something went wrong on the way: going on leads back to the step. */
+  /** Marks the current step as missed after an error, so that continuing returns to it. */
   giveUp(): void {
     this.stray();
     if (this.state !== null) this.set({ ...this.state, phase: 'missed' });
@@ -96,7 +106,10 @@ export class LessonPlayer {
     return this.state?.lesson.steps[this.state.at];
   }
 
-  /** Ends what plays, or goes on to the next step. Where something is asked of the learner it does nothing. */
+  /**
+   * Skips the current playback or advances to the next step. Does nothing while the learner must
+   * answer or act.
+   */
   async next(): Promise<void> {
     const { state, ahead } = this;
     if (state === null || isAsked(state)) return;
@@ -108,7 +121,9 @@ export class LessonPlayer {
     else if (state.phase === 'told') await this.leave(true);
   }
 
-  /** To an earlier step, where it was told. What has been done since stays as a branch. */
+  /**
+   * Returns to an earlier step at the time when it was shown. Later actions are kept as a branch.
+   */
   async goTo(at: number): Promise<void> {
     const former = this.places[at];
     const { state } = this;
@@ -121,13 +136,13 @@ export class LessonPlayer {
     if (!isThere) return this.giveUp();
     this.places.length = at;
     const { bets, missed, truths, round } = state;
-    // A try that was not seen to its end does not count.
+    // An attempt that was not played to its end does not count.
     const tries = state.tries.filter(({ isSolved }) => isSolved !== null);
     const others = at === state.at ? state.others : [];
     await this.tell({ ...former.state, bets, tries, missed, truths, round, others }, true);
   }
 
-  /** Asks once more the bets that came out otherwise than was said. */
+  /** Asks the wrongly answered predictions again. */
   async askAgain(): Promise<void> {
     const { state } = this;
     const round = state?.missed.toSorted((a, b) => a - b) ?? [];
@@ -140,7 +155,7 @@ export class LessonPlayer {
     await this.goTo(first);
   }
 
-  /** From the fault to the end of its failover once more, as fast as it was. */
+  /** Replays the last failover at real speed, from the fault to its end. */
   async replay(): Promise<void> {
     const { state } = this;
     const fromUs = state && failedOverSince(state);
@@ -158,10 +173,10 @@ export class LessonPlayer {
   }
 
   /**
-   * Is it always so? The same deeds in a run with another seed, up to the same step: the way there is shown, then how it
-   * came out. Going on leads back to the lesson's own run.
+   * Repeats the learner's actions with another seed, up to the same step, and shows the playback
+   * and its result. Continuing returns to the lesson's own run.
    *
-   * @param seed absent = the next one
+   * @param seed defaults to the next seed
    */
   async repeat(seed?: number): Promise<void> {
     const { state } = this;
@@ -194,9 +209,9 @@ export class LessonPlayer {
   }
 
   /**
-   * Goes the way of somebody else, with another seed and without showing it.
+   * Replays another player's actions with a different seed, without displaying them.
    *
-   * @returns the moment at which the bet is open that is decided at the end of it
+   * @returns the time at which the prediction that the last step resolves is asked
    */
   async redo(
     places: LeftLesson['places'],
@@ -221,7 +236,12 @@ export class LessonPlayer {
     return isReopened ? openedUs : (this.places[bet]?.place.atUs ?? openedUs);
   }
 
-  /** @param option -1 = nobody says which @param leaves false: it is talked about before anything happens */
+  /**
+   * Records the answer to the step's prediction.
+   *
+   * @param option the chosen option, or -1 for a show of hands
+   * @param leaves false to stay paused for discussion
+   */
   async bet(option: number, leaves = true): Promise<void> {
     const { state } = this;
     if (state === null) return;
@@ -230,7 +250,10 @@ export class LessonPlayer {
     if (leaves && !isAsked(told)) await this.leave(true);
   }
 
-  /** The step's deed was done by other means: by a key, in a menu, at a console. */
+  /**
+   * Continues after the step's action was performed without its button: by a key, a menu or a
+   * console.
+   */
   async actDone(act: Act): Promise<void> {
     const { state } = this;
     if (isOpening(act) || state === null) return this.act(act);
@@ -239,7 +262,7 @@ export class LessonPlayer {
     await this.goOn();
   }
 
-  /** Does one of the things that the step proposes, and goes on. */
+  /** Performs one of the step's actions and continues. */
   async act(act: Act, travels = true, plays = true): Promise<void> {
     if (this.state === null) return;
     const { at, deeds } = this.state;
@@ -255,16 +278,21 @@ export class LessonPlayer {
   }
 
   /**
-   * Something was done at this moment, here or by other means: the steps go on if what they wait for still comes.
+   * Continues after an action at the current time, provided that the next step's event still
+   * occurs.
    *
-   * @param travels whether the way there is shown @param plays whether the next step sets out at once
+   * @param travels whether to show the playback up to the next step
+   * @param plays whether the next step starts playing immediately
    */
   async goOn(travels = true, plays = true): Promise<void> {
     await this.leave(travels);
     if (this.state?.phase === 'there') await this.arrive(plays);
   }
 
-  /** A line was typed for the step's task: the steps go on if it reaches the goal, else its answer is waited for. */
+  /**
+   * Handles a command typed for the step's task. The lesson continues if it reaches the goal;
+   * otherwise the run advances until the reply arrives.
+   */
   async tryTyped(): Promise<void> {
     const { state, step, wish } = this;
     const goal = state?.lesson.steps[placeAfter(state)]?.waits;
@@ -273,13 +301,13 @@ export class LessonPlayer {
     if (isReached && wish === this.wish && act !== undefined) await this.actDone(act);
   }
 
-  /** The same, of something that the step did not propose. */
+  /** Continues after an action that the step did not offer. */
   async goOwnWay(): Promise<void> {
     this.note(OWN_WAY);
     await this.goOn();
   }
 
-  /** Whether the goal is reached as things stand. */
+  /** Whether the lesson's goal currently holds. */
   holds(): boolean {
     return this.state !== null && isTrue(this.state.lesson.goal, this.state.facts);
   }
@@ -294,14 +322,14 @@ export class LessonPlayer {
     else await this.goOn(false, plays);
   }
 
-  /** Notes a deed as a try where there was a choice. */
+  /** Records an action as an attempt if the step offered a choice. */
   private note(says: Said): void {
     if (this.state === null || !offersChoice(this.step)) return;
     const tries = [...this.state.tries, { says, isSolved: null }].slice(-TRIES_MAX);
     this.set({ ...this.state, tries });
   }
 
-  /** Says a step where the run stands, and sets out for the next one. */
+  /** Shows a step at the run's current position, and starts towards the next one. */
   private async tell(state: LessonState, plays: boolean): Promise<void> {
     this.places[state.at] = { state, place: this.world.place };
     this.ahead = null;
@@ -314,13 +342,16 @@ export class LessonPlayer {
     if (plays) await this.setOut(state);
   }
 
-  /** Plays on while the step is read. Going back to the opening moment is a step of its own: nobody is taken there. */
+  /**
+   * Keeps playing while the learner reads the step. A step that rewinds to the opening is never
+   * entered automatically.
+   */
   private async setOut(state: LessonState): Promise<void> {
     const next = state.lesson.steps[placeAfter(state)];
     if (!isAsked(state) && next !== undefined && next.again === undefined) await this.leave(true);
   }
 
-  /** On the way to the next step. */
+  /** Advances the run towards the next step. */
   private async leave(plays: boolean): Promise<void> {
     const { state } = this;
     const next = state?.lesson.steps[placeAfter(state)];
@@ -341,7 +372,7 @@ export class LessonPlayer {
     if (wish === this.wish && this.state) this.set({ ...this.state, phase: 'there' });
   }
 
-  /** @returns null when what the step waits for does not come */
+  /** @returns null if the step's event does not occur */
   private async lookFor({ waits, waitsS }: Step): Promise<Ahead | null> {
     const withinUs = waitsS === undefined ? PATIENCE_US : waitsS * 1_000_000;
     const answer = await this.host.ask(
@@ -376,7 +407,7 @@ export class LessonPlayer {
     return isSeen ? shortened(beats, REPEAT_S) : beats;
   }
 
-  /** The run stands at what the next step waited for: it is told. */
+  /** Shows the next step once the run has reached its event. */
   private async arrive(plays: boolean): Promise<void> {
     const { ahead, state } = this;
     const step = state?.lesson.steps[placeAfter(state)];

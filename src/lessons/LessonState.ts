@@ -1,4 +1,4 @@
-/** The progress of a lesson, and what that asks of the learner. */
+/** A lesson's progress, and what it currently requires of the learner. */
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Act, Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
@@ -6,62 +6,68 @@ import type { Act, Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
 export interface LessonState {
   readonly lesson: Lesson;
   readonly seed: number;
-  /** Place of the step that is told. */
+  /** Index of the current step. */
   readonly at: number;
   /**
-   * `told`: its sentence stands, and so does the world; `moving`: the run is on its way to what the next step waits for;
-   * `there`: it has come to it; `missed`: it never comes.
+   * `told`: the step's text is shown and the run is paused. `moving`: the run is playing towards
+   * the next step's event. `there`: it has reached that event. `missed`: the event never occurs.
    */
   readonly phase: 'told' | 'moving' | 'there' | 'missed';
   /** The facts of the run when the step was reached. */
   readonly facts: RunFacts;
-  /** Its other sentence is told: what it waited for did not happen. */
+  /** Whether the step's `orElse` text is shown, because its event did not occur. */
   readonly isElse: boolean;
-  /** Options that were chosen, by the place of their step; -1 = hands were raised. */
+  /** The chosen prediction options by step index; -1 for a show of hands. */
   readonly bets: Readonly<Record<number, number>>;
-  /** Deeds by the place of their step; a learner who went a way of their own has none there. */
+  /** The actions taken, by step index. There is no entry where the learner did something else. */
   readonly deeds: Readonly<Record<number, Act>>;
-  /** Places of the bets that came out otherwise than was said. */
+  /** Step indices of the wrongly answered predictions. */
   readonly missed: readonly number[];
-  /** The options that came true, by the place of their bet. */
+  /** The options that came true, by the step index of their prediction. */
   readonly truths: Readonly<Record<number, Option>>;
-  /** Places of the bets that are asked again; null = all are asked for the first time. */
+  /** Step indices of the predictions being asked again, or null in the first round. */
   readonly round: readonly number[] | null;
-  /** Tries where there was a choice, the latest last, and whether each reached the goal. */
+  /** The attempts at steps with a choice, oldest first, and whether each reached the goal. */
   readonly tries: readonly Try[];
-  /** How this step came out in the lesson's own run, while one of another seed is looked at. */
+  /** This step's result in the lesson's own run, saved while a run with another seed is shown. */
   readonly first: RunFacts | null;
-  /** The same of runs with other seeds, the latest last. */
+  /** This step's results in runs with other seeds, oldest first. */
   readonly others: readonly RunFacts[];
 }
 
 export interface Try {
   readonly says: Act['says'];
-  /** Null = it is not decided yet. */
+  /** Null until the attempt has been evaluated. */
   readonly isSolved: boolean | null;
 }
 
 type Asking = Pick<LessonState, 'lesson' | 'at' | 'bets' | 'phase' | 'first'>;
 
-/** Whether people are still to say what they expect. */
+/** Whether the step's prediction is still unanswered. */
 export function needsBet({ lesson, at, bets }: Asking): boolean {
   return lesson.steps[at]?.bet !== undefined && bets[at] === undefined;
 }
 
-/** Whether a question stands on the wall: until something happens hands may be counted, and an answer chosen. */
+/**
+ * Whether the prediction question is on screen. Until the run continues, hands can be counted and
+ * an answer chosen.
+ */
 export function isQuestionOpen({ lesson, at, bets, phase, first }: Asking): boolean {
   const { bet, acts = [] } = lesson.steps[at] ?? {};
   const isUnsaid = bets[at] === undefined || (bets[at] === -1 && acts.length < 2);
   return bet !== undefined && phase === 'told' && first === null && isUnsaid;
 }
 
-/** Whether the world waits for the learner. */
+/** Whether the lesson is waiting for the learner. */
 export function isAsked(state: Asking): boolean {
   const isToAct = state.lesson.steps[state.at]?.acts !== undefined;
   return state.phase === 'told' && state.first === null && (needsBet(state) || isToAct);
 }
 
-/** Whether what this step decides can be decided once more by a run with another seed: it needs to know all deeds. */
+/**
+ * Whether this step's result can be repeated with another seed, which requires all actions so far
+ * to be known.
+ */
 export function canRepeat({ lesson, at, phase, first, deeds }: LessonState): boolean {
   const isKnown = lesson.steps
     .slice(0, at)
@@ -70,10 +76,10 @@ export function canRepeat({ lesson, at, phase, first, deeds }: LessonState): boo
   return lesson.steps[at]?.reveals === true && isKnown && !isBusy;
 }
 
-/** A failover that has just ended can be seen again as fast as it was. */
+/** A failover that ended within this time can be replayed at real speed. */
 const JUST_US = 500_000;
 
-/** When it began; null = none has ended at this step. */
+/** Returns the start time of the failover that ended at this step, or null if none did. */
 export function failedOverSince({ facts, first, phase }: LessonState): number | null {
   const failover = facts.summary.failovers.at(-1);
   if (failover === undefined || failover.writeOkAtUs < 0 || first !== null) return null;
@@ -81,35 +87,35 @@ export function failedOverSince({ facts, first, phase }: LessonState): number | 
   return isJustOver && phase !== 'missed' ? failover.faultAtUs : null;
 }
 
-/** Place of the step that follows this one; as many as there are steps = none does. */
+/** Returns the index of the next step, or the number of steps if there is none. */
 export function placeAfter({ lesson, at, round }: LessonState): number {
   const isDecided = lesson.steps[at]?.reveals === true;
   if (round === null || !isDecided) return at + 1;
   return round.find((place) => place > at) ?? lesson.steps.length;
 }
 
-/** Nothing comes after this step. */
+/** Whether this is the lesson's last step. */
 export function isAtEnd(state: LessonState): boolean {
   const { lesson, phase, first } = state;
   return placeAfter(state) === lesson.steps.length && phase === 'told' && first === null;
 }
 
-/** Whether the learner's last try missed the lesson's goal. */
+/** Whether the learner's last attempt missed the lesson's goal. */
 export function hasFailed({ tries }: LessonState): boolean {
   return tries.at(-1)?.isSolved === false;
 }
 
-/** Whether there is something to choose from at a step, and so to find out by trying. */
+/** Whether a step offers several actions to try. */
 export function offersChoice(step: Step | undefined): boolean {
   return (step?.acts?.length ?? 0) > 1;
 }
 
-/** The step at which something can be tried once more. */
+/** Returns the index of the step at which the learner can try again. */
 export function puzzleOf({ steps }: Lesson): number {
   return Math.max(0, steps.findLastIndex(offersChoice));
 }
 
-/** The option that came true, of the bet that this step decides. */
+/** Returns the correct option of the prediction that this step resolves. */
 export function truthOf(
   { lesson, at }: Pick<LessonState, 'lesson' | 'at'>,
   facts: RunFacts,
@@ -119,7 +125,10 @@ export function truthOf(
   );
 }
 
-/** The learner's answer to that bet; undefined = none, or hands were raised. */
+/**
+ * Returns the learner's answer to that prediction, or undefined if there was none or it was a show
+ * of hands.
+ */
 export function ownAnswer({
   lesson,
   at,
@@ -129,7 +138,7 @@ export function ownAnswer({
   return lesson.steps[asked]?.bet?.options[bets[asked] ?? -1];
 }
 
-/** Place of the last step with a bet up to this one; -1 = there is none. */
+/** Returns the index of the last step with a prediction up to this one, or -1. */
 export function betBefore({ steps }: Lesson, at: number): number {
   return steps.findLastIndex(({ bet }, place) => place <= at && bet !== undefined);
 }

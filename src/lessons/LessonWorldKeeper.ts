@@ -1,4 +1,4 @@
-/** The run of a lesson: how it is opened, what was given to it, and how to come back to a moment of it. */
+/** Manages a lesson's run: opens it, tracks its inputs, and returns to earlier positions in it. */
 import type { Claim } from '../protocol/claims/Claim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Ahead } from '../protocol/messages.ts';
@@ -12,16 +12,16 @@ import { setupOf } from '../formats/lessons/setupOf.ts';
 
 export interface Place {
   readonly setup: RunSetup;
-  /** All that was given until then, and what was in store. */
+  /** All inputs at that position, both applied and scheduled. */
   readonly inputs: readonly TimedInput[];
   readonly atUs: number;
-  /** The lesson's opening moment. */
+  /** The lesson's opening time. */
   readonly opensAtUs: number;
   readonly changes: LessonWorld;
 }
 
 const US_PER_S = 1_000_000;
-/** Time for a node to answer a line. */
+/** Time allowed for a node to reply to a command. */
 const ANSWER_US = 200_000;
 
 export class LessonWorldKeeper {
@@ -30,7 +30,7 @@ export class LessonWorldKeeper {
   private setup: RunSetup | null = null;
   private inputs: readonly TimedInput[] = [];
   private opensAtUs = 0;
-  /** The changes that acts have made to the lesson's world. */
+  /** The changes that actions have made to the lesson's world. */
   private changes: LessonWorld = {};
 
   constructor(host: LessonHost) {
@@ -38,10 +38,10 @@ export class LessonWorldKeeper {
   }
 
   /**
-   * The lesson's opening moment.
+   * Opens the run at the lesson's opening time.
    *
-   * @param script what then happens by itself
-   * @param changes of the world; absent = as they were
+   * @param script the faults that then occur automatically
+   * @param changes changes to the world; defaults to the current ones
    */
   async open(
     lesson: Lesson,
@@ -66,12 +66,15 @@ export class LessonWorldKeeper {
     return { setup, inputs, atUs, opensAtUs, changes };
   }
 
-  /** Somebody else has opened another run: whatever one comes back to is opened anew. */
+  /**
+   * Records that a different run was opened elsewhere, so that the next `goTo` reopens the lesson's
+   * run.
+   */
   forget(): void {
     this.setup = null;
   }
 
-  /** In the same world the histories stay as branches. */
+  /** Returns to a position. Within the same world, other histories are kept as branches. */
   async goTo(place: Place): Promise<boolean> {
     const isThere =
       ((await this.isAt(place)) && (await this.again(place))) || (await this.reopen(place));
@@ -83,8 +86,8 @@ export class LessonWorldKeeper {
   }
 
   /**
-   * Whether the world on the wall is that of the place, and came to the lesson's opening moment in the same way. What is
-   * tried in a lesson comes later; but whoever looked back may have done something before it.
+   * Whether the open run has the position's setup and the same history up to the lesson's opening.
+   * Lesson actions come after the opening, but a user who rewound may have acted before it.
    */
   private async isAt({ setup, inputs, opensAtUs }: Place): Promise<boolean> {
     if (JSON.stringify(setup) !== JSON.stringify(this.setup)) return false;
@@ -107,14 +110,21 @@ export class LessonWorldKeeper {
     return answer.ok;
   }
 
-  /** Time may have gone on by other means: whatever is done in a lesson is done at the moment that is told. */
+  /**
+   * Seeks back to the step's time if playback has moved on, because lesson actions must apply at
+   * that time.
+   */
   async comeBack(): Promise<void> {
     const nowUs = await this.look();
     if (nowUs !== null && nowUs !== this.nowUs)
       await this.host.ask('transport.seek', { atUs: this.nowUs });
   }
 
-  /** Notes what others have done to the run. @returns where it stands */
+  /**
+   * Refreshes the inputs, which may have changed outside the lesson.
+   *
+   * @returns the run's current time
+   */
   private async look(): Promise<number | null> {
     const here = await this.host.ask('run.ahead', { waits: [], withinUs: 0 });
     if (!here.ok) return null;
@@ -122,12 +132,15 @@ export class LessonWorldKeeper {
     return here.value.nowUs;
   }
 
-  /** Applies a line of an act now. Its later steps, such as the end of `pause A for 3 s`, are scheduled. */
+  /**
+   * Applies one line of an action now. Its later steps, such as the end of `pause A for 3 s`, are
+   * scheduled.
+   */
   async give(line: string): Promise<void> {
     const { setup, inputs, atUs: nowUs } = this.place;
     const past = inputs.filter(({ atUs }) => atUs <= nowUs).map(({ input }) => input);
     const steps = readAction(line, NodeDirectory.after(setup, past));
-    // The host takes a change of the network's latency only as part of a schedule.
+    // The host accepts a change of network latency only as a scheduled input.
     const later = steps.filter(({ atUs, input }) => atUs > 0 || input.type === 'network.latency');
     for (const step of steps)
       if (!later.includes(step)) await this.host.ask('input.give', step.input);
@@ -144,7 +157,10 @@ export class LessonWorldKeeper {
     await this.look();
   }
 
-  /** Whether the line that was just typed makes a claim come true. If not, the run goes on until it is answered. */
+  /**
+   * Whether the command that was just typed makes a claim true. If not, the run advances until the
+   * reply arrives.
+   */
   async isReachedByLine(claim: Claim | undefined): Promise<boolean> {
     const waits = claim === undefined ? [] : [claim];
     const ahead = await this.host.ask('run.ahead', { waits, withinUs: ANSWER_US });
@@ -155,7 +171,10 @@ export class LessonWorldKeeper {
     return false;
   }
 
-  /** All that is known of the run at the end of a stretch; what happened before another beginning counts no more. */
+  /**
+   * Returns the run's facts at the end of a look-ahead. Events from before a restart or rewind are
+   * discarded.
+   */
   factsOf({ summary, events, replies }: Ahead, former: RunFacts): RunFacts {
     const { setup, opensAtUs } = this;
     const isOther = setup !== former.setup || (events[0]?.atUs ?? Infinity) < lastOf(former);

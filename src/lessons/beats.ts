@@ -1,6 +1,6 @@
 /**
- * Slow motion: a span of a run cut where something happens that matters, each part with the time on screen that it takes
- * to see and to read. Votes that last 1.6 ms get 8 s, a time-out of 15 s gets 4.
+ * Plans slow motion. A span of a run is split at its important events, and each segment gets enough
+ * screen time to watch and read. A 1.6 ms vote gets 8 s, and a 15 s timeout gets 4 s.
  */
 import type { Leg } from '../protocol/messages.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
@@ -8,19 +8,19 @@ import type { TraceEvent } from '../protocol/Trace.ts';
 export type BeatName =
   | 'detect'
   | 'agree'
-  // of a cluster
+  // Cluster phases
   | 'delay'
   | 'vote'
   | 'spread'
-  // of Sentinels
+  // Sentinel phases
   | 'elect'
   | 'choose'
   | 'promote'
   | 'switch'
   | 'write'
-  /** Whatever else is waited for. */
+  /** Any other wait. */
   | 'pass'
-  /** All of it once more, as fast as it was. */
+  /** A replay of the whole span at real speed. */
   | 'real';
 
 export interface Beat extends Leg {
@@ -29,23 +29,25 @@ export interface Beat extends Leg {
 
 interface Mark {
   readonly name: BeatName;
-  /** On screen. */
+  /** Duration on screen. */
   readonly seconds: number;
-  /** Kind of the event with which it ends; of Sentinels' events their own name. A number: so many µs after the first
-   * Sentinel has voted for another one. */
+  /**
+   * The kind of the event that ends the segment (for Sentinel events, the event name), or a number
+   * of µs after the first Sentinel voted for another.
+   */
   readonly ends: string | number;
-  /** The part of these seconds in which the message that brings it about is seen on its way. */
+  /** How many of these seconds show the triggering message in flight. */
   readonly flies?: number;
-  /** It happens so soon or belongs to something else, µs. */
+  /** The event must occur within this many µs, or it belongs to something else. */
   readonly withinUs?: number;
-  /** It ends with the last of them, not with the first. */
+  /** The segment ends at the last matching event instead of the first. */
   readonly isLast?: true;
 }
 
-/** By then everybody has heard of a new master. */
+/** By this time every node has learned of a new master. */
 const NEWS_US = 1_000_000;
 
-/** In the order in which they follow each other. A beat that does not happen is left out. */
+/** The segments in order. A segment whose event does not occur is skipped. */
 const MARKS: readonly Mark[] = [
   { name: 'detect', seconds: 4, ends: 'node.pfail' },
   { name: 'agree', seconds: 4, ends: 'node.fail', flies: 2 },
@@ -58,7 +60,8 @@ const MARKS: readonly Mark[] = [
   { name: 'detect', seconds: 4, ends: '+sdown' },
   { name: 'agree', seconds: 4, ends: '+try-failover' },
   { name: 'elect', seconds: 4, ends: '+vote-for-leader', flies: 3 },
-  // A vote is written to disk before it leaves; who leads counts the votes at its next tick.
+  // A vote is written to disk before it is sent, and the candidate counts the votes at its next
+  // tick.
   { name: 'elect', seconds: 0.5, ends: 2_500 },
   { name: 'elect', seconds: 3.5, ends: 3_300 },
   { name: 'elect', seconds: 1, ends: '+elected-leader' },
@@ -68,7 +71,10 @@ const MARKS: readonly Mark[] = [
   { name: 'write', seconds: 2, ends: 'client.recovered' },
 ];
 
-/** Virtual seconds a second: slower nothing can be told from standing still, faster from a jump. */
+/**
+ * Speed limits in virtual seconds per second. Slower looks like a pause, and faster looks like a
+ * jump.
+ */
 const SLOWEST = 1 / 10_000;
 const FASTEST = 20;
 
@@ -81,7 +87,7 @@ export interface Span {
   readonly latencyUs: number;
 }
 
-/** @param restS on screen, for what is left after the last mark */
+/** @param restS screen time for the remainder after the last mark */
 export function planBeats(span: Span, restS: number): readonly Beat[] {
   const beats: Beat[] = [];
   let startUs = span.fromUs;
@@ -114,7 +120,7 @@ function endOf(
   return (isLast ? found.at(-1) : found[0])?.atUs;
 }
 
-/** A little longer than a flight, so that it is seen from its start. */
+/** Slightly longer than a message's flight time, so that the flight is seen from its start. */
 const FLIGHTS = 1.4;
 
 function partsOf(
@@ -128,12 +134,12 @@ function partsOf(
   return [beat(name, fromUs, leavesUs, seconds - flies), beat(name, leavesUs, untilUs, flies)];
 }
 
-/** A second on screen is a second: after slow motion one feels what took long. */
+/** A segment at real speed. After slow motion, it shows which phases really took long. */
 export function asItWas(fromUs: number, untilUs: number): Beat {
   return { name: 'real', untilUs, seconds: (untilUs - fromUs) / 1_000_000 };
 }
 
-/** All of them quicker, so that they take no longer than that. */
+/** Speeds up all segments equally so that they fit in the given time. */
 export function shortened(beats: readonly Beat[], seconds: number): readonly Beat[] {
   const all = beats.reduce((sum, one) => sum + one.seconds, 0);
   const share = Math.min(1, seconds / all);
@@ -151,10 +157,13 @@ function beat(name: BeatName, fromUs: number, untilUs: number, seconds: number):
   return { name, untilUs, seconds: Math.max(least, Math.min(most, seconds)) };
 }
 
-/** Shorter parts show a flight. */
+/** Segments shorter than this show a message in flight. */
 const FLIGHT_US = 1_000;
 
-/** The moment at which a beat is shown to those who want no movement: amid a flight, else at its end. */
+/**
+ * Returns the still frame of a segment for reduced motion: the middle of a flight, otherwise the
+ * end.
+ */
 export function stillOf(fromUs: number, { untilUs }: Beat): number {
   return untilUs - fromUs < FLIGHT_US ? Math.round((fromUs + untilUs) / 2) : untilUs;
 }

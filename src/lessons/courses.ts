@@ -1,4 +1,4 @@
-/** All lessons, in the order in which they are offered. */
+/** All lessons, in display order. */
 import { DELAY } from './cluster/delay.ts';
 import { MOVING } from './cluster/moving.ts';
 import { RANKS } from './cluster/ranks.ts';
@@ -70,13 +70,13 @@ export const COURSES: readonly Course[] = [
 
 export const LESSONS: readonly Lesson[] = COURSES.flatMap(({ lessons }) => lessons);
 
-/** The course that a lesson belongs to, and its place there, from 1; null = somebody brought it. */
+/** Returns a lesson's course and its 1-based position there, or null for a user-supplied lesson. */
 export function placeOf(lesson: Lesson): { course: Course; at: number } | null {
   const course = COURSES.find(({ lessons }) => lessons.includes(lesson));
   return course === undefined ? null : { course, at: course.lessons.indexOf(lesson) + 1 };
 }
 
-/** The next lesson, and the course that begins with it. */
+/** Returns the next lesson, and its course if it is the first lesson of that course. */
 export function lessonAfter(name: string): { lesson: Lesson; begins: Course | null } | null {
   const lesson = LESSONS[LESSONS.findIndex((one) => one.name === name) + 1];
   if (lesson === undefined) return null;

@@ -1,4 +1,7 @@
-/** Recognizes a step's act when the learner does it without its button: by a key, in a menu or at a console. */
+/**
+ * Recognizes a step's action when the learner performs it without its button: by a key, a menu or a
+ * console.
+ */
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
 import { NodeDirectory, type NodeEntry } from '../formats/faults/NodeDirectory.ts';
@@ -7,9 +10,9 @@ import { reading } from '../formats/InputError.ts';
 import type { Act } from '../formats/lessons/Lesson.ts';
 
 /**
- * @param inputs what the learner did, in any order
- * @param nodes the nodes that the run has now
- * @returns the act that the inputs complete; `begun` if they are part of one; null if they belong to none
+ * @param inputs the learner's inputs, in any order
+ * @param nodes the run's current nodes
+ * @returns the action that the inputs complete, `begun` if they are part of one, or null
  */
 export function doneByHand(
   acts: readonly Act[],
@@ -31,7 +34,7 @@ export function doneByHand(
   return complete ?? (matches.length > 0 ? 'begun' : null);
 }
 
-/** The order of its fields means nothing. */
+/** Serializes an input independently of its field order. */
 function textOf(input: WorldInput): string {
   return JSON.stringify(Object.entries(input).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

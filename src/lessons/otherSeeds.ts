@@ -8,13 +8,16 @@ export const OTHER_SEEDS = 20;
 
 export interface OtherRun {
   readonly seed: number;
-  /** At the step that decides the bet; null = what the lesson waits for on the way there never came. */
+  /**
+   * The run's facts at the step that resolves the prediction, or null if an awaited event never
+   * occurred.
+   */
   readonly facts: RunFacts | null;
 }
 
 /**
- * @param hosts each has one run at a time, and takes the next seed when it is done
- * @returns null when all were played; else why a host could not go on, which may be that it was closed
+ * @param hosts each runs one seed at a time and takes the next when it is done
+ * @returns null when all seeds have run, or the error that stopped a host, such as being closed
  */
 export async function playOtherSeeds(
   { state, places }: LeftLesson,
@@ -26,7 +29,7 @@ export async function playOtherSeeds(
   const workOn = async (host: LessonHost['ask']): Promise<void> => {
     const ask: LessonHost['ask'] = async (name, payload) => {
       const answer = await host(name, payload);
-      // A deed may be refused in one run and not in another: that is part of how it comes out.
+      // An action may be rejected in some runs. That is part of the result, not an error.
       if (!answer.ok && name !== 'input.give') failures.push(answer.error);
       return answer;
     };

@@ -1,10 +1,10 @@
-/** How long a sentence takes to read, and how long it may be. */
+/** The reading time of a sentence, and its maximum length. */
 import type { Step } from '../formats/lessons/Lesson.ts';
 
-/** Characters that fit into the bar of a projector. */
+/** Number of characters that fit in the lesson bar on a projector. */
 export const LENGTH_MAX = { en: 90, zh: 40 } as const;
 
-/** Slow readers manage some 12 characters a second. */
+/** Slow readers read about 12 characters per second. */
 const CHARACTERS_PER_S = 12;
 const LEAST_S = 3;
 

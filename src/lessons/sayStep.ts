@@ -1,14 +1,14 @@
-/** A step's sentence, with its figures read from the run. */
+/** Formats a step's text with metrics from the run. */
 import { CLAIM_METRICS, type ClaimMetric } from '../analysis/claims/claimMetrics.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Said } from '../formats/lessons/Lesson.ts';
 import type { ClaimMetricName } from '../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from '../formats/lessons/placeholders.ts';
 
-/** Puts a figure into digits and a unit. */
+/** Formats a metric's value with its unit. */
 export type SayFigure = (value: number, unit: ClaimMetric['unit']) => string;
 
-/** A figure that is not known is said as a dash. */
+/** An unknown metric is shown as a dash. */
 export function sayStep(said: Said, language: keyof Said, facts: RunFacts, say: SayFigure): string {
   return said[language].replaceAll(/\{(\w+)\}/g, (_, name: string) => {
     if (name === REPLY) return lastReply(facts);
@@ -23,7 +23,10 @@ function lastReply({ replies }: RunFacts): string {
   return text.replace(/^\((?:integer|error)\) /, '').replace(/^"(.*)"$/, '$1');
 }
 
-/** From where to where the last figure of a sentence reaches in which runs differ, else how long they took; null = they are alike. */
+/**
+ * Returns the range of the sentence's last metric that differs between runs, falling back to the
+ * elapsed time, or null if the runs are identical.
+ */
 export function spreadIn(sentence: string, runs: readonly RunFacts[], say: SayFigure) {
   for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {
     if (name === REPLY) return null;

@@ -1,8 +1,8 @@
-/** Asks the missed bets again, and about nothing else. */
+/** The second round of a lesson, which repeats only the wrongly answered predictions. */
 import type { Lesson, Option, Said } from '../formats/lessons/Lesson.ts';
 import { betBefore, offersChoice, ownAnswer, truthOf, type LessonState } from './LessonState.ts';
 
-/** Bets that came out otherwise than was said, with the one that this step decides. */
+/** Returns the wrongly answered predictions, including the one that this step resolves. */
 export function missedAt(state: LessonState): readonly number[] {
   const { lesson, at, facts, missed } = state;
   if (lesson.steps[at]?.reveals !== true) return missed;
@@ -12,7 +12,7 @@ export function missedAt(state: LessonState): readonly number[] {
   return own === undefined || own === truthOf(state, facts) ? others : [...others, bet];
 }
 
-/** The options that came true, with that of the bet that this step decides. */
+/** Returns the correct options, including that of the prediction that this step resolves. */
 export function truthsAt(state: LessonState): LessonState['truths'] {
   const { lesson, at, facts, truths } = state;
   const truth = lesson.steps[at]?.reveals === true ? truthOf(state, facts) : undefined;
@@ -21,16 +21,19 @@ export function truthsAt(state: LessonState): LessonState['truths'] {
 
 export interface DecidedBet {
   readonly place: number;
-  /** Its question; where all bets ask the same, the sentence above it. */
+  /** The prediction's question or, if all predictions ask the same question, the step's text. */
   readonly about: Said;
   readonly said: Option;
   readonly truth: Option;
 }
 
-/** More nobody reads at an end. */
+/** Maximum number of predictions in the end-of-lesson review. */
 const LOOKED_BACK_MAX = 3;
 
-/** The learner's own answers beside what came true, in their order; of many, the wrong ones rather. */
+/**
+ * Returns the learner's answers next to the correct ones, in order. If there are many, wrong
+ * answers take priority.
+ */
 export function lookBack({ lesson, bets, truths }: LessonState): readonly DecidedBet[] {
   const questions = lesson.steps.flatMap(({ bet }) => bet?.asks.en ?? []);
   const all = lesson.steps.flatMap(({ bet, says }, place) => {
@@ -45,12 +48,15 @@ export function lookBack({ lesson, bets, truths }: LessonState): readonly Decide
     .toSorted((a, b) => a.place - b.place);
 }
 
-/** Whether something is to be found out by trying. */
+/** Whether the lesson has a step with several actions to try. */
 export function hasPuzzle({ steps }: Lesson): boolean {
   return steps.some(offersChoice);
 }
 
-/** A lesson that ends in a puzzle has that to be tried again; one whose bets stand for themselves has what was wrong. */
+/**
+ * Whether to offer the wrong predictions again. This needs independent predictions; a lesson with a
+ * puzzle offers to retry the puzzle instead.
+ */
 export function canAskAgain({ lesson, missed }: LessonState): boolean {
   const isApart = missed.every((place) => lesson.steps[place]?.again !== undefined);
   return !hasPuzzle(lesson) && isApart && missed.length > 0;

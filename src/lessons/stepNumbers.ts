@@ -1,6 +1,6 @@
 /**
- * Numbers of steps in addresses, from 0. They stay as they are when a lesson gets another step, so that a link to a step
- * goes on leading to it.
+ * Returns a step's 0-based number for URLs. Numbers stay stable when a step is added to a lesson,
+ * so that links keep working.
  */
 import type { Lesson } from '../formats/lessons/Lesson.ts';
 
@@ -8,7 +8,7 @@ export function numberOfStep({ steps }: Lesson, at: number): number {
   return steps.slice(1, at + 1).filter(({ joins }) => joins !== true).length;
 }
 
-/** Place of the step with a number; beyond the last one it is the last. */
+/** Returns the index of the step with this number, clamped to the last step. */
 export function placeOfStep(lesson: Lesson, number: number): number {
   const at = lesson.steps.findIndex((_, place) => numberOfStep(lesson, place) >= number);
   return at < 0 ? lesson.steps.length - 1 : at;

@@ -1,11 +1,11 @@
-/** The state of a lesson when a step is reached, and what its player keeps beside it. */
+/** Helpers that build a lesson's state when a step is reached. */
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Ahead } from '../protocol/messages.ts';
 import type { Act } from '../formats/lessons/Lesson.ts';
 import { placeAfter, type LessonState, type Try } from './LessonState.ts';
 
-/** The state of a lesson in which nobody has done anything. */
+/** The state of a lesson before the learner has done anything. */
 export const UNTOUCHED = {
   at: 0,
   phase: 'told',
@@ -24,17 +24,17 @@ export function stepAfter(state: LessonState, facts: RunFacts, isElse: boolean):
   return { ...state, at: placeAfter(state), phase: 'told', facts, isElse, others: [] };
 }
 
-/** Whether the run begins anew with it. */
+/** Whether an action restarts the run. */
 export function isOpening(act: Act | undefined): boolean {
   return act?.world !== undefined || act?.script !== undefined;
 }
 
-/** The facts that are known already, as if they had been looked for. */
+/** Wraps facts that are already known as a look-ahead result. */
 export function aheadOf({ summary, events }: RunFacts, nowUs: number): Ahead {
   return { foundUs: [], nowUs, summary, events, replies: [], inputs: [] };
 }
 
-/** A try is judged at the end: on the way to it much may still change. */
+/** An attempt is evaluated only at the last step, because its result can change until then. */
 export function judgeLast({ tries, lesson, at, facts }: LessonState): readonly Try[] {
   const last = tries.at(-1);
   if (last === undefined || at < lesson.steps.length - 1) return tries;

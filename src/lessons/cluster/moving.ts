@@ -1,6 +1,6 @@
 import type { Act, Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** The slot of `user:50`: one in the middle of the 4096 that D gets. */
+/** The slot of `user:50`, which is in the middle of the 4096 slots that D receives. */
 const HALF_WAY = 11_643;
 
 const REBALANCE: Act = {

@@ -1,7 +1,7 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** Whichever of them hears of the other first. */
+/** Matches whichever of B and C learns of the other first. */
 const MET: Claim = {
   any: [
     { event: 'node.met', node: 'B', facts: { subject: 'C' } },

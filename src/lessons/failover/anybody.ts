@@ -3,10 +3,13 @@ import type { Lesson, LessonWorld, Said, Step } from '../../formats/lessons/Less
 
 const ELECTED: Claim = { event: 'failover.won' };
 
-/** A cluster that no lesson before has shown, what dies in it, and why it ends as it does. */
+/**
+ * A cluster shape that earlier lessons have not shown, the nodes that fail in it, and an
+ * explanation of the result.
+ */
 interface Case {
   readonly world: LessonWorld;
-  /** Before the question is asked. */
+  /** Faults that occur before the question is asked. */
   readonly script: readonly string[];
   readonly says: Said;
   readonly kill: Said;

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** Nobody but the learner asks anything of the first server. */
+/** No workload, so only the learner sends commands to the first server. */
 const NOBODY = { clients: 0 } as const;
 const ONE_CLIENT = { clients: 1, ratePerSecond: 20 } as const;
 

@@ -10,10 +10,10 @@ function wait(
   return { says, world: { config }, does: ['kill A'], ...(solves ? { solves } : {}) };
 }
 
-/** Too little for a node that is only busy for a moment. */
+/** A timeout that is too short for a node that is briefly busy. */
 const HASTY = { 'cluster-node-timeout': '500' };
 
-/** A dead master is replaced soon, a healthy one never. */
+/** A dead master is replaced quickly, and a healthy one is never replaced. */
 const BOTH: Claim = {
   all: [
     { figure: 'timeout', atMost: 3_000_000 },

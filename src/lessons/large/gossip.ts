@@ -3,7 +3,10 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 /** Redis's default. */
 const PATIENT = { 'cluster-node-timeout': '15000' };
 const NODES = 1_000;
-/** Heartbeats a second between the answers of the first bet: twice and four times those of the first step. */
+/**
+ * Heartbeat rates that separate the options of the first prediction: twice and four times the rate
+ * in the first step.
+ */
 const [TWICE, FOURFOLD] = [70_000, 140_000];
 
 export const GOSSIP: Lesson = {
@@ -111,7 +114,7 @@ export const GOSSIP: Lesson = {
       },
     },
     {
-      // All but the dead one and the first.
+      // Every node except the dead one and the first to mark it FAIL.
       waits: { event: 'node.fail', times: NODES - 2 },
       reveals: true,
       says: {
@@ -126,7 +129,8 @@ export const GOSSIP: Lesson = {
       },
     },
     {
-      // Not the election itself: then only the winner knows, and all others are still pale.
+      // Wait past the election itself, at which only the winner knows the result and the other
+      // nodes are still drawn pale.
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
       says: {

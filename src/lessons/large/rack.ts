@@ -2,7 +2,10 @@ import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const REPLACED: Claim = { figure: 'replaced', atLeast: 40 };
-/** A state, not an event: in a run in which all win at once it has come before the last step waits for it. */
+/**
+ * A state rather than an event, because if all replicas win at once, the event would occur before
+ * the last step waits for it.
+ */
 const SERVES: Claim = { all: [REPLACED, { figure: 'rate', atLeast: 1 }] };
 
 export const RACK: Lesson = {
@@ -41,7 +44,7 @@ export const RACK: Lesson = {
       ],
     },
     {
-      // One or two are often found out seconds before the others.
+      // One or two masters are often detected seconds before the others.
       waits: { event: 'failover.scheduled', times: 30 },
       quickly: true,
       says: {

@@ -1,20 +1,20 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson, LessonWorld, Said, Step } from '../../formats/lessons/Lesson.ts';
 
-/** A thing that everybody says, and the run that decides it. */
+/** A common belief about Redis, and the run that tests it. */
 interface Myth {
   readonly said: Said;
   readonly world?: LessonWorld;
-  /** Deeds that happen by themselves, with their seconds. */
+  /** Faults that occur automatically, with their times in seconds. */
   readonly script?: readonly string[];
   readonly does?: readonly string[];
-  /** Something has to happen before it can be decided. */
+  /** A step that must come before the belief can be tested. */
   readonly first?: Step;
   readonly look?: Step['look'];
-  /** Looked at when it comes true, or after so many seconds. */
+  /** The belief is evaluated when this claim becomes true, or after `waitsS` seconds. */
   readonly waits: Claim;
   readonly waitsS: number;
-  /** Holds if people are right. */
+  /** Holds if the belief is correct. */
   readonly isTrue: Claim;
   readonly after: Said;
 }

@@ -36,7 +36,7 @@ export const LOG: Lesson = {
       ],
     },
     {
-      // Long enough after the last flush that there is something to lose.
+      // Wait long enough after the last flush for there to be writes to lose.
       waits: { all: [{ event: 'client.recovered' }, { figure: 'elapsed', atLeast: 3_500_000 }] },
       look: 'disk',
       says: {

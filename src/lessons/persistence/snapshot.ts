@@ -1,6 +1,6 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** A tenth of what was written until the power failed. */
+/** A tenth of the writes made before the power failure. */
 const LOST_MAX = 170;
 
 export const SNAPSHOT: Lesson = {

@@ -65,7 +65,7 @@ export const ONE_KEY: Lesson = {
     },
     {
       waits: { figure: 'rate', atLeast: 200_000 },
-      // By then clients have looked for copies once more.
+      // By then the clients have refreshed their list of replicas.
       waitsS: 5,
       says: {
         en: 'Now it is {rate} commands a second, with {stale} stale reads.',

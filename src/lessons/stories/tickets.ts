@@ -3,7 +3,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const SALE = ['7 A> SET stock 5', '8 cut A from all', '13 A/1> DECR stock'] as const;
 
-/** A turns the buyer away whom A/1 then serves. */
+/** A rejects the buyer, and A/1 then serves that buyer. */
 const ONCE: Claim = {
   all: [
     { reply: 'A', like: 'NOREPLICAS' },
