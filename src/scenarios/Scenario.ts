@@ -1,30 +1,42 @@
-/** A run that the page offers to open, or several that differ in one setting, so that both outcomes can be seen. */
+/**
+ * A built-in run, or several runs that differ in one setting so that their outcomes can be
+ * compared.
+ */
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
-/** Words that belong to one scenario and to nothing else; its name is among the page's strings. */
+/**
+ * Localized text that belongs to one scenario. The scenario's name is in the page's string tables
+ * instead.
+ */
 export interface Said {
   readonly en: string;
   readonly zh: string;
 }
 
 export interface Choice {
-  /** The position of the scenario's switch; absent = it has none. */
+  /** The label of this option in the scenario's switch. Absent if the scenario has no switch. */
   readonly label?: Said;
-  /** With a switch the run is called by the scenario's name, a hyphen and the place of the choice. */
+  /**
+   * If the scenario has a switch, the run is named after the scenario, a hyphen and the option's
+   * index.
+   */
   readonly setup: CountedSetup | RunSetup;
-  /** Inputs that happen by themselves: none = it is there to be broken. */
+  /** Scripted inputs. Empty for a sandbox in which the user injects the faults. */
   readonly inputs: readonly TimedInput[];
 }
 
 export interface Scenario {
   /** `topbar.scenario_<name>` */
   readonly name: string;
-  /** The events to look out for; absent = the name says it, or the story line does. */
+  /** What to watch for. Absent if the name or the headline already explains it. */
   readonly about?: Said;
-  /** The setting in which its runs differ. */
+  /** The setting in which the scenario's runs differ. */
   readonly setting?: Said;
-  /** At least one; the first is opened, and where something goes wrong, it goes wrong there. */
+  /**
+   * At least one. The first is opened by default, and is the one that shows the failure if there is
+   * any.
+   */
   readonly choices: readonly Choice[];
 }

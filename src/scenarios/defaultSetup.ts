@@ -1,4 +1,7 @@
-/** The run that opens by itself: three masters with a replica each, and timings that make failover a matter of seconds. */
+/**
+ * The default run: three masters with one replica each, and timeouts that make a failover take
+ * seconds.
+ */
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 
@@ -10,7 +13,7 @@ export const DEFAULT_SETUP: CountedSetup = {
   config: {
     'cluster-enabled': 'yes',
     'cluster-node-timeout': '2000',
-    // Replicas have their data after a second, not after six: a failover needs a replica that has it.
+    // Replicas sync after one second instead of six, because a failover needs a synced replica.
     'repl-diskless-sync-delay': '0',
   },
   network: {

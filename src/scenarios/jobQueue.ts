@@ -1,10 +1,13 @@
-/** A stream as a queue of jobs, through the failover of its master: what its replica knew is what goes on. */
+/**
+ * A stream used as a job queue during a failover. Only the state that had reached the replica
+ * survives.
+ */
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { operation, typed } from './operate/cluster.ts';
 import type { Scenario } from './Scenario.ts';
 import { at, cut, HEAL, kill } from './sentinel/watch.ts';
 
-/** The slot of `jobs` is B's. */
+/** B owns the slot of `jobs`. */
 const [B, B1] = [1, 4];
 const OTHERS = [0, 2, 3, 4, 5];
 
@@ -12,7 +15,10 @@ const add = (job: number, to: string): string => `XADD jobs ${job} mail ${to}`;
 const take = (worker: string): string =>
   `XREADGROUP GROUP workers ${worker} COUNT 1 STREAMS jobs >`;
 
-/** ann finishes two jobs and is in the middle of the third when she goes down with B; a fourth has just come. */
+/**
+ * Worker ann finishes two jobs and is working on the third when she goes down with B. A fourth job
+ * has just arrived.
+ */
 const BEFORE: readonly TimedInput[] = [
   ...at(5, typed(B, 'XGROUP CREATE jobs workers $ MKSTREAM')),
   ...['kim', 'lee', 'max'].flatMap((to, n) => at(5.5 + n / 2, typed(B, add(n + 1, to)))),
@@ -26,7 +32,10 @@ const LAST_SECOND: readonly TimedInput[] = [
   ...at(9.6, typed(B, add(4, 'noa'))),
   ...at(10, ...kill(B)),
 ];
-/** bob takes over what has been pending for five seconds, then goes on with what nobody has had. */
+/**
+ * Worker bob claims the jobs that have been pending for five seconds, then continues with
+ * undelivered jobs.
+ */
 const after = (done: string): readonly TimedInput[] => [
   ...at(16, typed(B1, 'XPENDING jobs workers - + 10')),
   ...at(18, typed(B1, 'XAUTOCLAIM jobs workers bob 5000 0')),

@@ -1,6 +1,6 @@
 /**
- * Clusters of hundreds of nodes, which start settled: masters with a replica each, that go round the sites, each replica
- * one site further.
+ * Clusters of hundreds of nodes that start in a steady state. Masters are placed round-robin across
+ * the sites, each with one replica in the next site.
  */
 import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
@@ -10,7 +10,7 @@ import { DEFAULT_SETUP } from './defaultSetup.ts';
 import type { Choice, Said, Scenario } from './Scenario.ts';
 import { at, cut, kill } from './sentinel/watch.ts';
 
-/** One way: 1 ms there and back, as between the zones of a cloud's region. */
+/** One-way latency for a 1 ms round trip, as between the zones of a cloud region. */
 const SITE_LATENCY_US = 500;
 const FAULT_S = 10;
 
@@ -41,7 +41,9 @@ function choicesOf(
   }));
 }
 
-/** IQ stands in the second site and its replica in the third; IP and its replica stand in the first two. */
+/**
+ * IQ is in the second site and its replica in the third. IP and its replica are in the first two.
+ */
 const [IP, IQ] = [249, 250];
 
 function cutOffAndKill(label: Said, master: number): Run {

@@ -1,14 +1,17 @@
-/** A lock that a script takes, through the failover of its master: who is told that it is theirs? */
+/**
+ * A lock taken by a script during a failover, which shows that two clients can both be told that
+ * they hold it.
+ */
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { operation } from './operate/cluster.ts';
 import type { Scenario } from './Scenario.ts';
 import { at, cut, HEAL, kill } from './sentinel/watch.ts';
 
-/** The slot of `lock:order` is B's. */
+/** B owns the slot of `lock:order`. */
 const [B, B1] = [1, 4];
 const OTHERS = [0, 2, 3, 4, 5];
 
-/** Takes the lock for a minute unless somebody has it, and tells who has. */
+/** Takes the lock for a minute if it is free, and returns its holder. */
 const TAKE =
   "redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', 60000) return redis.call('GET', KEYS[1]) .. ' has the lock'";
 

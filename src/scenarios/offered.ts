@@ -1,4 +1,4 @@
-/** Everything that the page offers to open, in the groups of its menu (`topbar.group_<name>`). */
+/** All built-in scenarios, in the groups of their menu (`topbar.group_<name>`). */
 import {
   CONFIG_FORBIDDEN,
   FROZEN_SENTINELS,

@@ -1,4 +1,4 @@
-/** Which offered runs have a picture of what happens in them, and what decides it. */
+/** Lists the built-in runs that have a thumbnail, with a key for the data that determines it. */
 import { fnv1a } from '../base/fnv.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import { OFFERED } from './offered.ts';
@@ -6,11 +6,11 @@ import type { Choice } from './Scenario.ts';
 
 export interface PicturedRun extends Choice {
   readonly name: string;
-  /** A picture with the same key shows this very run. */
+  /** A thumbnail with the same key shows exactly this run. */
   readonly key: string;
 }
 
-/** The run that a scenario opens with, unless nothing happens in it by itself. */
+/** Returns each scenario's default run, unless it has no scripted inputs. */
 export function picturedRuns(): readonly PicturedRun[] {
   return OFFERED.flatMap(({ scenarios }) => scenarios).flatMap(({ name, choices: [first] }) => {
     if (first === undefined || first.inputs.length === 0) return [];

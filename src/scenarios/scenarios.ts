@@ -1,4 +1,4 @@
-/** Runs to begin with. Names are keys of the page's strings (`topbar.scenario_<name>`). */
+/** The sandbox setups. Their names are keys of the UI strings (`topbar.scenario_<name>`). */
 import type { CountedSetup, TopologySetup } from '../protocol/CountedSetup.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 

@@ -1,9 +1,9 @@
 /**
- * Runs that tell a story by themselves: a setup and what happens to it. Everything is an ordinary input;
- * who opens one can pause, step, look back, and act otherwise, which makes a branch.
+ * Scripted runs: a setup and its timed faults. The faults are ordinary inputs, so the user can
+ * pause, step, rewind or act differently, which creates a branch.
  *
- * Nodes are numbered masters first (0 A, 1 B, 2 C), then their first replicas (3 A/1, 4 B/1, 5 C/1), then
- * the second ones.
+ * Nodes are numbered masters first (0 A, 1 B, 2 C), then their first replicas (3 A/1, 4 B/1, 5
+ * C/1), then the second replicas.
  */
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
@@ -15,7 +15,7 @@ export interface ScriptedScenario {
 }
 
 const S = 1_000_000;
-/** The page opens a small cluster at 4 s: this leaves time to read what is about to happen. */
+/** The page opens a small cluster at 4 s, so this leaves time to read what is about to happen. */
 const START_US = 8 * S;
 
 function threeMasters(scenario: string, replicasPerMaster: number): CountedSetup {
@@ -25,7 +25,7 @@ function threeMasters(scenario: string, replicasPerMaster: number): CountedSetup
 
 export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
   {
-    // The plain case: A dies, A/1 is elected, A comes back as a replica.
+    // The basic case: A dies, A/1 is elected, and A comes back as a replica.
     setup: threeMasters('masterDies', 1),
     inputs: [
       { atUs: START_US, input: { type: 'node.kill', node: 0 } },
@@ -33,7 +33,7 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
     ],
   },
   {
-    // Two masters: when one dies, the other alone is no majority of two, so A/1 is never elected.
+    // With two masters, the survivor alone is not a majority, so A/1 is never elected.
     setup: {
       ...DEFAULT_SETUP,
       scenario: 'noMajority',
@@ -42,8 +42,8 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
     inputs: [{ atUs: START_US, input: { type: 'node.kill', node: 0 } }],
   },
   {
-    // A is cut off from every node but not from its clients: it goes on accepting writes until it sees
-    // that it stands in the minority, and they are lost when the cut heals.
+    // A is partitioned from every node but not from its clients. It keeps accepting writes until it
+    // detects that it is in the minority, and those writes are lost when the partition heals.
     setup: threeMasters('minority', 1),
     inputs: [
       {
@@ -54,8 +54,8 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
     ],
   },
   {
-    // A/2 hears nothing of A's last second and a half. When A dies, A/1 knows more: A/2 takes rank 1 and
-    // waits a second longer.
+    // A/2 misses A's last 1.5 s of writes. When A dies, A/1 has the higher offset, so A/2 gets rank
+    // 1 and waits a second longer.
     setup: threeMasters('ranks', 2),
     inputs: [
       {
@@ -67,8 +67,8 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
     ],
   },
   {
-    // A dies, is replaced, and is started again without its files: a new node with a new ID at the old
-    // address. The old ID stays failed; the others meet the new one only when somebody tells them to.
+    // A dies, is replaced, and restarts without its files, as a new node with a new ID at the old
+    // address. The old ID stays failed, and the new node joins only after a CLUSTER MEET.
     setup: threeMasters('emptyRestart', 1),
     inputs: [
       { atUs: START_US, input: { type: 'node.kill', node: 0 } },

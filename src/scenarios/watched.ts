@@ -1,4 +1,4 @@
-/** Plain replication with three Sentinels, which fail it over. */
+/** Standalone replication, monitored by three Sentinels. */
 import type { CountedSetup, SentinelCounts, TopologySetup } from '../protocol/CountedSetup.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 
@@ -10,7 +10,7 @@ const REPLICATED: TopologySetup = {
   mode: 'standalone',
 };
 
-/** Redis's own default, 30 s, is longer than anybody likes to look at a dead master. */
+/** down-after-milliseconds is shortened, because Redis's default of 30 s is too long to watch. */
 export const SENTINELS: SentinelCounts = {
   count: 3,
   quorum: 2,
@@ -25,7 +25,7 @@ export const WATCHED: CountedSetup = {
   config: { 'repl-diskless-sync-delay': '0' },
 };
 
-/** The same without them: whoever wants another master must see to it. */
+/** The same deployment without Sentinels, so failover is manual. */
 export const PLAIN: CountedSetup = {
   ...WATCHED,
   scenario: 'plain',

@@ -1,6 +1,6 @@
 /**
- * Failures of other people's deployments, each with the setting that decided it: first as they had it, then as it
- * should have been.
+ * Real-world incidents, each with the setting that caused it: first as it was configured, then as
+ * it should have been.
  */
 import {
   A,
@@ -86,7 +86,7 @@ export const FROZEN_SENTINELS = scenario(
   { en: 'Frozen for', zh: '卡顿时长' },
   [3, 1].map((seconds) => [
     `${seconds} s`,
-    // Shorter, and after 30 s of TILT no replica would be fit to be promoted.
+    // With a shorter value, no replica would be eligible for promotion after 30 s of TILT.
     { sentinels: { downAfterMs: 4_000 } },
     [
       ...at(8, ...pause(S1, S2, S3)),
@@ -122,7 +122,7 @@ const REPLACED = [
   ...at(35, type(A, 'CONFIG SET masteruser copier masterauth secret')),
 ];
 
-/** Clients need no password; who wants to copy does. */
+/** Clients need no password, but replicas do. */
 const GUARDED = {
   'user default': 'on nopass ~* &* +@all -psync -sync',
   'user copier': 'on >secret +psync +replconf +ping',

@@ -1,6 +1,7 @@
 /**
- * Runs in which somebody operates a cluster: a few masters, with a replica each or none. Nodes are numbered masters
- * first, then everybody's first replica, then the second ones, then those that are in no cluster yet.
+ * Helpers for scenarios about operating a cluster of a few masters, each with one replica or none.
+ * Nodes are numbered in this order: masters, first replicas, second replicas, nodes that have not
+ * joined.
  */
 import { crc16 } from '../../base/crc16.ts';
 import { createRandomStreams, nextHex, randomStream } from '../../base/random.ts';
@@ -18,7 +19,10 @@ export interface Members {
   readonly topology?: Partial<TopologySetup>;
   readonly config?: RunSetup['config'];
   readonly workload?: Partial<WorkloadSetup>;
-  /** The last replica follows the first master instead of its own, which never had one. */
+  /**
+   * The last replica replicates the first master instead of its own, which therefore never had a
+   * replica.
+   */
   readonly isUneven?: true;
 }
 
@@ -41,7 +45,7 @@ function countsOf(scenario: string, { topology, config, workload }: Members): Co
   };
 }
 
-/** One position of a scenario's switch: its label, what is deployed, and what happens to it. */
+/** One option of a scenario's switch: its label, its deployment and its inputs. */
 export type Run = readonly [label: string | Said, members: Members, inputs: readonly TimedInput[]];
 
 export function operation(
@@ -62,7 +66,7 @@ export function addressOf(node: number): string {
   return `${hostIp(node)}:${FIRST_PORT + node}`;
 }
 
-/** The ID with which a node starts: the seed of these runs decides it. */
+/** Returns a node's initial ID, which the seed of these runs determines. */
 export function idOf(node: number): string {
   const streams = createRandomStreams(DEFAULT_SETUP.seed);
   const ids = randomStream(streams, 'ids');
@@ -77,24 +81,27 @@ export function slotOf(tag: string): number {
 
 type Typed = Extract<WorldInput, { type: 'console.command' }>;
 
-/** A command that somebody types at a node; a word may be empty. */
+/** A console command sent to a node. An argument may be empty. */
 export function typed(node: number, words: string | readonly string[], console = 0): Typed {
   const argv = typeof words === 'string' ? words.split(' ') : words;
   return { type: 'console.command', console, node, argv, follow: false };
 }
 
-/** Console of somebody who wants data: `redis-cli -c` stays where it was sent last. */
+/**
+ * The console of an application user. `redis-cli -c` stays connected to the node that it was last
+ * redirected to.
+ */
 export const VISITOR = 3;
 
-/** A command that the visitor types, at this node first. */
+/** A command in the application user's console, sent to this node first. */
 export function visited(node: number, line: string): WorldInput {
   return { type: 'console.command', console: VISITOR, node, argv: line.split(' '), follow: true };
 }
 
-/** Console of the operator's programs: a node's own replies stand in the first. */
+/** The console for operator jobs. Direct commands to nodes use the first console. */
 export const OPERATOR = 1;
 
-/** `redis-cli --cluster …`, run beside the first node that lives. */
+/** A `redis-cli --cluster …` job, which should be started at the first running node. */
 export function cli(line: string, node = 0, console = OPERATOR): WorldInput {
   return typed(node, `redis-cli --cluster ${line}`, console);
 }

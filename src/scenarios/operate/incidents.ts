@@ -1,6 +1,6 @@
 /**
- * Failures of clusters that people operated. Each shows what no single node can see: whose view differs, where a
- * key is now, and which way a repair will go.
+ * Incidents from cluster operations. Each shows what no single node can see: whose view differs,
+ * where a key is, and which way a repair will go.
  */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { at, kill, pause, restart, resume } from '../sentinel/watch.ts';
@@ -9,7 +9,7 @@ import { fill, keyOf, migrate, migrateFirst, open } from './openSlot.ts';
 
 const [A, B, C, A1, B1] = [0, 1, 2, 3, 4];
 
-/** A key that has moved, and one that has not. */
+/** A key that has been migrated, and one that has not. */
 const MOVED = keyOf(40);
 const STAYED = keyOf(1);
 
@@ -38,7 +38,7 @@ export const SOURCE_DIES = operation(
   ]),
 );
 
-/** A client that is sent in circles: somebody presses Ctrl-C. */
+/** A client that is redirected in a loop until the user presses Ctrl-C. */
 const LOOK_FOR_MOVED = visited(B, `GET ${MOVED}`);
 const STOP: WorldInput = { type: 'console.interrupt', console: VISITOR };
 
@@ -70,10 +70,10 @@ export const TARGET_DIES = operation(
   ]),
 );
 
-/** Fifth master: two that stand still leave a majority. */
+/** The fifth master. With five, a majority remains while two are frozen. */
 const E = 4;
 
-/** @param backS when A goes on: nobody waits for it longer than the time-out */
+/** @param backS when A resumes; MIGRATE waits for it only until its timeout */
 function slowly(timeoutMs: number, backS: number) {
   return [
     ...at(6, fill(E)),

@@ -1,4 +1,4 @@
-/** Members of a cluster come, go, change places, and are not where they were. */
+/** Scenarios in which cluster nodes join, leave, swap roles or change addresses. */
 import { at, kill, restart } from '../sentinel/watch.ts';
 import { hostIp } from '../../formats/setup/expandSetup.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
@@ -85,7 +85,7 @@ function announce(ipOf: (node: number) => string) {
   return ALL.map((node) => typed(node, `CONFIG SET cluster-announce-ip ${ipOf(node)}`, node));
 }
 
-/** An address like a container's: nobody outside can reach it. */
+/** A container-style address that is unreachable from outside. */
 function containerIp(node: number): string {
   return `172.17.0.${node + 2}`;
 }
@@ -111,7 +111,7 @@ export const NEW_ADDRESSES = operation(
   ]),
 );
 
-/** The first addresses that nobody has: six nodes and their clients have one each. */
+/** Returns an unused address. The six nodes and their clients have taken the first seven. */
 function newIp(node: number): string {
   return hostIp(7 + node);
 }

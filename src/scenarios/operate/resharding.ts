@@ -1,4 +1,4 @@
-/** Slots on their way: a cluster grows, shrinks, and is left alone half-way. */
+/** Slot migration scenarios: a cluster grows, shrinks, or is left halfway through a migration. */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { at, kill, restart } from '../sentinel/watch.ts';
 import { addressOf, cli, idOf, operation, OPERATOR, slotOf, typed, visited } from './cluster.ts';
@@ -6,7 +6,10 @@ import { addressOf, cli, idOf, operation, OPERATOR, slotOf, typed, visited } fro
 const [A, B, C, D, E, F] = [0, 1, 2, 3, 4, 5];
 const NEWCOMERS = [D, E, F];
 
-/** Each by a console of its own: a program that still runs would take the next line for an answer. */
+/**
+ * Each node joins from its own console, because a running job would read the next line as an answer
+ * to its prompt.
+ */
 const JOIN = NEWCOMERS.flatMap((node, place) =>
   at(6 + place * 2, cli(`add-node ${addressOf(node)} ${addressOf(A)}`, A, OPERATOR + place)),
 );
@@ -84,7 +87,7 @@ export const CRASH_MIDWAY = operation(
   ]),
 );
 
-/** The slot of `key:0`, the only key of a key space of one; A has it. */
+/** The slot of `key:0`, the only key in a key space of size one. A owns it. */
 const HOT = slotOf('key:0');
 
 export const HOT_SLOT = operation(
@@ -107,7 +110,7 @@ export const HOT_SLOT = operation(
 const TAGGED = '{u}:1 {u}:2';
 const TAG_SLOT = slotOf('u');
 
-/** The slot of both keys goes from C to A, the first key ahead of the second. */
+/** The slot of both keys migrates from C to A, with the first key moved before the second. */
 const SPLIT = [
   ...at(8, typed(A, `CLUSTER SETSLOT ${TAG_SLOT} IMPORTING ${idOf(C)}`)),
   ...at(8, typed(C, `CLUSTER SETSLOT ${TAG_SLOT} MIGRATING ${idOf(A)}`)),

@@ -1,8 +1,10 @@
-/** The price of bringing a replica back: the piece that it missed, or everything, and by which way. */
+/**
+ * Scenarios about the cost of resyncing a replica: partial or full, and by which transfer method.
+ */
 import { A, A1, at, cut, HEAL, kill, type } from '../sentinel/watch.ts';
 import { scenario } from './plain.ts';
 
-/** Ten megabytes, as they are: 20,000 keys. */
+/** Ten megabytes uncompressed, in 20,000 keys. */
 const MUCH_DATA = at(2, type(A, 'DEBUG POPULATE 20000 big 500'));
 const DATA_CONFIG = { 'enable-debug-command': 'yes', rdbcompression: 'no' };
 const EMPTY_RETURN = [
@@ -31,7 +33,10 @@ export const SLOW_LINK = scenario(
   ],
 );
 
-/** The link is given up after two to four seconds of silence, and the backlog holds some nine. */
+/**
+ * The link times out after two to four seconds of silence, and the backlog holds about nine seconds
+ * of writes.
+ */
 const CUT_CONFIG = { 'repl-timeout': '2', 'repl-backlog-size': '131072' };
 
 export const CUT_AND_BACKLOG = scenario(
@@ -92,7 +97,7 @@ export const ENDLESS_SYNC = scenario(
     [
       { en: '300 kB', zh: '300 kB' },
       {
-        // A limit below the backlog's size is raised to it.
+        // Redis raises an output buffer limit that is below the backlog size to that size.
         config: {
           ...DATA_CONFIG,
           'client-output-buffer-limit': 'replica 300kb 0 0',

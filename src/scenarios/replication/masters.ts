@@ -1,4 +1,7 @@
-/** The fate of acknowledged writes when a master is replaced by hand, dies, or comes back empty. */
+/**
+ * Scenarios about what happens to acknowledged writes when a master is replaced manually, dies, or
+ * restarts empty.
+ */
 import { A, A1, A2, at, cut, HEAL, kill, restart, type } from '../sentinel/watch.ts';
 import { addressOf, scenario } from './plain.ts';
 
@@ -34,7 +37,7 @@ export const SWITCH_OVER = scenario(
   ],
 );
 
-/** Four seconds alone, then it is dead and replaced. */
+/** A is partitioned for four seconds, then killed and replaced. */
 const ALONE_AND_DEAD = [
   ...at(8, cut([A], [A1, A2])),
   ...at(12, ...kill(A), HEAL),
@@ -82,7 +85,7 @@ export const WATCHDOG_WIPE = scenario(
   ],
 );
 
-/** Before the kernel writes back by itself, which takes it half a minute. */
+/** The power fails before the kernel's own writeback, which takes half a minute. */
 const POWER_CUT = [
   ...at(12.5, { type: 'host.powerCut', node: A }),
   ...at(14, { type: 'host.powerOn', node: A }),

@@ -1,4 +1,7 @@
-/** Runs without Cluster and Sentinels: 0 A is the master, 1 A/1 and 2 A/2 are its replicas. */
+/**
+ * Scenarios without Cluster or Sentinel. Node 0 (A) is the master, and nodes 1 (A/1) and 2 (A/2)
+ * are its replicas.
+ */
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import type { NetworkSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';

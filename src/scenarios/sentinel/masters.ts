@@ -1,4 +1,4 @@
-/** Sentinels and a master that is gone, that comes back, and that is told to go. */
+/** Sentinel scenarios in which a master fails, comes back, or is failed over on request. */
 import {
   A,
   A1,
@@ -33,7 +33,7 @@ export const MASTER_GONE = scenario(
   ],
 );
 
-/** The writes that the replicas missed are on its disk when it dies. */
+/** The writes that the replicas missed are on A's disk when it dies. */
 const MISSED = [
   ...at(8, cut([A], [A1, A2])),
   ...at(11.4, type(A, 'SAVE')),

@@ -1,4 +1,7 @@
-/** Which replica is chosen, how the others follow it, and what a cut-off master goes on accepting. */
+/**
+ * Sentinel scenarios about which replica is promoted, how the others resync, and which writes a
+ * partitioned master keeps accepting.
+ */
 import { A, A1, A2, at, cut, HEAL, kill, S1, S2, S3, scenario, type } from './watch.ts';
 
 const BEHIND = [...at(8, cut([A], [A2])), ...at(10, ...kill(A)), ...at(20, HEAL)];
@@ -21,7 +24,7 @@ export const CHOSEN = scenario(
   ],
 );
 
-/** So little is kept of the stream that everybody copies the new master whole. */
+/** The backlog is so small that every replica needs a full sync from the new master. */
 const FIVE = { replicas: 5, config: { 'repl-backlog-size': '16384' } } as const;
 
 export const PARALLEL_SYNCS = scenario(
@@ -43,7 +46,7 @@ const SPLIT = [
   ...at(20, HEAL),
 ];
 
-/** They never learn that A was replaced. */
+/** These clients never learn that A was replaced. */
 const STUBBORN = { workload: { fixedAddress: true } } as const;
 
 export const SPLIT_WRITERS = scenario(

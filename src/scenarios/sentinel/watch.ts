@@ -1,6 +1,6 @@
 /**
- * Runs with Sentinels: one master, its replicas, and who watches them. With two replicas the nodes are 0 A, 1 A/1,
- * 2 A/2, 3 S1, 4 S2, 5 S3.
+ * Helpers for Sentinel scenarios with one master, its replicas and its Sentinels. With two
+ * replicas, the nodes are 0 A, 1 A/1, 2 A/2, 3 S1, 4 S2, 5 S3.
  */
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
@@ -19,9 +19,9 @@ export const S3 = 5;
 export interface Deployment {
   readonly replicas?: number;
   readonly sentinels?: Partial<SentinelCounts>;
-  /** Directives of all servers. */
+  /** Directives for all servers. */
   readonly config?: RunSetup['config'];
-  /** Directives of single nodes, over those. */
+  /** Per-node directives, which override `config`. */
   readonly own?: Readonly<Record<number, RunSetup['config']>>;
   readonly workload?: Partial<WorkloadSetup>;
 }
@@ -47,7 +47,7 @@ function deploy(deployment: Deployment): RunSetup {
   return { ...run, processes };
 }
 
-/** One position of a scenario's switch: its label, what is deployed, and what happens to it. */
+/** One option of a scenario's switch: its label, its deployment and its inputs. */
 export type Run = readonly [
   label: string | Said,
   deployment: Deployment,
@@ -63,7 +63,10 @@ export function scenario(name: string, about: Said, setting: Said, runs: readonl
   return { name, about, setting, choices };
 }
 
-/** The page opens such a run at 4 s: whatever happens later can be read about first. */
+/**
+ * Schedules inputs. The page opens these runs at 4 s, so later inputs leave time to read the
+ * description.
+ */
 export function at(seconds: number, ...inputs: readonly WorldInput[]): readonly TimedInput[] {
   return inputs.map((input) => ({ atUs: Math.round(seconds * 1_000_000), input }));
 }
@@ -84,14 +87,16 @@ export function resume(...nodes: readonly number[]): readonly WorldInput[] {
   return nodes.map((node) => ({ type: 'node.resume', node }));
 }
 
-/** Nothing passes between the two groups; clients reach both unless they are said to be cut off from the first. */
+/**
+ * Partitions two groups. Clients reach both, unless `clients` also partitions them from the first.
+ */
 export function cut(from: readonly number[], to: readonly number[], clients = false): WorldInput {
   return { type: 'link.cut', from, to, ways: 'both', clients };
 }
 
 export const HEAL: WorldInput = { type: 'link.heal', fault: 'all' };
 
-/** A command that somebody types at a node, each console with a redis-cli of its own. */
+/** A console command sent to a node. Each console has its own redis-cli. */
 export function type(node: number, line: string, console = 0): WorldInput {
   return { type: 'console.command', console, node, argv: line.split(' '), follow: false };
 }

@@ -1,4 +1,7 @@
-/** How many Sentinels must agree, how many must live, and what their clocks have to do with it. */
+/**
+ * Scenarios about how many Sentinels must agree, how many must be running, and how their clocks
+ * affect a failover.
+ */
 import {
   A,
   A1,
@@ -35,7 +38,7 @@ export const QUORUM = scenario(
   [quorumOf(1, 3), quorumOf(2, 3), quorumOf(3, 3), quorumOf(1, 5), quorumOf(2, 5), quorumOf(3, 5)],
 );
 
-/** One witness is enough everywhere: what is missing is the majority. */
+/** A quorum of one is always reached, so only the majority can be missing. */
 const ONE_WITNESS = { sentinels: { quorum: 1, failoverTimeoutMs: 5_000 } } as const;
 
 export const SENTINELS_GONE = scenario(
@@ -64,7 +67,10 @@ export const SENTINELS_GONE = scenario(
   ],
 );
 
-/** A replica that was without its master for ten times as long is none to be promoted: TILT must be shorter. */
+/**
+ * A replica that has been disconnected for ten times this value cannot be promoted, so that limit
+ * must exceed the TILT period.
+ */
 const PATIENT = { sentinels: { downAfterMs: 4_000 } } as const;
 
 function clocksOf(...sentinels: readonly number[]) {
