@@ -10,14 +10,14 @@ import { inputsOfBranch, runStore } from '../store/run.ts';
 import { selectionStore } from '../store/selection.ts';
 import { traceStore } from '../store/trace.ts';
 
-/** A model that follows the trace. Of a large run it has lanes only for the shard of one node. */
+/** A model that follows the trace. In a large run, it has lanes only for the shard of one node. */
 export class FollowedModel {
   #model: TimelineModel | null = null;
   #builtFor = '';
-  /** Events of the list that the model has, those since forgotten included. */
+  /** Number of events fed to the model, including those that the list has since dropped. */
   #fed = 0;
 
-  /** Null until a run is open. */
+  /** Returns null until a run is open. */
   read(focus: number | null): TimelineModel | null {
     const { summary, generation } = runStore.getState();
     const { list, epoch } = traceStore.getState();
@@ -31,7 +31,8 @@ export class FollowedModel {
       this.#builtFor = wanted;
       this.#fed = list.dropped;
     }
-    // Events that the list has forgotten stay in the lanes: who is master now was decided long ago.
+    // Events that the list has dropped stay in the lanes, because current roles depend on old
+    // events.
     if (known > this.#fed)
       appendTrace(this.#model, list.events, Math.max(0, this.#fed - list.dropped));
     this.#fed = known;
@@ -43,7 +44,7 @@ export class FollowedModel {
   }
 }
 
-/** Lanes for the nodes of the open run, before any event. */
+/** Creates the lanes for the open run's nodes, with no events. */
 export function emptyModel(
   summary: RunSummary,
   focus = selectionStore.getState().node,
@@ -58,7 +59,10 @@ export function emptyModel(
   return empty;
 }
 
-/** Of a crowd only the chosen node's shard has lanes; undefined = every node has one. */
+/**
+ * Returns the nodes that get a lane: the selected node's shard in a large cluster, otherwise
+ * undefined for all.
+ */
 function lanedNodes(
   { nodes, shards }: RunSummary,
   focus: number | null,
@@ -68,7 +72,7 @@ function lanedNodes(
   return card === undefined ? [] : (shards[card.shard]?.nodes ?? [card.index]);
 }
 
-/** Nodes that joined have no past before that. */
+/** Starts the lane of each added node at the time when it was added. */
 function beginJoined({ lanes }: TimelineModel, nodes: readonly NodeCard[]): void {
   for (const { atUs, input } of inputsOfBranch()) {
     if (input.type !== 'process.add') continue;

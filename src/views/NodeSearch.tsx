@@ -8,16 +8,16 @@ import styles from './NodeSearch.module.css';
 export interface NodeSelectProps {
   readonly label: string;
   readonly cards: readonly NodeCard[];
-  /** -1 = none. */
+  /** The selected node, or -1. */
   readonly node: number;
-  /** The words for choosing no node; absent = one must be chosen. */
+  /** The label of the "no node" option. If absent, a node must be chosen. */
   readonly none?: string;
   readonly hasAddress?: boolean;
   readonly className?: string | undefined;
   readonly onChoose: (node: number) => void;
 }
 
-/** A button with the chosen node, which opens a search for another. */
+/** A button that shows the selected node and opens a search for another. */
 export function NodeSearch(props: NodeSelectProps) {
   const { label, cards, node, none = '', hasAddress, className = '', onChoose } = props;
   const t = useT();
@@ -36,7 +36,7 @@ export function NodeSearch(props: NodeSelectProps) {
   };
   const close = (): void => {
     setRows(null);
-    // The dialog keeps the focus until it is gone.
+    // Deferred, because the dialog traps the focus until it is removed.
     setTimeout(() => button.current?.focus());
   };
   return (

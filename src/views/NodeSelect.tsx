@@ -6,7 +6,7 @@ import type { NodeSelectProps } from './NodeSearch.tsx';
 
 const NodeSearch = later(() => import('./NodeSearch.tsx').then((part) => part.NodeSearch));
 
-/** The choice of one node: from a list, and among hundreds by its name or address. */
+/** A node picker: a list in a small run, and a search by name or address in a large one. */
 export function NodeSelect(props: NodeSelectProps) {
   const { label, cards, node, none, hasAddress, className, onChoose } = props;
   const inOrder = useMemo(() => byShard(cards), [cards]);

@@ -6,50 +6,58 @@ import type { Want } from '../store/link/wants.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
 import type { DockName } from '../store/layout.ts';
 
-/** Parts of the page that have a tab; their strings say so. */
+/** The parts of the page that have a tab, identified by their `tab` string. */
 export type PanelName = {
   [Part in keyof PageWords]: 'tab' extends keyof PageWords[Part] ? Part : never;
 }[keyof PageWords];
 
 /**
- * The facts by which the page shows a panel, beside its tab or in its dock, on a phone, in the command
- * palette and in the help. A panel is a folder of src/views with a `panel.tsx` that says them.
+ * Describes how the page shows a panel: in its tab or dock, on a phone, in the command palette and
+ * in the help. Each panel is a folder in src/views whose `panel.tsx` exports this description.
  */
 export interface Panel {
-  /** The name of its folder. Its strings' keys begin with it, and the browser remembers it by it: it never changes. */
+  /**
+   * The panel's folder name. It prefixes the panel's string keys and is stored in the browser, so
+   * it must never change.
+   */
   readonly name: PanelName;
-  /** The name of its tab, as its strings say: these may come later (`src/app/words.ts`). */
+  /**
+   * The tab's label, repeated here because the panel's strings may load later (`src/app/words.ts`).
+   */
   readonly tab: string;
   readonly place: Place;
   readonly render: () => ReactNode;
-  /** On a phone it has the whole screen; other panels stand below the topology. */
+  /** On a phone, the panel fills the screen instead of appearing below the topology. */
   readonly isTall?: true;
-  /** Whether a run has anything to show in it; without this it always has. */
+  /** Whether the panel applies to a run. Defaults to always. */
   readonly isFor?: (run: RunState) => boolean;
-  /** Sections of frames that it reads while it shows. */
+  /** The frame sections that the panel reads while it is visible. */
   readonly wants?: Want;
-  /** It has controls of its own: the pane itself needs no Tab stop. */
+  /** The panel has its own focusable controls, so the pane needs no tab stop itself. */
   readonly hasControls?: boolean;
-  /** Begins to gather, as the page starts, what a panel opened later shows of the past. */
+  /** Called at page start to collect the history that the panel shows when it is opened later. */
   readonly startSampling?: () => void;
-  /** Its commands in the palette, beside showing it. */
+  /** The panel's palette commands, in addition to the one that shows it. */
   readonly commands?: (t: T) => readonly CommandRow[];
-  /** Keys that hold while it has the focus, for the help. */
+  /** The shortcuts that apply while the panel has the focus, for the help dialog. */
   readonly keys?: (t: T) => KeyGroup;
 }
 
-/** On a phone every panel is an item of the Views menu, in the order of the list. */
+/**
+ * Where a panel appears on a desktop. On a phone, every panel is an item in the Views menu, in list
+ * order.
+ */
 export type Place =
-  /** One of the large views in the middle; `key` shows it, and tabs stand in the order of their keys. */
+  /** One of the main views. `key` is its shortcut, and tabs are ordered by key. */
   | { readonly at: 'centre'; readonly key: string }
-  /** The page's navigation, which only the shards are. */
+  /** The navigation column, used only by the shard list. */
   | { readonly at: 'left' }
-  /** Over the panels on the right while somebody looks at it; see `coverSide`. */
+  /** Covers the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }
-  /** Below (right) or beside (bottom) the panel listed before it. */
+  /** Docked below (right) or beside (bottom) the panel listed before it. */
   | {
       readonly at: 'right' | 'bottom';
-      /** It shows while this is open. */
+      /** The panel is visible while this dock is open. */
       readonly dock: DockName;
       readonly size: PanelSize;
       readonly resize?: (t: T) => string;

@@ -12,7 +12,10 @@ interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly trial: Trial;
 }
 
-/** Does what was tried. If that lost writes or left any at risk, it asks again first. */
+/**
+ * Applies a tested remedy. It asks for confirmation first if the test lost writes or left any at
+ * risk.
+ */
 export function RemedyButton({ trial, look, ...rest }: Props) {
   const t = useT();
   const [isAsking, setAsking] = useState(false);
@@ -27,7 +30,7 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
         {...rest}
         look={isHarmful ? 'danger' : (look ?? 'plain')}
         onClick={({ currentTarget }) => {
-          // The button may be gone in a moment: who works by keyboard must not start from the top again.
+          // The button may be removed, so move the focus to keep a keyboard user's position.
           currentTarget.closest('section')?.focus();
           if (isHarmful) setAsking(true);
           else act();

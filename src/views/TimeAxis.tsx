@@ -6,11 +6,11 @@ import { useSize } from '../ui/useSize.ts';
 import styles from './TimeAxis.module.css';
 
 interface TimeAxisProps {
-  /** The scale for an axis of this width, in units of its font size. */
+  /** Returns the scale for an axis of this width, which is given in em. */
   readonly scale: (widthEm: number) => AxisScale;
-  /** The scale moves with the run: it is read for every frame, without a render. */
+  /** The scale moves with the run, so it is read on every frame without re-rendering. */
   readonly isLive?: boolean;
-  /** Each tick has a line down to the bottom of the axis's box. */
+  /** Draws a grid line from each tick to the bottom of the axis's box. */
   readonly hasGrid?: boolean;
   readonly className?: string | undefined;
 }

@@ -10,7 +10,7 @@ import { TriedNote, TriedTitle } from './TriedColumn.tsx';
 export interface TriedRow {
   readonly name: string;
   readonly future: Future;
-  /** What came of it, in words. */
+  /** A description of the result. */
   readonly outcome: string;
   readonly isBad?: boolean;
   readonly hint?: string;
@@ -18,18 +18,21 @@ export interface TriedRow {
 }
 
 interface TriedRowsProps {
-  /** Those that deserve a look, each with its time in full. */
+  /** The notable results, each with its full timeline. */
   readonly rows: readonly TriedRow[];
-  /** Said in their place when all was tried and there are none. */
+  /** Text shown if the tests have finished and `rows` is empty. */
   readonly noRows?: string;
-  /** Of these it is enough to know that they were tried. */
+  /** The other results, which are listed only briefly. */
   readonly rest: readonly TriedRow[];
   readonly restTitle: string;
   readonly watchedUs: number;
   readonly progress: Pick<Diagnosis, 'atUs' | 'isComplete' | 'toTry' | 'untried'>;
 }
 
-/** All that was tried so far, in two lists. The timeline shows the what-if simulation of one row, initially the first. */
+/**
+ * Lists the what-if results so far in two groups. The timeline shows the simulation of one row,
+ * initially the first.
+ */
 export function TriedRows({ rows, noRows, rest, restTitle, watchedUs, progress }: TriedRowsProps) {
   const t = useT();
   const { atUs, isComplete, toTry, untried } = progress;
@@ -64,14 +67,17 @@ export function TriedRows({ rows, noRows, rest, restTitle, watchedUs, progress }
 interface Props {
   readonly rows: readonly TriedRow[];
   readonly watchedUs: number;
-  /** A line for each, where it is enough to know that they were tried. */
+  /** Shows only one line per row. */
   readonly isBrief?: boolean;
-  /** Name of the row whose future the timeline shows. */
+  /** Name of the row whose simulation the timeline shows. */
   readonly shown: string | undefined;
   readonly onShow: (name: string) => void;
 }
 
-/** Each with the time after it: green while everything is served. The one under the pointer or the focus is shown. */
+/**
+ * Lists rows, each with a time bar that is green while all slots are served. The timeline shows the
+ * hovered or focused row.
+ */
 function List({ rows, watchedUs, isBrief = false, shown, onShow }: Props) {
   return (
     <ul className={isBrief ? styles.brief : undefined}>
@@ -103,7 +109,7 @@ function List({ rows, watchedUs, isBrief = false, shown, onShow }: Props) {
   );
 }
 
-/** Arrows lead through all rows of the column, whichever list they stand in. */
+/** Arrow keys move through all rows of the column, across both lists. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (by === undefined) return;
@@ -126,7 +132,7 @@ function Service({ outages, watchedUs }: Pick<Future, 'outages'> & Pick<Props, '
   );
 }
 
-/** The seconds above the rows. */
+/** The time scale above the rows. */
 function Scale({ watchedUs }: Pick<Props, 'watchedUs'>) {
   const t = useT();
   return (
@@ -139,7 +145,7 @@ function Scale({ watchedUs }: Pick<Props, 'watchedUs'>) {
   );
 }
 
-/** The timeline shows this row's what-if simulation for as long as the component is there. */
+/** Shows this row's what-if simulation on the timeline while the component is mounted. */
 function useFutureOf(row: TriedRow | undefined, atUs: number, forUs: number): void {
   const t = useT();
   const events = row?.future.events;

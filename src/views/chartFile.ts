@@ -1,4 +1,6 @@
-/** Makes the file of a chart. This module, and all that it needs, is fetched when the first one is asked for. */
+/**
+ * Creates a chart's export file. This module and its dependencies are loaded on the first export.
+ */
 import { csvOf, type Rows } from '../base/csv.ts';
 import { pictureOf, pngFile, svgFile } from '../ui/picture/pictureOf.ts';
 
@@ -11,7 +13,10 @@ export async function pictureFile(
   return form === 'png' ? pngFile(picture) : svgFile(picture);
 }
 
-/** Marks that keep names from turning a sentence round on screen; in a cell they would spoil comparisons. */
+/**
+ * Bidirectional isolation marks. They protect text direction on screen but would break comparisons
+ * in a spreadsheet.
+ */
 const ISOLATES = /[\u2066-\u2069]/g;
 
 export function csvFile(rows: Rows): Blob {

@@ -1,4 +1,4 @@
-/** Names the error that a process crashed on, in the sentence of its event. */
+/** Describes the error that crashed a process, for the event list. */
 import { shorten } from '../base/shorten.ts';
 import { limitIn } from '../base/simulationLimit.ts';
 import type { T } from '../i18n/useT.ts';
@@ -6,7 +6,7 @@ import type { ProcessCrashInput } from '../protocol/WorldInput.ts';
 
 const COMMAND_CHARS_MAX = 40;
 
-/** @param node its name; unused where the clients have crashed */
+/** @param node the node's name; unused if the clients crashed */
 export function crashWords(
   { process, error, words }: ProcessCrashInput,
   node: string,

@@ -1,4 +1,4 @@
-/** A diagnosis in words: what is wrong, why, and what comes of each remedy. */
+/** Describes a diagnosis: what is wrong, why, and the result of each remedy. */
 import { formatClock, formatDuration } from '../charts/time/formatTime.ts';
 import type { T } from '../i18n/useT.ts';
 import type { Diagnosis, Element, Symptom, Remedy, Trial } from '../protocol/Diagnosis.ts';
@@ -9,7 +9,7 @@ import { sayWhy } from './sayWhy.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
-/** More names than these are told by their number. */
+/** Above this many nodes, a count replaces the names. */
 const NAMES_MAX = 4;
 
 export function sayNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
@@ -24,7 +24,7 @@ function sayHarm({ kind, amount, node }: Symptom, nameOf: NameOf, t: T): string 
   return t(`proof.${kind}`, about);
 }
 
-/** One sentence. */
+/** Summarizes a diagnosis in one sentence. */
 export function sayDiagnosis({ harm, cause }: Diagnosis, nameOf: NameOf, t: T): string {
   if (harm === null) return '';
   const said = sayHarm(harm, nameOf, t);
@@ -90,7 +90,7 @@ function sayDeed({ atUs, inputs }: DeedElement, nameOf: NameOf, t: T): string {
   return t(`fault.event_${deed}`, { ...factsOf(first, nameOf, t), node: names });
 }
 
-/** Names and numbers for the words of faults. */
+/** Returns the names and numbers to interpolate into a fault's text. */
 function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<string, string>> {
   const facts: Record<string, string> = { files: '', address: '', directives: '' };
   for (const [name, value] of Object.entries(input)) {
@@ -126,12 +126,12 @@ function sayUndoing(input: WorldInput, nameOf: NameOf, t: T): string {
   return t('proof.undo', { deed: t(`fault.name_${action as 'heal'}`), nodes });
 }
 
-/** How far it is, until all was tried. */
+/** Describes the progress of the tests. */
 export function sayProgress(done: number, toTry: number, t: T): string {
   return toTry === 0 ? t('proof.looking') : t('proof.trying', { done: done + 1, of: toTry });
 }
 
-/** The outcome of a remedy that helps. */
+/** Describes the outcome of a remedy that helps. */
 export function sayOutcome({ servedAfterUs, costs, brings, lost, atRisk }: Trial, t: T): string {
   const served =
     servedAfterUs === 0

@@ -1,4 +1,4 @@
-/** The names and numbers for sentences about a standing reason. */
+/** Returns the names and numbers to interpolate into sentences about an active cause. */
 import type { StandingCause } from '../protocol/Summary.ts';
 import { patienceMs } from '../analysis/story/patienceMs.ts';
 import type { CauseFacts } from './sayWhy.ts';

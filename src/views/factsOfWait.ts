@@ -1,4 +1,6 @@
-/** The names and numbers for sentences about a reason why Sentinels cannot replace a master. */
+/**
+ * Returns the names and numbers to interpolate into sentences about a blocked Sentinel failover.
+ */
 import type { SentinelFailover, SentinelWait } from '../protocol/Summary.ts';
 import type { CauseFacts } from './sayWhy.ts';
 
@@ -11,7 +13,7 @@ export function factsOfWait(
   return { node, master: nameOf(master), sentinel: nameOf(sentinel), name, have, need, keys };
 }
 
-/** The same of a master that was replaced though it ran. */
+/** Returns the same values for sentences about the failover of a healthy master. */
 export function factsOfUnrest(
   { master, name, downAfterMs }: Pick<SentinelFailover, 'master' | 'name' | 'downAfterMs'>,
   nameOf: (node: number) => string,

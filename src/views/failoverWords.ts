@@ -13,7 +13,7 @@ import { sayWhy, type SayKey } from './sayWhy.ts';
 
 type NameOf = (node: number) => string;
 
-/** Why a failover gets no further, as the end of a sentence; '' = nothing stands in its way. */
+/** Returns why a failover is blocked, as the end of a sentence, or an empty string if it is not. */
 export function sayObstacle(failover: FailoverAnatomy, nameOf: NameOf): string {
   return (failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf))
     .reason;
@@ -52,7 +52,9 @@ export function sayTimeout(ms: number): string {
   return `${Number((ms / 1_000).toPrecision(3))} s`;
 }
 
-/** If no replica is good, one of them stands for all: the panel has every reason. */
+/**
+ * If no replica is eligible, this reports only the first one's reason. The panel lists them all.
+ */
 function sayBarrier(wait: SentinelWait, failover: SentinelFailover, nameOf: NameOf): string {
   const { block, unfit } = wait;
   const about = factsOfWait(wait, failover, nameOf);
@@ -70,7 +72,10 @@ function sayBarrier(wait: SentinelWait, failover: SentinelFailover, nameOf: Name
 
 const say: SayKey = (key, params) => sayCode(key, params, '');
 
-/** Why the candidate gets no further; that it never had a copy has itself a reason, which says more. */
+/**
+ * Returns why the candidate is blocked. If it never synced, the underlying reason is reported
+ * instead.
+ */
 function sayReason(wait: FailoverWait, master: string, nameOf: NameOf): string {
   const { candidate, keys, ageUs, block, denial, trouble } = wait;
   const age = formatDuration(Math.max(0, ageUs));

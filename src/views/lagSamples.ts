@@ -1,6 +1,7 @@
 /**
- * The last minute of every node's lag, by virtual time: from frames, and from the host where a seek sent none.
- * Kept outside React; sampling goes on once begun, so that a panel opened later shows the past minute.
+ * Records the last minute of every node's lag in virtual time, from frames and, during a seek, from
+ * the host. The samples live outside React and sampling never stops, so a panel opened later can
+ * show the past minute.
  */
 import { RingSeries } from '../charts/series/RingSeries.ts';
 import { FrameHeader, NodeField, type FrameView } from '../protocol/Frame.ts';
@@ -12,7 +13,10 @@ import { frames } from '../store/link/link.ts';
 
 /** The longest span a chart shows. */
 const SPAN_US = 60_000_000;
-/** While the run plays, a figure stays this long on the page: the lag itself comes and goes within a millisecond. */
+/**
+ * During playback, a displayed lag value is held for this long, because the real lag changes within
+ * a millisecond.
+ */
 const HOLD_MS = 400;
 const UNKNOWN = [Number.NaN, Number.NaN, 0];
 
@@ -30,7 +34,7 @@ export function lagSeries(node: number): RingSeries | undefined {
   return series[node];
 }
 
-/** A replica's lag in bytes, as every part of the Overview prints it. */
+/** Returns a replica's lag in bytes, as displayed throughout the Overview. */
 export function shownLag(node: number): number {
   return shown[node] ?? 0;
 }
@@ -38,7 +42,7 @@ export function shownLag(node: number): number {
 function samplePassed({ moments, validUntilUs }: WallEvents['lag.passed']): void {
   if (validUntilUs !== null) {
     for (const one of series) one.forgetAfter(validUntilUs);
-    // A frame that waits to be drawn is of the run or branch that was left.
+    // Skip any frame that is waiting to be drawn, because it belongs to the previous run or branch.
     lastSerial = frames.serial;
   }
   for (const moment of moments) keep(moment);

@@ -31,13 +31,14 @@ export function Anatomy() {
 }
 
 /**
- * A failover cut into its phases, each beside its promise, and one sentence that says why.
+ * Shows a failover's phases, each next to its expected range, with one sentence of explanation.
  *
- * @param among the masters whose failovers it shows; none = all
+ * @param among the masters whose failovers to show; empty for all
  */
 function OneFailover({ among }: { readonly among: readonly number[] }) {
   const t = useT();
-  // Renders when a failover begins, reaches a phase or ends; what runs between draws itself.
+  // Re-renders when a failover starts, enters a phase or ends. Running values update themselves in
+  // between.
   const shownOf = ({ summary }: RunState): readonly FailoverAnatomy[] =>
     summary?.failovers.filter(({ master }) => among.length === 0 || among.includes(master)) ?? [];
   useRun((run) => shownOf(run).map(progressOf).join('|'));
@@ -94,7 +95,7 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
           </>
         )}
       </header>
-      {/* It scrolls and may hold no control: the keyboard needs a way in. */}
+      {/* Focusable, because it scrolls and may contain no control. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.body} tabIndex={0}>
         {failover === undefined ? (
@@ -113,15 +114,17 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
   );
 }
 
-/** In a large run the last node to hear of it is folded into the first. */
+/** In a large run, the last node's event may have been merged into the first node's. */
 function isKnown(seq: number): boolean {
   return traceStore.getState().list.bySeq(seq) !== undefined;
 }
 
-/** Tells what a failover needs, and how to see one; nothing where somebody has already had one by hand. */
+/**
+ * Explains what a failover needs and how to trigger one. Renders nothing after a manual failover.
+ */
 function NoFailover() {
   const t = useT();
-  // Before the first frame nobody is known.
+  // The node list is empty before the first frame.
   const nodes = useNodeFacts();
   const hasReplicas =
     nodes.length === 0 || nodes.some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
@@ -162,10 +165,12 @@ const OUTCOMES = {
   returned: 'anatomy.outcomeReturned',
 } as const;
 
-/** Everything about a failover that a render shows; the running clock is not part of it. */
+/**
+ * Returns a key for everything about a failover that affects rendering, except the running clock.
+ */
 function progressOf(one: FailoverAnatomy): string {
   const { id, outcome, winner, epoch, wonAtUs, chain } = one;
-  // Another run, with other settings, can have the same failover at the same moment.
+  // Include the settings, because another run can have the same failover at the same time.
   const own = one.by === 'cluster' ? clusterProgress(one) : sentinelProgress(one);
   return [id, outcome, winner, epoch, wonAtUs, chain.length, ...own].join('/');
 }

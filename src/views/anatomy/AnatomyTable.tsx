@@ -105,7 +105,7 @@ function totalHint(failover: FailoverAnatomy, t: ReturnType<typeof useT>): strin
   return t('anatomy.hintSentinelTotal', { downAfter: `${failover.downAfterMs} ms` });
 }
 
-/** The sum of its phases, up to now while one runs; null = nothing is under way. */
+/** Formats the sum of the phases so far, or returns null if no phase is in progress. */
 function totalText(id: string): string | null {
   const { phases, axis } = livePhases(id);
   const endUs = wholeEndUs(phases);

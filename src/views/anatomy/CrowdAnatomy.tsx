@@ -11,11 +11,16 @@ import { Wave } from './Wave.tsx';
 const PERIOD_MS = 200;
 
 interface CrowdAnatomyProps {
-  /** The panel of a small run, about one of these masters; none = about any. */
+  /**
+   * Renders the small-run panel for one of these masters, or for any master if the list is empty.
+   */
   readonly renderOne: (among: readonly number[]) => ReactNode;
 }
 
-/** The failovers of a crowd: that of the selected shard if it has one, else many as a wave, else one as in any run. */
+/**
+ * The failover panel of a large cluster. It shows the selected shard's failover if there is one,
+ * otherwise a wave of many failovers, otherwise a single failover as in a small run.
+ */
 export function CrowdAnatomy({ renderOne }: CrowdAnatomyProps) {
   const wave = useWave();
   const standing = useStanding();
@@ -30,7 +35,7 @@ export function CrowdAnatomy({ renderOne }: CrowdAnatomyProps) {
   return <Wave wave={wave} standing={standing} />;
 }
 
-/** As of the moment that the page shows. */
+/** Returns the wave's statistics at the currently displayed time. */
 function useWave(): WaveFigures | null {
   const [wave, setWave] = useState<WaveFigures | null>(null);
   useEffect(() => {

@@ -4,10 +4,11 @@ import { runStore, useRun } from '../../store/run.ts';
 import styles from './Anatomy.module.css';
 import { exposedSentence } from './exposedSentence.ts';
 
-/** Masters that no replica could replace if they failed now, said while there is time to change that. */
+/** Warns about masters that no replica could replace if they failed now. */
 export function Exposed() {
   const t = useT();
-  // Ages grow all the time: it renders when somebody else, or something else, is concerned.
+  // Ignore ages and key counts, which change constantly, and re-render only when the nodes or the
+  // cause change.
   useRun(({ summary }) =>
     JSON.stringify(summary?.exposed.map((one) => ({ ...one, ageUs: 0, keys: 0 })) ?? []),
   );

@@ -13,10 +13,12 @@ const LABELS = {
   switch: 'anatomy.handoverSwitch',
 } as const;
 
-/** The last failover by hand: short, so that its figures say more than bars would. */
+/**
+ * Shows the last manual failover as a table. It is so short that numbers are more useful than bars.
+ */
 export function HandoverTable() {
   const t = useT();
-  // Renders when a phase ends, not with every summary.
+  // Re-render when a phase ends, not on every summary.
   useRun(({ summary }) => JSON.stringify(summary?.handovers ?? []));
   const { summary } = runStore.getState();
   return summary?.handovers.slice(-1).map((handover) => {

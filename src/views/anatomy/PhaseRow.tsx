@@ -16,7 +16,7 @@ import { PHASE_WORDS } from '../phaseWords.ts';
 
 interface PhaseRowProps {
   readonly failover: FailoverAnatomy;
-  /** The phase at the last render; the bar and the number read the newest themselves. */
+  /** The phase as of the last render. The bar and the number read live values themselves. */
   readonly phase: AnatomyPhase;
   readonly live: () => LivePhases;
   readonly place: number;
@@ -26,7 +26,7 @@ interface PhaseRowProps {
 export function PhaseRow({ failover, phase, live, place, hasBar }: PhaseRowProps) {
   const t = useT();
   const now = (): AnatomyPhase => live().phases[place] ?? phase;
-  // Time alone makes a phase late, and a rewind makes it early days again: no render tells of either.
+  // Poll the verdict, because time passing or a rewind can change it without a re-render.
   const verdict = useSyncExternalStore(onTick, () => verdictOf(now()));
   const stamp = (): string => {
     const { axis } = live();

@@ -8,7 +8,7 @@ import styles from './Anatomy.module.css';
 import { failoverSentence } from './failoverSentence.ts';
 import { failoverById } from './livePhases.ts';
 
-/** Why it happened, or what it is waiting for; counts down by itself. */
+/** Explains why the failover happened or what it is waiting for, with a live countdown. */
 export function Sentence({ id }: { readonly id: string }) {
   const t = useT();
   const read = (): string => {

@@ -4,10 +4,10 @@ import { runStore, useRun } from '../../store/run.ts';
 import styles from './Anatomy.module.css';
 import { standingSentence } from './standingSentence.ts';
 
-/** Shows the obstacles to the next failover, or to writes, before anybody has to find out. */
+/** Shows the current obstacles to the next failover or to writes. */
 export function StandingCauses() {
   const t = useT();
-  // One string, so that it renders when a cause changes, not with every summary.
+  // Select a string, so that this re-renders when a cause changes and not on every summary.
   useRun(({ summary }) => JSON.stringify(summary?.causes ?? []));
   const { summary } = runStore.getState();
   return summary?.causes.map((cause) => (

@@ -15,7 +15,10 @@ interface WaveProps {
   readonly standing: Standing;
 }
 
-/** Many failovers at once: how many are through each phase, how long the quickest and the slowest took, and who stays. */
+/**
+ * Summarizes many simultaneous failovers: how many have completed each phase, the fastest and
+ * slowest times, and which masters remain unreplaced.
+ */
 export function Wave({ wave, standing }: WaveProps) {
   const t = useT();
   const nameOf = useNameOf();
@@ -42,7 +45,7 @@ export function Wave({ wave, standing }: WaveProps) {
           <span>{t(`anatomy.wave_${outcome}`)}</span>
         </span>
       </header>
-      {/* It scrolls and may hold no control: the keyboard needs a way in. */}
+      {/* Focusable, because it scrolls and may contain no control. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.body} tabIndex={0}>
         <div className={own.bar} aria-hidden>

@@ -1,4 +1,4 @@
-/** Bars of the anatomy: one phase against its promise, or all of them in a row. */
+/** Draws failover phase bars: one phase against its expected range, or all phases in a row. */
 import { summedPhases } from '../../charts/anatomy/anatomyPhases.ts';
 import type { AnatomyPhase, PhaseName } from '../../charts/anatomy/phase.ts';
 import type { Palette } from '../../ui/palette.ts';
@@ -6,7 +6,7 @@ import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { patternFill } from '../../ui/patternFill.ts';
 import { withAlpha } from '../../ui/withAlpha.ts';
 
-/** The beginning of the common axis and the time that its width stands for. */
+/** The start time of the shared axis, and the duration of its full width. */
 export interface PhaseAxis {
   readonly fromUs: number;
   readonly scaleUs: number;
@@ -14,7 +14,7 @@ export interface PhaseAxis {
 
 const BAR_PX = 10;
 
-/** The phase's bar at its place in the whole, over the bracket of what is promised. */
+/** Draws a phase's bar at its position on the axis, over a bracket for its expected range. */
 export function drawPhase(surface: Surface, phase: AnatomyPhase, axis: PhaseAxis): void {
   const { context: c, palette, width, height } = surface;
   const top = Math.round((height - BAR_PX) / 2);
@@ -37,7 +37,7 @@ export function drawPhase(surface: Surface, phase: AnatomyPhase, axis: PhaseAxis
   }
 }
 
-/** Draws the parts of the whole in one bar, with hairlines between. */
+/** Draws all phases in one bar, separated by hairlines. */
 export function drawTotal(
   surface: Surface,
   phases: readonly AnatomyPhase[],
@@ -59,7 +59,9 @@ export function drawTotal(
   }
 }
 
-/** A bracket from the least to the most promised: `├──┤`, open when it starts at once. */
+/**
+ * Draws a bracket (`├──┤`) for the expected range, open on the left if the range starts at zero.
+ */
 function drawPromise(
   { context: c, palette, width, height }: Surface,
   x0: number,

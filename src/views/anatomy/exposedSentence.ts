@@ -1,4 +1,7 @@
-/** A warning before anything has failed: why nobody could replace a master, and the setting or step that clears it. */
+/**
+ * A warning before any failure: why a master could not be replaced, and the setting or action that
+ * fixes it.
+ */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ExposedMaster } from '../../protocol/Summary.ts';
@@ -6,7 +9,7 @@ import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import { sayBeforehand } from '../sayCause.ts';
 import { sayWhy, type SayKey } from '../sayWhy.ts';
 
-/** Others than the first are named up to this many. */
+/** Maximum number of additional nodes that are listed by name. */
 const NAMED_MAX = 5;
 
 export function exposedSentence(

@@ -1,4 +1,4 @@
-/** The one sentence: why a failover happened, or what it is still waiting for. Codes in, words out. */
+/** Builds the sentence that explains why a failover happened or what it is waiting for. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { shownMs } from '../../charts/anatomy/anatomyPhases.ts';
 import type { T } from '../../i18n/useT.ts';
@@ -39,7 +39,7 @@ function wonSentence({ failover, hasClients }: Facts, params: Params, t: T): str
   if (failover.isForced) return say(t, 'whyWonOrdered', params);
   const outage = recoveryUs(failover);
   if (outage === null) return say(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
-  // Behind a cut the old master may have served on for a while.
+  // In a partition, the old master may have kept serving for a while.
   const key = faultKey(failover.faultKind) === 'faultCut' ? 'whyWonCut' : 'whyWon';
   return say(t, key, { ...params, outage: formatDuration(outage) });
 }
@@ -88,7 +88,7 @@ function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): 
   return say(t, 'waitRefused', { ...params, denier: facts.nameOf(wait.denier), reason });
 }
 
-/** The reason that kept it from a copy while its master lived says more than that it has none. */
+/** If the candidate never synced, the reason for that is more informative than the fact itself. */
 function blockedSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
   if (wait.block === 'none') return say(t, 'whyNone', params);
   const about = causeFacts(wait, facts);

@@ -1,4 +1,4 @@
-/** Phases of one failover as of this frame, told by its place in the summary. */
+/** The phases of one failover as of the current frame, looked up in the summary by its key. */
 import {
   anatomyPhases,
   anatomyScaleUs,
@@ -16,7 +16,7 @@ export interface LivePhases {
   readonly axis: PhaseAxis;
 }
 
-/** Masters that one cut has parted from the rest have failovers of one number. */
+/** The key includes the master, because the failovers caused by one partition share an ID. */
 export function keyOf({ id, master }: FailoverAnatomy): string {
   return `${id}/${master}`;
 }

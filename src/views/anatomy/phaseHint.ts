@@ -1,4 +1,4 @@
-/** From where to where a phase goes, and what decides how long it takes: by the settings in force. */
+/** Explains where a phase starts and ends, and which current settings determine its duration. */
 import type { PhaseName } from '../../charts/anatomy/phase.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';

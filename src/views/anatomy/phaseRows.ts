@@ -1,7 +1,7 @@
 import type { Rows } from '../../base/csv.ts';
 import { livePhases } from './livePhases.ts';
 
-/** The phases of a failover, for a file; what has not begun has no times. */
+/** Exports a failover's phases as rows. Phases that have not started have no times. */
 export function phaseRows(id: string): Rows {
   const rows = livePhases(id).phases.map((phase) => {
     const { name, state, startUs, endUs, promisedMinUs, promisedMaxUs, verdict } = phase;

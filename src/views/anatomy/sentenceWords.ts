@@ -1,4 +1,4 @@
-/** The parts that the sentences of all failovers are made of. */
+/** Shared building blocks of the failover sentences. */
 import type { T } from '../../i18n/useT.ts';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import type { SayKey } from '../sayWhy.ts';
@@ -7,19 +7,19 @@ export interface SentenceFacts<Told extends FailoverAnatomy = FailoverAnatomy> {
   readonly failover: Told;
   readonly nameOf: (node: number) => string;
   readonly nowUs: number;
-  /** Else nobody writes, and no write can tell that it is over. */
+  /** Whether there is a workload. Without one, no write can mark the end of the failover. */
   readonly hasClients: boolean;
 }
 
 export type Params = Record<string, string | number>;
 
-/** Tells the master's fault, as a sentence of its own. */
+/** Describes the master's fault in a separate sentence. */
 export function sayFault({ failover, nameOf }: Pick<SentenceFacts, 'failover' | 'nameOf'>, t: T) {
   const { faultKind, master, command } = failover;
   return say(t, faultKey(faultKind), { master: nameOf(master), command });
 }
 
-/** The engine names faults as the trace does, with or without the family. */
+/** The engine names faults as the trace does, with or without the prefix. */
 export function faultKey(kind: string): string {
   const deed = kind.replace(/^(fault|node|host|link)\./, '');
   const known: Readonly<Record<string, string>> = {
@@ -34,7 +34,7 @@ export function faultKey(kind: string): string {
     busy: 'faultBusy',
     crashed: 'faultCrashed',
     exited: 'faultExited',
-    // Nothing is known but that Sentinels say so.
+    // The only evidence of a fault is the Sentinels' own events.
     'sentinel.event': 'faultUnfit',
   };
   return known[deed] ?? 'faultOther';

@@ -1,4 +1,7 @@
-/** A failover by Sentinels in words: why it happened, what it waits for, or why it cannot happen and what would help. */
+/**
+ * Describes a Sentinel failover: why it happened, what it is waiting for, or why it is blocked and
+ * what would help.
+ */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
@@ -57,7 +60,7 @@ function waitSentence(wait: SentinelWait, facts: Facts, shared: Params, t: T): s
   }
 }
 
-/** The reason, of each replica its own, what helps, and when the next try comes. */
+/** Gives the reason for the block (for each replica), the fix, and the time of the next attempt. */
 function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T): string {
   const { block, unfit, untilUs, kind } = wait;
   const { failover, nameOf, nowUs } = facts;

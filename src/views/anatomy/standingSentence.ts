@@ -1,11 +1,14 @@
-/** One standing reason with its advice: why replicas could not take over, or why masters take no writes. */
+/**
+ * Describes an active cause and its fix: why replicas could not take over, or why masters reject
+ * writes.
+ */
 import type { T } from '../../i18n/useT.ts';
 import type { StandingCause } from '../../protocol/Summary.ts';
 import { factsOfCause } from '../factsOfCause.ts';
 import { sayAdvice } from '../sayCause.ts';
 import { sayWhy, type SayKey } from '../sayWhy.ts';
 
-/** Others than the first are named up to this many. */
+/** Maximum number of additional nodes that are listed by name. */
 const NAMED_MAX = 5;
 
 const KEYS = {

@@ -1,4 +1,7 @@
-/** A wave of failovers in words: a row for each phase, and a sentence for each reason for which masters stay. */
+/**
+ * Describes a wave of failovers: a row for each phase, and a sentence for each reason why masters
+ * remain unreplaced.
+ */
 import { isCounted } from '../../charts/crowd/isCounted.ts';
 import type { Standing } from '../../charts/crowd/Standing.ts';
 import type { Step, WaveFigures } from '../../charts/history/waveFigures.ts';
@@ -17,9 +20,9 @@ export interface WaveRow {
 
 interface WaveFacts {
   readonly standing: Pick<Standing, 'shards' | 'votersNeeded'>;
-  /** cluster-node-timeout; 0 = not known. */
+  /** cluster-node-timeout, or 0 if unknown. */
   readonly timeoutMs: number;
-  /** Masters of the wave that will be replaced without anybody's help. */
+  /** Number of the wave's masters that will be replaced automatically. */
   readonly waiting: number;
 }
 
@@ -52,7 +55,7 @@ export function waveRows(wave: WaveFigures, facts: WaveFacts, t: T): readonly Wa
   ];
 }
 
-/** From the quickest to the slowest. */
+/** Formats the range from the fastest to the slowest duration. */
 function tookWords({ leastUs, mostUs }: Step): string {
   const [least, most] = [leastUs, mostUs].map((us) => (us / 1_000_000).toFixed(1));
   return least === most ? `${most} s` : `${least}–${most} s`;
@@ -71,7 +74,8 @@ function paceWords(wave: WaveFigures, waiting: number, t: T): string {
 }
 
 /**
- * Those whose election has failed, and when the first may stand again; empty = there are none.
+ * Describes the replicas whose election failed and when the first may retry. Returns an empty
+ * string if there are none.
  *
  * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover: `auth_retry_time`.
  */

@@ -16,7 +16,7 @@ const SIGNS = [
   Belief.unknown,
 ];
 
-/** Explains the signs of the matrix. */
+/** The legend of the matrix's symbols. */
 export function BeliefLegend() {
   const t = useT();
   return (

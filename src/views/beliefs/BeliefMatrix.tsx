@@ -18,7 +18,10 @@ interface Cell {
   readonly column: number;
 }
 
-/** Row = who thinks, column = of whom. The pointer reads a cell, a click or Enter opens what set it. */
+/**
+ * The failure detection matrix, with observers as rows and subjects as columns. Hovering describes
+ * a cell, and a click or Enter opens the event that set it.
+ */
 export function BeliefMatrix() {
   const t = useT();
   const [cell, setCell] = useState<Cell | null>(null);
@@ -101,7 +104,7 @@ function open(table: BeliefTable | null, { row, column }: Cell): void {
   if (observer !== undefined && subject !== undefined) openBelief(observer, subject);
 }
 
-/** The cell an arrow key leads to; null = not a key of ours. */
+/** Returns the cell that an arrow key moves to, or null for any other key. */
 function moveCell(from: Cell | null, key: string, count: number): Cell | null {
   const steps: Readonly<Record<string, readonly [number, number]>> = {
     ArrowUp: [-1, 0],

@@ -14,7 +14,7 @@ import { forgetBeliefs, sampleBeliefs, useBeliefTable } from './beliefTable.ts';
 import { CrowdBeliefs } from './CrowdBeliefs.tsx';
 import { Disputes } from './Disputes.tsx';
 
-/** Shows each node's belief about each other, and where they disagree. */
+/** Shows each node's view of every other node, and where the views disagree. */
 export function Beliefs() {
   const t = useT();
   const isCluster = useRun(isClusterRun);

@@ -12,7 +12,10 @@ import { openCamp, useOpenCamp } from '../crowd/beliefs/openCamp.ts';
 import { OneNode, SingleRows } from './SingleRows.tsx';
 import { Statements } from '../crowd/beliefs/Statements.tsx';
 
-/** The beliefs of hundreds of nodes: by camps, then row by row for one camp, and by name for the selection. */
+/**
+ * The failure detection view of a large cluster: by camp, then node by node for one camp, and by
+ * name for the selected node.
+ */
 export function CrowdBeliefs() {
   const t = useT();
   const now = useDisagreement();

@@ -4,7 +4,7 @@ import { useBeliefTable } from './beliefTable.ts';
 import styles from './Disputes.module.css';
 import { useBeliefWords } from './useBeliefWords.ts';
 
-/** The disagreements in words. */
+/** Describes the disagreements in text. */
 export function Disputes() {
   const t = useT();
   const disputes = useBeliefTable((table) => table?.disputes);

@@ -11,7 +11,7 @@ import { sayStatement } from '../crowd/beliefs/sayStatement.ts';
 
 const FIRST_ROWS = 8;
 
-/** What each of some nodes believes, a row each. */
+/** Shows the views of the given nodes, one row per node. */
 export function SingleRows({
   now,
   nodes,
@@ -55,7 +55,7 @@ function Row({ now, node }: NodeProps) {
   );
 }
 
-/** Whom one node suspects, and who suspects it, all by name. */
+/** Lists by name the nodes that one node suspects, and the nodes that suspect it. */
 export function OneNode({ now, node }: NodeProps) {
   const t = useT();
   const name = useNameOf()(node);

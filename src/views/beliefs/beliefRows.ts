@@ -10,7 +10,7 @@ type NameOf = (node: number) => string;
 const HEAD = ['observer', 'subject', 'belief', 'linked'];
 const NAMES = new Map<number, string>(Object.entries(Belief).map(([name, code]) => [code, name]));
 
-/** What each node that runs believes of each other, for a file. */
+/** Exports each running node's view of every other node as rows. */
 export function beliefRows(nameOf: NameOf): Rows {
   const { table } = beliefTableStore.getState();
   if (table === null) return [HEAD];
@@ -22,7 +22,10 @@ export function beliefRows(nameOf: NameOf): Rows {
   );
 }
 
-/** Of a crowd, whose pairs are up to a million: only those that are not fine and linked. */
+/**
+ * The export for a large cluster, which has up to a million pairs. It includes only pairs that are
+ * not healthy and connected.
+ */
 export function differingRows(
   beliefs: Beliefs,
   nodeCount: number,

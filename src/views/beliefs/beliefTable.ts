@@ -1,4 +1,6 @@
-/** The newest beliefs, copied from frames when they change: the matrix, its text and its disagreements. */
+/**
+ * The latest belief matrix and its disagreements, copied from a frame whenever the matrix changes.
+ */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
@@ -14,9 +16,9 @@ export interface BeliefTable {
   readonly nodes: Float64Array;
   /** The node of each row and column. */
   readonly order: readonly number[];
-  /** Subjects that are not settled: living observers think differently, or only suspect them. */
+  /** Subjects on which running observers disagree, or that they have only marked PFAIL. */
   readonly disputes: readonly { readonly subject: number; readonly counts: BeliefCounts }[];
-  /** Subjects that all living observers hold for FAIL. */
+  /** Subjects that all running observers have marked FAIL. */
   readonly failed: readonly number[];
   readonly version: number;
 }
@@ -33,7 +35,7 @@ export function useBeliefTable<T>(select: (table: BeliefTable | null) => T): T {
 
 let lastMs = Number.NEGATIVE_INFINITY;
 
-/** Registered with the frame loop while the panel shows. */
+/** Registered with the frame loop while the panel is visible. */
 export function sampleBeliefs(frame: FrameView | null, timeMs: number): void {
   const { summary } = runStore.getState();
   if (frame === null || summary === null || frame.beliefs.length === 0) return;
@@ -59,7 +61,7 @@ export function forgetBeliefs(): void {
   beliefTableStore.setState({ table: null });
 }
 
-/** The opinions about each node. */
+/** Counts the observers' views of each node. */
 function opinionsOf(
   beliefs: Beliefs,
   nodes: Float64Array,
@@ -72,7 +74,9 @@ function opinionsOf(
   }));
 }
 
-/** Beliefs and process states only: everything else in a frame changes all the time. */
+/**
+ * Compares only beliefs and process states, because everything else in a frame changes constantly.
+ */
 function isSame(table: BeliefTable, { beliefs, nodes }: FrameView): boolean {
   if (table.beliefs.length !== beliefs.length) return false;
   for (let at = 0; at < beliefs.length; at++) if (table.beliefs[at] !== beliefs[at]) return false;

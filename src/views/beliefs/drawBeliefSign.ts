@@ -1,4 +1,6 @@
-/** One sign for each belief; shape and colour both differ, so that either alone is enough. */
+/**
+ * Draws the symbol of a node state. Both shape and colour differ, so either alone identifies it.
+ */
 import { Belief } from '../../protocol/Frame.ts';
 import type { Palette } from '../../ui/palette.ts';
 

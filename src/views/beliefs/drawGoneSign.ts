@@ -1,6 +1,8 @@
 import type { Palette } from '../../ui/palette.ts';
 
-/** A struck ring, 8 px wide: this node does not run and believes nothing. FAIL is a bare cross. */
+/**
+ * Draws an 8 px crossed-out ring for a node that is down and so has no view. FAIL is a plain cross.
+ */
 export function drawGoneSign(
   c: CanvasRenderingContext2D,
   { colour }: Palette,

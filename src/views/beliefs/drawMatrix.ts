@@ -1,4 +1,7 @@
-/** The matrix on canvas: labels, a sign per cell, missing links, disputed columns lit. */
+/**
+ * Draws the matrix on a canvas: labels, a symbol per cell, missing links, and highlighted disputed
+ * columns.
+ */
 import { isObserving, readBelief } from '../../charts/beliefs/beliefMatrix.ts';
 import { labelledPlaces } from '../../charts/beliefs/labelledPlaces.ts';
 import { Belief } from '../../protocol/Frame.ts';
@@ -11,14 +14,14 @@ import { matrixSpace } from './matrixSpace.ts';
 import type { MatrixSpace } from './matrixSpace.ts';
 
 const DOTS_MIN_PX = 14;
-/** Names have no descenders: at 11 px type their lines may stand this close. */
+/** Names have no descenders, so lines of 11 px text can be this close. */
 const LABEL_LINE_PX = 11;
 const LABEL_GAP_PX = 2;
 
 export interface MatrixFacts {
   readonly table: BeliefTable;
   readonly labelOf: (place: number) => string;
-  /** Node chosen on the page. */
+  /** The selected node. */
   readonly selected: number | null;
   readonly focused: { readonly row: number; readonly column: number } | null;
 }
@@ -53,7 +56,7 @@ function drawCell(
     return c.fillRect(x, y, cellPx, cellPx);
   }
   const { belief, isLinked } = readBelief(table.beliefs, table.nodeCount, observer, subject);
-  // Many small cells: what is fine keeps quiet, so that a suspicion is seen at once.
+  // With many small cells, leave healthy ones blank so that suspicions stand out.
   if (belief === Belief.fine && cellPx < DOTS_MIN_PX) return;
   c.globalAlpha = isObserving(table.nodes, observer) ? 1 : 0.35;
   drawBeliefSign(c, palette, belief, { x: x + cellPx / 2, y: y + cellPx / 2, size: cellPx });
@@ -61,7 +64,7 @@ function drawCell(
   c.globalAlpha = 1;
 }
 
-/** A cut corner: the observer has no connected link to the subject. */
+/** Marks a cell's corner to show that the observer has no connected link to the subject. */
 function drawNoLink({ context: c, palette }: Surface, x: number, y: number, cellPx: number): void {
   const corner = Math.max(4, cellPx * 0.24);
   c.strokeStyle = palette.colour['ink-3'];
@@ -100,7 +103,7 @@ function drawSelection(
   c.fillRect(0, top + at * cellPx, left + count * cellPx, cellPx);
 }
 
-/** A node that is talked about is named first, then A rather than A/1. */
+/** Labels go first to selected or disputed nodes, then to names like A before A/1. */
 function rankLabel(facts: MatrixFacts, node: number, at: number): number {
   if (node === facts.selected || isDisputed(facts.table, node)) return 0;
   return facts.labelOf(at).includes('/') ? Infinity : 1;

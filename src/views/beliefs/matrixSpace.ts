@@ -1,4 +1,4 @@
-/** The places of the belief matrix's cells; pointer, keyboard and drawing agree on them. */
+/** The geometry of the belief matrix, shared by pointer handling, keyboard handling and drawing. */
 
 export interface MatrixSpace {
   readonly left: number;
@@ -12,7 +12,7 @@ const LABEL_TOP_PX = 34;
 const CELL_MAX_PX = 56;
 const CELL_MIN_PX = 9;
 
-/** Square cells as large as fit; many nodes may need more room than there is and then scroll. */
+/** Uses the largest square cells that fit. With many nodes, the matrix may overflow and scroll. */
 export function matrixSpace(width: number, height: number, count: number): MatrixSpace {
   const room = Math.min(width - LABEL_LEFT_PX - 8, height - LABEL_TOP_PX - 8);
   const even = Math.floor(room / Math.max(1, count));
@@ -20,7 +20,7 @@ export function matrixSpace(width: number, height: number, count: number): Matri
   return { left: LABEL_LEFT_PX, top: LABEL_TOP_PX, cellPx, count };
 }
 
-/** Side the drawing needs, labels included. */
+/** Returns the minimum side length of the drawing, including labels. */
 export function matrixSide(count: number): number {
   return LABEL_LEFT_PX + 8 + count * CELL_MIN_PX;
 }

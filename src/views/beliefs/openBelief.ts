@@ -1,4 +1,4 @@
-/** Chooses the event that set a belief: the newest one in which this observer judged this subject. */
+/** Selects the event that set a cell: this observer's latest event about this subject. */
 import { selectEvent, selectNode } from '../../store/selection.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { traceStore } from '../../store/trace.ts';

@@ -7,7 +7,7 @@ import { Belief } from '../../protocol/Frame.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import type { BeliefTable } from './beliefTable.ts';
 
-/** Cells and counts in words. */
+/** Returns functions that describe cells and counts in text. */
 export function useBeliefWords() {
   const t = useT();
   const nameOf = useNameOf();

@@ -20,7 +20,7 @@ export interface ClientChartLine extends ClientLine {
 }
 
 interface ClientChartProps {
-  /** Part of the name of its file. */
+  /** Part of the exported file's name. */
   readonly name: string;
   readonly title: string;
   readonly lines: readonly ClientChartLine[];
@@ -28,7 +28,9 @@ interface ClientChartProps {
   readonly format: (value: number) => string;
 }
 
-/** A minute of one thing. The legend carries each line's stroke and its present value. */
+/**
+ * A chart of the last minute of one metric. The legend shows each line's style and current value.
+ */
 export function ClientChart({ name, title, lines, least, format }: ClientChartProps) {
   const t = useT();
   const chart = useRef<HTMLElement>(null);
@@ -82,7 +84,7 @@ export function ClientChart({ name, title, lines, least, format }: ClientChartPr
   );
 }
 
-/** By `ClientField`. */
+/** Column names, indexed by `ClientField`. */
 const COLUMNS = ['ok_per_s', 'errors_per_s', 'redirects_per_s', 'p50_us', 'p99_us'];
 
 function rowsOf(lines: readonly ClientLine[]): Rows {

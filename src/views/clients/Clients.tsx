@@ -16,7 +16,9 @@ import { Ledger } from './Ledger.tsx';
 import { LossAnswer } from './LossAnswer.tsx';
 import { Programs } from './Programs.tsx';
 
-/** How the workload fares: rates, latency, redirects, and the ledger of acknowledged writes. */
+/**
+ * Shows the workload's rates, latency and redirections, and the status of its acknowledged writes.
+ */
 export function Clients() {
   const t = useT();
   const count = useRun((run) => run.summary?.clients.clients ?? 0);
@@ -28,7 +30,7 @@ export function Clients() {
   if (count === 0 && !hasRun && !hasPrograms)
     return <EmptyState>{t(isLive ? 'clients.emptyLive' : 'clients.empty')}</EmptyState>;
   return (
-    // The panel scrolls and holds no control: the keyboard needs a way in.
+    // Focusable, because the panel scrolls and contains no control.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section className={styles.clients} aria-label={t('clients.title')} tabIndex={0}>
       <LossAnswer />
@@ -56,7 +58,7 @@ function Workload({ count }: { readonly count: number }) {
     <>
       <p className={styles.running}>{t('clients.running', { count })}</p>
       <Conduct />
-      {/* The charts are sums over hundreds of shards: those that fail come first. */}
+      {/* The charts are totals over hundreds of shards, so list the failing shards first. */}
       {isCrowd && <Counters />}
       <ClientChart
         name="commands"

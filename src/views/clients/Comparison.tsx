@@ -14,7 +14,7 @@ import { useRun } from '../../store/run.ts';
 import styles from './Comparison.module.css';
 import { settingsText } from './settingsText.ts';
 
-/** The run as it was, and beside it what would have come of it with other settings. */
+/** Compares the original run with its outcome under other settings. */
 export function Comparison() {
   const t = useT();
   const comparison = useComparison();
@@ -46,7 +46,7 @@ export function Comparison() {
   );
 }
 
-/** Whoever asked for it from further down wants to see what came of it. */
+/** Scrolls a new result into view, because it may have been requested from further down. */
 function intoView(row: HTMLElement | null): void {
   row?.scrollIntoView({ block: 'nearest' });
 }
@@ -84,7 +84,10 @@ function Row({ comparison, one, at }: RowProps) {
   );
 }
 
-/** A setting that refuses writes, or slows clients down, loses fewer for having taken fewer. */
+/**
+ * Shows the accepted writes too, because a setting that rejects or slows writes loses fewer only by
+ * accepting fewer.
+ */
 function Numbers({
   outcome,
   first,
@@ -108,7 +111,7 @@ function Numbers({
   );
 }
 
-/** Beside what this alternative's own settings promise. */
+/** Shows the outage next to the range expected from this alternative's settings. */
 function Wait({ failover, outageUs }: NonNullable<ComparedOutcome['longest']>) {
   const t = useT();
   const [minUs, maxUs] = promisedTotalUs(failover);

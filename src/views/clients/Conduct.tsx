@@ -6,7 +6,10 @@ import { conductTexts, pathText } from './conductTexts.ts';
 import styles from './Clients.module.css';
 import { workloadWith } from '../../store/presentWorkload.ts';
 
-/** Shows the library whose conduct the clients have, where Sentinels have sent them, and the choice never to ask. */
+/**
+ * Shows the library that the clients imitate, the master that Sentinels directed them to, and the
+ * option of a fixed address.
+ */
 export function Conduct() {
   const t = useT();
   const conduct = useRun(({ summary }) =>

@@ -10,7 +10,7 @@ import styles from './Counters.module.css';
 
 const CrowdOutcomes = later(() => import('./CrowdOutcomes.tsx').then((part) => part.CrowdOutcomes));
 
-/** Totals since the start, and how each shard's last operation went. */
+/** Shows totals since the start, and the result of each shard's last operation. */
 export function Counters() {
   const t = useT();
   const clients = useRun((run) => run.summary?.clients);

@@ -3,7 +3,10 @@ import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 
-/** How the last operation on each shard of a crowd went: counted by site, and each that failed by its master's name. */
+/**
+ * Shows the last operation's result for the shards of a large cluster: counts by site, and each
+ * failing shard by its master's name.
+ */
 export function CrowdOutcomes({ shardOk }: { readonly shardOk: readonly number[] }) {
   const t = useT();
   const [crowd, standing] = [useCrowd(), useStanding()];

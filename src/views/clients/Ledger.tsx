@@ -5,7 +5,7 @@ import { showLossOnLanes } from '../../store/showLoss.ts';
 import styles from './Ledger.module.css';
 import { Remedies } from './Remedies.tsx';
 
-/** The acknowledged writes by status, and the reasons of those that are lost. */
+/** Shows the acknowledged writes by status, and the reasons for the lost ones. */
 export function Ledger() {
   const t = useT();
   const acked = useRun((run) => run.summary?.ledger.acked ?? 0);
@@ -66,7 +66,7 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
   );
 }
 
-/** @param part `loss` names it, `how` tells how it comes to that */
+/** @param part `loss` for the reason's name, `how` for its explanation */
 function sayReason(part: 'loss' | 'how', reason: string, fallback: string): string {
   const key = `clients.${part}${reason.charAt(0).toUpperCase()}${reason.slice(1)}`;
   return sayCode(key, {}, fallback);

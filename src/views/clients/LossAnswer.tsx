@@ -7,7 +7,10 @@ import { useTrace } from '../../store/trace.ts';
 import styles from './Clients.module.css';
 import { lossSentence } from './lossSentence.ts';
 
-/** Answers "why?" for this run: the largest group of lost writes, or else of writes at risk, and smaller groups below it. */
+/**
+ * Explains the run's data loss: the largest group of lost writes (or, if none, of writes at risk),
+ * followed by smaller groups.
+ */
 export function LossAnswer() {
   const t = useT();
   const nameOf = useNameOf();

@@ -8,7 +8,10 @@ import { useIsCrowd } from '../useIsCrowd.ts';
 import { alikePrograms } from './alikePrograms.ts';
 import styles from './Clients.module.css';
 
-/** Who is refused, who waits for what, who talks to a replaced master and who listens where; nothing while there is nobody. */
+/**
+ * Lists external clients that are rejected, blocked, connected to a replaced master, or subscribed.
+ * Renders nothing if there are none.
+ */
 export function Programs() {
   const t = useT();
   const programs = useRun(({ summary }) => summary?.programs);

@@ -8,11 +8,14 @@ import { remediesFor } from './remedies.ts';
 import { replicasBeside } from './replicasBeside.ts';
 import { changeText } from './settingsText.ts';
 
-/** Offers settings that might have kept some of the lost writes: tried alone or together, beside the run as it was. */
+/**
+ * Offers settings that might have prevented some of the lost writes, to test individually or
+ * together against the original run.
+ */
 export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   const t = useT();
   const open = useRun((run) => run.setup);
-  // Choices stay while one of the alternatives is open.
+  // Use the original setup, so that the choices stay the same while an alternative is open.
   const setup = useComparison()?.tried[0]?.setup ?? open;
   const isLive = useRun((run) => run.isLive);
   const [chosen, setChosen] = useState<readonly string[]>([]);
@@ -59,7 +62,7 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   );
 }
 
-/** With nothing chosen, each alone. */
+/** If nothing is selected, tests each change separately. */
 function compare(wanted: readonly Change[], all: readonly Change[]): void {
   if (wanted.length === 0) for (const change of all) compareWith(change);
   else compareWith(together(wanted));

@@ -2,11 +2,11 @@ import type { ProgramGroup } from '../../protocol/Programs.ts';
 
 export interface AlikePrograms {
   readonly first: ProgramGroup;
-  /** The further nodes at which programs fare as at the first. */
+  /** The other nodes whose clients are in the same state as the first node's. */
   readonly others: readonly number[];
 }
 
-/** For a crowd: one row for each way in which programs fare, in the order of the first of each. */
+/** Merges client groups in a large cluster into one row per state, in order of first occurrence. */
 export function alikePrograms(groups: readonly ProgramGroup[]): readonly AlikePrograms[] {
   const rows = new Map<string, { readonly first: ProgramGroup; readonly others: number[] }>();
   for (const group of groups) {

@@ -1,13 +1,14 @@
 /**
- * The clients' results during the last minutes, by virtual time. The host tells each second that was
- * passed, watched or not; the summary tells of the present, and of a live world all there is.
+ * The workload's results over the last minutes of virtual time. The host reports every computed
+ * second, even during a seek. The summary supplies the current values, and is the only source in a
+ * live world.
  */
 import { RingSeries } from '../../charts/series/RingSeries.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { onClientSeconds } from '../../store/clientSeconds.ts';
 import { runStore } from '../../store/run.ts';
 
-/** Looking back this far still shows the minute before. */
+/** How far back the user can rewind and still see the preceding minute. */
 const SPAN_US = 600_000_000;
 export const ClientField = { ok: 0, errors: 1, redirects: 2, p50Us: 3, p99Us: 4, size: 5 } as const;
 

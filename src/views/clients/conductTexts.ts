@@ -1,4 +1,4 @@
-/** Words for the clients' conduct, and for how they come to their master. */
+/** Describes the clients' behaviour and how they find their master. */
 import type { T } from '../../i18n/useT.ts';
 import type { ClientsSummary, MasterPath, RunSummary } from '../../protocol/Summary.ts';
 import { nameAt } from '../../protocol/deployment.ts';
@@ -6,7 +6,7 @@ import { LIBRARY_NAMES } from '../libraryNames.ts';
 
 type Shown = Pick<ClientsSummary, 'library' | 'hasFixedAddress' | 'masters'>;
 
-/** The consequence of a master's failure depends on whom they ask for the next one. */
+/** The effect of a master's failure depends on how the clients discover the next master. */
 export function conductTexts(
   t: T,
   { library, hasFixedAddress, masters }: Shown,
@@ -18,7 +18,7 @@ export function conductTexts(
   return [...whose, t(`clients.${part}_${library}`)];
 }
 
-/** Null = there are no Sentinels, or no clients. */
+/** Returns null if there are no Sentinels or no clients. */
 export function pathText(
   t: T,
   { clients, nodes }: Pick<RunSummary, 'clients' | 'nodes'>,

@@ -1,4 +1,4 @@
-/** One chart of the Clients panel: its lines, its axis with units, its minute. */
+/** Draws one chart of the Clients panel: its lines and axes over the last minute. */
 import {
   chartSpanUs,
   layoutSeries,
@@ -22,7 +22,7 @@ export interface ClientLine {
 export interface ClientChartFacts {
   readonly lines: readonly ClientLine[];
   readonly nowUs: number;
-  /** The axis is never shorter than this. */
+  /** Minimum value at the top of the axis. */
   readonly least: number;
   readonly format: (value: number) => string;
   readonly ago: (seconds: number) => string;
@@ -34,7 +34,7 @@ const BOTTOM_PX = 18;
 const TOP_PX = 8;
 const X_PARTS = 2;
 
-/** One buffer a line; four numbers a bucket. */
+/** One buffer per line, with four numbers per bucket. */
 const buffers = [0, 1, 2].map(() => new Float32Array(4 * 610));
 
 export function drawClientChart(surface: Surface, facts: ClientChartFacts): void {

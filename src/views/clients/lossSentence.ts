@@ -25,7 +25,10 @@ export function lossSentence(
     : t('clients.answerLostBy', { accepted, count, why, at: formatClock(goneUs) });
 }
 
-/** When the ledger had reported all of the group as lost; null = not yet, because the shard has no master. */
+/**
+ * Returns when the ledger had reported the whole group as lost, or null if it has not yet because
+ * the shard has no master.
+ */
 function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | null {
   let reported = 0;
   for (const { atUs, facts } of losses) {

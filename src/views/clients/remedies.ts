@@ -1,9 +1,11 @@
 /**
- * Settings that shorten the time in which a master accepts writes that will be lost, and what clients can do: find out
- * whether a replica has a write, or leave a master that does not answer.
+ * Suggests changes that reduce lost writes: settings that shorten the time in which a master
+ * accepts doomed writes, and client options that wait for a replica or abandon an unresponsive
+ * master.
  *
- * Source: Redis 7.0's redis.conf and cluster specification, "write safety": a master in the minority stops
- * after a node-timeout; with min-replicas-to-write it stops when no replica has answered for max-lag.
+ * Source: Redis 7.0's redis.conf and cluster specification, "write safety": a master in the
+ * minority stops after a node timeout; with min-replicas-to-write it stops when no replica has
+ * responded for max-lag.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel, holdsData, hasSlots } from '../../protocol/deployment.ts';
@@ -11,14 +13,14 @@ import type { Change } from '../../store/story/alternatives.ts';
 import { sentinelOptions, type SentinelOptions } from '../../analysis/story/sentinelOptions.ts';
 
 const DEFAULT_TIMEOUT_MS = 15_000;
-/** Below, false alarms cost more than the writes are worth. */
+/** Below this timeout, false positives cost more than the saved writes are worth. */
 const TIMEOUT_MIN_MS = 1_000;
-/** A replica answers within some ms; what takes longer has none. */
+/** A replica acknowledges within a few ms, so a longer wait means that there is no replica. */
 const WAIT_MS = 500;
-/** Libraries wait 5 s or for ever, clients of our own 1 s. */
+/** For comparison, libraries wait 5 s or forever, and the generic client waits 1 s. */
 const CLIENT_TIMEOUT_MS = 500;
 
-/** Accepted by a master that did not know yet that it had lost its office. */
+/** Loss reasons for writes accepted by a master that did not yet know that it had been replaced. */
 const BY_FORMER_MASTER: ReadonlySet<string> = new Set([
   'minorityMaster',
   'resumedMaster',
@@ -28,15 +30,15 @@ const BY_FORMER_MASTER: ReadonlySet<string> = new Set([
 type Setup = Pick<RunSetup, 'config' | 'workload' | 'processes'>;
 
 /**
- * @param setup what it has already is not offered again
- * @param beside replicas that a lost master kept on its side of a cut
+ * @param setup the current setup, whose existing settings are not suggested again
+ * @param beside the number of replicas that stayed on the old master's side of a partition
  */
 export function remediesFor(
   reasons: readonly string[],
   setup: Setup,
   beside = 0,
 ): readonly Change[] {
-  // Nobody was replaced: the server that had them lost them.
+  // No failover was involved: the server that had the writes lost them itself.
   if (reasons.length > 0 && reasons.every((reason) => reason === 'notOnDisk')) return byDisk(setup);
   if (reasons.length > 0 && reasons.every((reason) => reason === 'notPersisted'))
     return [{ config: { appendonly: 'yes', appendfsync: 'always' } }];
@@ -48,7 +50,8 @@ export function remediesFor(
     ...(options === null ? [] : bySentinels(options, setup)),
     ...(isByFormer ? byNodes(setup) : []),
   ];
-  // A replica beside the master confirms what is lost with both.
+  // WAIT would not help if a replica on the master's side acknowledges the writes that both then
+  // lose.
   if (workload.waitMs === undefined && beside === 0)
     remedies.push({ workload: { waitMs: WAIT_MS } });
   if (workload.timeoutMs === undefined)
@@ -56,7 +59,7 @@ export function remediesFor(
   return remedies;
 }
 
-/** More replicas have to confirm than can stand beside a master that is cut off. */
+/** Requires more good replicas than a partitioned master has on its side. */
 function byReplicas({ config, processes }: Setup, beside: number): readonly Change[] {
   const wanted = beside + 1;
   const replicas = processes.filter((one) => holdsData(one) && one.shard === 0).length - 1;
@@ -72,14 +75,14 @@ function byNodes(setup: Setup): readonly Change[] {
   return [{ config: { 'cluster-node-timeout': String(shorterMs) } }];
 }
 
-/** Each write is on the medium before it is answered. */
+/** Makes each write durable before it is acknowledged. */
 function byDisk({ config }: Setup): readonly Change[] {
   return config['appendfsync'] === 'always' ? [] : [{ config: { appendfsync: 'always' } }];
 }
 
 /**
- * How soon Sentinels act, how many must agree before they do, and how many replicas copy the new master at a time: what
- * these change shows in the longest outage as well.
+ * Suggests Sentinel changes to the detection time, the quorum and parallel-syncs. Their effect also
+ * shows in the longest outage.
  */
 function bySentinels(
   options: Required<SentinelOptions>,
@@ -87,7 +90,7 @@ function bySentinels(
 ): readonly Change[] {
   const count = processes.filter(isSentinel).length;
   const majority = Math.floor(count / 2) + 1;
-  // One of the replicas is the new master, and the old master is away.
+  // Exclude the promoted replica and the old master.
   const followers = processes.filter((one) => holdsData(one) && one.shard === 0).length - 2;
   const downAfterMs = options['down-after-milliseconds'];
   const shorterMs = Math.max(TIMEOUT_MIN_MS, Math.round(downAfterMs / 2));

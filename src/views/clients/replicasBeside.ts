@@ -3,7 +3,10 @@ import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
-/** The most replicas that a master kept on its own side of a cut: they go on confirming what it takes. */
+/**
+ * Returns the highest number of replicas that stayed on a master's side of a partition, where they
+ * keep acknowledging its writes.
+ */
 export function replicasBeside(
   failovers: readonly Pick<FailoverAnatomy, 'master' | 'faultKind' | 'faultAtUs'>[],
   inputs: readonly TimedInput[],

@@ -1,4 +1,4 @@
-/** Names the differences between two setups, in a few words. */
+/** Briefly describes the differences between two setups. */
 import type { T } from '../../i18n/useT.ts';
 import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import { changedDirectives, isSameSetup, type Change } from '../../store/story/alternatives.ts';

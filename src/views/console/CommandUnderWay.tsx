@@ -8,7 +8,7 @@ import { Kbd } from '../../ui/Kbd.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
 import styles from './CommandUnderWay.module.css';
 
-/** Most answers are there before anybody could read that they are awaited. */
+/** Delay before showing the waiting notice, because most replies arrive before it could be read. */
 const PATIENCE_MS = 1_000;
 
 const WORDS = {
@@ -17,7 +17,10 @@ const WORDS = {
   program: 'console.working',
 } as const;
 
-/** Why there is no answer yet, and the way on: a run that stands still gives none, BLPOP may wait for ever. */
+/**
+ * Explains why there is no reply yet and what to do: a paused run sends none, and BLPOP may block
+ * forever.
+ */
 export function CommandUnderWay() {
   const t = useT();
   const underWay = useConsole((log) => log.underWay);

@@ -12,7 +12,10 @@ import { toBytes } from '../../formats/toBytes.ts';
 import { CommandUnderWay } from './CommandUnderWay.tsx';
 import styles from './ConsoleInput.module.css';
 
-/** The input line: Enter runs, Tab completes (and moves on when nothing completes), arrows recall. */
+/**
+ * The console's input line. Enter runs it, Tab completes (or moves the focus if there is no
+ * completion), and the arrow keys recall history.
+ */
 export function ConsoleInput() {
   const t = useT();
   const input = useRef<HTMLInputElement>(null);
@@ -74,13 +77,13 @@ export function ConsoleInput() {
   );
 }
 
-/** Ctrl-C, unless there is something that it would copy. */
+/** Whether this is Ctrl-C with no selected text to copy. */
 function isInterrupt({ ctrlKey, key, currentTarget }: KeyboardEvent<HTMLInputElement>): boolean {
   const isCopying = currentTarget.selectionStart !== currentTarget.selectionEnd;
   return ctrlKey && key.toLowerCase() === 'c' && !isCopying;
 }
 
-/** Asked for once: the table of commands does not change. */
+/** Fetches the command table once, because it never changes. */
 function useCommands(): readonly CommandHelp[] {
   const [commands, setCommands] = useState<readonly CommandHelp[]>([]);
   const generation = useRun((run) => run.generation);
@@ -97,7 +100,7 @@ function useCommands(): readonly CommandHelp[] {
   return commands;
 }
 
-/** History by arrows and completion by Tab; @returns the key handler */
+/** Returns a key handler for history (arrow keys) and completion (Tab). */
 function useLineKeys(
   line: string,
   setLine: (line: string) => void,

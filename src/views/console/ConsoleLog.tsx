@@ -5,7 +5,7 @@ import { useConsole } from '../../store/console/consoleLog.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import styles from './ConsoleLog.module.css';
 
-/** The lines that were typed and answered, read out politely as they arrive. */
+/** The commands and their replies, in a live region that screen readers announce. */
 export function ConsoleLog() {
   const t = useT();
   const element = useRef<HTMLDivElement>(null);

@@ -13,7 +13,10 @@ import { ConsoleInput } from './ConsoleInput.tsx';
 import { ConsoleLog } from './ConsoleLog.tsx';
 import styles from './ConsoleView.module.css';
 
-/** redis-cli on a chosen node. What is typed is an input of the run: logged, shared, and in the past it branches. */
+/**
+ * A redis-cli connected to a chosen node. Each command is an input of the run: it is recorded,
+ * included in links, and creates a branch after a rewind.
+ */
 export function ConsoleView() {
   const t = useT();
   const node = useConsole((log) => log.node);

@@ -8,13 +8,16 @@ const FIRST_NAMES = 12;
 interface NameListProps {
   readonly title: string;
   readonly nodes: readonly number[];
-  /** Nobody but a person can help these. */
+  /** Marks nodes that need manual action. */
   readonly isBad?: boolean;
-  /** Stands behind a name. */
+  /** Returns a note to show after a node's name. */
   readonly noteOf?: (node: number) => string;
 }
 
-/** The exceptions of one kind in a crowd: how many, and each by a name that selects it. Nothing while there are none. */
+/**
+ * Lists one kind of abnormal node in a large cluster: the count, and each name as a button that
+ * selects the node. Renders nothing if there are none.
+ */
 export function NameList({ title, nodes, isBad, noteOf }: NameListProps) {
   const nameOf = useNameOf();
   const selected = useSelection((selection) => selection.node);

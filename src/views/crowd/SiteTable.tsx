@@ -9,11 +9,11 @@ interface SiteTableProps {
   readonly crowd: Crowd;
   readonly caption: string;
   readonly columns: readonly string[];
-  /** One for each column. */
+  /** Returns one cell for each column. */
   readonly cellsOf: (site: CrowdSite) => readonly ReactNode[];
 }
 
-/** A row for each site, where a small run has one for each shard. */
+/** A table with a row per site, used where a small run has a row per shard. */
 export function SiteTable({ crowd, caption, columns, cellsOf }: SiteTableProps) {
   const t = useT();
   return (

@@ -12,7 +12,10 @@ interface SlotLegendProps {
   readonly shards: readonly ShardStanding[];
 }
 
-/** The slots that are not served, by why not, each beside its paint; nothing while all are. */
+/**
+ * A legend of the unserved slots by reason, each with its colour. Renders nothing while all slots
+ * are served.
+ */
 export function SlotLegend({ crowd, shards }: SlotLegendProps) {
   const t = useT();
   const shares = slotShares(shards);

@@ -1,4 +1,4 @@
-/** The one `CrowdHistory` of the page, kept in step with the trace list by feeding it what is new. */
+/** The page's single `CrowdHistory`, which is fed new events from the trace list. */
 import { CrowdHistory } from '../../charts/history/CrowdHistory.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { frames } from '../../store/link/link.ts';
@@ -7,15 +7,18 @@ import { runClock } from '../../store/time/runClock.ts';
 import { traceStore } from '../../store/trace.ts';
 import { crowdNow, standingNow } from './crowdNow.ts';
 
-/** A long past is caught up with in pieces of this length, so that no frame waits for all of it. */
+/** Time budget per frame for catching up on a long trace, so that no frame blocks on all of it. */
 const FEEDING_MS = 2;
 
 let history: CrowdHistory | null = null;
 let builtFor = '';
-/** Events of the list that it has, those since forgotten included. */
+/** Number of events fed to the history, including those that the list has since dropped. */
 let fed = 0;
 
-/** The history before any event of the list; null = too little is known yet. */
+/**
+ * Returns the history before any of the list's events, or null if the required data has not arrived
+ * yet.
+ */
 export function emptyHistory(): CrowdHistory | null {
   const { setup, summary } = runStore.getState();
   const crowd = crowdNow();
@@ -28,7 +31,7 @@ export function emptyHistory(): CrowdHistory | null {
   return resumed;
 }
 
-/** Null until a run is open. */
+/** Returns null until a run is open. */
 export function crowdHistory(): CrowdHistory | null {
   const run = runStore.getState();
   const { list, epoch } = traceStore.getState();

@@ -1,4 +1,7 @@
-/** The open run as a crowd, and how it stands: worked out once for all views, and again only when something has changed. */
+/**
+ * The open run's site grouping and status, computed once for all views and recomputed only after a
+ * change.
+ */
 import { groupCrowd, type Crowd } from '../../charts/crowd/groupCrowd.ts';
 import type { Standing } from '../../charts/crowd/Standing.ts';
 import { standingOf } from '../../charts/crowd/standingOf.ts';
@@ -7,7 +10,7 @@ import { frames } from '../../store/link/link.ts';
 import { factsOfNow, useNodeFacts } from '../../store/nodeFacts.ts';
 import { runStore, useRun } from '../../store/run.ts';
 
-/** Keeps the last value for as long as its keys are the same. */
+/** Returns a memoizer that keeps its last value while the keys are unchanged. */
 export function keeper<T>(): (keys: readonly unknown[], make: () => T) => T {
   let kept: { readonly keys: readonly unknown[]; readonly value: T } | null = null;
   return (keys, make) => {
@@ -20,7 +23,7 @@ export function keeper<T>(): (keys: readonly unknown[], make: () => T) => T {
 const keepCrowd = keeper<Crowd>();
 const keepStanding = keeper<Standing>();
 
-/** Null = no run is open. */
+/** Returns null if no run is open. */
 export function crowdNow(): Crowd | null {
   const { setup, summary } = runStore.getState();
   if (setup === null || summary === null) return null;
@@ -31,13 +34,16 @@ export function useCrowd(): Crowd | null {
   return useRun(crowdNow);
 }
 
-/** As fresh as the facts of nodes, a tenth of a second; null = no frame of this run has come yet. */
+/**
+ * Returns the status, refreshed with the node facts every tenth of a second, or null until this
+ * run's first frame.
+ */
 export function standingNow(): Standing | null {
   const { summary } = runStore.getState();
   const [crowd, fields] = [crowdNow(), frames.latest?.nodes];
   if (crowd === null || summary === null || fields === undefined) return null;
   if (fields.length < crowd.cards.length * NodeField.size) return null;
-  // An election is lost by nothing but the time that passes.
+  // An election can be lost through time passing alone, so refresh every second while one is open.
   const isOpen = summary.failovers.some(({ outcome }) => outcome === 'running');
   const second = isOpen && Math.floor(summary.nowUs / 1_000_000);
   const keys = [crowd, summary.faults, summary.failovers, factsOfNow(), second];

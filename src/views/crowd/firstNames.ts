@@ -1,6 +1,6 @@
 import type { T } from '../../i18n/useT.ts';
 
-/** So many names a sentence bears. */
+/** Maximum number of names in a sentence. */
 export const NAMES_MAX = 4;
 
 /** `A, B, C, D and 36 more`. */

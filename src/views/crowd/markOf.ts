@@ -4,7 +4,10 @@ import { shardMark, type ShardMark } from '../../charts/shardMark.ts';
 import { runStore } from '../../store/run.ts';
 import { crowdNow } from './crowdNow.ts';
 
-/** A shard's hue and pattern in the open run: its own, and in a crowd those that the Stage gives it. */
+/**
+ * Returns a shard's hue and pattern in the open run: its own or, in a large cluster, those used in
+ * the topology.
+ */
 export function markOf(shard: number): ShardMark {
   const crowd = isCrowd(runStore.getState().summary?.nodes.length ?? 0) ? crowdNow() : null;
   const first = crowd?.shards[shard]?.nodes[0];

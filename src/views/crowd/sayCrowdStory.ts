@@ -1,4 +1,7 @@
-/** Puts what is wrong with a crowd into one line: who is hit, how far it has mended itself, and whether it needs a person. */
+/**
+ * Describes a mass failure in one line: what is affected, how far it has recovered, and whether it
+ * needs manual action.
+ */
 import type { CrowdAftermath, CrowdDeed, CrowdTrouble } from '../../charts/crowd/crowdStory.ts';
 import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
 import type { T } from '../../i18n/useT.ts';
@@ -27,7 +30,7 @@ function sayWho(t: T, crowd: Crowd, { kind, sites, nodes }: CrowdTrouble): strin
   return t(second === undefined ? `crowd.site_${kind}` : `crowd.sites_${kind}`, { first, second });
 }
 
-/** Null = the verdict says all that there is to say of them. */
+/** Returns null if the verdict already says everything about the masters. */
 function sayMasters(t: T, { masters, replaced, waiting, sites }: CrowdTrouble): string | null {
   if (masters === 0) return t('crowd.noMasters');
   if (replaced === 0 && waiting === 0) return null;
@@ -46,7 +49,7 @@ function sayVerdict(t: T, { cards }: Crowd, { stuck, minority }: CrowdTrouble): 
   return t(minority === null ? 'crowd.stuck' : 'crowd.minority', { names, ...minority });
 }
 
-/** The words of the button for several nodes. */
+/** Returns the label of the button that acts on several nodes. */
 export function sayCrowdDeed(t: T, crowd: Crowd, { action, nodes }: CrowdDeed): string {
   if (action === 'heal') return t('story.offerHeal');
   const site = siteOfGroup(crowd, nodes);

@@ -1,4 +1,7 @@
-/** Many nodes in few words: whole sites by their names, a few nodes by theirs, the rest by number. */
+/**
+ * Describes a group of nodes briefly: whole sites by name, a few nodes by name, and the rest by
+ * count.
+ */
 import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
 import type { T } from '../../i18n/useT.ts';
 import { siteName } from './siteName.ts';
@@ -16,7 +19,10 @@ export function sayGroup(t: T, crowd: Crowd, nodes: Iterable<number>): string {
   return [...parts, ...(rest.length === 0 ? [] : [sayNodes(t, crowd, rest)])].join(', ');
 }
 
-/** Never a site as a whole: what it says of several is a plural. */
+/**
+ * Describes nodes without collapsing them to a site name, so that several nodes are always a
+ * plural.
+ */
 export function sayNodes(t: T, crowd: Crowd, nodes: readonly number[]): string {
   const count = nodes.length;
   if (count <= NAMES_MAX) return nodes.map((node) => crowd.cards[node]?.name ?? '–').join(', ');

@@ -1,7 +1,9 @@
 import { NodeMark, type Standing } from '../../charts/crowd/Standing.ts';
 import type { T } from '../../i18n/useT.ts';
 
-/** What makes a node an exception, beyond its role and state; empty = nothing. */
+/**
+ * Describes what is abnormal about a node beyond its role and state, or returns an empty string.
+ */
 export function sayMark(t: T, { marks, cutOff }: Standing, node: number): string {
   const words = [
     cutOff[node] === 1 && t('crowd.cutOff'),

@@ -1,4 +1,4 @@
-/** How a site stands, in a few words. */
+/** A brief description of a site's status. */
 import type { Crowd, CrowdSite } from '../../charts/crowd/groupCrowd.ts';
 import type { Standing } from '../../charts/crowd/Standing.ts';
 import type { T } from '../../i18n/useT.ts';
@@ -9,13 +9,13 @@ export interface SiteNote {
   readonly tone: 'suspect' | 'plain';
 }
 
-/** The cuts in force, and the whole seconds of the clock. */
+/** The active link faults, and the current time in whole seconds. */
 interface Now {
   readonly faults: readonly LinkFault[];
   readonly second: number;
 }
 
-/** Null = all its nodes run and are heard. */
+/** Returns null if all of the site's nodes are running and reachable. */
 export function saySiteTrouble(t: T, site: CrowdSite, standing: Standing): string | null {
   const { out = 0, cutOff = 0 } = standing.sites[site.index] ?? {};
   if (out === site.nodes.length) return t('crowd.look_out');
@@ -30,7 +30,8 @@ export function saySite(t: T, site: CrowdSite, standing: Standing, now: Now): Si
   if (out === length) return { text: t('crowd.look_out'), tone: 'suspect' };
   const cuts = now.faults.filter(({ kind }) => kind === 'cut');
   if (cutOff === length) {
-    // Of several cuts nobody can say which began it.
+    // The duration is shown only for a single partition, because with several the start is
+    // ambiguous.
     const seconds = Math.max(0, Math.floor(now.second - (cuts[0]?.sinceUs ?? 0) / 1_000_000));
     const text = cuts.length === 1 ? t('crowd.cutFor', { seconds }) : t('crowd.cutOff');
     return { text, tone: 'suspect' };
@@ -41,7 +42,7 @@ export function saySite(t: T, site: CrowdSite, standing: Standing, now: Now): Si
   return { text: trouble === null ? text : `${text} · ${trouble}`, tone: 'plain' };
 }
 
-/** The site whose nodes these are, all and no others; null = there is none. */
+/** Returns the site that consists of exactly these nodes, or null. */
 export function siteOfGroup({ sites, siteOf }: Crowd, group: readonly number[]): CrowdSite | null {
   const site = sites[siteOf[group[0] ?? -1] ?? -1];
   const isWhole = site?.nodes.length === group.length;

@@ -7,10 +7,10 @@ import { withAlpha } from '../../ui/withAlpha.ts';
 export type Fill = CanvasPattern | string;
 
 /**
- * How an area of shards is painted: full while they are served, pale while they wait, barred while the cluster is down
- * to their masters, and red only where nobody but a person can help.
+ * Returns the fill for an area of shards: solid while served, pale while waiting, striped while
+ * their masters see the cluster as down, and red only if manual action is needed.
  *
- * @param mark of the site in which they began
+ * @param mark the mark of the site in which the shards started
  */
 export function standingFill(
   { context: c, palette }: Surface,

@@ -17,7 +17,10 @@ import { SavedFiles } from './SavedFiles.tsx';
 import { useDepths } from './useDepths.ts';
 import { TimeAxis } from '../TimeAxis.tsx';
 
-/** A master's stream of writes on one axis: how much of it each node has in memory, in the page cache and on disk. */
+/**
+ * Shows a master's writes on a time axis: how much of them each node has in memory, in the page
+ * cache and on disk.
+ */
 export function Disk() {
   const t = useT();
   const selected = useSelection((selection) => selection.node);
@@ -82,7 +85,7 @@ interface OutlookProps {
   readonly nameOf: (node: number) => string;
 }
 
-/** Advises who should go on if everybody lost power now. */
+/** Advises which node should become the master if all nodes lost power now. */
 function Outlook({ depths, nameOf }: OutlookProps) {
   const t = useT();
   const [master] = depths;

@@ -10,7 +10,7 @@ interface FileButtonsProps {
   readonly name: string;
 }
 
-/** The node's files, as a real redis-server reads and writes them. */
+/** Buttons to download and upload the node's files, in the format of a real redis-server. */
 export function FileButtons({ node, name }: FileButtonsProps) {
   const t = useT();
   const get = async (download: typeof downloadDump, none: string): Promise<void> => {

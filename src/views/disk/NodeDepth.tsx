@@ -14,7 +14,10 @@ interface NodeDepthProps {
   readonly spanS: number;
 }
 
-/** One copy of the data: three bars, each as long as what has come so deep, and what each end would leave. */
+/**
+ * Shows one node's durability: three bars for how far writes have reached each layer, and what each
+ * kind of failure would leave.
+ */
 export function NodeDepth({ depth, nowUs, spanS }: NodeDepthProps) {
   const t = useT();
   const card = useRun((run) => run.summary?.nodes[depth.node]);
@@ -64,9 +67,9 @@ interface LayerProps {
   readonly name: string;
   readonly kind: 'process' | 'cache' | 'medium';
   readonly end: number;
-  /** The place of the process itself: from there on nothing has arrived. */
+  /** The position of the process itself on the axis. It has received nothing beyond this. */
   readonly upTo: number;
-  /** Fsyncs. */
+  /** The positions of the fsyncs. */
   readonly strokes?: readonly number[];
 }
 

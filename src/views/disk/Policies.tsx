@@ -4,11 +4,11 @@ import { Button } from '../../ui/Button.tsx';
 import { POLICIES, type Depth } from './depths.ts';
 import styles from './Disk.module.css';
 
-/** How often these servers sync their append-only files; the console shows the commands. */
+/** Sets how often these servers fsync their append-only files. The console shows the commands. */
 export function Policies({ depths }: { readonly depths: readonly Depth[] }) {
   const t = useT();
   const [master] = depths;
-  // The master last: the console stays with it.
+  // Configure the master last, so that the console stays connected to it.
   const tellAll = async (line: string): Promise<void> => {
     for (const { node } of depths.toReversed()) await typeAt(node, line);
   };

@@ -1,4 +1,4 @@
-/** How deep writes lie, as the host tells it, and what follows for the panel: pure. */
+/** Pure helpers for the durability data that the host reports. */
 import { DEPTH_FIELDS } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
@@ -35,22 +35,25 @@ export function readDepth(row: readonly (string | number)[]): Depth {
   };
 }
 
-/** Seconds that the axis can show; each has three equal parts. */
+/** The possible axis spans in seconds, each divisible into three equal parts. */
 const SPANS_S = [3, 9, 30, 60] as const;
 
-/** The shortest one that still shows where every copy ends. */
+/** Returns the shortest span that shows every node's durable position. */
 export function spanOf(depths: readonly Depth[], nowUs: number): number {
   const oldestUs = Math.min(nowUs, ...depths.map(({ durableUs }) => durableUs));
   const neededS = (nowUs - oldestUs) / 1_000_000;
   return SPANS_S.find((span) => span > neededS) ?? 60;
 }
 
-/** Place of a moment on the axis, 0 to 1. */
+/** Returns the position of a time on the axis, from 0 to 1. */
 export function placeOf(us: number, nowUs: number, spanS: number): number {
   return Math.min(1, Math.max(0, 1 - (nowUs - us) / (spanS * 1_000_000)));
 }
 
-/** The node that would lack fewest confirmed writes if everybody lost power now; the master if nobody has more. */
+/**
+ * Returns the node that would lose the fewest acknowledged writes if all nodes lost power now. Ties
+ * go to the master.
+ */
 export function bestSurvivor(depths: readonly Depth[]): Depth | undefined {
   return depths.reduce<Depth | undefined>(
     (best, depth) =>

@@ -5,7 +5,10 @@ import { readDepth, type Depth } from './depths.ts';
 const PERIOD_MS = 100;
 const NOBODY: readonly Depth[] = [];
 
-/** The node's master and its replicas, asked for ten times a second while the panel shows. */
+/**
+ * Polls the durability of the node's master and its replicas ten times a second while the panel is
+ * visible.
+ */
 export function useDepths(node: number | null): readonly Depth[] {
   const [seen, setSeen] = useState({ node, depths: NOBODY });
   useEffect(() => {
@@ -27,6 +30,6 @@ export function useDepths(node: number | null): readonly Depth[] {
       clearInterval(timer);
     };
   }, [node]);
-  // The buttons act on whom the panel shows: never on the one selected before.
+  // Never return data for the previously selected node, because the buttons act on the nodes shown.
   return node === seen.node ? seen.depths : NOBODY;
 }

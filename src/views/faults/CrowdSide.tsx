@@ -1,4 +1,7 @@
-/** One side of a partition among many nodes: whole sites, the selection, and further nodes by name. */
+/**
+ * Selects one side of a partition in a large cluster: whole sites, the current selection, and other
+ * nodes by name.
+ */
 import { useState } from 'react';
 import { nodesCalled } from '../../charts/crowd/findNodes.ts';
 import { useT, type T } from '../../i18n/useT.ts';
@@ -12,12 +15,15 @@ import styles from './PartitionDialog.module.css';
 const NAMES_MAX = 4;
 
 interface Choice {
-  /** Places in the list of parts. */
+  /** Indices of the ticked items in the list. */
   readonly ticked: readonly number[];
   readonly names: string;
 }
 
-/** @param onChange gets nobody while a name is unknown: no cut is made without a node that was meant */
+/**
+ * @param onChange receives an empty set while any name is unknown, so that a typo cannot create the
+ *   wrong partition
+ */
 export function CrowdSide({ onChange }: { readonly onChange: (side: Set<number>) => void }) {
   const t = useT();
   const crowd = useCrowd();
@@ -78,7 +84,7 @@ export function CrowdSide({ onChange }: { readonly onChange: (side: Set<number>)
   );
 }
 
-/** Some nodes of a crowd: their site, a few names, or their number. */
+/** Describes a group of nodes in a large cluster by its site, a few names or a count. */
 export function sayEnd(t: T, group: readonly number[]): string {
   const crowd = crowdNow();
   const site = crowd && siteOfGroup(crowd, group);

@@ -15,12 +15,12 @@ import { FAULT_ICONS } from './faultIcons.tsx';
 
 const SiteItems = later(() => import('./SiteItems.tsx').then((part) => part.SiteItems));
 
-/** A longer list would be a search; other nodes are selected in the topology. */
+/** Maximum number of nodes in the menu. Other nodes are selected in the topology. */
 const LISTED_MAX = 9;
 const LISTED_OF_MANY = 4;
 const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate', 'heal']);
 
-/** The selection, and the other running nodes. */
+/** Menu items to kill the selection or another running node. */
 export function KillItems() {
   const t = useT();
   const facts = useNodeFacts();
@@ -58,7 +58,7 @@ export function KillItems() {
   );
 }
 
-/** Three ways to one partition. */
+/** Menu items for the three ways to create a partition. */
 export function PartitionItems() {
   const t = useT();
   const group = useSelection((selection) => selection.group);
@@ -79,7 +79,7 @@ export function PartitionItems() {
   );
 }
 
-/** Every other fault for the selection, and those of whole sites. */
+/** Menu items for all other faults on the selection, and for faults on whole sites. */
 export function MoreItems() {
   const t = useT();
   const group = useSelection((selection) => selection.group);

@@ -12,7 +12,7 @@ interface LinkPaletteProps {
   readonly link: NonNullable<SelectionState['link']>;
 }
 
-/** The faults of the selected link, where the selected node's faults stand otherwise. */
+/** The fault buttons for the selected link, shown in place of the node faults. */
 export function LinkPalette({ link }: LinkPaletteProps) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];

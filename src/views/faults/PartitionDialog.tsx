@@ -12,7 +12,10 @@ import { useIsCrowd } from '../useIsCrowd.ts';
 import { CrowdSide, sayEnd } from './CrowdSide.tsx';
 import styles from './PartitionDialog.module.css';
 
-/** The partition without a mouse: tick one side, cut; below it every link fault with its own heal button. */
+/**
+ * Creates a partition without a mouse, by ticking the nodes of one side. It also lists every link
+ * fault with a heal button.
+ */
 export function PartitionDialog() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'partition');

@@ -10,7 +10,7 @@ import { DropItem, DropRule } from '../../ui/DropMenu.tsx';
 
 const NOTE_CHARS = 24;
 
-/** In a run that has sites: each can lose its power, get it back, or be cut off, as one action. */
+/** Menu items to power off, power on or partition a whole site in one action. */
 export function SiteItems() {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes);

@@ -16,7 +16,7 @@ import {
 } from 'lucide-react';
 import type { FaultIcon } from '../../protocol/faults/faults.table.ts';
 
-/** The pictures that the rows of faults name. */
+/** The icons that the fault table refers to. */
 export const FAULT_ICONS: Readonly<Record<FaultIcon, LucideIcon>> = {
   clock: Clock,
   disk: HardDrive,

@@ -30,7 +30,7 @@ const MARKS: readonly MarkName[] = [
 
 const WORDS = ['slot', 'gossip', 'pfail', 'fail', 'epoch', 'offset', 'acked'] as const;
 
-/** Explains the marks and words, the keys, and what is simplified. */
+/** Explains the symbols, terms, shortcuts and simplifications. */
 export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'help');

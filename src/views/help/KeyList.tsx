@@ -6,7 +6,7 @@ import styles from './HelpDialog.module.css';
 
 type Rows = KeyGroup['rows'];
 
-/** Every key: those of the whole page, and those of a panel while it has the focus. */
+/** Lists all shortcuts: the global ones, and those of each panel while it has the focus. */
 export function KeyList({ panels }: { readonly panels: readonly Panel[] }) {
   const t = useT();
   return (

@@ -12,7 +12,7 @@ export type MarkName =
   | 'sentinel'
   | 'quorum';
 
-/** A small picture of a Stage mark, for the legend. Its words stand beside it. */
+/** A small decorative sample of a topology symbol, for the legend. */
 export function MarkSample({ mark }: { readonly mark: MarkName }) {
   return (
     <svg className={styles.sample} viewBox="0 0 52 36" width={52} height={36} aria-hidden>
@@ -21,7 +21,7 @@ export function MarkSample({ mark }: { readonly mark: MarkName }) {
   );
 }
 
-/** Part of a circle around (26, 18), from and to in degrees, clockwise from the top. */
+/** Returns an arc around (26, 18). Angles are in degrees, clockwise from the top. */
 function arc(radius: number, from: number, to: number): string {
   const at = (degrees: number) => {
     const angle = ((degrees - 90) * Math.PI) / 180;

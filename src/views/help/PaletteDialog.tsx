@@ -3,7 +3,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { CommandBox, type CommandRow } from '../../ui/CommandBox.tsx';
 
-/** Everything the page can do, found by typing. The list is made when the box opens. */
+/** The command palette. Its list of commands is built when it opens. */
 export function PaletteDialog({
   commands,
 }: {

@@ -9,7 +9,10 @@ import styles from './RowsTab.module.css';
 import { Silent } from './Silent.tsx';
 import { useInspect } from './useInspect.ts';
 
-/** Every directive of the node; a value is changed where it stands, by a CONFIG SET that the console shows. */
+/**
+ * Lists the node's directives. Editing a value in place sends a CONFIG SET, which the console
+ * shows.
+ */
 export function ConfigTab({ node }: { readonly node: number }) {
   const t = useT();
   const [filter, setFilter] = useState('');
@@ -18,7 +21,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
   const { answer, error } = useInspect(node, 'config');
   if (error) return <EmptyState>{t('inspector.refused', { text: error.text })}</EmptyState>;
   if (!answer) return null;
-  // A Sentinel knows no CONFIG SET.
+  // A Sentinel does not support CONFIG SET.
   const isFixed = isSentinel(card);
   const wanted = filter.trim().toLowerCase();
   const all = answer.rows.map((row) => row.map(String));
@@ -99,14 +102,14 @@ interface ValueInputProps {
   readonly onEnd: () => void;
 }
 
-/** Enter sends, Escape and leaving it do not. */
+/** Enter submits the value. Escape or leaving the field cancels. */
 function ValueInput({ name, value, onEnter, onEnd }: ValueInputProps) {
   const [text, setText] = useState(value);
   return (
     <input
       className={styles.input}
       aria-label={name}
-      // It replaces the button that was just pressed.
+      // The field replaces the button that was just pressed, so it takes the focus.
       // oxlint-disable-next-line jsx-a11y/no-autofocus
       autoFocus
       autoComplete="off"

@@ -18,7 +18,10 @@ import { FactRow } from './FactRow.tsx';
 import head from './InspectorHead.module.css';
 import { useInspect } from './useInspect.ts';
 
-/** A large Cluster as a whole, while no node is selected: what is served, who disagrees, and the settings that decide. */
+/**
+ * An overview of a large Cluster, shown while no node is selected: slot availability, disagreement
+ * and the key settings.
+ */
 export function CrowdColumn() {
   const t = useT();
   const [crowd, standing] = [useCrowd(), useStanding()];
@@ -31,7 +34,7 @@ export function CrowdColumn() {
         <h2 className={head.name}>{t('inspector.whole')}</h2>
         <span className={head.role}>{t('inspector.nothingSelected')}</span>
       </header>
-      {/* It scrolls and may hold no control: the keyboard needs a way in. */}
+      {/* Focusable, because it scrolls and may contain no control. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.body} tabIndex={0}>
         <Shares crowd={crowd} standing={standing} />
@@ -66,7 +69,7 @@ function Shares({ crowd, standing }: { readonly crowd: Crowd; readonly standing:
   );
 }
 
-/** As one running node has them: each has its own. */
+/** Shows the settings of one running node. Other nodes may have different values. */
 function Settings({ node, name }: { readonly node: number; readonly name: string }) {
   const t = useT();
   const rows = useInspect(node, 'config').answer?.rows ?? [];

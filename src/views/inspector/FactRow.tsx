@@ -4,12 +4,12 @@ import styles from './FactRow.module.css';
 
 interface FactRowProps {
   readonly name: string;
-  /** The meaning of the name, for those who meet it the first time. */
+  /** A definition of the term, for newcomers. */
   readonly hint?: string | undefined;
   readonly children: ReactNode;
 }
 
-/** A line of a list of facts. */
+/** One row of a description list. */
 export function FactRow({ name, hint, children }: FactRowProps) {
   return (
     <div className={styles.row}>

@@ -10,7 +10,10 @@ import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';
 import styles from './InspectorHead.module.css';
 
-/** Names the inspected node, with the switch to see the whole page through its eyes. */
+/**
+ * Shows the inspected node's name, with a switch to view the whole page from that node's
+ * perspective.
+ */
 export function InspectorHead({
   node,
   groupSize,

@@ -25,7 +25,10 @@ import { TextTab } from './TextTab.tsx';
 
 const CrowdColumn = later(() => import('./CrowdColumn.tsx').then((part) => part.CrowdColumn));
 
-/** Shows the selected node's state, knowledge and beliefs: its own words wherever it has any. */
+/**
+ * Shows the selected node's state and its view of other nodes, using the node's own output where it
+ * has any.
+ */
 export function InspectorView() {
   const t = useT();
   const tab = useLayout((layout) => layout.inspectorTab);
@@ -38,7 +41,7 @@ export function InspectorView() {
   if (node === null || !exists)
     return isCrowd ? <CrowdColumn /> : <EmptyState>{t('inspector.empty')}</EmptyState>;
   const tabs = INSPECTOR_TABS.filter((name) => {
-    // There is no room for one more tab: the overview leads to these.
+    // There is no space for more tabs, so these are reached from the overview tab.
     if (name === 'keys' || name === 'streams') return tab === name && !isWatcher;
     // A Sentinel replicates nothing.
     return !isWatcher || name !== 'replication';

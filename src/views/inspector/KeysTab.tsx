@@ -9,7 +9,7 @@ import { Silent } from './Silent.tsx';
 import { shownBytes } from './streams/shownBytes.ts';
 import { useInspect } from './useInspect.ts';
 
-/** The keys that the node's latest commands asked for most, and those that take most of its memory. */
+/** Shows the node's hottest keys by recent commands, and its biggest keys by memory. */
 export function KeysTab({ node }: { readonly node: number }) {
   const t = useT();
   const { answer, error } = useInspect(node, 'keys');
@@ -86,7 +86,7 @@ interface RowProps {
   readonly name: string;
   readonly note: string;
   readonly figure: string;
-  /** Length of its bar, 0 to 1. */
+  /** The length of the row's bar, from 0 to 1. */
   readonly share: number;
 }
 

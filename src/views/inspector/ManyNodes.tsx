@@ -14,7 +14,9 @@ interface ManyNodesProps {
   readonly title: string;
 }
 
-/** CLUSTER NODES of a crowd: how many lines there are of each kind, a search, and the exceptions first. */
+/**
+ * Shows CLUSTER NODES of a large cluster, with counts by kind, a search, and abnormal nodes first.
+ */
 export function ManyNodes({ lines, title }: ManyNodesProps) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes);

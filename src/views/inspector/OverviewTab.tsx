@@ -23,7 +23,7 @@ import styles from './OverviewTab.module.css';
 import { SentinelOverview } from './SentinelOverview.tsx';
 import { useIsGone } from './useIsGone.ts';
 
-/** The node's own state: what it is, what it serves, how far it is behind, whom it suspects. */
+/** Shows the node's own state: its role, its slots, its lag and the nodes that it suspects. */
 export function OverviewTab({ node }: { readonly node: number }) {
   const t = useT();
   const facts = useFactsOf(node);
@@ -45,7 +45,7 @@ export function OverviewTab({ node }: { readonly node: number }) {
   );
 }
 
-/** Says that the process ended by a fault of our own code, and at what. */
+/** Reports that a simulator bug crashed the process, and the error. */
 function Crashed({ node }: { readonly node: number }) {
   const t = useT();
   const name = useNameOf()(node);
@@ -58,7 +58,9 @@ function Crashed({ node }: { readonly node: number }) {
   );
 }
 
-/** Faults of its machine, in the words of the event that began them. */
+/**
+ * Lists the active faults on the node's machine, using the text of the events that started them.
+ */
 function InForce({ node }: { readonly node: number }) {
   const name = useNameOf()(node);
   const all = useRun((run) => run.summary?.nodeFaults) ?? [];
@@ -74,7 +76,7 @@ function InForce({ node }: { readonly node: number }) {
     });
 }
 
-/** Facts that only a running process has. */
+/** Rows that apply only to a running process. */
 function Running({ node }: { readonly node: number }) {
   const t = useT();
   const facts = useFactsOf(node);
@@ -107,7 +109,7 @@ function Running({ node }: { readonly node: number }) {
   );
 }
 
-/** Facts about data, of which a Sentinel has none. */
+/** Rows about the dataset, which a Sentinel does not have. */
 function Data({ node }: { readonly node: number }) {
   const t = useT();
   const isMaster = useFactsOf(node)?.isMaster ?? false;
@@ -132,13 +134,14 @@ function Data({ node }: { readonly node: number }) {
   );
 }
 
-/** Its slots and beliefs as a node of a cluster. */
+/** Rows about the node's slots and its view of the cluster. */
 function InCluster({ node }: { readonly node: number }) {
   const t = useT();
   const facts = useFactsOf(node);
   if (!facts) return null;
   const { pfailSeen, failSeen } = facts;
-  // It sleeps, and would still claim them: told is what others have left it.
+  // A paused node would still claim its slots, so the count shown is what other masters have not
+  // taken over.
   const isTakenOver = facts.state === ProcessState.paused && facts.slots === 0;
   return (
     <>
@@ -259,7 +262,7 @@ function Keys({ node }: { readonly node: number }) {
   );
 }
 
-/** The button goes with its tab: the new tab takes the focus. */
+/** The button disappears with its tab, so move the focus to the new tab. */
 function leadTo(tab: InspectorTab, { currentTarget }: MouseEvent): void {
   const inspector = currentTarget.closest('section');
   flushSync(() => showInspectorTab(tab));

@@ -15,7 +15,7 @@ interface RowsTabProps {
   readonly topic: InspectTopic;
 }
 
-/** Named values, or the lines of the node's log with the virtual clock. */
+/** Shows name-value pairs, or the node's log lines with their virtual times. */
 export function RowsTab({ node, topic }: RowsTabProps) {
   const t = useT();
   const { answer, error } = useInspect(node, topic);
@@ -49,7 +49,7 @@ function ValueTable({ rows }: { readonly rows: InspectAnswer['rows'] }) {
   );
 }
 
-/** The node's log; its newest line stays in sight until somebody scrolls back. */
+/** Shows the node's log, following the newest line until the user scrolls up. */
 function LogTable({ rows }: { readonly rows: InspectAnswer['rows'] }) {
   const end = useRef<HTMLDivElement>(null);
   const isAtEnd = useIsSeen(end);

@@ -12,7 +12,10 @@ import { Silent } from './Silent.tsx';
 import { useIsGone } from './useIsGone.ts';
 import { useSentinelViews } from './useSentinelViews.ts';
 
-/** All that a Sentinel holds of its masters: what it tells clients, what it waits for, whom it could promote. */
+/**
+ * Shows a Sentinel's view of its masters: the address that it gives clients, what it is waiting
+ * for, and which replicas it could promote.
+ */
 export function SentinelBeliefs({ node }: { readonly node: number }) {
   const t = useT();
   const views = useSentinelViews(node);
@@ -75,7 +78,10 @@ interface ReplicaProps {
   readonly children: ReactNode;
 }
 
-/** Whether it could take over. Of several the lowest priority wins, then the greatest offset. */
+/**
+ * Shows whether a replica is eligible for promotion. The lowest priority wins, then the highest
+ * offset.
+ */
 function Replica({ name, replica, children }: ReplicaProps) {
   const t = useT();
   const { unfit, priority, offset } = replica;

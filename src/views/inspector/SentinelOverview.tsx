@@ -9,7 +9,7 @@ import styles from './SentinelOverview.module.css';
 import { SentinelQuestions } from './SentinelQuestions.tsx';
 import { useSentinelViews } from './useSentinelViews.ts';
 
-/** Shows its opinion of each master, what the others said, and what it does about it. */
+/** Shows a Sentinel's view of each master, the other Sentinels' answers, and its current action. */
 export function SentinelOverview({ node }: { readonly node: number }) {
   const facts = useNodeFacts();
   const isGone = (other: number): boolean => ENDED.includes(facts[other]?.state);
@@ -21,7 +21,7 @@ export function SentinelOverview({ node }: { readonly node: number }) {
   ));
 }
 
-/** The step it is at, for how long yet, and when it may try again. */
+/** Shows the Sentinel's current failover step, the time left, and when it may retry. */
 function Doing({ view }: { readonly view: SentinelView }) {
   const t = useT();
   const nowUs = useRun((run) => run.summary?.nowUs) ?? 0;

@@ -12,7 +12,10 @@ interface SentinelQuestionsProps {
   readonly isGone: IsGone;
 }
 
-/** The two questions of a failover, and who answers what, as far as one Sentinel has heard. */
+/**
+ * Shows the two questions of a failover (is the master down, and who leads) with the answers that
+ * one Sentinel has received.
+ */
 export function SentinelQuestions({ view, isGone }: SentinelQuestionsProps) {
   const t = useT();
   const nowUs = useRun((run) => run.summary?.nowUs) ?? 0;
@@ -90,7 +93,7 @@ function ownOpinion(t: T, view: SentinelView, nowUs: number): Opinion {
   const since = downUs > 0 ? ` ${formatDuration(downUs)}` : '';
   if (view.isOdown) return { mark: 'odown', opinion: `ODOWN${since}` };
   if (view.isSdown) return { mark: 'sdown', opinion: `SDOWN${since}` };
-  // A PING and its answer are under way all the time.
+  // A short silence is normal, because a PING or its reply is often in flight.
   if (silentUs < 200_000) return { mark: 'fine', opinion: t('sentinels.answers') };
   const past = formatDuration(silentUs);
   const all = formatDuration(view.downAfterMs * 1_000);

@@ -2,7 +2,7 @@ import { useT } from '../../i18n/useT.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useIsGone } from './useIsGone.ts';
 
-/** Stands where a node has nothing to show, and says whether that is because it is dead. */
+/** A placeholder for a node with nothing to show, which says whether the node is down. */
 export function Silent({ node }: { readonly node: number }) {
   const t = useT();
   const isGone = useIsGone(node);

@@ -1,6 +1,6 @@
 import styles from './TextTab.module.css';
 
-/** PFAIL and FAIL flags and section titles stand out; the text itself is untouched. */
+/** Highlights PFAIL and FAIL flags and section titles without changing the text. */
 export function TextLine({ line, name }: { readonly line: string; readonly name?: string }) {
   const tone = line.startsWith('#')
     ? styles.section

@@ -16,7 +16,7 @@ interface TextTabProps {
   readonly title: string;
 }
 
-/** The node's own answer, raw, as redis-cli would print it. */
+/** Shows the node's raw reply, as redis-cli would print it. */
 export function TextTab({ node, topic, title }: TextTabProps) {
   const t = useT();
   const { answer, error } = useInspect(node, topic);

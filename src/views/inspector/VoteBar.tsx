@@ -6,7 +6,7 @@ interface VoteBarProps {
   readonly colour: 'failed' | 'vote';
 }
 
-/** The Stage's ring of votes, laid straight. What it says stands beside it in words. */
+/** A linear version of the topology's vote gauge. The adjacent text gives the same information. */
 export function VoteBar({ gauge: { segments, needed }, colour }: VoteBarProps) {
   const notch = `${(needed / Math.max(1, segments.length)) * 100}%`;
   return (

@@ -1,4 +1,7 @@
-/** All slots as one area, line by line: sorted by the site in which their shard began, painted by how it stands. */
+/**
+ * Draws all slots as one area in rows, sorted by the site in which their shard started and coloured
+ * by status.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
 import type { ShardStanding } from '../../charts/crowd/Standing.ts';
@@ -11,10 +14,13 @@ export interface ShareRun {
   slots: number;
 }
 
-/** So few that the slots of one shard in five hundred are a mark that is seen. */
+/** Few enough rows that one shard in five hundred is still visible. */
 const LINES = 32;
 
-/** A shard keeps its place whoever its master is; neighbours that look alike are one run. */
+/**
+ * A shard keeps its position when its master changes. Adjacent shards that look the same are
+ * merged.
+ */
 export function sharesBySite(
   { cards, homeOf }: Crowd,
   shards: readonly ShardStanding[],

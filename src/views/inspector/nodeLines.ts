@@ -1,6 +1,6 @@
-/** CLUSTER NODES of hundreds of nodes, sorted by what is worth reading. */
+/** Parses CLUSTER NODES of a large cluster and sorts its lines by relevance. */
 
-/** In the order in which they are listed; the words are Redis's flags, but for the last. */
+/** The kinds of line, in display order. All but the last are Redis's own flags. */
 export const LINE_KINDS = [
   'myself',
   'fail',
@@ -15,16 +15,16 @@ export type LineKind = (typeof LINE_KINDS)[number];
 
 export interface NodeLine {
   readonly text: string;
-  /** The page's name of the node; empty = nobody has this ID now. */
+  /** The node's display name, or empty if no node currently has this ID. */
   readonly name: string;
   readonly kind: LineKind;
 }
 
-/** Fields of a line: ID, address, flags, master, ping, pong, epoch, state of the link, slots. */
+/** The fields of a line are: ID, address, flags, master, ping, pong, epoch, link state, slots. */
 const FLAGS_AT = 2;
 const LINK_AT = 7;
 
-/** @param names by node ID */
+/** @param names display names by node ID */
 export function nodeLines(
   lines: readonly string[],
   names: ReadonlyMap<string, string>,
@@ -39,7 +39,7 @@ export function nodeLines(
     .toSorted((a, b) => LINE_KINDS.indexOf(a.kind) - LINE_KINDS.indexOf(b.kind));
 }
 
-/** A node's name finds its shard's lines; anything else is looked for in the text. */
+/** A node's name matches the lines of its shard. Any other query is searched for in the text. */
 export function findLines(lines: readonly NodeLine[], typed: string): readonly NodeLine[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return lines;

@@ -8,11 +8,14 @@ export interface Inspected {
 }
 
 const PERIOD_MS = 500;
-/** Streams and the biggest keys are found by a look at all: so many make the pause between two looks longer by a period. */
+/**
+ * Finding streams and big keys scans every key, so each multiple of this key count adds one period
+ * to the polling interval.
+ */
 const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };
 
-/** Asks again twice a second while the tab shows; an equal answer renders nothing. */
+/** Polls twice a second while the tab is visible. An unchanged answer causes no render. */
 export function useInspect(node: number, topic: InspectTopic): Inspected {
   const key = `${node} ${topic}`;
   const [state, setState] = useState({ key, inspected: NOTHING });
@@ -35,7 +38,7 @@ export function useInspect(node: number, topic: InspectTopic): Inspected {
       clearTimeout(timer);
     };
   }, [key, node, topic]);
-  // An answer about another node must not stand under this one's name, not even for a moment.
+  // Never show the previous node's answer under this node's name, even briefly.
   return state.key === key ? state.inspected : NOTHING;
 }
 

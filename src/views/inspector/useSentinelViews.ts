@@ -3,7 +3,7 @@ import { useRun } from '../../store/run.ts';
 
 const NONE: readonly SentinelView[] = [];
 
-/** A Sentinel's beliefs about each of its masters. */
+/** Returns a Sentinel's view of each of its masters. */
 export function useSentinelViews(node: number): readonly SentinelView[] {
   const all = useRun((run) => run.summary?.sentinels) ?? NONE;
   return all.filter((view) => view.node === node);

@@ -16,7 +16,10 @@ import { Reached, Task } from './Task.tsx';
 import { Truth } from './Truth.tsx';
 import { useSaid } from '../useSaid.ts';
 
-/** Below the sentence: a question with its answers, things to do, or what became of an answer. */
+/**
+ * The area below the step's text: a prediction question, the available actions, or the result of an
+ * answer.
+ */
 export function Asked({ state }: { readonly state: LessonState }) {
   const { lesson, at } = state;
   const step = lesson.steps[at];
@@ -60,7 +63,7 @@ function Choice({ acts }: { readonly acts: readonly Act[] }) {
   );
 }
 
-/** The answer that was given, as long as the question is open; the ways that were tried. */
+/** Shows the learner's answer while the prediction is unresolved, and the attempts so far. */
 function Remembered({ state }: { readonly state: LessonState }) {
   const t = useT();
   const say = useSaid();

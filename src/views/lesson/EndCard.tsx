@@ -5,12 +5,12 @@ import { useLesson } from '../../store/lesson/lesson.ts';
 import { useSaid } from '../useSaid.ts';
 import styles from './SideCard.module.css';
 
-/** At a lesson's end: what somebody expected beside what came of it, and the sentence to take home. */
+/** The end-of-lesson card: the learner's predictions next to the results, and the takeaway. */
 export function EndCard() {
   const t = useT();
   const say = useSaid();
   const state = useLesson(({ state: now, own }) => (own === null ? now : null));
-  // The sentence would give away a puzzle that is not solved yet.
+  // The takeaway would spoil a puzzle that is not solved yet.
   if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
   const { knows } = state.lesson;
   const answers = lookBack(state);

@@ -5,7 +5,7 @@ import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './LessonBar.module.css';
 
-/** The offers of a step beside the way on: the same in another run, or as fast as it was. */
+/** A step's secondary buttons: repeat with another seed, or replay at real speed. */
 export function Extras({ state }: { readonly state: LessonState }) {
   const t = useT();
   return (

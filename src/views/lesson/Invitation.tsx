@@ -6,7 +6,10 @@ import styles from './Invitation.module.css';
 import { isOnlyHere } from './isOnlyHere.ts';
 import { QrCode } from './QrCode.tsx';
 
-/** In a room: the address under which everybody has this step on their own screen, or why there is none. */
+/**
+ * In presentation mode, shows the address at which the audience can open this step, or why there is
+ * none.
+ */
 export function Invitation() {
   const t = useT();
   const isRoom = useLayout((layout) => layout.isPresenting);

@@ -23,9 +23,10 @@ import { MainButton } from './MainButton.tsx';
 import { sayFigure, useLanguage, useSaid } from '../useSaid.ts';
 
 /**
- * Tells in one sentence what is going on, with what is asked of the learner, and one button that always leads on.
+ * Shows the step's text, what the learner is asked to do, and one button that always continues.
  *
- * @param story what the page itself tells of the run: where somebody does something else, the lesson's words are not true
+ * @param story the page's own headline, shown instead of the lesson's text when the learner does
+ *   something else
  */
 export function LessonBar({ story }: { readonly story: ReactNode }) {
   const t = useT();
@@ -49,7 +50,10 @@ export function LessonBar({ story }: { readonly story: ReactNode }) {
   );
 }
 
-/** Before a later step all that led to it is run through, which can take some seconds. */
+/**
+ * Shown while the earlier steps are being replayed to reach a later one, which can take a few
+ * seconds.
+ */
 function Coming() {
   const t = useT();
   const say = useSaid();
@@ -126,7 +130,7 @@ function Head({ state }: { readonly state: LessonState }) {
   );
 }
 
-/** More dots than this nobody counts. */
+/** Above this many steps, a number replaces the dots. */
 const DOTS_MAX = 10;
 
 function Steps({ state }: { readonly state: LessonState }) {
@@ -175,7 +179,10 @@ function told({ lesson, at, facts, isElse }: LessonState, language: keyof Said):
   return said === undefined ? '' : sayStep(said, language, facts, sayFigure);
 }
 
-/** A note where the step's own words would not be true: they were written for the outcome of the lesson's own run. */
+/**
+ * Returns a note for cases where the step's text would be wrong, because it was written for the
+ * lesson's own run.
+ */
 function noteOf(state: LessonState, t: T): string | null {
   const { phase, first, facts } = state;
   if (phase === 'missed') return t(first === null ? 'lesson.missed' : 'lesson.differs');

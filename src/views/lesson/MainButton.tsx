@@ -19,12 +19,12 @@ import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './LessonBar.module.css';
 import { useSaid } from '../useSaid.ts';
 
-/** One filled button: whatever comes next. */
+/** The primary button, which performs the next action. */
 export function MainButton({ state }: { readonly state: LessonState }) {
   const { at, phase } = state;
   const isAway = useLesson(({ own }) => own === 'aside') || phase === 'missed';
   const hasEnded = isAtEnd(state);
-  // A few nodes are done before a word could be read.
+  // A small run finishes before a progress label could be read.
   const isSlow = useIsWorking() && isCrowd(state.facts.summary.nodes.length);
   return (
     <div className={styles.main}>
@@ -37,7 +37,7 @@ export function MainButton({ state }: { readonly state: LessonState }) {
 
 interface OnwardsProps {
   readonly state: LessonState;
-  /** A press would come to nothing now. */
+  /** The lesson is busy, so a press would have no effect. */
   readonly isWorking: boolean;
 }
 
@@ -83,7 +83,10 @@ function ToLesson({ at }: { readonly at: number }) {
   );
 }
 
-/** The puzzle again, and the lesson that follows: first what is left to do. */
+/**
+ * The buttons at the end of a lesson: retry the puzzle, and go to the next lesson. Unfinished work
+ * comes first.
+ */
 function AtTheEnd({ state }: { readonly state: LessonState }) {
   const t = useT();
   const say = useSaid();

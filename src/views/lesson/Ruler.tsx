@@ -4,7 +4,7 @@ import { useRun } from '../../store/run.ts';
 import { isReplaying, useSlowMotion } from '../../store/time/slowMotion.ts';
 import styles from './Ruler.module.css';
 
-/** Tells how much time a second on screen stands for. */
+/** Shows how much virtual time one second on screen represents. */
 export function Ruler() {
   const t = useT();
   const speed = useRun(({ transport }) => (transport.playing ? transport.speed : 0));

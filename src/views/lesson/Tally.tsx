@@ -5,7 +5,7 @@ import { claimsOf, useVerdicts } from './tallyVerdicts.ts';
 import styles from './Tally.module.css';
 import { useSaid } from '../useSaid.ts';
 
-/** In a lesson of many claims: which of them the runs have struck out so far, and which stand. */
+/** In a lesson that tests many claims, shows which have been disproved so far and which hold. */
 export function Tally() {
   const t = useT();
   const say = useSaid();

@@ -13,14 +13,17 @@ import { useSaid } from '../useSaid.ts';
 import { commandAfterType } from './commandAfterType.ts';
 import styles from './LessonBar.module.css';
 
-/** A clicker goes on working while the field has the keys. */
+/** Keeps a presentation remote working while the field has the focus. */
 function onClickerKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.key === 'Escape') event.currentTarget.blur();
   if (event.key === 'PageDown') void goOn();
   if (event.key === 'PageUp') void goBack();
 }
 
-/** A line to type at a node, the goal that it is to reach, and what the node answered to a line that did not. */
+/**
+ * A task: an input for a command, the goal to reach, and the node's reply to a command that did not
+ * reach it.
+ */
 export function Task({ state, goal }: { readonly state: LessonState; readonly goal: Said }) {
   const t = useT();
   const say = useSaid();
@@ -74,12 +77,15 @@ export function Task({ state, goal }: { readonly state: LessonState; readonly go
   );
 }
 
-/** Outside the field letters are faults: K kills. But a phone's keyboard would cover the picture, and a room has keys of its own. */
+/**
+ * Focuses the field, because outside it letters trigger faults (K kills). Skipped on phones, where
+ * the keyboard would cover the view, and in presentation mode, which has its own keys.
+ */
 function takeKeys(field: HTMLInputElement | null): void {
   if (matchMedia('(pointer: fine)').matches && !layoutStore.getState().isPresenting) field?.focus();
 }
 
-/** The goal of the step before, ticked. */
+/** Shows the previous step's goal with a tick. */
 export function Reached({ state: { lesson, at, isElse } }: { readonly state: LessonState }) {
   const t = useT();
   const say = useSaid();

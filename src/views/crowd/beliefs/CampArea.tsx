@@ -8,12 +8,14 @@ import { drawAreas } from './drawAreas.ts';
 
 interface CampAreaProps {
   readonly now: Disagreement;
-  /** One node's row; absent = all camps, below the names of their subjects. */
+  /** A single node's row. If absent, all camps are drawn below their subjects' labels. */
   readonly row?: SpokenCamp;
   readonly className: string | undefined;
 }
 
-/** Who says what of whom, as areas. The statements beside it tell the same in words. */
+/**
+ * Draws which nodes flag which as areas. The adjacent statements give the same information as text.
+ */
 export function CampArea({ now, row, className }: CampAreaProps) {
   const t = useT();
   const labels = row ? [] : now.bands.map((band) => sayGroup(t, now.crowd, band));

@@ -13,14 +13,14 @@ import { sayStatement } from './sayStatement.ts';
 interface StatementsProps {
   readonly crowd: Crowd;
   readonly camp: SpokenCamp;
-  /** Leads to the single rows of its nodes. */
+  /** Opens the camp's per-node rows. */
   readonly onOpen: () => void;
   readonly isOpen?: boolean;
 }
 
 const NAMES_MAX = 3;
 
-/** `667 nodes say:` and what they say; an exception's name selects it. */
+/** Shows a camp's size and its statements. Clicking a named node selects it. */
 export function Statements({ crowd, camp, onOpen, isOpen }: StatementsProps) {
   const t = useT();
   const count = camp.nodes.length;

@@ -6,7 +6,10 @@ import { LabelledArea } from './LabelledArea.tsx';
 import { openCamp } from './openCamp.ts';
 import { Statements } from './Statements.tsx';
 
-/** A crowd's disagreement in little room, with its title. It asks for beliefs itself, and leads to the Failure detection tab. */
+/**
+ * A compact, titled view of a large cluster's disagreement. It subscribes to beliefs itself and
+ * links to the Failure detection tab.
+ */
 export function WhoSuspectsWhom() {
   const t = useT();
   const now = useDisagreement();

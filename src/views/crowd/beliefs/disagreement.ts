@@ -1,4 +1,7 @@
-/** The open crowd's beliefs by camps, taken from frames a few times a second while somebody shows them. */
+/**
+ * The open large cluster's beliefs, grouped into camps and sampled from frames a few times a second
+ * while they are displayed.
+ */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -20,12 +23,12 @@ export interface Disagreement {
   readonly crowd: Crowd;
   readonly faults: readonly LinkFault[];
   readonly beliefs: Beliefs;
-  /** Nodes that run. */
+  /** The running nodes. */
   readonly observers: readonly number[];
   readonly camps: readonly SpokenCamp[];
-  /** Subjects from left to right: by the sides of cuts, then by site. */
+  /** The subjects from left to right, grouped by partition side and then by site. */
   readonly bands: readonly (readonly number[])[];
-  /** Differs between any two. */
+  /** Unique to each sample. */
   readonly version: number;
 }
 
@@ -35,7 +38,7 @@ const store = createStore<{ readonly now: Disagreement | null }>()(() => ({ now:
 let lastMs = -Infinity;
 let version = 0;
 
-/** Null = no frame of this run with beliefs has come yet. */
+/** Returns null until a frame with beliefs has arrived for this run. */
 export function useDisagreement(): Disagreement | null {
   useEffect(() => want({ beliefs: true }), []);
   useEffect(() => onFrame((frame, timeMs) => sample(frame, timeMs)), []);

@@ -1,4 +1,7 @@
-/** Disagreement on canvas: grey where nodes trust, hatched for FAIL, dotted for PFAIL, a line for a single node. */
+/**
+ * Draws disagreement on a canvas: grey for healthy, hatched for FAIL, dotted for PFAIL, and a line
+ * for a single node.
+ */
 import type { Verdict } from '../../../charts/beliefs/campsOf.ts';
 import { layoutAreas, type SpokenCamp } from '../../../charts/beliefs/layoutAreas.ts';
 import type { Surface } from '../../../ui/LiveCanvas.tsx';
@@ -17,7 +20,7 @@ function verdictFill(
   return patternFill(context, PATTERNS[verdict], colour.paper, colour['ink-2'], 0.75);
 }
 
-/** @param labels of the bands, to stand above them; none = there is no such line */
+/** @param labels the labels to draw above the bands; empty for no label row */
 export function drawAreas(
   surface: Surface,
   bands: readonly (readonly number[])[],
@@ -33,7 +36,7 @@ export function drawAreas(
   const paint = (isLine: boolean): void => {
     for (const area of layout.areas) {
       if (area.isLine !== isLine) continue;
-      // Whole pixels: slivers that share one would show seams.
+      // Snap to whole pixels, because slivers that share a pixel would show seams.
       const [left, right] = [Math.floor(area.x), Math.ceil(area.x + area.width - 1e-6)];
       c.fillStyle = verdictFill(surface, area.verdict, isLine);
       c.fillRect(left, top + area.y, isLine ? area.width : right - left, area.height);
@@ -53,7 +56,7 @@ export function drawAreas(
   });
 }
 
-/** The sign before a statement. */
+/** Draws the swatch shown before a statement. */
 export function drawSwatch(surface: Surface, verdict: Verdict, isLine: boolean): void {
   const { context: c, palette, width, height } = surface;
   c.fillStyle = verdictFill(surface, verdict, isLine);

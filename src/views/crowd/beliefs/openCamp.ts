@@ -1,4 +1,6 @@
-/** The camp whose nodes the panel shows row by row, by its place: the largest is the first. */
+/**
+ * The index of the camp whose nodes the panel lists individually. Camps are ordered largest first.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
@@ -8,7 +10,7 @@ export function openCamp(place: number): void {
   store.setState({ place });
 }
 
-/** @param count of camps now: one that is gone gives way to the last */
+/** @param count the current number of camps; the index is clamped to the last one */
 export function useOpenCamp(count: number): number {
   return useStore(store, ({ place }) => Math.min(place, count - 1));
 }

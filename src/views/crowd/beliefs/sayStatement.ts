@@ -4,7 +4,7 @@ import { formatShare } from '../../../charts/formatQuantity.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { sayGroup } from '../sayGroup.ts';
 
-/** `Site 3 is FAIL`, `the rest is PFAIL`, `IQ is PFAIL to 41.0 % of them`. */
+/** Formats a statement: which sites or nodes have which flag, and for what fraction of the camp. */
 export function sayStatement(t: T, crowd: Crowd, statement: Statement): string {
   const { verdict, subjects, scope, share } = statement;
   const isSite =

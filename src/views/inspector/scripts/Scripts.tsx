@@ -7,14 +7,17 @@ import { shownBytes } from '../streams/shownBytes.ts';
 import { useInspect } from '../useInspect.ts';
 import styles from './Scripts.module.css';
 
-/** Characters of a SHA1 that tell it from others. */
+/** Number of leading SHA1 characters that identify a script. */
 const SHORT_SHA = 8;
 
-/** The node's libraries and its latest scripts, with what each did; nothing where there are none. */
+/**
+ * Shows the node's libraries and its recent script runs with their commands. Renders nothing if
+ * there are none.
+ */
 export function Scripts({ node }: { readonly node: number }) {
   const t = useT();
   const scripts = useInspect(node, 'scripts').answer?.scripts;
-  // Null: the newest, whichever that is.
+  // Null selects the newest run.
   const [chosen, choose] = useState<number | null>(null);
   if (scripts === undefined || scripts.runs.length + scripts.libraries.length === 0) return null;
   const { cached, libraries, runs } = scripts;

@@ -10,11 +10,11 @@ import styles from './StreamsTab.module.css';
 
 interface GroupProps {
   readonly group: GroupView;
-  /** Entries of the stream. */
+  /** Number of entries in the stream. */
   readonly length: number;
 }
 
-/** One consumer group: how far it has come, who is in it, and what they hold. */
+/** Shows one consumer group: its progress, its consumers and their pending entries. */
 export function Group({ group, length }: GroupProps) {
   const t = useT();
   const { consumers, pending } = group;
@@ -37,7 +37,10 @@ export function Group({ group, length }: GroupProps) {
   );
 }
 
-/** The stream's entries in three parts, as a bar and in figures. Without a lag only the pending ones are known. */
+/**
+ * Shows the stream's done, pending and undelivered entries as a bar and as numbers. If the lag is
+ * unknown, only the pending count is known.
+ */
 function Progress({ group: { lag, pendingCount }, length }: GroupProps) {
   const t = useT();
   const parts = [

@@ -5,11 +5,11 @@ import styles from './StreamsTab.module.css';
 interface MoreProps {
   readonly of: number;
   readonly shown: number;
-  /** Lists them all. */
+  /** The command that lists all items. */
   readonly command: string;
 }
 
-/** Ends a list that is cut short. */
+/** The footer of a truncated list. */
 export function More({ of, shown, command }: MoreProps) {
   const t = useT();
   if (of <= shown) return null;

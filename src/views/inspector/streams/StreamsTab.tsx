@@ -10,7 +10,10 @@ import { More } from './More.tsx';
 import { shownBytes } from './shownBytes.ts';
 import styles from './StreamsTab.module.css';
 
-/** The node's streams: how far each of their groups has come, who holds what, and the newest entries. */
+/**
+ * Shows the node's streams: each group's progress, the pending entries of each consumer, and the
+ * newest entries.
+ */
 export function StreamsTab({ node }: { readonly node: number }) {
   const t = useT();
   const { answer, error } = useInspect(node, 'streams');
