@@ -5,7 +5,7 @@
  */
 import type { Ahead } from '../protocol/messages.ts';
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
-import { asItWas, planBeats, shortened, type Beat } from './beats.ts';
+import { asItWas, planBeats, shortened } from './beats.ts';
 import type { Act, Lesson, Said, Step } from '../formats/lessons/Lesson.ts';
 import {
   betBefore,
@@ -19,16 +19,12 @@ import {
 } from './LessonState.ts';
 import { LessonWorldKeeper, type Place } from './LessonWorldKeeper.ts';
 import type { LessonHost } from './LessonHost.ts';
-import { readingSeconds } from './reading.ts';
+import { beatsTo, lookFor, REPEAT_S } from './nextStep.ts';
 import { missedAt, truthsAt } from './secondRound.ts';
 import { aheadOf, isOpening, judgeLast, stepAfter, UNTOUCHED } from './stepStates.ts';
 
-/** How long to wait for a step's event before giving up. */
-const PATIENCE_US = 60_000_000;
 const TRIES_MAX = 3;
 const OWN_WAY: Said = { en: 'your own way', zh: '你自己的办法' };
-/** Screen time for replaying a sequence that the learner has already seen, with another seed. */
-const REPEAT_S = 8;
 
 /** A closed lesson, with enough state to return to any of its steps. */
 export interface LeftLesson {
@@ -54,9 +50,7 @@ export class LessonPlayer {
     this.world = new LessonWorldKeeper(host);
   }
 
-  /**
-   * @param at index of the step to start at; earlier steps are passed as if they had been solved
-   */
+  /** @param at index of the first step to show; earlier steps are treated as solved */
   async open(lesson: Lesson, at: number, seed: number): Promise<void> {
     this.scout?.close();
     this.places = [];
@@ -365,25 +359,11 @@ export class LessonPlayer {
       return this.tell(stepAfter(state, facts, false), plays);
     }
     await this.world.comeBack();
-    this.ahead = await this.lookFor(next);
+    this.ahead = await lookFor(this.host, next);
     if (wish !== this.wish) return;
     if (this.ahead === null) return this.set({ ...state, phase: 'missed' });
     await this.travel(this.ahead, plays);
     if (wish === this.wish && this.state) this.set({ ...this.state, phase: 'there' });
-  }
-
-  /** @returns null if the step's event does not occur */
-  private async lookFor({ waits, waitsS }: Step): Promise<Ahead | null> {
-    const withinUs = waitsS === undefined ? PATIENCE_US : waitsS * 1_000_000;
-    const answer = await this.host.ask(
-      'run.ahead',
-      waits === undefined
-        ? { waits: [], withinUs: (waitsS ?? 0) * 1_000_000 }
-        : { waits: [waits], withinUs },
-    );
-    if (!answer.ok) return null;
-    const isFound = waits === undefined || waitsS !== undefined || answer.value.foundUs.length > 0;
-    return isFound ? answer.value : null;
   }
 
   private async travel(ahead: Ahead, plays: boolean): Promise<void> {
@@ -393,18 +373,7 @@ export class LessonPlayer {
     if (state === null || ahead.nowUs === fromUs) return;
     if (!plays) return void (await this.host.ask('transport.seek', { atUs: ahead.nowUs }));
     this.set({ ...state, phase: 'moving' });
-    await this.host.play(this.beatsTo(ahead, fromUs, state));
-  }
-
-  private beatsTo({ events, nowUs }: Ahead, fromUs: number, state: LessonState): readonly Beat[] {
-    const { latencyUs } = state.facts.setup.network;
-    const { steps } = state.lesson;
-    const seconds = readingSeconds(steps[state.at]);
-    const beats = planBeats({ fromUs, untilUs: nowUs, events, latencyUs }, seconds);
-    const isSeen =
-      steps[placeAfter(state)]?.quickly === true ||
-      steps.slice(0, state.at + 1).some(({ again }) => again !== undefined);
-    return isSeen ? shortened(beats, REPEAT_S) : beats;
+    await this.host.play(beatsTo(ahead, fromUs, state));
   }
 
   /** Shows the next step once the run has reached its event. */

@@ -9,17 +9,18 @@ import type {
   ClusterFailover,
   FailoverAnatomy,
   Merger,
-  RunSummary,
   StandingCause,
 } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import { failoverToTell } from './currentFailover.ts';
 import type { FormStep } from './formCommands.ts';
 import { tellMove, type SlotMove } from './moveStory.ts';
-import { bringBack, type Offer } from './offers.ts';
+import type { Offer } from './offers.ts';
+import { offersOf } from './nextActions.ts';
 import { sentinelCode } from './sentinelStory.ts';
 import { hasUnservedKeys, isAnybodyRefused, isServing, silenceOf } from './service.ts';
 import type { StoryCode } from './StoryCode.ts';
+import type { StoryFacts } from './StoryFacts.ts';
 import {
   hasMajorityOfSentinels,
   heirOf,
@@ -30,35 +31,6 @@ import {
   type StoryNode,
 } from './storyNodes.ts';
 import { outageDuringUs } from '../outcome.ts';
-
-export interface StoryFacts {
-  readonly summary: Pick<
-    RunSummary,
-    | 'failovers'
-    | 'faults'
-    | 'ledger'
-    | 'causes'
-    | 'clients'
-    | 'operators'
-    | 'openSlots'
-    | 'mergers'
-    | 'nowUs'
-    | 'interruptions'
-  >;
-  readonly nodes: readonly StoryNode[];
-  readonly selected: NodeIndex | null;
-  readonly isCluster: boolean;
-  /**
-   * A script or link has more inputs scheduled, so nothing is suggested that could interfere with
-   * them.
-   */
-  readonly isScripted: boolean;
-  /** Whether this run has had any fault, and whether it has had a partition. */
-  readonly wasBroken: boolean;
-  readonly wasCut: boolean;
-  /** The progress of forming a cluster, or null if the run started with a formed cluster. */
-  readonly strangers: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
-}
 
 export interface Story {
   readonly code: StoryCode | null;
@@ -344,84 +316,4 @@ function codeOfWait(
   if (kind === 'votes' && isRefused) return 'votesRefused';
   if (kind === 'blocked' && waitingFor?.trouble) return 'neverCopied';
   return kind;
-}
-
-/**
- * Suggests the next fault to inject or undo. Commands and settings are suggested only after they
- * have been tested (`analysis/diagnosis`). Nothing is suggested during a failover, so that the user
- * can watch it.
- */
-function offersOf(facts: StoryFacts, failover: FailoverAnatomy | null): readonly Offer[] {
-  const why: readonly Offer[] = facts.summary.ledger.lost > 0 ? [{ deed: 'why', node: -1 }] : [];
-  const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
-  if (facts.isScripted || isGoingOn) return why;
-  const move = moving(facts);
-  // Let the user watch a migration too. A slot that is stuck in migration is repaired from its
-  // panel.
-  if (move?.code === 'moving') return why;
-  if (move !== null) return [...why, { deed: 'openSlot', node: -1 }];
-  if (isMisled(facts)) return why;
-  const missing = missingOf(facts, failover);
-  const next = repair(facts, failover) ?? (isInTrouble(facts) ? null : nextFault(facts));
-  return [...why, ...[missing, next].filter((offer) => offer !== null)];
-}
-
-/**
- * Whether nodes time out too early or use outdated peer addresses. Only the diagnosis can say what
- * helps then.
- */
-function isMisled({ summary }: StoryFacts): boolean {
-  return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
-}
-
-/**
- * Whether clients are failing although nodes are running. Suggesting another fault would not be
- * useful then.
- */
-function isInTrouble({ summary }: StoryFacts): boolean {
-  return summary.causes.some(
-    ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
-  );
-}
-
-function isStuck({ waitingFor }: FailoverAnatomy): boolean {
-  return waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
-}
-
-/** Suggests restoring a Sentinel or replica whose absence blocks the Sentinel failover. */
-function missingOf({ nodes }: StoryFacts, last: FailoverAnatomy | null): Offer | null {
-  return last?.by === 'sentinels' ? bringBack(nodes, last.waitingFor?.missing ?? -1) : null;
-}
-
-/**
- * Suggests restoring nodes first, starting with the failed master, and then healing the network.
- */
-function repair({ nodes, summary }: StoryFacts, failover: FailoverAnatomy | null): Offer | null {
-  const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
-  const node = isMasterOut
-    ? (failover?.master ?? -1)
-    : nodes.findIndex(({ state }) => isOut(state));
-  const back = bringBack(nodes, node);
-  if (back !== null) return back;
-  return summary.faults.length > 0 ? { deed: 'heal', node: -1 } : null;
-}
-
-/**
- * Suggests killing a master first, and then partitioning a master, which shows how writes are lost.
- */
-function nextFault({ nodes, selected, wasBroken, wasCut, isCluster }: StoryFacts): Offer | null {
-  if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
-  if (!wasBroken) {
-    // Skip masters without slots, whose failure has no effect and triggers no failover.
-    const isMissed = (one: StoryNode | undefined): boolean =>
-      isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
-    const node = isMissed(nodes[selected ?? -1]) ? (selected ?? -1) : nodes.findIndex(isMissed);
-    return node < 0 ? null : { deed: 'kill', node };
-  }
-  if (wasCut || !isCluster) return null;
-  const followed = nodes.findIndex(
-    (one, at) => isMasterUp(one) && nodes.some(({ master, state }) => master === at && isUp(state)),
-  );
-  const masters = nodes.filter(isMasterUp).length;
-  return followed < 0 || masters < 3 ? null : { deed: 'isolate', node: followed };
 }

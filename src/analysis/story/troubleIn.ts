@@ -4,7 +4,7 @@
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import type { StoryFacts } from './story.ts';
+import type { StoryFacts } from './StoryFacts.ts';
 
 const BREAKING: ReadonlySet<string> = new Set(
   Object.entries(FAULT_ROWS).flatMap(([type, { undoneBy }]) =>

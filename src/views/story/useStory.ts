@@ -8,16 +8,17 @@ import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { areClientsFailing } from '../../analysis/story/service.ts';
-import { NO_STORY, tellStory, type Story, type StoryFacts } from '../../analysis/story/story.ts';
+import { NO_STORY, tellStory, type Story } from '../../analysis/story/story.ts';
+import type { StoryFacts } from '../../analysis/story/StoryFacts.ts';
 import { isBreaking, troubleIn } from '../../analysis/story/troubleIn.ts';
 import { firstWriteAtUs, outageDuringUs } from '../../analysis/outcome.ts';
 
 export interface PageStory extends Story {
-  /** Nobody has broken anything yet. */
+  /** Whether the run has had no faults yet. */
   readonly isUntouched: boolean;
 }
 
-/** The story as of now; renders only when it goes on. */
+/** Returns the current story, and re-renders only when it changes. */
 export function useStory(): PageStory {
   const nodes = useNodeFacts();
   const selected = useSelection((selection) => selection.node);
@@ -37,10 +38,10 @@ export function useStory(): PageStory {
 
 const NOTHING_TOLD: PageStory = { ...NO_STORY, isUntouched: false };
 
-/** Counting a thousand nodes takes too long to do it with every summary. */
+/** Cached because counting a thousand nodes on every summary is too slow. */
 const topologies = new WeakMap<object, ReturnType<typeof topologyOf>>();
 
-/** Empty nodes of a bridge are joined by the programs that talk to them. */
+/** In a live world, the external clients are responsible for joining empty nodes. */
 function strangersOf({ setup, isLive, branches, transport }: RunState): StoryFacts['strangers'] {
   if (isLive || setup === null) return null;
   const topology = topologies.get(setup) ?? topologyOf(setup);
@@ -57,7 +58,7 @@ function strangersOf({ setup, isLive, branches, transport }: RunState): StoryFac
   return { haveMet, wantReplicas: replicasPerMaster > 0 };
 }
 
-/** Changes with everything that a story reads of the run. */
+/** Returns a key that changes with everything in the run that the story depends on. */
 function stageOf(run: RunState): string {
   const { summary, generation } = run;
   if (summary === null) return '';
@@ -69,7 +70,7 @@ function stageOf(run: RunState): string {
   });
   const causes = summary.causes.map((cause) => Object.values(cause).join());
   const move = tellMove(summary.operators, summary.openSlots);
-  // Not the slot at work: it is another one every few milliseconds.
+  // Leave out the current slot, which changes every few milliseconds.
   const moves =
     move &&
     [
@@ -92,7 +93,10 @@ function stageOf(run: RunState): string {
   return [generation, ...counts, ...failovers, ...causes, ...mergers, moves].join('/');
 }
 
-/** All that a story tells of it; the clock, and replies that come every second, are no part of it. */
+/**
+ * Returns a key for the parts of a wait that the story shows, excluding the clock and the
+ * once-a-second replies.
+ */
 function waitStage(waitingFor: FailoverAnatomy['waitingFor']): string {
   if (waitingFor === null) return '';
   const { kind, candidate, have, need, block } = waitingFor;
@@ -106,14 +110,14 @@ function waitStage(waitingFor: FailoverAnatomy['waitingFor']): string {
 const NO_INPUTS: readonly TimedInput[] = [];
 const faultsAmong = pickInputs(isBreaking);
 
-/** Faults up to now on this branch, and whether a script or a link has more in store for it. */
+/** Returns the faults so far on this branch, and whether a script or link has more scheduled. */
 export function faultsGiven({ branches, transport }: RunState): {
   readonly given: readonly WorldInput['type'][];
   readonly hasMore: boolean;
 } {
   const inputs = branches.find(({ id }) => id === transport.branch)?.inputs ?? NO_INPUTS;
   const given = faultsAmong(inputs).filter(({ atUs }) => atUs <= transport.nowUs);
-  // They stand in the order of time.
+  // Inputs are in time order.
   const hasMore = (inputs.at(-1)?.atUs ?? 0) > transport.headUs;
   return { given: given.map(({ input }) => input.type), hasMore };
 }

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { tellStory, type StoryFacts } from '../../../src/analysis/story/story.ts';
+import { tellStory } from '../../../src/analysis/story/story.ts';
+import type { StoryFacts } from '../../../src/analysis/story/StoryFacts.ts';
 import type { StoryCode } from '../../../src/analysis/story/StoryCode.ts';
 import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';

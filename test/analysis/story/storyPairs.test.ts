@@ -13,7 +13,8 @@ import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { currentFailover } from '../../../src/analysis/story/currentFailover.ts';
 import { tellMove } from '../../../src/analysis/story/moveStory.ts';
-import { tellStory, type StoryFacts } from '../../../src/analysis/story/story.ts';
+import { tellStory } from '../../../src/analysis/story/story.ts';
+import type { StoryFacts } from '../../../src/analysis/story/StoryFacts.ts';
 import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import {

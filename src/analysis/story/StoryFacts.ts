@@ -1,0 +1,33 @@
+/** The state of a run that the headline and its suggestions depend on. */
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { StoryNode } from './storyNodes.ts';
+
+export interface StoryFacts {
+  readonly summary: Pick<
+    RunSummary,
+    | 'failovers'
+    | 'faults'
+    | 'ledger'
+    | 'causes'
+    | 'clients'
+    | 'operators'
+    | 'openSlots'
+    | 'mergers'
+    | 'nowUs'
+    | 'interruptions'
+  >;
+  readonly nodes: readonly StoryNode[];
+  readonly selected: NodeIndex | null;
+  readonly isCluster: boolean;
+  /**
+   * A script or link has more inputs scheduled, so nothing is suggested that could interfere with
+   * them.
+   */
+  readonly isScripted: boolean;
+  /** Whether this run has had any fault, and whether it has had a partition. */
+  readonly wasBroken: boolean;
+  readonly wasCut: boolean;
+  /** The progress of forming a cluster, or null if the run started with a formed cluster. */
+  readonly strangers: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
+}
