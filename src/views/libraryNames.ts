@@ -1,4 +1,4 @@
-/** Client libraries as people call them, with the version whose conduct is shown. */
+/** The display names of client libraries, with the version whose behaviour is imitated. */
 import type { ClientLibrary } from '../protocol/RunSetup.ts';
 
 export const LIBRARY_NAMES: Readonly<Record<ClientLibrary, string>> = {

@@ -1,4 +1,4 @@
-/** The name of a message on the wire. Redis's own names stay as they are. */
+/** The display names of messages. Redis's own names are not translated. */
 import type { T } from '../i18n/useT.ts';
 import { PacketKind } from '../protocol/Frame.ts';
 
@@ -23,7 +23,7 @@ const OTHERS = {
   [PacketKind.sentinelVote]: 'stage.packet_vote',
 } as const;
 
-/** @param about name of the node whose failure it tells of; null = it does not */
+/** @param about the name of the node whose failure the message reports, or null */
 export function packetName(t: T, kind: number, about: string | null): string {
   const key = OTHERS[kind as keyof typeof OTHERS];
   const name = NAMES[kind] ?? (key === undefined ? t('stage.packet_other') : t(key));

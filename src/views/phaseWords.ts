@@ -1,6 +1,6 @@
 import type { PhaseName } from '../charts/anatomy/phase.ts';
 
-/** Names of a failover's phases, wherever they are shown. */
+/** The string keys of the failover phase names, shared by all views. */
 export const PHASE_WORDS = {
   detect: 'anatomy.phaseDetect',
   agree: 'anatomy.phaseAgree',

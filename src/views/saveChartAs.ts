@@ -1,4 +1,4 @@
-/** Hands a chart of the page to the browser's downloads: as a picture, or as the rows behind it. */
+/** Downloads a chart as an image, or its data as CSV. */
 import type { Rows } from '../base/csv.ts';
 import { formatClock } from '../charts/time/formatTime.ts';
 import { download } from '../files/download.ts';
@@ -9,15 +9,18 @@ import { runStore } from '../store/run.ts';
 export type ChartForm = 'svg' | 'png' | 'csv';
 
 export interface SavedChart {
-  /** Part of the file's name: `timeline`. */
+  /** Part of the file name, such as `timeline`. */
   readonly name: string;
-  /** What it shows, in the page's language. */
+  /** The chart's title in the current language. */
   readonly title: string;
-  /** All of it that shows is in the picture, but for controls and what has `data-no-picture`. */
+  /**
+   * The element to export. Everything visible is included, except controls and elements with
+   * `data-no-picture`.
+   */
   readonly chart: { readonly current: Element | null };
-  /** The first row names the columns: in English, with their units, the same in every language. */
+  /** Returns the data. The first row is the header, with units, and is always in English. */
   readonly rows?: () => Rows;
-  /** The line below the picture. Left out: it is a chart of the open run, whose seed and moment are told. */
+  /** The image's caption. Defaults to the open run's seed and time. */
   readonly caption?: string;
 }
 

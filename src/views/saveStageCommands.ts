@@ -2,7 +2,7 @@ import type { T } from '../i18n/useT.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
 import { saveChartAs } from './saveChartAs.ts';
 
-/** The Stage has no bar for a button of its own: the command palette saves it. */
+/** Palette commands that export the topology, which has no toolbar for an export button. */
 export function saveStageCommands(t: T): CommandRow[] {
   const chart = { current: document.getElementById('stage') };
   return (['svg', 'png'] as const).map((form) => ({

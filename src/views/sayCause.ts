@@ -1,4 +1,4 @@
-/** Tells what to do about a reason. The table that tells where anything can be done comes after the first picture. */
+/** Returns advice for a cause. The advice table is loaded after the first paint. */
 import type { CauseId } from '../protocol/causes/causes.table.ts';
 import {
   ENGLISH_CAUSES,
@@ -7,12 +7,12 @@ import {
 } from '../i18n/causes/english.table.ts';
 import type { CauseFacts, SayKey } from './sayWhy.ts';
 
-/** The advice against it, with what that may cost; empty where only time helps. */
+/** Returns the fix and its possible cost, or an empty string if only waiting helps. */
 export function sayAdvice(say: SayKey, id: CauseId, facts: CauseFacts): string {
   return isAdvised(id) ? say(`cause.advice_${id}`, { ...facts }) : '';
 }
 
-/** The cure before anything has failed. */
+/** Returns the fix that applies before anything has failed. */
 export function sayBeforehand(say: SayKey, id: CauseId, facts: CauseFacts): string {
   return isForeseeable(id)
     ? say(`cause.beforehand_${id}`, { ...facts })

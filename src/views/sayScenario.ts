@@ -1,6 +1,6 @@
 import { sayCode } from '../i18n/useT.ts';
 
-/** The scenario that a run belongs to: where a switch was set, its place follows a hyphen. */
+/** Returns a run's scenario name, without the hyphenated index of its switch option. */
 export function scenarioOf(run: string): string {
   return run.split('-')[0] ?? run;
 }

@@ -1,10 +1,10 @@
-/** A reason in words, out of its table: every part of the page that tells why says it by this. */
+/** Formats a cause from its table. Every part of the page that explains a cause uses this. */
 import type { CauseId } from '../protocol/causes/causes.table.ts';
 import type { AdvisedCause, ForeseeableCause } from '../i18n/causes/english.table.ts';
 
-/** The names and numbers that a reason's sentences may use. */
+/** The names and numbers that a cause's sentences can interpolate. */
 export interface CauseFacts {
-  /** Names of the node that it concerns, and of its master. */
+  /** The names of the affected node and its master. */
   readonly node: string;
   readonly master: string;
   readonly command?: string;
@@ -12,12 +12,12 @@ export interface CauseFacts {
   readonly need?: number;
   readonly keys?: number;
   readonly age?: string;
-  /** A Sentinel, and what it calls the master. */
+  /** A Sentinel's name, and its name for the master. */
   readonly sentinel?: string;
   readonly name?: string;
   /** First word of an error. */
   readonly error?: string;
-  /** A time-out that would do, ms. */
+  /** A sufficient timeout, in ms. */
   readonly enough?: number;
 }
 
@@ -25,10 +25,10 @@ type Key =
   | `cause.why_${CauseId}`
   | `cause.advice_${AdvisedCause}`
   | `cause.beforehand_${ForeseeableCause}`;
-/** Words of the language in force, or of a test's. */
+/** A translate function for the current language, or for a test. */
 export type SayKey = (key: Key, params: Readonly<Record<string, string | number>>) => string;
 
-/** Ends a sentence, without its full stop. */
+/** Returns the clause that ends a sentence, without a full stop. */
 export function sayWhy(say: SayKey, id: CauseId, facts: CauseFacts): string {
   return say(`cause.why_${id}`, { ...facts });
 }

@@ -2,7 +2,7 @@ import { countSlots, formatSlots, joinRanges } from '../charts/slots/slotSegment
 import type { T } from '../i18n/useT.ts';
 import type { SlotRange } from '../protocol/SlotOwnership.ts';
 
-/** `slots 0–5460` if the ranges are one piece, else `5461 slots`. */
+/** Formats slots as a range (`0–5460`) if they are contiguous, otherwise as a count. */
 export function saySlots(t: T, ranges: readonly SlotRange[]): string {
   const [only, ...others] = joinRanges(ranges, () => true);
   const count = countSlots(ranges);

@@ -1,4 +1,4 @@
-/** A survey in words: what is lost, and what comes of it. */
+/** Describes the single-failure analysis: what fails, and the effect. */
 import { SLOT_COUNT } from '../base/slotCount.ts';
 import { isolate } from '../base/isolate.ts';
 import type { T } from '../i18n/useT.ts';
@@ -13,14 +13,14 @@ function sayPlace({ kind, name, nodes }: Place, nameOf: NameOf, t: T): string {
   return kind === 'site' ? t('safety.site', { name }) : isolate(name);
 }
 
-/** As a deed: "Lose 10.0.0.22". */
+/** Describes a failure as an action, such as "Lose 10.0.0.22". */
 export function sayLoss(place: Place, nameOf: NameOf, t: T): string {
   return t(place.kind === 'node' ? 'safety.kill' : 'safety.lose', {
     place: sayPlace(place, nameOf, t),
   });
 }
 
-/** With those who stand there. */
+/** Describes a failure together with the affected nodes. */
 export function sayRow(place: Place, nameOf: NameOf, t: T): string {
   const loss = sayLoss(place, nameOf, t);
   return place.kind === 'node'
@@ -28,7 +28,11 @@ export function sayRow(place: Place, nameOf: NameOf, t: T): string {
     : t('safety.with', { loss, nodes: sayNodes(place.nodes, nameOf, t) });
 }
 
-/** Of a loss after which slots stay without service. @param masters of the whole deployment */
+/**
+ * Describes a failure that leaves slots unserved.
+ *
+ * @param masters the number of masters in the deployment
+ */
 export function sayWarning(
   { place, unserved }: Risk,
   masters: number,
@@ -44,7 +48,7 @@ export function sayWarning(
   return t('safety.warnTogether', { ...about, nodes: sayNodes(place.nodes, nameOf, t) });
 }
 
-/** The answer to "is it safe?" as far as it is known. */
+/** Returns the verdict of the resilience check, based on the results so far. */
 export function sayVerdict(survey: Survey, nameOf: NameOf, t: T): string {
   const { risks, isServed, isComplete, masters } = survey;
   const [worst] = risks;

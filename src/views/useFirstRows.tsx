@@ -4,11 +4,14 @@ import { Button } from '../ui/Button.tsx';
 
 interface FirstRows<Row> {
   readonly shown: readonly Row[];
-  /** The button that counts the rest and shows as many again; null = all are shown. */
+  /**
+   * A button that shows the number of remaining rows and reveals another batch, or null if all are
+   * shown.
+   */
   readonly more: ReactNode;
 }
 
-/** The first rows of a list that may have hundreds. */
+/** Shows the first rows of a list that may have hundreds. */
 export function useFirstRows<Row>(rows: readonly Row[], first: number): FirstRows<Row> {
   const t = useT();
   const [times, setTimes] = useState(1);

@@ -3,7 +3,11 @@ import type { TraceEvent } from '../protocol/Trace.ts';
 import { useTrace } from '../store/trace.ts';
 import { TracePick } from '../store/TracePick.ts';
 
-/** The events that a list shows of the trace. @param pick the same function as long as it picks the same */
+/**
+ * Returns the trace events that a list shows.
+ *
+ * @param pick must keep its identity for as long as it selects the same events
+ */
 export function usePicked<Row>(pick: (event: TraceEvent) => Row | null): readonly Row[] {
   const { list, version, epoch } = useTrace((trace) => trace);
   const picked = useMemo(() => new TracePick(pick), [pick]);

@@ -4,7 +4,7 @@ import type { Said } from '../formats/lessons/Lesson.ts';
 import type { SayFigure } from '../lessons/sayStep.ts';
 import { useSettings } from '../store/settings.ts';
 
-/** A lesson brings its own words, in both languages. */
+/** Returns a function that picks the current language from a lesson's own bilingual text. */
 export function useSaid(): (said: Said) => string {
   const language = useLanguage();
   return (said) => said[language];

@@ -4,7 +4,7 @@ import { formatClock } from '../charts/time/formatTime.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
 import { runClock } from '../store/time/runClock.ts';
 
-/** Tells assistive technology where the cursor is, without a render per frame. */
+/** Reports the cursor's position to assistive technology without rendering on every frame. */
 export function useSpokenCursor(slider: RefObject<HTMLInputElement | null>): void {
   useEffect(() => {
     let spoken = '';

@@ -8,10 +8,11 @@ import { keeper } from './crowd/crowdNow.ts';
 type Derive<T> = (summary: RunSummary, nodes: readonly NodeFacts[]) => T;
 
 /**
- * Derives plain data from each summary and the node facts of its moment, and renders only when that data has changed.
+ * Derives plain data from each summary and its node facts, and re-renders only when that data
+ * changes.
  *
  * @param derive must keep its identity between renders
- * @returns null until both are known
+ * @returns null until both are available
  */
 export function useSummarized<T>(derive: Derive<T>): T | null {
   useNodeFacts();
@@ -24,7 +25,8 @@ function selectorOf<T>(derive: Derive<T>): (run: RunState) => T | null {
   return ({ summary }) => {
     const nodes = factsOfNow();
     return keep([summary, nodes], () => {
-      // Between two runs, or while a node joins, the facts belong to other nodes.
+      // Between two runs, or while a node is being added, the facts describe a different set of
+      // nodes.
       if (summary?.nodes.length !== nodes.length) return former;
       return (former = shareUnchanged(former, derive(summary, nodes)));
     });

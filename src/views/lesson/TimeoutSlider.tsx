@@ -15,12 +15,18 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './SideCard.module.css';
 import { useTimeoutCosts } from './useTimeoutCosts.ts';
 
-/** The end of the outage's bar: a little more than the longest timeout leads to. */
+/** The maximum of the outage bar, slightly above the outage that the longest timeout causes. */
 const OUTAGE_S_MAX = 25;
-/** *Many runs* has room for fewer choices than the slider has places. */
+/**
+ * The subset of timeouts to compare, because Many runs allows fewer choices than the slider has
+ * positions.
+ */
 const COMPARED_MS = [100, 500, 1_000, 2_000, 5_000, 15_000];
 
-/** At a step that asks for it: a slider for the node timeout, and what it costs both ways in two bars. */
+/**
+ * A slider for the node timeout, with two bars for its trade-off. Shown only at steps that ask for
+ * it.
+ */
 export function TimeoutSlider() {
   const state = useLesson((lesson) => lesson.state);
   if (state?.lesson.steps[state.at]?.look !== 'timeout') return null;

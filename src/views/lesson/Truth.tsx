@@ -7,7 +7,7 @@ import styles from './LessonBar.module.css';
 import { sayFigure, useSaid } from '../useSaid.ts';
 import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
 
-/** One's own answer beside what happened: no score, no colour of shame. */
+/** Shows the learner's answer next to what happened, without a score or a failure colour. */
 export function Truth({ state }: { readonly state: LessonState }) {
   const t = useT();
   const say = useSaid();
@@ -31,7 +31,7 @@ export function Truth({ state }: { readonly state: LessonState }) {
   );
 }
 
-/** Another run's outcome, and how the lesson's own came out. */
+/** Shows another seed's outcome next to that of the lesson's own run. */
 function Compared({ state, first }: { readonly state: LessonState; readonly first: RunFacts }) {
   const t = useT();
   const say = useSaid();
@@ -58,7 +58,10 @@ interface FigureInRuns {
   readonly isTime: boolean;
 }
 
-/** The last figure of a sentence in which runs differ, else how long they took; null = they are alike. */
+/**
+ * Returns the sentence's last metric that differs between runs, falling back to the elapsed time,
+ * or null if the runs are identical.
+ */
 function differingFigure(
   step: Step | undefined,
   facts: RunFacts,

@@ -1,4 +1,4 @@
-/** Whether an address means the machine that it is opened on: a phone that follows it finds itself. */
+/** Whether a host name is a loopback address, which would not work from another device. */
 export function isOnlyHere(host: string): boolean {
   return /^(?:|localhost|.+\.localhost|127(?:\.\d+){3}|\[::1\])$/i.test(host);
 }

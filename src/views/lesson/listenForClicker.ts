@@ -1,6 +1,6 @@
 /**
- * Keys of a lesson: those that clickers send, and digits for answers. Escape does nothing, because some clickers send it to
- * end a show.
+ * A lesson's keys: those that presentation remotes send, and digits for answers. Escape does
+ * nothing, because some remotes send it to end a slide show.
  */
 import { canRepeat, failedOverSince, isQuestionOpen } from '../../lessons/LessonState.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
@@ -30,7 +30,10 @@ const KEYS: Readonly<Record<string, () => unknown>> = {
   '5': () => choose(4),
 };
 
-/** Keys of what some steps offer besides; elsewhere they are the page's. */
+/**
+ * Returns the handler for a key that only some steps use. At other steps, the key keeps its global
+ * meaning.
+ */
 function offeredBy(key: string): (() => unknown) | undefined {
   const { state } = lessonStore.getState();
   if (state === null || !settingsStore.getState().hasLetterKeys) return undefined;
@@ -40,9 +43,9 @@ function offeredBy(key: string): (() => unknown) | undefined {
 
 const TYPED = 'input, textarea, select, [role="menu"], [role="dialog"], [role="tab"]';
 
-/** @returns stops listening */
+/** @returns a function that removes the listener */
 export function listenForClicker(): () => void {
-  // Before the page's own keys hear of it.
+  // Listen in the capture phase, before the global shortcuts get the event.
   addEventListener('keydown', onKey, true);
   return () => removeEventListener('keydown', onKey, true);
 }
@@ -52,7 +55,7 @@ function onKey(event: KeyboardEvent): void {
   const act = KEYS[key] ?? offeredBy(key);
   const isOther = event.ctrlKey || event.metaKey || event.altKey;
   if (act === undefined || isOther || (target instanceof Element && target.closest(TYPED))) return;
-  // Nodes are walked by arrows.
+  // When a node has the focus, the arrow keys move between nodes.
   if (key.startsWith('Arrow') && target instanceof Element && target.closest('[data-node]')) return;
   event.preventDefault();
   event.stopPropagation();

@@ -1,4 +1,4 @@
-/** Counts the runs' verdicts on a lesson's claims, as long as the page is open. */
+/** Tracks which of a lesson's claims turned out true or false, for as long as the page is open. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
@@ -6,19 +6,19 @@ import { betBefore, truthOf, type LessonState } from '../../lessons/LessonState.
 import { lessonStore } from '../../store/lesson/lesson.ts';
 
 type Verdict = 'true' | 'false';
-/** By the place of the step that makes the claim. */
+/** Verdicts by the index of the step that makes the claim. */
 type Verdicts = Readonly<Record<number, Verdict>>;
 
-/** Fewer can be kept in mind. */
+/** With fewer claims than this, no tally is needed. */
 const CLAIMS_MIN = 4;
 
-/** Steps whose sentence is itself what is bet on, each in a run of its own. */
+/** Returns the steps whose text is itself a claim to predict, each tested in its own run. */
 export function claimsOf({ steps }: Lesson): readonly number[] {
   const places = steps.flatMap(({ bet, again }, place) => (bet && again ? [place] : []));
   return places.length < CLAIMS_MIN ? [] : places;
 }
 
-/** With what this step decides; the first option of a claim's bet is that it is true. */
+/** Adds the verdict that this step reveals. A claim's first option always means that it is true. */
 export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   const { lesson, at, facts, phase, first } = state;
   if (phase !== 'told' || first !== null || lesson.steps[at]?.reveals !== true) return known;
@@ -42,7 +42,7 @@ function note(state: LessonState | null): void {
   if (now !== verdicts) verdictStore.setState({ name: state.lesson.name, verdicts: now });
 }
 
-// The page may have told the first step before this part of it has come.
+// The first step may have been shown before this module loaded.
 note(lessonStore.getState().state);
 lessonStore.subscribe(({ state }) => note(state));
 

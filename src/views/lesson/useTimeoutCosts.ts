@@ -11,10 +11,10 @@ import type { Workers } from '../../analysis/experiments/Workers.ts';
 import { STOPPED, WorkerPool } from '../../store/runs/WorkerPool.ts';
 
 /**
- * Plays the runs of one timeout in the background. When another one is chosen they stop, and what was played of them is
- * there when somebody comes back to it.
+ * Executes the runs for one timeout in the background. Choosing another timeout stops them, and
+ * finished results are kept in case the user returns.
  *
- * @param setup the same for as long as the component lives
+ * @param setup must not change while the component is mounted
  */
 export function useTimeoutCosts(setup: RunSetup, timeoutMs: number) {
   const pool = useRef<WorkerPool | null>(null);

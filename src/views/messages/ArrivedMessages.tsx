@@ -21,7 +21,10 @@ import type { MessageWords } from './useMessageWords.ts';
 const ROW_PX = 22;
 const TWO_LINES_PX = 40;
 
-/** Every message that changed something, in the order of arrival; only the visible rows are in the page. */
+/**
+ * Lists every message that changed some state, in order of arrival. Only the visible rows are
+ * rendered.
+ */
 export function ArrivedMessages({ words }: { readonly words: MessageWords }) {
   const t = useT();
   const filter = useMessageFilter();

@@ -9,10 +9,10 @@ import { MessageRow } from './MessageRow.tsx';
 import styles from './Messages.module.css';
 import type { MessageWords } from './useMessageWords.ts';
 
-/** More would not be read; the rest is counted. */
+/** Maximum number of rows. Further messages are only counted. */
 const SHOWN_MAX = 100;
 
-/** Lists the messages on the wire at this moment, while time stands or runs slowly enough to see them. */
+/** Lists the messages in flight while the run is paused or slow enough to see them. */
 export function FlyingMessages({ words }: { readonly words: MessageWords }) {
   const t = useT();
   const filter = useMessageFilter();

@@ -1,22 +1,22 @@
-/** One line of the list: who told whom what. */
+/** One row of the message list: sender, receiver and content. */
 import { PacketKind } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { MessageFilter, MessageGroup } from './messageFilter.ts';
 
 export interface Message {
-  /** Node indices; `CLIENT_END` = the clients. */
+  /** Node indices, or `CLIENT_END` for the clients. */
   readonly from: number;
   readonly to: number;
   /** `PacketKind`. */
   readonly kind: number;
-  /** Node whose failure it tells of; -1 = none. */
+  /** The node whose failure the message reports, or -1. */
   readonly about: number;
   readonly says: Says;
-  /** The event that it led to; null = it has not arrived yet. */
+  /** The event that the message caused, or null if it has not arrived yet. */
   readonly event: TraceEvent | null;
 }
 
-/** Decoded fields, by the code of the words that they stand in. */
+/** A message's decoded fields, tagged with the code of the text that displays them. */
 export type Says =
   | { readonly code: 'onWay'; readonly bytes: number; readonly progress: number }
   | { readonly code: 'report'; readonly reports: number; readonly needed: number }
@@ -48,7 +48,7 @@ export function groupOf(kind: number): MessageGroup {
   }
 }
 
-/** In a large run one row stands for those alike, whoever got them. */
+/** In a large run, one row represents equivalent messages to any receiver. */
 export function isListed(message: Message, { group, node }: MessageFilter): boolean {
   const { from, to, kind, event } = message;
   const isOfKind = group === 'all' || groupOf(kind) === group;

@@ -7,7 +7,7 @@ import styles from './Messages.module.css';
 const ALL = ['all', ...MESSAGE_GROUPS] as const;
 const ANY = -1;
 
-/** Which kind, and whose. */
+/** The filter controls for message kind and node. */
 export function MessageChoice() {
   const t = useT();
   const { group, node } = useMessageFilter();

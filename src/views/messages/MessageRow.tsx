@@ -13,15 +13,15 @@ interface MessageRowProps {
   readonly words: MessageWords;
   readonly isNext?: boolean;
   readonly isChosen?: boolean;
-  /** Later than the moment the page shows. */
+  /** Whether the message arrives after the currently displayed time. */
   readonly isAhead?: boolean;
-  /** One row at a time is reached with Tab; arrows lead to the others. */
+  /** Only one row is a tab stop. The arrow keys reach the others. */
   readonly isReachable: boolean;
   readonly place?: { readonly at: number; readonly of: number };
   readonly style?: CSSProperties;
 }
 
-/** When, who to whom, what it is called, what it says. */
+/** Shows a message's time, sender, receiver, name and content. */
 export function MessageRow(props: MessageRowProps) {
   const { message, words, isNext, isChosen, isAhead, isReachable, place, style } = props;
   const t = useT();
@@ -56,7 +56,7 @@ export function MessageRow(props: MessageRowProps) {
   );
 }
 
-/** Both ends are selected; the page goes to the moment of what has arrived, and stays for what has not. */
+/** Selects both endpoints and, if the message has arrived, seeks to its arrival. */
 function goTo({ from, to, event }: Message): void {
   selectGroup([from, to].filter((end) => end !== CLIENT_END));
   if (event === null) return;

@@ -6,7 +6,7 @@ import { MessageChoice } from './MessageChoice.tsx';
 import styles from './Messages.module.css';
 import { useMessageWords } from './useMessageWords.ts';
 
-/** Lists messages as a capture would: those that have arrived above, those on their way below. */
+/** Lists messages like a packet capture: delivered messages above, messages in flight below. */
 export function Messages() {
   const t = useT();
   const words = useMessageWords();
@@ -21,7 +21,7 @@ export function Messages() {
   );
 }
 
-/** Up and down lead from row to row, through both lists. */
+/** The up and down keys move between rows, across both lists. */
 function walk(event: KeyboardEvent<HTMLElement>): void {
   const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
   if (by === 0) return;

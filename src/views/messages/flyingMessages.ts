@@ -1,4 +1,4 @@
-/** The messages that are on their way at the moment that the page shows, copied from frames a few times a second. */
+/** The messages in flight at the displayed time, sampled from frames a few times a second. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { showsSinglePackets } from '../../charts/stage/showsSinglePackets.ts';
@@ -8,11 +8,11 @@ import { runStore } from '../../store/run.ts';
 import type { Message } from './Message.ts';
 
 export interface Flying {
-  /** The next one that a node gets from a node comes first, the others by how far they are. */
+  /** The next node-to-node message to arrive comes first, and the others are sorted by progress. */
   readonly messages: readonly Message[];
-  /** The first of them is what a step by message leads to. */
+  /** Whether the first message is the one that a step by message advances to. */
   readonly hasNext: boolean;
-  /** Time runs so fast that what one would read is long gone. */
+  /** Playback is too fast for the list to be read. */
   readonly isTooFast: boolean;
 }
 
@@ -28,7 +28,7 @@ export function useFlying(): Flying {
 let lastMs = Number.NEGATIVE_INFINITY;
 let lastSerial = -1;
 
-/** Registered with the frame loop while the panel shows. */
+/** Registered with the frame loop while the panel is visible. */
 export function sampleFlying(frame: FrameView | null, timeMs: number, serial: number): void {
   if (frame === null || serial === lastSerial || timeMs - lastMs < PERIOD_MS) return;
   [lastMs, lastSerial] = [timeMs, serial];

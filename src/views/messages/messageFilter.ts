@@ -1,4 +1,4 @@
-/** Which messages are listed. Kept while other views show. */
+/** The message list's filter, which persists while other views are shown. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
@@ -7,7 +7,7 @@ export type MessageGroup = (typeof MESSAGE_GROUPS)[number];
 
 export interface MessageFilter {
   readonly group: MessageGroup | 'all';
-  /** Sender or receiver; null = any. */
+  /** The sender or receiver to match, or null for any. */
   readonly node: number | null;
 }
 

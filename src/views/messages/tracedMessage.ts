@@ -1,12 +1,15 @@
 /**
- * The trace tells what messages led to, not the messages themselves. Where it names both ends of one, the
- * message can be told: this is the list that a capture would leave if heartbeats without news were dropped.
+ * Reconstructs messages from the trace, which records their effects but not the messages
+ * themselves. An event that names both endpoints yields a message, so the result is like a packet
+ * capture without the heartbeats that changed nothing.
  */
 import { CLIENT_END, PacketKind } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { Message, Says } from './Message.ts';
 
-/** The message that led to this event; null = none did, or one of its ends is not known. */
+/**
+ * Returns the message that caused this event, or null if there was none or an endpoint is unknown.
+ */
 export function tracedMessage(event: TraceEvent): Message | null {
   const { node, facts } = event;
   const fact = (name: string): number => Number(facts[name] ?? -1);
@@ -18,7 +21,7 @@ export function tracedMessage(event: TraceEvent): Message | null {
       return between(fact('reporter'), node, PacketKind.ping, says);
     }
     case 'node.fail':
-      // A node that counts a majority of reports has nobody to name.
+      // A FAIL that a node sets by counting reports has no sender.
       return between(fact('from'), node, PacketKind.fail, { code: 'fail' });
     case 'failover.voted': {
       const says = { code: 'granted', epoch: fact('epoch') } as const;

@@ -9,12 +9,12 @@ import type { Message, Says } from './Message.ts';
 
 export interface MessageWords {
   readonly nameOf: (end: number) => string;
-  /** Redis's name of the message, and whom it doubts. */
+  /** Returns Redis's name for the message, and the node that it reports as failing. */
   readonly kindOf: (message: Message) => string;
   readonly saysOf: (message: Message) => string;
 }
 
-/** Names and sentences for the current run and language; new only when either changes. */
+/** Returns message formatters for the current run and language, memoized until either changes. */
 export function useMessageWords(): MessageWords {
   const t = useT();
   const names = useNameOf();
@@ -24,7 +24,7 @@ export function useMessageWords(): MessageWords {
       nameOf,
       kindOf: ({ kind, about, event }) => {
         const doubted = about < 0 ? null : nameOf(about);
-        // The event after a heartbeat does not tell which of the two it was.
+        // The event does not record whether the heartbeat was a PING or a PONG.
         const isEither = event !== null && kind === PacketKind.ping && doubted !== null;
         return isEither
           ? t('stage.packetDoubts', { name: 'PING / PONG', about: doubted })

@@ -4,7 +4,7 @@ import styles from './Patience.module.css';
 
 type Props = Extract<Element, { readonly kind: 'impatience' }>;
 
-/** How long somebody waits, beside how long the answer takes. */
+/** Compares a timeout with the response time. */
 export function Patience({ valueMs, answerMs }: Props) {
   const t = useT();
   const longest = Math.max(valueMs, answerMs) * 1.15;

@@ -12,14 +12,17 @@ import styles from './Proof.module.css';
 
 type Refused = Extract<Element, { readonly kind: 'program' }>;
 
-/** Errors that end when the program connects in another way. */
+/** Errors that the client can fix by connecting differently. */
 const BY_CONNECTING: ReadonlySet<ProgramCause> = new Set([
   'notFollowing',
   'writingReplica',
   'notLoggedIn',
 ]);
 
-/** The nodes are well, and a program is not: what it would get if it asked otherwise, and the lines to change. */
+/**
+ * Shown when the nodes are healthy but an external client fails: the results of other ways to
+ * connect, and the code to change.
+ */
 export function Program({
   id,
   node,

@@ -37,7 +37,7 @@ export function Proof() {
   );
 }
 
-/** One element explains itself in the sentence. */
+/** Lists the contributing factors. A single factor is already explained in the summary sentence. */
 function Chain({ cause }: { readonly cause: Cause }) {
   const t = useT();
   if (cause.chain.length < 2) return null;

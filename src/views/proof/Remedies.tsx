@@ -5,7 +5,7 @@ import { sayOutcome, sayRemedy } from '../diagnosisWords.ts';
 import { RemedyButton } from '../RemedyButton.tsx';
 import { TriedRows, type TriedRow } from '../TriedRows.tsx';
 
-/** Everything that was tried against the harm: what helped and at which price, and what did not. */
+/** Lists the tested remedies: those that helped, with their cost, and those that did not. */
 export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const { trials } = diagnosis;

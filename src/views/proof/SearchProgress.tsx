@@ -8,7 +8,7 @@ import { useRun } from '../../store/run.ts';
 import { sayNodes } from '../diagnosisWords.ts';
 import { TriedNote, TriedTitle } from '../TriedColumn.tsx';
 
-/** What is known while the what-if simulations are still running, and which step they have reached. */
+/** Shows the partial findings and the current step while the what-if simulations are running. */
 export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const facts = useNodeFacts();

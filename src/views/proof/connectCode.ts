@@ -1,11 +1,11 @@
-/** The lines by which a program connects as it should, for each client library. */
+/** Code snippets that connect correctly, for each client library. */
 import { quoteArgument } from '../../base/splitWords.ts';
 
 export const LIBRARIES = ['redis-py', 'ioredis', 'node-redis', 'go-redis', 'redis-cli'] as const;
 export type Library = (typeof LIBRARIES)[number];
 
 export interface Connection {
-  /** What listens at the address: any node of a Cluster, a Sentinel, or the master itself. */
+  /** The kind of server at the address: any Cluster node, a Sentinel, or the master itself. */
   readonly to: 'cluster' | 'sentinel' | 'server';
   readonly ip: string;
   readonly port: number;
@@ -55,7 +55,7 @@ function go({ to, ip, port, name, hasPassword }: Connection): string {
   return `rdb := redis.${made[to]}${secret}})`;
 }
 
-/** It knows nothing of Sentinels: they tell where to connect. */
+/** redis-cli has no Sentinel support, so this snippet asks a Sentinel for the master's address. */
 function cli({ to, ip, port, name, hasPassword }: Connection): string {
   const place = `-h ${ip} -p ${port}`;
   if (to === 'sentinel')

@@ -12,7 +12,7 @@ import styles from './BacklogRing.module.css';
 
 const RING: Ring = { centre: 130, radius: 78, outerRadius: 106 };
 const SIZE = 2 * RING.centre;
-/** Above and below, where nobody stands. */
+/** The top and bottom margin, where there are no labels. */
 const MARGIN = 8;
 
 interface BacklogRingProps {
@@ -20,7 +20,10 @@ interface BacklogRingProps {
   readonly nameOf: (node: number) => string;
 }
 
-/** The newest byte is at the top; a solid arc is what was sent to who asked last, a dotted tail what is gone. */
+/**
+ * Draws the backlog with the newest byte at the top. A solid arc is the data sent for the last
+ * PSYNC, and a dotted tail is overwritten data.
+ */
 export function BacklogRing({ stream, nameOf }: BacklogRingProps) {
   const t = useT();
   const { firstByte, newestByte, backlogBytes, master, replicas } = stream;
@@ -91,8 +94,8 @@ export function BacklogRing({ stream, nameOf }: BacklogRingProps) {
 }
 
 /**
- * The replica's place: at what it is sent next, or, while it gets everything, at what it had asked for or the
- * beginning.
+ * Returns a replica's position: the next byte to send or, during a full sync, the offset that it
+ * requested or 0.
  */
 function nextByteOf({ sentByte, verdict }: FollowerView): number {
   if (sentByte >= 0) return sentByte + 1;

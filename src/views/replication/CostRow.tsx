@@ -4,11 +4,11 @@ import styles from './FullSyncBar.module.css';
 interface CostRowProps {
   readonly name: string;
   readonly row: Row;
-  /** The worst second beside those before. */
+  /** Text that compares the worst second with the seconds before the sync. */
   readonly words: string;
 }
 
-/** A bar for each second, and a line where they stood before. */
+/** Draws a bar for each second, and a line at the earlier level. */
 export function CostRow({ name, row: { bars, before }, words }: CostRowProps) {
   return (
     <>

@@ -11,10 +11,13 @@ import { SiteTable } from '../crowd/SiteTable.tsx';
 
 const NAMED = ['behind', 'copying', 'unlinked', 'down'] as const;
 
-/** Lags change without any other news: they are read again so often, in virtual µs. */
+/** Lag changes without any other update, so it is re-read at this interval in virtual µs. */
 const AGAIN_US = 250_000;
 
-/** The replicas of a crowd, counted by site; each that is not in step is named, and so is each master without a copy. */
+/**
+ * Counts a large cluster's replicas by site, and lists each replica that is out of sync and each
+ * master without a replica.
+ */
 export function CrowdReplicas() {
   const t = useT();
   const [crowd, standing] = [useCrowd(), useStanding()];

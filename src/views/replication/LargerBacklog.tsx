@@ -14,7 +14,7 @@ interface LargerBacklogProps {
   readonly name: string;
 }
 
-/** The same run with a backlog that would have reached back: repeated, not reckoned. */
+/** Offers to rerun the simulation with a backlog large enough for a partial resync. */
 export function LargerBacklog({ follower: { node, verdict }, name }: LargerBacklogProps) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
@@ -48,7 +48,7 @@ export function LargerBacklog({ follower: { node, verdict }, name }: LargerBackl
   );
 }
 
-/** Leads back from a run with another backlog to the one that it is compared with. */
+/** Returns from a run with a different backlog to the original run. */
 export function FormerBacklog() {
   const t = useT();
   const open = useRun((run) => run.setup);

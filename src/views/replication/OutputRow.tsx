@@ -5,12 +5,15 @@ import styles from './StreamSection.module.css';
 
 interface OutputRowProps {
   readonly follower: FollowerView;
-  /** 0 = there is no limit. */
+  /** The output buffer limit, or 0 for no limit. */
   readonly maxBytes: number;
   readonly name: string;
 }
 
-/** The output that the master keeps for a replica that has not taken it yet, beside the limit at which it hangs up. */
+/**
+ * Shows a replica's output buffer on the master, next to the limit at which the replica is
+ * disconnected.
+ */
 export function OutputRow({ follower: { outputBytes }, maxBytes, name }: OutputRowProps) {
   const t = useT();
   const share = maxBytes === 0 ? 0 : Math.min(1, outputBytes / maxBytes);

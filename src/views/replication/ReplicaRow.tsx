@@ -19,11 +19,11 @@ import styles from './Replication.module.css';
 
 interface ReplicaRowProps {
   readonly node: number;
-  /** The chart takes a row of its own, and the master and the offset are left out. */
+  /** Puts the chart on its own row and omits the master and the offset. */
   readonly isNarrow: boolean;
 }
 
-/** One replica: numbers that write themselves, and its last minute. */
+/** Shows one replica's live numbers and its lag over the last minute. */
 export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
   const card = useRun((run) => run.summary?.nodes[node]);
   const facts = useFactsOf(node);
@@ -33,7 +33,7 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
   if (card === undefined || facts === null) return null;
   const isDead = facts.state !== ProcessState.up;
   const read = (field: number): number => frames.latest?.nodes[node * NodeField.size + field] ?? 0;
-  // A process that has ended has no offset, and a lag of 0 would look healthy.
+  // An exited process has no offset, and a lag of 0 would look healthy.
   const say = (field: number, format: (value: number) => string): string =>
     ENDED.includes(facts.state) ? '–' : format(read(field));
   const chart = <LagChart node={node} hue={hue} isDead={isDead} />;

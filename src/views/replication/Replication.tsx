@@ -149,7 +149,9 @@ function ShardRows({ group, isNarrow }: ShardRowsProps) {
   );
 }
 
-/** Nodes of a shard by what they believe they are; a dead master is no master. */
+/**
+ * Groups a shard's nodes by the role that each reports. A dead master does not count as a master.
+ */
 function groupReplicas(
   shard: ShardCard,
   facts: readonly NodeFacts[],

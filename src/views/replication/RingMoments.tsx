@@ -9,12 +9,12 @@ import styles from './StreamSection.module.css';
 
 interface RingMomentsProps {
   readonly stream: StreamView;
-  /** The stream when somebody last asked to go on; null = nobody has. */
+  /** The stream at the time of the last PSYNC, or null if there has been none. */
   readonly past: PastStream | null;
   readonly nameOf: (node: number) => string;
 }
 
-/** The ring as it is now, or as it was when it decided who may go on. */
+/** Shows the backlog ring as it is now, or as it was at the last PSYNC. */
 export function RingMoments({ stream, past, nameOf }: RingMomentsProps) {
   const t = useT();
   const [isPast, setPast] = useState(false);

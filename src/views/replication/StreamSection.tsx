@@ -17,7 +17,7 @@ import styles from './StreamSection.module.css';
 import { verdictWords } from './verdictWords.ts';
 
 interface StreamSectionProps {
-  /** Whose stream is shown; absent = anybody's. */
+  /** The shard whose stream is shown. If absent, any shard's stream may be shown. */
   readonly shard?: ShardCard;
 }
 
@@ -95,7 +95,7 @@ export function StreamSection({ shard }: StreamSectionProps) {
   );
 }
 
-/** The latest first; earlier ones as long as they go on. */
+/** Returns the latest full sync first, followed by earlier ones that are still running. */
 function latestSyncs(replicas: readonly FollowerView[]): readonly FollowerView[] {
   return replicas
     .toSorted((a, b) => (b.sync?.askedAtUs ?? 0) - (a.sync?.askedAtUs ?? 0))

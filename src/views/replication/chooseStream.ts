@@ -1,6 +1,9 @@
 import type { StreamView } from '../../protocol/replication/StreamView.ts';
 
-/** The stream of the selected node, else of the master that a replica asked last, else the first. */
+/**
+ * Returns the selected node's stream, otherwise that of the master with the latest PSYNC, otherwise
+ * the first.
+ */
 export function chooseStream(
   streams: readonly StreamView[],
   selected: number | null,

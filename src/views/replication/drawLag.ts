@@ -1,4 +1,4 @@
-/** A replica's bytes behind over the last minute, in the hue of its shard. */
+/** Draws a replica's lag in bytes over the last minute, in its shard's colour. */
 import { formatBytes } from '../../charts/formatQuantity.ts';
 import {
   chartSpanUs,
@@ -24,7 +24,7 @@ export interface LagChart {
 const LEFT_PX = 62;
 const BOTTOM_PX = 17;
 const TOP_PX = 7;
-/** The axis never shrinks below this, so that a replica in step draws a calm flat line. */
+/** Minimum axis range, so that an in-sync replica draws a flat line. */
 const BYTES_LEAST = 256;
 
 const points = new Float32Array(4 * 610);

@@ -4,7 +4,7 @@ import { runStore } from '../../store/run.ts';
 import { lagSeries } from '../lagSamples.ts';
 import { LagField } from '../../protocol/LagMoment.ts';
 
-/** How far each replica was behind during the time that its chart shows, for a file. */
+/** Exports each replica's lag over its chart's time range as rows. */
 export function lagRows(): Rows {
   const { summary, transport } = runStore.getState();
   const rows = (summary?.nodes ?? []).flatMap(({ index, name }) => {

@@ -14,7 +14,10 @@ import { sayBasis, sayUnwritten } from './sayBasis.ts';
 import { captionOf } from './sayQuestion.ts';
 import { WorstList } from './WorstList.tsx';
 
-/** The sentence, a chart for each figure that matters, and the worst that was found; it grows while runs are played. */
+/**
+ * Shows an experiment's results: the summary, a chart for each relevant metric, and the worst-case
+ * findings. It updates as runs finish.
+ */
 export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
   const t = useT();
   useManyRuns((state) => state.version);

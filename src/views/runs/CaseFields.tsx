@@ -33,7 +33,7 @@ export function CaseFields({ question }: FieldsProps) {
   const t = useT();
   const { cases } = question;
   const deployed = deployedBy(question);
-  // A list that stands alone is there to be read.
+  // A single case is expanded by default.
   const [chosen, setChosen] = useState<number | null>(null);
   const open = chosen ?? (cases.length === 1 ? 0 : -1);
   const add = (one: Case, isOpened = false): void => {
@@ -115,7 +115,7 @@ function UsualItems({
   ));
 }
 
-/** The list of timed faults, to be read, typed and pasted. */
+/** An editor for a case's list of timed faults. */
 function CaseEditor({
   one,
   onChange,

@@ -4,7 +4,7 @@ import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 
-/** One of each of our own words, as it could be written. */
+/** An example of each Slotscope-specific setting. */
 const EXAMPLES = [
   'cluster-node-timeout 5000',
   'masters 5; replicas 2',
@@ -79,7 +79,7 @@ export function ChoiceFields({ question }: FieldsProps) {
   );
 }
 
-/** The colour of a choice, here and in the answer. */
+/** Returns a choice's colour, which the form and the results share. */
 export function colourOf(choice: number): string {
   return `var(--shard-${[0, 1, 2, 5, 7, 6, 4, 3][choice % 8]})`;
 }

@@ -43,7 +43,7 @@ interface DemandFieldProps {
   readonly name: string;
   readonly demand: Requirement;
   readonly caseNames: readonly string[];
-  /** Null: it is removed. */
+  /** Called with null to remove the requirement. */
   readonly onChange: (demand: Requirement | null) => void;
 }
 

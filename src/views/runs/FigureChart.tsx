@@ -35,7 +35,10 @@ interface Picked {
 
 const ROW_PX = 40;
 
-/** One figure of one case: a row of runs for each choice, and below it the real ones where some were recorded. */
+/**
+ * Plots one metric of one case: a row of runs for each choice, with any recorded real runs below
+ * it.
+ */
 export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
   const t = useT();
   const [chart, axis] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
@@ -111,7 +114,7 @@ export function FigureChart({ many, inCase, figure, caption }: ChartProps) {
   );
 }
 
-/** Runs in the order of this figure; among equals those that lost more come later. */
+/** Sorts each choice's runs by this metric, and ties by lost writes. */
 function rowsOf(many: ManyRuns, inCase: number, figure: MetricName) {
   const { of } = METRICS[figure];
   return many.choices.map(({ setup, cases }, choice) => {
@@ -165,7 +168,7 @@ function Axis({ frame, isWhole }: { readonly frame: DotsFrame; readonly isWhole:
     ...(frame.hasBeyond ? [Infinity] : []),
     ...ticks.filter((tick) => !isWhole || Number.isInteger(tick)),
   ].map((value) => ({
-    // In pixels, because the axis has a place for infinity.
+    // The scale is in pixels, because the axis has a position for infinity.
     value: xOfValue(value, frame),
     label: value === Infinity ? '∞' : value < 10 ? String(value) : formatCount(value),
   }));

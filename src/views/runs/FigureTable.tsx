@@ -3,7 +3,7 @@ import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import styles from './Answer.module.css';
 import { figureRows } from './figureRows.ts';
 
-/** What each choice costs and saves, in every case. */
+/** A table of each choice's metrics in every case. */
 export function FigureTable({ many }: { readonly many: ManyRuns }) {
   const t = useT();
   const { figures, cases } = figureRows(t, many);

@@ -7,7 +7,9 @@ import { useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Runs.module.css';
 
-/** The way to many runs, in the bar; it tells how far they are while somebody looks at the open one. */
+/**
+ * The top bar's button for Many runs. It shows their progress while the user views the open run.
+ */
 export function RunsButton() {
   const t = useT();
   const isLive = useRun((run) => run.isLive);

@@ -20,7 +20,7 @@ import styles from './Runs.module.css';
 import { captionOf, sayDeployment } from './sayQuestion.ts';
 import { Topics } from './Topics.tsx';
 
-/** Many runs: the question at the left, its answer at the right. */
+/** The Many runs page: the question on the left and its results on the right. */
 export function RunsPage() {
   const isOpen = useLayout((layout) => layout.dialog === 'runs');
   const question = useManyRuns((state) => state.question);
@@ -72,7 +72,10 @@ function OpenPage({ question }: { readonly question: Question }) {
   );
 }
 
-/** The open run waits while nobody can see it: drawing it would slow the others, and it is found where it was left. */
+/**
+ * Pauses the open run while it is hidden, so that it does not slow down the other runs and stays
+ * where the user left it.
+ */
 function useStillRun(): void {
   const isPlaying = useRun((run) => run.transport.playing);
   const wasStopped = useRef(false);

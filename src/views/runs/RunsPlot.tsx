@@ -14,7 +14,7 @@ import { sayRun } from './sayRun.ts';
 
 interface RunsPlotProps {
   readonly label: string;
-  /** In the order of the figure. */
+  /** The runs, sorted by the metric. */
   readonly runs: readonly PlayedRun[];
   readonly figure: MetricName;
   readonly frame: DotsFrame;
@@ -26,7 +26,10 @@ interface RunsPlotProps {
 const BAR_PX = 22;
 const RECORDED_PX = 20;
 
-/** The runs of one choice as dots, or as a bar where only their number counts. Arrows go through them, Enter opens one. */
+/**
+ * Plots one choice's runs as dots, or as a bar for a metric that only counts runs. Arrow keys move
+ * between runs, and Enter opens one.
+ */
 export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }: RunsPlotProps) {
   const t = useT();
   const values = runs.map(({ figures }) => METRICS[figure].of(figures));
@@ -40,7 +43,7 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
   };
   const onClick = ({ clientX, clientY, currentTarget }: MouseEvent): void => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    // A bar begins with the runs in which it happened, the worst first.
+    // A bar starts with the runs in which the event occurred, worst first.
     if (isBar) pick(runs.length - 1 - Math.floor(((clientX - left) / frame.widthPx) * runs.length));
     else pick(nearestDot(dots, clientX - left, clientY - top));
   };
@@ -95,7 +98,7 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
   );
 }
 
-/** @param at -1 = none is chosen yet: the first step leads to the median */
+/** @param at the selected run's index, or -1, in which case the first step selects the median */
 function stepOf(key: string, at: number, count: number): number | null {
   const tenth = Math.ceil(count / 10);
   const steps: Readonly<Record<string, number>> = {
@@ -112,7 +115,7 @@ function stepOf(key: string, at: number, count: number): number | null {
   return at < 0 ? Math.ceil(count / 2) - 1 : at + step;
 }
 
-/** Runs of real servers: hollow, and nothing to open. */
+/** Plots recorded runs of real servers as hollow dots, which cannot be opened. */
 export function RecordedDots({
   values,
   frame,

@@ -11,7 +11,7 @@ import styles from './Runs.module.css';
 
 const COUNTS = [1, 2, 3];
 
-/** The sites and who stands in each; a click on a node moves it to the next. */
+/** Shows the sites and their nodes. Clicking a node moves it to the next site. */
 export function SiteFields({ question }: FieldsProps) {
   const t = useT();
   const { names, roundTripMs } = sitesOf(question);

@@ -21,7 +21,10 @@ interface WorstListProps {
   readonly question: Question;
 }
 
-/** The faults that lost most, and what was tried against the worst. */
+/**
+ * Lists the fault sequences that lost the most writes, and the mitigations tested against the worst
+ * one.
+ */
 export function WorstList({ search, question }: WorstListProps) {
   const t = useT();
   const chart = useRef<HTMLElement>(null);

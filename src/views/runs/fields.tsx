@@ -1,4 +1,4 @@
-/** Small controls that the parts of the question's form share. */
+/** Small controls shared by the parts of the question form. */
 import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
@@ -48,7 +48,7 @@ interface NumberInputProps {
   readonly onChange: (value: number) => void;
 }
 
-/** Only a number within its bounds is passed on; any other is named as wrong, and gives way when the field is left. */
+/** Passes on only numbers within bounds. Other input is flagged as invalid and reverted on blur. */
 export function NumberInput({ label, value, min, max, decimals = 0, onChange }: NumberInputProps) {
   const t = useT();
   const [typed, setTyped] = useState<string | null>(null);

@@ -1,4 +1,4 @@
-/** Every figure of every case and choice as a table, for the page and the command line. */
+/** Tabulates every metric of every case and choice, for the page and the command line. */
 import type { T } from '../../i18n/translate.ts';
 import { METRIC_NAMES, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
@@ -9,7 +9,7 @@ export interface FigureRows {
   readonly figures: readonly MetricName[];
   readonly cases: readonly {
     readonly name: string;
-    /** For each figure its median and its range. */
+    /** For each choice, the median and range of each metric. */
     readonly choices: readonly {
       readonly name: string;
       readonly cells: readonly (readonly [string, string])[];

@@ -1,4 +1,7 @@
-/** The answer in sentences: the verdict first, then what speaks against each other choice. Each names its runs. */
+/**
+ * Describes an experiment's results: the verdict first, then the drawbacks of each other choice.
+ * Each sentence states its number of runs.
+ */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
 import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
@@ -19,7 +22,7 @@ interface Told {
   readonly runs: number;
 }
 
-/** @returns none while some choice has no run yet */
+/** @returns an empty list until every choice has a finished run */
 export function sayAnswer(t: T, experiment: Experiment): readonly string[] {
   const { many, search } = experiment;
   const { choices } = many.question;
@@ -29,20 +32,23 @@ export function sayAnswer(t: T, experiment: Experiment): readonly string[] {
   return [...ofRuns, ...(runs === 0 && many.done > 0 ? [] : sayInvalid(t, experiment)), ...worst];
 }
 
-/** What did not happen in some of the runs. These runs are counted like the others. */
+/** Describes what failed to happen in some runs. Those runs still count. */
 export function sayWarnings(t: T, many: ManyRuns): readonly string[] {
   const warnings = checkRequirements(many).problems.filter(({ isFatal }) => !isFatal);
   return sayProblems(t, many.question, warnings);
 }
 
-/** Why the experiment did not take place, for some choice or for the search. */
+/** Describes why the experiment was invalid for a choice or for the search. */
 export function sayInvalid(t: T, { many, search }: Experiment): readonly string[] {
   const fatal = checkRequirements(many).problems.filter(({ isFatal }) => isFatal);
   const ofSearch = search?.isInvalid ? [t('runs.worstInvalid')] : [];
   return [...sayProblems(t, many.question, fatal), ...ofSearch];
 }
 
-/** The main figure of the first case leads where nothing must hold, and where the question is how long slots move. */
+/**
+ * The first case's primary metric comes first if there are no requirements, or if the question is
+ * about migration time.
+ */
 function sayRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const { choices, cases, must } = many.question;
   const verdict = checkRequirements(many);
@@ -84,14 +90,14 @@ function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): reado
       median: sayMedian(t, broken),
     });
   });
-  // A choice that loses nothing may do so by writing nothing.
+  // A choice may lose no writes only because it accepts none, so report that cost.
   const inCase = question.cases.findIndex(({ figures }) => figures.includes('unwritten'));
   if (inCase < 0 || holding.length === 0) return [head, ...against];
   const cost = sayMedians(t, many, { inCase, figure: 'unwritten', runs }, holding);
   return [`${head} ${cost}`, ...against];
 }
 
-/** Only where the median itself is beyond the bound. */
+/** Mentions the median only if it exceeds the limit itself. */
 function sayMedian(t: T, { figure, spread: { median, runs }, atMost }: Judged): string {
   if (METRICS[figure].unit === 'runs' || median <= atMost) return '';
   if (median === Infinity) return t('runs.brokenNever', { count: runs });
@@ -111,7 +117,7 @@ function sayBroken(t: T, judged: Judged): string {
   return t('runs.brokenOther', { figure: t(`runs.figure_${figure}`), bound });
 }
 
-/** One metric of one case, for these choices. */
+/** Describes one metric of one case for these choices. */
 function sayMedians(
   t: T,
   many: ManyRuns,
@@ -141,7 +147,7 @@ function sayMedians(
   });
 }
 
-/** Their names in charts end with the unit; in a sentence it stands behind the number. */
+/** Time metrics have the unit in their chart name, but after the number in a sentence. */
 function isTime(figure: MetricName): figure is 'outage' | 'latency' | 'slowest' | 'moving' {
   return METRICS[figure].unit === 's' || METRICS[figure].unit === 'ms';
 }

@@ -1,4 +1,7 @@
-/** What the figures of an answer are of: deployment, directives and load, before any choice changes them. */
+/**
+ * Describes the basis of the results: the deployment, directives and workload before any choice is
+ * applied.
+ */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
 import { directivesOf } from '../../formats/settings/directivesOf.ts';
@@ -33,7 +36,10 @@ function sayLoad(t: T, question: Question): readonly string[] {
   ];
 }
 
-/** What counts as not written, and how many writes are due where all choices have the same steady load. */
+/**
+ * Explains which writes count as unwritten, and how many are expected if all choices have the same
+ * steady workload.
+ */
 export function sayUnwritten(t: T, { choices }: ManyRuns): string {
   const [due = 0, ...others] = new Set(
     choices.map(({ setup: { workload } }) =>

@@ -1,4 +1,4 @@
-/** Says which part of an experiment did not happen, and in how many runs. */
+/** Describes which part of an experiment did not happen, and in how many runs. */
 import type { Problem } from '../../analysis/experiments/requirements.ts';
 import { shorten } from '../../base/shorten.ts';
 import type { Question } from '../../formats/questions/Question.ts';
@@ -9,7 +9,10 @@ import { sayCase, sayChoice } from './sayQuestion.ts';
 
 const LINE_CHARS = 70;
 
-/** One sentence for each problem. A problem that all choices have is said once, with the runs of all of them. */
+/**
+ * Returns one sentence per problem. A problem shared by all choices is reported once, with their
+ * runs combined.
+ */
 export function sayProblems(
   t: T,
   question: Question,
@@ -29,7 +32,7 @@ export function sayProblems(
       }),
     );
   });
-  // The load before the first fault is the same in every case.
+  // Remove duplicates, because the workload before the first fault is the same in every case.
   return [...new Set(sentences)];
 }
 
@@ -51,7 +54,7 @@ function sayProblem(t: T, question: Question, problem: Problem): string {
     runs: t('runs.problemRuns', { runs, count: ofRuns }),
   });
   const one = question.cases[problem.case];
-  // A case without a name is called by its lines, so naming it would repeat a single one.
+  // An unnamed case is labelled with its lines, so naming a one-line case would repeat that line.
   const isNamed = one !== undefined && (one.name !== '' || one.faults.length > 1);
   if (problem.line === '' || question.cases.length === 1 || !isNamed) return said;
   const name = sayCase(t, one, question);

@@ -1,4 +1,4 @@
-/** The parts of a question and its figures in words, for the page and the command line. */
+/** Formats the parts of a question and its metrics, for the page and the command line. */
 import { shorten } from '../../base/shorten.ts';
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -17,7 +17,7 @@ import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 
 const LABEL_CHARS = 70;
-/** A caption is one line, and its picture as wide as that. */
+/** A caption is a single line that determines the image's width, so it is limited. */
 const DIRECTIVES_CHARS = 120;
 
 export function sayDeployment(t: T, question: Question): string {
@@ -46,7 +46,10 @@ export function sayChoice(t: T, choice: string): string {
   );
 }
 
-/** Values alone where all choices are of one setting, which is then the second of the answer. */
+/**
+ * Returns the choices' labels. If they all vary one setting, the labels are just the values, and
+ * the second result is the setting's name.
+ */
 export function sayChoices(t: T, choices: readonly string[]): readonly [readonly string[], string] {
   const settings = choices.map((choice) => splitSettings(redact(choice)));
   const first = settings[0]?.[0];
@@ -78,7 +81,7 @@ export function sayCase(
     : `“${shorten(faults.join(', '), LABEL_CHARS)}”`;
 }
 
-/** Without its unit. */
+/** Formats a value without its unit. */
 function sayValue(t: T, figure: MetricName, value: number): string {
   if (!Number.isFinite(value)) return t('runs.never');
   const { unit } = METRICS[figure];
@@ -92,19 +95,22 @@ export function sayWithUnit(t: T, figure: MetricName, value: number): string {
   return hasUnit ? `${sayValue(t, figure, value)} ${unit}` : sayValue(t, figure, value);
 }
 
-/** The median, and the range of 5 to 95 in 100; of a figure that is counted by runs, in how many of how many. */
+/**
+ * Formats the median and the 5th–95th percentile range or, for a metric that counts runs, the
+ * number of affected runs out of the total.
+ */
 export function saySpread(t: T, figure: MetricName, spread: Spread): readonly [string, string] {
   const { runs, some, low, median, high, most } = spread;
   if (runs === 0) return ['', ''];
   if (METRICS[figure].unit === 'runs') return [formatWhole(some), t('runs.ofRuns', { runs })];
   const say = (value: number): string => sayValue(t, figure, value);
-  // What is too rare for the range must not look like never.
+  // An event too rare to show in the range must not look as if it never happened.
   if (high === 0 && most > 0)
     return [say(median), t('runs.rarely', { some, runs, most: say(most) })];
   return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];
 }
 
-/** The median with its range in brackets. */
+/** Formats the median with its range in parentheses. */
 export function saySpreadInline(t: T, figure: MetricName, spread: Spread): string {
   return withRange(saySpread(t, figure, spread));
 }
@@ -124,7 +130,7 @@ export function sayRow(t: T, row: FaultSequence): string {
   }, '');
 }
 
-/** The line below a saved picture. */
+/** Returns the caption of an exported image. */
 export function captionOf(t: T, question: Question): string {
   const { firstSeed: first, seeds, given } = question;
   const setup = deployedBy(question);

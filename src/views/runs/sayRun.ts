@@ -1,4 +1,4 @@
-/** What came of one run, in words. */
+/** Describes the outcome of one run. */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { Question } from '../../formats/questions/Question.ts';
@@ -22,7 +22,7 @@ export function sayRun(t: T, figures: RunMetrics): string {
   return parts.length === 0 ? t('runs.runHarmless') : parts.join(' · ');
 }
 
-/** In the words of the panel of clients. */
+/** Describes the loss reason, using the Clients panel's strings. */
 export function sayReason({ reason }: RunMetrics): string {
   if (reason === null) return '';
   return sayCode(`clients.loss${reason.charAt(0).toUpperCase()}${reason.slice(1)}`, {}, reason);
@@ -35,7 +35,7 @@ export function sayError({ code, params = {}, text }: RequestError, question: Qu
     sayCode(`notices.error.${code}`, params, text),
   );
   const line = params['inLine'];
-  // The English text, which stands in for a missing translation, names the line already.
+  // The English text, used when there is no translation, already names the line.
   const said =
     line === undefined || cause === text
       ? cause

@@ -8,7 +8,7 @@ import { sayRisk, sayRow, sayVerdict } from '../surveyWords.ts';
 import { TriedColumn, TriedNote } from '../TriedColumn.tsx';
 import { TriedRows, type TriedRow } from '../TriedRows.tsx';
 
-/** What would come of losing each node, machine and site, the worst first. */
+/** Shows the effect of losing each node, machine and site, worst first. */
 export function Safety() {
   const t = useT();
   const survey = useRun((run) => run.survey);

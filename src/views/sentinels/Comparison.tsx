@@ -10,7 +10,9 @@ import styles from './Comparison.module.css';
 const NONE: readonly SentinelView[] = [];
 const CROWD_ROWS = 10;
 
-/** All Sentinels side by side: beyond a wall, and in the middle of a failover, they differ. */
+/**
+ * Shows all Sentinels' views side by side. They differ across a partition and during a failover.
+ */
 export function Comparison() {
   const t = useT();
   const nameOf = useNameOf();

@@ -15,10 +15,12 @@ import { usePicked } from '../usePicked.ts';
 import styles from './EventFeed.module.css';
 import { printEvent, SUBSCRIBED } from './printed.ts';
 
-/** Older ones are in the list of events beside the timeline. */
+/** Older events are available in the event list beside the timeline. */
 const EVENTS_MAX = 1_000;
 
-/** @param sentinel whose messages; null = everybody's, each with its name */
+/**
+ * @param sentinel the Sentinel whose events to show, or null for all, each labelled with its name
+ */
 export function EventFeed({ sentinel }: { readonly sentinel: number | null }) {
   const t = useT();
   const nameOf = useNameOf();
@@ -61,10 +63,10 @@ function toldBy(sentinel: number | null): (event: TraceEvent) => TraceEvent | nu
 
 interface FeedRowProps {
   readonly event: TraceEvent;
-  /** Name of the Sentinel; empty = it goes without saying. */
+  /** The Sentinel's name, or empty if only one Sentinel is shown. */
   readonly name: string;
   readonly isChosen: boolean;
-  /** Later than the moment the page shows. */
+  /** Whether the event is after the currently displayed time. */
   readonly isAhead: boolean;
 }
 

@@ -8,7 +8,7 @@ import styles from './Sentinels.module.css';
 
 const ALL = -1;
 
-/** Shows the Sentinels' beliefs, side by side, and the events that they publish. */
+/** Shows the Sentinels' views side by side, and the events that they publish. */
 export function Sentinels() {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];

@@ -2,13 +2,15 @@ import { useT } from '../../i18n/useT.ts';
 import type { ConfDirective, ConfFile } from '../../formats/texts/readRedisConf.ts';
 import styles from './SetupDialog.module.css';
 
-/** Tells what became of each directive of a configuration file: none is left out without a word. */
+/**
+ * Reports how each directive of a configuration file was treated, so that none is dropped silently.
+ */
 export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
   const t = useT();
   const of = (kind: ConfDirective['kind']) => conf.directives.filter((one) => one.kind === kind);
   const names = (some: readonly ConfDirective[]) => some.map(({ name }) => name).join(', ');
   const taken = of('taken');
-  // A line that is called by the whole of it has no value, not an empty one.
+  // A directive that is keyed by its whole line has no value, rather than an empty one.
   const values = taken
     .map(({ name, value }) =>
       `${name} ${value || (name.startsWith('sentinel ') ? '' : '""')}`.trim(),
@@ -21,7 +23,7 @@ export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
           {t('setup.confTaken', { count: taken.length })} {values}
         </p>
       )}
-      {/* A Sentinel writes much into its file that nobody asked for. */}
+      {/* A Sentinel writes many lines to its own file that the user never set. */}
       {taken.length > 0 && conf.sentinels !== null && (
         <details>
           <summary>{t('setup.confTaken', { count: taken.length })}</summary>

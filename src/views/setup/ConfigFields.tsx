@@ -14,11 +14,14 @@ interface ConfigFieldsProps {
 
 interface AllConfigProps extends ConfigFieldsProps {
   readonly mode: Mode;
-  /** Files that the settings were taken from. */
+  /** The files that the settings were imported from. */
   readonly confs: readonly NamedConf[];
 }
 
-/** Every directive but the node timeout, which stands further up; and a way to take them from a file. */
+/**
+ * Fields for every directive except the node timeout, which is higher up in the form, and an input
+ * for importing a file.
+ */
 export function ConfigFields({ mode, config, confs, onChange }: AllConfigProps) {
   const t = useT();
   const names = differencesOf(confs).join(', ');
@@ -50,7 +53,7 @@ export function ConfigFields({ mode, config, confs, onChange }: AllConfigProps) 
   );
 }
 
-/** A directive by its own name, with what it does in words. */
+/** A field for one directive, labelled with its name and a description. */
 export function ConfigField({
   row: { directive, kind, min, max, fallback },
   config,

@@ -6,7 +6,7 @@ import styles from './ModeChoice.module.css';
 import { ModePicture } from './ModePicture.tsx';
 import type { SetupForm } from './setupForm.ts';
 
-/** The facts about each mode that one wants to know before choosing. */
+/** The properties of each mode that matter when choosing one. */
 const FACTS = ['writes', 'keys', 'asks', 'least'] as const;
 
 interface ModeChoiceProps {
@@ -14,7 +14,10 @@ interface ModeChoiceProps {
   readonly onChange: (mode: Mode) => void;
 }
 
-/** The first question: who acts when a master dies? All that follows in the form depends on it. */
+/**
+ * The form's first question: what performs the failover when a master dies? The rest of the form
+ * depends on it.
+ */
 export function ModeChoice({ form, onChange }: ModeChoiceProps) {
   const t = useT();
   return (
@@ -75,7 +78,7 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
   );
 }
 
-/** 0 while the field holds no number. */
+/** Returns 0 while the field does not contain a number. */
 function detectionTimeoutMs({ numbers, config }: SetupForm, mode: Mode): number {
   const timeoutMs = Number(mode === 'cluster' ? config['cluster-node-timeout'] : numbers.downAfter);
   return Number.isFinite(timeoutMs) ? timeoutMs : 0;

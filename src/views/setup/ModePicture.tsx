@@ -2,7 +2,7 @@ import { useT } from '../../i18n/useT.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import styles from './ModePicture.module.css';
 
-/** The same accident three times, in the Stage's marks: a master is dead, and somebody puts another in its place. */
+/** Illustrates a mode with the topology's symbols: a master has died and is being replaced. */
 export function ModePicture({ mode }: { readonly mode: Mode }) {
   return (
     <svg className={styles.picture} viewBox="0 0 204 150" aria-hidden>
@@ -15,7 +15,7 @@ interface MarkProps {
   readonly at: readonly [x: number, y: number];
   readonly name: string;
   readonly radius: number;
-  /** The hue of its shard, 0..2. */
+  /** The shard's hue, 0..2. */
   readonly hue?: number;
 }
 
@@ -46,7 +46,7 @@ function Replica({ at: [x, y], name, radius, hue = 0 }: MarkProps) {
   );
 }
 
-/** With the arc of its slots. */
+/** A master with its slot arc. */
 function Master({ at: [x, y], name, radius, hue = 0 }: MarkProps) {
   const rim = radius + 3;
   return (

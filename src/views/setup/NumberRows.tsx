@@ -28,7 +28,7 @@ export function NumberRows({ rows, form, onChange }: NumberRowsProps) {
   ));
 }
 
-/** Their names in a Sentinel's file: people come with those in mind. */
+/** The fields' names in sentinel.conf, which users already know. */
 const DIRECTIVES: Partial<Record<NumberName, string>> = {
   quorum: 'quorum',
   downAfter: 'down-after-milliseconds',
@@ -36,7 +36,7 @@ const DIRECTIVES: Partial<Record<NumberName, string>> = {
   parallelSyncs: 'parallel-syncs',
 };
 
-/** Its name in Redis, else what it comes to, else its range. */
+/** Returns a field's hint: its Redis name, otherwise its effect, otherwise its range. */
 function noteOn({ name, min, max }: NumberRow, form: SetupForm, t: T): string {
   const { needed, spare } = votesOf(form);
   if (name === 'sentinels' && isNumberIn(form.numbers.sentinels, min, max))

@@ -8,22 +8,25 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './ReplayField.module.css';
 
 interface ReplayFieldProps {
-  /** The replay that was given; null = none. */
+  /** The parsed replay, or null if there is none. */
   readonly parsed: ReturnType<typeof parseReplay> | null;
-  /** The run that the form began with may have traffic of its own. */
+  /** Whether there is a replay, which may come from the run that the form started from. */
   readonly hasReplay: boolean;
-  /** It goes to a Cluster, which has no databases but 0. */
+  /** Whether the target is a Cluster, which has only database 0. */
   readonly isCluster: boolean;
   readonly onRemove: () => void;
 }
 
-/** Commands or MONITOR output, chosen or pasted; refused with line numbers. What is dropped comes from the page. */
+/**
+ * An input for commands or MONITOR output, from a file or pasted, with errors by line number.
+ * Dropped files are handled by the page.
+ */
 export function ReplayField({ parsed, hasReplay, isCluster, onRemove }: ReplayFieldProps) {
   const t = useT();
   const chooser = useRef<HTMLInputElement>(null);
   function onChoose({ target }: ChangeEvent<HTMLInputElement>): void {
     void dropFiles([...(target.files ?? [])]);
-    // The same file, corrected, may be chosen again.
+    // Reset the input so that the same file can be chosen again after it is corrected.
     target.value = '';
   }
   return (
@@ -38,7 +41,7 @@ export function ReplayField({ parsed, hasReplay, isCluster, onRemove }: ReplayFi
         onChange={(event) => void giveTyped('traffic', event.target.value)}
       />
       <div className={styles.row}>
-        {/* The browser's own button speaks the browser's language, not the page's. */}
+        {/* The native button is labelled in the browser's language, not the page's. */}
         <input ref={chooser} type="file" hidden onChange={onChoose} />
         <Button onClick={() => chooser.current?.click()}>{t('setup.replayChoose')}</Button>
         {hasReplay && <Button onClick={onRemove}>{t('setup.replayRemove')}</Button>}

@@ -2,9 +2,12 @@ import { sayCode, useT } from '../../i18n/useT.ts';
 import type { Saying } from '../../formats/texts/gather.ts';
 import styles from './SetupDialog.module.css';
 
-/** The page's remarks on texts that are no settings: what each is, what it tells, and what to bring instead. */
+/**
+ * Feedback on imported texts that are not settings: what each is, what it shows, and what to paste
+ * instead.
+ */
 export function Sayings({ sayings }: { readonly sayings: readonly Saying[] }) {
-  // In the language of the moment.
+  // Re-render when the language changes.
   useT();
   return sayings.map(({ kind, facts }) => (
     <section key={kind} className={styles.file} aria-label={kind}>

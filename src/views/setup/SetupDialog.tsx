@@ -19,7 +19,7 @@ import { findProblems } from './setupProblems.ts';
 import { formToBegin, formToRepeat } from './setupStart.ts';
 import { withTexts } from './withTexts.ts';
 
-/** Any topology, every setting, the network, the workload or recorded traffic. */
+/** The dialog for a custom run: topology, settings, network, and workload or recorded traffic. */
 export function SetupDialog() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'setup');
@@ -46,7 +46,7 @@ function SetupBody() {
   const opened = useRun((run) => run.setup);
   const setup = opened && countSetup(opened);
   const [form, setForm] = useState<SetupForm | null>(setup && formToBegin(setup));
-  // A replay that cannot be read must not be left out in silence.
+  // A replay that fails to parse must not be ignored silently.
   const [isReplayWrong, setReplayWrong] = useState(false);
   const change = (part: Partial<SetupForm>) => setForm((now) => now && { ...now, ...part });
   const onReplay = (replay: SetupForm['replay'], isWrong: boolean): void => {
@@ -56,7 +56,7 @@ function SetupBody() {
   const gathered = useGathered();
   const [taken, setTaken] = useState(NOTHING);
   const [parsed, setParsed] = useState<ReturnType<typeof parseReplay> | null>(null);
-  // Texts may come while the form is open: what was typed into it stays.
+  // Texts may be imported while the form is open. Keep what the user has typed.
   if (taken !== gathered) {
     setTaken(gathered);
     setForm(form && withTexts(form, gathered, taken));
@@ -69,7 +69,7 @@ function SetupBody() {
     onReplay(read?.ok ? read.value.commands : null, read?.ok === false);
   }
   if (!form || !setup) return null;
-  // A refusal of the engine leaves the form as it is, to be mended.
+  // If the engine rejects the setup, the form stays open for correction.
   const start = async (
     open: (setup: CountedSetup | RunSetup) => Promise<boolean>,
     wanted = form,

@@ -27,8 +27,8 @@ interface FootProps {
 }
 
 /**
- * Tells what would start, with what it cannot do, or what is wrong; and the softer ways: only another workload, or the
- * same run again.
+ * The form's footer. It describes the run that would start and its limitations, or the errors, and
+ * offers two alternatives: changing only the workload, or repeating the same run.
  */
 export function SetupFoot(props: FootProps) {
   const { form, setup, isReplayWrong, onChange, onRepeat, onClose } = props;

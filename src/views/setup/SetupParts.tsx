@@ -24,14 +24,17 @@ interface PartProps {
 }
 
 interface SetupPartsProps extends PartProps {
-  /** The facts about a deployment that texts gave. */
+  /** The deployment information extracted from imported texts. */
   readonly gathered: Gathered;
-  /** The commands among them. */
+  /** The commands among the imported texts. */
   readonly parsed: ReturnType<typeof parseReplay> | null;
   readonly onReplay: (replay: SetupForm['replay'], isWrong: boolean) => void;
 }
 
-/** First who acts when a master dies, and what decides how; then everything else, folded, with what it is set to. */
+/**
+ * The form's sections: first the failover mode and its key settings, then the rest, collapsed with
+ * a summary of their values.
+ */
 export function SetupParts(props: SetupPartsProps) {
   const { form, parsed, gathered, onChange, onReplay } = props;
   const t = useT();
@@ -105,7 +108,7 @@ export function SetupParts(props: SetupPartsProps) {
   );
 }
 
-/** Everything that nodes are told and that is not Redis's default; two things are shown elsewhere. */
+/** Summarizes the non-default directives, except two that are shown elsewhere. */
 function configNote(form: SetupForm, t: T): string {
   const changed = Object.entries(configOf(form)).filter(
     ([directive]) => directive !== TIMEOUT_ROW.directive && directive !== 'cluster-enabled',
@@ -136,7 +139,7 @@ function startNote(form: SetupForm, t: T): string {
   ].join(', ');
 }
 
-/** The seed, and what the nodes of a cluster know of each other when the run begins. */
+/** Fields for the seed, and for whether the nodes start as a formed cluster. */
 function Start({ form, onChange }: PartProps) {
   const t = useT();
   return (
@@ -179,7 +182,7 @@ function Machine({ form, onChange }: PartProps) {
   );
 }
 
-/** The choice of the library whose conduct the clients show. */
+/** Selects the library that the clients imitate. */
 function Library({ form, onChange }: PartProps) {
   const t = useT();
   return (

@@ -13,7 +13,10 @@ interface WatchedFileProps {
   readonly onRemove: () => void;
 }
 
-/** Somebody's sentinel.conf: what its Sentinels will watch here, and what became of each line. */
+/**
+ * Shows an imported sentinel.conf: what its Sentinels will monitor in the run, and how each line
+ * was treated.
+ */
 export function WatchedFile({ form, conf, onRemove }: WatchedFileProps) {
   const t = useT();
   const { file } = form;
@@ -44,7 +47,7 @@ export function WatchedFile({ form, conf, onRemove }: WatchedFileProps) {
   );
 }
 
-/** Enough to know one's cluster by. */
+/** Enough addresses for users to recognize their cluster. */
 const ADDRESSES_SHOWN = 60;
 
 interface OwnClusterProps {
@@ -52,7 +55,7 @@ interface OwnClusterProps {
   readonly onRemove: () => void;
 }
 
-/** Somebody's own cluster, which starts again with the form's settings. */
+/** Shows the user's imported cluster, which will restart with the form's settings. */
 export function OwnCluster({ nodes, onRemove }: OwnClusterProps) {
   const t = useT();
   const more = nodes.length - ADDRESSES_SHOWN;

@@ -1,6 +1,6 @@
 import type { Mode } from '../../protocol/deployment.ts';
 
-/** Directives of redis.conf in the form, with the defaults and bounds of 7.0.15. */
+/** The redis.conf directives in the form, with the defaults and bounds of Redis 7.0.15. */
 export interface ConfigRow {
   readonly directive: string;
   readonly fallback: string;
@@ -12,7 +12,7 @@ export interface ConfigRow {
 const yesNo = { kind: 'switch', min: 0, max: 0 } as const;
 /** A C `int`. */
 const int = { kind: 'number', min: 0, max: 2_147_483_647 } as const;
-/** 64 bits in Redis; beyond this a number of the page is not exact. */
+/** 64 bits in Redis, but limited here to the integers that JavaScript represents exactly. */
 const long = { kind: 'number', min: 0, max: Number.MAX_SAFE_INTEGER } as const;
 
 export const TIMEOUT_ROW = {
@@ -38,14 +38,16 @@ export const CONFIG_ROWS = [
 
 export type Directive = (typeof CONFIG_ROWS)[number]['directive'];
 
-/** The rows that mean anything to such a run; the first of a cluster stands further up in the form. */
+/**
+ * Returns the rows that apply to a mode. A cluster's node timeout is shown higher up in the form.
+ */
 export function configRows(mode: Mode): readonly (typeof CONFIG_ROWS)[number][] {
   return CONFIG_ROWS.filter(
     ({ directive }) => mode === 'cluster' || !directive.startsWith('cluster-'),
   );
 }
 
-/** Values that hold where a file does not name the directive. */
+/** The values that apply if a file does not set a directive. */
 export const REDIS_DEFAULTS: Readonly<Record<string, string>> = Object.fromEntries(
   CONFIG_ROWS.map(({ directive, fallback }) => [directive, fallback]),
 );

@@ -1,4 +1,7 @@
-/** The form's state and its translation to and from a `CountedSetup`. Numbers stay text until they are right. */
+/**
+ * The form's state, and its conversion to and from a `CountedSetup`. Numbers are kept as strings
+ * until they are valid.
+ */
 import {
   ENGINE_VERSION,
   type ClientLibrary,
@@ -20,31 +23,33 @@ import { topologyRows, type NumberName, type NumberRow } from './setupRows.ts';
 
 export interface SetupForm {
   readonly mode: Mode;
-  /** There are several masters although there is no cluster. */
+  /** Whether there are several masters outside Cluster. */
   readonly hasShards: boolean;
   /** Sentinels know the replicas from the start. */
   readonly knowReplicas: boolean;
-  /** A sentinel.conf that says what they watch; it comes before the numbers. */
+  /** An imported sentinel.conf, which takes precedence over the counts. */
   readonly file: SentinelFile | null;
-  /** Somebody's own cluster, which comes before the numbers. */
+  /** The user's imported cluster, which takes precedence over the counts. */
   readonly nodes: readonly NodeLine[] | null;
-  /** Where the hosts of the run that the form began with stand. */
+  /** The site placement of the run that the form started from. */
   readonly sites: SitesSetup | null;
   readonly numbers: Readonly<Record<NumberName, string>>;
   readonly config: Readonly<Record<string, string>>;
   readonly isStrangers: boolean;
-  /** All nodes of a formed cluster boot at once; else it has run for an hour. */
+  /** Whether all nodes of a formed cluster boot at once, instead of starting in a steady state. */
   readonly isCold: boolean;
   readonly machine: MachineName;
   readonly readFromReplicas: boolean;
-  /** Clients ask no Sentinel where their master is. */
+  /** Whether clients use a fixed address instead of asking a Sentinel. */
   readonly fixedAddress: boolean;
-  /** Null = clients of our own. */
+  /** Null for the generic client. */
   readonly library: ClientLibrary | null;
   readonly replay: readonly ReplayCommand[] | null;
 }
 
-/** The counts that a form shows once somebody chooses a mode that the open run is not in. */
+/**
+ * The counts that the form shows when the user switches to a different mode from the open run's.
+ */
 const USUAL_SENTINELS: SentinelCounts = {
   count: 3,
   quorum: 2,
@@ -53,7 +58,7 @@ const USUAL_SENTINELS: SentinelCounts = {
 };
 const USUAL = { masters: 3, replicas: 1, copies: 2 } as const;
 const USUAL_TIMEOUT = { 'cluster-node-timeout': '2000' } as const;
-/** Redis's own. */
+/** Redis's defaults. */
 export const DOWN_AFTER_MS = 30_000;
 export const FAILOVER_TIMEOUT_MS = 180_000;
 
@@ -141,7 +146,7 @@ export function setupOf(form: SetupForm): CountedSetup {
   };
 }
 
-/** Only the members of a formed cluster have a past to start from. */
+/** Only a formed cluster can start in a steady state. */
 export function canSettle(form: SetupForm): boolean {
   return form.mode === 'cluster' && (!form.isStrangers || form.nodes !== null);
 }
@@ -159,7 +164,7 @@ function topologyOf(form: SetupForm): TopologySetup {
   };
 }
 
-/** Settings at Redis's default are left to it. */
+/** Settings at Redis's default value are omitted. */
 function sentinelsOf({ numbers, knowReplicas }: SetupForm): SentinelCounts {
   const failoverTimeoutMs = Number(numbers.failoverTimeout);
   const parallelSyncs = Number(numbers.parallelSyncs);
@@ -174,8 +179,8 @@ function sentinelsOf({ numbers, knowReplicas }: SetupForm): SentinelCounts {
 }
 
 /**
- * Directives that the form shows are left to Redis at their default; those it does not show stay, unless they are a
- * cluster's and there is none.
+ * Omits the form's directives that are at their default. Directives that the form does not show are
+ * kept, except cluster directives outside Cluster.
  */
 export function configOf({ mode, config }: SetupForm): CountedSetup['config'] {
   const isCluster = mode === 'cluster';
@@ -206,7 +211,10 @@ export function workloadOf(form: SetupForm): WorkloadSetup {
   };
 }
 
-/** The run that starts: as the form has it, or as a sentinel.conf or CLUSTER NODES describes it. */
+/**
+ * Returns the run to start, from the form's fields or from an imported sentinel.conf or CLUSTER
+ * NODES.
+ */
 export function runOf(form: SetupForm): CountedSetup | RunSetup {
   const { sites, siteLatency } = form.numbers;
   return inSites(
@@ -224,7 +232,7 @@ export function runInOnePlace(form: SetupForm): CountedSetup | RunSetup {
   return file === null ? setupOf(form) : runOfFile(setupOf(form), file).setup;
 }
 
-/** Somebody's own cluster with the form's settings. */
+/** Returns the user's imported cluster with the form's settings. */
 export function clusterOf(form: SetupForm): RunOfNodes | null {
   const nodes = nodesOf(form);
   return (
@@ -240,7 +248,7 @@ function fileOf({ mode, file }: SetupForm): SentinelFile | null {
   return mode === 'sentinel' ? file : null;
 }
 
-/** Numbers that the form asks for; what a file knows is not asked. */
+/** Returns the numeric fields to show, omitting those that an imported file determines. */
 export function rowsOf(form: SetupForm): readonly NumberRow[] {
   if (nodesOf(form) !== null) return [];
   const rows = topologyRows(form.mode, form.hasShards);
@@ -253,7 +261,10 @@ export function rowsOf(form: SetupForm): readonly NumberRow[] {
   return rows.filter(({ name }) => name in isOpen && isOpen[name as keyof typeof isOpen]);
 }
 
-/** Whether what was done in the run can be done in the form's: nodes keep their places in it. */
+/**
+ * Whether the form's run has the same node indices as the open run, so that its inputs can be
+ * repeated.
+ */
 export function hasSameNodes(form: SetupForm, { topology }: CountedSetup): boolean {
   const wanted = setupOf(form).topology;
   return (
@@ -267,7 +278,10 @@ export function hasSameNodes(form: SetupForm, { topology }: CountedSetup): boole
   );
 }
 
-/** Whether the running cluster can simply be given the form's workload instead of a new run. */
+/**
+ * Whether only the workload changed, so that it can be applied to the running cluster without a new
+ * run.
+ */
 export function isOnlyWorkloadChanged(form: SetupForm, setup: CountedSetup): boolean {
   const rest = (one: SetupForm) =>
     JSON.stringify([

@@ -1,4 +1,7 @@
-/** Finds the errors in a form, and the things that a run of it could not do: both are said before it starts. */
+/**
+ * Finds a form's errors and the limitations of its deployment, which are both shown before the run
+ * starts.
+ */
 import { drownsInGossip } from '../../base/drownsInGossip.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import { isNumberIn } from '../../ui/isNumberIn.ts';
@@ -14,11 +17,11 @@ import {
 import { clusterSize } from './setupStart.ts';
 
 export interface FormProblem extends Omit<NumberRow, 'name'> {
-  /** `nodes`: all counts together. */
+  /** `nodes` stands for the total of all counts. */
   readonly name: NumberName | Directive | 'nodes';
 }
 
-/** Every number on show that is not one, or not in its range. */
+/** Returns every visible numeric field that is invalid or out of range. */
 export function findProblems(form: SetupForm): readonly FormProblem[] {
   const { mode, numbers, config } = form;
   const rows: readonly NumberRow[] = [
@@ -55,7 +58,7 @@ export type SetupWarning =
   | 'warnQuorumOne'
   | 'warnShortDownAfter';
 
-/** The things that such a deployment cannot do. */
+/** Returns warnings about the deployment's limitations. */
 export function warningsOf(form: SetupForm): readonly SetupWarning[] {
   const { mode, numbers } = form;
   const warnings: readonly (readonly [SetupWarning, boolean])[] = [
@@ -80,7 +83,10 @@ function clusterWarnings(form: SetupForm): Judged {
   ];
 }
 
-/** A majority of all that were ever known elects; the quorum only says that the master is down. */
+/**
+ * An election needs a majority of all known Sentinels. The quorum only decides that the master is
+ * down.
+ */
 function sentinelWarnings({ numbers }: SetupForm): Judged {
   const count = Number(numbers.sentinels);
   const quorum = Number(numbers.quorum);
@@ -94,7 +100,9 @@ function sentinelWarnings({ numbers }: SetupForm): Judged {
   ];
 }
 
-/** Votes that an election takes, and how many Sentinels may die before there are too few. */
+/**
+ * Returns the votes that an election needs, and how many Sentinels can fail before too few remain.
+ */
 export function votesOf({ numbers }: SetupForm): {
   readonly needed: number;
   readonly spare: number;

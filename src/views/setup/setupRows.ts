@@ -1,4 +1,4 @@
-/** The form's numbers, with their bounds; which of them show follows who replaces a dead master. */
+/** The form's numeric fields and their bounds. The failover mode determines which are shown. */
 import type { Mode } from '../../protocol/deployment.ts';
 import { MASTERS_MAX } from '../../protocol/limits.ts';
 
@@ -6,13 +6,13 @@ export interface NumberRow {
   readonly name: NumberName;
   readonly min: number;
   readonly max: number;
-  /** Digits allowed after the point. */
+  /** Number of decimal places allowed. */
   readonly decimals?: number;
 }
 
 const DAY_MS = 86_400_000;
 const MASTERS = { name: 'masters', min: 1, max: MASTERS_MAX } as const;
-/** Outside Cluster, where they have nothing to do with each other. */
+/** The field for independent masters, outside Cluster. */
 const LONE_MASTERS = { ...MASTERS, max: 50 } as const;
 const COPIES = { name: 'copies', min: 0, max: 5 } as const;
 
@@ -29,13 +29,16 @@ const TOPOLOGY_ROWS = {
   cluster: [MASTERS, { name: 'replicas', min: 0, max: 3 }],
 } as const;
 
-/** @param hasShards outside Cluster there is one master, unless the run that the form began with had more */
+/**
+ * @param hasShards whether the original run had several masters; otherwise there is one outside
+ *   Cluster
+ */
 export function topologyRows(mode: Mode, hasShards: boolean): readonly NumberRow[] {
   const rows: readonly NumberRow[] = TOPOLOGY_ROWS[mode];
   return hasShards && mode !== 'cluster' ? [LONE_MASTERS, ...rows] : rows;
 }
 
-/** People think of latencies in ms; a run counts µs. */
+/** Latencies are entered in ms, but a run stores µs. */
 export const NETWORK_ROWS = [
   { name: 'latency', min: 0.001, max: 10_000, decimals: 3 },
   { name: 'jitter', min: 0, max: 10_000, decimals: 3 },

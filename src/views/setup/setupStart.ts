@@ -1,17 +1,23 @@
-/** How many nodes the form's run has, and how its cluster starts: settled, unless somebody asks for a cold start. */
+/**
+ * The size of the form's run, and how its cluster starts: in a steady state, unless the user asks
+ * for a cold start.
+ */
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { formOf, type SetupForm } from './setupForm.ts';
 
-/** From here on a cold start is felt: its links grow with the square of the nodes. */
+/**
+ * From this size on, a cold start is noticeably slow, because the number of links grows with the
+ * square of the node count.
+ */
 const COLD_IS_SLOW_FROM_NODES = 100;
 
-/** Nodes of the form's cluster; NaN while a count is none. */
+/** Returns the number of nodes in the form's cluster, or NaN while a count is invalid. */
 export function clusterSize({ nodes, numbers }: SetupForm): number {
   if (nodes !== null) return nodes.length;
   return Number(numbers.masters) * (1 + Number(numbers.replicas)) + Number(numbers.emptyNodes);
 }
 
-/** Each node opens a link to each other one. */
+/** Each node opens a link to every other node. */
 export function linksOf(form: SetupForm): number {
   const nodes = clusterSize(form);
   return nodes * (nodes - 1);
@@ -21,13 +27,16 @@ export function isColdSlow(form: SetupForm): boolean {
   return form.mode === 'cluster' && clusterSize(form) >= COLD_IS_SLOW_FROM_NODES;
 }
 
-/** The form as it opens over a run. Small runs start cold without anybody's asking: only a large one's is a choice to keep. */
+/**
+ * Returns the form's initial state for a run. Small runs start cold by default, so only a large
+ * run's cold start is treated as the user's choice.
+ */
 export function formToBegin(setup: CountedSetup): SetupForm {
   const form = formOf(setup);
   return { ...form, isCold: form.isCold && isColdSlow(form) };
 }
 
-/** A run that is repeated begins as it did, unless the form was told otherwise. */
+/** A repeated run keeps its original start mode unless the user changed it. */
 export function formToRepeat(form: SetupForm, setup: CountedSetup): SetupForm {
   const isUntouched = form.isCold === formToBegin(setup).isCold;
   return isUntouched ? { ...form, isCold: setup.settled === undefined } : form;

@@ -1,4 +1,4 @@
-/** The form after texts were read: what changed in them is taken into it, what was typed meanwhile stays. */
+/** Applies changes in the imported texts to the form, keeping what the user has typed since. */
 import type { NodeLine } from '../../formats/texts/clusterNodes/NodeLine.ts';
 import { configOfAll, type Gathered } from '../../formats/texts/gather.ts';
 import type { SentinelFile } from '../../formats/texts/sentinelConf/SentinelFile.ts';
@@ -18,8 +18,8 @@ export function withTexts(form: SetupForm, now: Gathered, before: Gathered): Set
 }
 
 /**
- * Directives that a redis.conf does not name are at Redis's default, as if nodes were started with it. Whether they are
- * a cluster stays as it was unless the file says.
+ * Applies a redis.conf. Directives that it omits return to Redis's defaults, as if the nodes had
+ * started with it. Cluster mode is unchanged unless the file sets it.
  */
 export function withSettings(form: SetupForm, config: SetupForm['config']): SetupForm {
   const said = config['cluster-enabled'];
@@ -39,7 +39,7 @@ function withCounts(form: SetupForm, { mode, masters, replicas, sentinels }: Cou
   return { ...form, mode, numbers };
 }
 
-/** Warnings go by the numbers. */
+/** Also updates the counts, because the warnings are based on them. */
 function withNodes(form: SetupForm, nodes: readonly NodeLine[] | null): SetupForm {
   if (nodes === null) return { ...form, nodes };
   const masters = nodes.filter(({ master }) => master === null).length;
@@ -48,7 +48,10 @@ function withNodes(form: SetupForm, nodes: readonly NodeLine[] | null): SetupFor
   return { ...form, mode: 'cluster', nodes, numbers };
 }
 
-/** The numbers follow its first master: warnings are given by them, and who removes the file goes on with them. */
+/**
+ * The counts follow the file's first master. They drive the warnings, and remain if the file is
+ * removed.
+ */
 export function withSentinels(form: SetupForm, file: SentinelFile | null): SetupForm {
   const first = file?.masters[0];
   if (file === null || first === undefined) return { ...form, file: null };

@@ -9,7 +9,7 @@ import { Found } from './Found.tsx';
 import { AddServer, ClusterLine, Sentinels } from './ShardsView.tsx';
 import list from './ShardsView.module.css';
 
-/** The list of a run with many nodes: a search, and the exceptions, a few rows of each kind. */
+/** The node list of a large run: a search field, and a few rows of each kind of abnormal node. */
 export function CrowdList() {
   const t = useT();
   const [crowd, standing] = [useCrowd(), useStanding()];
@@ -32,7 +32,7 @@ export function CrowdList() {
           const first =
             currentTarget.parentElement?.querySelector<HTMLElement>('[data-found] li button');
           if (key === 'Enter') first?.click();
-          // From here on letters are the keys of faults again.
+          // Leave the search field, so that letters work as fault shortcuts again.
           if (key === 'Enter' || key === 'ArrowDown') first?.focus();
         }}
       />

@@ -1,4 +1,4 @@
-/** A section of the list of a crowd, and its rows. */
+/** The sections and rows of a large cluster's node list. */
 import type { ReactNode } from 'react';
 import { tintOf, type Crowd } from '../../charts/crowd/groupCrowd.ts';
 import { shardMark } from '../../charts/shardMark.ts';
@@ -40,7 +40,7 @@ interface NodesProps {
   readonly rowsMax?: number;
 }
 
-/** The first few; all of them can be selected at once. */
+/** Shows the first few nodes, with an option to select them all. */
 export function NodeRows({ crowd, nodes, noteOf, tone, rowsMax = ROWS_MAX }: NodesProps) {
   const t = useT();
   return (

@@ -1,4 +1,4 @@
-/** What the list of a crowd has to say now; a section that has nothing is left out. */
+/** The sections of a large cluster's node list. Empty sections are omitted. */
 import { nodesMarked } from '../../charts/crowd/exceptions.ts';
 import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
 import { membersOf } from '../../charts/crowd/lensLayout.ts';
@@ -25,7 +25,7 @@ interface Now {
   readonly standing: Standing;
 }
 
-/** Always there: that nothing needs a person is an answer, too. */
+/** Always shown, because it is also useful to know that nothing needs attention. */
 export function NeedsYou({ crowd, standing }: Now) {
   const t = useT();
   const reasons = new Map(
@@ -93,11 +93,11 @@ function promotionIn(event: TraceEvent): TraceEvent | null {
   return event.kind === 'failover.won' || event.kind === 'repl.promoted' ? event : null;
 }
 
-/** The replicas that took over, the latest first. */
+/** Lists the promoted replicas, latest first. */
 export function LastReplaced({ crowd }: Now) {
   const t = useT();
   const all = usePicked(promotionIn);
-  // Who looks back sees none that is still to come.
+  // After a rewind, hide promotions that are still in the future.
   const past = useRun(({ summary }) =>
     all.findLastIndex(({ atUs }) => atUs <= (summary?.nowUs ?? 0)),
   );
@@ -119,7 +119,9 @@ export function LastReplaced({ crowd }: Now) {
   );
 }
 
-/** Without the sites that are lost as a whole, which have their own row. */
+/**
+ * Lists the nodes that are down, excluding sites that failed entirely, which have their own row.
+ */
 export function Out({ crowd, standing }: Now) {
   const t = useT();
   const facts = useNodeFacts();

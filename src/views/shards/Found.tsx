@@ -9,7 +9,7 @@ import { NodeRows, Section } from './CrowdRows.tsx';
 
 const ROWS_MAX = 8;
 
-/** The nodes that a search finds. */
+/** Lists the nodes that match a search. */
 export function Found({ crowd, text }: { readonly crowd: Crowd; readonly text: string }) {
   const t = useT();
   const slot = crowd.isCluster ? slotIn(text) : -1;
@@ -29,7 +29,10 @@ export function Found({ crowd, text }: { readonly crowd: Crowd; readonly text: s
   );
 }
 
-/** Frames hold the owners of slots only while somebody asks for one. -1 = nobody, or no slot. */
+/**
+ * Returns a slot's owner, or -1 if there is no owner or no slot. It subscribes to the slot table
+ * only while a slot is queried.
+ */
 function useOwner(slot: number): number {
   const [known, setKnown] = useState({ slot: -1, owner: -1 });
   const isSlot = slot >= 0;

@@ -28,7 +28,10 @@ import styles from './ShardsView.module.css';
 import { sayBytes } from '../sayBytes.ts';
 import { shownLag } from '../lagSamples.ts';
 
-/** Every shard with every node of it: nobody is hidden for being dead, slotless or a replica. */
+/**
+ * Lists every shard with all its nodes, including replicas and nodes that are down or have no
+ * slots.
+ */
 export function ShardsView() {
   const t = useT();
   const shards = useRun((run) => run.summary?.shards) ?? [];
@@ -49,7 +52,7 @@ export function ShardsView() {
   );
 }
 
-/** How many servers there are, and how much they talk. */
+/** Shows the number of servers and their message rate. */
 export function ClusterLine() {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes) ?? [];
@@ -89,7 +92,10 @@ interface AddProps {
   readonly onAdd: () => Promise<void>;
 }
 
-/** Real programs could not reach a newcomer of a live world: its ports are opened at the start. */
+/**
+ * Hidden in a live world, whose ports are opened at the start, so real clients could not reach a
+ * new node.
+ */
 function Add({ label, why, onAdd }: AddProps) {
   const isLive = useRun((run) => run.isLive);
   if (isLive) return null;
@@ -108,7 +114,7 @@ function ShardRow({ shard }: { readonly shard: ShardCard }) {
   const isCluster = useRun(isClusterRun);
   const masters = shard.nodes.filter((node) => isRunningMaster(facts[node]));
   const served = masters.map((node) => facts[node]?.slots ?? 0).filter((slots) => slots > 0);
-  // Reads may succeed all the while.
+  // Check for rejected writes separately, because reads may still succeed.
   const isRefusing = useRun(({ summary }) =>
     (summary?.causes ?? []).some(
       ({ stops, nodes }) =>
@@ -116,7 +122,7 @@ function ShardRow({ shard }: { readonly shard: ShardCard }) {
     ),
   );
   const mark = shardMark(shard.index);
-  // A server that joined has a shard of its own, which nobody missed before.
+  // An added server gets its own shard, which is not missing any slots.
   const isNew = useRun(({ setup }) => setup !== null && shard.index >= setup.shards);
   const hasNone = isNew && served.length === 0 && masters.length > 0;
   return (
@@ -151,7 +157,7 @@ function ShardRow({ shard }: { readonly shard: ShardCard }) {
   );
 }
 
-/** They stand apart: what they watch is not theirs. */
+/** Sentinels are listed separately because they belong to no shard. */
 export function Sentinels({ nodes }: { readonly nodes: readonly number[] }) {
   const t = useT();
   return (
@@ -167,7 +173,10 @@ export function Sentinels({ nodes }: { readonly nodes: readonly number[] }) {
   );
 }
 
-/** One owner is the rule. Two running nodes that both claim slots are two views of the same shard. */
+/**
+ * A shard normally has one owner. Two running nodes that both claim slots are conflicting views of
+ * the same shard.
+ */
 function Served({ counts }: { readonly counts: readonly number[] }) {
   const t = useT();
   const [count = 0] = counts;
@@ -177,7 +186,7 @@ function Served({ counts }: { readonly counts: readonly number[] }) {
   return <span className={styles.slots}>{t('shards.slots', { count })}</span>;
 }
 
-/** Without Cluster a server holds all its keys itself. */
+/** Outside Cluster, a server holds all of its keys itself. */
 function Keys({ masters }: { readonly masters: readonly number[] }) {
   const t = useT();
   const [master] = masters;
@@ -237,7 +246,7 @@ function NodeRow({ node }: { readonly node: number }) {
   );
 }
 
-/** A Sentinel's opinion of its master: Redis's words are short enough for the list. */
+/** Shows a Sentinel's view of its master, in Redis's terms, which are short enough for the list. */
 function Opinion({ sentinel }: { readonly sentinel: number }) {
   const t = useT();
   const name = useRun((run) => opinionOf(run, sentinel)?.master) ?? '';
@@ -250,7 +259,7 @@ function Opinion({ sentinel }: { readonly sentinel: number }) {
   );
 }
 
-/** A master's rate, a replica's lag: the number that matters for its role. */
+/** Returns the key number for a node's role: a master's command rate or a replica's lag. */
 export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   const nodes = frames.latest?.nodes;
   const read = (field: number) => nodes?.[node * NodeField.size + field] ?? 0;

@@ -18,7 +18,10 @@ import {
   type Start,
 } from './shareFrom.ts';
 
-/** The run as a link; it holds still while it is shared, so that link, hash and picture agree. */
+/**
+ * Shares the run as a link. The run is paused meanwhile, so that the link, the hash and the screen
+ * agree.
+ */
 export function ShareDialog() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'share');
@@ -62,7 +65,7 @@ function ShareBody() {
   if (shared.error !== null) return <NoLink error={shared.error} />;
   const name = title.trim();
   const link = name === '' ? shared.link : `${shared.link}?title=${encodeURIComponent(name)}`;
-  // A link that opens elsewhere than chosen must not stand here, not even for a moment.
+  // Never show a link for a different start time from the selected one, even briefly.
   const isMade = shared.start === start;
   return (
     <>
@@ -89,7 +92,7 @@ interface StartsProps {
   readonly nowUs: number;
 }
 
-/** The choice of the moment at which the run opens for others. */
+/** Selects the time at which the shared run opens. */
 function Starts({ start, onChange, nowUs }: StartsProps) {
   const t = useT();
   return (

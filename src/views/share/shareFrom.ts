@@ -1,4 +1,7 @@
-/** Makes the link of a run that opens at a chosen moment; the page then stands where it stood. */
+/**
+ * Creates a link that opens the run at a chosen time, then returns the page to its previous
+ * position.
+ */
 import type { RequestError } from '../../protocol/messages.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { order } from '../../store/actions.ts';
@@ -17,31 +20,40 @@ export interface Shared {
   readonly error: RequestError | null;
 }
 
-/** Whoever opens it sees for a moment that all was well. */
+/**
+ * The link opens this long before the fault, so that the recipient sees the healthy state first.
+ */
 const BEFORE_US = 1_000_000;
 
-/** When something was first broken, up to now; null = nothing was. */
+/** Returns the opening time for the first fault so far, or null if there has been none. */
 export function faultMoment(events: readonly TraceEvent[], nowUs: number): number | null {
   const fault = events.find(({ kind, atUs }) => kind.startsWith('fault.') && atUs <= nowUs);
   return fault === undefined ? null : Math.max(0, fault.atUs - BEFORE_US);
 }
 
-/** @returns null when there is nothing to start from */
+/** @returns null if the run has no such starting point */
 export function momentOf(start: Start, nowUs: number): number | null {
   if (start === 'fault') return faultMoment(traceStore.getState().list.events, nowUs);
   return start === 'now' ? nowUs : 0;
 }
 
-/** Preparations for sharing happen one after the other: each link leads through another moment. */
+/** Sharing operations run one at a time, because each link seeks to a different time. */
 const inTurn = oneAtATime();
 
-/** The run that was playing when it was held still, by its `generation`; and how many dialogs hold it. */
+/**
+ * The `generation` of the run that was playing when it was paused for sharing, and the number of
+ * dialogs that hold it paused.
+ */
 let interrupted = 0;
 let holders = 0;
 
 const openRun = (): number => runStore.getState().generation;
 
-/** Holds the run still. @returns the very moment, which the page's clock may not show yet */
+/**
+ * Pauses the run for sharing.
+ *
+ * @returns the exact time, which the page's clock may not show yet
+ */
 export function standStill(): Promise<number> {
   holders++;
   if (runStore.getState().transport.playing) interrupted = openRun();
@@ -52,7 +64,7 @@ export function standStill(): Promise<number> {
   });
 }
 
-/** It goes on if it was playing, unless it is held again by then. */
+/** Resumes the run if it was playing, unless it has been paused for sharing again. */
 export function letGo(): void {
   holders--;
   void inTurn(async () => {
@@ -63,9 +75,9 @@ export function letGo(): void {
 }
 
 /**
- * @param nowUs where the run stands, and stands again afterwards
- * @param isWanted false: another start was chosen meanwhile, or the dialog closed
- * @returns null when it was not wanted any more
+ * @param nowUs the run's current time, which is restored afterwards
+ * @param isWanted returns false if another start was chosen or the dialog was closed
+ * @returns null if the link is no longer wanted
  */
 export function shareFrom(
   start: Start,

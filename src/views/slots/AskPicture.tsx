@@ -10,7 +10,7 @@ interface Disc {
 const CLIENT: Disc = { x: 84, y: 84 };
 const SOURCE: Disc = { x: 24, y: 20 };
 const TARGET: Disc = { x: 144, y: 20 };
-/** In the order of the four messages. */
+/** The routes of the four messages, in order. */
 const WAYS = [
   [CLIENT, SOURCE],
   [SOURCE, CLIENT],
@@ -19,10 +19,10 @@ const WAYS = [
 ] as const;
 const RADIUS = 15;
 const AIR = 5;
-/** How far a way bends to its right, so that there and back are two. */
+/** How far a route bends to the right, so that the request and the reply do not overlap. */
 const BEND = 12;
 
-/** The circle that a client runs in, numbered like the messages beside it. */
+/** A diagram of a client's ASK redirection, numbered like the messages beside it. */
 export function AskPicture({ at, to }: { readonly at: NodeCard; readonly to: NodeCard }) {
   return (
     <svg className={styles.picture} viewBox="0 0 168 104" aria-hidden>
@@ -63,7 +63,7 @@ function Node({ card, disc: { x, y } }: { readonly card: NodeCard; readonly disc
   );
 }
 
-/** From rim to rim, bent to the right of who goes. */
+/** Returns a path from one disc's edge to the other's, bent to the right. */
 function wayBetween(from: Disc, end: Disc): { readonly path: string; readonly middle: Disc } {
   const length = Math.hypot(end.x - from.x, end.y - from.y);
   const [ux, uy] = [(end.x - from.x) / length, (end.y - from.y) / length];
@@ -74,7 +74,7 @@ function wayBetween(from: Disc, end: Disc): { readonly path: string; readonly mi
   const edge = RADIUS + AIR;
   const [start, middle, stop] = [
     place(edge, BEND / 2),
-    // A curve passes half-way to the point that bends it.
+    // A quadratic curve reaches only halfway to its control point.
     place(length / 2, BEND * 1.5),
     place(length - edge, BEND / 2),
   ];

@@ -3,7 +3,10 @@ import { useRun } from '../../store/run.ts';
 import styles from './CommandLines.module.css';
 import type { Plan } from './usePlan.ts';
 
-/** How one does it by hand: a single line where there is one, else the commands for each slot. */
+/**
+ * Shows the equivalent manual commands: a single line if there is one, otherwise the commands for
+ * each slot.
+ */
 export function CommandLines({ plan }: { readonly plan: Plan }) {
   const t = useT();
   const { argv, isOneLine } = plan;
@@ -16,7 +19,7 @@ export function CommandLines({ plan }: { readonly plan: Plan }) {
   );
 }
 
-/** The commands for the first slot; those for the others differ in its number. */
+/** The commands for the first slot. Those for the other slots differ only in the slot number. */
 function Steps({ plan: { transfers } }: { readonly plan: Plan }) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes);

@@ -7,7 +7,10 @@ import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 import { SlotLegend } from '../crowd/SlotLegend.tsx';
 
-/** The legend of a crowd's map: what each site serves, and by name the masters that are not like the others. */
+/**
+ * The legend of a large cluster's slot map: the slots that each site serves, and the abnormal
+ * masters by name.
+ */
 export function CrowdOwners() {
   const t = useT();
   const [crowd, standing] = [useCrowd(), useStanding()];

@@ -12,7 +12,7 @@ import { fixSteps, type FixStep } from './fixSteps.ts';
 import { KeyRow } from './KeyRow.tsx';
 import { useForesight } from './useForesight.ts';
 
-/** Nobody works on the slot: what clients meet with until somebody does, and what `fix` would make of it. */
+/** For a slot that is stuck in migration, shows what clients experience and what `fix` would do. */
 export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: number }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
@@ -82,7 +82,10 @@ function sayStep(t: T, step: FixStep, slot: number, nameOf: (node: number) => st
   }
 }
 
-/** The answers meanwhile, by the node that hands the slot over; without one, nobody asks for the others. */
+/**
+ * Shows the replies of the migrating node in the meantime. Without such a node, clients are never
+ * redirected to the others.
+ */
 function Meanwhile({ open: { sides } }: { readonly open: OpenSlot }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);

@@ -6,7 +6,7 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './KeyCalculator.module.css';
 import { useOwnerWords } from './useOwnerWords.ts';
 
-/** Type a key, see which part of it is hashed, and where it lives. */
+/** Shows which part of a key is hashed, and its slot and owner. */
 export function KeyCalculator() {
   const t = useT();
   const [key, setKey] = useState('{user:1}:cart');

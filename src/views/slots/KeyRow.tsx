@@ -4,17 +4,17 @@ import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';
 import styles from './KeyRow.module.css';
 
-/** More are a number. */
+/** Further keys are shown as a count. */
 const SHOWN = 16;
 
 interface KeyRowProps {
   readonly title: string;
   readonly sides: readonly SlotSide[];
-  /** Nodes that had keys before keep their place, empty as they are. */
+  /** The earlier state. Nodes that had keys then keep their position even if they are now empty. */
   readonly former?: readonly SlotSide[];
 }
 
-/** A square for each key, node by node: one look tells who has them. */
+/** Draws a square for each key, grouped by node. */
 export function KeyRow({ title, sides, former = sides }: KeyRowProps) {
   const cards = useRun((run) => run.summary?.nodes);
   return (

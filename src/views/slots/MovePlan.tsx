@@ -12,7 +12,7 @@ import styles from './MovePlan.module.css';
 import { chooseTarget, forgetChoice } from './slotChoice.ts';
 import type { Plan } from './usePlan.ts';
 
-/** Shows the slots that would move, and the price, before anything does. */
+/** Previews the slots that would be migrated, and the cost. */
 export function MovePlan({ plan }: { readonly plan: Plan }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
@@ -55,14 +55,14 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
   );
 }
 
-/** Tried out on a copy of the run, so these are no estimates as long as nothing else is done. */
+/** Shows the cost from a dry run, which is exact as long as nothing else changes. */
 function Price({ plan: { foresight, count } }: { readonly plan: Plan }) {
   const t = useT();
   if (count === 0 && foresight !== null) return null;
   if (foresight === null) return <p className={styles.trying}>{t('slots.trying')}</p>;
   if (foresight === 'unknown') return <p className={styles.trying}>{t('slots.unforeseen')}</p>;
   const { keys, bytes, lastsUs, isOver, answers, transfers } = foresight;
-  // It prints why not as its last line.
+  // The job prints the reason as its last line.
   if (transfers.length === 0)
     return <p className={styles.refused}>{foresight.text.trimEnd().split('\n').at(-1)}</p>;
   const lasts = formatDuration(lastsUs);

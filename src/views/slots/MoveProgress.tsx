@@ -15,7 +15,7 @@ import { runUntilNext } from '../../store/time/runUntilNext.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './MoveProgress.module.css';
 
-/** How far a program of operators has come, and what can be done to it. */
+/** Shows an operator job's progress and its controls. */
 export function MoveProgress({ operator }: { readonly operator: OperatorView }) {
   const t = useT();
   const { transfers, done, state } = operator;
@@ -68,7 +68,7 @@ export function MoveProgress({ operator }: { readonly operator: OperatorView }) 
   );
 }
 
-/** `A → D`; without a plan yet, or with many ways, what the program is called. */
+/** Returns a label such as `A → D`, or the job's name if it has no plan yet or many routes. */
 export function useWay(operator: OperatorView | null): string {
   const nodes = useRun((run) => run.summary?.nodes);
   const { transfers = [], argv = [] } = operator ?? {};

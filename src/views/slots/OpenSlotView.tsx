@@ -6,7 +6,7 @@ import { SlotSides } from './SlotSides.tsx';
 import type { Moves } from './useMoves.ts';
 import { WayOfAsk } from './WayOfAsk.tsx';
 
-/** One open slot under a glass: its keys on both sides, and what that means for clients. */
+/** A detail view of one open slot: its keys on both sides, and the effect on clients. */
 export function OpenSlotView({ moves, open }: { readonly moves: Moves; readonly open: OpenSlot }) {
   const t = useT();
   const isLeft = !moves.isAtWork;

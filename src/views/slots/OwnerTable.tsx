@@ -14,11 +14,13 @@ import styles from './OwnerTable.module.css';
 import { useSlotTables } from './slotTable.ts';
 import type { Plan } from './usePlan.ts';
 
-/** Ranges shown before the rest is counted. */
+/** Number of ranges to list before the rest are only counted. */
 const RANGES_MAX = 4;
 const CROWD_ROWS = 8;
 
-/** The legend of the map: each owner, and how many slots it has. With a plan, how many it would have. */
+/**
+ * The map's legend: each owner with its slot count and, if there is a plan, its resulting count.
+ */
 export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
   const t = useT();
   const owners = useSlotTables((tables) => tables.now?.byOwner) ?? [];
@@ -30,7 +32,7 @@ export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
     .map((owner) => ({ owner, count: 0, runs: [] }));
   const isCrowd = useIsCrowd();
   const chosen = useSelection(({ node }) => nodes?.[node ?? -1]?.shard);
-  // Of a crowd those that the plan concerns, else the selected shard.
+  // In a large cluster, list only the owners that the plan affects, or else the selected shard.
   const isListed = (one: SlotOwner): boolean =>
     !isCrowd || (changes?.has(one.owner) ?? shardOf(one) === chosen);
   const inOrder = [...owners, ...newcomers]
@@ -77,7 +79,7 @@ export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
 
 interface OwnerRowProps {
   readonly owner: SlotOwner;
-  /** Null = nothing is planned. */
+  /** The planned change in slot count, or null if there is no plan. */
   readonly change: number | null;
 }
 

@@ -27,7 +27,7 @@ import { useOwnerWords } from './useOwnerWords.ts';
 import type { Plan } from './usePlan.ts';
 import { useSlotPointer } from './useSlotPointer.ts';
 
-/** Between the map and what stands beside it: a line leads across. */
+/** The gap between the map and the detail view, which a leader line crosses. */
 const GAP_PX = 16;
 
 interface SlotMapProps {
@@ -35,7 +35,10 @@ interface SlotMapProps {
   readonly moves: Moves;
 }
 
-/** 16384 cells; the pointer reads, a drag or the arrow keys with Shift choose slots to move. */
+/**
+ * The map of all 16384 slots. Hovering describes a slot, and dragging or Shift with the arrow keys
+ * selects slots to migrate.
+ */
 export function SlotMap({ plan, moves }: SlotMapProps) {
   const t = useT();
   const hover = useRef<number | null>(null);
@@ -87,13 +90,13 @@ export function SlotMap({ plan, moves }: SlotMapProps) {
   );
 }
 
-/** The chosen cell; a range has ends of its own. */
+/** Returns the selected cell, or null for a range, which has its own handles. */
 function cursorOf({ chosen }: MoveMarks): number | null {
   const { slot } = selectionStore.getState();
   return countSlots(chosen) > 1 ? null : slot;
 }
 
-/** Describes the slot under the pointer, else the chosen one. */
+/** Describes the slot under the pointer, or else the selected slot. */
 function Readout({ slot }: { readonly slot: number | null }) {
   const t = useT();
   const { cellText } = useOwnerWords();
@@ -110,7 +113,10 @@ function Readout({ slot }: { readonly slot: number | null }) {
   );
 }
 
-/** Arrows go from slot to slot, with Shift they choose what they pass; Enter moves it, Escape lets go of it. */
+/**
+ * Arrow keys move between slots and, with Shift, extend the selection. Enter migrates the selection
+ * and Escape clears it.
+ */
 function onKey({ key, shiftKey }: KeyboardEvent, plan: Plan | null): boolean {
   const { slot } = selectionStore.getState();
   if (/^(Arrow|Page|Home|End)/.test(key)) {
@@ -145,7 +151,7 @@ function drawTable(surface: Surface, nameOf: (owner: number) => string): void {
 
 const keepMarks = keeper<string>();
 
-/** The map of a crowd shows, beside the owners, how they stand and which shard is selected. */
+/** A large cluster's map also depends on the owners' status and the selected shard. */
 function crowdStamp(): string {
   const standing = isCrowd(runStore.getState().summary?.nodes.length ?? 0) ? standingNow() : null;
   if (standing === null) return '';

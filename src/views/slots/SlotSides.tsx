@@ -6,10 +6,10 @@ import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';
 import styles from './SlotSides.module.css';
 
-/** Keys that are named; on a phone two columns of them must fit beside each other. */
+/** Number of keys listed by name. Two columns of them must fit side by side on a phone. */
 const NAMED = 5;
 
-/** Shows the holders of an open slot's keys, side by side: the source first. */
+/** Shows the nodes that hold an open slot's keys side by side, the source first. */
 export function SlotSides({ open: { sides } }: { readonly open: OpenSlot }) {
   const rank = ({ state, isOwner }: SlotSide): number =>
     state === 'migrating' ? 0 : isOwner ? 1 : 2;

@@ -19,7 +19,10 @@ import { usePlan } from './usePlan.ts';
 
 const CrowdOwners = later(() => import('./CrowdOwners.tsx').then((part) => part.CrowdOwners));
 
-/** Shows the owner of each of the 16384 slots, by anybody's belief, and where a key goes. */
+/**
+ * Shows the owner of each of the 16384 slots, from any node's point of view, and which slot a key
+ * maps to.
+ */
 export function Slots() {
   const t = useT();
   const generation = useRun((run) => run.generation);

@@ -23,7 +23,10 @@ interface ToolbarProps {
   readonly chart: RefObject<Element | null>;
 }
 
-/** The choice of the view that the map shows, and what it is compared with; while slots move, how far they are. */
+/**
+ * Selects the map's point of view and what it is compared with. During a migration, it shows the
+ * progress.
+ */
 export function SlotsToolbar({ moves, chart }: ToolbarProps) {
   const t = useT();
   const { nameOf } = useOwnerWords();
@@ -50,10 +53,10 @@ export function SlotsToolbar({ moves, chart }: ToolbarProps) {
   );
 }
 
-/** For so long after its end a program is worth a word that has left no slot open, µs. */
+/** How long a finished job that left no slot open is still reported, in µs. */
 const NEWS_US = 20_000_000;
 
-/** Somebody has begun to move slots, and nobody goes on. */
+/** Reports a migration that was started but not finished. */
 function Left({ moves: { open, operator } }: { readonly moves: Moves }) {
   const t = useT();
   const isNews = useRun(

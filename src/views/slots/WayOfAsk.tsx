@@ -6,7 +6,10 @@ import { useRun } from '../../store/run.ts';
 import { AskPicture } from './AskPicture.tsx';
 import styles from './WayOfAsk.module.css';
 
-/** How a client comes to a key that has left already: four messages, told by a key of this slot where there is one. */
+/**
+ * Shows the four messages by which a client reaches an already migrated key, using a key of this
+ * slot if there is one.
+ */
 export function WayOfAsk({ open }: { readonly open: OpenSlot }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);

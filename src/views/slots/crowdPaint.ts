@@ -1,4 +1,7 @@
-/** How the map of a crowd is painted: by the site in which a shard began and by how it stands, as everywhere else. */
+/**
+ * Colours a large cluster's slot map by each shard's original site and status, as in the other
+ * views.
+ */
 import { tintOf, type Crowd } from '../../charts/crowd/groupCrowd.ts';
 import { mastersThat } from '../../charts/crowd/slotShares.ts';
 import { NodeMark, type ShardStanding, type Standing } from '../../charts/crowd/Standing.ts';
@@ -15,10 +18,13 @@ const STANDINGS: Readonly<Record<number, ShardStanding['standing']>> = {
 
 /** With more shards than the map has rows, a shard is a stripe too thin for a pattern. */
 const PATTERNED_MAX = GRID_SIDE;
-/** So few shards without a master would be lost among the stripes: they are outlined. */
+/**
+ * If only this few shards have no master, they are outlined so that they stand out among the
+ * stripes.
+ */
 const OUTLINED_MAX = 12;
 
-/** Through one node's eyes an owner may be somebody who has been replaced: that is pale, too. */
+/** From one node's point of view, an owner may be a replaced master, which is also drawn pale. */
 export function crowdPaint(
   surface: Surface,
   crowd: Crowd,

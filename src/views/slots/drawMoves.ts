@@ -1,4 +1,4 @@
-/** Draws over the map: slots that are chosen, those still to go, and the open ones. */
+/** Draws overlays on the map for selected slots, slots still to migrate, and open slots. */
 import { GRID_SIDE, slotCell } from '../../charts/slots/slotGrid.ts';
 import { countSlots, type SlotSpan } from '../../charts/slots/slotSpans.ts';
 import type { ColourName } from '../../ui/palette.ts';
@@ -8,22 +8,22 @@ import { fillRun, mapBox, outlinePath, type MapBox } from './drawSlots.ts';
 
 export interface MoveMarks {
   readonly chosen: readonly SlotSpan[];
-  /** Chosen by redis-cli, or on their way. */
+  /** The slots that redis-cli chose, and those still to migrate. */
   readonly planned: readonly SlotSpan[];
   readonly toGo: readonly SlotSpan[];
-  /** Says how many; it stands in the largest span. */
+  /** A label with the slot count, drawn in the largest span. */
   readonly label: string;
   readonly open: readonly number[];
-  /** The one that is told of beside the map. */
+  /** The open slot that the detail view shows. */
   readonly shown: number | null;
   readonly isLeftOpen: boolean;
 }
 
-/** Outlines beyond these would be one grey. */
+/** More outlines than this would merge into solid grey. */
 const SPANS_MAX = 400;
 const HANDLE_PX = 5;
 const OPEN_PX = 11;
-/** On a narrower map the slot is told of below it. */
+/** With a narrower map, the slot's detail view is below it. */
 const WIDE_PX = 270;
 
 export function drawMoves(surface: Surface, marks: MoveMarks, gapPx: number): void {
@@ -80,7 +80,7 @@ function drawHandles({ context: c, palette }: Surface, { cellPx }: MapBox, span:
   }
 }
 
-/** In the middle of the span where it has most room; without room it is not written. */
+/** Draws the label in the middle of the largest span, or not at all if it does not fit. */
 function drawLabel({ context: c, palette }: Surface, { cellPx }: MapBox, marks: MoveMarks): void {
   const spans = [...marks.chosen, ...marks.planned, ...marks.toGo];
   const largest = spans.toSorted((a, b) => countSlots([b]) - countSlots([a]))[0];
@@ -101,7 +101,9 @@ function drawLabel({ context: c, palette }: Surface, { cellPx }: MapBox, marks: 
   c.fillText(marks.label, left + widthPx / 2, middle + 0.5);
 }
 
-/** A frame larger than the cell, and from the one that is told of a line to where that is. */
+/**
+ * Draws an enlarged frame around each open slot, and a line from the shown slot to its detail view.
+ */
 function drawOpen(surface: Surface, box: MapBox, marks: MoveMarks): void {
   const { context: c, palette, width } = surface;
   const token: ColourName = marks.isLeftOpen ? 'suspect-mark' : 'ink';

@@ -1,4 +1,4 @@
-/** Writes the owner and the range on each area of the slot map that has room for them. */
+/** Labels each area of the slot map with its owner and range, if they fit. */
 import { GRID_SIDE, runRects } from '../../charts/slots/slotGrid.ts';
 import { rangeText, type SlotRun } from '../../charts/slots/slotRanges.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';

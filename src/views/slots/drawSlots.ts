@@ -1,4 +1,7 @@
-/** The map on canvas: a fill per run of slots, row numbers, differences, and the cell under the pointer. */
+/**
+ * Draws the slot map on a canvas: a fill for each run of slots, row numbers, differences, and the
+ * hovered cell.
+ */
 import { GRID_SIDE, runRects, slotCell } from '../../charts/slots/slotGrid.ts';
 import type { SlotRun } from '../../charts/slots/slotRanges.ts';
 import type { SlotSpan } from '../../charts/slots/slotSpans.ts';
@@ -9,19 +12,19 @@ import { patternFill } from '../../ui/patternFill.ts';
 import { withAlpha } from '../../ui/withAlpha.ts';
 import { drawOwnerLabels } from './drawOwnerLabels.ts';
 
-/** Room left of the map for slot numbers. */
+/** Space to the left of the map for slot numbers. */
 const LABELS_PX = 44;
 const TOP_PX = 8;
-/** A number every so many rows. */
+/** Number of rows between labels. */
 const LABEL_ROWS = 16;
 
 export interface SlotMapFacts {
   readonly runs: readonly SlotRun[];
   readonly differences: readonly SlotRun[];
   readonly shardOf: (node: number) => number;
-  /** Absent = the areas get no labels. */
+  /** If absent, the areas get no labels. */
   readonly nameOf?: (owner: number) => string;
-  /** In a crowd shards have no colours of their own. */
+  /** A custom fill for large clusters, where shards do not have their own colours. */
   readonly paintOf?: ((owner: number) => CanvasPattern | string) | undefined;
   /** Owners whose slots are outlined. */
   readonly marked?: readonly number[];
@@ -33,7 +36,10 @@ export interface MapBox {
   readonly cellPx: number;
 }
 
-/** The largest square that fits; cells may be fractions of a pixel, their edges are rounded when drawn. */
+/**
+ * Returns the largest square that fits. Cell sizes may be fractional; their edges are rounded when
+ * drawn.
+ */
 export function mapBox(width: number, height: number): MapBox {
   const room = Math.min(width - LABELS_PX - 4, height - TOP_PX * 2);
   const cellPx = Math.max(128, Math.floor(room)) / GRID_SIDE;
@@ -66,7 +72,7 @@ export function drawSlots(surface: Surface, facts: SlotMapFacts): void {
   c.restore();
 }
 
-/** Rings the chosen cell and the one under the pointer, with hairlines to both edges. */
+/** Outlines the selected and hovered cells, with hairlines to both edges. */
 export function drawCells(surface: Surface, chosen: number | null, hovered: number | null): void {
   const { context: c, palette, width, height } = surface;
   const { xPx, yPx, cellPx } = mapBox(width, height);
@@ -115,7 +121,7 @@ function drawBorders(
   }
 }
 
-/** The line lies outside the run, which may be thinner than it. */
+/** The outline is drawn outside the run, which may be thinner than the line. */
 function ringRun({ context: c, palette }: Surface, run: SlotRun, { cellPx }: MapBox): void {
   outlinePath(c, run, cellPx);
   for (const [colour, widthPx] of [
@@ -159,7 +165,7 @@ export function fillRun(c: CanvasRenderingContext2D, run: SlotSpan, cellPx: numb
   }
 }
 
-/** A cell's edge on the nearest device pixel: neighbours meet without a seam. */
+/** Snaps a cell's edge to the nearest device pixel, so that adjacent cells have no seam. */
 function edge(cells: number, cellPx: number): number {
   const ratio = globalThis.devicePixelRatio || 1;
   return Math.round(cells * cellPx * ratio) / ratio;

@@ -1,23 +1,25 @@
 /**
- * The steps by which `redis-cli --cluster fix` would repair one open slot, to be put into words: read off what it
- * prints when it is tried, and off who has the slot then.
+ * The steps by which `redis-cli --cluster fix` would repair one open slot, derived from its dry-run
+ * output and the slot's resulting owner.
  */
 import type { Foresight } from '../../protocol/messages.ts';
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 
 export type FixStep =
-  /** Whoever has most of its keys becomes the owner, whatever was intended. */
+  /**
+   * The node with most of the slot's keys becomes its owner, regardless of the intended direction.
+   */
   | { readonly kind: 'elects'; readonly owner: number }
   | { readonly kind: 'carries'; readonly from: number; readonly to: number; readonly keys: number }
-  /** The migration had brought nothing over yet, or everything. */
+  /** The migration had moved either no keys or all of them. */
   | { readonly kind: 'closes'; readonly at: number }
   | { readonly kind: 'tells'; readonly owner: number }
-  /** In the words of redis-cli. */
+  /** The repair fails with this redis-cli error. */
   | { readonly kind: 'givesUp'; readonly why: string };
 
 export interface Fix {
   readonly steps: readonly FixStep[];
-  /** The holders of the slot afterwards; empty if nothing is known of them. */
+  /** The nodes that hold the slot afterwards, or empty if they are unknown. */
   readonly after: readonly SlotSide[];
 }
 

@@ -1,7 +1,7 @@
 import type { Rows } from '../../base/csv.ts';
 import { slotTableStore } from './slotTable.ts';
 
-/** The ranges of the map with their owners, for a file. */
+/** Exports the map's ranges and their owners as rows. */
 export function ownerRows(nameOf: (node: number) => string): Rows {
   const runs = slotTableStore.getState().now?.runs ?? [];
   const rows = runs.map(({ from, to, owner }) => [from, to, owner < 0 ? null : nameOf(owner)]);

@@ -1,4 +1,4 @@
-/** Slots chosen on the map, and the master that is to get them. Nothing has moved yet. */
+/** The slots selected on the map and their target master, before the migration starts. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { joinSpans, type SlotSpan } from '../../charts/slots/slotSpans.ts';
@@ -6,15 +6,17 @@ import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export interface SlotChoice {
-  /** In order and apart from each other; the one in hand included. */
+  /** All selected ranges, sorted and disjoint, including the active one. */
   readonly spans: readonly SlotSpan[];
-  /** The others. */
+  /** The selected ranges other than the active one. */
   readonly kept: readonly SlotSpan[];
-  /** Ends of the span in hand: the second is the one that moves. Null = there is none. */
+  /**
+   * The ends of the active range, of which the second moves, or null if there is no active range.
+   */
   readonly ends: readonly [fixed: number, moving: number] | null;
-  /** Null = not said yet. */
+  /** Null until a target is chosen. */
   readonly target: NodeIndex | null;
-  /** Instead of these slots, redis-cli is to choose so that all masters get the same number. */
+  /** Rebalance instead: redis-cli chooses the slots so that all masters get the same number. */
   readonly isEven: boolean;
 }
 
@@ -26,19 +28,23 @@ export function useSlotChoice<T>(select: (choice: SlotChoice) => T): T {
   return useStore(slotChoiceStore, select);
 }
 
-/** Begins a span of one slot. @param isAdded the former choice is kept beside it */
+/**
+ * Starts a range of one slot.
+ *
+ * @param isAdded whether to keep the existing selection
+ */
 export function beginSpan(slot: number, isAdded = false): void {
   const { spans } = slotChoiceStore.getState();
   setSpan(isAdded ? spans : [], [slot, slot]);
 }
 
-/** Moves the end in hand there; without one a span begins at `from`. */
+/** Moves the active range's end to `to`. If there is no active range, one starts at `from`. */
 export function extendSpan(to: number, from: number): void {
   const { kept, ends } = slotChoiceStore.getState();
   setSpan(kept, [ends?.[0] ?? from, to]);
 }
 
-/** Takes the span that ends here in hand, by that end. */
+/** Makes the range that ends at this slot the active one, with this end moving. */
 export function takeEnd(end: number): void {
   const { spans } = slotChoiceStore.getState();
   const held = spans.find(({ from, to }) => from === end || to === end);
@@ -58,7 +64,7 @@ export function chooseTarget(target: NodeIndex): void {
   slotChoiceStore.setState({ target });
 }
 
-/** Chooses the slots that a program has not come to, to go on with it. */
+/** Selects the slots that a job has not migrated yet, so that it can be continued. */
 export function chooseRest(transfers: readonly SlotTransfer[]): void {
   const spans = joinSpans(transfers.map(({ first, last }) => ({ from: first, to: last })));
   slotChoiceStore.setState({ ...NOTHING, spans, target: transfers[0]?.target ?? null });

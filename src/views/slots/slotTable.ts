@@ -1,4 +1,7 @@
-/** The newest slot table, kept while the Slots panel shows: copied from frames only when it changed. */
+/**
+ * The latest slot table, kept while the Slots panel is visible and copied from a frame only when it
+ * changes.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { slotDifferences, slotOwners, slotRuns } from '../../charts/slots/slotRanges.ts';
@@ -10,18 +13,18 @@ export interface SlotTable {
   readonly owners: Int16Array;
   readonly runs: readonly SlotRun[];
   readonly byOwner: readonly SlotOwner[];
-  /** Node whose view this is, -1 = god view. */
+  /** The node whose view this is, or -1 for the actual state. */
   readonly seenBy: number;
   readonly atUs: number;
 }
 
 export interface SlotTables {
-  /** Null until a frame with slots has come. */
+  /** Null until a frame with slots has arrived. */
   readonly now: SlotTable | null;
   /** The table that `now` is compared with. */
   readonly pinned: SlotTable | null;
   readonly differences: readonly SlotRun[];
-  /** Grows with every change: a drawing's stamp. */
+  /** Incremented on every change, for use as a drawing's stamp. */
   readonly version: number;
 }
 
@@ -40,7 +43,7 @@ export function useSlotTables<T>(select: (tables: SlotTables) => T): T {
 
 let lastMs = Number.NEGATIVE_INFINITY;
 
-/** Registered with the frame loop while the panel shows. */
+/** Registered with the frame loop while the panel is visible. */
 export function sampleSlots(frame: FrameView | null, timeMs: number): void {
   if (frame === null || frame.slots.length === 0 || timeMs - lastMs < PERIOD_MS) return;
   lastMs = timeMs;
@@ -53,7 +56,7 @@ export function sampleSlots(frame: FrameView | null, timeMs: number): void {
   setTables({ now: { owners, runs, byOwner: slotOwners(runs), seenBy, atUs } });
 }
 
-/** Keeps the present table to compare with, at the moment it is looked at. */
+/** Pins the current table, with the displayed time, as the baseline for comparison. */
 export function pinTable(atUs: number): void {
   const { now } = slotTableStore.getState();
   if (now !== null) setTables({ pinned: { ...now, atUs } });
@@ -63,7 +66,7 @@ export function unpinTable(): void {
   setTables({ pinned: null });
 }
 
-/** Another run: nothing known of the former one holds. */
+/** Discards the tables when another run is opened. */
 export function forgetTables(): void {
   setTables({ now: null, pinned: null });
 }

@@ -3,14 +3,15 @@ import type { Foresight } from '../../protocol/messages.ts';
 import { askHost } from '../../store/link/link.ts';
 import { deedsOf, useRun } from '../../store/run.ts';
 
-/** Whoever still chooses is not answered yet. */
+/** Debounce delay, so that no dry run starts while the user is still selecting. */
 const PATIENCE_MS = 250;
 
 /**
- * The outcome of an operator's line if it were given now; null while it is tried, `unknown` where nobody can tell.
+ * Returns the dry-run result of an operator command: null while it is being computed, or `unknown`
+ * if it cannot be determined.
  *
- * @param line words joined by spaces; empty = nothing is asked
- * @param stamp the answer may be another one when this changes, as it may when more was done to the run
+ * @param line the arguments joined by spaces, or empty for no query
+ * @param stamp recomputes the result when it changes, as a new input to the run also does
  */
 export function useForesight(line: string, stamp = ''): Foresight | 'unknown' | null {
   const deeds = useRun(deedsOf);

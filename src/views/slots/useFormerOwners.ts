@@ -6,13 +6,16 @@ import { traceStore, useTrace } from '../../store/trace.ts';
 import { useSlotTables } from './slotTable.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
 
-/** Named of those that owned a slot; a slot that wandered more is told by the list of events. */
+/** Maximum number of previous owners listed. The event list has a slot's full history. */
 const OWNERS_MAX = 3;
 
-/** The former owner of a slot at the moment that is looked at, to be put behind its owner; '' = nobody. */
+/**
+ * Describes a slot's previous owners at the displayed time, for appending to its owner. Empty if
+ * there are none.
+ */
 export function useFormerOwners(slot: number | null): string {
   const t = useT();
-  // Both tell when the answer may be another one.
+  // Re-render when either source changes.
   useTrace((trace) => trace.version);
   useSlotTables((tables) => tables.version);
   const { nameOf } = useOwnerWords();

@@ -8,7 +8,7 @@ import { useSlotChoice } from './slotChoice.ts';
 import type { Moves } from './useMoves.ts';
 import type { Plan } from './usePlan.ts';
 
-/** The marks that are drawn over the map: a plan, or the moves under way. */
+/** Returns the map's overlays for a plan or for running migrations. */
 export function useMarks(plan: Plan | null, moves: Moves): MoveMarks {
   const t = useT();
   const chosen = useSlotChoice((choice) => choice.spans);

@@ -3,18 +3,18 @@ import type { OpenSlot, OperatorView } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 
-/** The slots that move now, or were left on their way. */
+/** The slots that are migrating or are stuck in migration. */
 export interface Moves {
-  /** The program at work, else the last that moved slots. */
+  /** The running job, or else the last job that migrated slots. */
   readonly operator: OperatorView | null;
   readonly isAtWork: boolean;
   readonly open: readonly OpenSlot[];
-  /** The one to tell of; at speed it is another one twice a second. */
+  /** The open slot to show in detail. During a fast migration it changes twice a second. */
   readonly shown: OpenSlot | null;
 }
 
 const CHANGE_MS = 500;
-/** Most slots are empty: one with keys is worth a longer look. */
+/** Most slots are empty, so a slot with keys is shown for longer. */
 const FULL_MS = 1_200;
 const NOBODY: readonly never[] = [];
 
@@ -28,7 +28,7 @@ export function useMoves(): Moves {
   return { operator, isAtWork, open, shown: useShown(wanted, open, operator?.state === 'running') };
 }
 
-/** Between two slots the former stays, while the program runs. */
+/** While the job is running, keeps showing the previous slot until the next one opens. */
 function useShown(
   wanted: OpenSlot | null,
   open: readonly OpenSlot[],

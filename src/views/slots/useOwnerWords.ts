@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useSlotTables } from './slotTable.ts';
 
-/** Names of owners and observers in words. */
+/** Returns functions that describe slot owners and observers. */
 export function useOwnerWords() {
   const t = useT();
   const names = useNameOf();

@@ -9,22 +9,22 @@ import { useSlotChoice, type SlotChoice } from './slotChoice.ts';
 import { useSlotTables, type SlotTable } from './slotTable.ts';
 import { useForesight } from './useForesight.ts';
 
-/** The planned change of the slots, and its outcome. */
+/** The planned slot migration and its predicted outcome. */
 export interface Plan {
   readonly isEven: boolean;
   readonly target: number;
-  /** Masters that can get slots. */
+  /** The masters that can receive slots. */
   readonly masters: readonly number[];
   readonly transfers: readonly SlotTransfer[];
   readonly count: number;
-  /** The command as it is typed; empty = there is nothing to do. */
+  /** The command to run, or empty if there is nothing to do. */
   readonly argv: readonly string[];
-  /** One `redis-cli --cluster` does it. */
+  /** Whether a single `redis-cli --cluster` command performs the migration. */
   readonly isOneLine: boolean;
   readonly foresight: Foresight | 'unknown' | null;
 }
 
-/** Null while nothing is chosen. */
+/** Returns null while nothing is selected. */
 export function usePlan(): Plan | null {
   const choice = useSlotChoice((state) => state);
   const table = useSlotTables((tables) => tables.now);
@@ -68,7 +68,7 @@ function draftOf(
   return { target, masters, transfers, argv, isOneLine };
 }
 
-/** The master with the fewest slots, and not the first of those chosen. */
+/** Returns the master with the fewest slots, excluding the owner of the first selected slot. */
 function poorest(
   masters: readonly number[],
   facts: readonly NodeFacts[],

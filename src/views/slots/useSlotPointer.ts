@@ -5,12 +5,12 @@ import { selectSlot } from '../../store/selection.ts';
 import { mapBox, type MapBox } from './drawSlots.ts';
 import { beginSpan, extendSpan, slotChoiceStore, takeEnd } from './slotChoice.ts';
 
-/** How near to an end a press takes hold of it, px. */
+/** Distance from a range's end within which a press grabs it, in px. */
 const REACH_PX = { mouse: 9, touch: 22 };
 
 /**
- * The map under the pointer: a drag chooses slots in their order, Shift moves the end of the last choice, Ctrl adds to
- * it, and either end can be dragged on.
+ * Pointer handling for the map. Dragging selects consecutive slots, Shift extends the last range,
+ * Ctrl adds a range, and either end of a range can be dragged.
  */
 export function useSlotPointer(onHover: (slot: number | null) => void) {
   const isDragging = useRef(false);
@@ -45,12 +45,12 @@ export function useSlotPointer(onHover: (slot: number | null) => void) {
 
 interface Place {
   readonly box: MapBox;
-  /** Within the map, px. */
+  /** Coordinates within the map, in px. */
   readonly x: number;
   readonly y: number;
-  /** -1 = beside the map. */
+  /** The slot under the pointer, or -1 if the pointer is outside the map. */
   readonly slot: number;
-  /** The same, or the one at the edge that was crossed. */
+  /** The slot under the pointer, clamped to the map's edge. */
   readonly nearest: number;
 }
 
@@ -70,7 +70,10 @@ function placeOf({ currentTarget, clientX, clientY }: PointerEvent<HTMLDivElemen
   };
 }
 
-/** The chosen end at this point; a choice too small to have two apart is begun anew. */
+/**
+ * Returns the range end near this point. A range that is too small for separate handles is ignored,
+ * so a new selection starts.
+ */
 function endNear(
   { cellPx }: MapBox,
   x: number,

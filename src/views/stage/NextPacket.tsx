@@ -8,7 +8,7 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { nextPacketAt } from './nextPacketAt.ts';
 import { packetName } from '../packetWords.ts';
 
-/** The words of the Stage's tag on the next message, for those who do not see it. */
+/** The text of the topology's label for the next message, for screen readers. */
 export function NextPacket() {
   const t = useT();
   const read = (): string => {

@@ -16,7 +16,10 @@ export const DIRECTIONS: Readonly<Record<string, Direction>> = {
   ArrowDown: 'down',
 };
 
-/** The same nodes as a real list, lying over the canvas: one Tab stop, arrows move, focus is seen. */
+/**
+ * An accessible list of the nodes, overlaid on the canvas. It is one tab stop, arrow keys move
+ * between nodes, and the focus is visible.
+ */
 export function NodeButtons({ layout }: { readonly layout: StageLayout }) {
   const t = useT();
   const list = useRef<HTMLUListElement>(null);
@@ -49,7 +52,7 @@ export function NodeButtons({ layout }: { readonly layout: StageLayout }) {
 interface NodeButtonProps {
   readonly place: NodePlace;
   readonly isCurrent: boolean;
-  /** Said after its description. */
+  /** Announced after the node's description. */
   readonly note?: string;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
@@ -59,7 +62,7 @@ export function NodeButton({ place, isCurrent, note, onKeyDown }: NodeButtonProp
   const { index, x, y, radius } = place;
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const facts = useFactsOf(index);
-  // Only a Sentinel has one, which its description tells.
+  // Re-render when a Sentinel's verdict changes, because its description includes it.
   useRun((run) => opinionOf(run, index)?.verdict);
   const isSelected = useSelection((selection) => selection.group.includes(index));
   const reach = radius + ringWidth(radius) + 3;

@@ -1,4 +1,4 @@
-/** Everything one drawing of the Stage needs, gathered once a frame. */
+/** Everything needed to draw the topology, gathered once per frame. */
 import type { Box } from '../../charts/stage/freeSpot.ts';
 import type { IsSlow } from '../../charts/stage/slowLinks.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
@@ -18,10 +18,10 @@ export interface DrawnWall {
   readonly wall: Wall;
 }
 
-/** A line of words below a disc. */
+/** A line of text below a disc. */
 export interface Label {
   readonly text: string;
-  /** The words for places where the text has no room. */
+  /** A shorter text for when the full text does not fit. */
   readonly short?: string;
   readonly tone: 'ink' | 'ink-2' | 'failed' | 'vote' | 'paused' | 'suspect';
   readonly isStrong?: boolean;
@@ -39,27 +39,33 @@ export interface Scene {
   readonly selected: ReadonlySet<number>;
   readonly link: SelectionState['link'];
   readonly hovered: number | null;
-  /** Else there are servers without Cluster: no slots, no beliefs. */
+  /** False for standalone servers, which have no slots and no gossip. */
   readonly isCluster: boolean;
-  /** -1 = god view. */
+  /** The node whose view is shown, or -1 for the actual state. */
   readonly seenBy: number;
-  /** Slots of each node as `seenBy` believes; null in the god view or until such a frame comes. */
+  /**
+   * Each node's slot count according to `seenBy`. Null for the actual state, or until such a frame
+   * arrives.
+   */
   readonly slotsSeen: Float64Array | null;
   readonly walls: readonly DrawnWall[];
   readonly hoveredFault: number | null;
   /** The line or lasso being drawn. */
   readonly stroke: { readonly kind: 'wall' | 'lasso'; readonly points: readonly Point[] } | null;
-  /** Beyond the wall that is being drawn. */
+  /** The nodes on the far side of the partition that is being drawn. */
   readonly lost: ReadonlySet<number>;
   readonly timeMs: number;
   readonly isPlaying: boolean;
-  /** All packets are drawn singly; else flows with beads, and single packets on slow links only. */
+  /**
+   * Whether all packets are drawn individually. Otherwise flows are drawn with beads, and
+   * individual packets only on slow links.
+   */
   readonly hasSinglePackets: boolean;
   readonly isSlow: IsSlow;
-  /** The beat that time is slowed down for; null = it goes on as it is. */
+  /** The current slow-motion segment, or null at normal speed. */
   readonly beat: BeatName | null;
   readonly isMotionReduced: boolean;
-  /** Words drawn so far that stay where they are: messages keep theirs clear of them. */
+  /** The boxes of the fixed labels drawn so far, which message labels avoid. */
   readonly written: Box[];
 }
 
@@ -67,12 +73,12 @@ export function field(scene: Pick<Scene, 'frame'>, node: number, which: number):
   return scene.frame.nodes[node * NodeField.size + which] ?? 0;
 }
 
-/** Colour of the shard whose slots a node came with. */
+/** Returns the shard that determines a node's colour: the one that it started in. */
 export function shardOf(scene: Scene, node: number): number {
   return scene.summary.nodes[node]?.shard ?? -1;
 }
 
-/** Among themselves nodes agree and vote without clients. */
+/** Segments in which nodes agree and vote without involving clients. */
 const NODES_ALONE: ReadonlySet<BeatName | null> = new Set([
   'agree',
   'delay',
@@ -81,7 +87,10 @@ const NODES_ALONE: ReadonlySet<BeatName | null> = new Set([
   'spread',
 ]);
 
-/** Opacity of the clients: where they are not part of what is shown they are as faint as their lines. 0 = nobody. */
+/**
+ * Returns the clients' opacity: faint when they are not involved in the current segment, and 0 if
+ * there are none.
+ */
 export function clientsAlpha({ summary, beat }: Pick<Scene, 'summary' | 'beat'>): number {
   if (summary.clients.clients === 0 && summary.externalConnections === undefined) return 0;
   return NODES_ALONE.has(beat) ? 0.35 : 1;

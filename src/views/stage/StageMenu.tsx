@@ -24,21 +24,21 @@ import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { PointHead, PointItem, PointMenu, PointRule, PointSub } from '../../ui/PointMenu.tsx';
 
-/** The things under the pointer when the menu was asked for, beside the selection. */
+/** What was under the pointer when the context menu opened, apart from the selection. */
 export interface MenuTarget {
-  /** Number of a link fault. */
+  /** The ID of a link fault. */
   readonly fault: number | null;
   readonly link: Link | null;
 }
 
-/** The other end of a link that the menu offers to break: a node, or several. */
+/** The far end of a link that the menu offers to break: one node or several. */
 export interface LinkEnd {
   readonly name: string;
   readonly nodes: readonly number[];
 }
 
 interface Ends {
-  /** Absent: each other node. */
+  /** Defaults to every other node. */
   readonly endsOf?: ((group: readonly number[]) => readonly LinkEnd[]) | undefined;
 }
 
@@ -47,7 +47,7 @@ interface StageMenuProps extends Ends {
   readonly children: ReactNode;
 }
 
-/** The actions on the node, the selected group, the link or the wall under the pointer or focus. */
+/** The context menu for the node, selection, link or partition under the pointer or focus. */
 export function StageMenu({ target: { fault, link }, endsOf, children }: StageMenuProps) {
   return (
     <PointMenu
@@ -137,7 +137,7 @@ function HandOverItem({ node }: { readonly node: number }) {
   );
 }
 
-/** Out of the cluster, by redis-cli: the next of the two steps. */
+/** The menu item for the next of the two redis-cli steps that remove a node from the cluster. */
 function RemovalItem({ node }: { readonly node: number }) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
@@ -165,7 +165,7 @@ function FaultItem({ action }: { readonly action: FaultAction }) {
   );
 }
 
-/** Each link of the node, or of the group, by itself. */
+/** Menu items for each individual link of the node or group. */
 function LinksTo({ group, endsOf }: Ends & { readonly group: readonly number[] }) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];

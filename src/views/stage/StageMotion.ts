@@ -1,27 +1,27 @@
 /**
- * Eased values of each node, so that a change of state is seen as a movement and not as a jump.
- * Only looks: the numbers shown in words are always the frame's.
+ * Eased values for each node, so that state changes are animated. They are purely visual; numbers
+ * in labels always come from the frame.
  */
 const EASE_MS = 150;
 const APPEAR_MS = 260;
 const STAGGER_MS = 45;
 
 export class StageMotion {
-  /** 1 = disc filled (a running master), 0 = hollow. */
+  /** 1 for a filled disc (a running master), 0 for a hollow one. */
   fill = new Float32Array(0);
-  /** Share of all slots, 0..1. */
+  /** Fraction of all slots, 0..1. */
   share = new Float32Array(0);
-  /** 0..1 while the nodes draw in. */
+  /** Progress of the entry animation, 0..1. */
   appear = new Float32Array(0);
   #lastMs = 0;
   #run = -1;
   #bornMs = -1;
 
   /**
-   * Everything draws in when another run is entered, and only then: not when the Stage changes its
-   * size or is shown again.
+   * Starts the entry animation when a different run opens, but not when the topology is resized or
+   * shown again.
    *
-   * @param run the page's number of it
+   * @param run the run's generation
    */
   enter(run: number): void {
     if (run === this.#run) return;
@@ -30,7 +30,7 @@ export class StageMotion {
     this.fill = new Float32Array(0);
   }
 
-  /** @returns true while something still moves */
+  /** @returns true while an animation is still running */
   step(
     timeMs: number,
     isReduced: boolean,

@@ -1,8 +1,8 @@
 import type { Scene } from './Scene.ts';
 
 /**
- * The common state of pointer and canvas: the last scene drawn, and what the pointer adds to the next one.
- * Every change asks for a drawing although no frame came.
+ * State shared by the pointer handlers and the canvas: the last scene drawn, and what the pointer
+ * adds to the next. Every change requests a redraw even without a new frame.
  */
 export class StagePen {
   scene: Scene | null = null;
@@ -14,7 +14,7 @@ export class StagePen {
     this.isDirty = true;
   }
 
-  /** @param isMoving something is still easing: the next frame must be drawn as well */
+  /** @param isMoving whether an animation is running, so that the next frame must be drawn too */
   drawn(scene: Scene, isMoving: boolean): void {
     this.scene = scene;
     this.isDirty = isMoving;

@@ -7,7 +7,10 @@ import { packetName } from '../packetWords.ts';
 import styles from './StageTip.module.css';
 import type { StageTipAt } from './useStagePointer.ts';
 
-/** Describes what is under the pointer. Everything here is also in the inspector, for those without a pointer. */
+/**
+ * A tooltip for the item under the pointer. The inspector has the same information for users
+ * without a pointer.
+ */
 export function StageTip({
   tip,
   width,

@@ -17,10 +17,10 @@ import { useStageCanvas } from './useStageCanvas.ts';
 import { useStagePointer } from './useStagePointer.ts';
 import styles from './StageView.module.css';
 
-/** Up to this width there is no room for larger words. */
+/** Up to this width, there is no space for larger text. */
 const PHONE_PX = 600;
 
-/** The cluster itself: a canvas for the eye, a list of buttons over it for keyboard and screen reader. */
+/** The topology: a canvas, overlaid with a list of buttons for keyboard and screen reader users. */
 export function StageView() {
   const t = useT();
   const frameElement = useRef<HTMLDivElement>(null);
@@ -36,7 +36,7 @@ export function StageView() {
     if (isRoom) return forRoom(usual);
     return isLesson && width > PHONE_PX ? forRoom(usual, WORD_SCALES.lesson) : usual;
   }, [shape, width, height, isRoom, isLesson]);
-  // Through one node's eyes the slot arcs are counted from its own map.
+  // From one node's point of view, the slot arcs come from that node's slot table.
   const isEye = useLayout((state) => state.seenBy >= 0);
   useEffect(() => want({ beliefs: true, packets: true, slots: isEye }), [isEye]);
   const pen = useStageCanvas(canvas, layout);
@@ -81,7 +81,10 @@ function shapeOf({ summary }: RunState): string {
   ].join(';');
 }
 
-/** Sentinels and shards as one string, so that ten equal summaries a second do not lay the Stage out ten times. */
+/**
+ * Parses the Sentinels and shards from one string, which is used so that unchanged summaries do not
+ * trigger a new layout.
+ */
 function parseShape(shape: string): readonly [readonly StageShard[], readonly number[]] {
   const [sentinels = '', ...groups] = shape.split(';');
   const shards = groups.map((one) => {

@@ -6,7 +6,7 @@ import styles from './TopologyKey.module.css';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { isOut } from '../../analysis/story/storyNodes.ts';
 
-/** Explains the marks that the topology shows now. */
+/** Explains the symbols that the topology currently shows. */
 export function TopologyKey() {
   const [t, nameOf] = [useT(), useNameOf()];
   const nodes = useNodeFacts();

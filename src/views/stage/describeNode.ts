@@ -5,7 +5,7 @@ import { isClusterRun, runStore } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
 import { opinionOf } from '../../store/story/sentinelOpinion.ts';
 
-/** A node in one line of words, for screen readers and the tip. */
+/** Describes a node in one line, for screen readers and the tooltip. */
 export function describeNode(
   t: T,
   index: number,

@@ -1,6 +1,6 @@
 /**
- * Names the nodes that a node of a cluster suspects or holds for failed: the marks around it say the same to who knows
- * them.
+ * Labels each cluster node with the nodes that it has marked PFAIL or FAIL. Its ring shows the same
+ * information as symbols.
  */
 import { beliefAt } from '../../base/Beliefs.ts';
 import {
@@ -16,10 +16,13 @@ import { field, type Label, type Scene } from './Scene.ts';
 import type { Labels } from './watchLabels.ts';
 
 const NONE: Labels = new Map();
-/** More of them are counted. */
+/** Further nodes are shown as a count. */
 const NAMES_MAX = 2;
 
-/** Only as long as the accused have slots: once somebody has replaced them they are missed no more. */
+/**
+ * Only suspects that own slots are named, so a master disappears from the labels once it is
+ * replaced.
+ */
 export function doubtLabels(scene: Scene): Labels {
   const { frame, layout, seenBy } = scene;
   if (seenBy >= 0 || frame.beliefs.length === 0) return NONE;
@@ -53,7 +56,7 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
       },
     ];
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
-  // It sees no majority: that matters more than whom it misses.
+  // Being unable to reach a majority matters more than which nodes are suspected.
   if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
     return [{ text: words.clusterDown, short: words.say('stage.rejects'), tone: 'failed' }];
   return [

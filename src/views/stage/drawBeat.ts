@@ -1,6 +1,6 @@
 /**
- * Draws the messages that the run is slowed down for: large, on their way and with what they say. All others
- * are faint meanwhile.
+ * Draws the messages that slow motion focuses on: enlarged, with their routes and content. All
+ * other messages are faint.
  */
 import { freeSpot, type Box } from '../../charts/stage/freeSpot.ts';
 import { pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
@@ -12,9 +12,9 @@ import { field, type Scene } from './Scene.ts';
 
 const SCALE = 2.2;
 const STEPS = 24;
-/** More words would lie on each other. */
+/** More labels than this would overlap. */
 const LABELS_MAX = 4;
-/** Words further from their message would belong to nobody. */
+/** A label further than this from its message would not be associated with it. */
 const AWAY_PX = 110;
 
 const WEIGHTY: ReadonlySet<number> = new Set([
@@ -25,11 +25,11 @@ const WEIGHTY: ReadonlySet<number> = new Set([
 
 interface SpeakingPacket {
   readonly at: number;
-  /** Empty = it belongs to the others, and says the same to somebody who does not matter. */
+  /** The label, or empty for a copy of the message that goes to an unimportant receiver. */
   readonly says: string;
 }
 
-/** Below the words of nodes: a message passes, and they can be read all the time. */
+/** Drawn beneath the node labels, so that they stay readable as a message passes. */
 export function drawMessages(scene: Scene): void {
   for (const { at, says } of speakingPackets(scene)) drawOnItsWay(scene, at, says === '');
 }
@@ -38,7 +38,7 @@ export function drawBeatWords(scene: Scene): void {
   const loud = speakingPackets(scene).filter(({ says }) => says !== '');
   if (loud.length > LABELS_MAX) return;
   const moving = loud.flatMap(({ at }) => markOf(scene, at) ?? []);
-  // A verdict and a vote matter more than the suspicion and the question before them.
+  // FAIL messages and votes take priority over the suspicions and requests that precede them.
   for (const one of loud.toSorted((a, b) => weightOf(scene, b) - weightOf(scene, a)))
     drawWords(scene, one, moving);
 }
@@ -47,7 +47,7 @@ function weightOf({ frame }: Scene, { at }: SpeakingPacket): number {
   return WEIGHTY.has(frame.packets[at + PacketField.kind] ?? 0) ? 1 : 0;
 }
 
-/** The place at which a message is seen. */
+/** Returns the box of a message's current position. */
 function markOf(scene: Scene, at: number): Box | null {
   const route = routeOf(scene, at);
   if (route === null) return null;
@@ -67,7 +67,7 @@ function speakingPackets(scene: Scene): readonly SpeakingPacket[] {
   return told;
 }
 
-/** The words of a packet in this beat; null = it has nothing to do with it. */
+/** Returns a packet's label in this segment, or null if the packet is unrelated to it. */
 function wordsOf(scene: Scene, at: number): string | null {
   const read = (which: number): number => scene.frame.packets[at + which] ?? 0;
   const { say } = scene.words;
@@ -147,7 +147,9 @@ function strokeWay(c: CanvasRenderingContext2D, route: Route, progress: number):
   c.stroke();
 }
 
-/** Beside the message, clear of everything else that can be read; left out where there is no room. */
+/**
+ * Draws the label beside its message, clear of all other text, or omits it if there is no space.
+ */
 function drawWords(scene: Scene, { at, says }: SpeakingPacket, moving: Box[]): void {
   const route = routeOf(scene, at);
   if (route === null) return;
@@ -164,7 +166,7 @@ function drawWords(scene: Scene, { at, says }: SpeakingPacket, moving: Box[]): v
   const sides = [
     { x: aside, y: 0 },
     { x: -aside, y: 0 },
-    // Between two discs that nearly touch, words stand over or under both.
+    // Between two discs that nearly touch, the label goes above or below both.
     ...[-1, 1, -2, 2, -3, 3, -4, 4].map((times) => ({ x: 0, y: over * times })),
   ];
   const spot = freeSpot(layout, { route, progress, halfX, halfY, sides }, scene.written, moving);

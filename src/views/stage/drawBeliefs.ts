@@ -1,4 +1,7 @@
-/** Belief rings. Length, width and distance tell PFAIL from FAIL as well as colour does. */
+/**
+ * Draws the peer-state rings. PFAIL and FAIL differ in length, width and distance as well as in
+ * colour.
+ */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import {
   layoutBeliefRing,
@@ -10,7 +13,9 @@ import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
 import { Belief, ENDED, NodeField } from '../../protocol/Frame.ts';
 import { field, type Scene } from './Scene.ts';
 
-/** A tick of a small cluster would be a third of the circle; beyond this it is no tick any more. */
+/**
+ * Maximum angle of a tick. In a small cluster, a tick would otherwise span a third of the circle.
+ */
 const SPAN_MAX = 0.62;
 
 export function drawBeliefs(scene: Scene): void {
@@ -45,7 +50,7 @@ export function drawRing(scene: Scene, place: NodePlace, beliefs: Beliefs): void
   c.globalAlpha = 1;
 }
 
-/** Grey first, so that bad news lies on top. */
+/** Grey first, so that failures are drawn on top. */
 const BELIEFS_DRAWN = [
   Belief.fine,
   Belief.noaddr,

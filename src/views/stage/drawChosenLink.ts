@@ -1,4 +1,4 @@
-/** The selected link, under everything that travels on it. */
+/** Draws the selected link, beneath the traffic on it. */
 import { layoutRoute } from '../../charts/stage/stageRoutes.ts';
 import type { Scene } from './Scene.ts';
 

@@ -1,4 +1,6 @@
-/** Draws the workload: one mark for all clients, with a segment for each shard they talk to. */
+/**
+ * Draws the workload as one symbol for all clients, with a segment for each shard that they use.
+ */
 import { shardMark } from '../../charts/shardMark.ts';
 import { clientsAlpha, type Scene } from './Scene.ts';
 
@@ -34,7 +36,7 @@ export function drawClients(scene: Scene): void {
         ? palette.colour.failed
         : (palette.shard[shardMark(shard).hue] ?? palette.colour.ink);
     c.globalAlpha = ok < 0 ? alpha / 4 : alpha;
-    // Failing is dashed and thick, not only red.
+    // A failing segment is dashed and thick as well as red.
     if (ok === 0) c.setLineDash([3, 2]);
     c.stroke();
     c.setLineDash([]);

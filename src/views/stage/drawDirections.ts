@@ -1,6 +1,6 @@
 /**
- * Draws a line from clients to the master that they are sent to, which swings over when they are told of another one.
- * A thinner line leads where Sentinels would send them now, if that is somewhere else.
+ * Draws a line from the clients to their master, which swings over when they switch to another. If
+ * the Sentinels now report a different master, a thinner line leads there.
  */
 import type { Direction } from '../../charts/stage/sentinelWatch.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
@@ -14,7 +14,7 @@ import { goneIn, watchOf } from './watch.ts';
 const SWING_MS = 450;
 const HEAD_PX = 7;
 
-/** The swing of one master's clients: where they were sent before, and since when they are sent elsewhere. */
+/** The animation state of one master's clients: their previous target, and when they switched. */
 interface Swing {
   readonly to: number;
   readonly from: number;
@@ -24,7 +24,7 @@ interface Swing {
 const swings = new Map<string, Swing>();
 let isMoving = false;
 
-/** Whether the next frame has to be drawn although nothing new came. */
+/** Whether the animation needs another frame even though there is no new data. */
 export function isSwinging(): boolean {
   return isMoving;
 }
@@ -38,9 +38,9 @@ export function drawDirections(scene: Scene): void {
   scene.context.globalAlpha = 1;
 }
 
-/** The node that clients of a master connect to, and where else Sentinels would send them now. */
+/** A node that a master's clients connect to, or a different node that the Sentinels now report. */
 interface Way {
-  /** The Sentinels' name for the master, whoever that may be. */
+  /** The Sentinels' name for the master, which does not change with a failover. */
   readonly name: string;
   readonly to: number;
   readonly isMain: boolean;
@@ -66,7 +66,10 @@ export function waysOf(
   return [...main, ...answers];
 }
 
-/** Below the clients: who sent them where. With several masters the lines alone tell it. */
+/**
+ * Labels the clients with the Sentinel that directed them and their target. With several masters,
+ * only the lines are drawn.
+ */
 export function drawDirectionWords(scene: Scene): void {
   const { layout, words, summary } = scene;
   if (summary.clients.clients === 0 || layout.arrangement !== 'row') return;
@@ -114,7 +117,7 @@ function drawWay(scene: Scene, { name, to, isMain }: Way): void {
   else drawHead(scene, tip, Math.atan2(way.y1 - way.cy, way.x1 - way.cx));
 }
 
-/** Around whoever stands between, with room for its end. */
+/** Returns a route around any nodes in the way, leaving space for the arrowhead. */
 function wayTo({ layout }: Scene, to: number): Route | null {
   const way = layoutRoute(layout, CLIENT_END, to, 0);
   if (way === null) return null;
@@ -123,7 +126,7 @@ function wayTo({ layout }: Scene, to: number): Route | null {
   return { ...way, x1, y1 };
 }
 
-/** The present course of the line: somewhere between the former way and the present one. */
+/** Returns the line's current route, interpolated between the previous and the new one. */
 function swingTo(scene: Scene, name: string, to: number): Route | null {
   const { timeMs, isMotionReduced } = scene;
   let swing = swings.get(name);
@@ -157,7 +160,7 @@ function drawHead({ context: c, palette }: Scene, { x, y }: Point, angle: number
   c.fill();
 }
 
-/** The way ends at a process that is no more. */
+/** Marks a route that ends at a dead process. */
 function drawCross({ context: c, palette }: Scene, { x, y }: Point): void {
   c.strokeStyle = palette.colour.failed;
   c.lineWidth = 2.5;

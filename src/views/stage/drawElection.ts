@@ -1,4 +1,7 @@
-/** A candidate: a clock hand for the delay it must wait, then votes up to the majority's notch. */
+/**
+ * Draws a candidate's election: a clock hand for its delay, then its votes up to the majority
+ * notch.
+ */
 import { electionGauge } from '../../charts/stage/electionGauge.ts';
 import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
 import { ElectionPhase, FrameHeader, NodeField } from '../../protocol/Frame.ts';
@@ -38,7 +41,10 @@ function drawHand(scene: Scene, { index, x, y, radius }: NodePlace): void {
   c.lineCap = 'butt';
 }
 
-/** A ring between disc and beliefs, with a segment for every master that votes, dead or alive. */
+/**
+ * Draws a ring between the disc and the peer-state ring, with a segment for every voting master,
+ * dead or alive.
+ */
 function drawVotes(scene: Scene, { index, x, y, radius }: NodePlace): void {
   const place = {
     x,

@@ -1,9 +1,10 @@
 /**
- * Aggregated traffic: lines as wide as their rate, with beads that tell the direction. Single packets
- * take over when time is slow.
+ * Draws aggregated traffic as lines whose width shows the rate, with beads that show the direction.
+ * Individual packets replace them at slow speeds.
  *
- * Hundreds of long translucent curves are the dearest thing on the Stage to rasterise, and they change
- * slowly: they are stroked a few times a second into a layer of their own, and copied in between.
+ * Hundreds of long translucent curves are the most expensive part of the topology to rasterize, and
+ * they change slowly, so they are drawn into a separate layer a few times a second and copied in
+ * between.
  */
 import { layoutRoute, pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { CLIENT_END, FlowField, PacketKind } from '../../protocol/Frame.ts';
@@ -11,7 +12,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import { colourOfKind } from './packetLook.ts';
 import { clientsAlpha, type Scene } from './Scene.ts';
 
-/** Beyond this many, lines are all that can be told apart. */
+/** With more flows than this, only the lines are drawn. */
 const BEADS_MAX = 150;
 const FLOWS_MAX = 1_500;
 const TRAVEL_MS = 1_100;
@@ -22,7 +23,10 @@ interface Flow {
   readonly to: number;
   readonly kind: number;
   readonly perSecond: number;
-  /** Heartbeats, and clients while they are faint: they tell that all is well, and must not shout it. */
+  /**
+   * True for heartbeats and for dimmed client traffic, which show normal operation and should stay
+   * unobtrusive.
+   */
   readonly isGossip: boolean;
   readonly colour: string;
   readonly route: Route;
@@ -78,13 +82,13 @@ type Pen = Pick<
 
 function strokeLines(c: Pen, scene: Scene): void {
   const count = flowCount(scene);
-  // Single packets tell more: beside them the lines only remind of the paths.
+  // When individual packets are drawn, the lines only hint at the routes.
   const hasPackets = scene.isPlaying ? scene.hasSinglePackets : scene.frame.packets.length > 0;
   const quiet = hasPackets ? 0.45 : 1;
   const faint = (count > 400 ? 0.1 : count > 100 ? 0.22 : 0.4) * quiet;
   for (let at = 0; at < count; at++) {
     const flow = readFlow(scene, at);
-    // A replication stream runs along the tie, which drawReplication draws.
+    // Replication traffic runs along the replication link, which drawReplication draws.
     if (!flow || flow.kind === PacketKind.replication) continue;
     const { route, isGossip } = flow;
     c.strokeStyle = flow.colour;
@@ -97,18 +101,18 @@ function strokeLines(c: Pen, scene: Scene): void {
   }
 }
 
-/** More beads, more messages; all travel alike. */
+/** More messages get more beads, but all beads move at the same speed. */
 function drawBeads(scene: Scene): void {
   const { context: c } = scene;
   const point = { x: 0, y: 0 };
   for (let at = 0; at < flowCount(scene); at++) {
     const flow = readFlow(scene, at);
-    // Beads would tell of other packets where these are seen singly.
+    // Skip links whose packets are drawn individually, where beads would look like extra packets.
     if (!flow || scene.isSlow(flow.from, flow.to)) continue;
     c.fillStyle = flow.colour;
     c.globalAlpha = flow.isGossip ? 0.55 : 0.9;
     const beads = Math.max(1, Math.min(5, Math.round(Math.log2(1 + flow.perSecond) / 2)));
-    // Each route starts elsewhere in its cycle, so that beads do not pulse together.
+    // Each route gets its own phase, so that the beads do not move in unison.
     const offset = ((flow.from * 7 + flow.to * 13 + flow.kind * 3) * 0.137) % 1;
     for (let bead = 0; bead < beads; bead++) {
       pointOnRoute(flow.route, (scene.timeMs / TRAVEL_MS + offset + bead / beads) % 1, point);

@@ -1,6 +1,7 @@
 /**
- * Draws the gates by which clients pass a wall: link faults part nodes from each other, not from who writes to them,
- * and a closed wall across a client's way would say otherwise.
+ * Draws gaps where client traffic crosses a partition line. Link faults separate nodes from each
+ * other and not from their clients, so an unbroken line across a client's route would be
+ * misleading.
  */
 import { layoutRoute } from '../../charts/stage/stageRoutes.ts';
 import { CLIENT_END, FlowField } from '../../protocol/Frame.ts';
@@ -16,7 +17,10 @@ export type GateScene = Pick<Scene, 'layout' | 'frame' | 'walls'> & {
   readonly palette: { readonly colour: Readonly<Record<'paper', string>> };
 };
 
-/** Wipes the walls, and nothing else yet, from the ways on which clients are answered now. */
+/**
+ * Erases the partition lines along the routes on which clients currently get replies. Nothing else
+ * has been drawn yet.
+ */
 export function drawGates({ context: c, layout, frame, walls, palette }: GateScene): void {
   if (walls.length === 0) return;
   c.strokeStyle = palette.colour.paper;

@@ -1,19 +1,19 @@
-/** Rings of votes: see `voteGauge.ts` for what their segments mean. */
+/** Draws vote gauges. See `voteGauge.ts` for the meaning of their segments. */
 import type { VoteGauge, Segment } from '../../charts/stage/voteGauge.ts';
 import type { ColourName } from '../../ui/palette.ts';
 import { cross } from './packetLook.ts';
 import type { Scene } from './Scene.ts';
 
-/** Among more voters nobody counts segments: one arc is as long as its share. */
+/** With more voters than this, proportional arcs replace the individual segments. */
 const SEGMENTS_MAX = 24;
 const TOP = -Math.PI / 2;
 
 export interface GaugePlace {
   readonly x: number;
   readonly y: number;
-  /** Middle of the ring. */
+  /** Radius of the ring's centre line. */
   readonly reach: number;
-  /** Width of a segment that is filled. */
+  /** Width of a filled segment. */
   readonly width: number;
 }
 
@@ -37,7 +37,7 @@ export function drawGauge(
   drawNotch(scene, place, notchAngle(gauge));
 }
 
-/** The angle at which the ring is full enough. */
+/** Returns the angle at which the ring has enough votes. */
 export function notchAngle({ segments, needed }: VoteGauge): number {
   return TOP + (Math.PI * 2 * needed) / Math.max(1, segments.length);
 }

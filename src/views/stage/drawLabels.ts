@@ -1,4 +1,6 @@
-/** Names in the discs, and each node's role and state below them. The layout keeps the room free. */
+/**
+ * Draws each node's name in its disc, and its role and state below. The layout reserves the space.
+ */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
 import {
@@ -44,7 +46,7 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePlace): void {
     return drawFlag(scene, name, x, y - radius - ringWidth(radius) - 9);
   const isFilled = (motion.fill[index] ?? 0) > 0.6;
   const isOther = isSeenByOther(scene, index);
-  // Bars and clock hand have the disc for themselves; the line below says the name instead.
+  // Pause bars and the clock hand fill the disc, so the label below shows the name instead.
   if (!isOther && isCovered(scene, index)) return;
   c.globalAlpha = (motion.appear[index] ?? 1) * Math.max(0.5, dimming(scene, index));
   const size = namePx(radius, layout.wordScale);
@@ -54,7 +56,7 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePlace): void {
     c.fillText(name, x, y + size * 0.04);
     return;
   }
-  // A mark lies in the disc: the name gets a patch of paper so that both can be read.
+  // The disc contains a symbol, so give the name a background halo to keep both readable.
   c.lineWidth = 4;
   c.strokeStyle = palette.colour.paper;
   c.strokeText(name, x, y + size * 0.04);
@@ -62,16 +64,19 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePlace): void {
   c.fillText(name, x, y + size * 0.04);
 }
 
-/** Three characters have to fit into the disc. */
+/** Returns a font size at which three characters fit in the disc. */
 function namePx(radius: number, scale: number): number {
   const usual = Math.min(radius * 0.46, 16 + Math.max(0, radius - 46) * 0.35);
   return Math.max(9, Math.min(radius * 0.56, usual * scale));
 }
 
-/** States without a mark in the disc. */
+/** States that have no symbol in the disc. */
 const UNMARKED: readonly number[] = [ProcessState.up, ProcessState.loading, ProcessState.starting];
 
-/** A mark fills the disc: there is no room for the name in it. Votes are counted around it. */
+/**
+ * Whether a symbol fills the disc, leaving no space for the name. Votes are drawn around the disc
+ * instead.
+ */
 function isCovered(scene: Scene, index: number): boolean {
   const state = field(scene, index, NodeField.state);
   const phase = field(scene, index, NodeField.election);
@@ -104,7 +109,7 @@ function drawFacts(scene: Scene, place: NodePlace, labels: readonly Label[]): vo
   }
 }
 
-/** The one thing worth saying about a node now. */
+/** Returns the most relevant label for a node's current state. */
 function factsOf(scene: Scene, index: number): Label {
   const { words } = scene;
   if (isSeenByOther(scene, index)) return believedOf(scene, index);
@@ -115,7 +120,7 @@ function factsOf(scene: Scene, index: number): Label {
   if (state === ProcessState.paused) return { text: words.paused, tone: 'paused' };
   if (state === ProcessState.loading) return { text: words.loading, tone: 'ink-2' };
   if (state === ProcessState.starting) return { text: words.starting, tone: 'ink-2' };
-  // A Sentinel's opinion is told by `watchLabels`, once it watches somebody.
+  // `watchLabels` supplies a Sentinel's label once it monitors a master.
   if (read(NodeField.role) === NodeRole.sentinel) return { text: words.sentinel, tone: 'ink-2' };
   const phase = read(NodeField.election);
   if (phase === ElectionPhase.delay) {
@@ -157,7 +162,9 @@ function factsOf(scene: Scene, index: number): Label {
   return { text: lag === 0 ? words.upToDate : words.lag(sayBytes(words.say, lag)), tone: 'ink-2' };
 }
 
-/** Through another node's eyes there are no facts, only what it believes. */
+/**
+ * Returns a node's label from another node's point of view, which uses only that node's beliefs.
+ */
 function believedOf(scene: Scene, index: number): Label {
   const { words } = scene;
   switch (beliefOf(scene, index)) {
@@ -178,7 +185,7 @@ function believedOf(scene: Scene, index: number): Label {
 
 function drawClientsLabel(scene: Scene): void {
   const { context: c, palette, layout, words } = scene;
-  // Below Sentinels they are told where to go: `drawDirections` says it all.
+  // In the Sentinel layout, `drawDirections` labels the clients instead.
   c.globalAlpha = clientsAlpha(scene);
   if (
     c.globalAlpha === 0 ||

@@ -1,6 +1,6 @@
 /**
- * While time stands: the message that arrives next, with its way so far and its name. A step by message
- * stops right before it arrives, so this is what one steps through.
+ * While the run is paused, highlights the next message to arrive, with its route so far and its
+ * name. Stepping by message stops just before each arrival.
  */
 import { freeSpot } from '../../charts/stage/freeSpot.ts';
 import { pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
@@ -45,7 +45,7 @@ export function drawNextPacket(scene: Scene): void {
   drawTag(scene, route, progress, `${from} → ${to}  ${scene.words.packet(kind, about)}`);
 }
 
-/** Strokes the curve up to the packet, and leaves its place in `point`. */
+/** Strokes the curve up to the packet, and writes the packet's position to `point`. */
 function traceWay(
   c: CanvasRenderingContext2D,
   route: Route,
@@ -74,7 +74,8 @@ function drawTag(scene: Scene, route: Route, progress: number, text: string): vo
   pointOnRoute(route, progress, point);
   const mark = { ...point, halfX: 8, halfY: 8 };
   const words = { route, progress: progress / 2, halfX, halfY, sides };
-  // It is what one steps through: without room it stands across the way, and covers rings rather than names.
+  // This label must always be shown. Without a free position it goes over the route, covering rings
+  // rather than names.
   pointOnRoute(route, 0.5, point);
   const spot = freeSpot(layout, words, scene.written, [mark]) ?? {
     x: point.x,

@@ -1,4 +1,4 @@
-/** Discs, rings, slot arcs and the marks of what was done to a process: never told by colour alone. */
+/** Draws discs, rings, slot arcs and process state symbols. No state is shown by colour alone. */
 import { shardMark } from '../../charts/shardMark.ts';
 import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ProcessState } from '../../protocol/Frame.ts';
@@ -61,7 +61,7 @@ function fillMaster(scene: Scene, { index, x, y }: NodePlace, hue: string, r: nu
   c.fillStyle = r > 5 ? patternFill(c, pattern, hue, marks) : hue;
   c.fill();
   if (r < 14 || pattern === 'solid') return;
-  // A plain middle keeps the name readable on any pattern.
+  // A solid centre keeps the name readable on any pattern.
   c.beginPath();
   c.arc(x, y, r * fill * 0.56, 0, Math.PI * 2);
   c.fillStyle = hue;
@@ -74,7 +74,7 @@ function hueOf(scene: Scene, index: number): string {
   return shard[shardMark(shardOf(scene, index)).hue] ?? colour.ink;
 }
 
-/** Servers are round; a Sentinel, which has no data, is square, within the same circle. */
+/** Servers are round. A Sentinel, which has no data, is a square within the same circle. */
 function outlineOf(scene: Scene, { index, x, y }: NodePlace, r: number): void {
   const { context: c } = scene;
   const half = r * 0.72;
@@ -97,7 +97,10 @@ function drawOutline(scene: Scene, place: NodePlace, hue: string, r: number, sta
   c.setLineDash([]);
 }
 
-/** An arc as long as the share of the 16384 slots, from the top, clockwise, over its faint full circle. */
+/**
+ * Draws an arc for the node's share of the 16384 slots, clockwise from the top, over a faint full
+ * circle.
+ */
 function drawSlotArc(
   scene: Scene,
   { index, x, y, radius }: NodePlace,

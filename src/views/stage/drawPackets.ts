@@ -1,4 +1,6 @@
-/** Single packets in flight, batched by kind so that thousands cost a dozen paths. */
+/**
+ * Draws individual packets in flight, batched by kind so that thousands need only a dozen paths.
+ */
 import { layoutRoute, pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { PacketField, PacketKind } from '../../protocol/Frame.ts';
 import { colourOfKind, isHollow, tracePacket } from './packetLook.ts';
@@ -11,7 +13,7 @@ export function drawPackets(scene: Scene): void {
   const count = Math.floor(frame.packets.length / PacketField.size);
   if (count === 0) return;
   const groups = groupByLook(scene, count);
-  // Packets that matter in a beat are drawn once more, above all.
+  // In slow motion, the relevant packets are drawn again on top.
   c.globalAlpha = scene.beat === null ? 1 : 0.22;
   for (const [key, members] of groups) {
     const kind = key % KINDS;

@@ -1,6 +1,6 @@
 /**
- * The tie between a replica and the master it follows. The line has a gap: a thin channel that fills
- * with the bytes the replica is behind; an unbroken thin line means that nothing is outstanding.
+ * Draws the link between a replica and its master. The line has a narrow channel that fills in
+ * proportion to the replication lag; an unbroken thin line means that the replica is in sync.
  */
 import { placeOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../protocol/Frame.ts';
@@ -8,7 +8,7 @@ import { dimming } from './eyes.ts';
 import { field, type Scene } from './Scene.ts';
 import { shownLag } from '../lagSamples.ts';
 
-/** Lag that fills the gap to the end, on a log scale: a megabyte. */
+/** The lag that fills the channel completely, on a log scale: one megabyte. */
 const LAG_FULL_BYTES = 1_048_576;
 
 export function drawReplication(scene: Scene): void {

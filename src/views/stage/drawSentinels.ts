@@ -1,6 +1,6 @@
 /**
- * Sentinels at work. Two questions have two places: whether a master is down stands around that master, who may replace
- * it around the Sentinel that wants to. Dashes lead to whom a Sentinel asks in vain.
+ * Draws Sentinel activity. Agreement that a master is down is drawn around that master, and the
+ * leader election around the candidate Sentinel. Dashed lines lead to masters that do not reply.
  */
 import { majorityGauge, quorumGauge } from '../../charts/stage/sentinelWatch.ts';
 import { placeOf, ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
@@ -12,18 +12,21 @@ import { drawGauge, notchAngle, type GaugePlace } from './drawGauge.ts';
 import type { Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 
-/** A shorter silence is the way of a PING and its answer. */
+/** A shorter silence is just the round trip of a PING. */
 const SILENCE_MIN_US = 200_000;
-/** On a phone the words below say what is needed. */
+/** On a phone, the labels below give the required count instead. */
 const NOTCH_WIDTH_MIN = 600;
 
-/** How long a master has owed a Sentinel an answer, µs; 0 = it answers. */
+/** Returns how long a master has not replied to a Sentinel in µs, or 0 if it is replying. */
 export function silenceOf({ frame }: Scene, { silentSinceUs }: SentinelView): number {
   const pastUs = (frame.header[FrameHeader.nowUs] ?? 0) - silentSinceUs;
   return silentSinceUs >= 0 && pastUs >= SILENCE_MIN_US ? pastUs : 0;
 }
 
-/** Below the discs: who asks a master and hears nothing. Amber once it has drawn its conclusion. */
+/**
+ * Draws a line beneath the discs from each Sentinel to a master that does not reply. It turns amber
+ * at SDOWN.
+ */
 export function drawVainQuestions(scene: Scene): void {
   const { context: c, palette, layout } = scene;
   for (const view of watchOf(scene)?.worries ?? []) {
@@ -43,7 +46,7 @@ export function drawVainQuestions(scene: Scene): void {
   }
 }
 
-/** Beyond rings and gauge. */
+/** Returns a radius just outside the rings and gauge. */
 function outside({ radius }: NodePlace): number {
   return radius + ringWidth(radius) + 6;
 }
@@ -64,7 +67,7 @@ export function drawSentinels(scene: Scene): void {
   }
 }
 
-/** Between the square and its beliefs. */
+/** Draws the election gauge between the Sentinel's square and its peer-state ring. */
 function drawMajority(
   scene: Scene,
   { x, y, radius }: NodePlace,
@@ -78,7 +81,7 @@ function drawMajority(
     width: Math.max(3, radius * 0.17),
   };
   drawGauge(scene, place, gauge, 'vote');
-  // A quorum above the majority asks for more votes than that.
+  // A quorum above the majority raises the number of votes needed.
   const isMajority = votesNeeded === Math.floor(known / 2) + 1;
   const word = isMajority ? 'sentinels.majority' : 'sentinels.votesNeeded';
   drawNotchWord(scene, place, gauge, scene.words.say(word, { count: votesNeeded }));
@@ -100,7 +103,7 @@ function drawQuorum(
   drawNotchWord(scene, place, gauge, scene.words.say('sentinels.quorum', { count: quorum }));
 }
 
-/** Writes the meaning of the notch beside it. */
+/** Labels the notch. */
 function drawNotchWord(
   { context: c, palette, layout }: Scene,
   { x, y, reach, width }: GaugePlace,

@@ -1,4 +1,4 @@
-/** One drawing of the Stage, from what lies deepest to what lies on top. */
+/** Draws the topology, from the bottom layer to the top. */
 import { drawBeliefs } from './drawBeliefs.ts';
 import { drawChosenLink } from './drawChosenLink.ts';
 import { drawClients } from './drawClients.ts';

@@ -1,6 +1,6 @@
 /**
- * Previews a wall that is being drawn: the side that the chosen node loses fades, and each side says how
- * many masters it has. Only a majority of them can replace a lost one.
+ * Previews a partition that is being drawn. The side that the selected node would lose fades, and
+ * each side shows its number of masters, because only a majority can replace a lost master.
  */
 import { sidesOfStroke, type Point } from '../../charts/stage/stagePick.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
@@ -9,7 +9,10 @@ import { field, type Scene } from './Scene.ts';
 
 const NOBODY: ReadonlySet<number> = new Set();
 
-/** Nodes beyond the wall, as the selection sees it; without one, those of the smaller side. */
+/**
+ * Returns the nodes on the far side from the selection or, if nothing is selected, on the smaller
+ * side.
+ */
 export function lostBehindWall(
   layout: StageLayout,
   stroke: Scene['stroke'],
@@ -30,7 +33,7 @@ export function drawWallPreview(scene: Scene): void {
   const [a, b] = ends;
   const { left, right } = sidesOfStroke(scene.layout.places, scene.stroke?.points ?? []);
   const length = Math.hypot(b.x - a.x, b.y - a.y);
-  // A quarter turn from the stroke: towards `left`, which lies at negative sides of the line.
+  // The stroke's normal, pointing towards `left`, which is the negative side of the line.
   const out = { x: (b.y - a.y) / length, y: -(b.x - a.x) / length };
   const all = mastersAmong(scene, [...left, ...right]);
   for (const [side, sign] of [
@@ -50,7 +53,7 @@ function endsOf(stroke: Scene['stroke']): readonly [Point, Point] | null {
   return isWall && Math.hypot(last.x - first.x, last.y - first.y) > 6 ? [first, last] : null;
 }
 
-/** The nodes that vote: masters with slots. */
+/** Counts the voting nodes: masters with slots. */
 function mastersAmong(scene: Scene, nodes: readonly number[]): number {
   return nodes.filter(
     (node) => field(scene, node, NodeField.role) === 0 && field(scene, node, NodeField.slots) > 0,

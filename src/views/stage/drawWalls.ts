@@ -1,4 +1,7 @@
-/** Link faults as walls: hatched for a cut, with an arrow when one way still passes, dashed for the rest. */
+/**
+ * Draws link faults as lines: hatched for a partition, with an arrow if it is one-way, and dashed
+ * for other faults.
+ */
 import { patternFill } from '../../ui/patternFill.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
 import type { DrawnWall, Scene } from './Scene.ts';
@@ -10,7 +13,7 @@ export function drawWalls(scene: Scene): void {
   for (const one of scene.walls) drawWall(scene, one);
 }
 
-/** On top of everything: a wall must always be healable. */
+/** Handles are drawn on top of everything, so that a fault can always be healed. */
 export function drawHandles(scene: Scene): void {
   for (const one of scene.walls) drawHandle(scene, one);
 }
@@ -31,14 +34,17 @@ function drawWall(scene: Scene, { wall, fault }: DrawnWall): void {
   c.setLineDash([]);
 }
 
-/** Strokes the path as the wall of a cut. */
+/** Strokes the current path as a partition line. */
 export function strokeCut({ context: c, palette }: Scene, thickPx = THICK): void {
   c.lineWidth = thickPx;
   c.strokeStyle = patternFill(c, 'hatch', palette.colour.paper, palette.colour['ink-2']);
   c.stroke();
 }
 
-/** An arrow with a bar: what leaves `from` is lost, the other way passes. */
+/**
+ * Draws an arrow with a bar to show that traffic from `from` is dropped while the other direction
+ * passes.
+ */
 function drawOneWay(scene: Scene, handle: Point, across: Point): void {
   const { context: c, palette } = scene;
   const run = { x: -across.y, y: across.x };
@@ -107,7 +113,7 @@ function drawHandle(scene: Scene, { wall, fault }: DrawnWall): void {
   c.fillText(text, left + 4, y + 0.5);
 }
 
-/** The wall or lasso that the pointer is drawing now. */
+/** Draws the partition line or lasso that the user is dragging. */
 export function drawStroke(scene: Scene): void {
   const { context: c, palette, stroke } = scene;
   const first = stroke?.points[0];

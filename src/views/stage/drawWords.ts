@@ -2,16 +2,17 @@ import { ringWidth, type StageLayout } from '../../charts/stage/stageLayout.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
 import type { Label, Scene } from './Scene.ts';
 
-/** Places whose words stand side by side: no higher or lower than this. */
+/** Labels within this vertical distance count as being on the same line. */
 const LINE_PX = 30;
 const AIR_PX = 8;
-/** Between words and the Stage's edge. */
+/** Margin between labels and the edge of the topology. */
 const EDGE_PX = 6;
 
 /**
- * One line of words below a place; the shorter ones where its neighbours leave no room for the long.
+ * Draws one label below a position, using the short text if the full text does not fit between its
+ * neighbours.
  *
- * @returns whether anything was left to say
+ * @returns whether any text was drawn
  */
 export function drawWords(
   {
@@ -42,7 +43,10 @@ export function drawWords(
   return true;
 }
 
-/** Width up to the words of the next place on the same level, to a disc in the way, or to the edge. */
+/**
+ * Returns the width available up to the next label on the same line, a disc in the way, or the
+ * edge.
+ */
 function roomAt(layout: StageLayout, at: Point, top: number): number {
   const widths = layout.places.flatMap(({ x, y, radius }) => {
     if (x === at.x) return [];

@@ -1,6 +1,6 @@
 /**
- * The marks of the Stage that are needed once something happens, or Sentinels watch: the first picture does without
- * them.
+ * The topology's drawing code for faults, failovers and Sentinels, which the first paint does not
+ * need.
  */
 import { distanceToWall, layoutWall } from '../../charts/stage/stageWalls.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
@@ -30,20 +30,20 @@ export function drawBeneathAll(scene: Scene): void {
   drawGates(scene);
 }
 
-/** The beat that time is slowed down for. */
+/** Returns the current slow-motion segment. */
 export function beatNow(): BeatName | null {
   const beat = currentBeat(slowMotionStore.getState(), runStore.getState());
   return beat === null || beat.name === 'real' ? null : beat.name;
 }
 
-/** The words that stand below nodes in place of their usual fact. */
+/** Returns the labels that replace the nodes' default labels. */
 export function labelsNow(scene: Scene): Labels {
   return scene.isCluster
     ? new Map([...doubtLabels(scene), ...voteLabels(scene)])
     : watchLabels(scene);
 }
 
-/** Above the flows, below the discs. */
+/** Drawn above the flows and beneath the discs. */
 export function drawBeneathNodes(scene: Scene): void {
   drawVainQuestions(scene);
   drawDirections(scene);
@@ -66,7 +66,7 @@ export function drawAboveAll(scene: Scene): void {
 let wallsKey: readonly unknown[] = [];
 let wallsMade: readonly DrawnWall[] = [];
 
-/** Walls change only with the faults and the layout: kept between drawings. */
+/** Cached, because partition lines change only with the faults and the layout. */
 export function wallsOf(layout: StageLayout, faults: readonly LinkFault[]): readonly DrawnWall[] {
   if (wallsKey[0] === layout && wallsKey[1] === faults) return wallsMade;
   wallsKey = [layout, faults];
@@ -77,7 +77,7 @@ export function wallsOf(layout: StageLayout, faults: readonly LinkFault[]): read
   return wallsMade;
 }
 
-/** Number of the fault whose wall or handle is under a point. */
+/** Returns the ID of the fault whose line or handle is under a point. */
 export function faultAt(walls: readonly DrawnWall[], at: Point): number | null {
   const found = walls.find(
     ({ wall }) =>

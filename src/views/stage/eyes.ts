@@ -1,29 +1,37 @@
-/** "As seen by": how one node's beliefs change the look of the others. */
+/**
+ * Draws the topology from one node's point of view: its beliefs determine how the other nodes look.
+ */
 import { beliefAt } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_MASK, FEW_NODES_MAX, NodeField } from '../../protocol/Frame.ts';
 import { field, shardOf, type Scene } from './Scene.ts';
 import { isOut } from '../../analysis/story/storyNodes.ts';
 
-/** The chosen observer's belief about a node; `fine` in the god view and for itself. */
+/**
+ * Returns the chosen observer's belief about a node. It is `fine` for the actual state and for the
+ * observer itself.
+ */
 export function beliefOf(scene: Scene, subject: number): number {
   const { seenBy, nodeCount, frame } = scene;
   if (seenBy < 0 || subject === seenBy || frame.beliefs.length === 0) return Belief.fine;
   return beliefAt(frame.beliefs, nodeCount, seenBy, subject) & BELIEF_MASK;
 }
 
-/** True for every node but the one whose eyes these are: its process cannot be seen, only believed in. */
+/** True for every node except the observer, which knows other nodes only through its beliefs. */
 export function isSeenByOther(scene: Pick<Scene, 'seenBy'>, node: number): boolean {
   return scene.seenBy >= 0 && scene.seenBy !== node;
 }
 
-/** Slots of each owner, counted from a frame that was asked to show somebody's view. */
+/** Counts each owner's slots in a frame that holds one node's slot table. */
 export function countSlots(owners: Int16Array, nodeCount: number): Float64Array {
   const counts = new Float64Array(nodeCount);
   for (const owner of owners) if (owner >= 0) counts[owner] = (counts[owner] ?? 0) + 1;
   return counts;
 }
 
-/** Opacity of a node: what the observer cannot see any more fades, what it never met nearly vanishes. */
+/**
+ * Returns a node's opacity. Nodes that the observer cannot reach fade, and nodes that it has never
+ * met are nearly invisible.
+ */
 export function dimming(scene: Scene, subject: number): number {
   if (scene.lost.has(subject)) return 0.3;
   switch (beliefOf(scene, subject)) {
@@ -41,7 +49,7 @@ export function dimming(scene: Scene, subject: number): number {
 /** Among more nodes than this, a failure is hard to find. */
 const FEW_NODES = 12;
 
-/** The nodes of healthy shards recede while another shard has a node down or a failover under way. */
+/** Healthy shards are dimmed while another shard has a node down or a failover in progress. */
 function recedes(scene: Scene, node: number): boolean {
   const { summary, nodeCount, seenBy, frame } = scene;
   if (nodeCount <= FEW_NODES || nodeCount > FEW_NODES_MAX || seenBy >= 0) return false;

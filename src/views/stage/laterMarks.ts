@@ -1,4 +1,7 @@
 import { laterPart } from '../../ui/later.tsx';
 
-/** Marks that no Stage has before something happens to it: their code comes right after the first picture. */
+/**
+ * Drawing code that is needed only once something happens. It is loaded right after the first
+ * paint.
+ */
 export const laterMarks = laterPart(() => import('./eventMarks.ts'));

@@ -1,4 +1,7 @@
-/** Colour and shape of each kind of message; shape alone tells the important ones apart. */
+/**
+ * The colour and shape of each kind of message. The important kinds can be told apart by shape
+ * alone.
+ */
 import { PacketKind } from '../../protocol/Frame.ts';
 import type { Palette } from '../../ui/palette.ts';
 
@@ -53,10 +56,13 @@ export function tracePacket(
   }
 }
 
-/** A triangle is half as long again in front, so that a still shows where it flies. */
+/** A triangle is elongated in front, so that a still frame shows its direction. */
 const LONG = 1.5;
 
-/** Answers are hollow, what starts an exchange is filled; but a vote is a yes, and asking for it is not. */
+/**
+ * Replies are hollow and requests are filled, except that a vote is filled and a vote request is
+ * hollow.
+ */
 export function isHollow(kind: number): boolean {
   return (
     kind === PacketKind.pong ||
@@ -90,7 +96,7 @@ function polygon(
   c.closePath();
 }
 
-/** A hooked arrow: the answer that sends the client elsewhere. */
+/** Draws a chevron, the symbol of a redirection. */
 function chevron(c: CanvasRenderingContext2D, x: number, y: number, angle: number): void {
   const ux = Math.cos(angle) * 6;
   const uy = Math.sin(angle) * 6;

@@ -1,9 +1,9 @@
-/** The few words drawn on the canvas, in the current language. */
+/** The strings drawn on the canvas, in the current language. */
 import type { T } from '../../i18n/useT.ts';
 import { packetName } from '../packetWords.ts';
 
 export interface StageWords {
-  /** For the rare words. */
+  /** Translates the less common strings. */
   readonly say: T;
   readonly clients: string;
   readonly killed: string;
@@ -13,7 +13,7 @@ export interface StageWords {
   readonly starting: string;
   readonly sentinel: string;
   readonly noSlots: string;
-  /** Redis's answer then: CLUSTERDOWN. */
+  /** The label of a master that replies with CLUSTERDOWN. */
   readonly clusterDown: string;
   readonly noLink: string;
   readonly stranger: string;
@@ -26,7 +26,7 @@ export interface StageWords {
   readonly asksNow: string;
   readonly electionIn: (time: string) => string;
   readonly votes: (have: number, need: number) => string;
-  /** Masters on one side of a wall, and whether they are a majority. */
+  /** Formats the number of masters on one side of a partition, and whether they are a majority. */
   readonly side: (masters: number, all: number, isMajority: boolean) => string;
   readonly packet: (kind: number, about: string | null) => string;
   readonly wall: (kind: 'cut' | 'slow' | 'lossy', amount: number) => string;
@@ -62,7 +62,9 @@ export function stageWords(t: T): StageWords {
   };
 }
 
-/** Plural rules cost; the same few counts are asked for in every frame. */
+/**
+ * Memoizes a formatter, because plural rules are slow and every frame asks for the same few counts.
+ */
 function kept(say: (count: number) => string): (count: number) => string {
   const said = new Map<number, string>();
   return (count) => {

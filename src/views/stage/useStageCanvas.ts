@@ -22,16 +22,16 @@ import { StageMotion } from './StageMotion.ts';
 import { StagePen } from './StagePen.ts';
 import { stageWords } from './stageWords.ts';
 
-/** The page has one Stage. What its nodes do lasts while another tab hides it. */
+/** A single instance, so that animation state survives while another tab hides the topology. */
 const motion = new StageMotion();
 
-/** Who draws a scene in another way than the Stage of a few nodes. */
+/** A custom painter that replaces the default drawing of a small cluster. */
 export interface StagePainter {
   readonly draw: (scene: Scene) => void;
   readonly wallsOf: (faults: Scene['summary']['faults']) => Scene['walls'];
 }
 
-/** Keeps the canvas drawn: for each new frame, and for each change of what the page itself decides. */
+/** Redraws the canvas for each new frame and for each change of UI state. */
 export function useStageCanvas(
   canvas: RefObject<HTMLCanvasElement | null>,
   layout: StageLayout,
@@ -57,7 +57,7 @@ export function useStageCanvas(
         const { summary, transport, generation } = runStore.getState();
         if (!element || !frame || !summary || layout.width === 0) return;
         motion.enter(generation);
-        // The last frame before a pause still says that time went on.
+        // The last frame before a pause still has its playing flag set.
         const isPlaying = frame.header[FrameHeader.playing] === 1 && transport.playing;
         const isAnimated = frame.flows.length > 0 && isPlaying && !isMotionReduced();
         if (!pen.isDirty && serial === lastSerial && !isAnimated) return;
@@ -89,20 +89,20 @@ export function useStageCanvas(
   return pen;
 }
 
-/** @returns whether something still moves */
+/** @returns whether an animation is still running */
 function ease(scene: Scene): boolean {
   return motion.step(scene.timeMs, scene.isMotionReduced, scene.nodeCount, (node) =>
     targetOf(scene, node),
   );
 }
 
-/** A picture of the canvas draws the same scene once more. */
+/** Draws the scene, and registers a painter so that an export can draw it again. */
 function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw = drawStage): void {
   draw(scene);
   painters.set(canvas, (context) => draw({ ...scene, context, written: [] }));
 }
 
-/** Which packets are seen on their way, at this speed and in this network. */
+/** Determines which packets are visible in flight at this speed and network latency. */
 function packetsOf({ setup, summary, transport: { speed } }: RunState, isPlaying: boolean) {
   const latencyUs = Math.max(setup?.network.latencyUs ?? 0, setup?.network.clientLatencyUs ?? 0);
   const leastUs = speed > 0 ? SEEN_MS * 1_000 * speed : Infinity;
@@ -112,7 +112,10 @@ function packetsOf({ setup, summary, transport: { speed } }: RunState, isPlaying
   };
 }
 
-/** Hundreds of small marks cost a screen without GPU most of a frame; thirty a second are enough for them. */
+/**
+ * Without a GPU, hundreds of small symbols take most of a frame, so they are limited to about
+ * thirty frames a second.
+ */
 const MANY_NODES = 60;
 const MANY_PERIOD_MS = 30;
 
@@ -164,7 +167,10 @@ function readState(
   };
 }
 
-/** The look to which a node is eased: by what it is, or by what the chosen observer believes. */
+/**
+ * Returns the appearance that a node animates towards: its actual state, or the chosen observer's
+ * view of it.
+ */
 function targetOf(scene: Omit<Scene, 'context'>, node: number) {
   const isOther = isSeenByOther(scene, node);
   const state = isOther ? ProcessState.up : field(scene, node, NodeField.state);

@@ -36,7 +36,7 @@ export interface StageTipAt {
     readonly bytes: number;
     readonly from: number;
     readonly to: number;
-    /** Node whose failure it tells of; -1 = none. */
+    /** The node whose failure the packet reports, or -1. */
     readonly about: number;
   } | null;
   readonly link: Link | null;
@@ -46,8 +46,9 @@ export interface StageTipAt {
 export const DRAG_MIN_PX = 6;
 
 /**
- * Mouse and touch on the Stage: click selects (Shift adds), a drag from empty ground draws a lasso, in
- * wall mode a wall; a wall's cross heals it, its handle drags it to part other nodes.
+ * Mouse and touch handling for the topology. A click selects (Shift adds), and a drag from empty
+ * space draws a lasso or, in partition mode, a partition line. A line's close button heals it, and
+ * its handle moves it to separate other nodes.
  */
 export function useStagePointer(pen: StagePen, layout: StageLayout) {
   const drag = useRef<Drag | null>(null);
@@ -141,7 +142,7 @@ function packetTip(pen: StagePen, at: Point): StageTipAt['packet'] {
 function nextTip(former: StageTipAt | null, next: StageTipAt): StageTipAt | null {
   const { node, packet, link } = next;
   if (node === null && packet === null && link === null) return null;
-  // While it stays on one node or link the tip stays where it is: nothing to render.
+  // While the pointer stays on one node or link, the tooltip does not move, which avoids a render.
   const isSameLink = link !== null && former?.link?.join() === link.join();
   return former && (isSameLink || (node !== null && former.node === node)) ? former : next;
 }
@@ -155,7 +156,7 @@ export function continueDrag(pen: StagePen, drag: Drag, at: Point): void {
   pen.draw({ kind: isDrawing ? 'wall' : 'lasso', points: [...points, at] });
 }
 
-/** Shows where the wall would stand: the same direction, through the pointer. */
+/** Previews a moved partition line: the same direction, through the pointer. */
 function moveWall(pen: StagePen, fault: number, at: Point): void {
   const drawn = pen.scene?.walls.find((one) => one.fault.id === fault);
   if (!drawn || drawn.wall.shape !== 'line') return;
@@ -191,7 +192,7 @@ function click(target: number | Link | null, isAdding: boolean): void {
 }
 
 function selectClicked(node: number, isAdding: boolean): void {
-  // The keyboard goes on where the pointer was.
+  // Move the keyboard focus to the clicked node.
   document.querySelector<HTMLElement>(`[data-node="${node}"]`)?.focus({ preventScroll: true });
   if (!isAdding) return selectClickedNode(node);
   const { group } = selectionStore.getState();
@@ -206,7 +207,10 @@ function raiseWall(layout: StageLayout, stroke: readonly Point[]): void {
   void giveInput(linkFault('isolate', from, to));
 }
 
-/** A click on a wall heals it; a drag puts it elsewhere: the old one is healed, the new one cut. */
+/**
+ * A click on a partition line heals it. A drag moves it, by healing the old partition and creating
+ * a new one.
+ */
 function endOnWall(
   pen: StagePen,
   layout: StageLayout,
@@ -228,7 +232,11 @@ function endOnWall(
   void giveTogether([heal, { type: 'link.cut', from, to, ways, clients }]);
 }
 
-/** Selects what the menu was asked for; @returns what else lies under the pointer */
+/**
+ * Selects the context menu's target.
+ *
+ * @returns the link or fault under the pointer
+ */
 function menuTarget(
   pen: StagePen,
   layout: StageLayout,

@@ -1,6 +1,6 @@
 /**
- * Marks the voters below the nodes while a candidate of a cluster collects votes: who may vote, who was asked, who said
- * yes.
+ * Labels the voters while a Cluster candidate collects votes: which nodes can vote, which were
+ * asked, and which voted yes.
  */
 import { beliefAt } from '../../base/Beliefs.ts';
 import { nodesOf } from '../../base/nodesOf.ts';
@@ -35,8 +35,8 @@ export function voteLabels(scene: Scene): Labels {
 }
 
 /**
- * A master that is cut off, not dead, does not vote for who replaces it: how it is itself matters more. One that is replaced
- * by order is not held for failed, and votes.
+ * A partitioned master does not vote for its own replacement, so its own state is the more useful
+ * label. In a manual failover, the master is not marked FAIL and does vote.
  */
 function isReplacedAlive(scene: Scene, candidate: number, node: number): boolean {
   const { frame, nodeCount } = scene;
@@ -56,7 +56,7 @@ function labelOf(scene: Scene, node: number, voters: ReadonlySet<number>): Label
   return { text: say('stage.vote_asked'), tone: 'ink' };
 }
 
-/** In the election that goes on. */
+/** Returns the nodes that have voted for the candidate in the current election. */
 function votersFor(candidate: number): ReadonlySet<number> {
   const { events } = traceStore.getState().list;
   const began = events.findLastIndex(

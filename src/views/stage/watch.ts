@@ -1,4 +1,4 @@
-/** The Stage's data about Sentinels, made anew when a summary comes and kept until the next one. */
+/** The topology's data about Sentinels, computed once per summary. */
 import {
   accusations,
   directionsOf,
@@ -13,9 +13,12 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import { field, type Scene } from './Scene.ts';
 
 export interface Watch {
-  /** One view for each master that somebody finds down: the count that is shown around it. */
+  /**
+   * One view for each master that a Sentinel considers down, which supplies the count drawn around
+   * it.
+   */
   readonly accused: readonly SentinelView[];
-  /** One view for each Sentinel that runs: the master that its gauge and words are about. */
+  /** One view for each running Sentinel, of the master that its gauge and label describe. */
   readonly worries: readonly SentinelView[];
   readonly directions: readonly Direction[];
   readonly beliefs: Uint8Array;
@@ -23,7 +26,7 @@ export interface Watch {
 
 const known = new WeakMap<RunSummary, Watch>();
 
-/** @returns null when nobody watches */
+/** @returns null if no Sentinel is monitoring a master */
 export function watchOf({ summary, nodeCount }: Scene): Watch | null {
   const { sentinels } = summary;
   if (sentinels.length === 0) return null;

@@ -1,4 +1,7 @@
-/** The words below Sentinels, and below those whom they accuse or choose among, in place of a node's usual fact. */
+/**
+ * Labels that replace the default ones for Sentinels, for masters that they mark as down, and for
+ * candidate replicas.
+ */
 import { canReach } from '../../charts/stage/voteGauge.ts';
 import { majorityGauge } from '../../charts/stage/sentinelWatch.ts';
 import { formatWhole } from '../../charts/formatQuantity.ts';
@@ -67,7 +70,7 @@ function failoverLabel(scene: Scene, view: SentinelView): Label {
   return { text, short: say('sentinels.leads'), tone: 'vote', isStrong: true };
 }
 
-/** They may be wrong: a master that runs is only held for down. */
+/** The Sentinels may be wrong, so a running master is labelled only as considered down. */
 function verdict(scene: Scene, view: SentinelView): readonly Label[] {
   const { say } = scene.words;
   const { master, isOdown, agreed, known } = view;
@@ -87,7 +90,7 @@ function verdict(scene: Scene, view: SentinelView): readonly Label[] {
   return [head, { text: say('sentinels.sayDown', { agreed, known }), tone: 'ink-2' }];
 }
 
-/** Whether a replica could take over, and what speaks for it. */
+/** Labels a replica with whether it is eligible for promotion, and how it ranks. */
 function prospects(scene: Scene, promoted: number, replica: ReplicaView): Label {
   const { say } = scene.words;
   if (replica.node === promoted)

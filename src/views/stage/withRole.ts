@@ -1,10 +1,10 @@
-/** Puts a node's role before the label that tells its state. */
+/** Prefixes a node's state label with its role. */
 import { nameAt } from '../../protocol/deployment.ts';
 import { ENDED, NodeField, NodeRole } from '../../protocol/Frame.ts';
 import { isSeenByOther } from './eyes.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 
-/** With one line for both, and no room on it for both, trouble is told, or else the role. */
+/** If there is only one line and both do not fit, a problem takes priority over the role. */
 export function withRole(scene: Scene, node: number, labels: readonly Label[]): readonly Label[] {
   const [state] = labels;
   const isServer = field(scene, node, NodeField.role) !== NodeRole.sentinel;
@@ -36,7 +36,9 @@ function roleLabel(scene: Scene, node: number): Label {
   return { text: isStale ? say('stage.role_oldMaster') : short, short, tone: 'ink' };
 }
 
-/** A master that was replaced once may have been made master again by hand since. */
+/**
+ * Checks the current state, because a replaced master may since have been promoted again manually.
+ */
 function isReplaced({ summary }: Scene, node: number): boolean {
   if (summary.slots !== undefined) return summary.slots.ranges.every(({ owner }) => owner !== node);
   return summary.sentinels.some(

@@ -7,8 +7,8 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './StartSheet.module.css';
 
 /**
- * What the page reads. Files can be dropped anywhere on it; the field is for who looks for a place to paste, and for
- * phones, which paste into fields only.
+ * Lists the kinds of input that the page can import. Files can be dropped anywhere; the field is
+ * for users who look for a place to paste, and for phones, which can paste only into fields.
  */
 export function Bring({ isFound }: { readonly isFound: boolean }) {
   const t = useT();
@@ -38,7 +38,7 @@ export function Bring({ isFound }: { readonly isFound: boolean }) {
   );
 }
 
-/** Leads to *Many runs*. */
+/** Links to *Many runs*. */
 export function Decide({ isFound }: { readonly isFound: boolean }) {
   const t = useT();
   return (
@@ -58,13 +58,13 @@ export function Decide({ isFound }: { readonly isFound: boolean }) {
   );
 }
 
-/** A text of several lines in the search is no question. */
+/** Multi-line text or a link pasted into the search is imported instead of searched for. */
 export function takeIfLong(event: ClipboardEvent): void {
   const text = event.clipboardData.getData('text/plain').trim();
   if (text.includes('\n') || LINK.test(text)) takePasted(event);
 }
 
-/** The address of a run or of a lesson, on this page or on another. */
+/** Matches the URL of a run or lesson, on any host. */
 const LINK = /^https?:\/\/[^\s#]*(#\S+)$/;
 
 function takePasted(event: ClipboardEvent): void {

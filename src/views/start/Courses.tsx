@@ -10,13 +10,13 @@ import { useSaid } from '../useSaid.ts';
 import { leaveFor } from './leaveFor.ts';
 import styles from './StartSheet.module.css';
 
-/** At the step at which it was left, else at its beginning. */
+/** Opens a lesson at the step where it was left, or else at its start. */
 function begin({ name }: Lesson, { begun }: LessonProgress): void {
   const step = begun?.name === name ? begun.step : 0;
   void leaveFor(() => openAddress({ name, step, seed: LESSON_SEED, language: null }));
 }
 
-/** The lesson that was begun, else the first that is not done. */
+/** Returns the lesson in progress, or else the first unfinished one. */
 function nextOf(lessons: readonly Lesson[], { done, begun }: LessonProgress): Lesson | undefined {
   return (
     lessons.find(({ name }) => name === begun?.name) ??
@@ -24,7 +24,7 @@ function nextOf(lessons: readonly Lesson[], { done, begun }: LessonProgress): Le
   );
 }
 
-/** Each course with its progress and its lessons. */
+/** Lists each course with its progress and its lessons. */
 export function Courses() {
   const t = useT();
   const say = useSaid();
@@ -117,7 +117,7 @@ interface FoundLesson {
   readonly course: Course;
 }
 
-/** Their questions alone: a sentence that matched might give the answer away. */
+/** Lists matching lessons by title only, because a matching sentence might reveal the answer. */
 export function FoundLessons({ found }: { readonly found: readonly FoundLesson[] }) {
   const t = useT();
   const say = useSaid();

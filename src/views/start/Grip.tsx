@@ -8,10 +8,10 @@ interface GripProps {
   readonly onClose: () => void;
 }
 
-/** A finger that has moved so far has drawn, not tapped. */
+/** A touch that moves this far is a drag, not a tap. */
 const DRAWN_PX = 24;
 
-/** Draws the sheet of a phone up over the cluster, down again, and away. */
+/** The handle that drags the sheet up, down or closed on a phone. */
 export function Grip({ isTall, onTall, onClose }: GripProps) {
   const t = useT();
   const touch = useRef({ fromY: 0, isDrawn: false });
@@ -33,7 +33,7 @@ export function Grip({ isTall, onTall, onClose }: GripProps) {
         else onTall(downPx < 0);
       }}
       onClick={({ detail }) => {
-        // A key's click has no pointer before it.
+        // A click from the keyboard has no preceding pointer event.
         if (detail === 0 || !touch.current.isDrawn) onTall(!isTall);
       }}
     />

@@ -9,7 +9,7 @@ interface OutcomeProps {
   readonly errors?: readonly string[];
 }
 
-/** The worst that came of a run, in a few words. */
+/** Briefly describes the worst outcome of a run. */
 export function Outcome({ outcome, errors = [] }: OutcomeProps) {
   const t = useT();
   const {
@@ -29,7 +29,7 @@ export function Outcome({ outcome, errors = [] }: OutcomeProps) {
   ];
   if (unsafe.length > 0) return <b className={styles.lost}>{unsafe.join(' · ')}</b>;
   if (isFailing) return <b className={styles.failing}>{t('start.stillFailing', { letter })}</b>;
-  // Copies that begin again and again say more than a moment's outage.
+  // Repeated full syncs are more informative than a brief outage.
   if (fullCopies > COPIES_USUAL_MAX) return t('start.fullCopies', counted(fullCopies));
   if (outageUs > 0) return t('start.outage', { time: formatDuration(outageUs), letter });
   if (slotsMoved > 0) return t('start.slotsMoved', counted(slotsMoved));

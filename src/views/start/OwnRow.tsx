@@ -10,21 +10,21 @@ import styles from './StartSheet.module.css';
 
 interface OwnRowProps {
   readonly title: string;
-  /** Empty = it has none yet. */
+  /** The run's name, or empty if it has none. */
   readonly name: string;
   readonly miniature: Miniature | null;
   readonly onOpen: () => void;
   readonly onName: (name: string) => void;
   readonly onSave: () => void;
-  /** Absent = it is not kept. */
+  /** Absent if the run is not saved. */
   readonly onDelete: (() => void) | undefined;
-  /** The line under its title. */
+  /** The line below the title. */
   readonly children: ReactNode;
 }
 
 const NAME_CHARS_MAX = 80;
 
-/** One of somebody's own runs: a click opens it, its menu has the rest. */
+/** A row for one of the user's runs. A click opens it, and its menu has the other actions. */
 export function OwnRow({
   title,
   name,
@@ -66,7 +66,7 @@ export function OwnRow({
             if (event.nativeEvent.isComposing || !['Enter', 'Escape'].includes(event.key)) return;
             event.preventDefault();
             if (event.key === 'Escape') flushSync(() => setDraft(name));
-            // Leaving the field ends the naming.
+            // Moving the focus out of the field finishes the rename.
             document.getElementById(`${id}open`)?.focus();
           }}
         />

@@ -1,4 +1,7 @@
-/** The pictures of the sheet. They repeat what the words beside them say, so screen readers pass them by. */
+/**
+ * The start sheet's thumbnails. They repeat the adjacent text, so they are hidden from screen
+ * readers.
+ */
 import type { CSSProperties } from 'react';
 import { MINIATURE_WIDTH, type Miniature } from '../../protocol/Miniature.ts';
 import { shardMark } from '../../charts/shardMark.ts';
@@ -16,11 +19,14 @@ function placed(from: number, to = from, shard = 0): CSSProperties {
 
 interface TimePictureProps {
   readonly miniature: Miniature;
-  /** Without the names of its nodes. */
+  /** Omits the node names. */
   readonly isSmall?: boolean;
 }
 
-/** The timeline in small: who was master, whom clients reached, what was lost. */
+/**
+ * A thumbnail of the timeline: which node was master, when clients were served, and when writes
+ * were lost.
+ */
 export function TimePicture({ miniature, isSmall = false }: TimePictureProps) {
   const { lanes, servedFrom, failing, disturbed, losses } = miniature;
   return (
@@ -55,11 +61,14 @@ export function TimePicture({ miniature, isSmall = false }: TimePictureProps) {
   );
 }
 
-/** More shards than this stand in columns of small dots; of very many the first ones stand for all. */
+/**
+ * With more shards than this, they are drawn as columns of small dots. Only the first `COLUMNS_MAX`
+ * are shown.
+ */
 const ROWS_MAX = 3;
 const COLUMNS_MAX = 50;
 
-/** Who takes part: each master with its replicas, and the Sentinels. */
+/** A thumbnail of the deployment: each master with its replicas, and the Sentinels. */
 export function NodesPicture({ nodes }: { readonly nodes: readonly ProcessSetup[] }) {
   const shards = [...new Set(nodes.map(({ shard }) => shard))].slice(0, COLUMNS_MAX);
   const isDense = shards.length > ROWS_MAX;

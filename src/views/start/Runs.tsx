@@ -11,11 +11,11 @@ import { openDialog } from '../../store/layout.ts';
 
 interface RunsProps {
   readonly runs: readonly OfferedRun[];
-  /** They are what was found, of whatever kind. */
+  /** Whether the runs are search results, which may be of any kind. */
   readonly isSearching: boolean;
 }
 
-/** A card for each run, with the picture of what happens in it. */
+/** Shows a card with a thumbnail for each run. */
 export function Runs({ runs, isSearching }: RunsProps) {
   const t = useT();
   const [chosen, setChosen] = useState<RunKind | 'all'>('all');
@@ -51,7 +51,10 @@ export function Runs({ runs, isSearching }: RunsProps) {
   );
 }
 
-/** Tab stops at the first one, and goes on to one's own runs; arrows lead to the others. */
+/**
+ * Only the first card is a tab stop, followed by the user's own runs. The arrow keys reach the
+ * other cards.
+ */
 function RunCard({ run, isFirst }: { readonly run: OfferedRun; readonly isFirst: boolean }) {
   const t = useT();
   const say = useSaid();

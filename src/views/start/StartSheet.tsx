@@ -22,18 +22,21 @@ import { walk } from './walk.ts';
 import { useYours, Yours } from './Yours.tsx';
 
 interface StartSheetProps {
-  /** Asked again when the page speaks another language. */
+  /** Called again when the language changes. */
   readonly offered: () => readonly OfferedRun[];
   readonly isNarrow: boolean;
 }
 
-/** On a wide screen the last two stand beside the scenarios. */
+/** On a wide screen, the last two parts are shown beside the scenarios. */
 const PARTS = ['scenarios', 'lessons', 'yours', 'bring'] as const;
 type Part = (typeof PARTS)[number];
 
 const close = (): void => openDialog(null);
 
-/** Lessons, runs, one's own and what one can bring, over the cluster, which runs on. */
+/**
+ * The start sheet: lessons, scenarios, the user's runs and import options, shown over the running
+ * cluster.
+ */
 export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   const t = useT();
   const [query, setQuery] = useState('');
@@ -68,7 +71,7 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
             maxLength={200}
             aria-label={t('start.search')}
             placeholder={t(isNarrow ? 'start.examples' : 'start.searchFor')}
-            // A phone's keyboard would cover what somebody has come to look at.
+            // No autofocus on a phone, where the keyboard would cover the content.
             data-autofocus={isNarrow ? undefined : ''}
             onFocus={() => setTall(true)}
             onPaste={takeIfLong}
@@ -109,7 +112,7 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   );
 }
 
-/** The part that is shown. Only a phone shows the last two on their own. */
+/** Returns the visible part. Only a phone shows the last two parts on their own. */
 function usePart(isNarrow: boolean): readonly [Part, (part: Part) => void] {
   const main = useLayout((layout) => layout.startPart);
   const [side, setSide] = useState<Part | null>(null);
@@ -122,7 +125,9 @@ function usePart(isNarrow: boolean): readonly [Part, (part: Part) => void] {
   return [part, setPart];
 }
 
-/** The list of kept runs is brought up to date; a run that comes by a file or a link takes the sheet away. */
+/**
+ * Refreshes the list of saved runs, and closes the sheet when a run is opened from a file or link.
+ */
 function useVisit(): void {
   useEffect(followOtherTabs, []);
   useEffect(() => {
@@ -155,7 +160,7 @@ function useFound(query: string, offered: StartSheetProps['offered']) {
   };
 }
 
-/** Says what the search has found, also beside the lessons and runs. */
+/** Announces the number of search results in each section. */
 function Counts({ found }: { readonly found: ReturnType<typeof useFound> }) {
   const t = useT();
   const counts = {

@@ -19,14 +19,17 @@ import { sayWhen } from './sayWhen.ts';
 import { search } from './search.ts';
 import styles from './StartSheet.module.css';
 
-/** Beside the open one; more would push away what can be brought. */
+/**
+ * Number of saved runs shown initially besides the open one. More would push the import section out
+ * of view.
+ */
 const SHOWN_AT_FIRST = 3;
 
 function titleOf({ name, scenario }: KeptRun): string {
   return name || sayScenario(scenario);
 }
 
-/** The kept runs that a query finds, by their names, their day, or a loss. */
+/** Returns the saved runs that match a query by name, date or data loss. */
 export function useYours(query: string): readonly KeptRun[] {
   const t = useT();
   const runs = useKept((kept) => kept.runs);
@@ -42,11 +45,11 @@ export function useYours(query: string): readonly KeptRun[] {
 interface YoursProps {
   readonly runs: readonly KeptRun[];
   readonly isSearching: boolean;
-  /** There is room for all. */
+  /** Whether there is space to show all runs. */
   readonly isWhole: boolean;
 }
 
-/** The open run, and those that this browser has kept. */
+/** Lists the open run and the runs saved in this browser. */
 export function Yours({ runs, isSearching, isWhole }: YoursProps) {
   const t = useT();
   const trouble = useKept((kept) => kept.trouble);
@@ -96,7 +99,7 @@ function OpenRow({ kept }: { readonly kept: KeptRun | undefined }) {
   const t = useT();
   const scenario = useRun((run) => run.setup?.scenario ?? '');
   const second = useRun((run) => Math.floor(run.transport.nowUs / 1_000_000));
-  // Drawn anew each second, as the run goes on.
+  // Redrawn every second as the run progresses.
   const miniature = miniatureOfOpenRun();
   if (miniature === null) return null;
   return (
@@ -120,7 +123,7 @@ function KeptRow({ run }: { readonly run: KeptRun }) {
   const [nowMs] = useState(Date.now);
   const fileName = `slotscope-${run.name || run.scenario}.json`;
   const open = async (): Promise<void> => {
-    // Before the open run is kept, which may take the room of this one.
+    // Read this run before saving the open one, which may evict it.
     const text = await fileOfKept(run);
     if (text !== null) await leaveFor(() => openRunFile(new File([text], fileName)));
   };

@@ -1,4 +1,7 @@
-/** The words by which lessons and runs are found. They are read from their data, so a new one needs no list of its own. */
+/**
+ * Extracts the search text of lessons and runs from their data, so that new ones need no keyword
+ * list.
+ */
 import { sayCode } from '../../i18n/useT.ts';
 import { translate } from '../../i18n/translate.ts';
 import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
@@ -30,7 +33,7 @@ export function findableRun({ name, title, group, about, picture, runs }: Offere
 
 const LOST_WRITES = 'lost writes, data 数据';
 
-/** Every text within some data, and the names of its settings. */
+/** Collects every string in the data, and the names of its settings. */
 function wordsIn(data: unknown): string {
   if (typeof data === 'string') return data;
   if (typeof data !== 'object' || data === null) return '';

@@ -1,6 +1,6 @@
 /**
- * Keeps the open run in this browser: at once after each deed, and now and then while what follows from it plays. A run
- * that the page offers anyhow is kept only when somebody has done something to it, or names it.
+ * Saves the open run in the browser, immediately after each action and periodically while its
+ * effects play out. A built-in run is saved only after the user has changed or named it.
  */
 import type { Miniature } from '../../protocol/Miniature.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -12,23 +12,26 @@ import { manyRunsStore } from '../../store/runs/manyRuns.ts';
 import { traceStore } from '../../store/trace.ts';
 import { miniatureOf } from './miniatureOf.ts';
 
-/** A run opens by being played up to its moment: an hour in which nobody did anything is left out. */
+/**
+ * How much time after the last action is saved. Opening a run replays it, so a long idle period is
+ * left out.
+ */
 const AFTERMATH_US = 60_000_000;
 const PERIOD_MS_MIN = 3_000;
-/** Writing the file of a large world takes long: it may have a fiftieth of the time. */
+/** Serializing a large world is slow, so saving may use at most a fiftieth of the time. */
 const PERIOD_PER_COST = 50;
 
-/** Whether the page offers a run with this setup and so many inputs. */
+/** Whether a run with this setup and number of inputs is a built-in one. */
 export type IsOffered = (setup: RunSetup, inputs: number) => boolean;
 
 let isOffered: IsOffered = () => true;
-/** Deeds and moment of the last state that was kept. */
+/** The action fingerprint and time of the last saved state. */
 let keptDeeds = '';
 let keptUs = -1;
 let costMs = 0;
 let isWaiting = false;
 
-/** @returns stops keeping */
+/** @returns a function that stops saving */
 export function keepOpenRuns(offers: IsOffered): () => void {
   isOffered = offers;
   let timer: ReturnType<typeof setTimeout>;
@@ -55,7 +58,7 @@ export function keepOpenRuns(offers: IsOffered): () => void {
   return () => ends.forEach((end) => end());
 }
 
-/** Keeps it now, if there is anything new in it. */
+/** Saves the open run now if it has changed. */
 export async function keepOpenRun(): Promise<void> {
   if (isWaiting || !isOwn() || !hasNews()) return;
   isWaiting = true;
@@ -69,7 +72,7 @@ export function nameOpenRun(name: string): Promise<void> {
   return changeKept(() => keepState(name));
 }
 
-/** Null = it is not kept. */
+/** Returns null if the open run is not saved. */
 export function keyOfOpenRun(): string | null {
   return keeper.keyOf(lineOf(runStore.getState()));
 }
@@ -102,7 +105,10 @@ function isOwn(): boolean {
   return transport.branch > 0 || !isOffered(setup, inputsOfBranch().length);
 }
 
-/** A run of an answer of *Many runs* to which nothing was done: looking at twenty must not push out one's own. */
+/**
+ * Whether this is an unmodified run from *Many runs*. These are not saved, so that browsing twenty
+ * of them does not evict the user's own.
+ */
 function isOnlyLookedAt(): boolean {
   const { generation, transport } = runStore.getState();
   const { openedGeneration, openedInputs } = manyRunsStore.getState();

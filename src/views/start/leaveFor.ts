@@ -1,13 +1,13 @@
 import { openDialog } from '../../store/layout.ts';
 import { keepOpenRun } from './keepOpenRun.ts';
 
-/** So long a storage that does not answer may keep somebody from what they chose. */
+/** Maximum time to wait for unresponsive storage before opening the user's choice. */
 const KEEPING_MS_MAX = 1_000;
 
-/** Closes the sheet, keeps the open run as it is now, and opens another thing. */
+/** Closes the sheet, saves the open run, and opens something else. */
 export async function leaveFor(open: () => Promise<unknown>): Promise<void> {
   openDialog(null);
-  // On the button that opened the sheet, Space would open it again.
+  // If the button that opened the sheet kept the focus, Space would reopen it.
   document.getElementById('main')?.focus();
   await Promise.race([
     keepOpenRun(),

@@ -6,7 +6,10 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { lengthUs, outcomeOf } from '../../analysis/outcome.ts';
 
-/** The picture of a run up to the moment of its summary; the build draws those of offered runs in the same way. */
+/**
+ * Creates a run's thumbnail up to the time of its summary. The build uses the same function for
+ * built-in runs.
+ */
 export function miniatureOf(
   setup: RunSetup,
   summary: RunSummary,

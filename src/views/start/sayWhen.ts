@@ -1,10 +1,13 @@
 const DAY_MS = 86_400_000;
 const WEEK_DAYS = 7;
 
-/** `today 14:20`, `yesterday 09:05`, `Monday 16:40`; what is older than a week has its date. */
+/**
+ * Formats a time as `today 14:20`, `yesterday 09:05` or `Monday 16:40`, or as a date if it is older
+ * than a week.
+ */
 export function sayWhen(thenMs: number, nowMs: number, language: string): string {
   const midnightOf = (ms: number): number => new Date(ms).setHours(0, 0, 0, 0);
-  // Not every day has 24 hours.
+  // Round, because a day is not always 24 hours long.
   const days = Math.round((midnightOf(nowMs) - midnightOf(thenMs)) / DAY_MS);
   const then = new Date(thenMs);
   if (days < 0 || days >= WEEK_DAYS)

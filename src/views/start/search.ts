@@ -1,13 +1,14 @@
 /**
- * Finds lessons and runs by an error, a setting or a question. Words match by their beginning; Chinese, which has no
- * spaces, by pairs of characters. What has most of the words comes first, then what has them in its title.
+ * Searches lessons and runs by error, setting or question. Words match by prefix; Chinese, which
+ * has no spaces, matches by character pairs. Results are ranked by the number of matching words,
+ * then by matches in the title.
  */
 
 export interface Findable {
   readonly title: string;
-  /** What it is about. */
+  /** A short description of the subject. */
   readonly topic: string;
-  /** Everything else that it says, sets or types. */
+  /** All other text, settings and commands. */
   readonly text: string;
 }
 
@@ -16,7 +17,7 @@ const FILLERS = new Set(
   runs the them to what when where which who why will with 什么 怎么 怎样 为什 如何`.split(/\s+/),
 );
 
-/** People and lessons have other words for the same; each row is read as its first word. */
+/** Synonyms. Everything that a row's pattern matches is normalized to its first word. */
 const SAME_WORDS: readonly (readonly [string, RegExp])[] = [
   ['lost', /\b(?:los(?:e|es|ing|s|ses)|data loss)\b|丢失|丢了|丢/g],
   ['replica', /\b(?:slaves?|secondar(?:y|ies)|cop(?:y|ies)|replicas)\b|从节点|副本/g],
@@ -30,7 +31,7 @@ const SAME_WORDS: readonly (readonly [string, RegExp])[] = [
   ['failover', /\b(?:fails? over|takes? over)\b|故障转移/g],
 ];
 
-/** @returns the best matches first; all of them for a query without words */
+/** @returns the matches, best first, or all items for an empty query */
 export function search<T>(
   query: string,
   all: readonly T[],
@@ -39,7 +40,7 @@ export function search<T>(
   const terms = termsOf(query, all.map(read));
   if (terms.length === 0) return all;
   const scored = all.map((one) => ({ one, ...judge(terms, read(one)) }));
-  // Of a question that nothing answers in full, more than half must be there.
+  // If nothing matches every term, require more than half of them.
   const needed = Math.max(Math.floor(terms.length / 2) + 1, ...scored.map(({ found }) => found));
   return scored
     .filter(({ found }) => found >= needed)
@@ -47,13 +48,13 @@ export function search<T>(
     .map(({ one }) => one);
 }
 
-/** Tells how often a text has it. */
+/** Counts a search term's occurrences in a text. */
 type Term = (text: string) => number;
 
 const HAN = /\p{Script=Han}/u;
-/** An error or a command as Redis writes it: MOVED is not "moved". */
+/** Matches an error or command in capitals, so that MOVED is distinct from "moved". */
 const CAPITALS = /\b[A-Z]{3,}\b/g;
-/** The name of a setting or of a file, whose words belong together. */
+/** Matches a setting or file name, which is searched as one term. */
 const JOINED = /[a-z]+(?:[-._][a-z]+)+/gi;
 
 function termsOf(query: string, all: readonly Findable[]): readonly Term[] {
@@ -99,11 +100,11 @@ function judge(terms: readonly Term[], { title, topic, text }: Findable) {
   };
 }
 
-/** The same texts are searched at each key. */
+/** Cached because the same texts are searched on every keystroke. */
 const plainTexts = new Map<string, string>();
 const PLAIN_TEXTS_MAX = 2_000;
 
-/** Small letters and digits, each word behind a space. */
+/** Normalizes text to lower-case letters and digits, with a space before each word. */
 function plain(text: string): string {
   const known = plainTexts.get(text);
   if (known !== undefined) return known;

@@ -1,4 +1,7 @@
-/** Arrow keys walk from the search to what it found, and among those: to the nearest one in their direction. */
+/**
+ * Arrow key navigation from the search field to the results, and to the nearest result in each
+ * direction.
+ */
 import type { KeyboardEvent } from 'react';
 
 const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
@@ -7,11 +10,14 @@ const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowUp: [0, -1],
   ArrowDown: [0, 1],
 };
-/** A step aside counts so many times a step ahead. */
+/** Weight of sideways distance relative to forward distance. */
 const ASIDE_WEIGHT = 4;
 const ALIGNED_PX = 8;
 
-/** For the sheet as a whole: what can be walked to has `data-walk`. Who types anywhere, types into the search. */
+/**
+ * The sheet's key handler. Navigable elements have `data-walk`, and typing anywhere goes to the
+ * search field.
+ */
 export function walk(event: KeyboardEvent): void {
   const { key, target, currentTarget: sheet } = event;
   const field = sheet.querySelector<HTMLElement>('input[type=search]');

@@ -17,7 +17,10 @@ import { Proven } from './Proven.tsx';
 import { faultsGiven } from './useStory.ts';
 import { Headline } from './Headline.tsx';
 
-/** When many nodes fail at once: one sentence of counts, and one button. Whatever concerns a few is told as ever. */
+/**
+ * The headline for a mass failure: one sentence with counts, and one button. Smaller failures use
+ * the normal headline.
+ */
 export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   const t = useT();
   const [crowd, standing, fields] = [useCrowd(), useStanding(), frames.latest?.nodes];
@@ -29,7 +32,7 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   return (
     <Told
       text={sayCrowdStory(t, crowd, story)}
-      // Counts change ten times a second: a screen reader hears of the turns alone.
+      // Counts change ten times a second, so screen readers are told only about phase changes.
       turn={
         story.kind === 'back'
           ? String(story.unaware > 0)
@@ -41,7 +44,7 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Something goes on that matters more than what is over. */
+/** Whether something current is more important than the aftermath of the failure. */
 function hasNews(run: RunState, nodes: readonly StoryNode[]): boolean {
   const { summary } = run;
   if (summary === null) return false;
@@ -54,16 +57,19 @@ function hasNews(run: RunState, nodes: readonly StoryNode[]): boolean {
   );
 }
 
-/** Trials have found what helps. */
+/** Whether the diagnosis has found a remedy that helps. */
 function hasCure({ diagnosis }: RunState): boolean {
   const [best] = diagnosis?.isComplete === true ? diagnosis.trials : [];
   return needsRemedy(diagnosis) && best?.helps === true && best.remedy.kind !== 'wait';
 }
 
-/** Long enough to be read out; then its counts are old, and the sentence that is seen has the new ones. */
+/**
+ * Long enough to be read aloud. After that its counts are stale, and the visible sentence has the
+ * current ones.
+ */
 const SPOKEN_MS = 3_000;
 
-/** The sentence as it was at its last turn, for a moment. */
+/** Briefly returns the sentence as of its last phase change, for screen readers. */
 function useSpoken(text: string, turn: string): string {
   const [spoken, setSpoken] = useState({ turn, text });
   if (spoken.turn !== turn) setSpoken({ turn, text });
@@ -84,7 +90,7 @@ interface ToldProps {
 function Told({ text, turn, deed: wanted, label }: ToldProps) {
   const spoken = useSpoken(text, turn);
   const isCured = useRun(hasCure);
-  // A script or a link has more in store: nothing is suggested that could spoil it.
+  // A script or link has more inputs scheduled, so suggest nothing that could interfere with them.
   const deed = useRun((run) => faultsGiven(run).hasMore) || isCured ? null : wanted;
   const offers: Offer[] = [];
   const isOfMany = deed !== null && deed.nodes.length > 1;

@@ -4,24 +4,32 @@ import { textEm } from '../../charts/textEm.ts';
 import { RunStatus } from './RunStatus.tsx';
 import styles from './StoryLine.module.css';
 
-/** On a phone the headline's buttons stand in this element, at the bottom of the screen. */
+/**
+ * On a phone, the headline's buttons are rendered into this element at the bottom of the screen.
+ */
 export const ActionsSlot = createContext<HTMLElement | null>(null);
 
 interface HeadlineProps {
   readonly text: string;
-  /** What a screen reader hears, where that is not the text itself. */
+  /** The text for screen readers, if it differs from the visible text. */
   readonly spoken?: string;
   /** The result of a what-if simulation, beside the status. */
   readonly note?: ReactNode;
-  /** Buttons, the main one last: they are aligned at their end, so a new one never moves those behind it. */
+  /**
+   * The buttons, with the primary one last. They are right-aligned, so a new button never moves the
+   * ones after it.
+   */
   readonly children?: ReactNode;
 }
 
-/** The widths from which the text is set smaller, so that it has room on two lines. */
+/** Text widths above which a smaller font is used, so that the text fits on two lines. */
 const LONG_EM = 52;
 const VERY_LONG_EM = 90;
 
-/** The outcome in bold, then its details; below them data loss and risk; beside them what to do next. */
+/**
+ * The headline: the outcome in bold and its details, with data loss and risk below and the
+ * suggested actions beside it.
+ */
 export function Headline({ text, spoken, note, children }: HeadlineProps) {
   const slot = useContext(ActionsSlot);
   const [, lead = text, rest = ''] = /^(.*?(?:\. |。))(.+)$/s.exec(text) ?? [];

@@ -3,7 +3,7 @@ import { useLesson } from '../../store/lesson/lesson.ts';
 import { openLesson, returnToLesson } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 
-/** For who would rather be led, or led on. */
+/** A button that starts the lessons or resumes the last one. */
 export function LearnOffer() {
   const t = useT();
   const hasLeft = useLesson(({ left }) => left !== null);

@@ -1,4 +1,4 @@
-/** The buttons of the story line, and their keys. */
+/** The headline's action buttons and their shortcuts. */
 import { useEffect } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { showCentreTab } from '../../store/layout.ts';
@@ -14,7 +14,10 @@ import { Kbd } from '../../ui/Kbd.tsx';
 import { sayOffer } from './storyWords.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 
-/** While nothing is selected, the key of the first button that has one does what the button says. */
+/**
+ * While nothing is selected, points the fault shortcut at the target of the first button that has
+ * one.
+ */
 export function useAim(offers: readonly Offer[]): void {
   const aimed = offers.find(({ deed, node }) => node >= 0 && KEYS[deed] !== undefined);
   const node = aimed?.node ?? -1;
@@ -33,7 +36,7 @@ const KEYS: Partial<Record<Offer['deed'], string>> = { kill: 'K', restart: 'R', 
 
 interface OfferProps {
   readonly offer: Offer;
-  /** Another button is the main one. */
+  /** Whether another button is the primary one. */
   readonly isSecondary?: boolean;
 }
 
@@ -42,7 +45,7 @@ export function OfferButton({ offer, isSecondary = false }: OfferProps) {
   const { deed, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const own = KEYS[deed] ?? '';
-  // The key acts on the selection: it is shown where it would do the same.
+  // The shortcut acts on the selection, so show it only when it would do the same as the button.
   const isAimed = useSelection((selection) => {
     const [first, ...others] = aimOf(selection, own);
     return node < 0 || (first === node && others.length === 0);
@@ -58,7 +61,7 @@ export function OfferButton({ offer, isSecondary = false }: OfferProps) {
     <Button
       look={deed === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
       onClick={({ currentTarget }) => {
-        // The button may be gone in a moment: who works by keyboard must not start from the top again.
+        // The button may be removed, so move the focus to keep a keyboard user's position.
         currentTarget.closest('section')?.focus();
         act();
       }}

@@ -16,13 +16,13 @@ import { OfferButton, useAim } from './OfferButton.tsx';
 import { sayOffer } from './storyWords.ts';
 
 interface ProvenProps {
-  /** The story's own sentence, where that says why; null = that of the trials. */
+  /** The headline's own sentence if it explains the cause, or null to use the diagnosis. */
   readonly told: string | null;
   readonly offers: readonly Offer[];
   readonly children?: ReactNode;
 }
 
-/** Offers that undo a fault, or show where to repair it. */
+/** Suggestions that undo a fault or lead to its repair. */
 const REPAIRS: ReadonlySet<Offer['deed']> = new Set([
   'restart',
   'resume',
@@ -32,8 +32,9 @@ const REPAIRS: ReadonlySet<Offer['deed']> = new Set([
 ]);
 
 /**
- * Why clients fail, and the remedy that was tested. The obvious repair stays beside it, and during the search for it.
- * If a test shows that the repair loses writes, its button says so and asks first.
+ * Shows why clients fail, and the tested remedy. The obvious repair is shown next to it, and also
+ * during the search. If a test shows that the repair loses writes, its button says so and asks for
+ * confirmation.
  */
 export function Proven({ told, offers, children }: ProvenProps) {
   const t = useT();
@@ -76,7 +77,7 @@ function Cure({ trial }: { readonly trial: Trial }) {
   const t = useT();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    // Enter belongs to whatever has the focus, if anything has.
+    // If another element has the focus, Enter belongs to that element.
     const onKeyDown = (event: KeyboardEvent): void => {
       const isOurs =
         event.target === document.body || event.target === button.current?.closest('section');
@@ -96,7 +97,9 @@ function Cure({ trial }: { readonly trial: Trial }) {
   );
 }
 
-/** Leads to the cause of a lasting harm. Lost writes have their own link, in the status. */
+/**
+ * Links to the cause of a persistent symptom. Lost writes have their own link in the status line.
+ */
 export function Why() {
   const t = useT();
   const isExplained = useRun(
@@ -106,7 +109,7 @@ export function Why() {
   return isExplained && <Button onClick={() => coverSide('proof')}>{t('proof.why')}</Button>;
 }
 
-/** Warns if the main offer did harm, or did not help, in a what-if simulation. */
+/** Warns if the primary suggestion did harm, or did not help, in a what-if simulation. */
 export function Price({ offers }: { readonly offers: readonly Offer[] }) {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);

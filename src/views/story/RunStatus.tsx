@@ -59,7 +59,10 @@ function exposedMasters({ summary }: RunState): readonly number[] {
   );
 }
 
-/** Masters that could not fail over if they failed now. The resilience check has the details. */
+/**
+ * Warns about masters that could not fail over if they failed now. The resilience check has the
+ * details.
+ */
 function Risk() {
   const [t, nameOf] = [useT(), useNameOf()];
   const count = useRun((run) => exposedMasters(run).length);

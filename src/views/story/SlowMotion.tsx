@@ -13,13 +13,17 @@ import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './SlowMotion.module.css';
 
-/** Slows down the failovers that the user has asked to see slowly. It shows nothing. */
+/**
+ * Renders nothing. It switches to slow motion for the failovers that the user asked to see slowly.
+ */
 export function SlowMotionWatch() {
   useEffect(() => watchForFailovers(), []);
   return null;
 }
 
-/** While a failover is shown slower or faster than it is: by how much, and how to go on. */
+/**
+ * While a failover plays slower or faster than real time, shows the speed and a way to continue.
+ */
 export function SlowMotion() {
   const t = useT();
   useEffect(() => listenForNext(), []);
@@ -36,7 +40,7 @@ export function SlowMotion() {
   );
 }
 
-/** Tells how much time a second on screen stands for. */
+/** Shows how much virtual time one second on screen represents. */
 function Ruler() {
   const t = useT();
   const speed = useRun(({ transport }) => transport.speed);

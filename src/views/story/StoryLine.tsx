@@ -33,7 +33,10 @@ const SlowMotionWatch = later(() =>
   import('./SlowMotion.tsx').then((part) => part.SlowMotionWatch),
 );
 
-/** The headline: what is going on, and what to do next. Also what the pointer does now, or whose view the page shows. */
+/**
+ * The headline: what is happening and what to do next. It also shows the current pointer mode or
+ * point of view.
+ */
 export function StoryLine() {
   const t = useT();
   const isTouched = useMedia('(pointer: coarse)');
@@ -111,7 +114,7 @@ function StorySentence() {
   );
 }
 
-/** Only at real speed can one feel which phase took long. */
+/** A button that replays the failover at real speed, which shows which phases really took long. */
 function Replay({ failover }: { readonly failover: FailoverAnatomy }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
@@ -125,7 +128,10 @@ function Replay({ failover }: { readonly failover: FailoverAnatomy }) {
   );
 }
 
-/** The run of a lesson, which is everybody's now, or another one while a lesson waits half-way. */
+/**
+ * Whether the user has left a lesson: either its run is still open, or it is unfinished while
+ * another run is open.
+ */
 function useLeftLesson(): boolean {
   const isOfLesson = useRun((run) => run.setup?.scenario.startsWith('lesson-') === true);
   const isInLesson = useLesson(isLessonOpen);
@@ -135,10 +141,13 @@ function useLeftLesson(): boolean {
   return !isInLesson && (isOfLesson || isHalfWay);
 }
 
-/** A run stands still for a moment when it is opened, and while it is stepped through. */
+/** Delay before offering to continue, because a run pauses briefly when it is opened or stepped. */
 const STILL_MS = 400;
 
-/** In a run that stands still nothing comes of what is told. */
+/**
+ * A Continue button, shown because nothing that the headline describes progresses while the run is
+ * paused.
+ */
 function GoOn() {
   const t = useT();
   const isStill = useRun(({ isLive, transport }) => !isLive && !transport.playing);
@@ -151,7 +160,7 @@ function GoOn() {
   );
 }
 
-/** The introduction of the run; null = something has happened since. */
+/** Returns the run's introduction, or null once something has happened. */
 function useIntro({ isUntouched, code }: PageStory): string | null {
   const t = useT();
   const isCluster = useRun(isClusterRun);

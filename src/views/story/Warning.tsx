@@ -8,7 +8,10 @@ import { Button } from '../../ui/Button.tsx';
 import { sayLoss, sayWarning } from '../surveyWords.ts';
 import { Headline } from './Headline.tsx';
 
-/** Nothing has happened yet, and one loss would stop the writes: it was tried in a copy. */
+/**
+ * Before any fault, warns that a single failure would stop writes, as shown by a what-if
+ * simulation.
+ */
 export function Warning() {
   const t = useT();
   const survey = useRun((run) => run.survey);

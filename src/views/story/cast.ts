@@ -4,7 +4,7 @@ import { nameOf } from '../../store/nodeNames.ts';
 import { runStore } from '../../store/run.ts';
 import type { Cast } from './storyWords.ts';
 
-/** The nodes of the open run, as the headline speaks of them. */
+/** Supplies the headline with information about the open run's nodes. */
 export const CAST: Cast = {
   nameOf,
   slotsOf: (node) =>

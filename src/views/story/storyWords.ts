@@ -1,4 +1,4 @@
-/** Puts a story into words. Codes and numbers in, a sentence and the verbs of its buttons out. */
+/** Turns a story's codes and numbers into a sentence and button labels. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { sayCode, type T } from '../../i18n/useT.ts';
 import type { StandingCause } from '../../protocol/Summary.ts';
@@ -13,15 +13,18 @@ import { firstWriteAtUs } from '../../analysis/outcome.ts';
 
 export interface Cast {
   readonly nameOf: (node: number) => string;
-  /** The slots that a node owns; absent = they are not known. */
+  /** Returns the slots that a node owns. Absent if they are unknown. */
   readonly slotsOf?: (node: number) => readonly SlotRange[];
-  /** Another running master of a node's shard; -1 = there is none. */
+  /** Returns another running master of a node's shard, or -1. */
   readonly successorOf?: (node: number) => number;
   /** Whether the simulated clients send only reads. */
   readonly isReadOnly?: () => boolean;
 }
 
-/** Stories of a master that is down in plain replication, where only an operator can replace it. */
+/**
+ * Stories about a master that is down in standalone replication, where only an operator can replace
+ * it.
+ */
 const UNREPLACED: ReadonlySet<Story['code']> = new Set(['serverDown', 'copiedDown', 'emptyHeir']);
 
 export function sayStory(story: Story, cast: Cast): string {
@@ -69,7 +72,7 @@ function sayTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }: Ca
   return sayCode(`story.${key}`, { ...params, first, slots: saySlots(t, slots) }, '');
 }
 
-/** A more exact form of a story's sentence, where more is known. */
+/** Returns a more specific variant of a story's sentence if more is known. */
 function variantOf(
   { code, outageUs, failover }: Story,
   hasSlots: boolean,
@@ -91,7 +94,7 @@ function sayStanding(cause: StandingCause, nameOf: Cast['nameOf'], key: string):
   return sayCode(key, { ...about, count: cause.nodes.length, reason }, '');
 }
 
-/** A few names, else how many there are. */
+/** Returns the names of a few nodes, or their count. */
 function sayGroup(group: readonly number[] = [], nameOf: Cast['nameOf']): string {
   if (group.length <= 3) return group.map(nameOf).join(', ');
   return sayCode('story.nodes', { count: group.length }, '');

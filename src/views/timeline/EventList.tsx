@@ -19,10 +19,13 @@ import { useListedEvents } from './useListedEvents.ts';
 import type { RunWords } from './useRunWords.ts';
 
 const ROW_PX = 22;
-/** A phone has two lines for each event: few sentences fit in one, and a finger needs the height. */
+/**
+ * On a phone each event gets two lines, because few sentences fit on one and touch targets need the
+ * height.
+ */
 const TWO_LINES_PX = 36;
 
-/** The same run as text: every event, filtered, only the visible rows in the page. */
+/** The run's events as a filterable text list. Only the visible rows are rendered. */
 export function EventList({ words }: { readonly words: RunWords }) {
   const t = useT();
   const [filter, setFilter] = useState('');
@@ -93,9 +96,9 @@ interface EventRowProps {
   readonly event: TraceEvent;
   readonly place: { readonly at: number; readonly of: number; readonly rowPx: number };
   readonly isChosen: boolean;
-  /** Later than the moment the page shows. */
+  /** Whether the event is after the currently displayed time. */
   readonly isAhead: boolean;
-  /** One row at a time is reached with Tab; arrows lead to the others. */
+  /** Only one row is a tab stop. The arrow keys reach the others. */
   readonly isReachable: boolean;
   readonly time: string;
   readonly text: string;
@@ -134,7 +137,10 @@ function EventRow(props: EventRowProps) {
   );
 }
 
-/** Up and down walk the filtered list, Enter goes to the chosen event; other keys are the timeline's. */
+/**
+ * Up and down move through the filtered list, and Enter seeks to the selected event. Other keys go
+ * to the timeline.
+ */
 function onListKey(pressed: KeyboardEvent, events: readonly TraceEvent[]): void {
   const isOnChosen = pressed.target instanceof HTMLElement && pressed.target.ariaCurrent === 'true';
   if (pressed.key === 'Enter' && isOnChosen) {

@@ -6,7 +6,10 @@ import { Button } from '../../ui/Button.tsx';
 import { setFollowing, useCamera } from './camera.ts';
 import styles from './FollowButton.module.css';
 
-/** Lit while the page runs along with now. Pressed, it leads back there and on; once more, it lets the timeline rest. */
+/**
+ * Highlighted while the timeline follows the latest time. Pressing it returns there and resumes;
+ * pressing it again stops following.
+ */
 export function FollowButton() {
   const t = useT();
   const isFollowing = useCamera((camera) => camera.isFollowing);

@@ -5,7 +5,7 @@ import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import styles from './PastNote.module.css';
 
-/** While the page looks back: what the next action will do. */
+/** After a rewind, explains what the next action will do. */
 export function PastNote() {
   const t = useT();
   const behindUs = useRun(({ transport }) => transport.headUs - transport.nowUs);

@@ -11,7 +11,7 @@ import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineToolbar } from './TimelineToolbar.tsx';
 import { useRunWords } from './useRunWords.ts';
 
-/** Shows roles, beliefs and the clients' results over time; one cursor for the whole page. */
+/** Shows roles, failure flags and client results over time, with one cursor for the whole page. */
 export function Timeline() {
   const t = useT();
   const words = useRunWords();
@@ -33,7 +33,7 @@ export function Timeline() {
   );
 }
 
-/** Keys of the whole panel; typing in its filter and pressing its buttons stay what they are. */
+/** The panel's key handler. It ignores typing in the filter and presses of its buttons. */
 function onKeyDown(event: KeyboardEvent): void {
   const { target, key } = event;
   const isTyping = target instanceof HTMLInputElement && target.type !== 'range';

@@ -18,8 +18,8 @@ import styles from './TimelineMinimap.module.css';
 import { useSpokenCursor } from '../useSpokenCursor.ts';
 
 /**
- * The whole run in one thin strip: where things happened, and which part the timeline shows. Pressed, dragged or walked
- * with keys it moves the page's time, and the timeline comes along.
+ * A thin strip that shows the whole run: where events happened, and which part the timeline shows.
+ * Clicking, dragging or using the keys seeks the run, and the timeline follows.
  */
 export function TimelineMinimap() {
   const t = useT();
@@ -72,10 +72,10 @@ function onKey(event: KeyboardEvent): boolean {
 
 let severities = new SeverityTrack();
 let readFor = '';
-/** Events of the list that it has, those since forgotten included. */
+/** Number of events read so far, including those that the list has since dropped. */
 let read = 0;
 
-/** A long run forgets its oldest events; what they did to the strip stays. */
+/** A long run drops its oldest events, but their marks stay on the strip. */
 function severitiesNow(): SeverityTrack {
   const { list, epoch } = traceStore.getState();
   const wanted = `${runStore.getState().generation}/${epoch}`;

@@ -30,7 +30,7 @@ import { chosenChain } from './origin.ts';
 
 interface PlotProps {
   readonly words: RunWords;
-  /** Gets the element that holds the drawing. */
+  /** Receives the element that contains the drawing. */
   readonly box: RefObject<HTMLDivElement | null>;
 }
 
@@ -92,7 +92,7 @@ export function TimelinePlot({ words, box }: PlotProps) {
   );
 }
 
-/** If only some of many lanes show, a node that is chosen elsewhere brings its own into sight. */
+/** If only some lanes are visible, scrolls to the lane of a node that is selected elsewhere. */
 function useRevealedLane(box: RefObject<HTMLElement | null>): void {
   const node = useSelection((selection) => selection.node);
   useEffect(() => {
@@ -103,7 +103,7 @@ function useRevealedLane(box: RefObject<HTMLElement | null>): void {
     const shard = model.lanes[lane]?.shard;
     const last = model.lanes.findLastIndex((one) => one.shard === shard);
     const rows = timelineRows(model, heightPx);
-    // Its replicas, which stand below it, come along as far as there is room.
+    // Also show the replicas below it, as far as they fit.
     const withShard = { ...rows, scrollPx: scrollToLane(rows, last) };
     clampScroll(scrollToLane(withShard, lane));
   }, [box, node]);
@@ -127,7 +127,8 @@ function baseStamp(): string {
   const { headUs, cursorUs } = runClock();
   const { node, hoverNode: hovered, event } = selectionStore.getState();
   const { scrollPx } = cameraStore.getState();
-  // The head matters only while it shows; the cursor only for the roles beside the names.
+  // The head affects the drawing only while it is visible, and the cursor only affects the roles
+  // beside the names.
   const head = Math.min(headUs, toUs);
   const roles = Math.floor(cursorUs / 100_000);
   return `${bandsStamp()}/${traceStamp()}/${fromUs}/${toUs}/${head}/${roles}/${node}/${hovered}/${event}/${scrollPx}`;
@@ -168,12 +169,12 @@ function drawOverlay(surface: Surface, t: T): void {
       return { atUs, y: row === undefined ? inFaults : row.yPx + row.heightPx / 2 };
     }),
   });
-  // Above the veil that lies over what is ahead of the cursor.
+  // Drawn above the overlay that dims the time after the cursor.
   crowdPart(model)?.drawWords(plot, { view, rows, headUs }, cursorUs, t);
   c.restore();
 }
 
-/** An event chosen in another panel comes into view, with what led to it. */
+/** Brings an event selected in another panel into view, together with its causes. */
 function useRevealedEvent(): void {
   useEffect(
     () =>

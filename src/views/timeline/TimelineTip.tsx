@@ -19,7 +19,10 @@ interface TimelineTipProps {
   readonly box: RefObject<HTMLDivElement | null>;
 }
 
-/** Words beside the pointer, written straight to the page: a mouse moves far oftener than React should render. */
+/**
+ * A tooltip that is written directly to the DOM, because the mouse moves far more often than React
+ * should render.
+ */
 export function TimelineTip({ words, box }: TimelineTipProps) {
   const t = useT();
   const tip = useRef<HTMLDivElement>(null);
@@ -58,7 +61,7 @@ export function TimelineTip({ words, box }: TimelineTipProps) {
   return <div ref={tip} className={styles.tip} hidden />;
 }
 
-/** The view may run on under a pointer that rests: what is under it is another moment then. */
+/** The view may scroll under a stationary pointer, which changes the hovered time. */
 function keepHover(at: { readonly x: number; readonly y: number } | null, box: HTMLElement | null) {
   if (at === null || box === null) return;
   const { isGutter, atUs } = plotPoint(box, at.x, at.y);
@@ -87,7 +90,7 @@ function wordsAt(
   return describePoint(facts, t).join('\n');
 }
 
-/** Beside the pointer, on whichever side has room, always inside the plot's width. */
+/** Places the tooltip beside the pointer, on the side with space and within the plot's width. */
 function place(tip: HTMLElement, box: HTMLElement, at: { readonly x: number; readonly y: number }) {
   const rect = box.getBoundingClientRect();
   const isRight = at.x + 16 + tip.offsetWidth > rect.right;

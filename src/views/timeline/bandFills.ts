@@ -1,4 +1,7 @@
-/** The textures of the timeline in the present theme and run, made once: a long run paints thousands of bands a frame. */
+/**
+ * The timeline's fills for the current theme and run. They are cached because a long run paints
+ * thousands of bands per frame.
+ */
 import { readRole } from '../../charts/timeline/TimelineModel.ts';
 import { runStore } from '../../store/run.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';

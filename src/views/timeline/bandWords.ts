@@ -1,4 +1,4 @@
-/** What the bands of a crowd stand for at a moment, in words. */
+/** Describes a large cluster's timeline bands at a given time. */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { countAt, stuckAt, type CrowdHistory } from '../../charts/history/CrowdHistory.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
@@ -17,18 +17,20 @@ function sumAt(tracks: readonly SpanTrack[], atUs: number): number {
   return tracks.reduce((sum, track) => sum + countAt(track, atUs), 0);
 }
 
-/** @param band the place of a site; the one after the last is that of shards without a master */
+/**
+ * @param band a site's index; the index after the last site is the band of shards without a master
+ */
 export function bandName({ history: { crowd }, t }: BandMoment, band: number): string {
   const site = crowd.sites[band];
   return site === undefined ? t('timeline.noMaster') : siteName(t, crowd, site);
 }
 
-/** Shards that a site serves, or that have no master. */
+/** Returns the number of shards that a site serves, or that have no master. */
 export function bandCount({ history, atUs }: BandMoment, band: number): number {
   return sumAt(history.sites[band]?.served ?? [...history.waiting, history.stuckCount], atUs);
 }
 
-/** What is out of the ordinary; none = nothing is. */
+/** Describes anything abnormal in a band, or returns an empty list. */
 export function bandNews(moment: BandMoment, band: number): readonly string[] {
   const { history, atUs, t } = moment;
   const said = (key: Parameters<T>[0], count: number, site = ''): readonly string[] =>
@@ -48,7 +50,7 @@ export function bandNews(moment: BandMoment, band: number): readonly string[] {
   ];
 }
 
-/** A few are named. */
+/** Describes the waiting shards, by name if there are only a few. */
 function waitingWords({ history, atUs, t }: BandMoment): readonly string[] {
   const count = sumAt(history.waiting, atUs);
   if (count === 0) return [];
@@ -63,7 +65,7 @@ function waitingWords({ history, atUs, t }: BandMoment): readonly string[] {
   ];
 }
 
-/** Those that nobody can replace, by name; empty = there are none. */
+/** Names the masters that cannot be replaced, or returns an empty string if there are none. */
 export function stuckWords({ history, atUs, t }: BandMoment): string {
   const stuck = stuckAt(history, atUs);
   if (stuck === null) return '';
@@ -72,7 +74,7 @@ export function stuckWords({ history, atUs, t }: BandMoment): string {
   return isCluster ? t('timeline.bandStuck', { names, slots: formatWhole(stuck.slots) }) : names;
 }
 
-/** For the pointer: all that is known of a band. */
+/** Returns a band's full description for the tooltip. */
 export function describeBand(moment: BandMoment, band: number): readonly string[] {
   const { history, t } = moment;
   const isSite = band < history.sites.length;

@@ -1,4 +1,4 @@
-/** The view of the timeline: its stretch of time, its scroll position, and whether it runs along with now. */
+/** The timeline's camera: its time range, its scroll position, and whether it follows playback. */
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { isCrowd } from '../../charts/crowd/isCrowd.ts';
@@ -22,10 +22,13 @@ export interface Camera {
   readonly isFollowing: boolean;
 }
 
-/** Shorter stretches of causes are shown with what surrounds them. */
+/** Minimum span, so that a short chain of causes is shown in context. */
 const SPAN_LEAST_US = 1_000_000;
 
-/** While what became of a copy is shown right of now, it has this share of a longer view. */
+/**
+ * The fraction of the view given to a what-if simulation, which is drawn to the right of the
+ * current time.
+ */
 const FUTURE_SHARE = 0.45;
 const SPAN_WITH_FUTURE_US = 40_000_000;
 
@@ -41,13 +44,16 @@ export const cameraStore = createStore<Camera>()(() => AT_START);
 
 runStore.subscribe((run, former) => {
   const { generation, transport } = run;
-  // The view of a former run means nothing in the next.
+  // Reset the view for a new run.
   if (generation !== former.generation) cameraStore.setState(AT_START);
   const isWider = generation !== former.generation && widening(run) > 1;
   if (isWider || transport.speed !== former.transport.speed) magnify(transport.speed);
 });
 
-/** A crowd takes longer over everything: a fault and the last election that comes of it are to show together. */
+/**
+ * Everything takes longer in a large cluster, so the view is widened to show a fault together with
+ * its last election.
+ */
 function widening({ setup }: Pick<RunState, 'setup'>): number {
   return isCrowd(setup?.processes.length ?? 0) ? CROWD_WIDENING : 1;
 }
@@ -56,10 +62,13 @@ futureStore.subscribe(({ shown }, former) => {
   if ((shown === null) !== (former.shown === null)) magnify(runStore.getState().transport.speed);
 });
 
-// This part of the page may come after a run has opened.
+// This module may load after a run has opened.
 if (widening(runStore.getState()) > 1) magnify(runStore.getState().transport.speed);
 
-/** Slow time is looked at more closely, fast time from further away; whoever has stopped following chose. */
+/**
+ * Zooms in at slow speeds and out at fast ones, unless the user has stopped following and chosen a
+ * view.
+ */
 function magnify(speed: number): void {
   if (!cameraStore.getState().isFollowing) return;
   const hasFuture = futureStore.getState().shown !== null;
@@ -81,11 +90,12 @@ function bounds(): TimeBounds {
   return { startUs: 0, headUs: runClock().headUs };
 }
 
-/** The view of this very frame: a following camera has moved on since the last. */
+/** Returns the view for the current frame, advancing it if the camera is following. */
 export function currentView(): TimeView {
   const { view, isFollowing } = cameraStore.getState();
   const { nowUs, headUs } = runClock();
-  // Looking back, the view stays where it is: a scrub must not drag its own ground along.
+  // After a rewind the view stays fixed, so that scrubbing does not move the axis under the
+  // pointer.
   if (!isFollowing || (nowUs < headUs && nowUs <= view.toUs)) return view;
   const moved = follow(view, nowUs);
   if (moved.fromUs !== view.fromUs) cameraStore.setState({ view: moved });
@@ -96,14 +106,14 @@ export function zoomAt(anchorUs: number, factor: number): void {
   cameraStore.setState(({ view }) => ({ view: zoomView(view, anchorUs, factor, bounds()) }));
 }
 
-/** Zooms around the cursor if it shows, else around the middle. */
+/** Zooms around the cursor if it is visible, otherwise around the centre. */
 export function zoomAtCursor(factor: number): void {
   const { fromUs, toUs } = currentView();
   const { cursorUs } = runClock();
   zoomAt(cursorUs >= fromUs && cursorUs <= toUs ? cursorUs : (fromUs + toUs) / 2, factor);
 }
 
-/** Moves by a share of the visible span; who pans has stopped following. */
+/** Pans by a fraction of the visible span, and stops following. */
 export function panBy(share: number): void {
   const view = currentView();
   const byUs = share * (view.toUs - view.fromUs);
@@ -127,8 +137,8 @@ export function reveal(atUs: number): void {
 }
 
 /**
- * Shows what led to an event, and the event. Whoever looks around in time keeps their own view as far as
- * possible; a view that ran along with now holds still, or it would run away from what was asked for.
+ * Brings an event and its causes into view. A view that the user has positioned changes as little
+ * as possible. A following view stops following, so that the event stays visible.
  */
 export function revealChain(rootUs: number, atUs: number): void {
   if (!cameraStore.getState().isFollowing) return reveal(atUs);
@@ -146,7 +156,7 @@ export function scrollLanes(byPx: number): void {
   cameraStore.setState(({ scrollPx }) => ({ scrollPx: Math.max(0, scrollPx + byPx) }));
 }
 
-/** The layout knows how far lanes scroll; what lies beyond is taken back. */
+/** Stores the scroll position after the layout has clamped it. */
 export function clampScroll(scrollPx: number): void {
   if (cameraStore.getState().scrollPx !== scrollPx) cameraStore.setState({ scrollPx });
 }

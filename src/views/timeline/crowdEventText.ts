@@ -1,4 +1,7 @@
-/** The events of a crowd in words: sides of a cut by their sites, deeds of one moment as one, and sums of what many did. */
+/**
+ * Describes a large cluster's events: partition sides by site, simultaneous actions as one, and
+ * aggregates of events from many nodes.
+ */
 import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
 import type { EventSum } from '../../charts/history/EventSums.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
@@ -7,7 +10,7 @@ import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TraceList } from '../../store/trace.ts';
 import { sayGroup, sayNodes } from '../crowd/sayGroup.ts';
 
-/** Kinds that have a sentence for many; the others say their first event, and how many are like it. */
+/** Event kinds that have an aggregate sentence. Other kinds show their first event and a count. */
 const SUMS: Readonly<Partial<Record<TraceKind, Parameters<T>[0]>>> = {
   'node.started': 'timeline.sumStarted',
   'node.exited': 'timeline.sumExited',
@@ -29,10 +32,10 @@ const SUMS: Readonly<Partial<Record<TraceKind, Parameters<T>[0]>>> = {
   'repl.lost': 'timeline.sumReplLost',
 };
 
-/** Shorter than this, it is one moment. */
+/** A shorter aggregate is treated as a single instant. */
 const LASTS_MIN_US = 100_000;
 
-/** @param text of the first event */
+/** @param text the description of the first event */
 export function sumText(
   t: T,
   crowd: Crowd,
@@ -56,7 +59,7 @@ export function sumText(
   return t('timeline.sumWithin', { sentence, lasts: formatDuration(lastsUs) });
 }
 
-/** Everything that was done in the moment of this fault: `cut Site 3, kill IQ`. */
+/** Labels all actions at the time of this fault, such as `cut Site 3, kill IQ`. */
 export function deedsLabel(t: T, crowd: Crowd, list: TraceList, { atUs }: TraceEvent): string {
   const moment = list.events.slice(list.firstIndexAt(atUs), list.firstIndexAt(atUs + 1));
   const faults = moment.filter(({ kind }) => kind.startsWith('fault.'));
@@ -72,7 +75,7 @@ function deedOf(t: T, crowd: Crowd, { kind }: { kind: string }, nodes: readonly 
   return sayCode(key, { node: sayGroup(t, crowd, nodes) }, kind).trim();
 }
 
-/** Of a link fault the side that has fewer nodes. */
+/** Returns a fault's target nodes. For a link fault, that is the smaller side. */
 function concerned({ node, facts }: TraceEvent): readonly number[] {
   if (facts['from'] === undefined) return node < 0 ? [] : [node];
   const [from = [], to = []] = [facts['from'], facts['to']].map((side) => String(side).split(','));

@@ -4,7 +4,10 @@ import { laterPart } from '../../ui/later.tsx';
 
 const part = laterPart(() => import('./crowdTimeline.ts').then((all) => all.crowdTimeline));
 
-/** What the timeline needs for a crowd, fetched when the first one opens; null = it is none, or that is not there yet. */
+/**
+ * Returns the timeline's large-cluster code, which is loaded on demand. Null for a small run or
+ * until it has loaded.
+ */
 export function crowdPart({ nodeCount }: Pick<TimelineModel, 'nodeCount'>) {
   return isCrowd(nodeCount) ? part.now() : null;
 }

@@ -1,4 +1,4 @@
-/** The timeline of a crowd, as the timeline of any run asks for it. */
+/** The large-cluster implementation of the timeline's rows and drawing. */
 import type { CrowdHistory } from '../../charts/history/CrowdHistory.ts';
 import { layoutCrowdRows } from '../../charts/history/layoutCrowdRows.ts';
 import type { Row, TimelineRows } from '../../charts/timeline/layoutRows.ts';
@@ -15,7 +15,7 @@ import { bandsOf, drawBandNames, drawBandWords, type WordSpace } from './drawBan
 import { drawCounts } from './drawCounts.ts';
 
 export const crowdTimeline = {
-  /** Differs whenever the bands do. */
+  /** Changes whenever the bands do. */
   stamp: (): number => crowdHistory()?.version ?? -1,
 
   rows({ lanes, shards }: TimelineModel, heightPx: number, scrollPx: number): TimelineRows {
@@ -33,7 +33,7 @@ export const crowdTimeline = {
     if (history !== null) drawCounts(plot, history, space);
   },
 
-  /** On the scale of the run itself, so that the bands go on where they stand. */
+  /** Uses the run's own scale, so that the bands continue at the same height. */
   drawFuture(plot: Surface, space: TimelineSpace, shown: ShownFuture): void {
     const [history, future] = [crowdHistory(), futureOf(shown)];
     if (history === null || future === null) return;
@@ -51,7 +51,7 @@ export const crowdTimeline = {
     if (history !== null) drawBandNames(surface, { history, atUs, t }, rows, gutterPx);
   },
 
-  /** Lines about the band under the pointer. */
+  /** Describes the band under the pointer. */
   describe(rows: TimelineRows, yPx: number, atUs: number, t: T): readonly string[] {
     const history = crowdHistory();
     const band = bandsOf(rows).findIndex((row) => yPx >= row.yPx && yPx < row.yPx + row.heightPx);
@@ -61,7 +61,7 @@ export const crowdTimeline = {
 
 const futures = new WeakMap<ShownFuture, CrowdHistory>();
 
-/** The run up to the copy, and the copy from there. */
+/** Returns a history of the run up to the what-if simulation, followed by the simulation. */
 function futureOf(shown: ShownFuture): CrowdHistory | null {
   const known = futures.get(shown);
   if (known !== undefined) return known;

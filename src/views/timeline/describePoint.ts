@@ -1,4 +1,6 @@
-/** Describes the point under the pointer: moment, lane, beliefs and the event behind a mark. */
+/**
+ * Describes the point under the pointer: its time, lane, failure flags and the event behind a mark.
+ */
 import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
 import { laneAtPx } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineRows } from '../../charts/timeline/layoutRows.ts';
@@ -21,13 +23,15 @@ export interface PointFacts {
   readonly atUs: number;
   readonly yPx: number;
   readonly originUs: number | null;
-  /** How the last operation on each shard went: 1 well, 0 badly, -1 there was none. */
+  /**
+   * The result of each shard's last operation: 1 for success, 0 for failure, -1 if there was none.
+   */
   readonly shardOk: readonly number[];
-  /** Words of the event under the pointer, '' = none. */
+  /** The description of the event under the pointer, or empty. */
   readonly eventWords: string;
 }
 
-/** Lines, first the moment. */
+/** Returns the tooltip's lines, starting with the time. */
 export function describePoint(facts: PointFacts, t: T): string[] {
   const { model, rows, atUs, yPx, originUs } = facts;
   const clock = formatClock(atUs);

@@ -1,4 +1,7 @@
-/** The hairlines of the ticks, the stretch that is not computed yet, and the one that lies ahead of a look back. */
+/**
+ * Draws the grid lines, and shades the time that is not computed yet and the time after a rewound
+ * cursor.
+ */
 import { timeToPx } from '../../charts/time/TimeView.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
 import { timeTicks } from '../../charts/time/timeTicks.ts';
@@ -10,7 +13,7 @@ export interface AxisFacts {
   readonly view: TimeView;
   readonly rows: TimelineRows;
   readonly clock: RunClock;
-  /** Ticks count from here; null = the virtual clock. */
+  /** The origin of the ticks, or null for the virtual clock. */
   readonly originUs: number | null;
 }
 
@@ -29,7 +32,7 @@ export function drawAxis(surface: Surface, { view, rows, clock, originUs }: Axis
   }
 }
 
-/** @param originUs they count from here; null = the virtual clock */
+/** @param originUs the origin of the ticks, or null for the virtual clock */
 export function axisTicks(view: TimeView, widthPx: number, originUs: number | null) {
   const options = { originUs: originUs ?? 0, isRelative: originUs !== null, gapPx: 92 };
   return timeTicks(view, widthPx, options);

@@ -1,4 +1,7 @@
-/** The words of a crowd's bands: names and counts in the gutter, and beside the cursor what is out of the ordinary. */
+/**
+ * Draws the text of a large cluster's bands: names and counts in the gutter, and anything abnormal
+ * beside the cursor.
+ */
 import { timeToPx } from '../../charts/time/TimeView.ts';
 import type { Row, TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
@@ -8,7 +11,7 @@ import { bandCount, bandName, bandNews, stuckWords, type BandMoment } from './ba
 
 export type WordSpace = Pick<TimelineSpace, 'view' | 'rows' | 'headUs'>;
 
-/** A narrower gutter holds a name and nothing beside it. */
+/** A narrower gutter has space only for the name. */
 const COUNTS_MIN_PX = 80;
 const PAD_PX = 6;
 const PLATE_PX = 12;
@@ -41,7 +44,7 @@ export function drawBandNames(
 export function drawBandWords(plot: Surface, moment: BandMoment, space: WordSpace): void {
   const { context: c, palette, width } = plot;
   const { view, rows } = space;
-  // The cursor may be out of sight: the words tell of the nearest moment that shows.
+  // If the cursor is out of view, describe the nearest visible time.
   const atUs = Math.min(view.toUs, space.headUs, Math.max(view.fromUs, moment.atUs));
   const shown = { ...moment, atUs };
   const cursorPx = timeToPx(view, atUs, width);
@@ -64,7 +67,10 @@ interface Word {
   readonly ink: string;
 }
 
-/** On a plate: right of the cursor, where it hides least, and left of it if there is no room. */
+/**
+ * Draws text on a backing plate to the right of the cursor, where it hides least, or to the left if
+ * there is no space.
+ */
 function drawBeside(plot: Surface, words: readonly Word[], cursorPx: number, row: Row): void {
   const { context: c, palette } = plot;
   const widths = words.map(({ text, font }) => {

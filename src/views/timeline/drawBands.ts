@@ -1,4 +1,4 @@
-/** Paints the shapes of the lanes: what a node is, what others believe of it, elections, clients, losses. */
+/** Paints the lanes' shapes: node states, failure flags, elections, clients and lost writes. */
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import { readRole } from '../../charts/timeline/TimelineModel.ts';
@@ -15,15 +15,15 @@ import {
   drawTriangle,
 } from './drawGlyphs.ts';
 
-/** The facts that are needed to paint the shapes. */
+/** The data needed to paint the shapes. */
 export interface BandFacts {
-  /** Observers of any one node: all the others. */
+  /** Number of observers of each node, which is all the other nodes. */
   readonly others: number;
   readonly sentinels: number;
   readonly shards: number;
 }
 
-/** Narrower than this, textures and sides would be mud. */
+/** Shapes narrower than this are drawn solid, because textures and borders would be illegible. */
 const NARROW_PX = 3;
 
 interface Box {
@@ -33,7 +33,7 @@ interface Box {
   readonly h: number;
 }
 
-/** @param part lanes are clipped to their scrolling window, clients are not */
+/** @param part lanes are clipped to their scrolling viewport, but clients are not */
 export function drawBands(
   surface: Surface,
   shapes: ShapeList,
@@ -121,7 +121,9 @@ function drawRole(surface: Surface, value: number, { x, y, w, h }: Box): void {
   if (!isMaster) outline(c, fill.edge, x, y, w, h);
 }
 
-/** A process that does not run is hollow, and its mark says why: cross, two bars, broken outline. */
+/**
+ * A stopped process is hollow, with a symbol for the reason: a cross, two bars or a broken outline.
+ */
 function drawProcess(surface: Surface, state: number, { x, y, w, h }: Box): void {
   const { context: c, palette } = surface;
   const { colour } = palette;
@@ -139,7 +141,9 @@ function drawProcess(surface: Surface, state: number, { x, y, w, h }: Box): void
   else drawCross(surface, x + 8, y + h / 2, state === ProcessState.powerCut);
 }
 
-/** PFAIL grows from below, FAIL comes down from above with its own texture: two marks, never one. */
+/**
+ * PFAIL grows from the bottom and FAIL from the top with its own texture, so the two stay distinct.
+ */
 function drawCount(surface: Surface, { x, y, w, h }: Box, share: number, isFail: boolean): void {
   const { context: c, palette } = surface;
   const height = Math.max(2, h * Math.min(1, share));
@@ -153,7 +157,7 @@ function drawCount(surface: Surface, { x, y, w, h }: Box, share: number, isFail:
   c.fillRect(x, y + h - height, width, height);
 }
 
-/** Draws a state that goes on for a while: textured, with an edge in its colour. */
+/** Draws a lasting state as a textured box with a coloured edge. */
 function drawPlate(
   { context: c }: Surface,
   { x, y, w, h }: Box,
@@ -174,7 +178,10 @@ function drawFailing(surface: Surface, { x, y, w, h }: Box, share: number): void
   c.fillRect(x, y + h - height, width, height);
 }
 
-/** Four thin rectangles: much cheaper than stroking thousands of small boxes. */
+/**
+ * Draws an outline as four thin rectangles, which is much cheaper than stroking thousands of small
+ * boxes.
+ */
 function outline(
   c: CanvasRenderingContext2D,
   colour: string,

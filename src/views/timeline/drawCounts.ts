@@ -1,6 +1,7 @@
 /**
- * The bands of a crowd, each as high as the shards that it counts. A site's own shards lie below, those that it gained
- * above them in the colour of where they began; what waits is pale, and red is what nobody can replace.
+ * Draws a large cluster's bands, whose heights show shard counts. A site's own shards are at the
+ * bottom, and shards that it gained are above them in their original site's colour. Waiting shards
+ * are pale, and shards that cannot fail over are red.
  */
 import type { CrowdHistory } from '../../charts/history/CrowdHistory.ts';
 import { stackCounts } from '../../charts/history/stackCounts.ts';
@@ -15,10 +16,13 @@ interface Layer {
   readonly fill: Fill;
 }
 
-/** One shard of five hundred still shows. */
+/** Minimum layer height, so that one shard in five hundred is still visible. */
 const LAYER_MIN_PX = 2;
 const GAP_PX = 3;
-/** No band is full with fewer shards than these: one failover is not drawn as a disaster. */
+/**
+ * Minimum shard count for a full-height band, so that a single failover does not look like a
+ * disaster.
+ */
 const FULL_MIN = 3;
 
 export function drawCounts(plot: Surface, history: CrowdHistory, space: TimelineSpace): void {

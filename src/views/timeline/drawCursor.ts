@@ -1,4 +1,6 @@
-/** The lines over everything: the page's cursor, the pointer's hint, and the chosen event's chain. */
+/**
+ * Draws the overlay lines: the cursor, the hover line, and the selected event's chain of causes.
+ */
 import { timeToPx } from '../../charts/time/TimeView.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
 import type { Row } from '../../charts/timeline/layoutRows.ts';
@@ -10,7 +12,7 @@ export interface CursorFacts {
   readonly axis: Row;
   readonly cursorUs: number;
   readonly hoverUs: number | null;
-  /** A moment beyond the cursor is known: the page looks back. */
+  /** Whether the run has been rewound, so that times after the cursor are known. */
   readonly isPast: boolean;
   /** Points of the cause chain, oldest first; y is null for an event without a lane. */
   readonly chain: readonly { readonly atUs: number; readonly y: number }[];
@@ -35,7 +37,10 @@ export function drawCursor(surface: Surface, facts: CursorFacts): void {
   c.fillRect(x - 0.75, axis.heightPx - 2, 1.5, height);
 }
 
-/** How one thing led to another: a line from lane to lane, a ring at each event, the chosen one filled. */
+/**
+ * Draws the chain of causes as a line from lane to lane, with a ring at each event and the selected
+ * one filled.
+ */
 function drawChain({ context: c, palette, width }: Surface, { chain, view }: CursorFacts): void {
   if (chain.length === 0) return;
   const points = chain.map(({ atUs, y }) => ({ x: timeToPx(view, atUs, width), y }));

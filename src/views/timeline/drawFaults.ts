@@ -1,4 +1,7 @@
-/** The fault row: wedges with words as far as there is room, a hairline down through the lanes, link faults as spans. */
+/**
+ * Draws the fault row: wedges with labels where they fit, a hairline through the lanes, and link
+ * faults as spans.
+ */
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import type { Row } from '../../charts/timeline/layoutRows.ts';

@@ -1,4 +1,7 @@
-/** Draws, pale and right of now, what became of a copy in which something was tried: as if it were done now. */
+/**
+ * Draws a what-if simulation, faded, to the right of the current time, as if its action were taken
+ * now.
+ */
 import { appendTrace } from '../../charts/timeline/appendTrace.ts';
 import type { Row } from '../../charts/timeline/layoutRows.ts';
 import { layoutTimeline, type TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
@@ -15,7 +18,7 @@ import { drawBands } from './drawBands.ts';
 import { traceModel } from './traceModel.ts';
 import { emptyModel } from '../FollowedModel.ts';
 
-/** Share of the paper's colour that lies over it. */
+/** Opacity of the background-coloured overlay that fades the simulation. */
 const VEIL = 0.55;
 const LABEL_GAP_PX = 44;
 
@@ -59,11 +62,11 @@ export function drawFuture(
   c.fillText(shown.label, left + LABEL_GAP_PX, rows.faults.yPx + rows.faults.heightPx / 2);
 }
 
-/** The run up to the copy, and the copy from there. */
+/** Returns a model of the run up to the what-if simulation, followed by the simulation. */
 function modelOf(shown: ShownFuture): TimelineModel | null {
   const { summary } = runStore.getState();
   const known = models.get(shown);
-  // In a crowd the lanes are those of whichever shard is chosen.
+  // In a large cluster, the lanes depend on the selected shard.
   const isCurrent = known?.lanes[0]?.node === traceModel()?.lanes[0]?.node;
   if (summary === null || (known !== undefined && isCurrent)) return known ?? null;
   const model = emptyModel(summary);

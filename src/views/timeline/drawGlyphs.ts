@@ -1,7 +1,7 @@
-/** The small signs of the timeline. Each is a shape of its own: none is told from another by colour. */
+/** The timeline's symbols. Each has a distinct shape, so none depends on colour. */
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 
-/** A vote: filled = granted, hollow = refused. Stands on `yBase`. */
+/** Draws a vote, filled if granted and hollow if denied, with its base at `yBase`. */
 export function drawTriangle(
   { context: c, palette }: Surface,
   x: number,
@@ -21,7 +21,7 @@ export function drawTriangle(
   c.stroke();
 }
 
-/** Killed; with a broken stroke: without power. */
+/** Draws a cross for a killed process, or a broken stroke for a power cut. */
 export function drawCross(
   { context: c, palette }: Surface,
   x: number,
@@ -32,7 +32,7 @@ export function drawCross(
   c.lineWidth = 1.5;
   c.beginPath();
   if (isBroken) {
-    // A flash: the power went.
+    // A lightning bolt for the power cut.
     c.moveTo(x + 2, y - 4);
     c.lineTo(x - 2, y + 0.5);
     c.lineTo(x + 1.5, y + 0.5);
@@ -52,7 +52,7 @@ export function drawPauseBars({ context: c, palette }: Surface, x: number, y: nu
   c.fillRect(x + 4, y - 3, 2, 6);
 }
 
-/** Clients are sent here from now on: an arrowhead that points into the lane. */
+/** Draws an arrowhead where clients start being directed to this node. */
 export function drawArrival({ context: c, palette }: Surface, x: number, y: number): void {
   c.beginPath();
   c.moveTo(x + 4, y);
@@ -66,7 +66,7 @@ export function drawArrival({ context: c, palette }: Surface, x: number, y: numb
   c.stroke();
 }
 
-/** Slots have come to this master: a cell of the slot map. */
+/** Draws a slot map cell where slots migrated to this master. */
 export function drawCell({ context: c, palette }: Surface, x: number, y: number): void {
   c.fillStyle = palette.colour.paper;
   c.fillRect(x - 3, y - 3, 6, 6);
@@ -76,7 +76,7 @@ export function drawCell({ context: c, palette }: Surface, x: number, y: number)
 
 const NOTCH_MAX_PX = 12;
 
-/** A lost acknowledged write: a notch driven into the strip from above. */
+/** Draws a notch in the top of the strip for lost acknowledged writes. */
 export function drawNotch(
   { context: c, palette }: Surface,
   x: number,
@@ -96,7 +96,7 @@ export function drawNotch(
   c.stroke();
 }
 
-/** A fault: a wedge that points at its moment. */
+/** Draws a wedge that points at a fault's time. */
 export function drawFaultWedge(
   { context: c, palette }: Surface,
   x: number,

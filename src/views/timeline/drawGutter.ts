@@ -1,4 +1,4 @@
-/** Sticky names of the lanes and of the client strips; the chosen node is marked. */
+/** Draws the fixed labels of the lanes and client strips, and highlights the selected node. */
 import { laneRow, visibleLanes } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import { processAt, readRole } from '../../charts/timeline/TimelineModel.ts';
@@ -10,10 +10,10 @@ import { withAlpha } from '../../ui/withAlpha.ts';
 import { markOf } from '../crowd/markOf.ts';
 import { drawCross, drawPauseBars } from './drawGlyphs.ts';
 
-/** A narrower gutter holds the word for clients and nothing beside it. */
+/** A narrower gutter has space only for the clients label. */
 const LETTERS_MIN_PX = 80;
 
-/** A lower lane has no room for a name. */
+/** A shorter lane has no space for a name. */
 const NAME_MIN_PX = 10;
 
 export interface GutterFacts {
@@ -41,7 +41,7 @@ export function drawGutter(surface: Surface, facts: GutterFacts): void {
   c.fillRect(gutter - 1, 0, 1, surface.height);
 }
 
-/** Shows that there are more lanes than fit, and where the visible ones stand among them. */
+/** Draws a scroll indicator if there are more lanes than fit. */
 function drawScrollThumb({ context: c, palette }: Surface, { rows, gutter }: GutterFacts): void {
   const { lanes, lanesTotalPx, scrollPx } = rows;
   if (lanesTotalPx <= lanes.heightPx) return;
@@ -96,7 +96,7 @@ function drawDisc({ context: c, palette }: Surface, role: number, x: number, y: 
   c.stroke();
 }
 
-/** A node that does not run has no role: hollow, with the sign of its band. */
+/** A stopped node has no role, so it is drawn hollow with its state symbol. */
 function drawOut(surface: Surface, state: number, x: number, y: number): void {
   const { context: c, palette } = surface;
   c.beginPath();

@@ -1,4 +1,7 @@
-/** Words inside bands that are wide enough: why a node is hollow, how long a delay is, how many hold what. */
+/**
+ * Draws labels inside bands that are wide enough: why a node is down, the length of a delay, and
+ * how many nodes set each flag.
+ */
 import { laneRow, type TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
@@ -6,11 +9,11 @@ import { ProcessState } from '../../protocol/Frame.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 
 export interface LaneWords {
-  /** How the process ended by the event `seq`. */
+  /** Describes how the process ended at the event `seq`. */
   readonly deathBy: (seq: number) => string;
   readonly paused: string;
   readonly powerCut: string;
-  /** Observers of any one node: all the others. */
+  /** Number of observers of each node, which is all the other nodes. */
   readonly others: number;
   readonly sentinels: number;
   readonly leads: string;
@@ -18,7 +21,7 @@ export interface LaneWords {
   readonly timerOf: (seq: number) => string;
 }
 
-/** Less height than this has no room for letters of 10 px, ascenders apart. */
+/** A shorter band cannot hold 10 px text, not counting ascenders. */
 const BAND_MIN_PX = 9;
 const PAD_PX = 5;
 const PLATE_PX = 12;
@@ -33,7 +36,7 @@ export function drawLaneWords(
   const { context: c, palette } = surface;
   c.textBaseline = 'middle';
   c.textAlign = 'left';
-  // The others' opinion comes first: if two words want one place, the state's own sign is enough.
+  // Flag labels take priority. If two labels collide, the state's symbol is enough by itself.
   const taken: Taken[] = [];
   for (const at of wideShapes(shapes)) {
     const text = beliefWord(shapes, at, words);
@@ -60,14 +63,14 @@ export function drawLaneWords(
   }
 }
 
-/** A place that a word has taken already. */
+/** An area that a label already occupies. */
 interface Taken {
   readonly row: number;
   readonly x0: number;
   readonly x1: number;
 }
 
-/** No word fits in less; most bands of a long run are narrower. */
+/** Yields the shapes that are wide enough for a label. Most bands of a long run are narrower. */
 function* wideShapes(shapes: ShapeList): Generator<number> {
   for (let at = 0; at < shapes.count; at++) {
     const wide = (shapes.boxes[at * 4 + 2] ?? 0) - (shapes.boxes[at * 4] ?? 0);
@@ -81,7 +84,7 @@ function beliefWord(shapes: ShapeList, at: number, { others, sentinels }: LaneWo
   if (kind === ShapeKind.fail) return `FAIL ${count}/${others}`;
   if (kind === ShapeKind.odown) return `ODOWN ${count}/${sentinels}`;
   if (kind === ShapeKind.sdown && count * 2 >= sentinels) return `SDOWN ${count}/${sentinels}`;
-  // The opinion of a cut-off few is drawn on every lane; it is named only where many share it.
+  // A few partitioned nodes flag every lane, so PFAIL is labelled only when many nodes agree.
   return kind === ShapeKind.pfail && count * 2 >= others ? `PFAIL ${count}/${others}` : '';
 }
 
@@ -92,12 +95,12 @@ function isTaken(taken: readonly Taken[], row: number, x0: number, x1: number): 
 interface InsideWord {
   readonly text: string;
   readonly indentPx: number;
-  /** '' = the band is hollow. */
+  /** Empty if the band is hollow. */
   readonly plateInk: string;
   readonly taken: readonly Taken[];
 }
 
-/** Inside a band, if it is high and wide enough; on a filled one with a plate behind the letters. */
+/** Draws a label inside a band if it fits, with a backing plate if the band is filled. */
 function drawInside(
   surface: Surface,
   shapes: ShapeList,
@@ -128,7 +131,7 @@ interface BeliefWord {
   readonly rows: TimelineRows;
 }
 
-/** Under a belief's strip, on what the node itself is: PFAIL and FAIL named, with how many hold it. */
+/** Draws a PFAIL or FAIL label with its count below the flag strip, over the node's own state. */
 function drawBelow(
   surface: Surface,
   shapes: ShapeList,
@@ -137,7 +140,7 @@ function drawBelow(
 ): void {
   const { context: c, palette, width } = surface;
   const [x0, y0, x1, y1] = boxOf(shapes, at);
-  // The strip is about two fifths of the lane; the rest must hold the letters.
+  // The strip takes about two fifths of the lane, and the text must fit in the rest.
   if ((y1 - y0) * 1.6 < BAND_MIN_PX - 1) return;
   c.font = `600 10px ${palette.sans}`;
   const size = c.measureText(text).width;
@@ -145,7 +148,7 @@ function drawBelow(
   if (x + size + PAD_PX > Math.min(width, x1)) return;
   const lane = laneRow(rows, shapes.rows[at] ?? 0);
   const bottom = lane.yPx + lane.heightPx;
-  // In a low lane the plate covers the edges of the band, so that no line crosses the letters.
+  // In a short lane the plate covers the band's edges, so that no line crosses the text.
   const top = Math.min(Math.round((y1 + bottom - PLATE_PX) / 2), bottom - PLATE_PX);
   taken.push({ row: shapes.rows[at] ?? -1, x0: x - 2, x1: x + size + 2 });
   c.fillStyle = palette.colour.paper;

@@ -1,4 +1,4 @@
-/** The run's strip: a bar for each stretch with an event, higher and stronger the graver it is. */
+/** Draws the minimap: a bar for each bin with an event, taller and stronger for higher severity. */
 import { Severity } from '../../charts/timeline/eventSeverity.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';

@@ -1,4 +1,4 @@
-/** One whole drawing of the lanes. The layout is kept until something it depends on changes. */
+/** Draws the lanes. The layout is cached until its inputs change. */
 import { layoutTimeline } from '../../charts/timeline/layoutTimeline.ts';
 import { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import type { T } from '../../i18n/useT.ts';
@@ -26,7 +26,7 @@ export interface TimelineWords extends LaneWords {
   readonly faultLabel: (seq: number) => string;
 }
 
-/** Shapes of the last drawing: what the pointer is asked about. */
+/** The shapes of the last drawing, used for hit testing. */
 export const drawnShapes = new ShapeList();
 
 export function drawTimeline(surface: Surface, words: TimelineWords): void {

@@ -1,4 +1,4 @@
-/** Trace events in words. Facts are codes and node numbers; here they become names and sentences. */
+/** Describes trace events, turning their codes and node indices into names and sentences. */
 import { limitIn } from '../../base/simulationLimit.ts';
 import type { T } from '../../i18n/useT.ts';
 import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
@@ -37,14 +37,16 @@ const NODE_FACTS: ReadonlySet<string> = new Set([
   'replica',
 ]);
 
-/** Their `reason` is a row of the table of causes. */
+/** Event kinds whose `reason` is a key of the causes table. */
 const BY_CAUSE: ReadonlySet<TraceKind> = new Set([
   'failover.denied',
   'failover.blocked',
   'repl.failed',
 ]);
 
-/** Words that stand for the codes of one fact, by the kind of event. */
+/**
+ * For each event kind, the fact whose codes are translated, and the prefix of their string keys.
+ */
 const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: string]>>> = {
   'repl.fullresync': ['reason', 'timeline.sync'],
   'fault.restart': ['files', 'timeline.files'],
@@ -52,7 +54,7 @@ const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: 
   'failover.aborted': ['reason', 'timeline.abort'],
 };
 
-/** @param sayGroup the sides of a link fault; absent = each node by name */
+/** @param sayGroup describes one side of a link fault; defaults to listing every node by name */
 export function eventText(
   event: TraceEvent,
   nameOf: (node: number) => string,
@@ -70,7 +72,7 @@ export function eventText(
       fact === 'from' || fact === 'to'
         ? sayGroup(String(value).split(',').map(Number))
         : worded(event.kind, fact, value, nameOf, t);
-    // A fault's own number of µs: how much slower, how far ahead.
+    // A fault's amount in µs, such as added latency or a clock offset.
     if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
     if (fact === 'lastsUs') params['amount'] = formatDuration(Number(value));
   }
@@ -84,7 +86,7 @@ export function eventText(
   }
   if (event.kind === 'role.master') return say(t, 'timeline.becameMaster', params);
   if (event.kind === 'role.replica') return say(t, 'timeline.becameReplica', params);
-  // Nobody owned them before: learned at the start, or after FLUSHSLOTS.
+  // The slots had no previous owner: they were learned at startup or after FLUSHSLOTS.
   if (event.kind === 'slots.taken' && event.facts['from'] === -1) {
     return say(t, 'timeline.slotsLearned', params);
   }
@@ -94,11 +96,11 @@ export function eventText(
   if (event.facts['lastsUs'] === UNTIL_FREE_US) return say(t, 'timeline.nodeBusyOpen', params);
   const limit = event.kind === 'node.crashed' ? limitIn(String(event.facts['error'])) : null;
   if (limit !== null) return t('timeline.nodeAtLimit', { node: nameOf(event.node), limit });
-  // It failed at work of its own.
+  // The process crashed in background work, not in a command.
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return say(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
   }
-  // A process that has ended listens nowhere: its address names no node any more.
+  // The master has exited, so its address no longer maps to a node.
   if (event.kind === 'repl.lost' && event.facts['master'] === -1) {
     return say(t, 'timeline.replLostAny', params);
   }
@@ -112,7 +114,10 @@ export function eventText(
   return say(t, eventKey(event.kind), params);
 }
 
-/** Words of the instance that a message begins with: `master NAME IP PORT`, or whose replica or Sentinel it is, too. */
+/**
+ * Number of words in the `master NAME IP PORT` prefix of a Sentinel message. Messages about a
+ * replica or Sentinel have a longer prefix.
+ */
 const ABOUT_MASTER = 4;
 
 function toldWords({ facts }: TraceEvent, params: Params, t: T): string {
@@ -127,13 +132,13 @@ function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
   return sayWhy((key, named) => t(key, named), facts['reason'] as CauseId, { ...about, keys });
 }
 
-/** Short words on a fault's mark: `kill B`, `cut A, A/1`. */
+/** Returns the short label of a fault's mark, such as `kill B` or `cut A, A/1`. */
 export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, t: T): string {
   const node = event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf);
   return say(t, faultKey(event.kind, 'mark'), { node }).trim();
 }
 
-/** Names of the side of a link fault that has fewer nodes; none when that are many. */
+/** Returns the node names of a link fault's smaller side, or nothing if there are too many. */
 function smallerSide({ facts }: TraceEvent, nameOf: (node: number) => string): string {
   const [from = [], to = []] = [facts['from'], facts['to']].map((side) => String(side).split(','));
   const side = to.length < from.length ? to : from;
@@ -167,7 +172,7 @@ function eventKey(kind: PlainKind): EventKey {
   return `timeline.${family}${capital(deed)}` as EventKey;
 }
 
-/** One place where keys made from codes meet the typed strings. */
+/** The only place where keys built from codes are cast to the typed string keys. */
 function say(t: T, key: EventKey | OtherKey, params: Params): string {
   return (t as (key: string, params: Params) => string)(key, params);
 }

@@ -1,4 +1,7 @@
-/** Labels for the fault row. A fault that lies under the label of an earlier one is added to that label. */
+/**
+ * Labels for the fault row. A fault that falls under an earlier fault's label is merged into that
+ * label.
+ */
 import { timeToPx, type TimeView } from '../../charts/time/TimeView.ts';
 import type { MarkTrack } from '../../charts/timeline/MarkTrack.ts';
 
@@ -10,7 +13,7 @@ export interface FaultMark {
 export interface FaultLabel {
   readonly xPx: number;
   readonly text: string;
-  /** The first and the last fault that it stands for. */
+  /** The first and last fault that the label covers. */
   readonly firstSeq: number;
   readonly lastSeq: number;
 }
@@ -28,7 +31,7 @@ export function faultMarks(track: MarkTrack, view: TimeView, widthPx: number): F
   return marks;
 }
 
-/** @param widthOf the room that a label needs, including its margins */
+/** @param widthOf returns the width of a label, including its margins */
 export function faultLabels(
   marks: readonly FaultMark[],
   labelOf: (seq: number) => string,

@@ -1,4 +1,4 @@
-/** Shows a failover from its fault to the last thing measured of it. */
+/** Fits the view to a failover, from its fault to its last measured phase. */
 import type { FailoverAnatomy } from '../../protocol/Summary.ts';
 import { currentFailover } from '../../analysis/story/currentFailover.ts';
 import { runStore } from '../../store/run.ts';

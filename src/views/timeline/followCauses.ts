@@ -1,4 +1,4 @@
-/** `[` and `]`: from the chosen event back to what caused it, and on to what came of it. */
+/** The `[` and `]` keys, which move from the selected event to its cause or its effect. */
 import { isCrowd } from '../../charts/crowd/isCrowd.ts';
 import { subjectOf } from '../../charts/history/EventSums.ts';
 import { indexAtTime, nextOnPath } from '../../charts/timeline/traceChain.ts';
@@ -13,7 +13,8 @@ import { reveal } from './camera.ts';
 
 export function chooseEvent(event: TraceEvent): void {
   selectEvent(event.seq);
-  // A crowd has lanes for one shard: that of the one whom hundreds suspect or vote for.
+  // A large cluster has lanes for only one shard, so select the event's subject rather than one of
+  // hundreds of observers.
   const isOfMany = isCrowd(runStore.getState().summary?.nodes.length ?? 0);
   const node = isOfMany && subjectOf(event) >= 0 ? subjectOf(event) : event.node;
   if (node >= 0) selectNode(node);
@@ -24,14 +25,17 @@ export function causeOf(seq: number): TraceEvent | undefined {
   return traceStore.getState().list.causesOf(seq).at(-2);
 }
 
-/** The cause of the chosen event; without one chosen, the last event worth noting before the cursor. */
+/**
+ * Goes to the cause of the selected event or, if none is selected, to the last notable event before
+ * the cursor.
+ */
 export function toCause(): void {
   const { event } = selectionStore.getState();
   const found = event === null ? lastBefore(runClock().cursorUs) : causeOf(event);
   if (found !== undefined) chooseEvent(found);
 }
 
-/** Goes to the effect of the chosen event. */
+/** Goes to the effect of the selected event. */
 export function toEffect(): void {
   const { events } = traceStore.getState().list;
   const { event } = selectionStore.getState();
@@ -39,7 +43,7 @@ export function toEffect(): void {
   if (found !== undefined) chooseEvent(found);
 }
 
-/** The next or former event in time that is worth a stop. */
+/** Goes to the next or previous notable event in time. */
 export function stepEvent(direction: 1 | -1): void {
   const { events } = traceStore.getState().list;
   const { event } = selectionStore.getState();
@@ -53,7 +57,7 @@ export function stepEvent(direction: 1 | -1): void {
   }
 }
 
-/** Moves the page's cursor to the chosen event. */
+/** Seeks to the selected event. */
 export function seekToChosen(): void {
   const { event } = selectionStore.getState();
   const found = event === null ? undefined : traceStore.getState().list.bySeq(event);

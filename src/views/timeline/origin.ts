@@ -1,4 +1,7 @@
-/** The moment from which relative times count: the fault at the root of the chosen event, if there is one. */
+/**
+ * The origin of relative times: the fault at the root of the selected event's chain, if there is
+ * one.
+ */
 import { indexFromSeq } from '../../charts/timeline/traceChain.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { selectionStore } from '../../store/selection.ts';
@@ -7,7 +10,9 @@ import { traceStore } from '../../store/trace.ts';
 let cachedFor = '';
 let cached: readonly TraceEvent[] = [];
 
-/** The chosen event and what led to it, oldest first; [] = none chosen. */
+/**
+ * Returns the selected event and its causes, oldest first, or an empty list if none is selected.
+ */
 export function chosenChain(): readonly TraceEvent[] {
   const { event } = selectionStore.getState();
   const { list, epoch } = traceStore.getState();
@@ -21,8 +26,8 @@ export function chosenChain(): readonly TraceEvent[] {
 }
 
 /**
- * The fault that times are told from; null = the virtual clock. A suspicion has no cause but silence:
- * then it is the latest fault of the suspect before it.
+ * Returns the fault that times are measured from, or null for the virtual clock. A suspicion is
+ * caused only by silence, so its origin is the suspect's latest earlier fault.
  */
 export function originFault(): TraceEvent | null {
   const root = chosenChain()[0];

@@ -1,15 +1,15 @@
-/** Finds the moment that somebody points to, or steps to, on the strip that shows the whole of a run. */
+/** Maps pointer positions and key presses on the minimap to times. */
 
-/** So near its end nobody means anything but the newest moment. */
+/** A position this close to the end means the latest time. */
 const END_PX = 3;
 
-/** @param xPx from the left end of the strip; what lies beside it counts as its end */
+/** @param xPx distance from the strip's left end; positions outside the strip are clamped */
 export function pointedUs(xPx: number, widthPx: number, headUs: number): number {
   if (widthPx <= 0 || xPx >= widthPx - END_PX) return headUs;
   return (Math.max(0, xPx) / widthPx) * headUs;
 }
 
-/** The moment that a key leads to; null = the key means something else. */
+/** Returns the time that a key moves to, or null for any other key. */
 export function steppedUs(
   { key, shiftKey }: { readonly key: string; readonly shiftKey: boolean },
   cursorUs: number,

@@ -1,4 +1,4 @@
-/** The effect of each key while the timeline has the focus; true = it was ours. */
+/** Handles keys while the timeline has the focus. The handler returns true if it used the key. */
 import { seek } from '../../store/time/seek.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { selectNode, selectionStore } from '../../store/selection.ts';

@@ -1,4 +1,4 @@
-/** Sizes of the timeline's drawing that pointer, drawing and labels must agree on. */
+/** The timeline's dimensions, shared by pointer handling, drawing and labels. */
 import { laneNeeds } from '../../charts/timeline/laneNeeds.ts';
 import { layoutRows } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineRows } from '../../charts/timeline/layoutRows.ts';
@@ -8,7 +8,7 @@ import { selectionStore } from '../../store/selection.ts';
 import { cameraStore, clampScroll } from './camera.ts';
 import { crowdPart } from './crowdPart.ts';
 
-/** Width of the sticky labels; a phone's are narrower. */
+/** Returns the width of the fixed labels, which are narrower on a phone. */
 export function gutterPx(widthPx: number): number {
   return widthPx < 600 ? 52 : 96;
 }

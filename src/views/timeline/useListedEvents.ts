@@ -13,7 +13,9 @@ interface ListedEvents {
   readonly textOf: (event: TraceEvent) => string;
 }
 
-/** The rows of the list. A crowd's events are summed up, until a filter asks for single ones. */
+/**
+ * Returns the event list's rows. A large cluster's events are aggregated unless a filter is set.
+ */
 export function useListedEvents(filter: string, hasQuiet: boolean, words: RunWords): ListedEvents {
   const wanted = filter.trim().toLowerCase();
   const isSummed = useIsCrowd() && wanted === '';
@@ -29,7 +31,8 @@ export function useListedEvents(filter: string, hasQuiet: boolean, words: RunWor
     return {
       sums: made,
       pick: (event: TraceEvent) => (isListed(event) ? event : null),
-      // Wording a sum takes a look at each of its nodes: it is done again only when the sum has grown.
+      // Describing an aggregate visits each of its nodes, so the text is cached until the aggregate
+      // grows.
       said: new Map<number, { readonly count: number; readonly text: string }>(),
     };
   }, [isSummed, siteOf, epoch, hasQuiet, wanted, words]);

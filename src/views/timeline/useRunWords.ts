@@ -17,12 +17,12 @@ import { eventText, faultLabel } from './eventText.ts';
 export interface RunWords {
   readonly nameOf: (node: number) => string;
   readonly textOf: (event: TraceEvent) => string;
-  /** The row of a crowd's list that this event begins. */
+  /** Describes the aggregate row that this event starts in a large cluster's list. */
   readonly sumOf: (event: TraceEvent, sum: EventSum) => string;
   readonly drawn: TimelineWords;
 }
 
-/** Names and sentences for the current run and language; new only when either changes. */
+/** Returns event formatters for the current run and language, memoized until either changes. */
 export function useRunWords(): RunWords {
   const t = useT();
   const nameOf = useNameOf();
@@ -67,7 +67,10 @@ function withAlike(sentence: string, { alike = [] }: TraceEvent, t: T): string {
   return alike.length === 0 ? sentence : t('timeline.sumAlike', { sentence, count: alike.length });
 }
 
-/** Labels are drawn in every frame, and each is made of hundreds of events: they are kept until more is done in that moment. */
+/**
+ * Labels are drawn on every frame and each is built from hundreds of events, so they are cached
+ * until more actions occur at that time.
+ */
 function deedLabels(t: T, crowd: Crowd): (fault: TraceEvent) => string {
   const known = new WeakMap<TraceEvent, { readonly end: number; readonly label: string }>();
   return (fault) => {

@@ -1,4 +1,6 @@
-/** Mouse, touch and wheel on the drawing: scrub, choose, zoom, pan, scroll lanes. */
+/**
+ * Mouse, touch and wheel handling for the timeline: scrub, select, zoom, pan and scroll the lanes.
+ */
 import { useEffect, useRef } from 'react';
 import type { PointerEvent as ReactPointerEvent, RefObject } from 'react';
 import { pxToTime } from '../../charts/time/TimeView.ts';
@@ -17,7 +19,7 @@ interface Press {
   x: number;
   y: number;
   readonly isPan: boolean;
-  /** It began on the names of the lanes. */
+  /** Whether the press started on the lane labels. */
   readonly isGutter: boolean;
   hasMoved: boolean;
 }
@@ -30,12 +32,15 @@ export interface PlotPoint {
   readonly yPx: number;
   readonly widthPx: number;
   readonly heightPx: number;
-  /** Within the sticky labels. */
+  /** Whether the point is within the fixed labels. */
   readonly isGutter: boolean;
   readonly atUs: number;
 }
 
-/** The place of an event on the drawing; `xPx` counts from the end of the labels. */
+/**
+ * Converts a pointer position to plot coordinates. `xPx` is measured from the right edge of the
+ * labels.
+ */
 export function plotPoint(box: HTMLElement, clientX: number, clientY: number): PlotPoint {
   const rect = box.getBoundingClientRect();
   const gutter = gutterPx(rect.width);
@@ -63,7 +68,7 @@ export function useTimelineGestures(box: RefObject<HTMLDivElement | null>) {
     const movedPx = Math.abs(now.isGutter ? event.clientY - now.y : event.clientX - now.x);
     if (!now.hasMoved && movedPx < CLICK_PX) return;
     now.hasMoved = true;
-    // Dragging the names moves the lanes.
+    // Dragging the labels scrolls the lanes.
     if (now.isGutter && !now.isPan) {
       scrollLanes(now.y - event.clientY);
       now.y = event.clientY;
@@ -107,7 +112,10 @@ function scrub(atUs: number): void {
   seek(Math.min(runClock().headUs, Math.max(0, atUs)));
 }
 
-/** React's wheel listeners are passive; this one must keep the page from scrolling. */
+/**
+ * Uses a native listener, because React's wheel listeners are passive and cannot prevent page
+ * scrolling.
+ */
 function useWheel(box: RefObject<HTMLDivElement | null>): void {
   useEffect(() => {
     const element = box.current;

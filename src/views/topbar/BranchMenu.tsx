@@ -9,7 +9,7 @@ function nameOf(t: T, id: number): string {
   return id === 0 ? t('topbar.main') : t('topbar.branchName', { id });
 }
 
-/** The histories of this run, once a change in its past has made a second one. */
+/** A menu of the run's branches, shown once an action in the past has created a second one. */
 export function BranchMenu() {
   const t = useT();
   const name = nameOf(

@@ -9,7 +9,10 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import styles from './Clock.module.css';
 import { useIsStepping } from '../../store/time/step.ts';
 
-/** The virtual clock, in tenths of a second; in milliseconds when they can be read, and in microseconds while stepping. */
+/**
+ * The virtual clock. It shows tenths of a second, milliseconds when they are readable, and
+ * microseconds while stepping.
+ */
 export function Clock() {
   const t = useT();
   const isBack = useRun(isPast);

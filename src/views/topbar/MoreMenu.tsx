@@ -7,7 +7,10 @@ import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { BranchItems } from './BranchMenu.tsx';
 
-/** The seed, branches, commands, help, language and theme; on a phone also what the bar has no room for. */
+/**
+ * The overflow menu: seed, branches, commands, help, language and theme. On a phone it also holds
+ * the items that do not fit in the bar.
+ */
 export function MoreMenu({ isNarrow }: { readonly isNarrow: boolean }) {
   const t = useT();
   return (
@@ -79,12 +82,14 @@ function SettingItems() {
   );
 }
 
-/** Short enough to be said aloud; the engine takes any 32-bit number. */
+/**
+ * Returns a random seed that is short enough to say aloud. The engine accepts any 32-bit number.
+ */
 function drawSeed(): number {
   return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
 }
 
-/** The bridge offers the file beside the page. */
+/** The bridge serves this file next to the page. */
 function downloadWorkload(): void {
   const anchor = document.createElement('a');
   anchor.href = `workload.txt${location.search}`;

@@ -1,4 +1,4 @@
-/** The facts that the bar needs about the runs that the app offers. */
+/** The data that the top bar needs about the built-in scenarios. */
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';

@@ -7,7 +7,7 @@ import type { OfferedGroup, OfferedScenario } from './Offered.ts';
 import { scenarioOf } from '../sayScenario.ts';
 import styles from './ScenarioLine.module.css';
 
-/** Explains the open scenario, with the switch of the setting that decides how it ends. */
+/** Describes the open scenario, with a switch for the setting that decides its outcome. */
 export function ScenarioLine({ groups }: { readonly groups: readonly OfferedGroup[] }) {
   const t = useT();
   const run = useRun(({ setup, isLive }) => (isLive ? '' : (setup?.scenario ?? '')));
@@ -26,12 +26,12 @@ export function ScenarioLine({ groups }: { readonly groups: readonly OfferedGrou
 
 interface SwitchProps {
   readonly scenario: OfferedScenario;
-  /** The open one of its runs. */
+  /** The name of the scenario's open run. */
   readonly run: string;
   readonly language: 'en' | 'zh';
 }
 
-/** Each position is a run of its own, which begins anew. */
+/** Each option is a separate run, which starts from the beginning. */
 function Switch({ scenario: { setting, choices }, run, language }: SwitchProps) {
   const name = setting?.[language] ?? '';
   return (

@@ -6,7 +6,10 @@ import { Button } from '../../ui/Button.tsx';
 import { sayScenario } from '../sayScenario.ts';
 import styles from './TopBar.module.css';
 
-/** The name of the open scenario, which leads to all others, and the way to the lessons. */
+/**
+ * A button with the open scenario's name that opens the scenario list, and a button for the
+ * lessons.
+ */
 export function StartButtons() {
   const t = useT();
   const name = sayScenario(useRun((run) => run.setup?.scenario ?? ''));

@@ -13,14 +13,17 @@ import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 
 interface TopBarProps {
-  /** The line about the open scenario; below everything else. */
+  /** The description of the open scenario, shown below the rest of the bar. */
   readonly line: ReactNode;
-  /** The button that leads to many runs. */
+  /** The button that opens Many runs. */
   readonly manyRuns: ReactNode;
   readonly isNarrow: boolean;
 }
 
-/** The scenario on the left, playback at a fixed place in the middle, and the page's own switches on the right. */
+/**
+ * The top bar: the scenario on the left, playback controls fixed in the middle, and page settings
+ * on the right.
+ */
 export function TopBar({ line, manyRuns, isNarrow }: TopBarProps) {
   const t = useT();
   const isPresenting = useLayout((layout) => layout.isPresenting) && !isNarrow;

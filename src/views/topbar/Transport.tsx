@@ -15,7 +15,9 @@ import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import styles from './Transport.module.css';
 
-/** Back, play or pause, forward; the unit of a step is chosen in the menu beside it. */
+/**
+ * The playback controls: back, play or pause, and forward. The adjacent menu selects the step unit.
+ */
 export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
   const t = useT();
   const isPlaying = useRun((run) => run.transport.playing);
@@ -58,7 +60,7 @@ export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
   );
 }
 
-/** @param hasBack for phones, whose bar has no buttons to step with */
+/** @param hasBack for phones, whose bar has no step buttons */
 export function StepItems({ hasBack = false }: { readonly hasBack?: boolean }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);

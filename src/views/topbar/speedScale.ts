@@ -1,8 +1,13 @@
-/** The log scale of speeds: whole steps, three a decade, from 1/1000 to 1000, then "as fast as possible". */
+/**
+ * The logarithmic speed scale: three steps per decade from 1/1000 to 1000, followed by "as fast as
+ * possible".
+ */
 const STEPS = [1, 2, 5] as const;
 const DECADES = 6;
 
-/** The speeds that menus offer; the keys reach those between. 0 = as fast as possible. */
+/**
+ * The speeds in the menus. The keyboard also reaches those in between. 0 means as fast as possible.
+ */
 export const SPEEDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 10, 100, 0] as const;
 
 /** Position of the fastest, unlimited speed. */
@@ -23,9 +28,9 @@ export function positionOf(speed: number): number {
   return best;
 }
 
-/** `1/200×`, `1×`, `50×`; the unlimited speed is worded by the caller. */
+/** Formats a speed as `1/200×`, `1×` or `50×`. The caller labels the unlimited speed. */
 export function speedText(speed: number): string {
-  // A measured pace between a half and one is no fraction of small numbers.
+  // A measured speed between a half and one is not a simple fraction, so show it as a decimal.
   const isNearOne = speed > 0.5 && speed < 1;
   if (isNearOne) return `${Number(Math.min(0.99, speed).toPrecision(2))}×`;
   return speed < 1 ? `1/${Math.round(1 / speed)}×` : `${Number(speed.toPrecision(3))}×`;

@@ -7,7 +7,7 @@ import { FigureRow } from './FigureRow.tsx';
 import styles from './Truth.module.css';
 import { sayScenario, saySettings } from './truthWords.ts';
 
-/** One experiment: what was done, and a row for each of its figures. */
+/** Shows one experiment: its description, and a row for each metric. */
 export function Experiment({ experiment }: { readonly experiment: ComparedExperiment }) {
   const t = useT();
   const chart = useRef<HTMLDivElement>(null);

@@ -20,7 +20,9 @@ const HINTS: Partial<Record<Agreement, 'hintNotJudged' | 'tooFewNote'>> = {
   tooFewRecordings: 'tooFewNote',
 };
 
-/** One figure: real runs above simulated ones on one axis, both medians, and the verdict. */
+/**
+ * Shows one metric: real runs above simulated runs on a shared axis, both medians, and the verdict.
+ */
 export function FigureRow({ figure }: { readonly figure: ComparedFigure }) {
   const t = useT();
   const { name, agreement, recorded, simulated } = figure;

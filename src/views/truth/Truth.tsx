@@ -10,7 +10,9 @@ import { sayScenario } from './truthWords.ts';
 
 type Experiments = readonly ComparedExperiment[];
 
-/** Every recorded run of a real redis-server beside simulated ones; what does not agree comes first. */
+/**
+ * Compares every recording of a real redis-server with simulated runs, listing disagreements first.
+ */
 export function Truth() {
   const t = useT();
   const [all, setAll] = useState<Experiments | 'loading' | 'failed'>('loading');
@@ -109,7 +111,7 @@ interface FoldedProps {
   readonly experiments: Experiments;
 }
 
-/** Its hundreds of plots are made when it is opened. */
+/** A collapsible section whose hundreds of plots are rendered only when it is opened. */
 function Folded({ title, note, experiments }: FoldedProps) {
   const [isOpen, setOpen] = useState(false);
   return (

@@ -3,7 +3,7 @@ import { openDialog, useLayout } from '../../store/layout.ts';
 import { Modal } from '../../ui/Modal.tsx';
 import { Truth } from './Truth.tsx';
 
-/** How true is this? Its recordings are fetched when it is opened. */
+/** The fidelity dialog. Its recordings are fetched when it opens. */
 export function TruthDialog() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'truth');

@@ -1,4 +1,4 @@
-/** The comparison that `npm run fidelity -- --write` has made: fetching it, and finding things in it. */
+/** Fetches and queries the comparison that `npm run fidelity -- --write` generates. */
 import type { Rows } from '../../base/csv.ts';
 import type { Agreement, ComparedExperiment } from '../../protocol/Comparison.ts';
 import { unitOf } from './truthWords.ts';
@@ -6,14 +6,15 @@ import { unitOf } from './truthWords.ts';
 export async function fetchComparison(): Promise<readonly ComparedExperiment[]> {
   const answer = await fetch(new URL('./comparison.json', import.meta.url));
   if (!answer.ok) throw new Error(`${answer.status} ${answer.url}`);
-  // The build packs it (scripts/packedComparison.mjs); the development server does not.
+  // The build compresses the file (scripts/packedComparison.mjs), but the development server does
+  // not.
   const text = answer.url.endsWith('.bin')
     ? new Response(answer.body?.pipeThrough(new DecompressionStream('gzip')))
     : answer;
   return (await text.json()) as ComparedExperiment[];
 }
 
-/** The experiments that have figures with this verdict, each with only those. */
+/** Returns the experiments that have metrics with this verdict, keeping only those metrics. */
 export function withOnly(
   all: readonly ComparedExperiment[],
   agreement: Agreement,
@@ -36,7 +37,7 @@ export function countRuns(experiments: readonly ComparedExperiment[]): number {
 
 const SOURCES = ['recorded', 'stalled', 'simulated'] as const;
 
-/** A row for each dot, for a file. */
+/** Exports one row per dot. */
 export function dotRows({ file, figures }: ComparedExperiment): Rows {
   const rows = figures.flatMap((figure) =>
     SOURCES.flatMap((source) =>

@@ -1,4 +1,7 @@
-/** Experiments, their figures and values in words. The names come from the recordings; a test finds each a string. */
+/**
+ * Formats experiments, metrics and values. The names come from the recordings, and a test checks
+ * that each has a string.
+ */
 import { formatWhole } from '../../charts/formatQuantity.ts';
 import { sayCode } from '../../i18n/useT.ts';
 import type { ComparedExperiment } from '../../protocol/Comparison.ts';
@@ -18,7 +21,7 @@ export function saySettings({ settings }: ComparedExperiment): string {
   return said.join(' · ');
 }
 
-/** Figures that count something; all others are milliseconds. */
+/** Metrics that are counts. All others are in milliseconds. */
 const COUNTS =
   /^(?:votes_n|vote_denied|elections|(?:auto)?failovers.*|tries|aborted|connect_attempts|other|ops|multiKeyOps|[A-Z]+|ask_percent|(?:write_)?rate|lost_acked.*|acked_(?!behind).*|keys_after.*|.*_sent_per_node|(?!reconf).*_sent)$/;
 

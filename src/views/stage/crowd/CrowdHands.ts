@@ -25,7 +25,7 @@ import {
 import { chooseNode } from './chooseNode.ts';
 import type { MoveCamera } from './useCamera.ts';
 
-/** What the hands work on; it changes with every move of the camera, in the middle of a gesture too. */
+/** The state that gestures operate on. It changes with every camera move, even during a gesture. */
 export interface Ground {
   readonly layout: CrowdLayout;
   readonly view: CrowdView;
@@ -37,8 +37,9 @@ export interface Ground {
 type Pointer = PointerEvent<HTMLElement>;
 
 /**
- * Mouse and fingers on a crowd. A click selects, a tap takes the nearest exception, two fingers come nearer. A drag draws
- * a lasso or a wall as among a few nodes; from near it moves the view, and Shift draws the lasso.
+ * Mouse and touch handling for a large cluster. A click selects, a tap picks the nearest abnormal
+ * node, and a pinch zooms. A drag draws a lasso or a partition, as in a small cluster; when zoomed
+ * in, it pans instead, and Shift draws the lasso.
  */
 export class CrowdHands {
   readonly #down = new Map<number, Point>();
@@ -64,7 +65,7 @@ export class CrowdHands {
     this.#down.set(event.pointerId, at);
     const [, other] = [...this.#down].find(([id]) => id !== event.pointerId) ?? [];
     if (other !== undefined) {
-      // The finger that rests holds its place.
+      // Zoom around the stationary finger.
       const factor = distance(at, other) / Math.max(1, distance(before, other));
       return move((camera) => zoomAt(layout, camera, other, factor));
     }
@@ -99,9 +100,13 @@ export class CrowdHands {
   }
 }
 
-/** Selects what the menu was asked for; @returns what else lies under the pointer */
+/**
+ * Selects the context menu's target.
+ *
+ * @returns the link or fault under the pointer
+ */
 export function menuTargetAt({ pen, view }: Ground, event: MouseEvent<HTMLElement>): MenuTarget {
-  // Asked for by a key, it is about the node that has the focus, which is selected.
+  // When opened by keyboard, the menu applies to the focused node, which is already selected.
   const isByKey = event.target instanceof Element && event.target.closest('[data-node]') !== null;
   const at = pointOf(event);
   const fault = isByKey ? null : faultAt(pen, view, at);
@@ -118,7 +123,7 @@ function nodeAt({ inView, pitch }: CrowdView, at: Point): number | null {
   return nearestNode(inView, at, Math.max(6, Math.min(44, pitch * 0.72)));
 }
 
-/** A wall runs close to dots: who points right at one means the dot. */
+/** Partition lines run close to dots, so a pointer directly on a dot targets the dot. */
 function faultAt(pen: StagePen, { inView, pitch }: CrowdView, at: Point): number | null {
   const isOnHandle = pen.scene?.walls.some(({ wall }) => distance(wall.handle, at) <= 10) === true;
   return isOnHandle || nearestNode(inView, at, pitch * 0.4) === null ? pickFault(pen, at) : null;

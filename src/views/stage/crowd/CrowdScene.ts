@@ -1,4 +1,7 @@
-/** One drawing of a crowd: the Stage's scene, and what is known of the crowd. */
+/**
+ * The scene for drawing a large cluster: the topology's scene plus the cluster's grouping and
+ * status.
+ */
 import type { CrowdView } from '../../../charts/crowd/camera.ts';
 import { tintOf, type Crowd } from '../../../charts/crowd/groupCrowd.ts';
 import type { Standing } from '../../../charts/crowd/Standing.ts';
@@ -15,7 +18,10 @@ export interface CrowdScene extends Scene {
 const keepCards = keeper<readonly NodeCard[]>();
 const keepSummaries = keeper<readonly [RunSummary, RunSummary]>();
 
-/** The summary from which the Stage's usual marks take the colours of the crowd, and learn whether clients are drawn. */
+/**
+ * Returns a summary that gives the full node symbols the large cluster's colours, and controls
+ * whether clients are drawn.
+ */
 export function tinted(crowd: Crowd, summary: RunSummary, hasClients: boolean): RunSummary {
   const nodes = keepCards([crowd], () =>
     crowd.cards.map((card) => ({ ...card, shard: tintOf(crowd, card.index) })),

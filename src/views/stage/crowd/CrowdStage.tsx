@@ -26,7 +26,10 @@ import { SiteHeads } from './SiteHeads.tsx';
 import { useCamera } from './useCamera.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
 
-/** The Stage of a run with many nodes: sites of dots above, legend and lens below. Each run begins seen as a whole. */
+/**
+ * The topology of a large run: sites of dots above, and the legend and shard detail row below. Each
+ * run starts zoomed out.
+ */
 export function CrowdStage() {
   const crowd = useCrowd();
   const generation = useRun((run) => run.generation);
@@ -47,7 +50,7 @@ function CrowdField({ crowd }: { readonly crowd: Crowd }) {
   );
   const painter = useMemo(() => crowdPainter(crowd, view), [crowd, view]);
   const pen = useStageCanvas(canvas, view, painter);
-  // Dots need the nodes' own numbers alone.
+  // Dots need only the node fields of a frame.
   const isEye = useLayout(({ seenBy }) => seenBy >= 0);
   useEffect(
     () => want({ slots: isEye, beliefs: isEye, packets: view.isNear }),
@@ -96,5 +99,5 @@ function CrowdField({ crowd }: { readonly crowd: Crowd }) {
   );
 }
 
-/** Room that a tip needs below the pointer. */
+/** Space that a tooltip needs below the pointer. */
 const TIP_PX = 76;

@@ -4,8 +4,9 @@ import { drawDots, isLoud, lookNumber } from './drawDots.ts';
 type Surface = Pick<OffscreenCanvas, 'getContext'>;
 
 /**
- * The dots of one view, kept as a picture. A screen without GPU takes most of a frame for a thousand circles, and from one
- * drawing to the next only a few of them change: those are painted anew, and the picture is copied.
+ * Caches one view's dots in an offscreen canvas. Without a GPU, a thousand circles take most of a
+ * frame, and few of them change between frames, so only those are repainted before the canvas is
+ * copied.
  */
 export class DotLayer {
   readonly #makeSurface: (width: number, height: number) => Surface;
@@ -16,7 +17,7 @@ export class DotLayer {
     this.#makeSurface = makeSurface;
   }
 
-  /** @param ratio pixels of the screen for each of the page */
+  /** @param ratio the device pixel ratio */
   draw(scene: CrowdScene, ratio: number): void {
     const { width, height, pitch, inView } = scene.layout;
     const key = `${ratio} ${scene.palette.version}`;
@@ -34,7 +35,8 @@ export class DotLayer {
       looks[index] = look;
       return former !== look;
     });
-    // Loud marks reach into their neighbours' room, where nobody would wipe them.
+    // Emphasized marks overlap their neighbours' cells, where they would never be erased, so they
+    // are not cached.
     drawDots(
       { ...scene, context },
       changed.filter(({ index }) => !isLoud(scene, index)),

@@ -10,10 +10,13 @@ import { DIRECTIONS, NodeButton } from '../NodeButtons.tsx';
 import styles from '../NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
 
-/** Arrows reach all the others. */
+/** The arrow keys reach all other abnormal nodes. */
 const LISTED_MAX = 20;
 
-/** The selection and the worst exceptions as a real list over the canvas: one Tab stop, and never a thousand buttons. */
+/**
+ * An accessible list of the selected node and the worst abnormal nodes, overlaid on the canvas. It
+ * is one tab stop and avoids rendering a thousand buttons.
+ */
 export function ExceptionButtons({ view }: { readonly view: CrowdView }) {
   const t = useT();
   const standing = useStanding();
@@ -31,7 +34,7 @@ export function ExceptionButtons({ view }: { readonly view: CrowdView }) {
     if (next !== null) chooseNode(next);
   }
 
-  // In the order of their numbers: a button that React moves would lose the focus.
+  // Sort by index, because a button that React moves would lose the focus.
   const listed = [...new Set([current, ...exceptions.slice(0, LISTED_MAX)])].toSorted(
     (a, b) => a - b,
   );

@@ -5,16 +5,19 @@ import styles from './Legend.module.css';
 
 const TRUTHS = ['serves', 'copy', 'waits', 'out', 'replaced', 'stuck', 'candidate'] as const;
 const BELIEFS = ['owner', 'fine', 'pfail', 'fail'] as const;
-/** Left out on a phone, where each line takes a row of dots. */
+/** Entries omitted on a phone, where each legend line costs a row of dots. */
 const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
 
 interface LegendProps {
   readonly crowd: Crowd;
-  /** Nodes have the Stage's usual marks. The legend keeps its size, on which that depends. */
+  /**
+   * Whether nodes are drawn as full symbols. The legend keeps its size either way, because this
+   * flag depends on the available space.
+   */
   readonly isNear: boolean;
 }
 
-/** What the dots mean, in the god view or through one node's eyes. */
+/** Explains the dots, for the actual state or from one node's point of view. */
 export function Legend({ crowd, isNear }: LegendProps) {
   const t = useT();
   const isGod = useLayout(({ seenBy }) => seenBy < 0);

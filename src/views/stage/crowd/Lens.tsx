@@ -16,7 +16,10 @@ import { sayGroup, sayShard } from './lensWords.ts';
 import { useRun } from '../../../store/run.ts';
 import { currentFailover } from '../../../analysis/story/currentFailover.ts';
 
-/** The shard of the selected node, or else of the latest failover, with the Stage's usual marks, and in words how it stands. */
+/**
+ * Shows the selected node's shard, or else the latest failover's shard, with full node symbols and
+ * a description of its status.
+ */
 export function Lens({ crowd }: { readonly crowd: Crowd }) {
   const t = useT();
   const standing = useStanding();
@@ -52,7 +55,7 @@ export function Lens({ crowd }: { readonly crowd: Crowd }) {
 
 interface LensCanvasProps {
   readonly crowd: Crowd;
-  /** A `LensCast` as text, so that ten equal standings a second do not lay the lens out ten times. */
+  /** A serialized `LensCast`, so that an unchanged status does not trigger a new layout. */
   readonly cast: string;
   readonly isRed: boolean;
 }

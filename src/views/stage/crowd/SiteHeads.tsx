@@ -9,10 +9,10 @@ import { saySite, siteOfGroup } from '../../crowd/saySite.ts';
 import { siteName } from '../../crowd/siteName.ts';
 import styles from './CrowdStage.module.css';
 
-/** Less of a site than this is in view: its name has no room. */
+/** If less of a site than this is visible, its name does not fit. */
 const WIDTH_MIN_PX = 24;
 
-/** Above each site its name and how it stands; a click selects all its nodes. */
+/** Shows each site's name and status above it. A click selects all of its nodes. */
 export function SiteHeads({ crowd, view }: { readonly crowd: Crowd; readonly view: CrowdView }) {
   const t = useT();
   const standing = useStanding();

@@ -8,7 +8,7 @@ import styles from './CrowdStage.module.css';
 
 const STEP = 2;
 
-/** Nearer and further without a wheel, around the selected node. */
+/** Buttons that zoom in and out around the selected node. */
 export function ZoomButtons({
   ground,
   camera,

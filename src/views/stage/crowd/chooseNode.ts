@@ -1,7 +1,7 @@
 import { flushSync } from 'react-dom';
 import { selectGroup, selectionStore, selectNode } from '../../../store/selection.ts';
 
-/** Selects a node of a crowd, and gives it the keyboard: its button exists only once it is selected. */
+/** Selects a node of a large cluster and focuses it. Its button exists only once it is selected. */
 export function chooseNode(node: number | null, isAdding = false): void {
   if (node === null) return selectNode(null);
   const { group } = selectionStore.getState();

@@ -8,18 +8,24 @@ import type { StagePainter } from '../useStageCanvas.ts';
 import { DotLayer } from './DotLayer.ts';
 import { drawCrowd } from './drawCrowd.ts';
 
-/** Up to so many of the usual marks follow every frame; more of them change ten times a second. */
+/**
+ * Up to this many full symbols are redrawn on every frame. With more, they are redrawn ten times a
+ * second.
+ */
 const SMOOTH_MAX = 60;
 const PERIOD_MS = 100;
 
-/** Another value whenever time has changed the picture. */
+/** Returns a value that changes whenever the passage of time has changed the drawing. */
 function momentOf(scene: Scene, { isNear, inView, hasClients }: CrowdView): unknown {
   if (!isNear) return scene.seenBy < 0 ? null : scene.frame;
   const isSmooth = inView.length <= SMOOTH_MAX || hasClients || scene.hasSinglePackets;
   return isSmooth ? scene : Math.floor(scene.timeMs / PERIOD_MS);
 }
 
-/** Draws a crowd as this view has it. Dots do not move: they are drawn only when one of them would look otherwise. */
+/**
+ * Draws a large cluster in this view. Dots are static, so they are redrawn only when one of them
+ * changes.
+ */
 export function crowdPainter(crowd: Crowd, layout: CrowdView): StagePainter {
   const keepWalls = keeper<readonly DrawnWall[]>();
   const keepPicture = keeper<void>();

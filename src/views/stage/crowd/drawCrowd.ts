@@ -1,4 +1,4 @@
-/** One drawing of a crowd, from what lies deepest to what lies on top. */
+/** Draws a large cluster, from the bottom layer to the top. */
 import { tintOf } from '../../../charts/crowd/groupCrowd.ts';
 import { NodeMark } from '../../../charts/crowd/Standing.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
@@ -21,12 +21,15 @@ import { drawFlags } from './drawFlags.ts';
 import { drawAroundNodes, drawShortLabels, frameFor, withoutRed } from './drawNear.ts';
 
 const NOBODY: ReadonlySet<number> = new Set();
-/** More selected nodes get no frame each, but a common ground. */
+/** Beyond this many selected nodes, they get a shared background instead of individual frames. */
 const FRAMED_MAX = 12;
-/** Of the radius: a gap is left to the outline, which no running master has. */
+/**
+ * The inner dot's size as a fraction of the radius. The gap to the outline distinguishes it from a
+ * running master.
+ */
 const CORE = 0.7;
 
-/** @param paintDots another way to the same dots */
+/** @param paintDots an alternative way to draw the same dots */
 export function drawCrowd(
   given: CrowdScene,
   paintDots: (scene: CrowdScene) => void = drawDots,
@@ -47,12 +50,14 @@ export function drawCrowd(
   c.globalAlpha = 1;
 }
 
-/** A cut needs no word, which would hide dots. */
+/** A partition gets no label, which would hide dots. */
 function wallWords({ words }: Scene): Scene['words']['wall'] {
   return (kind, amount) => (kind === 'cut' ? '' : words.wall(kind, amount));
 }
 
-/** Masters that refuse are pale, and the wall dims what the majority cannot hear. */
+/**
+ * Returns the nodes to dim: masters that reject commands, and nodes partitioned from the majority.
+ */
 function dimmedOf({
   standing: { cutOff, marks },
   layout,
@@ -85,7 +90,8 @@ function drawMarks(whole: CrowdScene): void {
   const { layout: view, palette, standing, crowd } = whole;
   const layout = { ...view, places: view.inView, byNode: view.places };
   const { hasClients } = view;
-  // Between sites a shard's tie would cross a hundred strangers: the lens has it.
+  // A replication link between sites would cross a hundred unrelated nodes, so only the shard
+  // detail row shows it.
   const hasTies = crowd.by === 'none';
   const summary = tinted(crowd, whole.summary, hasClients);
   const frame = frameFor(whole, layout, { hasClients, hasTies, hasBadNews: whole.beat !== null });
@@ -107,19 +113,22 @@ function drawMarks(whole: CrowdScene): void {
   encircle(loud, layout.places.filter(isReplaced), palette.colour['ink-2'], [3, 3]);
   drawPackets(loud);
   drawMessages(loud);
-  // Flags name the selection where discs have no room for it.
+  // Callouts name the selected nodes when their discs are too small for a name.
   drawShortLabels({ ...scene, motion: paleAsHollow(scene), selected: NOBODY, hovered: null });
   if (whole.beat === null && hasClients) drawNextPacket({ ...loud, frame: whole.frame });
   drawBeatWords(loud);
 }
 
-/** A name on a pale disc needs the ink of one in a ring. */
+/** Treats pale discs as hollow, so that their names get a readable colour. */
 function paleAsHollow({ motion, lost }: Scene): StageMotion {
   const fill = motion.fill.map((filled, node) => (lost.has(node) ? 0 : filled));
   return Object.assign(new StageMotion(), motion, { fill });
 }
 
-/** The dead are hollow. A master among them whose shard still waits has the pale dot inside that it has from far. */
+/**
+ * Dead nodes are hollow. A dead master whose shard is still waiting also gets the pale inner dot
+ * that it has when zoomed out.
+ */
 function drawAwaited(scene: CrowdScene): void {
   const { context: c, palette, layout, standing, crowd } = scene;
   c.globalAlpha = PALE;

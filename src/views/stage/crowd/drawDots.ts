@@ -1,4 +1,7 @@
-/** A dot for each node. Dots that look alike are one path, so that a thousand cost a dozen strokes. */
+/**
+ * Draws a dot for each node. Dots with the same style share one path, so a thousand dots take about
+ * a dozen draw calls.
+ */
 import { tintOf } from '../../../charts/crowd/groupCrowd.ts';
 import { NodeMark, type Standing } from '../../../charts/crowd/Standing.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
@@ -12,14 +15,14 @@ import type { CrowdScene } from './CrowdScene.ts';
 
 interface Look {
   readonly shape: 'disc' | 'ring' | 'dashes' | 'cross' | 'square';
-  /** Absent: the node's hue. */
+  /** Defaults to the node's hue. */
   readonly colour?: ColourName;
   readonly isPale?: true;
-  /** Bolder than the others, and never dimmed. */
+  /** Drawn bolder than the others and never dimmed. */
   readonly isLoud?: true;
 }
 
-/** In the order in which they are drawn: what matters most lies on top. */
+/** Dot styles in drawing order, with the most important on top. */
 const LOOKS = {
   serves: { shape: 'disc' },
   pale: { shape: 'disc', isPale: true },
@@ -60,7 +63,7 @@ const BY_BELIEF: Readonly<Record<number, LookName>> = {
 };
 
 export const PALE = 0.34;
-/** While some nodes are in trouble, the others are this faint. */
+/** The opacity of healthy nodes while others have problems. */
 const RECEDED = 0.26;
 
 interface Batch {
@@ -76,7 +79,7 @@ export function dotRadius({ layout }: Pick<CrowdScene, 'layout'>): number {
 
 const NAMES = Object.keys(LOOKS);
 
-/** Another number whenever a node's dot looks otherwise. */
+/** Returns a number that changes whenever a node's dot would look different. */
 export function lookNumber(scene: CrowdScene, node: number): number {
   const dimmed = Number(isDimmed(scene, node));
   return (
@@ -112,7 +115,10 @@ const HEALTHY: readonly (number | undefined)[] = [
 ];
 const troubledShards = new WeakMap<Standing, ReadonlySet<number | undefined>>();
 
-/** Nodes recede beyond a partition that is being drawn, and while other shards than theirs are in trouble. */
+/**
+ * Nodes are dimmed beyond a partition that is being drawn, and while shards other than their own
+ * have problems.
+ */
 function isDimmed({ lost, standing, crowd, seenBy }: CrowdScene, node: number): boolean {
   if (lost.size > 0 || seenBy >= 0) return lost.has(node);
   let troubled = troubledShards.get(standing);
@@ -129,7 +135,7 @@ function looksOf(scene: CrowdScene, node: number): readonly LookName[] {
     return [BY_BELIEF[beliefOf(scene, node)] ?? (hasSlots ? 'serves' : 'copy')];
   }
   const mark = scene.standing.marks[node] ?? NodeMark.copy;
-  // Through its own eyes a master knows of no heir and no cut.
+  // From a single node's point of view, replacements and partitions are not visible.
   if (scene.seenBy >= 0) return [field(scene, node, NodeField.slots) > 0 ? 'serves' : 'copy'];
   const isGone = mark === NodeMark.waits && field(scene, node, NodeField.state) !== ProcessState.up;
   return isGone ? ['pale', 'down'] : [BY_MARK[mark] ?? 'copy'];
@@ -139,7 +145,8 @@ function drawBatch(scene: CrowdScene, { look, hue, isFaint, places }: Batch): vo
   const { context: c, palette } = scene;
   const { shape, isLoud: isLarge = false } = look;
   const radius = dotRadius(scene);
-  // A whole site may stand for election at once: its rings are thick, and keep apart.
+  // A whole site may start elections at once, so its rings are thickened without growing into each
+  // other.
   const isOutsized = isLarge && shape === 'cross';
   const width = Math.max(isOutsized ? 2 : 1, radius * (isLarge ? 0.45 : 0.22));
   const r = shape === 'disc' ? radius : isOutsized ? Math.max(3, radius) : radius - width / 2;

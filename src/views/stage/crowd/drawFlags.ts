@@ -1,4 +1,7 @@
-/** The few names in a crowd: of the selection, of who needs a person, of candidates, and of a lone master that waits. */
+/**
+ * Draws callouts with the names of a few nodes in a large cluster: the selection, nodes that need
+ * manual action, candidates, and a single waiting master.
+ */
 import { nodesMarked } from '../../../charts/crowd/exceptions.ts';
 import { NodeMark } from '../../../charts/crowd/Standing.ts';
 import { touch, type Box } from '../../../charts/stage/freeSpot.ts';
@@ -9,7 +12,7 @@ import type { ColourName } from '../../../ui/palette.ts';
 import { field } from '../Scene.ts';
 import type { CrowdScene } from './CrowdScene.ts';
 
-/** More names of a kind would hide the crowd: the list at the left has them. */
+/** More callouts of one kind would hide the cluster. The list on the left has all the names. */
 const STUCK_MAX = 12;
 const FEW = 3;
 const TIP_PX = 6;
@@ -46,7 +49,7 @@ export function drawFlags(scene: CrowdScene): void {
   }
 }
 
-/** A flag lies over the neighbour of its node: the tip tells which of the two is meant. */
+/** A callout covers its node's neighbour, so a pointer tip shows which node it labels. */
 function drawTip(c: CanvasRenderingContext2D, box: Box, { x, y }: NodePlace): void {
   const isBeside = box.y === y;
   const [dx, dy] = isBeside ? [Math.sign(x - box.x), 0] : [0, Math.sign(y - box.y)];
@@ -73,7 +76,7 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
       const text = words.say('crowd.asks', { name: nameAt(summary.nodes, node) });
       return { node, tone: 'vote', text };
     });
-  // Larger discs have their names inside.
+  // Larger discs contain their own names.
   if (layout.isNear && layout.detail !== 'marks') return [];
   const flags = [
     ...named(few(marked(NodeMark.stuck), STUCK_MAX), 'failed'),
@@ -85,7 +88,7 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
   return flags.filter(({ node }, at) => flags.findIndex((one) => one.node === node) === at);
 }
 
-/** Above the node, else beside or below it. */
+/** Finds a free position above the node, or else beside or below it. */
 function freeBox(
   { layout }: CrowdScene,
   { x, y }: NodePlace,
@@ -95,7 +98,7 @@ function freeBox(
   if (x < 0 || y < 0 || x > layout.width || y > layout.height) return undefined;
   const away = layout.pitch / 2 + 2;
   const middle = Math.max(halfX, Math.min(layout.width - halfX, x));
-  // A shard's replicas stand below its master, so that place comes last.
+  // A shard's replicas are below its master, so that position is tried last.
   return [
     { x: middle, y: y - away - halfY },
     { x: x + away + halfX, y },

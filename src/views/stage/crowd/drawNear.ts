@@ -1,4 +1,4 @@
-/** Nodes of a crowd with the Stage's usual marks: those in view when one has come near, and those in the lens. */
+/** Draws nodes of a large cluster with full symbols, when zoomed in and in the shard detail row. */
 import { ringWidth, type StageLayout } from '../../../charts/stage/stageLayout.ts';
 import {
   CLIENT_END,
@@ -14,33 +14,36 @@ import { drawLabels } from '../drawLabels.ts';
 import { drawSentinels } from '../drawSentinels.ts';
 import { field, type Scene } from '../Scene.ts';
 
-/** A single suspect among a thousand must still be seen, px. */
+/** Minimum arc length in px, so that one suspect among a thousand nodes is still visible. */
 const ARC_MIN_PX = 3;
 const NO_ROWS = new Float32Array(0);
 const NO_BELIEFS = new Uint8Array(0);
 
-/** Red is kept for what needs a person: crosses and arcs of all others are grey. */
+/** Red is reserved for problems that need manual action, so other crosses and arcs are grey. */
 export function withoutRed(scene: Scene): Scene {
   const { palette } = scene;
   const colour = { ...palette.colour, failed: palette.colour['ink-2'] };
   return { ...scene, palette: { ...palette, colour } };
 }
 
-/** The words below the discs; in a crowd neighbours stand closer than among a few. */
+/** Draws shortened labels below the discs, because nodes are closer together in a large cluster. */
 export function drawShortLabels(scene: Scene): void {
   const { words } = scene;
   const short = { noLink: words.say('shards.noLink'), clusterDown: words.say('stage.rejects') };
   drawLabels({ ...scene, words: { ...words, ...short } });
 }
 
-/** Rings, election and Sentinels' gauges: what lies around the discs. */
+/** Draws what surrounds the discs: rings, elections and Sentinel gauges. */
 export function drawAroundNodes(scene: Scene): void {
   if (scene.isCluster) drawDoubts(scene);
   drawElection(scene);
   drawSentinels(scene);
 }
 
-/** The belief ring of a crowd: no tick for each node, but an arc as long as the share of those that are held for FAIL, and PFAIL. */
+/**
+ * Draws a large cluster's peer-state ring as arcs proportional to the nodes marked FAIL and PFAIL,
+ * instead of one tick per node.
+ */
 function drawDoubts(scene: Scene): void {
   const { context: c, palette, nodeCount, seenBy } = scene;
   const places = scene.layout.places.filter(
@@ -79,13 +82,13 @@ function drawDoubts(scene: Scene): void {
 
 export interface Traffic {
   readonly hasClients: boolean;
-  /** Streams are drawn only along their ties. */
+  /** Whether replication links are drawn. Replication traffic is drawn only along them. */
   readonly hasTies: boolean;
-  /** Heartbeats that carry bad news are told; all others never are. */
+  /** Whether to draw heartbeats that report a failure. Other heartbeats are never drawn. */
   readonly hasBadNews: boolean;
 }
 
-/** The frame with only those messages that are worth drawing among these places. */
+/** Returns the frame with only the messages that are worth drawing between these nodes. */
 export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): FrameView {
   const { frame } = scene;
   const shown = new Set(layout.places.map(({ index }) => index));
@@ -111,7 +114,10 @@ export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): F
   };
 }
 
-/** And without beliefs in the god view: words that name the suspects would know of those in view only. */
+/**
+ * Also drops the beliefs when showing the actual state, because labels that name suspects would
+ * cover only the nodes in view.
+ */
 export function withoutMessages({ frame, seenBy }: Scene): FrameView {
   const beliefs = seenBy < 0 ? NO_BELIEFS : frame.beliefs;
   return { ...frame, beliefs, packets: NO_ROWS, flows: NO_ROWS };

@@ -16,7 +16,7 @@ export function lensPainter(
     wallsOf: () => [],
     draw: (whole) => {
       const summary = tinted(crowd, whole.summary, false);
-      // Whether a node votes is no news here.
+      // Individual packets such as votes are not shown here.
       const scene = {
         ...(isRed ? whole : withoutRed(whole)),
         summary,

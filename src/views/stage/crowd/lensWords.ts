@@ -1,4 +1,4 @@
-/** What the lens says of the selection: a headline, and the reason or what can be done. */
+/** The shard detail row's text for the selection: a headline, and the reason or the fix. */
 import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
 import { shardOfNode } from '../../../charts/crowd/lensLayout.ts';
 import type { Standing } from '../../../charts/crowd/Standing.ts';

@@ -6,7 +6,10 @@ import type { LinkEnd } from '../StageMenu.tsx';
 
 const MATES_MAX = 12;
 
-/** The far ends that a menu offers for the links of some nodes of a crowd: the rest of their shard, and each site. */
+/**
+ * Returns the far ends that the menu offers for the links of nodes in a large cluster: the rest of
+ * their shard, and each site.
+ */
 export function linkEnds(t: T, crowd: Crowd, group: readonly number[]): readonly LinkEnd[] {
   const own = new Set(group);
   const others = (nodes: readonly number[]) => nodes.filter((node) => !own.has(node));

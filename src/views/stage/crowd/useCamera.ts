@@ -12,13 +12,13 @@ import { selectionStore } from '../../../store/selection.ts';
 
 export type MoveCamera = (move: (camera: Camera) => Camera) => void;
 
-/** So far the wheel turns until everything is twice as large, px; a line of it counts for so many. */
+/** The wheel distance in px that doubles the zoom, and the px equivalent of one wheel line. */
 const DOUBLE_PX = 240;
 const LINE_PX = 40;
-/** Two fingers on a touchpad come as a wheel with Ctrl, in small steps. */
+/** A touchpad pinch arrives as Ctrl+wheel events with small steps. */
 const PINCH_GAIN = 3;
 
-/** How near one is to a crowd: the wheel changes it, and the selection never leaves the view. */
+/** Manages a large cluster's camera. The wheel zooms, and the selection is always kept in view. */
 export function useCamera(
   layout: CrowdLayout,
   field: RefObject<HTMLElement | null>,
@@ -31,7 +31,7 @@ export function useCamera(
   useEffect(() => {
     const element = field.current;
     const onWheel = (event: WheelEvent): void => {
-      // In an article the wheel belongs to the article.
+      // When embedded, the wheel scrolls the surrounding page.
       if (element === null || (EMBEDDING !== null && !event.ctrlKey)) return;
       event.preventDefault();
       const { left, top } = element.getBoundingClientRect();
