@@ -1,6 +1,6 @@
 /**
- * `npm run bench` (`-- --json`): speed and size in one run. Figures are for comparing with each other and
- * with other runs on one machine; counts beside them are checksums.
+ * `npm run bench` (`-- --json`) measures speed and size in one run. The results are comparable only
+ * with other results from the same machine. The counts beside them serve as checksums.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -34,9 +34,12 @@ import '../src/engine/lua.ts';
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   json: { kind: 'flag' },
   quick: { kind: 'flag' },
-  /** First port of the real Sentinels and their nodes; any if it is not told. */
+  /** First port for the real Sentinels and their nodes. Defaults to any free port. */
   port: { kind: 'number', min: 1, max: 60_000 },
-  /** A commit: instead of figures, how fast idle clusters are beside it. */
+  /**
+   * A commit to compare with. Instead of absolute results, it reports the relative speed of idle
+   * clusters.
+   */
   beside: { kind: 'text' },
   only: {
     kind: 'text',
@@ -71,7 +74,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
 };
 
 const now = (): number => performance.now();
-/** CPU time of this process, ms: other programs disturb it less. */
+/** Returns this process's CPU time in ms, which other programs affect less than wall time. */
 const cpuNow = (): number => {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
@@ -85,7 +88,10 @@ const codec: Codec = {
 
 type Figures = Record<string, unknown>;
 
-/** Idle clusters: masters, replicas, node-timeout, warm-up and measured virtual seconds, in CPU time. */
+/**
+ * Idle clusters, measured in CPU time. The columns are masters, replicas, node timeout, and virtual
+ * seconds of warm-up and of measurement.
+ */
 const IDLE = [
   [3, 1, 2_000, 60, 2_000],
   [3, 1, 5_000, 60, 2_000],
@@ -95,7 +101,7 @@ const IDLE = [
   [500, 1, 15_000, 240, 20],
 ] as const;
 
-/** Masters alone: nothing but the bus has work. */
+/** Masters without replicas, so that only the cluster bus does any work. */
 const BUS_ONLY = [
   [6, 0, 5_000, 60, 4_000],
   [30, 0, 5_000, 60, 800],
@@ -115,7 +121,7 @@ function idle(quick: boolean): Figures[] {
   return [...bus.map(row), ...whole.map(row)];
 }
 
-/** Five Sentinels over many masters, and three over one. */
+/** Five Sentinels monitoring many masters, and three monitoring one. */
 function sentinels(quick: boolean): Figures[] {
   const many = { masters: quick ? 20 : 100, replicas: 2, sentinels: 5 };
   const few = { masters: 1, replicas: 2, sentinels: 3 };
@@ -159,7 +165,10 @@ function seek(quick: boolean): Figures[] {
   ];
 }
 
-/** Round trip of a 1000-node frame as a transferred buffer, and of the same facts as objects. */
+/**
+ * Measures the round trip of a 1000-node frame as a transferred buffer, and of the same data as
+ * objects.
+ */
 async function wall(): Promise<Figures> {
   const echo = `const {parentPort} = require('node:worker_threads');
     parentPort.on('message', (m) => parentPort.postMessage(m, m instanceof ArrayBuffer ? [m] : []));`;
@@ -169,7 +178,7 @@ async function wall(): Promise<Figures> {
       worker.once('message', resolve);
       worker.postMessage(message, transfer);
     });
-  // As large as the buffer of 1000 nodes with every section, while a third of them is cut off.
+  // The size of a frame of 1000 nodes with every section, while a third of them are partitioned.
   let buffer = new ArrayBuffer(2 ** 21);
   const transferred: number[] = [];
   const cloned: number[] = [];
@@ -194,7 +203,7 @@ async function wall(): Promise<Figures> {
 
 const FIELDS = Array.from({ length: 16 }, (_, i) => `field${i}`);
 
-/** Measured by a script of its own: it drives a browser. */
+/** Measured by a separate script, which drives a browser. */
 function drawing(): Figures {
   const text = execFileSync(process.execPath, ['tools/measure/measureDrawing.mjs'], {
     encoding: 'utf8',

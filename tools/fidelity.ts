@@ -1,9 +1,11 @@
 /**
- * `npm run fidelity`: re-runs the recorded experiments and prints recorded beside simulated.
+ * `npm run fidelity` simulates the recorded experiments and prints the recorded and simulated
+ * results side by side.
  *
- * `-- --scenario kill --masters 4 …` runs one experiment with any values and prints its phases in the
- * recorded files' own shape (`--json`). `-- --write` keeps the comparison for the page "How true is this?".
- * `-- --crowds` puts settled clusters beside real ones of up to 1000 nodes; `--only "120 nodes"` chooses among them.
+ * `-- --scenario kill --masters 4 …` runs one experiment with any values and prints its phases, in
+ * the recordings' format with `--json`. `-- --write` saves the comparison for the page's fidelity
+ * dialog. `-- --crowds` compares steady-state clusters with real ones of up to 1000 nodes, and
+ * `--only "120 nodes"` selects among them.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -52,9 +54,9 @@ const RECORDED = 'test/fidelity/recorded';
 const CROWDS = 'test/fidelity/large.jsonl';
 const RUNS = 200;
 const COMPARISON = 'src/views/truth/comparison.json';
-/** Each is a dot in the page. */
+/** Number of simulated runs shown in the page, each as a dot. */
 const SHOWN_RUNS = 40;
-/** The deployment that the recorded Sentinels watched. */
+/** The deployment that the recorded Sentinels monitored. */
 const WATCHED = { masters: 1, replicas: 2 };
 
 const MARKS: Readonly<Record<Agreement, string>> = {
@@ -145,7 +147,7 @@ function runScenario(options: Options): number {
   return tell(options, stats, { ...scenario, stats });
 }
 
-/** Experiments with an operated cluster have several sorts of runs. */
+/** Cluster operation experiments have several variants of run. */
 function runOperated(
   options: Options,
   scenario: ScenarioOptions,
@@ -229,7 +231,7 @@ function scenarioOf(options: Options): ScenarioOptions {
   };
 }
 
-/** Those that `--only` names, each with its name. */
+/** Returns the recordings that match `--only`, each with its name. */
 function recordedFiles(options: Options): (readonly [string, RecordedFile])[] {
   const only = (options['only'] as string | undefined) ?? '';
   const names = readdirSync(RECORDED).filter(
@@ -243,7 +245,10 @@ function recordedFiles(options: Options): (readonly [string, RecordedFile])[] {
     ]);
 }
 
-/** An experiment a line. Each file's are written when they are ready, in the place of those that it had. */
+/**
+ * Writes one experiment per line. Each recording's experiments replace its old ones as soon as they
+ * are ready.
+ */
 function writeComparison(options: Options): number {
   let all = JSON.parse(readFileSync(COMPARISON, 'utf8')) as ComparedExperiment[];
   for (const [name, file] of recordedFiles(options)) {

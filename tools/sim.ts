@@ -1,14 +1,22 @@
 /**
- * `npm run sim -- --seeds 1000`: random clusters under random faults and in the hands of an operator, judged by every
- * invariant.
+ * `npm run sim -- --seeds 1000` runs random clusters under random faults and operator actions, and
+ * checks every invariant.
  *
- * `--from 5000` starts elsewhere, `--seed 42` runs one and tells what happened in it, `--faults` leaves the operator out,
- * `--machines` has disks that are full or slow and clocks that jump in his place, `--strain` slow replicas and small
- * backlogs, `--sentinels` masters without Cluster and Sentinels that watch them, `--trees` servers that follow and replace
- * each other by hand, `--addresses` nodes that come back elsewhere, `--disks` servers with append-only files that lose
- * power, `--settled` clusters of every size that start settled, `--hundreds` only those of 100 to 300 nodes.
- * `--words` checks what the page says of such runs, and `--writes` compares the ledger with an application's own record.
- * A failure prints one line that repeats it; the end counts the states that Redis too cannot leave, and what was lost why.
+ * - `--from 5000` starts at another seed, and `--seed 42` runs one seed and prints its events.
+ * - `--faults` omits the operator, and `--machines` replaces it with full or slow disks and clock
+ *   jumps.
+ * - `--strain` uses slow replicas and small backlogs.
+ * - `--sentinels` uses standalone masters monitored by Sentinels.
+ * - `--trees` uses manual replication changes and failovers.
+ * - `--addresses` restarts nodes at new addresses.
+ * - `--disks` cuts the power of servers with append-only files.
+ * - `--settled` uses steady-state clusters of every size, and `--hundreds` only those of 100 to 300
+ *   nodes.
+ * - `--words` checks the page's headlines for such runs.
+ * - `--writes` compares the ledger with an application's own record.
+ *
+ * A failure prints one command that reproduces it. The summary counts the states that real Redis
+ * cannot recover from either, and the lost writes by reason.
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
@@ -47,7 +55,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
 };
 const SEEDS = 100;
 
-/** The kinds of random runs, by the option that asks for each. */
+/** The kinds of random run, keyed by the option that selects each. */
 const SORTS = {
   operated: drawOperated,
   faults: (seed: number): Swarm => drawSwarm(seed),
@@ -109,7 +117,7 @@ type Result = SwarmResult | WordsResult | WritesResult;
 
 interface Tally {
   readonly failed: number;
-  /** Given the results of its own sort. */
+  /** Receives only results of this tally's own kind of run. */
   add(result: Result): string[];
   summary(): string[];
 }
@@ -125,7 +133,7 @@ function finish(tally: Tally): void {
   if (tally.failed > 0) process.exitCode ??= 1;
 }
 
-/** One run with its story: what was drawn, what was given, what was found. */
+/** Runs one seed and prints its setup, inputs and findings. */
 function tellOne(seed: number, sort: Sort): void {
   const swarm =
     sort === 'words'

@@ -1,6 +1,7 @@
 /**
- * Others beside us: JavaScript stand-ins for Redis (installed aside on demand, never part of the project) and
- * the memory of a real redis-server, when there is one. What is missing is said, not left out.
+ * Compares the simulator with JavaScript Redis mocks (installed separately on demand, never as
+ * dependencies) and with the memory use of a real redis-server, if there is one. Anything
+ * unavailable is reported rather than omitted.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -26,8 +27,8 @@ interface PeerRate {
 }
 
 /**
- * Commands a second of one simulated node, of a bare JavaScript Map, of ioredis-mock and of redis-mock (16
- * commands in flight), and how many times as fast we are.
+ * Measures commands per second for one simulated node, a bare JavaScript Map, ioredis-mock and
+ * redis-mock (16 commands in flight), and the simulator's speed-up over each.
  */
 export function measurePeers(cpuNow: Clock, rounds: number): Figures[] {
   const maps = new Map(measureBareMap(cpuNow, rounds).map((row) => [row.command, row.perSecond]));
@@ -73,7 +74,10 @@ function ratesOfMocks(): PeerRate[] {
   return JSON.parse(printed.trim().split('\n').at(-1) ?? '[]') as PeerRate[];
 }
 
-/** Bytes of a million small keys: ours on the heap, ours as INFO tells it, and a real server's used_memory. */
+/**
+ * Measures the memory of a million small keys: the simulator's heap use, its INFO output, and a
+ * real server's used_memory.
+ */
 export async function measureMemory(keys: number): Promise<Figures[]> {
   const heap = collectedHeap();
   const empty = holdKeys(0).usedMemory();
@@ -96,7 +100,7 @@ export async function measureMemory(keys: number): Promise<Figures[]> {
   return rows;
 }
 
-/** Bytes that the process holds on to. */
+/** Returns the bytes that the process retains after garbage collection. */
 export function collectedHeap(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
@@ -105,7 +109,7 @@ export function collectedHeap(): number {
   return heapUsed + arrayBuffers;
 }
 
-/** used_memory that so many keys add to a private redis-server. */
+/** Returns the used_memory that this many keys add to a private redis-server. */
 async function realBytes(keys: number): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-bench-'));
   const path = join(folder, 'redis.sock');
@@ -126,7 +130,9 @@ async function realBytes(keys: number): Promise<number> {
   }
 }
 
-/** Inline commands for ten thousand keys and a last one to be waited for. */
+/**
+ * Returns inline commands for ten thousand keys, plus a final command whose reply marks the end.
+ */
 function fillText(from: number, keys: number): string {
   let text = '';
   for (let i = from; i < Math.min(keys, from + 10_000); i++)
@@ -139,7 +145,7 @@ async function usedMemory(socket: Socket): Promise<number> {
   return Number(/used_memory:(\d+)/.exec(info)?.[1]);
 }
 
-/** Sends `text` and returns the answer up to `end`. */
+/** Sends `text` and returns the reply up to `end`. */
 function ask(socket: Socket, text: string, end: string): Promise<string> {
   return new Promise((resolve, reject) => {
     let seen = '';

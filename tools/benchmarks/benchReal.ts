@@ -1,7 +1,7 @@
 /**
- * Beside the real thing, in one run on one machine: commands through the bridge and through a redis-server,
- * driven by redis-benchmark, and the CPU time of idle clusters. Ratios outlive the machine; the figures do
- * not. Without Redis installed that is said, not left out.
+ * Compares the simulator with real Redis in one run on one machine: redis-benchmark against the
+ * bridge and against a redis-server, and the CPU time of idle clusters. The ratios carry over to
+ * other machines, but the absolute numbers do not. If Redis is not installed, that is reported.
  */
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -22,7 +22,7 @@ const TESTS = 'set,get,incr,lpush,hset,sadd,mset,lrange_100';
 const CLIENTS = 50;
 const START_MS = 30_000;
 
-/** redis-benchmark's rates, commands a second, with and without pipelining. */
+/** Measures redis-benchmark's commands per second, with and without pipelining. */
 export async function measureBridge(requests: number): Promise<Figures[]> {
   return withPrograms(async (programs) => {
     const [real, ours] = [await freePort(), await freePort()];
@@ -47,7 +47,7 @@ export async function measureBridge(requests: number): Promise<Figures[]> {
   });
 }
 
-/** CPU time of an idle cluster of redis-servers, ms a second, and of the same one simulated. */
+/** Measures the CPU ms per second of an idle cluster, real and simulated. */
 export async function measureReal(
   nodes: number,
   nodeTimeoutMs: number,
@@ -73,7 +73,10 @@ export async function measureReal(
   return { nodeTimeoutMs, ...row };
 }
 
-/** CPU time of an idle master with two replicas and three Sentinels, ms a second, and of the same ones simulated. */
+/**
+ * Measures the CPU ms per second of an idle master with two replicas and three Sentinels, real and
+ * simulated.
+ */
 export async function measureRealWatched(cpuNow: Clock, firstPort: number): Promise<Figures> {
   const size = { masters: 1, replicas: 2, sentinels: 3 };
   const [row] = await withPrograms(async (programs) => {
@@ -101,8 +104,8 @@ export async function measureRealWatched(cpuNow: Clock, firstPort: number): Prom
 }
 
 /**
- * The whole path of clients' commands, half of them writes: redis-benchmark on a redis-server with a replica,
- * and simulated clients on three masters with a replica each.
+ * Measures the full path of client commands, half of them writes: redis-benchmark on a redis-server
+ * with a replica, and simulated clients on three masters with one replica each.
  */
 export async function measureRealLoad(requests: number, nowMs: Clock): Promise<Figures[]> {
   return withPrograms(async (programs) => {
@@ -113,7 +116,7 @@ export async function measureRealLoad(requests: number, nowMs: Clock): Promise<F
     const rows: Figures[] = [];
     for (const pipeline of [1, 16]) {
       const real = await rates(master, requests * pipeline, pipeline, 'set,get');
-      // Half writes, half reads: their mean time, not their mean rate.
+      // The load is half writes and half reads, so average their times, not their rates.
       const realUs = mean([...real.values()].map((perSecond) => 1e6 / perSecond));
       const workload = { clients: CLIENTS, ratePerSecond: 0, pipeline };
       const { usPerOperation } = measureLoad(workload, { warm: 6, measured: 2 }, nowMs);
@@ -128,10 +131,13 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** After it was formed a cluster pings more than it does at rest. */
+/** A newly formed cluster pings more than it does in a steady state. */
 const SETTLE_MS = 20_000;
 const WINDOW_MS = 30_000;
-/** Virtual seconds. Within 35 minutes: later moments in µs are beyond V8's small integers and cost a quarter more. */
+/**
+ * Virtual seconds. They stay within 35 minutes, because later times in µs exceed V8's small
+ * integers and cost a quarter more.
+ */
 const MEASURED = { warm: 300, measured: 1_500 };
 
 export async function withPrograms(
@@ -152,7 +158,7 @@ export function startRedis(port: number, more: readonly string[]): ChildProcess 
   return runIn(folder, ['--port', String(port), '--dir', folder, '--save', '', ...more]);
 }
 
-/** It keeps what it knows in its configuration file. */
+/** A Sentinel stores its state in its configuration file, so it needs a writable one. */
 function startSentinel(port: number, master: number): ChildProcess {
   const folder = newFolder();
   const file = join(folder, 'sentinel.conf');
@@ -167,13 +173,13 @@ function newFolder(): string {
 
 function runIn(folder: string, words: readonly string[]): ChildProcess {
   const program = spawn('redis-server', words, { stdio: 'ignore' });
-  // A program that is missing makes itself felt by not answering.
+  // A missing program is detected when it does not respond.
   program.once('error', () => undefined);
   program.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   return program;
 }
 
-/** So many ports from `first` on that nobody listens on; 0 = any. */
+/** Returns `count` free ports starting at `first`, or any free ports if `first` is 0. */
 async function freePorts(first: number, count: number): Promise<number[]> {
   const ports: number[] = [];
   for (let port = first; ports.length < count; port += first === 0 ? 0 : 1)
@@ -186,7 +192,7 @@ async function freePorts(first: number, count: number): Promise<number[]> {
   return ports;
 }
 
-/** A port, its bus port included, that nobody listened on a moment ago. */
+/** Returns a port that was just free, as was its cluster bus port. */
 export function freePort(wanted = 0): Promise<number> {
   return new Promise((resolve, reject) => {
     const probe = createServer();
@@ -226,14 +232,14 @@ async function rates(
   return new Map(rows.map(([, name = '', rate]) => [name, Number(rate)]));
 }
 
-/** On Linux: time these processes have spent running, ms. */
+/** Returns the CPU time of these processes in ms. Linux only. */
 function cpuOf(programs: readonly ChildProcess[]): number {
   const spent = (pid: number): number =>
     Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
   return programs.reduce((sum, { pid }) => sum + spent(pid ?? 0), 0);
 }
 
-/** CPU time, ms a second, and what else is counted, a second, of programs that are left alone. */
+/** Measures idle processes: their CPU ms per second, and the rate of the given counter. */
 async function measureRest(
   programs: readonly ChildProcess[],
   count: () => Promise<number>,
@@ -245,7 +251,7 @@ async function measureRest(
   return { realMs, perSecond: ((await count()) - counted) / seconds };
 }
 
-/** The sum of a field that each server tells in its answer. */
+/** Sums a field over each server's reply. */
 async function sumOf(
   ports: readonly number[],
   question: readonly string[],

@@ -1,12 +1,13 @@
 /**
- * Scripts in the engine and on a real redis-server, in one run: the CPU time of one call, and the virtual time that the
- * simulated server is charged for it. The real one also reads and answers, a hundred calls at a time.
+ * Compares scripts in the engine and on a real redis-server in one run: the CPU time of one call,
+ * and the virtual time charged to the simulated server. The real server's time includes reading and
+ * replying, a hundred calls at a time.
  */
 import { measureScript } from './scriptBenchmark.ts';
 import type { Clock } from './measureSlices.ts';
 import { answers, freePort, run, startRedis, withPrograms } from './benchReal.ts';
 
-/** What each does, how often it is called, and its text. */
+/** Each script's description, number of calls and source. */
 const SCRIPTS: readonly (readonly [work: string, times: number, script: string])[] = [
   ['SET', 100_000, "return redis.call('set', KEYS[1], ARGV[1])"],
   [

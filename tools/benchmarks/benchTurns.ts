@@ -1,6 +1,7 @@
 /**
- * One row of a comparison with another commit. Both do a stretch in turn, a few hundredths of a second each: what else the
- * machine does slows both alike. For each line read it does the next stretch, and answers with its CPU time in µs.
+ * Runs one benchmark of a comparison with another commit. The two commits take turns at slices of a
+ * few hundredths of a second, so that other load on the machine slows both equally. For each input
+ * line, this runs one slice and prints its CPU time in µs.
  */
 import { createInterface } from 'node:readline';
 import { STRETCHES } from './stretches.ts';

@@ -1,6 +1,7 @@
 /**
- * A large cluster as a page's worker plays it, in real time and with everything shown: idle, after a killed master, with a
- * site cut off, and healed. Waiting is skipped, so the caller's clock may be CPU time.
+ * Benchmarks a large cluster as the page's worker runs it, in real time with all views subscribed:
+ * idle, after a master is killed, with a site partitioned, and healed. Waits are skipped, so the
+ * caller's clock can be CPU time.
  */
 import type { Engine } from '../../src/engine/Engine.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
@@ -15,7 +16,7 @@ import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
-/** Masters with a replica each in three sites, with Redis's own timeout. */
+/** Masters with one replica each in three sites, with Redis's default node timeout. */
 export function crowdSetup(masters: number): RunSetup {
   const config = { 'cluster-node-timeout': '15000', 'cluster-require-full-coverage': 'no' };
   const plain = expandSetup({
@@ -29,22 +30,22 @@ export function crowdSetup(masters: number): RunSetup {
 
 export interface PhaseFigures {
   readonly phase: string;
-  /** Virtual seconds per second of the page; 1 = real time. */
+  /** Virtual seconds per wall-clock second; 1 is real time. */
   readonly pace: number;
-  /** What the engine takes for a sixtieth of a virtual second. */
+  /** The engine's time for a sixtieth of a virtual second. */
   readonly sliceP99Ms: number;
   readonly sliceMaxMs: number;
-  /** A turn of the host: the engine's slice, frame, summary, trace and copy. */
+  /** The time of one host iteration: the engine's slice, frame, summary, trace and checkpoint. */
   readonly turnP99Ms: number;
   readonly turnMaxMs: number;
   readonly framesPerSecond: number;
-  /** Means, and the largest frame. */
+  /** Mean times, and the size of the largest frame. */
   readonly frameMs: number;
   readonly frameKb: number;
   readonly summaryMs: number;
   readonly copies: number;
   readonly copyMs: number;
-  /** Of the trace, and what the page got of it. */
+  /** The number of trace events, and the number of rows sent to the page. */
   readonly events: number;
   readonly rows: number;
 }

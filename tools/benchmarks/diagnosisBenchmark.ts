@@ -1,4 +1,7 @@
-/** From a harm to its cause, and to the last remedy that is tried: over all offered runs, and in larger clusters. */
+/**
+ * Measures the diagnosis time to the cause and to the last tested remedy, for all built-in runs and
+ * for larger clusters.
+ */
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
 import { finish } from '../../src/analysis/Sandbox.ts';
@@ -10,16 +13,16 @@ import type { Clock } from './measureSlices.ts';
 
 export interface DiagnosisFigures {
   readonly runs: string;
-  /** Those that do harm which does not pass. */
+  /** Number of runs with a persistent symptom. */
   readonly harmed: number;
   readonly causeMs: { readonly median: number; readonly worst: number };
   readonly remediesMs: { readonly median: number; readonly worst: number };
 }
 
-/** What was done last has shown its effect. */
+/** Time for the last input to take effect. */
 const AFTER_US = 5_000_000;
 
-/** Without those of hundreds of nodes, each of which would outweigh all others. */
+/** Excludes the runs with hundreds of nodes, each of which would outweigh all the others. */
 export function measureOffered(nowMs: Clock): DiagnosisFigures {
   const offered = OFFERED.filter(({ name }) => name !== 'large')
     .flatMap(({ scenarios }) => scenarios.flatMap(({ choices }) => choices.slice(0, 1)))

@@ -1,6 +1,6 @@
 /**
- * The engine's costs, measured with a clock that the caller brings. Each figure comes with counts as
- * checksums: a speed-up that changes a count is a bug.
+ * Benchmarks of the engine, using a clock that the caller supplies. Each result includes counts as
+ * checksums: an optimization that changes a count is a bug.
  */
 import { ChunkedMap } from '../../src/base/ChunkedMap.ts';
 import {
@@ -43,7 +43,10 @@ const PING = 0;
 export interface IdleFigures extends SliceFigures {
   readonly nodes: number;
   readonly nodeTimeoutMs: number;
-  /** Building the world and its first two virtual seconds: processes start, links are made. */
+  /**
+   * Time to build the world and run its first two virtual seconds, in which processes start and
+   * links are established.
+   */
   readonly startSeconds: number;
   readonly pingsPerSecond: number;
 }
@@ -51,8 +54,9 @@ export interface IdleFigures extends SliceFigures {
 const START_SECONDS = 2;
 
 /**
- * A cluster without clients: virtual seconds per second of the clock, after a warm-up. Without replicas
- * nothing but the bus has work: no replication links, no keys that expire, nothing to save.
+ * Measures virtual seconds per clock second for a cluster without clients, after a warm-up. Without
+ * replicas, only the cluster bus does any work: there are no replication links, expiring keys or
+ * saves.
  */
 export function measureIdle(
   nodes: { masters: number; replicas: number },
@@ -90,9 +94,10 @@ export interface LoadFigures {
 }
 
 /**
- * Clients on 3 masters with a replica each, whole path: request, execution, stream, replica, reply, ledger.
+ * Measures clients on 3 masters with one replica each, over the full path: request, execution,
+ * replication stream, replica, reply and ledger.
  *
- * @param isRestored in a copy, as every run is after a seek
+ * @param isRestored whether to run in a copy of the world, as every run does after a seek
  */
 export function measureLoad(
   workload: Partial<WorkloadSetup>,
@@ -120,14 +125,17 @@ export interface CheckpointFigures {
   readonly worldCopyMs: number;
   readonly worldHashMs: number;
   readonly millionCopyMs: number;
-  /** First write after a copy, µs: one chunk is cloned. */
+  /** Time in µs of the first write after a copy, which clones one chunk. */
   readonly millionFirstWriteUs: number;
   readonly millionNextWriteUs: number;
 }
 
 const MILLION = 1_000_000;
 
-/** A checkpoint of a loaded 6-node world, and of a collection of a million entries with its next writes. */
+/**
+ * Measures a checkpoint of a loaded 6-node world, and of a million-entry collection with its next
+ * writes.
+ */
 export function measureCheckpoint(nowMs: Clock): CheckpointFigures {
   const world = benchWorld(3, 1, 2000, { clients: 20, ratePerSecond: 5000, readPercent: 0 });
   runEvents(world, 10e6, Infinity);

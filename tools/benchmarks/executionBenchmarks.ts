@@ -1,6 +1,6 @@
 /**
- * The costs of executing commands on one node, without network: rates of common commands, and how single
- * commands behave as their collection grows from ten thousand to a million elements.
+ * Benchmarks of command execution on one node, without the network: the rates of common commands,
+ * and how single commands scale from ten thousand to a million elements.
  */
 import {
   createTraceSink,
@@ -16,30 +16,33 @@ import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
 const KEYS = 100_000;
-/** Commands of one measured round. */
+/** Number of commands in one measured round. */
 const ROUND = 100_000;
-/** Members of one command that fills a collection. */
+/** Number of members added by each command that fills a collection. */
 const FILL = 500;
 
 export interface ExecutionFigures {
   readonly command: string;
   readonly perSecond: number;
-  /** Error replies while measuring: a row that counts any measures nothing. */
+  /** Number of error replies. A result with any errors is invalid. */
   readonly errors: number;
 }
 
 type Words = readonly string[];
 
-/** A row: commands that prepare it, and the n-th of those that are measured. */
+/** One benchmark: its setup commands, and a generator for the n-th measured command. */
 interface Row {
   readonly name: string;
   readonly fill?: () => Iterable<Words>;
   readonly words: (pick: number, n: number) => Words;
-  /** Share of `ROUND`, for commands that do much work each. */
+  /** The fraction of `ROUND` to run, for expensive commands. */
   readonly share?: number;
 }
 
-/** 16 bytes. Joined, not added: an added string stays in two pieces, and comparing such strings is slow. */
+/**
+ * Returns a 16-byte key. It uses `join`, because concatenation produces a rope string, which is
+ * slow to compare.
+ */
 function keyOf(i: number, prefix = 'key:'): string {
   return [prefix, String(i).padStart(16 - prefix.length, '0')].join('');
 }
@@ -75,7 +78,7 @@ function mset(pick: number): Words {
   return words;
 }
 
-/** One command for every `FILL` members. */
+/** Yields one command for every `FILL` members. */
 function* filled(members: number, head: Words, member: (i: number) => Words): Iterable<Words> {
   for (let from = 0; from < members; from += FILL) {
     const words = [...head];
@@ -93,7 +96,7 @@ function member(i: number): string {
   return i < KEYS ? (keys[i] as string) : keyOf(i);
 }
 
-/** The same numbers in every run. */
+/** Returns deterministic pseudo-random numbers. */
 function picks(count: number, below: number): number[] {
   const numbers: number[] = [];
   for (let i = 0, state = 1; i < count; i++) {
@@ -107,7 +110,7 @@ function newClient(): DirectClient {
   return directClient(loneWorld(), 0);
 }
 
-/** One node outside cluster mode, which never saves. */
+/** Creates one standalone node with saving disabled. */
 export function loneWorld(): World {
   const setup: CountedSetup = {
     ...DEFAULT_SETUP,
@@ -144,7 +147,7 @@ export function measureExecution(nowMs: Clock, rounds: number): ExecutionFigures
   });
 }
 
-/** The same keys in a bare Map: as fast as JavaScript can be. */
+/** Measures the same keys in a bare Map, as an upper bound for JavaScript. */
 export function measureBareMap(nowMs: Clock, rounds: number): Omit<ExecutionFigures, 'errors'>[] {
   const [texts, counts] = [new Map<string, string>(), new Map<string, number>()];
   const numbers = picks(ROUND, KEYS);
@@ -174,14 +177,14 @@ function bestOf(rounds: number, nowMs: Clock, work: () => void): number {
 
 export interface ComplexityFigures {
   readonly command: string;
-  /** µs of one command on a collection of ten thousand, and of a million. */
+  /** Time in µs of one command on a collection of ten thousand elements, and of a million. */
   readonly smallUs: number;
   readonly largeUs: number;
   readonly ratio: number;
   readonly errors: number;
 }
 
-/** Commands on one collection; `n` elements are there, `pick` is below `n`. */
+/** A command on one collection of `n` elements. `pick` is less than `n`. */
 interface Growth {
   readonly name: string;
   readonly words: (pick: number, n: number) => Words;
@@ -200,7 +203,10 @@ const GROWTH: readonly Growth[] = [
 ];
 const GROWTH_COMMANDS = 10_000;
 
-/** Single commands on a sorted set, a hash and a list of 10,000 and of `large` elements. */
+/**
+ * Measures single commands on a sorted set, a hash and a list, with 10,000 and with `large`
+ * elements.
+ */
 export function measureComplexity(nowMs: Clock, large: number): ComplexityFigures[] {
   const [small, big] = [measureGrowth(nowMs, 10_000), measureGrowth(nowMs, large)];
   return GROWTH.map(({ name }, at) => {
@@ -236,7 +242,7 @@ function measureGrowth(nowMs: Clock, elements: number): Timed[] {
   });
 }
 
-/** A node with so many small keys (16 bytes, values of 3), for weighing. */
+/** Creates a node with this many small keys (16-byte keys, 3-byte values), for measuring memory. */
 export function holdKeys(count: number): DirectClient {
   const client = newClient();
   for (let i = 0; i < count; i++) client.run(client.prepare('SET', member(i), 'xyz'));

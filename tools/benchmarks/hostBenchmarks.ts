@@ -1,4 +1,7 @@
-/** The host's costs: seeks in a ten-minute run, and building a frame. The caller brings clock and codec. */
+/**
+ * Benchmarks of the host: seeks in a ten-minute run, and building a frame. The caller supplies the
+ * clock and codec.
+ */
 import type { Answer } from '../../src/protocol/messages.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
@@ -16,13 +19,16 @@ export interface SeekFigures {
   readonly seconds: number;
   readonly medianMs: number;
   readonly worstMs: number;
-  /** Wall seconds the run itself took. */
+  /** Wall-clock seconds that the run itself took. */
   readonly runSeconds: number;
 }
 
 const SEEKS = 15;
 
-/** A run of `minutes`, then seeks to moments all over it; each ends when the host answers. */
+/**
+ * Runs for `minutes`, then seeks to times throughout the run. Each seek is timed until the host
+ * responds.
+ */
 export function measureSeek(
   topology: CountedSetup['topology'],
   nodeTimeoutMs: number,
@@ -56,7 +62,7 @@ export function measureSeek(
   return { nodes, seconds: minutes * 60, medianMs, worstMs, runSeconds };
 }
 
-/** A page that asks and waits, in one thread. */
+/** A synchronous stand-in for the page, which runs the host in the same thread. */
 class BlockingPage {
   private readonly host: Host;
   private readonly turns: (() => void)[] = [];
@@ -94,11 +100,11 @@ export interface FrameFigures {
   readonly buildMs: number;
   readonly summaryMs: number;
   readonly copyMs: number;
-  /** As the host estimates it. */
+  /** The checkpoint's size, as estimated by the host. */
   readonly copyMb: number;
 }
 
-/** Building a frame with every section, a summary and a checkpoint, of an idle cluster. */
+/** Measures building a frame with every section, a summary and a checkpoint for an idle cluster. */
 export function measureFrame(masters: number, replicas: number, nowMs: Clock): FrameFigures {
   const world =
     masters > 100

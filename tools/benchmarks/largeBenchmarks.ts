@@ -1,4 +1,7 @@
-/** A settled cluster over three sites: its start, its idle life, and what faults cost. Counts are checksums. */
+/**
+ * Benchmarks a steady-state cluster across three sites: its start, idle operation and faults. The
+ * counts are checksums.
+ */
 import {
   createTraceSink,
   createWorld,
@@ -17,7 +20,7 @@ import type { Clock } from './measureSlices.ts';
 const SITE_LATENCY_US = 500;
 const PING = 0;
 const FAIL = 3;
-/** Virtual seconds before a fault, after it, and after its end. */
+/** Virtual seconds before a fault, after it, and after it is undone. */
 const WARM_SECONDS = 10;
 const FAULT_SECONDS = 60;
 const AFTER_SECONDS = 40;
@@ -34,7 +37,7 @@ function largeSetup(masters: number): RunSetup {
   return overSites(plain, 3, SITE_LATENCY_US);
 }
 
-/** The first so many nodes are cut off from the others. */
+/** Partitions the first `count` nodes from the others. */
 function cut(nodes: readonly number[], count: number): readonly WorldInput[] {
   const [from, to] = [nodes.slice(0, count), nodes.slice(count)];
   return [{ type: 'link.cut', from, to, ways: 'both', clients: false }];
@@ -44,7 +47,7 @@ function kill(nodes: readonly number[]): readonly WorldInput[] {
   return nodes.map((node) => ({ type: 'node.kill', node }));
 }
 
-/** Of the nodes in the order of their sites. */
+/** Each fault receives the nodes ordered by site. */
 const FAULTS = {
   idle: () => [],
   'one killed': (nodes) => kill(nodes.slice(0, 1)),
@@ -60,16 +63,16 @@ export const LARGE_CASES = Object.keys(FAULTS) as readonly LargeCase[];
 export interface LargeFigures {
   readonly what: string;
   readonly startSeconds: number;
-  /** Virtual seconds in one of the clock. */
+  /** Virtual seconds per clock second. */
   readonly pace: number;
   readonly worstSecondMs: number;
   readonly pingsPerSecond: number;
   readonly failMessages: number;
-  /** What the caller's gauge says at the end. */
+  /** Retained memory at the end, as measured by the caller. */
   readonly heldMb: number;
 }
 
-/** One row for the minute after the fault, and one for the time after a heal. */
+/** Returns one row for the minute after the fault, and one for the time after a heal. */
 export function measureLarge(
   masters: number,
   what: LargeCase,

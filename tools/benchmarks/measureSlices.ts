@@ -1,20 +1,23 @@
-/** The cost of a second of a run, from slices of it: a moment when the machine was busy weighs little. */
+/**
+ * Measures the cost of a virtual second in slices, so that a moment when the machine is busy has
+ * little effect.
+ */
 import { runEvents, type World } from '../../src/engine/index.ts';
 
 export type Clock = () => number;
 
 export interface SliceFigures {
-  /** From the median slice of the measured time. */
+  /** Computed from the median slice. */
   readonly virtualPerWall: number;
   readonly msPerVirtualSecond: number;
-  /** Time of the quickest slice: it remains when nothing else runs on the machine. */
+  /** Time of the fastest slice, which approximates an otherwise idle machine. */
   readonly leastMs: number;
   readonly eventsPerSecond: number;
 }
 
 const SLICES = 10;
 
-/** @param seconds virtual ones: when the measured time begins, and how long it is */
+/** @param seconds the start and length of the measurement, in virtual seconds */
 export function measureSlices(
   world: World,
   seconds: { readonly warm: number; readonly measured: number },

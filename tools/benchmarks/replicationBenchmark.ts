@@ -1,4 +1,4 @@
-/** One master and its replicas: a full copy of many keys, and a stream that goes to a hundred. */
+/** Replication benchmarks: a full sync of many keys, and a stream to a hundred replicas. */
 import {
   createTraceSink,
   createWorld,
@@ -44,7 +44,7 @@ function benchTree(replicasPerMaster: number, workload: Partial<WorkloadSetup>):
 
 export interface FullSyncFigures {
   readonly work: string;
-  /** By the clock that is given, from the replica's start without files. */
+  /** Time on the given clock, from when the replica starts without files. */
   readonly ms: number;
 }
 
@@ -76,7 +76,7 @@ export function measureStream(replicas: number, seconds: number, nowMs: Clock): 
     ratePerSecond: 2_000,
     keySpace: 10_000,
     valueBytes: 64,
-    // They need not ask a hundred replicas first.
+    // A fixed address saves the clients from querying a hundred replicas first.
     fixedAddress: true,
   });
   const acked = summarizeLedger(world).acked;

@@ -1,4 +1,7 @@
-/** A reshard by redis-cli, from its first question to its last: what it takes in the simulation, and to simulate it. */
+/**
+ * Benchmarks a redis-cli reshard from its first command to its last, in virtual time and in CPU
+ * time.
+ */
 import {
   createTraceSink,
   createWorld,
@@ -18,7 +21,7 @@ export interface ReshardFigures {
   readonly slots: number;
   readonly keys: number;
   readonly virtualSeconds: number;
-  /** By the clock that is given. */
+  /** Time on the given clock. */
   readonly cpuSeconds: number;
 }
 
@@ -26,7 +29,7 @@ const VALUE = 'x'.repeat(100);
 const LOOK_US = 100_000;
 const LIMIT_US = 3_600_000_000;
 
-/** The first master's lowest slots go to the second, with all the keys, which are spread over them. */
+/** Migrates the first master's lowest slots, which hold all the keys, to the second master. */
 export function measureReshard(slots: number, keys: number, nowMs: Clock): ReshardFigures {
   const topology = { masters: 3, replicasPerMaster: 0, emptyNodes: 0, start: 'formed' } as const;
   const setup = { ...DEFAULT_SETUP, seed: 1, topology, workload: NO_WORKLOAD };

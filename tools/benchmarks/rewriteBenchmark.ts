@@ -1,4 +1,4 @@
-/** An append-only file of many keys: writing it, rewriting it, and starting with it. */
+/** Benchmarks an append-only file with many keys: writing it, rewriting it, and loading it. */
 import {
   createTraceSink,
   createWorld,
@@ -14,15 +14,15 @@ import type { Clock } from './measureSlices.ts';
 
 export interface RewriteFigures {
   readonly keys: number;
-  /** Time of the simulation for each command that is kept. */
+  /** Simulation time for each logged command. */
   readonly usPerWrite: number;
-  /** By the clock that is given. */
+  /** Times on the given clock. */
   readonly rewriteMs: number;
   readonly startMs: number;
 }
 
 const VALUE = 'x'.repeat(32);
-/** One turn of a real server's loop brings so many writes at most. */
+/** Maximum number of writes in one iteration of a real server's event loop. */
 const WRITES_PER_TURN = 1_000;
 const TURN_US = 1_000;
 const LOOK_US = 10_000_000;

@@ -1,14 +1,17 @@
-/** One script on one node, without network. It has to end within its first turn, for no time passes here. */
+/**
+ * Benchmarks one script on one node, without the network. The script must finish in its first time
+ * slice, because virtual time does not advance.
+ */
 import { directClient } from '../../src/engine/index.ts';
 import { loneWorld } from './executionBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 
 export interface ScriptFigures {
-  /** Of one call in the best round, µs. */
+  /** Time of one call in the best round, in µs. */
   readonly simulatedUs: number;
-  /** What one call costs the simulated server, virtual µs. */
+  /** The virtual µs charged to the simulated server for one call. */
   readonly chargedUs: number;
-  /** Error replies: a row that counts any measures nothing. */
+  /** Number of error replies. A result with any errors is invalid. */
   readonly errors: number;
 }
 

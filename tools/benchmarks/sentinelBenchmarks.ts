@@ -1,4 +1,7 @@
-/** The costs of Sentinels that watch healthy masters: PINGs, INFOs and hellos, of which nobody learns anything new. */
+/**
+ * Benchmarks Sentinels that monitor healthy masters, where PINGs, INFOs and hello messages change
+ * nothing.
+ */
 import { createTraceSink, createWorld, runEvents, type World } from '../../src/engine/index.ts';
 import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
@@ -8,21 +11,21 @@ import { measureSlices, type Clock, type SliceFigures } from './measureSlices.ts
 
 export interface WatchedSize {
   readonly masters: number;
-  /** Replicas of each master. */
+  /** Replicas per master. */
   readonly replicas: number;
   readonly sentinels: number;
 }
 
 export interface WatchedFigures extends WatchedSize, SliceFigures {
-  /** Building the world, and until its Sentinels have found everybody. */
+  /** Time to build the world and for the Sentinels to discover all instances. */
   readonly startSeconds: number;
-  /** Commands that all nodes and Sentinels executed, a virtual second. */
+  /** Commands executed by all nodes and Sentinels per virtual second. */
   readonly commandsPerSecond: number;
 }
 
 const DOWN_AFTER_MS = 5_000;
 
-/** A deployment at rest, after a warm-up in which its Sentinels find each other. */
+/** Measures an idle deployment, after a warm-up in which its Sentinels discover each other. */
 export function measureWatched(
   size: WatchedSize,
   seconds: { warm: number; measured: number },

@@ -1,6 +1,6 @@
 /**
- * A queue of a million jobs on one node, without network: what its commands cost beside a short queue's, and what a
- * copy of the world costs that holds it.
+ * Benchmarks a stream of a million jobs on one node, without the network: its commands compared
+ * with those of a short stream, and the cost of copying a world that holds it.
  */
 import { copyWorld, directClient, type DirectClient } from '../../src/engine/index.ts';
 import { loneWorld } from './executionBenchmarks.ts';
@@ -8,12 +8,12 @@ import type { Clock } from './measureSlices.ts';
 
 export interface QueueFigures {
   readonly work: string;
-  /** µs at ten thousand entries, and at `entries`. */
+  /** Time in µs with ten thousand entries, and with `entries`. */
   readonly smallUs: number;
   readonly largeUs: number;
   readonly entries: number;
   readonly ratio: number;
-  /** Error replies: a row that counts any measures nothing. */
+  /** Number of error replies. A result with any errors is invalid. */
   readonly errors: number;
 }
 
@@ -26,7 +26,7 @@ const ADD = 'XADD jobs * job mail to somebody';
 const read = (group: string, count: number): string =>
   `XREADGROUP GROUP ${group} worker COUNT ${count} STREAMS jobs >`;
 
-/** The n-th command of each row, when the queue has the entries 1-0 to `entries`-0. */
+/** Generates each benchmark's n-th command, for a stream with the entries 1-0 to `entries`-0. */
 const ROWS: Readonly<Record<string, (n: number, entries: number) => string>> = {
   XADD: () => ADD,
   'XREADGROUP (1; all others pending)': () => read('busy', 1),
@@ -35,7 +35,7 @@ const ROWS: Readonly<Record<string, (n: number, entries: number) => string>> = {
 };
 
 export function measureQueue(nowMs: Clock, entries: number): QueueFigures[] {
-  // The first one only warms the code up.
+  // The first measurement only warms up the code.
   const [, small, large] = [SMALL, SMALL, entries].map((size) => measureAt(nowMs, size));
   return [...(large?.us ?? [])].map(([work, largeUs]) => {
     const smallUs = small?.us.get(work) ?? NaN;

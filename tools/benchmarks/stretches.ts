@@ -1,6 +1,6 @@
 /**
- * Work by which two commits are compared. `tools/measure/compareBenchmarks.mjs` copies this file into the earlier one: it uses
- * only what both have.
+ * The workloads used to compare two commits. `tools/measure/compareBenchmarks.mjs` copies this file
+ * into the earlier commit, so it may use only APIs that both have.
  */
 import { copyWorld, directClient, runEvents, type World } from '../../src/engine/index.ts';
 import { benchWorld } from './engineBenchmarks.ts';
@@ -10,14 +10,17 @@ type Stretch = () => void;
 
 const WARM_US = 20e6;
 
-/** A world lives on for so many virtual seconds. */
+/** A workload that advances a world by this many virtual seconds. */
 function living(world: World, seconds: number, warmUs = WARM_US): Stretch {
   let untilUs = warmUs;
   runEvents(world, untilUs, Infinity);
   return () => void runEvents(world, (untilUs += seconds * 1e6), Infinity);
 }
 
-/** A commit that knows no settled start makes a cold one, after which the bus takes four minutes to find its pace. */
+/**
+ * A commit without steady-state starts begins cold, and its bus then needs four minutes to reach
+ * its normal rate.
+ */
 function settled(
   masters: number,
   replicas: number,
@@ -44,7 +47,7 @@ function restored(): World {
 const KEYS = 100_000;
 const COMMANDS = 20_000;
 
-/** The same commands again and again, without network. */
+/** A workload that executes the same commands repeatedly, without the network. */
 function executing(words: (pick: number) => readonly string[]): Stretch {
   const world = benchWorld(1, 0, 2_000);
   runEvents(world, 3e6, Infinity);
@@ -65,7 +68,7 @@ function idleWorld(): World {
   return world;
 }
 
-/** A frame with every section, again and again. */
+/** A workload that repeatedly builds a frame with every section. */
 function filling(): Stretch {
   const world = idleWorld();
   const wants = { beliefs: true, slots: true, seenBy: -1, packets: true };
@@ -83,7 +86,7 @@ function copying(): Stretch {
   };
 }
 
-/** Each prepares work of which one stretch takes some hundredths of a second. */
+/** Each entry prepares a workload whose slices take a few hundredths of a second. */
 export const STRETCHES: Readonly<Record<string, () => Stretch>> = {
   'idle: 6 nodes': () => living(benchWorld(3, 1, 2_000), 300),
   'idle: 30 nodes': () => living(benchWorld(15, 1, 5_000), 50),

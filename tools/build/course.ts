@@ -1,6 +1,7 @@
 /**
- * For the build: `node scripts/runNode.mjs tools/build/course.ts FILE` tries the worlds and plays the saved runs that FILE
- * lists, and writes their pictures in its place. For what the page would refuse it writes the cause.
+ * A build step. `node scripts/runNode.mjs tools/build/course.ts FILE` validates the worlds and
+ * plays the saved runs listed in FILE, then overwrites it with their thumbnails, or with the error
+ * if the page would reject one.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { playCourse, type CourseJob } from './playCourse.ts';

@@ -1,4 +1,4 @@
-/** Plays a run in the engine, and draws its picture. */
+/** Plays a run in the engine and creates its thumbnail. */
 import type { RunPicture } from '../../src/protocol/Miniature.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { EVENTS_PER_LOOK } from '../../src/host/Job.ts';
@@ -9,15 +9,18 @@ import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { Choice } from '../../src/scenarios/Scenario.ts';
 import { miniatureOf } from '../../src/views/start/miniatureOf.ts';
 
-/** Time for what the last input leads to. */
+/** Time for the last input to take effect. */
 const AFTERMATH_US = 20_000_000;
-/** Clients that still fail then are waited for so much longer: a TILT takes 30 s. */
+/** Extra time to wait if clients are still failing. TILT mode lasts 30 s. */
 const PATIENCE_US = 40_000_000;
 
-/** Elections that spoiled each other are tried again each minute at Redis's timeout, three times in all. */
+/**
+ * With Redis's default timeout, split elections are retried every minute. This allows for three
+ * attempts.
+ */
 const RETRIES_US = 180_000_000;
 
-/** Whether all clients of a settled cluster fail, for want of elections that are still to come. */
+/** Whether all clients of a steady-state cluster are failing while elections wait for a retry. */
 function waitsForRetry({ settled, config }: RunSetup, { failovers }: RunSummary): boolean {
   const needsAll = config['cluster-require-full-coverage'] !== 'no';
   return settled === true && needsAll && failovers.some(({ outcome }) => outcome === 'running');

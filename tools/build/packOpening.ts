@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Opening, OpeningJson } from '../../src/protocol/Opening.ts';
 
-/** The file that `Opening.ts` describes. */
+/** Serializes the file format described in `Opening.ts`. */
 export function packOpening(opening: Opening): Uint8Array {
   const frames: Uint8Array[] = [];
   const told = opening.told.map(({ atMs, message }) => {

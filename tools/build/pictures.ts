@@ -1,6 +1,6 @@
 /**
- * `node scripts/runNode.mjs tools/build/pictures.ts FILE [NAME…]` plays offered runs, all or those that are named, and writes
- * their pictures, one in a line.
+ * `node scripts/runNode.mjs tools/build/pictures.ts FILE [NAME…]` plays all built-in runs, or the
+ * named ones, and writes their thumbnails, one per line.
  */
 import { writeFileSync } from 'node:fs';
 import { picturedRuns } from '../../src/scenarios/picturedRuns.ts';

@@ -1,4 +1,4 @@
-/** What only the engine can tell of somebody's course: whether its worlds can be, and what happens in its runs. */
+/** Uses the engine to validate a custom course's worlds and to play its runs. */
 import { checkHistory } from '../../src/formats/validation/checkHistory.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { readRunFile } from '../../src/formats/runs/runFile.ts';
@@ -8,18 +8,18 @@ import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { drawRun } from './drawRun.ts';
 
 export interface CourseJob {
-  /** Each with the file and the place that it comes from. */
+  /** Each setup, with its file and position for error messages. */
   readonly worlds: readonly (readonly [place: string, setup: RunSetup])[];
   readonly runs: readonly { readonly file: string; readonly text: string }[];
 }
 
 export interface PlayedRun {
-  /** Null = nothing was done in it. */
+  /** Null if the run has no inputs. */
   readonly picture: Pick<RunPicture, 'miniature' | 'errors'> | null;
   readonly nodes: readonly ProcessSetup[];
 }
 
-/** @returns one for each run, or a text: the first thing that is wrong */
+/** @returns a result for each run, or a message for the first error */
 export function playCourse({ worlds, runs }: CourseJob): readonly PlayedRun[] | string {
   for (const [place, setup] of worlds) {
     const checked = checkHistory(engineApi, { setup, inputs: [], atUs: 0 }, 'atUs');

@@ -1,13 +1,16 @@
-/** The recorded runs of a real redis-server 7.0.15 (`test/fidelity/recorded`), as far as they are judged. */
+/**
+ * The recorded runs of a real redis-server 7.0.15 (`test/fidelity/recorded`), limited to the fields
+ * that are compared.
+ */
 
-/** Phases of one run, ms since the fault; null = did not happen. */
+/** The phases of one run in ms since the fault, or null for a phase that did not happen. */
 export type Phases = Readonly<Record<string, number | null>>;
 
 export interface RecordedRun {
   readonly phases: Phases;
   /** Longest stall of the recording harness, ms. */
   readonly lagMax?: number;
-  /** Stale-master runs: paused for this many node-timeouts. */
+  /** Stale-master runs: the length of the pause, in node timeouts. */
   readonly factor?: number;
   /** Idle and MEET runs. */
   readonly N?: number;
@@ -15,37 +18,48 @@ export interface RecordedRun {
   readonly nt?: number;
   readonly topo?: string;
   readonly outcome?: string;
-  /** Runs with Sentinels: down-after-milliseconds; the split's min-replicas, and whether a Sentinel was cut off, too. */
+  /**
+   * Sentinel runs: down-after-milliseconds and, for a split, the min-replicas settings and whether
+   * a Sentinel was partitioned too.
+   */
   readonly da?: number;
   readonly minrep?: number;
   readonly maxlag?: number;
   readonly withS?: boolean;
-  /** Operated clusters: the failover's word, or what MOVED renewed; what was killed; slots that moved. */
+  /**
+   * Cluster operation runs: the failover option or what MOVED refreshed, what was killed, and the
+   * number of migrated slots.
+   */
   readonly mode?: string;
   readonly what?: string;
   readonly slots?: number;
   readonly pipeline?: number;
-  /** Replication: ms of a cut, ms until a restart, and what the master held. */
+  /**
+   * Replication runs: the partition's length and the restart delay in ms, and the master's dataset.
+   */
   readonly cut?: number;
   readonly restartDelay?: number;
   readonly keys?: number;
   readonly valueBytes?: number;
-  /** Crashes: replicas, what ended, one-way ms between servers, WAIT's number, min-replicas-to-write. */
+  /**
+   * Crash runs: the number of replicas, what crashed, the one-way latency in ms, WAIT's replica
+   * count, and min-replicas-to-write.
+   */
   readonly R?: number;
   readonly crash?: string;
   readonly lat?: number;
   readonly wait?: number;
   readonly mr?: number;
-  /** Lag: one-way ms between the servers. */
+  /** Lag runs: the one-way latency between the servers, in ms. */
   readonly oneWayMs?: number;
-  /** Files: what the server kept, and whether its machine ended with it. */
+  /** Persistence runs: the server's persistence policy, and whether its machine lost power too. */
   readonly policy?: string;
   readonly emulatedPowerLoss?: boolean;
   /** Events that were logged (`l:`) and published (`s:`), in the first runs of a file. */
   readonly events?: readonly RecordedEvent[];
 }
 
-/** Moment (ms since the fault), who told it, what, and more of it. */
+/** The time in ms since the fault, the reporting node, the event, and its details. */
 export type RecordedEvent = readonly [ms: number, node: string, event: string, text?: string];
 
 export interface RecordedFile {
@@ -58,31 +72,37 @@ export interface RecordedFile {
   readonly minReplicas?: number;
   readonly sentinels?: number;
   readonly quorum?: number;
-  /** Replicas of the one master. */
+  /** Number of replicas of the single master. */
   readonly replicas?: number;
   readonly downAfter?: number;
   readonly failoverTimeout?: number;
-  /** Reshards: the data, and what clients did with it. */
+  /** Reshard runs: the dataset and the clients' command mix. */
   readonly keysPerSlot?: number;
   readonly valueBytes?: number;
   readonly mix?: string;
   readonly runs: readonly RecordedRun[];
 }
 
-/** Runs in which the recording machine stalled longer than this tell of the machine, not of Redis. */
+/**
+ * A run in which the recording machine stalled for longer than this measures the machine, not
+ * Redis.
+ */
 const LAG_MS_MAX = 300;
 
-/** The runs that count. */
+/** Returns the runs in which the recording machine did not stall. */
 export function cleanRuns(file: RecordedFile): RecordedRun[] {
   return file.runs.filter((run) => (run.lagMax ?? 0) <= LAG_MS_MAX);
 }
 
-/** The same, but that counters live in redis: a stalled harness does not spoil the rows of the idle bus. */
+/**
+ * Like `cleanRuns`, but keeps all idle-bus runs. Their counters come from Redis itself, so a
+ * stalled harness does not affect them.
+ */
 export function countedRuns(name: string, file: RecordedFile): readonly RecordedRun[] {
   return name.startsWith('h_bus') ? file.runs : cleanRuns(file);
 }
 
-/** Values of a phase over runs, those in which it did not happen left out. */
+/** Returns a phase's values across runs, skipping runs in which it did not happen. */
 export function valuesOf(runs: readonly { readonly phases: Phases }[], phase: string): number[] {
   return runs
     .map((run) => run.phases[phase])

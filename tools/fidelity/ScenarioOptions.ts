@@ -35,56 +35,56 @@ export interface ScenarioOptions {
   readonly nodeTimeoutMs: number;
   /** Added one-way latency between nodes, ms. */
   readonly latencyMs: number;
-  /** ranks: hold back the last replica of the victim. */
+  /** ranks: make the failed master's last replica lag. */
   readonly spread: boolean;
-  /** stale: the stop's length in node-timeouts. */
+  /** stale: the length of the pause, in node timeouts. */
   readonly factor: number;
   /** minority: min-replicas-to-write. */
   readonly minReplicas: number;
-  /** meet: who meets whom. */
+  /** meet: which nodes send MEET to which. */
   readonly topology: 'star' | 'chain';
   /** idle: measured seconds after the warm-up. */
   readonly seconds: number;
   readonly warmSeconds: number;
-  /** sentinel-*: how many, and how many must agree. */
+  /** sentinel-*: the number of Sentinels and their quorum. */
   readonly sentinels: number;
   readonly quorum: number;
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   /** sentinel-split: min-replicas-max-lag, s. */
   readonly maxLag: number;
-  /** sentinel-split: a Sentinel is cut off with the master. */
+  /** sentinel-split: a Sentinel is partitioned together with the master. */
   readonly withSentinel: boolean;
-  /** manual: the word after CLUSTER FAILOVER. */
+  /** manual: the option of CLUSTER FAILOVER. */
   readonly mode: (typeof FAILOVER_MODES)[number];
-  /** migration: what the second shard loses. */
+  /** migration: which node of the second shard is killed. */
   readonly killed: (typeof KILLED)[number];
-  /** reshard: how many slots move, and how many keys a MIGRATE takes. */
+  /** reshard: the number of slots to migrate, and the number of keys per MIGRATE. */
   readonly slots: number;
   readonly pipeline: number;
-  /** reshard: what a slot takes at least, for a machine that was slower; 0 = it goes as fast as it can. */
+  /** reshard: the minimum time per slot, to match a slower machine; 0 for no minimum. */
   readonly slotMs: number;
-  /** reshard: what a client learns anew after MOVED, one slot or the whole map. */
+  /** reshard: whether a client refreshes one slot or the whole slot map after MOVED. */
   readonly refresh: (typeof REFRESHES)[number];
   readonly keysPerSlot: number;
   readonly valueBytes: number;
-  /** reshard: clients use all slots; false = those that move. */
+  /** reshard: whether clients use all slots, or only the migrating ones. */
   readonly isUniform: boolean;
-  /** repl-cut: how long, and how. */
+  /** repl-cut: the duration and kind of the partition. */
   readonly cutMs: number;
   readonly cut: (typeof CUTS)[number];
-  /** repl-sync: what the master holds, in values of `valueBytes`, and how it hands it over. */
+  /** repl-sync: the master's number of keys, with values of `valueBytes`, and the sync method. */
   readonly keys: number;
   readonly sync: (typeof SYNCS)[number];
-  /** repl-wipe: when the dead master is started again. */
+  /** repl-wipe: the delay before the dead master is restarted. */
   readonly restartDelayMs: number;
-  /** *-crash: the process alone, or its machine with all that is on its way. */
+  /** *-crash: whether only the process crashes, or its machine too, losing data in flight. */
   readonly crash: (typeof CRASHES)[number];
-  /** *-crash: writes a second of all clients; 0 = as fast as they are answered. */
+  /** *-crash: writes per second across all clients, or 0 for as fast as replies arrive. */
   readonly writeRate: number;
-  /** repl-crash: clients ask for a replica by WAIT 1. */
+  /** repl-crash: whether clients send WAIT 1 after each write. */
   readonly asksReplica: boolean;
-  /** disk-crash: what the server keeps on its disk. */
+  /** disk-crash: the server's persistence mode. */
   readonly kept: (typeof KEPT)[number];
 }
 

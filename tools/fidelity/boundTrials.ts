@@ -1,6 +1,7 @@
 /**
- * Experiments c and d: clients that stay with one master while it is stopped and woken (stale master), or
- * cut off from the rest (minority master). What they were told, and what survived.
+ * Experiments c and d: clients stay connected to one master while it is paused and resumed (stale
+ * master) or partitioned from the rest (minority master). Measures which writes were acknowledged
+ * and which survived.
  */
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
 import {
@@ -39,7 +40,7 @@ export interface BoundTrialOptions {
 
 /** Clients run this long before the fault, µs. */
 const WRITING_US = 1_000_000;
-/** Bound clients of the recording. */
+/** The recording's clients, which stay connected to one master. */
 const CLOSED_LOOP = 20;
 const PIPELINING = 1;
 const FIRST_KEY = 1_000_000;
@@ -73,7 +74,7 @@ function slotsOf(world: World, owner: number): [number, number] {
   return [slots[0] ?? 0, slots.at(-1) ?? 0];
 }
 
-/** SIGSTOP for `factor` node-timeouts, then SIGCONT. */
+/** Sends SIGSTOP, then SIGCONT after `factor` node timeouts. */
 export function runStaleTrial(options: BoundTrialOptions & { readonly factor: number }): Phases {
   const trial = createTrial(options);
   const { world, sink } = trial;
@@ -131,7 +132,10 @@ export function runStaleTrial(options: BoundTrialOptions & { readonly factor: nu
   };
 }
 
-/** The harness let a node-timeout (1.5 s at least) pass before it asked; ms since `fromUs`. */
+/**
+ * Waits one node timeout (at least 1.5 s), as the harness did, then returns the ms from `fromUs`
+ * until the cluster is healthy.
+ */
 function runOn(world: World, fromUs: number, nodeTimeoutMs: number): number | null {
   advance(world, Math.max(1_500, nodeTimeoutMs) * 1000);
   return healthyAfterMs(world, fromUs);
@@ -153,7 +157,7 @@ interface Losses {
   lastAckUs: number;
 }
 
-/** Compares what was acknowledged with what the present owner of each key holds. */
+/** Compares the acknowledged writes with the data of each key's current owner. */
 function countLost(
   world: World,
   group: number,
@@ -186,7 +190,7 @@ function firstRefusalUs(world: World, group: number, afterUs: number): number {
   return first;
 }
 
-/** One master and its clients alone for three node-timeouts, then healed. */
+/** Partitions one master and its clients for three node timeouts, then heals. */
 export function runMinorityTrial(
   options: BoundTrialOptions & { readonly minReplicas: number },
 ): Phases {

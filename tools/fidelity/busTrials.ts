@@ -1,4 +1,7 @@
-/** Experiment h: heartbeats of an idle cluster, and how strangers get to know each other after MEET. */
+/**
+ * Experiment h: the heartbeats of an idle cluster, and how new nodes discover each other after
+ * MEET.
+ */
 import {
   giveInput,
   isFullyLinked,
@@ -23,7 +26,7 @@ const PING = 0;
 const PONG = 1;
 const MEET = 2;
 
-/** Messages per second and node of an idle cluster. */
+/** Measures messages per second per node in an idle cluster. */
 export function runIdleTrial(options: IdleOptions): Phases {
   const { nodes, masters } = options;
   const replicas = nodes / masters - 1;
@@ -51,13 +54,16 @@ export interface MeetOptions {
   readonly seed: number;
   readonly nodes: number;
   readonly nodeTimeoutMs: number;
-  /** `star`: the first node meets all; `chain`: each meets the next. */
+  /** `star`: the first node meets all others. `chain`: each node meets the next. */
   readonly topology: 'star' | 'chain';
 }
 
 const MEET_LIMIT_US = 120_000_000;
 
-/** Fresh masters without slots; ms since the first MEET until everybody knows everybody. */
+/**
+ * Starts new masters without slots, and measures the ms from the first MEET until every node knows
+ * every other.
+ */
 export function runMeetTrial(options: MeetOptions): Phases {
   const { nodes } = options;
   const trial = createTrial({
@@ -113,7 +119,7 @@ function allLinked(world: World, nodes: number): boolean {
   return true;
 }
 
-/** In every view: a node learns the epoch of another only from that node itself. */
+/** Checks every node's view, because a node learns another's epoch only from that node directly. */
 function epochsDiffer(world: World, nodes: number): boolean {
   for (let node = 0; node < nodes; node++) if (!seesDistinctEpochs(world, node)) return false;
   return true;

@@ -1,4 +1,7 @@
-/** Experiment k: a master of a cluster keeps no files, dies, and is back before anybody missed it. */
+/**
+ * Experiment k: a cluster master without persistence dies and restarts before its failure is
+ * detected.
+ */
 import {
   addPacedWriter,
   giveInput,
@@ -20,9 +23,12 @@ import {
   warmUp,
 } from './trialWorld.ts';
 
-/** It is started again after this share of cluster-node-timeout. */
+/** The restart delay, as a fraction of cluster-node-timeout. */
 const SHARE = 0.3;
-/** From the order to start a process to one that listens: 6 to 36 ms on the recording machine, but for two runs. */
+/**
+ * Time from launching a process until it listens: 6 to 36 ms on the recording machine, except in
+ * two runs.
+ */
 const [START_US, START_SPREAD_US] = [6_000, 30_000];
 const WRITING_US = 500_000;
 /** Longer than any election. */

@@ -1,4 +1,4 @@
-/** One recorded file beside simulated runs, in the form that the page shows. */
+/** Compares one recording with simulated runs, in the format that the page shows. */
 import type { ComparedExperiment, ComparedFigure } from '../../src/protocol/Comparison.ts';
 import { compareGroup } from './fidelity.ts';
 import { judgePhase, type Verdict } from './judge.ts';
@@ -11,7 +11,10 @@ type Option = keyof ScenarioOptions;
 const CLUSTER: readonly Option[] = ['masters', 'replicas', 'nodeTimeoutMs'];
 const WATCHED: readonly Option[] = ['sentinels', 'replicas', 'downAfterMs'];
 
-/** The options by which the recordings of each scenario differ, or that a reader wants to know. */
+/**
+ * The options shown for each scenario: those that distinguish its recordings or that are of
+ * interest.
+ */
 const SETTINGS: Readonly<Record<ScenarioName, readonly Option[]>> = {
   kill: [...CLUSTER, 'latencyMs'],
   drop: CLUSTER,
@@ -37,7 +40,7 @@ const SETTINGS: Readonly<Record<ScenarioName, readonly Option[]>> = {
   'sentinel-split': ['downAfterMs', 'minReplicas', 'maxLag', 'withSentinel'],
 };
 
-/** Of the counts of messages around a failover, which no trial repeats. */
+/** The message counts recorded around a failover, which no simulated experiment reproduces. */
 const MESSAGES = [
   'promoted',
   'fail_sent',
@@ -47,7 +50,7 @@ const MESSAGES = [
   'ping_sent',
 ];
 
-/** @param runs simulated ones for each experiment; those that take long get fewer */
+/** @param runs the number of simulated runs per experiment; slow experiments get fewer */
 export function comparedFile(name: string, file: RecordedFile, runs: number): ComparedExperiment[] {
   if (name.startsWith('h_failover')) return [onlyRecorded(name, file)];
   const counted = countedRuns(name, file);
@@ -106,7 +109,7 @@ function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): ComparedFi
   };
 }
 
-/** To about three digits, and never less than whole numbers. */
+/** Rounds to about three significant digits, but never coarser than an integer. */
 function rounded(value: number): number {
   return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 }

@@ -1,7 +1,9 @@
 /**
- * Experiments a and b: a master is killed, cut off or stopped; the phases of the failover that follows.
+ * Experiments a and b: a master is killed, partitioned or paused, and the phases of the failover
+ * are measured.
  *
- * Two writers run beside it, as in the recording: one on slots of the victim, one on the others'.
+ * As in the recording, two writers run meanwhile: one on the failed master's slots and one on the
+ * other slots.
  */
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
 import {
@@ -40,7 +42,7 @@ export interface FailoverOptions {
 
 /** Writers run this long before the fault, µs. */
 const WRITING_US = 1_000_000;
-/** A lagging replica's stream is cut this long before the fault, µs. */
+/** A lagging replica's stream is blocked this long before the fault, in µs. */
 const LAGGING_US = 800_000;
 
 /** Runs one trial and returns its phases, ms since the fault. */
@@ -86,7 +88,10 @@ function startWriters(world: World, masters: number, victim: number): Writers {
   };
 }
 
-/** Cuts the replication stream from the victim to its last replica; the bus goes on. */
+/**
+ * Blocks the replication stream from the victim to its last replica, leaving the cluster bus
+ * intact.
+ */
 function holdBack(world: World, options: FailoverOptions, victim: number): void {
   const lagging = victim + options.masters * options.replicas;
   giveInput(world, {
@@ -108,7 +113,10 @@ function strike(world: World, fault: FailoverOptions['fault'], victim: number): 
   }
 }
 
-/** Polls until every live view shows the new owner and half a second more; the moment, or -1. */
+/**
+ * Polls until every running node sees the new owner, and for another half second. Returns that
+ * time, or -1.
+ */
 function watch(trial: Trial, options: FailoverOptions, victim: number, faultUs: number): number {
   const { world } = trial;
   const slot = firstSlot(world, options, victim);

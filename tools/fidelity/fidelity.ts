@@ -1,4 +1,7 @@
-/** Comparing one recorded group with as many simulated runs as wanted, and what callers need around it. */
+/**
+ * Compares one group of recorded runs with any number of simulated runs, and re-exports the related
+ * helpers.
+ */
 import { LONG_MS, judgePhase, judgeRate, type PooledSample, type Verdict } from './judge.ts';
 import { isOperateScenario, nameOfSort } from './operate/runOperateTrial.ts';
 import { readingOf } from './phases.ts';
@@ -67,19 +70,22 @@ export function compareGroup(group: RecordedGroup, runs: number): GroupCompariso
 const MANY_KEYS = 100_000;
 const MANY_WRITES: readonly ScenarioName[] = ['repl-lag', 'repl-crash', 'disk-crash'];
 
-/** One trial takes some seconds. */
+/** Whether a single run takes several seconds. */
 export function isLarge({ scenario, keys }: ScenarioOptions): boolean {
   return scenario === 'repl-sync' && keys > MANY_KEYS;
 }
 
-/** Half a minute and more of virtual time with much to do, and many keys, take long; their figures vary little. */
+/**
+ * Reduces the number of runs for slow experiments (many keys, or half a minute or more under load),
+ * whose metrics vary little.
+ */
 function shareOfRuns({ scenario, keys }: ScenarioOptions): number {
   if (scenario === 'reshard' || (scenario === 'repl-sync' && keys >= MANY_KEYS)) return 0.05;
   if (MANY_WRITES.includes(scenario)) return 0.1;
   return scenario === 'idle' || scenario === 'sentinel-split' ? 0.25 : 1;
 }
 
-/** A phase is pooled with its like, by the timeout that it follows. */
+/** Returns the pool that a phase belongs to, and the timeout that it scales with. */
 function poolOf(
   options: ScenarioOptions,
   phase: string,
@@ -95,8 +101,8 @@ function poolOf(
 }
 
 /**
- * Phases enter the pooled test where they have a shape of their own: not counts, and not the few ms of a
- * polled or client phase that only tell how busy the recording machine was.
+ * Whether a phase enters the pooled test. Counts are excluded, as are polled or client phases of a
+ * few ms, which only show how busy the recording machine was.
  */
 function isPooled({ agreement, phase, recorded }: Verdict): boolean {
   const reading = readingOf(phase);
@@ -105,8 +111,9 @@ function isPooled({ agreement, phase, recorded }: Verdict): boolean {
 }
 
 /**
- * With node-timeouts up to 2 s gossip (whole seconds) saves no ping, so every peer is pinged at least once
- * in half a node-timeout and a tick. A recorded rate below that tells that the machine could not keep up.
+ * With node timeouts up to 2 s, gossip (which has one-second resolution) saves no pings, so every
+ * peer is pinged at least once per half node timeout plus a tick. A lower recorded rate means that
+ * the machine could not keep up.
  */
 function isCpuBound(options: RecordedGroup['options'], recorded: readonly number[]): boolean {
   const nodes = options.masters * (options.replicas + 1);

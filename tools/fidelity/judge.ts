@@ -1,12 +1,13 @@
 /**
- * The verdict on one phase: do simulated and recorded runs agree?
+ * Decides whether simulated and recorded runs agree on one phase.
  *
- * Phases of 200 ms and more: medians differ by at most the larger of 5 % and half the recorded median's
- * 99 % bootstrap interval. Shorter ones: at most 3 ms when read from log stamps, 20 ms when polled. Where
- * a short phase's recorded median is itself less certain than that (a uniform 0-100 ms over 15 runs), a
- * difference within half its interval is called `uncertain`, neither passed nor failed. A median of fewer than 8
- * recorded runs has no such interval, so it can neither agree nor differ. And for each phase one pooled
- * Kolmogorov-Smirnov test over all files on value / timeout, Holm-corrected.
+ * For phases of 200 ms or more, the medians may differ by the larger of 5 % and half the 99 %
+ * bootstrap interval of the recorded median. Shorter phases may differ by 3 ms if read from log
+ * timestamps, or 20 ms if polled. If a short phase's recorded median is less precise than that (a
+ * uniform 0-100 ms over 15 runs), a difference within half its interval is `uncertain`, which
+ * neither passes nor fails. A median of fewer than 8 recorded runs has no such interval, so it can
+ * neither agree nor differ. In addition, each phase gets one pooled Kolmogorov-Smirnov test over
+ * all files on value / timeout, with Holm correction.
  */
 import type { Agreement } from '../../src/protocol/Comparison.ts';
 import { deviation, holmRejects, ksTest, mean, median, medianHalfWidth } from './stats.ts';
@@ -22,19 +23,24 @@ export interface Verdict {
   readonly agreement: Agreement;
 }
 
-/** Phases from here on are held by a share of their length, shorter ones by milliseconds. */
+/** Phases at least this long have a relative tolerance, and shorter ones an absolute tolerance. */
 export const LONG_MS = 200;
 const SHARE = 0.05;
 const SHORT_LOG_MS = 3;
 const SHORT_POLLED_MS = 20;
 const CONFIDENCE = 0.99;
-/** Fewer runs lie all on one side of the median too often to enclose it with that confidence. */
+/**
+ * With fewer runs, all values fall on one side of the median too often for an interval at that
+ * confidence.
+ */
 const ENOUGH_RUNS = 8;
-/** Two-sided, of a normal distribution. */
+/** The two-sided 99 % quantile of the normal distribution. */
 const QUANTILE_99 = 2.576;
 const NOT_JUDGED = { difference: 0, allowed: 0, agreement: 'notJudged' } as const;
 
-/** `machine` phases measure the recording machine's throughput and are shown, not judged. */
+/**
+ * `machine` phases measure the recording machine's throughput, so they are shown without a verdict.
+ */
 export function judgePhase(
   phase: string,
   reading: Reading,
@@ -62,8 +68,8 @@ function agreementOf(difference: number, allowed: number, samplingError: number)
 }
 
 /**
- * Rates must agree within a share. One recording is enough to differ: each is a mean over many messages, and the
- * simulated runs give its sampling error.
+ * Rates must agree within a relative tolerance. A single recording can show a difference, because
+ * each is a mean over many messages and the simulated runs give its sampling error.
  */
 export function judgeRate(
   phase: string,
@@ -75,7 +81,7 @@ export function judgeRate(
   if (recorded.length === 0 || !isComparable) return { ...samples, ...NOT_JUDGED };
   const difference = mean(simulated) - mean(recorded);
   const allowed = mean(recorded) * SHARE;
-  // The rate in a window of 30 s depends on where in the second each node's ticks lie.
+  // The rate in a 30 s window depends on the phase of each node's ticks within the second.
   const chance = (QUANTILE_99 * deviation(simulated)) / Math.sqrt(recorded.length);
   const agreement = agreementOf(difference, allowed, recorded.length < ENOUGH_RUNS ? chance : 0);
   return { ...samples, difference, allowed, agreement };
@@ -100,8 +106,8 @@ export interface PooledVerdict {
 const ALPHA = 0.01;
 
 /**
- * Pools each phase over files. Every file gives simulated runs in proportion to its recorded ones, so that
- * both pools mix the files alike.
+ * Pools each phase across files. Each file contributes simulated runs in proportion to its recorded
+ * runs, so that both pools have the same mix.
  */
 export function judgePooled(samples: readonly PooledSample[]): PooledVerdict[] {
   const phases = [...new Set(samples.map((sample) => sample.phase))];

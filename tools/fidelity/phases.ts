@@ -1,4 +1,4 @@
-/** How each phase was read in the recording, and so how closely it can be held. */
+/** How each phase was measured in the recording, which determines its tolerance. */
 import type { Reading } from './judge.ts';
 
 const READINGS: Readonly<Record<string, Reading>> = {
@@ -18,7 +18,8 @@ const READINGS: Readonly<Record<string, Reading>> = {
   state_ok_first: 'log',
   state_ok_all: 'log',
   write_ok: 'client',
-  // Uniform over a cron tick: a median of few runs wanders by tens of ms, so it is held as if polled.
+  // Uniform over a cron tick, so the median of a few runs varies by tens of ms. It gets the
+  // tolerance of a polled phase.
   d_fail_to_sched: 'poll',
   d_start_to_won: 'log',
   elections: 'count',
@@ -54,7 +55,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lost_window_ms: 'machine',
   lost_acked_before_cut: 'count',
   acked_after_heal_by_old: 'count',
-  // e: failovers by hand
+  // e: manual failovers
   reply: 'client',
   master_paused: 'log',
   offset_received: 'log',
@@ -69,7 +70,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   ok_all_after: 'poll',
   // The harness's own wait.
   takeover_at: 'machine',
-  // f: reshards; how fast they are, and the slowest of thousands of answers, is the machine's.
+  // f: reshards; their speed and their maximum latency depend on the machine
   duration: 'machine',
   ms_per_slot: 'machine',
   ops: 'machine',
@@ -82,7 +83,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lat_p50: 'client',
   lat_p99: 'client',
   lat_max: 'machine',
-  // g: replicas that move to another master
+  // g: replica migration
   migrate: 'log',
   d_fail_to_migrate: 'log',
   d_promoted_to_migrate: 'log',
@@ -112,13 +113,13 @@ const READINGS: Readonly<Record<string, Reading>> = {
   replica1_empty_after_kill: 'poll',
   replica2_empty_after_kill: 'poll',
   empty_after_restart: 'poll',
-  // i: how far a replica lags, by the master's stream and by what it has acknowledged
+  // i: replication lag, by the replica's offset and by its acknowledged offset
   replica_behind_ms_med: 'poll',
   acked_behind_ms_med: 'poll',
   acked_behind_ms_max: 'poll',
-  // i, k: what an end takes with it
+  // i, k: writes lost in a crash
   lost_ms: 'client',
-  // k: a master of a cluster that comes back empty
+  // k: a cluster master that restarts empty
   failovers: 'count',
   keys_after_master: 'count',
   keys_after_replica: 'count',

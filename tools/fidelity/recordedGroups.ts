@@ -1,4 +1,4 @@
-/** The recorded runs, grouped by the options that repeat them. */
+/** Groups the recorded runs by the options that reproduce them. */
 import { operateGroups } from './operate/operateGroups.ts';
 import { isOperateScenario } from './operate/runOperateTrial.ts';
 import { replicateGroups } from './replicate/replicateGroups.ts';
@@ -9,7 +9,9 @@ import { DEFAULT_SCENARIO, type ScenarioName, type ScenarioOptions } from './Sce
 import { isSentinelScenario } from './sentinel/runSentinelTrial.ts';
 import { sentinelGroups } from './sentinel/sentinelGroups.ts';
 
-/** The groups of a recorded file; stale-master files hold one for each factor, bus files one for each row. */
+/**
+ * Returns a recording's groups. Stale-master files have one per factor, and bus files one per row.
+ */
 export function groupsOf(
   fileName: string,
   file: RecordedFile,

@@ -1,4 +1,4 @@
-/** The experiments by name: what a trial of each is. */
+/** Maps each experiment's name to the code that runs it. */
 import { unreachable } from '../../src/base/assert.ts';
 import { runMinorityTrial, runStaleTrial } from './boundTrials.ts';
 import { runIdleTrial, runMeetTrial } from './busTrials.ts';
@@ -10,7 +10,7 @@ import type { Phases } from './Recorded.ts';
 import type { ScenarioOptions } from './ScenarioOptions.ts';
 import { runSentinelTrial } from './sentinel/runSentinelTrial.ts';
 
-/** One trial; the same options and seed give the same phases. */
+/** Runs an experiment once. The same options and seed give the same phases. */
 export function runTrial(options: ScenarioOptions, seed: number): Phases {
   const { scenario } = options;
   switch (scenario) {

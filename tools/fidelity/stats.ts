@@ -44,7 +44,7 @@ export function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** Standard deviation of a sample; 0 of a single value. */
+/** Returns a sample's standard deviation, or 0 for a single value. */
 export function deviation(values: readonly number[]): number {
   const middle = mean(values);
   const squares = values.map((value) => (value - middle) ** 2);

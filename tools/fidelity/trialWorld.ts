@@ -1,7 +1,9 @@
 /**
- * A world for one trial: set up as the recorded runs were, healthy, warm, at a random phase.
+ * Creates the world for one experiment run: set up like the recordings, healthy, warmed up, and at
+ * a random phase.
  *
- * The observer polls every 20 ms, as the recording harness did; log stamps are floored to 1 ms.
+ * The observer polls every 20 ms, as the recording harness did, and log timestamps are floored to 1
+ * ms.
  */
 import {
   createTraceSink,
@@ -17,19 +19,22 @@ import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD, type MachineName, type RunSetup } from '../../src/protocol/RunSetup.ts';
 
-/** The harness looked at every node this often. */
+/** The interval at which the harness polled every node. */
 export const POLL_US = 20_000;
 /** Loopback of the recorded machine: median one-way latency and spread, µs. */
 const LOOPBACK_US = 30;
 const LOOPBACK_JITTER_US = 12;
 
-/** The fault comes up to this much later than planned, or it would always find the writers at the same point. */
+/**
+ * Maximum random delay of the fault, so that it does not always hit the writers at the same point.
+ */
 export const FAULT_PHASE_US = 20_000;
 
 /**
- * From the recorder's stamp of the healing to its effect, µs: the command that removes the rules has to start
- * first. Measured with iptables on such a machine under such a load (9 ms at least, 26 ms in the median); the
- * recorded runs agree with real ones healed so, and not with real ones healed at the stamp.
+ * The delay in µs between the recorder's timestamp for a heal and its effect, because the command
+ * that removes the firewall rules has to start first. It was measured with iptables on a similar
+ * machine and load (minimum 9 ms, median 26 ms). The recordings agree with real runs healed with
+ * this delay, but not with runs healed at the timestamp.
  */
 export const HEALING_US = 26_000;
 
@@ -38,24 +43,24 @@ export interface TrialOptions {
   readonly masters: number;
   readonly replicas: number;
   readonly nodeTimeoutMs: number;
-  /** Added one-way latency between nodes (clients none), ms. */
+  /** Added one-way latency between nodes, in ms. Clients get none. */
   readonly latencyMs: number;
-  /** One way between two processes, without the waking of the one that waits, µs. */
+  /** One-way latency between two processes in µs, excluding the receiver's wake-up time. */
   readonly loopbackUs?: number;
-  /** How far the slowest tenth of its messages exceeds the middle, µs. */
+  /** The distance from the median loopback latency to the 90th percentile, in µs. */
   readonly loopbackJitterUs?: number;
-  /** One way between the harness and a node, µs. */
+  /** One-way latency between the harness and a node, in µs. */
   readonly harnessUs?: number;
   readonly config?: Readonly<Record<string, string>>;
   readonly start?: 'formed' | 'strangers';
-  /** The bus was recorded on a quieter machine than the failovers. */
+  /** The bus experiments were recorded on a less loaded machine than the failovers. */
   readonly machine?: MachineName;
 }
 
 export interface Trial {
   readonly world: World;
   readonly sink: TraceSink;
-  /** Random numbers of the experimenter, not of the world. */
+  /** Random numbers for the experiment itself, separate from the world's. */
   readonly below: (bound: number) => number;
 }
 
@@ -83,7 +88,7 @@ export function trialSetup(options: TrialOptions): RunSetup {
   return expandSetup(setup);
 }
 
-/** A setup on the machine and the network of the recording. */
+/** Returns a setup with the recording's machine and network. */
 export function countedSetup(
   {
     seed,
@@ -125,20 +130,23 @@ export function startTrial(setup: RunSetup): Trial {
 
 const HEALTH_LIMIT_US = 120_000_000;
 
-/** Runs until every view is ok, as the harness waited for. */
+/** Runs until every node reports cluster_state:ok, as the harness did. */
 export function runUntilHealthy({ world }: Trial): void {
   const limit = world.nowUs + HEALTH_LIMIT_US;
   while (!isHealthy(world) && world.nowUs < limit) advance(world, POLL_US);
 }
 
-/** Runs until healthy, a minute at most; whole ms since `fromUs`, null = it did not become so. */
+/** Runs until the cluster is healthy. Returns whole ms since `fromUs`, or null after a minute. */
 export function healthyAfterMs(world: World, fromUs: number): number | null {
   const limit = world.nowUs + 60_000_000;
   while (!isHealthy(world) && world.nowUs < limit) advance(world, POLL_US);
   return isHealthy(world) ? Math.round((world.nowUs - fromUs) / 1000) : null;
 }
 
-/** Longest time between two successes of a writer that ends after `fromUs`, ms in tenths. */
+/**
+ * Returns the longest gap between a writer's successes that ends after `fromUs`, in ms rounded to
+ * tenths.
+ */
 export function greatestGapMs(world: World, writer: number, fromUs: number): number {
   const { outcomes, outcomeUs } = writerOutcomes(world, writer);
   let last = -1;
@@ -165,7 +173,10 @@ export function advance(world: World, byUs: number): void {
   runEvents(world, world.nowUs + byUs, Infinity);
 }
 
-/** Advances in polls until `isDone` or the limit; calls `look` with the moment of each poll. */
+/**
+ * Advances one poll at a time until `look` returns true or the limit is reached. `look` receives
+ * the time of each poll.
+ */
 export function pollUntil(world: World, limitUs: number, look: (nowUs: number) => boolean): void {
   while (world.nowUs < limitUs) {
     advance(world, POLL_US);
@@ -173,7 +184,7 @@ export function pollUntil(world: World, limitUs: number, look: (nowUs: number) =
   }
 }
 
-/** A log stamp: ms since the fault, floored to whole ms of the clock as the logs were. */
+/** Returns a log timestamp in ms since the fault, floored to whole clock ms as in the real logs. */
 export function stampMs(atUs: number, faultUs: number): number {
   return Math.floor(atUs / 1000) - Math.floor(faultUs / 1000);
 }

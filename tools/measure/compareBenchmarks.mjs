@@ -1,10 +1,13 @@
 /**
- * `node tools/measure/compareBenchmarks.mjs REVISION [TURNS] [PART …]`: is the engine as fast and as small as at an earlier commit?
+ * `node tools/measure/compareBenchmarks.mjs REVISION [TURNS] [PART …]` compares the engine's speed
+ * and memory use with an earlier commit.
  *
- * For each row three processes take turns of some hundredths of a second: the earlier commit, today's, and the earlier one
- * again. Their ratios turn by turn hardly feel what else the machine does. What each process makes of the code differs by
- * some percent, so all three are started anew a dozen times. Shown are the medians: the speed of now beside then (1.1 = a
- * tenth faster), and how far then is from itself. A row is marked where now lost more than 3 % and more than that.
+ * For each benchmark, three processes take turns of a few hundredths of a second: the earlier
+ * commit, the current one, and the earlier one again. Their turn-by-turn ratios are barely affected
+ * by other load on the machine. JIT results vary by a few percent between processes, so all three
+ * are restarted a dozen times. The output shows medians: the current speed relative to the earlier
+ * commit (1.1 = a tenth faster), and the noise between the two earlier processes. A benchmark is
+ * flagged if it is more than 3 % slower and the loss exceeds the noise.
  */
 import { spawn } from 'node:child_process';
 import { cpSync } from 'node:fs';
@@ -17,15 +20,18 @@ import { ROOT } from '../../scripts/run.mjs';
 const WORKER = 'tools/benchmarks/benchTurns.ts';
 const WORK = 'tools/benchmarks';
 const ROUNDS = 12;
-/** Turns in which machine code is still being made. */
+/** Turns that are discarded while the JIT is still compiling. */
 const WARM_UP = 40;
-/** Rows whose start takes an earlier commit a minute: one round, and only if they are asked for. */
+/**
+ * Benchmarks that take an earlier commit a minute to start. They get one round, and run only on
+ * request.
+ */
 const LARGE = / 1000 /;
 const LOSS = 0.03;
 const GROWTH = 0.05;
 
 /**
- * A process that does a stretch of work and tells its cost whenever it is asked.
+ * Starts a process that runs one slice of work on each request and reports its cost.
  *
  * @param {string} checkout
  * @param {string} row
@@ -48,7 +54,7 @@ function startWorker(checkout, row) {
 }
 
 /**
- * One round.
+ * Runs one round.
  *
  * @param {string} then
  * @param {string} row
@@ -73,7 +79,7 @@ async function compareOnce(then, row, turns) {
 /**
  * @param {string} then
  * @param {string} row
- * @param {number} turns of all rounds
+ * @param {number} turns the total across all rounds
  * @returns {Promise<readonly [speed: number, noise: number, us: number]>}
  */
 async function compare(then, row, turns) {
@@ -88,7 +94,7 @@ async function compare(then, row, turns) {
 }
 
 /**
- * Bytes that a key takes, by who holds it.
+ * Measures the bytes per key for each implementation.
  *
  * @param {string} checkout
  * @returns {readonly { holder: string, bytesPerKey: number }[]}

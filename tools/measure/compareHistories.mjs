@@ -1,8 +1,9 @@
 /**
- * `node tools/measure/compareHistories.mjs REVISION [SEEDS]`: do random runs look as they did at an earlier commit?
+ * `node tools/measure/compareHistories.mjs REVISION [SEEDS]` checks that random runs behave as they
+ * did at an earlier commit.
  *
- * Every traced event, console reply and count of each run is compared. The first seed that differs is shown
- * with its first differing lines.
+ * It compares every trace event, console reply and count of each run, and shows the first differing
+ * lines of the first seed that differs.
  */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,12 +1,12 @@
-/** What the scripts that measure the built page do with it. */
+/** Helpers that drive the built page for the measurement scripts. */
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** An expression of the page: the run's clock, which reads `h:mm:ss.s` or less, in seconds. */
+/** A page expression for the run's clock in seconds, parsed from `h:mm:ss.s` or a shorter form. */
 export const SECONDS = `(document.querySelector('[data-testid="clock"]')?.textContent ?? '').trim().split(':')
   .reduce((sum, part) => sum * 60 + Number.parseFloat(part), 0)`;
 
-/** An expression of the page: whether the failover timeline shows a failover whose phases have all ended. */
+/** A page expression for whether all phases of the failover on the timeline have ended. */
 export const IS_FAILOVER_OVER = `(document.querySelector('[data-phase]') !== null &&
   document.querySelector('[data-phase]:not([data-state="done"], [data-state="skipped"])') === null)`;
 
@@ -20,7 +20,7 @@ export async function waitForClock(page, seconds) {
 
 /**
  * @param {Page} page
- * @param {string} expression of the page
+ * @param {string} expression evaluated in the page
  */
 export async function waitUntil(page, expression) {
   while (!(await page.evaluate(expression))) await page.waitForTimeout(50);
@@ -37,11 +37,11 @@ export async function command(page, name) {
 }
 
 /**
- * Opens the form and fills in the counts; the caller starts it.
+ * Opens the setup form and fills in the counts. The caller starts the run.
  *
  * @param {Page} page
  * @param {number} masters
- * @param {number} replicas of each
+ * @param {number} replicas per master
  */
 export async function fillSetup(page, masters, replicas) {
   await command(page, 'New cluster…');
@@ -53,7 +53,7 @@ export async function fillSetup(page, masters, replicas) {
 
 /**
  * @param {Page} page
- * @param {string} name of a node that the menu lists
+ * @param {string} name a node that the menu lists
  */
 export async function killNode(page, name) {
   await page.getByRole('button', { name: 'Kill a node' }).click();
@@ -77,7 +77,7 @@ export function median(values) {
 
 /**
  * @param {readonly number[]} times
- * @returns their median, 95th percentile and largest
+ * @returns the median, 95th percentile and maximum
  */
 export function spreadOf(times) {
   const sorted = times.toSorted((a, b) => a - b);

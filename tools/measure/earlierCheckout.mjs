@@ -6,8 +6,8 @@ import { ROOT } from '../../scripts/run.mjs';
 const OUTPUT_BYTES_MAX = 1 << 30;
 
 /**
- * Modules that today's measuring code imports, each with its path in the releases up to engine version 3 and the exports
- * to take from there.
+ * Modules that the current measurement code imports, each with its path in releases up to engine
+ * version 3 and the exports to forward.
  */
 const MOVED_MODULES = [
   ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],
@@ -20,7 +20,7 @@ const MOVED_MODULES = [
 ];
 
 /**
- * What a program printed; it must succeed, or ours ends with its complaint.
+ * Runs a program and returns its output. If it fails, this process exits with its error message.
  *
  * @param {string} program
  * @param {readonly string[]} args
@@ -38,7 +38,8 @@ export function outputOf(program, args, cwd) {
 }
 
 /**
- * Lays the sources of an earlier commit out under .build, with today's packages; needs git and tar.
+ * Extracts an earlier commit's sources under .build, using the current packages. Requires git and
+ * tar.
  *
  * @param {string} revision
  * @returns {{ commit: string, folder: string, remove: () => void }}

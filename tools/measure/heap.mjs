@@ -1,4 +1,7 @@
-/** What a page of Chromium and its workers keep in memory: MB after a collection of garbage, buffers included. */
+/**
+ * Measures the memory of a Chromium page and its workers, in MB after garbage collection, including
+ * buffers.
+ */
 
 /** @typedef {(method: string) => Promise<any>} Ask one command of the DevTools protocol, without parameters */
 
@@ -10,10 +13,11 @@ export async function usedMb(ask) {
 }
 
 /**
- * Asks the page's worker. Playwright has sessions for pages only: the worker's messages travel inside of the page's.
+ * Returns a function that sends DevTools commands to the page's worker. Playwright has sessions
+ * only for pages, so the worker's messages are tunnelled through the page's session.
  *
- * @param {import('@playwright/test').CDPSession} session of the page
- * @param {number} earlier workers that were started before the one that is meant
+ * @param {import('@playwright/test').CDPSession} session the page's session
+ * @param {number} earlier the number of workers started before the wanted one
  * @returns {Promise<Ask>}
  */
 export async function askWorker(session, earlier = 0) {
@@ -27,7 +31,7 @@ export async function askWorker(session, earlier = 0) {
   /** @type {Promise<string>} */
   const attached = new Promise((resolve) =>
     session.on('Target.attachedToTarget', ({ sessionId, targetInfo }) => {
-      // The other one is the service worker.
+      // Skip the service worker.
       if (targetInfo.type === 'worker' && seen++ === earlier) resolve(sessionId);
     }),
   );

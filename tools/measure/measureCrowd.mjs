@@ -1,7 +1,8 @@
 /**
- * A thousand nodes in three sites on the built page in headless Chromium, as lines of JSON: from the click to the living
- * cluster; then pace, time between frames and memory while it is idle, after a killed master, with a site cut off and
- * healed; and how long seeking back takes.
+ * Measures a thousand nodes in three sites on the built page in headless Chromium, and prints lines
+ * of JSON: the time from the click to a running cluster; the speed, frame interval and memory while
+ * idle, after a master is killed, and with a site partitioned and healed; and the time to seek
+ * back.
  *
  * `node tools/measure/measureCrowd.mjs [folder of the page] [masters]`
  */
@@ -50,7 +51,8 @@ async function open() {
 }
 
 /**
- * Watches so many virtual seconds. The slowest pace is that of the worst two seconds on the wall.
+ * Observes the run for this many virtual seconds. The slowest speed is that of the worst two
+ * wall-clock seconds.
  *
  * @param {string} what
  * @param {number} seconds
@@ -93,7 +95,7 @@ async function memory() {
   return { pageMb, workerMb: await usedMb(worker) };
 }
 
-/** Each key goes back by a tenth of the run. */
+/** Each key press rewinds by a tenth of the run. */
 async function seekBack() {
   await page.keyboard.press('Space');
   await focusTimeCursor(page);

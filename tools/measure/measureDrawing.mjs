@@ -1,6 +1,6 @@
 /**
- * Cost of drawing, as one line of JSON: script time a frame of the built page in headless Chromium, the
- * default run at 1×. `npm run bench` runs it.
+ * Measures the script time per frame of the built page in headless Chromium, for the default run at
+ * 1×, and prints one line of JSON. `npm run bench` runs it.
  */
 import { existsSync } from 'node:fs';
 import { findChromium, launchChromium } from '../../scripts/chromium.mjs';
@@ -9,7 +9,7 @@ import { startStaticServer } from '../../scripts/staticServer.mjs';
 const SETTLE_MS = 4_000;
 const MEASURED_MS = 6_000;
 
-/** Counts the frames that the browser offers meanwhile. */
+/** Counts the browser's animation frames during the measurement. */
 const COUNT_FRAMES = `new Promise((done) => {
   const end = performance.now() + ${MEASURED_MS};
   let frames = 0;

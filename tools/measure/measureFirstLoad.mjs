@@ -19,7 +19,7 @@ import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
 /** The cluster may start to move at most a tenth later than at the earlier commit. */
 const RATIO_MAX = 1.1;
 
-/** When the clock showed another time than at first. */
+/** Resolves with the time at which the clock first changed. */
 const WAIT_FOR_MOTION = `new Promise((done) => {
   let first;
   const look = () => {

@@ -1,6 +1,7 @@
 /**
- * What the page and its worker keep in memory while the first run goes on for a day at the highest speed, in headless
- * Chromium, as lines of JSON: MB after a collection of garbage, buffers included.
+ * Measures the memory of the page and its worker while the default run plays for a virtual day at
+ * top speed in headless Chromium. Prints lines of JSON with MB after garbage collection, including
+ * buffers.
  */
 import { launchChromium } from '../../scripts/chromium.mjs';
 import { SECONDS } from './drivePage.mjs';

@@ -7,14 +7,14 @@ import { command, focusTimeCursor, spreadOf, waitForClock } from './drivePage.mj
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
 const KILLED = [3, 4, 5, 0, 1];
-/** Each goes back by a tenth of the run. */
+/** Number of rewinds, each by a tenth of the run. */
 const SCRUBS = 7;
-/** How far a run has come when it is scrubbed through: virtual seconds. */
+/** The length of the run in virtual seconds when rewinding starts. */
 const SCRUBBED_SECONDS = 60;
 
 /**
- * `watch(selector)` begins `reaction`: ms from the next key until the first frame with another text in the element
- * has been handed over.
+ * `watch(selector)` starts the `reaction` promise, which gives the ms from the next key press until
+ * the first frame that shows different text in the element.
  */
 const WATCH = `globalThis.watch = (selector) => void (globalThis.reaction = new Promise((done) => {
   const text = () => document.querySelector(selector)?.textContent;

@@ -24,7 +24,7 @@ export async function partsOf(page) {
       .flatMap((element) => {
         const { x, y, width, height } = element.getBoundingClientRect();
         const label = element.getAttribute('aria-label') ?? element.textContent ?? '';
-        // What a run, a moment or a choice fills in is no part of the page.
+        // Skip labels with digits, which depend on the run, the time or the selection.
         const name = /\d/.test(label) ? '' : label.trim();
         return width * height === 0 || name === ''
           ? []

@@ -1,4 +1,7 @@
-/** A moment of a run: what the page says of it, and the truth, which is found out in copies of the world. */
+/**
+ * A point in a run: what the page says about it, and the ground truth, which is determined in
+ * copies of the world.
+ */
 import { beliefAt } from '../../src/base/Beliefs.ts';
 import { must } from '../../src/base/assert.ts';
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
@@ -33,9 +36,9 @@ import { isMasterUp, isUp } from '../../src/analysis/story/storyNodes.ts';
 import { isBreaking, troubleIn } from '../../src/analysis/story/troubleIn.ts';
 
 const SECOND_US = 1_000_000;
-/** "Nobody can replace it" is false if somebody does within this. */
+/** A claim that a master cannot be replaced is false if it is replaced within this time. */
 const AHEAD_US = 30 * SECOND_US;
-/** Longer than a node waits with its answer that runs, and is reached. */
+/** Longer than a running, reachable node takes to reply. */
 const PATIENCE_US = 2 * SECOND_US;
 const LOOK_US = 20_000;
 const CONSOLE = 2_000;
@@ -53,7 +56,7 @@ export class Scene {
   private ahead: Scene | null = null;
   private probed: Service | null = null;
 
-  /** @param tell who is judged: the page, unless somebody else is */
+  /** @param tell the function that chooses the headline to check; defaults to the page's */
   constructor(setup: RunSetup, halt: Halt, tell = tellStory) {
     const { world, events, given } = halt;
     this.setup = setup;
@@ -75,16 +78,21 @@ export class Scene {
     });
   }
 
-  /** Slots that nobody takes a write for, or the shards' without Cluster. */
+  /**
+   * Returns the number of slots that reject writes. Outside Cluster, it counts the slots of the
+   * unserved shards.
+   */
   unserved(): number {
     this.probed ??= finish(probeService(engineApi, this.halt.world));
     return this.probed.unserved;
   }
 
   /**
-   * First word of the reply to a write of one of this node's keys; empty = no reply.
+   * Returns the first word of the reply to a write of one of this node's keys, or an empty string
+   * if there is no reply.
    *
-   * @param entry the node that the client asks first; from any other than `node` it follows redirects
+   * @param entry the node that the client contacts first; if it is not `node`, the client follows
+   *   redirections
    */
   answerOf(node: NodeIndex, patienceUs = PATIENCE_US, entry = node): string {
     const { world } = this.halt;
@@ -109,7 +117,7 @@ export class Scene {
     return answer === undefined ? '' : firstWord(answer.text);
   }
 
-  /** The same run some time later, if nobody does anything, or only this. */
+  /** Returns the same run some time later, with no inputs other than the given ones. */
   later(afterUs: number, ...inputs: readonly WorldInput[]): Scene {
     const { world, events, given } = this.halt;
     const sandbox = Sandbox.ofWorld(engineApi, world, { trace: listTrace([...events]) });
@@ -119,7 +127,7 @@ export class Scene {
     return new Scene(this.setup, halt, this.tell);
   }
 
-  /** What the page would find wrong, and advise, if somebody asked it now. */
+  /** Returns the diagnosis that the page would show now. */
   diagnosis(): Diagnosis {
     const { world, given } = this.halt;
     const told: Diagnosis[] = [];
@@ -128,19 +136,19 @@ export class Scene {
     return must(told.at(-1), 'a diagnosis tells something');
   }
 
-  /** Who takes a master's place within half a minute in which nobody does anything; -1 = nobody. */
+  /** Returns the node that replaces a master within 30 s if nothing else happens, or -1. */
   heirOf(master: NodeIndex): NodeIndex {
     this.ahead ??= this.later(AHEAD_US);
     return this.heirIn(this.ahead, master);
   }
 
-  /** The same before a moment of the run. */
+  /** Like `heirOf`, but only up to a given time in the run. */
   heirBefore(master: NodeIndex, untilUs: number): NodeIndex {
     const afterUs = Math.min(AHEAD_US, untilUs - this.halt.world.nowUs);
     return afterUs <= 0 ? -1 : this.heirIn(this.later(afterUs), master);
   }
 
-  /** Whether the trace tells of clients that fail now, or did within this time. */
+  /** Whether the trace shows clients failing now or within this time. */
   haveClientsFailed(withinUs: number): boolean {
     const { events, world } = this.halt;
     const last = new Map<unknown, boolean>();
@@ -150,7 +158,7 @@ export class Scene {
     return [...last.values()].includes(true) || this.summary.clients.ok === 0;
   }
 
-  /** The same if that master, which runs, dies now. */
+  /** Like `heirOf`, if this running master is killed now. */
   heirAfterDeath(master: NodeIndex): NodeIndex {
     return this.heirIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
   }
@@ -162,17 +170,17 @@ export class Scene {
           at !== master &&
           isMasterUp(node) &&
           !isMasterUp(this.nodes[at]) &&
-          // Without Sentinels a replica of another master can take over from that one only.
+          // Without Sentinels, a replica can take over only from its own master.
           (this.summary.sentinels.length > 0 || this.nodes[at]?.master === master) &&
           this.summary.nodes[at]?.shard === this.summary.nodes[master]?.shard,
       );
     const slot = this.frame.slots.indexOf(master);
     const owner = slot < 0 ? -1 : (ahead.frame.slots[slot] ?? -1);
-    // Another master may be handed the slot, and replaces nobody by that.
+    // A slot that migrates to another master does not count as a failover.
     return isMasterUp(ahead.nodes[owner]) && this.nodes[owner]?.isMaster === false ? owner : -1;
   }
 
-  /** Slots whose strongest claim is this node's. */
+  /** Counts the slots on which this node has the strongest claim. */
   slotsOf(node: NodeIndex): number {
     return this.frame.slots.reduce((sum, owner) => sum + (owner === node ? 1 : 0), 0);
   }
@@ -181,7 +189,10 @@ export class Scene {
     return this.nodes[node]?.replLink === ReplLink.connected;
   }
 
-  /** The last second at which a replica still has its link, if nobody does anything for half a minute. */
+  /**
+   * Returns the last second at which a replica is still connected, looking up to 30 s ahead with no
+   * inputs.
+   */
   linkEndsUs(node: NodeIndex, withinUs = AHEAD_US): number {
     const next = withinUs > 0 ? this.later(SECOND_US) : null;
     return next?.isLinked(node) === true
@@ -201,7 +212,7 @@ export class Scene {
     return this.frame.nodes[node * NodeField.size + NodeField.keys] ?? 0;
   }
 
-  /** Nodes that run and hold this one for suspect or failed. */
+  /** Returns the running nodes that have marked this node with one of the given flags. */
   doubters(node: NodeIndex, ...beliefs: readonly ('pfail' | 'fail')[]): readonly NodeIndex[] {
     const wanted = beliefs.map((each) => Belief[each] as number);
     const count = this.nodes.length;

@@ -1,4 +1,4 @@
-/** Adds up what was found of sentences, and words it. */
+/** Totals and formats the results of the headline check. */
 import type { WordsResult } from './checkWords.ts';
 
 export class WordsTally {
@@ -8,7 +8,7 @@ export class WordsTally {
   private readonly unchecked = new Map<string, number>();
   private readonly wrong = new Map<string, number>();
 
-  /** Lines to print at once: none where all was true. */
+  /** Returns the lines to print immediately, which are none if every sentence was true. */
   add({ seed, checked, unchecked, wrong }: WordsResult): string[] {
     this.seeds++;
     this.failed += wrong.length;

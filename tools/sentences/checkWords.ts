@@ -1,4 +1,6 @@
-/** Halts a random run here and there, and holds what the page would say against the world. */
+/**
+ * Pauses a random run at several points and checks the page's headline against the actual state.
+ */
 import { drawMoments, haltSwarm } from '../simulation/haltSwarm.ts';
 import { withPasswords, withSlowNetwork } from '../simulation/drawFaults.ts';
 import { drawOperated } from '../simulation/drawOperated.ts';
@@ -13,7 +15,7 @@ import { Scene } from './Scene.ts';
 
 export interface WordsResult {
   readonly seed: number;
-  /** Codes of the sentences that were checked, and of diagnoses that promise nothing. */
+  /** The codes of the checked sentences, and of the diagnoses that made no testable prediction. */
   readonly checked: readonly string[];
   readonly unchecked: readonly string[];
   readonly wrong: readonly WrongSentence[];
@@ -27,12 +29,18 @@ export interface WrongSentence {
 }
 
 const HALTS = 11;
-/** Stands among the codes of sentences. One a run is enough: it plays the run many times. */
+/**
+ * The code under which diagnoses are counted. One per run is enough, because each replays the run
+ * many times.
+ */
 const DIAGNOSIS = 'diagnosis';
-/** News travel, and the page tells them ten times a second: what is still said after this is meant. */
+/**
+ * A sentence counts as wrong only if it is still shown after this time, because state takes time to
+ * propagate and the page updates ten times a second.
+ */
 const NEWS_US = 500_000;
 
-/** One kind of run after the other. */
+/** The run generators, used in rotation. */
 const DRAWERS: readonly ((seed: number) => Swarm)[] = [
   drawOperated,
   (seed) => drawSwarm(seed),
@@ -42,7 +50,7 @@ const DRAWERS: readonly ((seed: number) => Swarm)[] = [
   drawTrees,
 ];
 
-/** Of thirteen runs, whatever their kind, two have passwords besides, and one a slow network. */
+/** In every thirteen runs of any kind, two also get password faults and one gets a slow network. */
 const MISHAPS_EVERY = 13;
 const MISHAPS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
   0: withPasswords,
@@ -55,7 +63,7 @@ export function drawSpoken(seed: number): Swarm {
   return MISHAPS[seed % MISHAPS_EVERY]?.(swarm) ?? swarm;
 }
 
-/** @param diagnoses whether what a diagnosis advises is tried, too: that takes most of the time */
+/** @param diagnoses whether to also test the diagnosis's advice, which takes most of the time */
 export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {}): WordsResult {
   const swarm = drawSpoken(seed);
   const result = { seed, checked: [] as string[], unchecked: [] as string[] };
@@ -81,7 +89,7 @@ export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {
   return { ...result, wrong };
 }
 
-/** Whether the same is said a moment later, and is not true then either. */
+/** Returns the error if the same sentence is still shown, and still false, shortly afterwards. */
 function stillWrong(scene: Scene): string | null {
   const after = scene.later(NEWS_US);
   const isSame =

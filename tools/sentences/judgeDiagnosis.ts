@@ -1,10 +1,13 @@
-/** Does in the run itself what a diagnosis advises, and waits as long as it says. */
+/** Checks a diagnosis by applying its advice to the run and waiting as long as it predicts. */
 import type { Scene } from './Scene.ts';
 
-/** A few seconds more than it told. */
+/** Extra time allowed beyond the prediction. */
 const GRACE_US = 5_000_000;
 
-/** Says why the diagnosis is false; null = it is true, undefined = it promises nothing that could be tried. */
+/**
+ * Returns why the diagnosis is false, null if it is true, or undefined if it makes no testable
+ * prediction.
+ */
 export function judgeDiagnosis(scene: Scene): string | null | undefined {
   const { harm, passesAfterUs, trials } = scene.diagnosis();
   if (harm === null)

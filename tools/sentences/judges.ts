@@ -1,4 +1,6 @@
-/** What must hold in the world if the page says a sentence: one judge for each code of a story. */
+/**
+ * The conditions that must hold when the page shows a headline, with one check for each story code.
+ */
 import type { FailoverAnatomy } from '../../src/protocol/Summary.ts';
 import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
 import type { StoryCode } from '../../src/analysis/story/StoryCode.ts';
@@ -6,9 +8,9 @@ import { isMasterUp, isOut, isUp } from '../../src/analysis/story/storyNodes.ts'
 import { ALL_SLOTS, type Scene } from './Scene.ts';
 import { STATE_JUDGES } from './stateJudges.ts';
 
-/** Says why the sentence is false; null = it is true. */
+/** Returns why the sentence is false, or null if it is true. */
 type Judge = (scene: Scene) => string | null;
-/** The same of a sentence about a failover. */
+/** A check for a sentence about a failover. */
 type FailoverJudge = (scene: Scene, failover: FailoverAnatomy) => string | null;
 
 const about =
@@ -16,16 +18,16 @@ const about =
   (scene) =>
     scene.story.failover === null ? 'it tells of no failover' : judge(scene, scene.story.failover);
 
-/** A write that is held back, and taken later, was refused meanwhile. */
+/** A write that is delayed for longer than this counts as rejected, even if it succeeds later. */
 const SOON_US = 200_000;
 
-/** "A moment ago": in the last full second, or since. */
+/** The meaning of "a moment ago": in the last full second or since. */
 const MOMENT_US = 2_000_000;
 
-/** What was left behind is still there. */
+/** A slot that was left open must still be open after this time. */
 const AGE_US = 10_000_000;
 
-/** The first reason that anyone finds. */
+/** Combines checks, returning the first error. */
 const all =
   (...judges: readonly FailoverJudge[]): Judge =>
   (scene) =>
@@ -52,7 +54,7 @@ const isSuspected: FailoverJudge = (scene, { master }) =>
 const hasFailed: FailoverJudge = (scene, { master }) =>
   scene.doubters(master, 'fail').length > 0 ? null : 'nobody holds it for failed';
 
-/** By its own belief, which is what clients meet. */
+/** Uses the winner's own view, which is what clients experience. */
 const winnerServes: FailoverJudge = (scene, { winner, by }) => {
   const node = scene.nodes[winner];
   if (!isMasterUp(node)) return `${scene.nameOf(winner)} is no master that runs`;
@@ -71,7 +73,7 @@ const takesWrites: FailoverJudge = (scene, { master }) => takes(scene, master);
 const refusesWrites: FailoverJudge = (scene, { master }) =>
   scene.answerOf(master, SOON_US) === 'OK' ? `${scene.nameOf(master)} takes a write` : null;
 
-/** Some reasons name the moment when they end. */
+/** A reason that has an end time does not claim that the master is never replaced. */
 const isNeverReplaced: FailoverJudge = (scene, { master, waitingFor }) =>
   (waitingFor?.untilUs ?? -1) >= 0 ? null : nobodyReplaces(scene, master);
 
@@ -85,15 +87,16 @@ function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
   return heir < 0 ? null : `${scene.nameOf(heir)} replaces it within 30 s`;
 }
 
-/** The candidate of the sentence gets no further by waiting, or not before the moment that is named. */
+/** Checks that the candidate makes no progress by waiting, or none before the stated time. */
 const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
   const candidate = waitingFor?.candidate ?? -1;
-  // This reason ends with one message, whenever that comes.
+  // A single message ends this reason, and it can arrive at any time.
   if (waitingFor?.block === 'masterNotFail')
     return scene.doubters(master, 'fail').includes(candidate)
       ? 'it holds its master for failed'
       : null;
-  // Its data count as fresh again when it gives up a silent link (cluster.c, clusterHandleSlaveFailover: repl_down_since).
+  // The replica's data counts as fresh again when it closes a silent link (cluster.c,
+  // clusterHandleSlaveFailover: repl_down_since).
   const isLinked = waitingFor?.block === 'dataTooOld' && scene.isLinked(candidate);
   const untilUs = isLinked ? scene.linkEndsUs(candidate) : (waitingFor?.untilUs ?? -1);
   const heir = untilUs < 0 ? scene.heirOf(master) : scene.heirBefore(master, untilUs);
@@ -153,7 +156,7 @@ const hasRejoined: FailoverJudge = (scene, { master }) => {
 
 const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   ...STATE_JUDGES,
-  // failovers on their way, in a cluster
+  // Cluster failovers in progress
   deadUnnoticed: all(isDead, isUnnoticed),
   cutUnnoticed: all(isUnnoticed, takesWrites),
   silentUnnoticed: all(isUnnoticed),
@@ -169,7 +172,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   apart: all(isNeverReplaced),
   noReplica: all(isNeverReplaced),
   alone: all(isNeverReplaced),
-  // by Sentinels
+  // Sentinel failovers in progress
   sdownDead: all(isDead, isUnnoticed),
   sdownCut: all(isUnnoticed),
   sdownSilent: all(isUnnoticed),
@@ -177,7 +180,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   barred: all(isNeverReplaced),
   barredReplica: all(isNeverReplaced),
   misjudged: all(runs),
-  // and over
+  // finished failovers
   returned: all(runs),
   won: all(winnerServes, hasLostItsSlots),
   replaced: all(winnerServes, hasLostItsSlots),
@@ -189,7 +192,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   hasty: all(winnerServes, runs),
   emptied: all(runs, hasNothing),
   rejoined: all(hasRejoined),
-  // nobody fails over
+  // no failover
   whole: isWhole,
   unsettled: (scene) =>
     scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
@@ -215,7 +218,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
     const heir = master < 0 ? -1 : scene.heirAfterDeath(master);
     return heir < 0 ? null : `once it is dead, ${scene.nameOf(heir)} replaces it within 30 s`;
   },
-  // what lasts
+  // persistent problems
   notServed: (scene) => {
     const { nodes = [] } = scene.story.cause ?? {};
     return nodes.some((node) => scene.answerOf(node, SOON_US) !== 'OK')
@@ -233,7 +236,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   },
 };
 
-/** Says why the sentence is false; null = it is true, or there is none. */
+/** Returns why the headline is false, or null if it is true or there is none. */
 export function judge(scene: Scene): string | null {
   const { code, isNobodyServing, isPartlyUnserved } = scene.story;
   const judged = code === null ? null : JUDGES[code](scene);

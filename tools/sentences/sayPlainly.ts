@@ -1,4 +1,7 @@
-/** The page's sentence with its names; reasons, which the page words elsewhere, by their codes. */
+/**
+ * Formats the page's headline with node names. Causes, whose text the page keeps elsewhere, appear
+ * as their codes.
+ */
 import { english } from '../../src/views/story/english.ts';
 import type { Scene } from './Scene.ts';
 

@@ -1,4 +1,4 @@
-/** Judges of the sentences about links, copies, slots on their way and what Sentinels are at. */
+/** Checks for the sentences about links, replicas, migrating slots and Sentinel activity. */
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 import type { LinkFault } from '../../src/protocol/WorldInput.ts';
 import { isUp } from '../../src/analysis/story/storyNodes.ts';
@@ -14,7 +14,7 @@ const isInForce =
       ? null
       : 'no such fault is in force';
 
-/** What running Sentinels hold of the master of the failover. */
+/** Returns the running Sentinels' views of the failover's master. */
 function viewsOf({ story, summary, nodes }: Scene): readonly SentinelView[] {
   const { failover } = story;
   const name = failover?.by === 'sentinels' ? failover.name : '';
@@ -23,7 +23,7 @@ function viewsOf({ story, summary, nodes }: Scene): readonly SentinelView[] {
   );
 }
 
-/** Judges the Sentinel that the sentence names. */
+/** Checks the Sentinel that the sentence names. */
 const named =
   (holds: (view: SentinelView) => boolean, otherwise: string) =>
   (scene: Scene): string | null => {
@@ -37,13 +37,14 @@ const named =
 function isOutOfSync(scene: Scene): string | null {
   const [node = -1] = scene.story.cause?.nodes ?? [];
   if (!scene.isLinked(node)) return null;
-  // A link can be up while nothing comes through it.
+  // A link can be up while no data passes through it.
   return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has all that its master has`;
 }
 
 /**
- * Somebody who runs is held for failed, now or again soon: a Sentinel gives a slow link up only once it is 15 s old
- * (redis 7.0.15, sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and then waits its time-out.
+ * Checks that a running node is marked as failing, now or again soon. A Sentinel reconnects a slow
+ * link only once it is 15 s old (redis 7.0.15, sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and
+ * then waits for its timeout.
  */
 function isMistrusted(scene: Scene): string | null {
   const isAnybodyDoubted = (at: Scene): boolean =>

@@ -1,7 +1,7 @@
-/** Draws of a random run: each part of it from a stream of its own. */
+/** Random sampling for random runs. Each part of a run uses its own stream. */
 import { nextBelow, type RandomStreams } from '../../src/base/random.ts';
 
-/** Draws from one stream of a swarm's seed. */
+/** One random stream of a swarm's seed. */
 export interface Dice {
   readonly streams: RandomStreams;
   readonly stream: number;

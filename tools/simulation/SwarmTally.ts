@@ -1,7 +1,7 @@
-/** Adds up the results of many swarms and words them. */
+/** Totals and formats the results of many swarms. */
 import type { SwarmResult } from './runSwarm.ts';
 
-/** Findings told of one failed seed. */
+/** Number of findings printed for one failed seed. */
 const TOLD = 4;
 
 export class SwarmTally {
@@ -19,12 +19,12 @@ export class SwarmTally {
   private readonly reasons = new Map<string, number>();
   private readonly options: string;
 
-  /** @param options with which the command repeats a seed */
+  /** @param options the command-line options that reproduce a seed */
   constructor(options: string) {
     this.options = options;
   }
 
-  /** Lines to print at once: none for a seed that passed. */
+  /** Returns the lines to print immediately, which are none for a seed that passed. */
   add(result: SwarmResult): string[] {
     const { seed, broken, exceptions, ledger } = result;
     this.virtualSeconds += result.virtualSeconds;

@@ -1,11 +1,14 @@
-/** Mistakes that are laid over any swarm for a while: passwords that not everybody has, a network that is slow everywhere. */
+/**
+ * Temporary misconfigurations that can be added to any swarm: mismatched passwords, and a network
+ * that is slow everywhere.
+ */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type Dice } from './Dice.ts';
 import type { Swarm } from './drawSwarm.ts';
 
-/** Consoles of their own, one for each node and line: no other waits behind them. */
+/** Each node and command gets its own console, so that no command waits behind another. */
 const FIRST_CONSOLE = 500;
 
 function diceOf({ seed }: Swarm, name: string): Dice {
@@ -17,7 +20,7 @@ function adding(swarm: Swarm, more: readonly TimedInput[]): Swarm {
   return { ...swarm, inputs: [...swarm.inputs, ...more].toSorted((a, b) => a.atUs - b.atUs) };
 }
 
-/** Some servers are given a password, or a wrong one for their master, and drop the connections that they have. */
+/** Gives some servers a password, or a wrong masterauth, and drops their existing connections. */
 export function withPasswords(swarm: Swarm): Swarm {
   const dice = diceOf(swarm, 'passwords');
   const servers = [...swarm.setup.processes.entries()].filter(([, one]) => holdsData(one));
@@ -37,7 +40,7 @@ export function withPasswords(swarm: Swarm): Swarm {
   return adding(swarm, more);
 }
 
-/** For a while an answer takes about as long as anybody waits for it, or longer. */
+/** Temporarily makes replies take about as long as the timeout, or longer. */
 export function withSlowNetwork(swarm: Swarm): Swarm {
   const dice = diceOf(swarm, 'slow network');
   const latencyUs = swarm.nodeTimeoutMs * pick(dice, [100, 300, 600]);

@@ -1,15 +1,15 @@
 /**
- * The swarm of a seed, and somebody who operates it meanwhile: slots are moved and the operator crashes, replicas are
- * told to take over, nodes tell a wrong address for a while.
+ * Generates a seed's swarm with operator activity: slot migrations that may be interrupted, manual
+ * failovers, and nodes that temporarily announce a wrong address.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type Dice } from './Dice.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
-/** Nodes serve by then. */
+/** The nodes are serving by then. */
 const START_US = 3_000_000;
-/** Console of the operator; the others are those of single commands. */
+/** The console for operator jobs. Other consoles are for single commands. */
 export const OPERATOR = 1;
 const ORDERS = 2;
 
@@ -26,20 +26,21 @@ export function drawOperated(seed: number): Swarm {
       continue;
     }
     for (const input of drawOperation(dice, swarm)) operations.push({ atUs, input });
-    // The operator crashes, or is content.
+    // The operator's job either crashes or is left to finish.
     if (!chance(dice, 40)) continue;
     const crashUs = atUs + below(dice, pick(dice, [20_000, 200_000, 2_000_000]));
     operations.push({ atUs: crashUs, input: { type: 'console.interrupt', console: OPERATOR } });
   }
   const inputs = [...swarm.inputs, ...operations].toSorted((a, b) => a.atUs - b.atUs);
-  // A repair compares values of keys that two masters have.
+  // A repair uses DEBUG to compare the values of keys that two masters have.
   const config = { ...swarm.setup.config, 'enable-debug-command': 'yes' };
   return { ...swarm, setup: { ...swarm.setup, config }, inputs, isOperated: true };
 }
 
 /**
- * The same, and in the calm some nodes come back at other addresses, one at a time: the others are there to hear of it. It
- * came later: seeds keep their runs, so it is drawn from a stream of its own, and only when a run is asked for it.
+ * Like `drawOperated`, but after the faults some nodes restart at new addresses, one at a time so
+ * that the others can learn of it. This was added later, so it uses its own random stream and is
+ * opt-in, which keeps existing seeds unchanged.
  */
 export function drawMoved(seed: number): Swarm {
   const swarm = drawOperated(seed);
@@ -59,7 +60,10 @@ export function drawMoved(seed: number): Swarm {
   return { ...swarm, inputs: [...swarm.inputs, ...found].toSorted((a, b) => a.atUs - b.atUs) };
 }
 
-/** Whether a node tells a wrong address then, or did so a moment before: two that move never find each other again. */
+/**
+ * Whether a node announces a wrong address at that time or shortly before. Two nodes that move at
+ * once never find each other again.
+ */
 function isAddressStale({ inputs, nodeTimeoutMs }: Swarm, atUs: number): boolean {
   const told = new Map<number, { readonly ip: string; readonly sinceUs: number }>();
   for (const { atUs: sinceUs, input } of inputs) {
@@ -73,8 +77,9 @@ function isAddressStale({ inputs, nodeTimeoutMs }: Swarm, atUs: number): boolean
 }
 
 /**
- * Half of the time shortly before a fault, which strikes while slots move, and sooner one of the first: a cluster that is
- * broken already lets nobody move slots. Else in the calm that follows.
+ * Picks the time of an operation. Half of the time it is shortly before a fault, so that the fault
+ * hits a migration; early faults are preferred, because a broken cluster allows no migration.
+ * Otherwise it is in the quiet period after the faults.
  */
 function drawMoment(dice: Dice, { inputs, calmAtUs, nodeTimeoutMs }: Swarm): number {
   const calmUs = calmAtUs + (1 + below(dice, 7_000)) * nodeTimeoutMs;
@@ -96,7 +101,10 @@ function drawOperation(dice: Dice, { setup }: Swarm): WorldInput[] {
   return [command(replica, ['CLUSTER', 'FAILOVER', ...words])];
 }
 
-/** A node says that it is elsewhere, and some time later, or once it is back for sure, where it really is. */
+/**
+ * Makes a node announce a wrong address, and the right one again later or once it is certain to be
+ * running.
+ */
 function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
   const { setup, calmAtUs, nodeTimeoutMs } = swarm;
   const node = below(dice, setup.processes.length);
@@ -108,10 +116,10 @@ function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
   ];
 }
 
-/** Nobody is there: an address for documentation. */
+/** An unused address from the documentation range. */
 const NOBODYS_IP = '192.0.2.1';
 
-/** One operator at a time: who begins anew has given up what was under way. */
+/** Only one operator job runs at a time, so a new one interrupts the previous one. */
 function reshard(dice: Dice, { hosts, processes }: Swarm['setup'], masters: number): WorldInput[] {
   const from = below(dice, masters);
   const to = (from + 1 + below(dice, masters - 1)) % masters;
@@ -136,7 +144,7 @@ function command(
   return { type: 'console.command', console: ORDERS + node, node, argv, follow: false };
 }
 
-/** Stands for a node's ID until the run has drawn it. */
+/** A placeholder for a node's ID, which the run generates later. */
 function idOf(node: number): string {
   return `@${node}`;
 }

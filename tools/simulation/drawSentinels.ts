@@ -1,6 +1,6 @@
 /**
- * Swarms of masters without Cluster, watched by Sentinels that share their fate: kills, cuts, pauses and power cuts
- * strike both, and now and then somebody orders a failover by hand.
+ * Swarms of standalone masters monitored by Sentinels. Kills, partitions, pauses and power cuts hit
+ * both, and there are occasional manual failovers.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
@@ -12,7 +12,7 @@ import { below, chance, pick, type Dice } from './Dice.ts';
 import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
-/** Whatever a Sentinel puts right it does after one of these, and a few rounds of INFO. */
+/** A Sentinel makes any correction within one failover-timeout plus a few rounds of INFO. */
 const FAILOVER_TIMEOUTS_OF_REST = 5;
 
 export function drawSentinels(seed: number): Swarm {
@@ -74,7 +74,10 @@ function drawConfig(dice: Dice): Record<string, string> {
   return config;
 }
 
-/** SENTINEL FAILOVER in every fourth run, never twice within what one takes: two at a time may use one epoch. */
+/**
+ * Adds SENTINEL FAILOVER to every fourth run, never twice within the duration of one, because two
+ * concurrent failovers may use the same epoch.
+ */
 function addOrders(dice: Dice, storm: Storm, { processes }: RunSetup): Storm {
   if (!chance(dice, 25)) return storm;
   const sentinels = processes.flatMap((process, node) => (isSentinel(process) ? [node] : []));

@@ -1,6 +1,7 @@
 /**
- * Random runs of clusters that start settled, of every size: the small ones of the other kinds, some dozens of nodes, and
- * 100 to 300 over sites. Their storm may begin with the first millisecond, before any link has carried a message.
+ * Random runs of steady-state clusters of every size: small, a few dozen nodes, and 100 to 300
+ * nodes across sites. Their faults may start in the first millisecond, before any link has carried
+ * a message.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { FaultInput } from '../../src/protocol/faults/faults.table.ts';
@@ -14,7 +15,7 @@ import { drawOperated } from './drawOperated.ts';
 import { addMachineFaults, drawStorm, type Storm } from './drawStorm.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
-/** How many nodes, and the node-timeouts that so many bear. */
+/** The node counts of each size, and the node timeouts that work at that size. */
 const SIZES = {
   dozens: { nodes: [21, 60], timeoutsMs: [1_000, 2_000, 5_000] },
   hundreds: { nodes: [100, 300], timeoutsMs: [5_000, 5_000, 15_000] },
@@ -22,14 +23,14 @@ const SIZES = {
 
 type Size = 'small' | keyof typeof SIZES;
 
-/** Of ten runs. */
+/** The mix of sizes in every ten runs. */
 const USUAL_SIZES: readonly Size[] = [
   ...Array.from({ length: 6 }, (): Size => 'small'),
   ...Array.from({ length: 3 }, (): Size => 'dozens'),
   'hundreds',
 ];
 
-/** @param wanted absent = it is drawn, too */
+/** @param wanted the size; chosen at random if absent */
 export function drawSettled(seed: number, wanted?: Size): Swarm {
   const streams = createRandomStreams(seed);
   const dice = (name: string): Dice => ({
@@ -76,7 +77,7 @@ function drawLarge(dice: Dice, seed: number, size: keyof typeof SIZES): Swarm {
   };
 }
 
-/** First a whole site is cut off, loses power or is killed, and comes back; then the storm begins. */
+/** Before the other faults, partitions, powers off or kills a whole site, and then restores it. */
 function afterLostSite(dice: Dice, storm: Storm, setup: RunSetup, nodeTimeoutMs: number): Storm {
   const sites = nodesBySite(setup);
   const from = pick(dice, sites);
@@ -106,7 +107,7 @@ function afterLostSite(dice: Dice, storm: Storm, setup: RunSetup, nodeTimeoutMs:
   return { ...later, inputs };
 }
 
-/** The same storm from the first millisecond on. */
+/** Shifts the faults so that they start in the first millisecond. */
 function atOnce(dice: Dice, storm: Storm): Storm {
   return moved(storm, below(dice, 1_000) - (storm.inputs[0]?.atUs ?? 0));
 }
@@ -118,7 +119,7 @@ function moved({ inputs, calmAtUs }: Storm, byUs: number): Storm {
   };
 }
 
-/** Some masters have written little, and some more than 32 bits can count. */
+/** Gives some masters a small replication offset and others one beyond 32 bits. */
 function withOffset(dice: Dice, process: ProcessSetup): ProcessSetup {
   const member = process.files?.nodesConf;
   if (typeof member !== 'object' || member.replicaOf !== undefined || chance(dice, 50))

@@ -1,8 +1,9 @@
 /**
- * Faults at random moments, each possible when it comes: the drawer keeps its own book of who is up.
+ * Generates faults at random times. It tracks which nodes are up, so that each fault is valid when
+ * it occurs.
  *
- * Ends with everything undone: the paused resumed, the dark powered, the dead restarted with their files,
- * every link healed, the workload still running.
+ * At the end everything is undone: paused nodes are resumed, machines are powered on, dead nodes
+ * are restarted with their files, and all links are healed. The workload keeps running.
  */
 import { unreachable } from '../../src/base/assert.ts';
 import {
@@ -15,7 +16,10 @@ import { NEEDS, type Field, type NodeState } from '../../src/protocol/faults/Fau
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type Dice } from './Dice.ts';
 
-/** The cluster is whole and served by then (2 s rule of restarted masters included), µs. */
+/**
+ * By this time in µs, the cluster is healthy and serving, including the 2 s delay of restarted
+ * masters.
+ */
 const START_US = 3_000_000;
 
 export interface Storm {
@@ -23,7 +27,7 @@ export interface Storm {
   readonly calmAtUs: number;
 }
 
-/** The die that says which fault comes: rows name their faces. */
+/** The die that selects a fault. Each row of the fault table lists its faces. */
 const FACES: readonly FaultType[] = FAULT_TYPES.flatMap((type) => {
   const { storm } = FAULT_ROWS[type];
   return storm !== undefined && 'faces' in storm ? storm.faces.map((face) => ({ face, type })) : [];
@@ -40,7 +44,7 @@ export function drawStorm(dice: Dice, nodes: number, nodeTimeoutMs: number): Sto
   for (let i = 0; i < faults; i++) {
     const input = drawFault(dice, health, losesFiles);
     if (input !== null) inputs.push({ atUs, input });
-    // Bursts, pauses shorter than detection, and pauses long enough for a failover.
+    // Mixes bursts, gaps shorter than failure detection, and gaps long enough for a failover.
     const scaleMs = pick(dice, [10, 200, nodeTimeoutMs, nodeTimeoutMs * 2, nodeTimeoutMs * 4]);
     atUs += 1 + below(dice, scaleMs * 1000);
   }
@@ -49,10 +53,10 @@ export function drawStorm(dice: Dice, nodes: number, nodeTimeoutMs: number): Sto
   return { inputs, calmAtUs };
 }
 
-/** Null: what was drawn has no effect now. */
+/** Returns null if the chosen fault would have no effect now. */
 /**
- * Disks and clocks in the same storm. They came later: released seeds keep their runs, so these are drawn from
- * a stream of their own and only when a run is asked for them. All is undone when the storm is over.
+ * Adds disk and clock faults, which are all undone when the other faults end. They were added
+ * later, so they use their own random stream and are opt-in, which keeps released seeds unchanged.
  */
 export function addMachineFaults(dice: Dice, storm: Storm, nodes: number): Storm {
   const drawn: TimedInput[] = [];
@@ -110,12 +114,12 @@ function drawLinkFault(dice: Dice, type: FaultType, nodes: number): FaultInput |
   return made(type, { from, to, ...drawFields(dice, FAULT_ROWS[type].fields, false) });
 }
 
-/** The row gave each field its type. */
+/** The cast is safe because each field was generated from its type in the table row. */
 function made(type: FaultType, fields: Readonly<Record<string, unknown>>): FaultInput {
   return { type, ...fields } as FaultInput;
 }
 
-/** All but whom it concerns, as the row says. */
+/** Generates all fields except the target, as the fault's row describes them. */
 function drawFields(
   dice: Dice,
   fields: Readonly<Record<string, Field>>,
@@ -149,7 +153,7 @@ function drawField(dice: Dice, field: Field, losesFiles: boolean): unknown {
   }
 }
 
-/** The input that brings a process back from this state. */
+/** Returns the input that restores a process from this state. */
 function undoing(state: NodeState, node: number, files: 'kept' | 'lost'): FaultInput {
   const fault = FAULT_TYPES.map((type) => FAULT_ROWS[type]).find(
     ({ leaves, undoneBy }) => leaves === state && undoneBy !== undefined,

@@ -1,6 +1,6 @@
 /**
- * Swarms that strain replication: each master has two replicas and a backlog far smaller than what is written, and
- * one replica after the other stops reading for a while and has to catch up.
+ * Swarms that stress replication. Each master has two replicas and a backlog far smaller than its
+ * write volume, and one replica after another stops reading for a while and has to catch up.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
@@ -12,7 +12,7 @@ import type { Swarm } from './drawSwarm.ts';
 const MASTERS = 3;
 const REPLICAS = 6;
 const NODE_TIMEOUT_MS = 2_000;
-/** Everybody is linked and served by then, µs. */
+/** By this time in µs, all nodes are connected and serving. */
 const START_US = 3_000_000;
 const PAUSES = 6;
 
@@ -48,7 +48,8 @@ export function drawStrain(seed: number): Swarm {
       clientLatencyUs: 250,
     },
     machine: 'typical',
-    // A master writes 10 MB a second, more than the kernels take for a replica that does not read.
+    // Each master writes 10 MB a second, more than the kernel buffers hold for a replica that is
+    // not reading.
     workload: {
       clients: 5,
       ratePerSecond: 300,

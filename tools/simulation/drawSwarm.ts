@@ -1,7 +1,8 @@
 /**
- * A random run from one number: topology, configuration, network, workload, and a storm of faults.
+ * Generates a random run (a swarm) from a seed: topology, configuration, network, workload and
+ * faults.
  *
- * Pure: the same seed draws the same run for ever, unless this file changes.
+ * It is pure: the same seed gives the same run unless this file changes.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
@@ -16,15 +17,15 @@ export interface Swarm {
   readonly setup: RunSetup;
   readonly nodeTimeoutMs: number;
   readonly inputs: readonly TimedInput[];
-  /** When the storm is over and everything is to come back, virtual µs. */
+  /** The virtual time in µs at which the faults end and everything is restored. */
   readonly calmAtUs: number;
-  /** Time that it needs to come to rest beside what a cluster needs, ms; absent = none. */
+  /** Extra time in ms that the deployment needs to converge, beyond what a cluster needs. */
   readonly restMs?: number;
-  /** Slots are moved: what is left open is to be repaired once the storm is over. */
+  /** The run migrates slots, so any left open must be repaired after the faults. */
   readonly isOperated?: true;
 }
 
-/** @param hasMachineFaults also disks that are full or slow and clocks that jump */
+/** @param hasMachineFaults whether to add full or slow disks and clock jumps */
 export function drawSwarm(seed: number, hasMachineFaults = false): Swarm {
   const streams = createRandomStreams(seed);
   const dice = (name: string): Dice => ({ streams, stream: randomStream(streams, name) });
@@ -54,8 +55,8 @@ function drawConfig(dice: Dice, nodeTimeoutMs: number): Record<string, string> {
     'cluster-node-timeout': String(nodeTimeoutMs),
     'cluster-require-full-coverage': pick(dice, ['yes', 'yes', 'no']),
     'cluster-replica-validity-factor': pick(dice, ['10', '10', '10', '0', '1']),
-    // A timeout below the ping period never lets a link live; nobody should want that. And the default
-    // of 60 s would outlast the quiet: a replica waits so long for a master that lost power.
+    // A repl-timeout below the ping period would always break the link. The default of 60 s is also
+    // avoided, because a replica would wait beyond the quiet period for a master that lost power.
     ...pick(dice, [
       { 'repl-timeout': '30', 'repl-ping-replica-period': '10' },
       { 'repl-timeout': '30', 'repl-ping-replica-period': '1' },

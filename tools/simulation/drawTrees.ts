@@ -1,6 +1,7 @@
 /**
- * Servers that replicate each other without Cluster or Sentinels: somebody makes them follow, promotes them and hands
- * over, while they are killed, frozen and cut off. In the end all are told to follow one of them.
+ * Swarms of standalone servers without Sentinels. An operator changes their masters, promotes them
+ * and runs manual failovers while they are killed, frozen and partitioned. At the end, all are
+ * pointed at one master.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
@@ -11,9 +12,12 @@ import { below, chance, pick, type Dice } from './Dice.ts';
 import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
-/** The scale of faults, and a tenth of the time in which all come together again, ms. */
+/** The time scale of the faults in ms, and a tenth of the time allowed for convergence. */
 const SCALE_MS = 2_000;
-/** Whoever was started when the storm ended has loaded its file by then; said twice, as one may have been at it. */
+/**
+ * When to send the final commands. Nodes restarted at the end of the faults have loaded their files
+ * by then; the commands are sent twice in case one was still loading.
+ */
 const LAST_ORDERS_US = [6_000_000, 12_000_000];
 
 export function drawTrees(seed: number): Swarm {
@@ -77,7 +81,8 @@ function addOrders(dice: Dice, storm: Storm, { processes, hosts }: RunSetup): St
   const last = LAST_ORDERS_US.flatMap((afterUs, turn) => {
     const atUs = storm.calmAtUs + afterUs;
     const all = processes.map((_, node) => node);
-    // A former redis-cli may wait for a server that has lost power since.
+    // Use new consoles, because an earlier redis-cli may still be waiting for a server that lost
+    // power.
     const say = (lateUs: number, node: number, line: string): TimedInput =>
       order(atUs + lateUs, node, line, count * (turn + 1) + node);
     return [
@@ -92,7 +97,7 @@ function addOrders(dice: Dice, storm: Storm, { processes, hosts }: RunSetup): St
   return { ...storm, inputs };
 }
 
-/** Typed at a console of the node's own, unless another is told. */
+/** A console command, sent from the node's own console by default. */
 function order(atUs: number, node: number, line: string, console = node): TimedInput {
   const argv = line.split(' ');
   return {

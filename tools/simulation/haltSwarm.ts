@@ -1,4 +1,7 @@
-/** Runs a swarm and halts at given moments: whoever asks for them looks at the world then, and at copies of it. */
+/**
+ * Runs a swarm and pauses at given times, so that the caller can inspect the world and copies of
+ * it.
+ */
 import {
   createTraceSink,
   createWorld,
@@ -16,14 +19,14 @@ import { withIds } from './repairSlots.ts';
 
 export interface Halt {
   readonly world: EngineWorld;
-  /** All of the run so far. */
+  /** All events and inputs of the run so far. */
   readonly events: readonly TraceEvent[];
   readonly given: readonly TimedInput[];
 }
 
 const EVENTS_MAX = 50_000_000;
 
-/** Half of the moments follow an input closely: what is told then changes quickly. */
+/** Half of the times closely follow an input, when the headline changes quickly. */
 export function drawMoments({ seed, inputs, calmAtUs, nodeTimeoutMs }: Swarm, count: number) {
   const streams = createRandomStreams(seed);
   const dice: Dice = { streams, stream: randomStream(streams, 'halts') };

@@ -1,6 +1,6 @@
 /**
- * After the storm: `redis-cli --cluster fix` closes what operators who crashed have left open, and covers what no master
- * has.
+ * After the faults, runs `redis-cli --cluster fix` to close slots that interrupted jobs left open
+ * and to assign uncovered slots.
  */
 import {
   broken,
@@ -18,12 +18,12 @@ import { OPERATOR } from './drawOperated.ts';
 
 const LIMIT_US = 300_000_000;
 const LOOK_US = 100_000;
-/** News of the last repair have reached everybody. */
+/** Time for the last repair to reach every node. */
 const NEWS_US = 5_000_000;
-/** One repair may uncover the next: it is run until nothing is open. */
+/** One repair may reveal another problem, so it is repeated until no slot is open. */
 const RUNS = 3;
 
-/** `@3` in an input stands for the ID of node 3, or of the master that it follows by now. */
+/** Replaces `@3` in an input with the ID of node 3, or of its current master. */
 export function withIds(world: World, input: WorldInput): WorldInput {
   if (input.type !== 'console.command') return input;
   const argv = input.argv.map((word) => {
@@ -34,7 +34,10 @@ export function withIds(world: World, input: WorldInput): WorldInput {
   return { ...input, argv, node: isHandOver ? replicaOf(world, input.node) : input.node };
 }
 
-/** The node itself unless it is a master with a replica by now: only a replica can be told to take over. */
+/**
+ * Returns the node or, if it is now a master with a replica, that replica, because only a replica
+ * can take over.
+ */
 function replicaOf(world: World, node: number): number {
   if (masterSeenBy(world, node, node) !== node) return node;
   const nodes = [...world.servers.keys()];
@@ -46,7 +49,7 @@ function masterOf(world: World, node: number): number {
   return master < 0 ? node : master;
 }
 
-/** Sentences of redis-cli where it leaves a slot open to the person who runs it. */
+/** The redis-cli messages for cases where it leaves a slot open for the operator to resolve. */
 const REFUSALS = [
   ['NOREPLICAS', 'tooFewReplicas'],
   ['unreachable masters is dangerous', 'goneMaster'],
@@ -54,9 +57,9 @@ const REFUSALS = [
 ] as const;
 
 export interface Repair {
-  /** Slots that were open, and closed by it. */
+  /** Number of open slots that the repair closed. */
   readonly closed: number;
-  /** One for what cannot be closed. */
+  /** A finding for any slot that could not be closed. */
   readonly findings: readonly Finding[];
 }
 

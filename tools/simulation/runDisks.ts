@@ -1,6 +1,7 @@
 /**
- * A server with an append-only file that is killed and loses power again and again, while its disk is slow now and then
- * and its file is rewritten: what its policy of fsync promises must be there after each start.
+ * Repeatedly kills and powers off a server with an append-only file, while its disk is sometimes
+ * slow and its file is rewritten. After each restart, every write that the fsync policy guarantees
+ * must be present.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import {
@@ -30,21 +31,26 @@ const POLICIES = ['always', 'everysec', 'everysec', 'no'] as const;
 type Policy = (typeof POLICIES)[number];
 type End = 'node.kill' | 'host.powerCut';
 
-/** A write may wait for an fsync, and the cron that tries again comes ten times a second, ms. */
+/**
+ * Slack in ms, because a write may wait for an fsync, and the cron that retries it runs ten times a
+ * second.
+ */
 const TICK_MS = 250;
-/** Two seconds, as the server counts them. */
+/** The two seconds for which the server may postpone a write. */
 const POSTPONED_MS = 2_000;
-/** The kernel writes back what is 30 s old, and looks every 5 s. */
+/** The kernel writes back data that is 30 s old, and checks every 5 s. */
 const WRITE_BACK_MS = 36_000;
 
-/** How old an acknowledged write must be for this end to spare it, ms. */
+/**
+ * Returns the minimum age in ms at which an acknowledged write must survive this kind of failure.
+ */
 export function promisedAgeMs(policy: Policy, end: End, slowMs: number): number {
   if (policy === 'always') return 0;
   const waiting = policy === 'everysec' ? TICK_MS + (slowMs > 0 ? POSTPONED_MS : 0) : 0;
   if (end === 'node.kill') return waiting;
   if (policy === 'no') return WRITE_BACK_MS;
-  // An fsync a second; the one under way, that of a file which a rewrite has closed (openNewIncrAofForAppend) and the one
-  // after it take their time.
+  // There is one fsync per second, and three may be slow: the current one, that of a file closed by
+  // a rewrite (openNewIncrAofForAppend), and the next.
   return 1_000 + waiting + 3 * slowMs;
 }
 
@@ -56,7 +62,7 @@ interface Trial {
   readonly tell: (line: string) => void;
 }
 
-/** @param tell hears what is done and found, in English */
+/** @param tell receives an English log of the actions and findings */
 export function runDisks(
   seed: number,
   tell: (line: string) => void = () => undefined,
@@ -121,7 +127,7 @@ function drawServer(seed: number, dice: Dice, policy: Policy): RunSetup {
   });
 }
 
-/** Writes for a while, an end, a start, and the question what is left. */
+/** Writes for a while, crashes and restarts the server, and checks what survived. */
 function runRound(trial: Trial): SwarmResult['broken'][number][] {
   const { world, dice, setup, policy, tell } = trial;
   const { workload } = setup;

@@ -1,21 +1,26 @@
-/** Somebody who operates a simulated cluster with `redis-cli --cluster`, for random runs, experiments and benchmarks. */
+/**
+ * Operates a simulated cluster with `redis-cli --cluster`, for random runs, experiments and
+ * benchmarks.
+ */
 import { giveInput, type World } from '../../src/engine/index.ts';
 
 export interface Shift {
-  /** Which terminal it is typed in. */
+  /** The console to run the job in. */
   readonly console: number;
   readonly limitUs: number;
-  /** Lets time pass, a little each time. */
+  /** Advances time by a small step. */
   readonly advance: () => void;
 }
 
-/** The question that `--cluster-yes` does not answer: redis-cli wants to hear it from a person. */
+/**
+ * The prompt that `--cluster-yes` does not answer, because redis-cli requires an interactive reply.
+ */
 const QUESTION = "(type 'yes' to accept): ";
 
 /**
- * Types what follows `redis-cli --cluster` and waits; whatever it asks is answered by yes.
+ * Runs `redis-cli --cluster` with these arguments and waits, answering yes to every prompt.
  *
- * @returns all that it printed; null = it was not over by then
+ * @returns the job's output, or null if it did not finish in time
  */
 export function runOperator(
   world: World,
@@ -41,13 +46,13 @@ export function runOperator(
     .join('');
 }
 
-/** `ip:port` at which a node was started. */
+/** Returns the `ip:port` at which a node was started. */
 export function placeOf({ processes, hosts }: World, node: number): string {
   const process = processes[node];
   return `${hosts[process?.host ?? -1]?.ip}:${process?.port}`;
 }
 
-/** The ID that a node answers to; empty = it is down. */
+/** Returns a node's current ID, or an empty string if it is down. */
 export function idOf({ servers, bus }: World, node: number): string {
   return bus.identities[servers[node]?.cluster?.myself ?? -1]?.id ?? '';
 }

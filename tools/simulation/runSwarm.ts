@@ -1,6 +1,6 @@
 /**
- * Runs one swarm and judges it: invariants that hold always, twice a node-timeout; then calm, ten
- * node-timeouts under load, a minute of quiet, and all of them.
+ * Runs and checks one swarm. Safety invariants are checked twice per node timeout. After the faults
+ * come ten node timeouts under load and a quiet minute, and then all invariants are checked.
  */
 import {
   checkElections,
@@ -22,19 +22,19 @@ import { drawSwarm, type Swarm } from './drawSwarm.ts';
 import { repairSlots, withIds } from './repairSlots.ts';
 
 const QUIET_US = 60_000_000;
-/** A run that needs more events than this for one step of its clock has lost its way. */
+/** A run that needs more events than this for one time step is assumed to be stuck in a loop. */
 const EVENTS_MAX = 50_000_000;
 
 export interface SwarmResult {
   readonly seed: number;
-  /** Broken invariants, with the virtual moment of their discovery, µs. */
+  /** Violated invariants, each with the virtual time in µs at which it was found. */
   readonly broken: readonly (Finding & { readonly atUs: number })[];
-  /** States that Redis too cannot leave, by name. */
+  /** The names of reached states that real Redis cannot recover from either. */
   readonly exceptions: readonly string[];
   readonly ledger: LedgerSummary;
-  /** Slots that belong to another shard than at first. */
+  /** Number of slots that ended in a different shard. */
   readonly movedSlots: number;
-  /** Slots that operators left open, and a repair closed. */
+  /** Number of slots that operator jobs left open and a repair closed. */
   readonly closedSlots: number;
   readonly virtualSeconds: number;
 }
@@ -47,7 +47,7 @@ interface Found {
 
 /**
  * @param hasMachineFaults see `drawSwarm`
- * @param tell hears of every traced event, worded in English; without it nothing is traced
+ * @param tell receives each trace event in English; without it, tracing is off
  */
 export function runSwarm(
   seed: number,
@@ -57,7 +57,7 @@ export function runSwarm(
   return runDrawn(drawSwarm(seed, hasMachineFaults), tell);
 }
 
-/** The same for a swarm that was drawn, or changed, elsewhere. */
+/** Like `runSwarm`, for a swarm that was generated or modified elsewhere. */
 export function runDrawn(swarm: Swarm, tell?: (line: string) => void): SwarmResult {
   const sentinels = swarm.setup.processes.filter(isSentinel).length;
   // The output of redis-cli goes to the trace, too.
@@ -100,7 +100,7 @@ function movedSlots(world: World): number {
   }, 0);
 }
 
-/** The storm, and the ten node-timeouts after it. */
+/** Runs the faults and the ten node timeouts after them. */
 function weather(world: World, swarm: Swarm, broken: (Finding & { atUs: number })[]): void {
   const stepUs = swarm.nodeTimeoutMs * 500;
   const endUs = swarm.calmAtUs + swarm.nodeTimeoutMs * 10_000;
@@ -118,7 +118,7 @@ function weather(world: World, swarm: Swarm, broken: (Finding & { atUs: number }
   }
 }
 
-/** A node may have ended itself for want of room on its disk; no drawer of faults can know. */
+/** A node may have exited because its disk was full, which the fault generator cannot know. */
 function restartWhoEnded(world: World): void {
   for (const { index, state } of nodeStatuses(world))
     if (state === 'dead') giveInput(world, { type: 'node.restart', node: index, files: 'kept' });
@@ -144,7 +144,7 @@ function advance(world: World, untilUs: number): void {
     throw new Error(`${EVENTS_MAX} events and the clock stands at ${world.nowUs}`);
 }
 
-/** A lasting fault is told once, when it is first seen. */
+/** A persistent violation is reported once, when it is first seen. */
 function note(broken: (Finding & { atUs: number })[], finding: Finding, atUs: number): void {
   if (broken.length >= 50 || broken.some(({ detail }) => detail === finding.detail)) return;
   broken.push({ ...finding, atUs });

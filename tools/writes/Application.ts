@@ -62,7 +62,7 @@ export class Application {
     });
   }
 
-  /** Sends a step again where it was redirected, unless a part of it has been executed. */
+  /** Resends a redirected step to its new target, unless part of it has already been executed. */
   private follow(step: Step, replies: readonly Reply[], redirections: number): void {
     const answers = step.isTransaction ? replies.slice(1, 2) : replies;
     const [first] = answers;

@@ -43,7 +43,10 @@ export class ExternalClients {
     this.live.give({ type: 'outside.data', conn, bytes });
   }
 
-  /** The replies that come within a moment; fewer than commands if the node is down or silent. */
+  /**
+   * Returns the replies that arrive promptly. There are fewer replies than commands if the node is
+   * down or unresponsive.
+   */
   ask(node: number, ...commands: readonly (readonly string[])[]): readonly Reply[] {
     const replies: Reply[] = [];
     this.send(node, commands, (reply) => replies.push(reply));
@@ -86,7 +89,7 @@ function encode(argv: readonly string[]): string {
   return `*${argv.length}\r\n${argv.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** Null: the reply is not complete yet. */
+/** Returns null if the reply is not complete yet. */
 function decode(text: string, from: number): { reply: Reply; end: number } | null {
   const lineEnd = text.indexOf('\r\n', from);
   if (lineEnd < 0) return null;

@@ -26,7 +26,7 @@ export class Operator {
     this.deployment = deployment;
   }
 
-  /** A fault may be refused, such as the restart of a machine without power. */
+  /** A fault may be rejected, such as a restart on a machine without power. */
   injectFault(): void {
     const { dice, live } = this;
     const all = [...live.ports().keys()];

@@ -23,7 +23,7 @@ import { Operator } from './Operator.ts';
 export interface WritesResult {
   readonly seed: number;
   readonly disagreements: readonly string[];
-  /** While the faults were in force, and after the repair. */
+  /** The write counts while the faults were active, and after the repair. */
   readonly broken: LedgerSummary;
   readonly repaired: LedgerSummary;
 }
@@ -32,7 +32,7 @@ const WARM_UP_MS = 4_000;
 /** Long enough for everything that is on the wire to arrive. */
 const DRAIN_MS = 200;
 
-/** @param tell gets every input except the application's traffic */
+/** @param tell receives every input except the application's traffic */
 export function checkWrites(seed: number, tell?: (line: string) => void): WritesResult {
   const streams = createRandomStreams(seed);
   const dice: Dice = { streams, stream: randomStream(streams, 'writes') };
@@ -84,10 +84,14 @@ function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
   return [...must(tape.inputs, 'the run is short enough for its tape')];
 }
 
-/** Replays the run as an experiment, and lets the live world run on to the moment at which that was measured. */
+/**
+ * Replays the run as an experiment, and advances the live world to the time at which the experiment
+ * was measured.
+ */
 function compareWithTry({ live, clients }: Scene): readonly string[] {
   const plan = { setup: live.setup, before: [], faultUs: WARM_UP_MS * 1_000 };
-  // An experiment ends some time after its last input. This one does nothing, and keeps the end from being in the past.
+  // An experiment ends some time after its last input. This no-op input ensures that the end is not
+  // in the past.
   live.give({ type: 'console.interrupt', console: 0 });
   const scripts = [inputsOf(live)];
   const measured = measureRuns(engineApi, { ...plan, noticeUs: TIMEOUT_MS * 1_000, scripts });

@@ -26,8 +26,8 @@ export interface Scene {
 const STATUSES: readonly WriteStatus[] = ['safe', 'atRisk', 'lost'];
 
 /**
- * @param depth `held`: looks only where each write is, which leaves open whether a running node serves it; `readable`:
- * also reads every key as a client, in a deployment that has been repaired
+ * @param depth `held` checks only where each write is stored, not whether a running node serves it;
+ *   `readable` also reads every key as a client, in a deployment that has been repaired
  */
 export function compareWithData(scene: Scene, depth: 'held' | 'readable'): readonly string[] {
   const { live, writes } = scene;
@@ -45,7 +45,7 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
     if (!allowed.includes(status) || reason === 'unexplained')
       problems.push(`${at}: ${line} is ${status} ${reason}, the data says ${allowed.join(' or ')}`);
   }
-  // The workload's writes have no names, so they are compared by their numbers.
+  // The workload's writes cannot be identified individually, so only their counts are compared.
   const hasSteal = (counts.lostByReason['slotSteal'] ?? 0) > 0;
   const allowed = writes.map((write) => allowedFor(write, hasSteal));
   for (const status of STATUSES) {
@@ -67,7 +67,10 @@ function listedWrites(
   );
 }
 
-/** `mayBeStray`: its master dropped its slot, so the keys that the master's replicas and files keep do not count. */
+/**
+ * `mayBeStray` means that the write's master dropped its slot, so copies of the key in that
+ * master's replicas and files do not count.
+ */
 type Allowed = (write: RecordedWrite, mayBeStray: boolean) => readonly WriteStatus[];
 
 function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
@@ -80,7 +83,7 @@ function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
   const workloadKeys = writes.filter(({ argv }) => argv.length === 0).flatMap(keysOf);
   return (write, mayBeStray) => {
     const [key = ''] = keysOf(write);
-    // A value shows only the last of two writes of the workload to one key.
+    // If the workload wrote a key twice, its value shows only the last write.
     if (workloadKeys.indexOf(key) !== workloadKeys.lastIndexOf(key)) return STATUSES;
     if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace))))
       return keysOf(write).some((one) => scene.operator.isInTransit(one))

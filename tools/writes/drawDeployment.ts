@@ -25,7 +25,7 @@ const PERSISTENCE: readonly Readonly<Record<string, string>>[] = [
   { save: '', appendonly: 'yes', 'aof-use-rdb-preamble': 'no' },
 ];
 
-/** So many keys that the workload nearly never writes one twice. */
+/** The key space is so large that the workload almost never writes a key twice. */
 const WORKLOAD = { ...NO_WORKLOAD, clients: 2, ratePerSecond: 20, keySpace: 1e7, valueBytes: 8 };
 
 export function drawDeployment(dice: Dice, seed: number): Deployment {

@@ -1,4 +1,7 @@
-/** Finds recorded writes in the data itself: in memory, in files, and where a client's read is answered. */
+/**
+ * Finds recorded writes in the data itself: in memory, in files, and on the nodes that answer a
+ * client's read.
+ */
 import type { World } from '../../src/engine/index.ts';
 import { copyWorld, createTraceSink, giveInput, runEvents } from '../../src/engine/index.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
@@ -70,7 +73,10 @@ function inIsolation(world: World, act: (copy: World) => void): readonly (Server
   return copy.servers;
 }
 
-/** For each key, the masters that answer a client's read of it without an error; of Sentinels, those that they name. */
+/**
+ * Returns, for each key, the masters that answer a client's read without an error. With Sentinels,
+ * only the masters that they report count.
+ */
 export function answeringMasters(
   live: LiveWorld,
   clients: ExternalClients,
@@ -84,7 +90,8 @@ export function answeringMasters(
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
       if (!(reply instanceof Error)) found.get(key)?.push(index);
-      // The master in charge may be the one that cannot answer, and the one that does may belong to another cluster.
+      // The real owner may be the master that cannot answer, and the one that answers may belong to
+      // another cluster.
       else if (reply.message === 'CLUSTERDOWN The cluster is down') found.delete(key);
       if (port === undefined) continue;
       const target = live.ports().indexOf(Number(port));
@@ -92,7 +99,7 @@ export function answeringMasters(
         found.get(key)?.push(target);
     }
   }
-  // The reads take time, in which a Sentinel may announce a promotion. The others will adopt the greatest epoch.
+  // A Sentinel may announce a promotion during the reads. The others will adopt the highest epoch.
   const views = live.sentinels();
   const epoch = Math.max(...views.map(({ configEpoch }) => configEpoch));
   const named = views.filter((one) => one.configEpoch === epoch).map(({ address }) => address);

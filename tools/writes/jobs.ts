@@ -1,6 +1,6 @@
 /**
- * Short sequences of commands on keys of their own. Each write says how its effect can be recognised in a data set, so
- * that the check needs nothing from the ledger.
+ * Short command sequences on their own keys. Each write describes how to recognize its effect in a
+ * dataset, so the check is independent of the ledger.
  */
 import type { Value } from '../../src/engine/keyspace/Entry.ts';
 import type { Hash } from '../../src/engine/keyspace/Hash.ts';
@@ -15,7 +15,10 @@ export interface Trace {
 
 export interface JobCommand {
   readonly argv: readonly string[];
-  /** The write is present if every list has a trace that is; empty = the command never changes anything. */
+  /**
+   * The write is present if each list has at least one trace that is present. Empty if the command
+   * never changes anything.
+   */
   readonly effects: readonly (readonly Trace[])[];
 }
 
@@ -88,7 +91,7 @@ export const JOBS: readonly Job[] = [
   (a) =>
     steps(command(`SET ${a} x`, [exists(a), exists(a, 1)]), command(`MOVE ${a} 1`, [exists(a, 1)])),
   (a, b) => steps(...queue(a, b)),
-  // The consumer waits before the job is there.
+  // The consumer blocks before the job is added.
   (a, b) => steps(...queue(a, b).toReversed()),
   (a) =>
     steps(

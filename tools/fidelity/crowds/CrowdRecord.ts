@@ -1,30 +1,33 @@
-/** What was seen of a real cluster of some size, by us or in a public report: a line of `test/fidelity/large.jsonl`. */
+/**
+ * Observations of a real large cluster, from this project or a public report: one line of
+ * `test/fidelity/large.jsonl`.
+ */
 
 export interface CrowdShape {
-  /** `idle`: nothing happens; `kill`: a master is killed; `mass`: many are, at once. */
+  /** `idle`: no fault. `kill`: one master is killed. `mass`: many masters are killed at once. */
   readonly kind: 'idle' | 'kill' | 'mass';
   readonly nodes: number;
-  /** The others are replicas, as many of each. */
+  /** Number of masters. The other nodes are replicas, divided evenly among them. */
   readonly masters: number;
   readonly nodeTimeoutMs: number;
-  /** Masters that `mass` kills. */
+  /** Number of masters that `mass` kills. */
   readonly killed?: number;
-  /** How long `mass` waits for the last of them to be replaced; absent = 16 node-timeouts. */
+  /** How long `mass` waits for the last master to be replaced. Defaults to 16 node timeouts. */
   readonly withinMs?: number;
 }
 
-/** Null = it did not happen. */
+/** Metrics by name, with null for an event that did not happen. */
 export type CrowdFigures = Readonly<Record<string, number | null>>;
 
 export interface CrowdRecord extends CrowdShape {
-  /** Who saw it, and where that can be read. */
+  /** Who made the observation, and where it is published. */
   readonly source: string;
   readonly runs: readonly CrowdFigures[];
-  /** What a report says that is no figure of one run, in our words. */
+  /** A paraphrase of any findings in the report that are not metrics of a single run. */
   readonly says?: string;
 }
 
-/** Each figure that a trial gives, in words. */
+/** The description of each metric. */
 export const CROWD_FIGURES: Readonly<Record<string, string>> = {
   pings: 'PINGs a second, all nodes',
   nodeKBps: 'kB a second that a node sends',

@@ -1,13 +1,19 @@
-/** A real cluster's figures beside those of simulated ones. Samples are small: they are shown, and not judged. */
+/**
+ * Compares a real cluster's metrics with simulated ones. The samples are small, so they are shown
+ * without a verdict.
+ */
 import { phaseStats } from '../stats.ts';
 import { CROWD_FIGURES, type CrowdFigures, type CrowdRecord } from './CrowdRecord.ts';
 import { runCrowdTrial } from './crowdTrials.ts';
 
 const RUNS_MAX = 40;
-/** A run's work grows with the square of its nodes: so many pairs of nodes are simulated for each record. */
+/**
+ * The budget of node pairs per record, because a run's cost grows with the square of its node
+ * count.
+ */
 const PAIRS = 500_000;
 
-/** @param runs absent = as many as take some seconds */
+/** @param runs defaults to as many as fit in a few seconds */
 export function simulateCrowd(
   record: CrowdRecord,
   runs = runsFor(record),
@@ -35,7 +41,7 @@ export function crowdLines(
   ];
 }
 
-/** The median, the range, and how many runs had the figure. */
+/** Formats the median, the range, and the number of runs that have the metric. */
 function spanOf(runs: readonly CrowdFigures[], name: string): string {
   const asked = runs.filter((run) => name in run);
   const stats = phaseStats(asked.flatMap((run) => run[name] ?? []));

@@ -1,4 +1,7 @@
-/** The experiments of `test/fidelity/recordLarge.mjs`, with settled clusters. Idle ones are measured from their first moment. */
+/**
+ * Simulates the experiments of `test/fidelity/recordLarge.mjs` with steady-state clusters. Idle
+ * clusters are measured from the start.
+ */
 import { busTraffic, giveInput, inspectNode, type World } from '../../../src/engine/index.ts';
 import type { TraceKind } from '../../../src/protocol/Trace.ts';
 import { advance, startTrial, trialSetup, type Trial } from '../trialWorld.ts';
@@ -6,7 +9,10 @@ import type { CrowdFigures, CrowdShape } from './CrowdRecord.ts';
 
 const WINDOW_S = 30;
 const TENTHS = 10;
-/** A replica that was not elected tries again after so many node-timeouts. Source: redis 7.0.15, cluster.c, `auth_retry_time`. */
+/**
+ * A replica that lost an election retries after this many node timeouts. Source: redis 7.0.15,
+ * cluster.c, `auth_retry_time`.
+ */
 const RETRY_TIMEOUTS = 4;
 const MASS_TIMEOUTS = 16;
 
@@ -41,7 +47,7 @@ function idle({ world }: Trial, nodes: number): CrowdFigures {
   const perSecond = (sent - first) / WINDOW_S;
   const byFifth = byTenth.map((count, at) => count + (byTenth[(at + 1) % TENTHS] ?? 0));
   return {
-    // Each PING has its PONG.
+    // Half of the heartbeats are PONGs.
     pings: perSecond / 2,
     nodeKBps: (perSecond * heartbeatBytes) / nodes / 1_000,
     burstPercent: (100 * Math.max(...byFifth)) / (sent - first),
@@ -49,7 +55,7 @@ function idle({ world }: Trial, nodes: number): CrowdFigures {
   };
 }
 
-/** Of the first node, by its INFO. */
+/** Returns the first node's CPU time, from its INFO. */
 function cpuSecondsOf(world: World): number {
   const times = inspectNode(world, 0, 'info').text.matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm);
   return [...times].reduce((sum, [, seconds]) => sum + Number(seconds), 0);
@@ -77,7 +83,7 @@ function mass(trial: Trial, shape: CrowdShape): CrowdFigures {
   return { firstRound, lastWonMs: wins[killed - 1] ?? null };
 }
 
-/** @returns the moment */
+/** @returns the time of the kill */
 function killMasters({ world }: Trial, count: number): number {
   for (let node = 0; node < count; node++) giveInput(world, { type: 'node.kill', node });
   return world.nowUs;

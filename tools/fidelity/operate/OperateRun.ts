@@ -1,8 +1,11 @@
 import type { Phases, RecordedEvent } from '../Recorded.ts';
 
-/** One run of an operated cluster, in the recorded files' own shape. */
+/** One run of a cluster operation experiment, in the recordings' format. */
 export interface OperateRun {
-  /** The facts that distinguish this run: mode, who was struck, who came of it. */
+  /**
+   * The properties that distinguish this run: its mode, the failed node and the node that took
+   * over.
+   */
   readonly facts: Readonly<Record<string, unknown>>;
   readonly phases: Phases;
   readonly events: readonly RecordedEvent[];

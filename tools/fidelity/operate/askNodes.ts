@@ -1,13 +1,17 @@
 /**
- * Treats the nodes of a cluster as the harness did that operated the real one: it gave orders on connections that stood
- * already, and asked each node for its view every 20 ms.
+ * Interacts with simulated nodes as the recording harness did with real ones: it sent commands on
+ * existing connections and polled each node's view every 20 ms.
  */
 import { giveInput, masterSeenBy, runEvents, type World } from '../../../src/engine/index.ts';
 import { POLL_US, type Trial } from '../trialWorld.ts';
 
 const LIMIT_US = 60_000_000;
 
-/** Gives a command on the connection numbered `console`. @returns ms until the answer, in tenths; null = none came */
+/**
+ * Sends a command on the connection numbered `console`.
+ *
+ * @returns the ms until the reply, rounded to tenths, or null if there was none
+ */
 export function order(
   { world, sink }: Trial,
   console: number,
@@ -24,8 +28,8 @@ export function order(
 }
 
 /**
- * When each node was first seen to agree, µs, the first first; asked until all do, or `limitUs`. Each node is asked at
- * a moment of its own in every 20 ms.
+ * Returns the time in µs at which each node was first seen to agree, earliest first. It polls until
+ * all agree or until `limitUs`, each node at its own offset within every 20 ms.
  */
 export function watchViews(
   { world, below }: Trial,
@@ -52,7 +56,7 @@ function isRunning(world: World, node: number): boolean {
   return world.processes[node]?.state === 'running';
 }
 
-/** Whether `node` takes `other` for a master. */
+/** Whether `node` sees `other` as a master. */
 export function isMasterTo(world: World, node: number, other: number): boolean {
   return masterSeenBy(world, node, other) === other;
 }

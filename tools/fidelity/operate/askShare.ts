@@ -1,12 +1,13 @@
 /**
- * How many of the operations at the slot that is on its way were sent on by ASK, in percent. The slower the machine, the
- * longer each slot takes and the more operations meet it; their share stays.
+ * Computes the percentage of operations on the migrating slot that were redirected with ASK. On a
+ * slower machine each slot takes longer and more operations hit it, but the percentage stays the
+ * same.
  */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 
-/** Clients go on for so long after the last slot has moved. */
+/** How long clients continue after the last slot has been migrated. */
 export const AFTERWARDS_MS = 1_000;
 
 export function withAskShare<T extends { readonly phases: Phases }>(

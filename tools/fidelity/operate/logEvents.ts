@@ -1,12 +1,12 @@
 /**
- * The nodes' log lines in the shorthand of the recording: `l:vote R1a 4`. Nodes are called M1, M2, … and R1a, R1b, …
- * by what they were at first.
+ * Converts the nodes' log lines to the recording's shorthand, such as `l:vote R1a 4`. Nodes are
+ * named M1, M2, … and R1a, R1b, … after their initial roles.
  */
 import type { World } from '../../../src/engine/index.ts';
 import type { RecordedEvent } from '../Recorded.ts';
 import { stampMs } from '../trialWorld.ts';
 
-/** Lines of a log by how they begin; what is in brackets follows the event. */
+/** Maps log line prefixes to events. The capture groups are appended to the event. */
 const EVENTS: readonly (readonly [event: string, line: RegExp])[] = [
   ['mf-requested', /^Manual failover requested by replica (\w+)/],
   ['mf-accepted', /^Manual failover user request accepted/],
@@ -43,7 +43,7 @@ const EVENTS: readonly (readonly [event: string, line: RegExp])[] = [
   ['FAIL-quorum', /^Marking node (\w+) as failing \(quorum reached\)/],
 ];
 
-/** All from a moment on, in the order of time; ms since that moment. */
+/** Returns all log events from `fromUs` on, in time order, with times in ms since then. */
 export function logEvents(world: World, fromUs: number): RecordedEvent[] {
   const names = recordedNames(world);
   const ids = new Map(world.bus.identities.map(({ id, process }) => [id, names[process] ?? '']));

@@ -1,6 +1,6 @@
 /**
- * Experiment e: CLUSTER FAILOVER, plain, FORCE or TAKEOVER, at a healthy master's replica while a client writes one key
- * after the other to that master.
+ * Experiment e: CLUSTER FAILOVER (default, FORCE or TAKEOVER) on a healthy master's replica, while
+ * a client writes keys sequentially to that master.
  */
 import {
   addPacedWriter,
@@ -30,18 +30,19 @@ export interface ManualOptions extends TrialOptions {
 }
 
 /**
- * The harness had an answer after 0.2 to 0.6 ms. The machine's two processors were enough for the old master to find out
- * in time for half of the partial resynchronisations after TAKEOVER, and not for every message at once.
+ * The harness got replies after 0.2 to 0.6 ms. The machine's two processors could not handle every
+ * message at once, so after TAKEOVER the old master found out in time for only half of the partial
+ * resyncs.
  */
 const MACHINE = { machine: 'recorded', harnessUs: 200, loopbackJitterUs: 300 } as const;
 
 const WRITING_US = 500_000;
 /** The recording's client wrote about 1,600 times a second. */
 const WRITE_US = 600;
-/** Each write has a key of its own: more than the client comes to. */
+/** Each write uses its own key. This is more than the client ever needs. */
 const KEYS = 16_384;
 const VIEWS_LIMIT_US = 10_000_000;
-/** The client goes on for so long. */
+/** How long the client continues afterwards. */
 const AFTERWARDS_US = 1_000_000;
 
 export function runManualTrial(options: ManualOptions): OperateRun {
@@ -115,7 +116,10 @@ function resyncOf(events: readonly RecordedEvent[], master: string): 'partial' |
   return done[2] === 'l:CONTINUE' ? 'partial' : 'full';
 }
 
-/** The client's results: writes go where they were acknowledged last until MOVED sends them to the new master. */
+/**
+ * Returns the client's results. It writes to the node that last acknowledged a write, until MOVED
+ * redirects it to the new master.
+ */
 function clientPhases(
   world: World,
   writer: number,
@@ -133,7 +137,7 @@ function clientPhases(
   return {
     client_gap: isMoved ? Math.round((atUs(firstNew) - atUs(lastOld)) / 100) / 10 : null,
     client_gap_worst: greatestGapMs(world, writer, fromUs),
-    // Each write is tried until it succeeds: as many of the keys hold one as were acknowledged.
+    // Each write is retried until it succeeds, so the first `acked` keys should all have a value.
     lost_acked: keys.slice(0, acked).filter((key) => writeHeld(world, replica, key) < 0).length,
     client_first_ok_new: isMoved ? Math.round((atUs(firstNew) - fromUs) / 1000) : null,
   };

@@ -1,6 +1,6 @@
 /**
- * Experiment g: the first master has two replicas, the others one. The second master's only replica is killed, or that
- * master itself; then a replica of the first one moves over.
+ * Experiment g: the first master has two replicas and the others have one. The second master or its
+ * only replica is killed, and a replica of the first master then migrates to that shard.
  */
 import { giveInput, masterSeenBy, type World } from '../../../src/engine/index.ts';
 import type { RecordedEvent } from '../Recorded.ts';
@@ -26,16 +26,17 @@ export interface MigrationOptions extends TrialOptions {
 
 /** The second shard. */
 const STRUCK = 1;
-/** Failure detection, an election and the five seconds of waiting are over by then. */
+/** Long enough for failure detection, an election and the five-second migration delay. */
 const LIMIT_US = 15_000_000;
 const TIMEOUTS = 3;
-/** Another one would have moved by then. */
+/** Long enough for a second replica to have migrated, if any would. */
 const AFTERWARDS_US = 1_500_000;
 
 export function runMigrationTrial(options: MigrationOptions): OperateRun {
   const { masters, nodeTimeoutMs, killed } = options;
   const setup = trialSetup({ ...options, replicas: Math.max(2, options.replicas) });
-  // Nodes come in rounds: the masters, a replica for each, and then only the first master's others.
+  // Nodes are ordered as masters, then one replica for each, then only the first master's further
+  // replicas.
   const processes = setup.processes.filter(({ shard }, node) => node < masters * 2 || shard === 0);
   const trial = startTrial({
     ...setup,
@@ -85,7 +86,7 @@ export function runMigrationTrial(options: MigrationOptions): OperateRun {
   };
 }
 
-/** Often enough to see each node's view when it is asked. */
+/** Fine enough to sample each node's view at its polling time. */
 const FINE_US = POLL_US / 20;
 
 function smallestId(world: World, nodes: readonly number[]): number {

@@ -1,4 +1,4 @@
-/** Recorded files of operated clusters: a group for each sort of runs. */
+/** Groups the recordings of cluster operations by variant. */
 import { valuesOf, type RecordedFile, type RecordedRun } from '../Recorded.ts';
 import type { RecordedGroup } from '../RecordedGroup.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
@@ -24,7 +24,8 @@ export function operateGroups(
     group.runs.push(scenario === 'reshard' ? withAskShare(run, options) : run);
   }
   return [...groups].map(([name, { options, runs: own }]) => {
-    // How long clients have to find a slot's new owner depends on the machine that moved it.
+    // The time that clients have to find a slot's new owner depends on the speed of the recording
+    // machine.
     const slotMs = scenario === 'reshard' ? median(valuesOf(own, 'ms_per_slot')) : 0;
     return { name, options: { ...options, slotMs }, runs: own };
   });
@@ -36,7 +37,7 @@ function toldBy(file: RecordedFile, run: RecordedRun): Partial<ScenarioOptions> 
   const refresh = REFRESHES.find((one) => one === run.mode);
   return {
     ...(mode === undefined ? {} : { mode }),
-    // The recorded first master has two replicas.
+    // In the recording, the first master has two replicas.
     ...(killed === undefined ? {} : { killed, replicas: 2 }),
     ...(refresh === undefined ? {} : { refresh }),
     ...(run.slots === undefined ? {} : { slots: run.slots }),

@@ -1,4 +1,4 @@
-/** Runs of operated clusters as the recorded files hold them. */
+/** Formats cluster operation runs in the recordings' format. */
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import type { PhaseStats } from '../stats.ts';
 import type { OperateRun } from './OperateRun.ts';

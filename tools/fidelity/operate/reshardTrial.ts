@@ -1,4 +1,6 @@
-/** Experiment f: redis-cli moves slots from one master to another while clients read and write. */
+/**
+ * Experiment f: redis-cli migrates slots from one master to another while clients read and write.
+ */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import {
   directClient,
@@ -24,36 +26,36 @@ import { AFTERWARDS_MS, withAskShare } from './askShare.ts';
 import type { OperateRun } from './OperateRun.ts';
 
 export interface ReshardOptions extends TrialOptions {
-  /** How many move. */
+  /** Number of slots to migrate. */
   readonly slots: number;
-  /** Keys of one MIGRATE. */
+  /** Number of keys per MIGRATE. */
   readonly pipeline: number;
-  /** Least time that a slot takes, ms; 0 = redis-cli goes as fast as it can. */
+  /** Minimum time per slot in ms, or 0 to let redis-cli run at full speed. */
   readonly slotMs: number;
   readonly refresh: MixedOptions['refresh'];
   readonly keysPerSlot: number;
   readonly valueBytes: number;
-  /** The clients use all slots; false = those that move. */
+  /** Whether the clients use all slots, or only the migrating ones. */
   readonly isUniform: boolean;
 }
 
 const CLIENTS = 6;
-/** The harness's timers of 1 ms were late: 1.4 ms passed from one operation to the next. */
+/** The harness's 1 ms timers fired late, so 1.4 ms passed between operations. */
 const THINK_US = 1_350;
 const CONSOLE = 0;
 const LIMIT_US = 600_000_000;
-/** How often the harness asked how many slots have moved. */
+/** How often the harness polled the number of migrated slots. */
 const LOOK_US = 200_000;
 const FINE_US = 1_000;
-/** No multiple of what a slot takes. */
+/** Deliberately not a multiple of the time per slot. */
 const HOLD_US = 7_000;
 const SERIES_MS = 250;
 
 const [SOURCE, TARGET] = [0, 1];
 
 /**
- * A redis-cli asks one thing after the other: over loopback an answer takes 37 µs on a machine like it (redis-benchmark
- * with one client), which is what the server needs.
+ * redis-cli sends one command at a time. On a similar machine, a reply over loopback takes 37 µs
+ * (redis-benchmark with one client), which is all server time.
  */
 const MACHINE = { machine: 'recorded', loopbackUs: 1 } as const;
 
@@ -106,7 +108,7 @@ function fill(world: World, options: ReshardOptions, owners: readonly number[]):
   }
 }
 
-/** The whole run of redis-cli, as somebody types it. */
+/** Runs the whole redis-cli reshard, as an operator would type it. */
 function reshard(
   { world }: Trial,
   { slots, pipeline, slotMs }: ReshardOptions,
@@ -122,7 +124,8 @@ function reshard(
     const sinceUs = world.nowUs - fromUs;
     const count = slotsAt(world, TARGET) - before;
     if (sinceUs % LOOK_US === 0) moved.push([sinceUs / 1000, count]);
-    // Looked at so rarely that slots are held in every state, open or not, as on a slower machine.
+    // Check rarely enough that the job is held in every state, with a slot open or not, as on a
+    // slower machine.
     const isAhead = sinceUs % HOLD_US === 0 ? count * slotMs * 1000 > sinceUs : isHeld;
     if (isAhead !== isHeld)
       giveInput(world, {
@@ -164,7 +167,7 @@ function hundredths(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-/** Redirections and errors in each quarter of a second. */
+/** Counts redirections and errors in each quarter of a second. */
 function seriesOf({ errors }: MixedTally, fromUs: number): Record<number, Record<string, number>> {
   const series: Record<number, Record<string, number>> = {};
   for (const [code, moments] of errors) {

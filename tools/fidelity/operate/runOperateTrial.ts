@@ -1,4 +1,4 @@
-/** Experiments with a cluster that somebody operates: what a run of each is, and which sorts of runs it has. */
+/** The cluster operation experiments: how to run each, and its variants. */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import type { ScenarioName, ScenarioOptions } from '../ScenarioOptions.ts';
 import { runManualTrial } from './manualTrial.ts';
@@ -15,11 +15,11 @@ export type OperateScenario = Extract<
 
 interface Experiment {
   readonly run: (options: ScenarioOptions & { readonly seed: number }) => OperateRun;
-  /** All sorts of runs of the recording. */
+  /** All variants in the recording. */
   readonly sorts: readonly Partial<ScenarioOptions>[];
-  /** How the recorded files call a sort among the statistics; null = there is one. */
+  /** Returns a variant's name in the recordings' statistics. Null if there is only one variant. */
   readonly nameOf: ((options: ScenarioOptions) => string) | null;
-  /** Fewer have nobody to hand over to. */
+  /** The minimum topology. A smaller one has no node to take over. */
   readonly least: Pick<ScenarioOptions, 'masters' | 'replicas'>;
 }
 
@@ -55,7 +55,7 @@ export function isOperateScenario(name: ScenarioName): name is OperateScenario {
   return Object.hasOwn(EXPERIMENTS, name);
 }
 
-/** Why an experiment cannot be made with these values; null = it can. */
+/** Returns an error if an experiment cannot run with these values, otherwise null. */
 export function refuseOptions(options: ScenarioOptions, scenario: OperateScenario): string | null {
   const { least } = EXPERIMENTS[scenario];
   const { masters, replicas, slots } = options;
@@ -66,7 +66,7 @@ export function refuseOptions(options: ScenarioOptions, scenario: OperateScenari
   return isTooMuch ? `--slots is ${slots}; the first of ${masters} masters has ${own}` : null;
 }
 
-/** One trial; the same options and seed give the same run. */
+/** Runs the experiment once. The same options and seed give the same run. */
 export function runOperateTrial(
   options: ScenarioOptions,
   scenario: OperateScenario,
@@ -75,7 +75,7 @@ export function runOperateTrial(
   return EXPERIMENTS[scenario].run({ ...options, seed });
 }
 
-/** The sorts of runs that an experiment has when it is told no more than `told`. */
+/** Returns the variants to run when the user has set only the options in `told`. */
 export function sortsOf(
   options: ScenarioOptions,
   scenario: OperateScenario,

@@ -1,6 +1,6 @@
 /**
- * Experiment e, its second part: all masters but one are killed, so that no replica can be elected; then TAKEOVER makes
- * masters of their replicas.
+ * Experiment e, second part: all masters but one are killed, so that no replica can be elected, and
+ * TAKEOVER then promotes their replicas.
  */
 import { clusterStateAt, giveInput } from '../../../src/engine/index.ts';
 import {
@@ -15,10 +15,13 @@ import { order, watchViews } from './askNodes.ts';
 import { logEvents, recordedNames } from './logEvents.ts';
 import type { OperateRun } from './OperateRun.ts';
 
-/** The harness waited for as many node-timeouts, and half a second, to see that nobody is elected. */
+/**
+ * The harness waited this many node timeouts, plus half a second, to confirm that no replica is
+ * elected.
+ */
 const TIMEOUTS_OF_WAITING = 3;
 const WAITING_US = 500_000;
-/** From then on to the order at the first replica. */
+/** The further delay until the first replica receives the command. */
 const ORDER_US = 2_000;
 const VIEWS_LIMIT_US = 30_000_000;
 

@@ -1,8 +1,8 @@
-/** The sorts of runs that one experiment on an operated cluster is made of. */
+/** The variants of the cluster operation experiments. */
 
-/** Words after CLUSTER FAILOVER; `plain` = none. */
+/** The options of CLUSTER FAILOVER. `plain` means no option. */
 export const FAILOVER_MODES = ['plain', 'FORCE', 'TAKEOVER'] as const;
-/** The node that a shard loses before a replica moves there. */
+/** The node that a shard loses before a replica migrates to it. */
 export const KILLED = ['replica', 'master'] as const;
-/** The part of the slot map that clients learn anew after MOVED. */
+/** The part of the slot map that clients refresh after MOVED. */
 export const REFRESHES = ['slot', 'all'] as const;

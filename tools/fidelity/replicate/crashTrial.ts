@@ -1,4 +1,7 @@
-/** Experiment i: a master ends under writes, and the replica that has most takes over. What got an OK and is gone? */
+/**
+ * Experiment i: a master crashes under a write load and the most up-to-date replica takes over.
+ * Measures the acknowledged writes that are lost.
+ */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import type { Phases } from '../Recorded.ts';
@@ -8,11 +11,14 @@ import { createPlainTrial, type } from './plainServers.ts';
 import { beginCount, lostMs, startWriting, stopWriting } from './writing.ts';
 
 const MASTER = 0;
-/** The recorded clients wrote for some seconds; what is lost is of the last moments. */
+/**
+ * The recorded clients wrote for several seconds, but only the last writes can be lost, so a short
+ * time suffices.
+ */
 const WRITING_US = 300_000;
-/** By then all clients write. */
+/** By then all clients are writing. */
 const CONNECTED_US = 600_000;
-/** By then the dead node's last packets have arrived, and everything put off is done. */
+/** By then the dead node's last packets have arrived and all deferred work is done. */
 const SETTLED_US = 500_000;
 const WAIT_MS = 1_000;
 
@@ -46,10 +52,13 @@ export function runCrashTrial(
   };
 }
 
-/** From so far on, one way, a stream at full speed was held up by the recording machine's TCP window. */
+/** From this one-way latency on, the recording machine's TCP window limited a full-speed stream. */
 const WINDOW_MS = 50;
 
-/** Name of the phase that measures losses: another one where the recording measured its machine's TCP window. */
+/**
+ * Returns the name of the phase that measures losses. It differs where the recording was limited by
+ * the TCP window.
+ */
 export function lossPhase({
   latencyMs,
   writeRate,
@@ -59,7 +68,7 @@ export function lossPhase({
   return isHeldUp ? 'lost_ms_by_window' : 'lost_ms';
 }
 
-/** With the recorded machines ended what was on its way. */
+/** When a recorded machine crashed, its data in flight was lost too. */
 function loseWhatIsSent(copies: readonly number[]): WorldInput {
   return { type: 'link.cut', from: [MASTER], to: copies, ways: 'both', clients: false };
 }

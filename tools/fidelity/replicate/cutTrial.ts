@@ -1,6 +1,7 @@
 /**
- * Experiment i: a replica's link is cut for a while under steady writes. `reset`: it is told at once and refused until
- * the end, so that it comes back by its cron. `drop`: its bytes vanish, and TCP sends them again.
+ * Experiment i: a replica's link is interrupted for a while under steady writes. With `reset`, the
+ * connection is closed and new ones are refused until the end, so the replica reconnects from its
+ * cron. With `drop`, packets are dropped and TCP retransmits them.
  */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
@@ -9,11 +10,11 @@ import { advance, FAULT_PHASE_US, HEALING_US } from '../trialWorld.ts';
 import { createPlainTrial, loggedMs, pollMs, type } from './plainServers.ts';
 
 const [MASTER, REPLICA] = [0, 1];
-/** SETs of 98 bytes each, as many as were recorded. */
+/** SETs of 98 bytes each, at the recorded rate. */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 65 } as const;
-/** The stream had gone on for two seconds. */
+/** The stream had been running for two seconds. */
 const WARM_US = 2_000_000;
-/** Bytes that are on their way under such a load. */
+/** The bytes that are normally in flight under this load. */
 const EQUAL_BYTES = 1_000;
 const RESYNCED = /^(Successful partial resynchronization|Full resync from master)/;
 
@@ -52,7 +53,7 @@ const CUT = {
   clients: false,
 } as const;
 
-/** Nobody new is let in, and the replica is put out. */
+/** Disconnects the replica and rejects new connections. */
 function refuse(world: World): void {
   type(world, MASTER, 'CONFIG SET maxclients 1');
   type(world, MASTER, 'CLIENT KILL TYPE replica');

@@ -1,4 +1,7 @@
-/** Experiment k: a server ends under writes and is started again. What do its files still hold? */
+/**
+ * Experiment k: a server crashes under a write load and restarts. Measures what its files still
+ * hold.
+ */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
@@ -7,9 +10,9 @@ import { createPlainTrial, pollMs } from './plainServers.ts';
 import { beginCount, lostMs, startWriting, stopWriting } from './writing.ts';
 
 const NODE = 0;
-/** Clients came this long after the server. */
+/** The clients connected this long after the server started. */
 const STARTED_US = 100_000;
-/** They wrote for 1.5 to 4 s. */
+/** The clients wrote for 1.5 to 4 s. */
 const [SHORTEST_US, SPREAD_US] = [1_500_000, 2_500_000];
 
 const CONFIGS: Readonly<Record<ScenarioOptions['kept'], Readonly<Record<string, string>>>> = {
@@ -27,7 +30,7 @@ export function runDiskTrial(
   const { seed, kept, crash, writeRate } = options;
   const trial = createPlainTrial({ seed, masters: 1, replicas: 0, config: CONFIGS[kept] });
   const { world, below } = trial;
-  // Its save points count from its start, which is at any point of a second.
+  // Save points count from the server's start, so restart it at a random point within a second.
   giveInput(world, { type: 'node.kill', node: NODE });
   giveInput(world, { type: 'node.restart', node: NODE, files: 'lost' });
   advance(world, STARTED_US);

@@ -1,4 +1,4 @@
-/** Experiment i: 2000 SETs a second, and how far a replica lags behind them over a given distance. */
+/** Experiment i: measures a replica's lag at 2000 SETs a second and a given network latency. */
 import type { World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
@@ -9,7 +9,7 @@ import { createPlainTrial } from './plainServers.ts';
 const [MASTER, REPLICA] = [0, 1];
 /** SETs of 80 bytes each. */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 47 } as const;
-/** The master was asked ten times a second, for 15 s. */
+/** The master was polled ten times a second for 15 s. */
 const [EVERY_US, SAMPLES] = [100_000, 151];
 
 export function runLagTrial({

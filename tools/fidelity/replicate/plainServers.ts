@@ -1,4 +1,4 @@
-/** Servers without Cluster, as the experiments on replication had them; what they log is what was recorded. */
+/** Standalone servers as used in the replication experiments, whose logs were recorded. */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
@@ -14,14 +14,17 @@ export interface PlainOptions {
   readonly latencyMs?: number;
 }
 
-/** Everybody runs, and follows if it is to. */
+/** By then all servers are running and the replicas are replicating. */
 const STARTED_US = 3_000_000;
 
-/** Started, settled, and at any point of the second between two crons. */
+/**
+ * Creates a deployment that has started and settled, at a random phase of the one-second
+ * replication cron.
+ */
 export function createPlainTrial(options: PlainOptions): Trial {
   const { seed, masters, replicas: replicasPerMaster, config, workload, latencyMs = 0 } = options;
   const counted = countedSetup(
-    // Two or three processes leave the machine quiet.
+    // Two or three processes put little load on the machine.
     { seed, latencyMs, machine: 'recorded' },
     {
       topology: { masters, replicasPerMaster, emptyNodes: 0, start: 'formed', mode: 'standalone' },
@@ -38,7 +41,7 @@ export function createPlainTrial(options: PlainOptions): Trial {
   return trial;
 }
 
-/** Typed at a node's console. */
+/** Sends a command from a node's console. */
 export function type(world: World, node: number, line: string): void {
   const argv = line.split(' ');
   const given = giveInput(world, {
@@ -51,7 +54,9 @@ export function type(world: World, node: number, line: string): void {
   if (!given.ok) throw new Error(given.error.text);
 }
 
-/** When a node first logged such a line, ms since `fromUs`; null = it has not. */
+/**
+ * Returns when a node first logged a matching line, in ms since `fromUs`, or null if it has not.
+ */
 export function loggedMs(world: World, node: number, line: RegExp, fromUs: number): number | null {
   const found = world.servers[node]?.log.find(
     ([atUs, , text]) => atUs >= fromUs && line.test(text),
@@ -59,7 +64,7 @@ export function loggedMs(world: World, node: number, line: RegExp, fromUs: numbe
   return found === undefined ? null : stampMs(found[0], fromUs);
 }
 
-/** Looks as often as the harness did; whole ms since `fromUs`, null = not within a minute. */
+/** Polls as often as the harness did. Returns whole ms since `fromUs`, or null after a minute. */
 export function pollMs(world: World, fromUs: number, isThere: () => boolean): number | null {
   const endUs = world.nowUs + 60_000_000;
   while (!isThere() && world.nowUs < endUs) advance(world, POLL_US);

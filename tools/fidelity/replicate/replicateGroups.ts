@@ -1,4 +1,4 @@
-/** Recorded files of the experiments on replication: a group for each sort of runs. */
+/** Groups the recordings of the replication experiments by variant. */
 import type { Phases, RecordedRun } from '../Recorded.ts';
 import type { RecordedGroup } from '../RecordedGroup.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
@@ -46,7 +46,7 @@ function toldBy(run: RecordedRun): Partial<ScenarioOptions> {
   };
 }
 
-/** Writes a second of the runs in which clients paused between two writes. */
+/** Writes per second in the runs where clients paused between writes. */
 const [PACED_BESIDE_COPIES, PACED_ALONE] = [4_400, 4_100];
 
 const KEPT_WORDS: Readonly<Record<string, ScenarioOptions['kept']>> = {
@@ -75,7 +75,7 @@ function toldByCrash(run: RecordedRun, fileName: string): Partial<ScenarioOption
   };
 }
 
-/** The phases of a run under the names by which a trial tells them. */
+/** Renames a recorded run's phases to the names that the simulation reports. */
 function comparable({ phases }: RecordedRun, options: ScenarioOptions): Phases {
   if (options.scenario === 'disk-crash')
     return { ...phases, lost_ms: phases['lost_window_ms'] ?? null };

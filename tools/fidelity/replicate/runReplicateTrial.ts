@@ -1,4 +1,4 @@
-/** Experiments with servers that replicate each other without Cluster: what a run of each is. */
+/** The standalone replication experiments, and how to run each. */
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioName, ScenarioOptions } from '../ScenarioOptions.ts';
 import { runCrashTrial } from './crashTrial.ts';
@@ -25,7 +25,7 @@ export function isReplicateScenario(name: ScenarioName): name is ReplicateScenar
   return Object.hasOwn(TRIALS, name);
 }
 
-/** One trial; the same options and seed give the same phases. */
+/** Runs the experiment once. The same options and seed give the same phases. */
 export function runReplicateTrial(
   options: ScenarioOptions,
   scenario: ReplicateScenario,

@@ -1,4 +1,4 @@
-/** Experiment i: an empty server is told to follow a master with many keys. */
+/** Experiment i: an empty server is made a replica of a master with many keys. */
 import { nodeStatuses, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
@@ -34,7 +34,7 @@ export function runSyncTrial(
   };
 }
 
-/** The replica logs the order when it carries it out. */
+/** The replica logs the command when it executes it. */
 function orderedUs(world: World): number {
   const log = world.servers[REPLICA]?.log ?? [];
   return log.find(([, , text]) => text.startsWith('Connecting to MASTER'))?.[0] ?? -1;

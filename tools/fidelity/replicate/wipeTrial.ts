@@ -1,4 +1,7 @@
-/** Experiment k: a master that keeps no files dies, a watchdog starts it again, and it empties its replicas. */
+/**
+ * Experiment k: a master without persistence dies, a watchdog restarts it, and it empties its
+ * replicas.
+ */
 import { giveInput } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
@@ -8,7 +11,7 @@ import { createPlainTrial, loggedMs, pollMs, type } from './plainServers.ts';
 const MASTER = 0;
 const REPLICAS = [1, 2];
 const KEYS = 10_000;
-/** From the watchdog's start of a process to one that listens. */
+/** Time from the watchdog launching a process until it listens. */
 const START_US = 14_000;
 const SYNCED = /Finished with success$/;
 

@@ -1,4 +1,7 @@
-/** Sixteen clients that write for a while, and what of it a server still has. */
+/**
+ * Runs sixteen writing clients for a while, and measures how many of their writes a server still
+ * has.
+ */
 import {
   ackedWrites,
   giveInput,
@@ -9,7 +12,7 @@ import {
 import { NO_WORKLOAD, type WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { advance } from '../trialWorld.ts';
 
-/** The ledger keeps so many keys in one table. */
+/** The number of keys in one of the ledger's tables. */
 const KEY_SPACE = 65_536;
 const WRITERS: WorkloadSetup = {
   ...NO_WORKLOAD,
@@ -17,11 +20,11 @@ const WRITERS: WorkloadSetup = {
   keySpace: KEY_SPACE,
   valueBytes: 16,
 };
-/** Answers that were on their way arrive. */
+/** Time for replies in flight to arrive. */
 const ANSWERS_US = 5_000;
 
 export interface Written {
-  /** The newest acknowledged write of each key; 0 = none. */
+  /** The newest acknowledged write of each key, or 0 if there is none. */
   readonly acked: readonly number[];
   readonly perMs: number;
 }
@@ -30,7 +33,7 @@ export function startWriting(world: World, own: Partial<WorkloadSetup>): void {
   giveInput(world, { type: 'workload.set', workload: { ...WRITERS, ...own } });
 }
 
-/** From when on writes are counted. */
+/** The point from which writes are counted. */
 export interface Begun {
   readonly atUs: number;
   readonly acked: number;
@@ -40,7 +43,7 @@ export function beginCount(world: World): Begun {
   return { atUs: world.nowUs, acked: summarizeLedger(world).acked };
 }
 
-/** Ends the clients, once they have heard what was said to them until `endUs`. */
+/** Stops the clients once they have received the replies sent up to `endUs`. */
 export function stopWriting(world: World, begun: Begun, endUs: number): Written {
   advance(world, ANSWERS_US);
   const nothing = Array.from({ length: KEY_SPACE }, () => 0);
@@ -53,13 +56,13 @@ export function stopWriting(world: World, begun: Begun, endUs: number): Written 
   return written;
 }
 
-/** Acknowledged writes that a server lacks, as ms of writing. */
+/** Returns the acknowledged writes that a server lacks, expressed as ms of writing. */
 export function lostMs(world: World, node: number, { acked, perMs }: Written): number {
   const lost = acked.filter((write, key) => write > 0 && writeHeld(world, node, key) < write);
   return perMs === 0 ? 0 : Math.round((writesTo(lost.length) * 10) / perMs) / 10;
 }
 
-/** How many writes to random keys leave so many different ones. */
+/** Estimates the number of random writes that touch this many distinct keys. */
 function writesTo(keys: number): number {
   return -KEY_SPACE * Math.log1p(-Math.min(keys, KEY_SPACE - 1) / KEY_SPACE);
 }

@@ -1,13 +1,13 @@
 import type { Phases } from '../Recorded.ts';
 import type { FeedEvent } from './feed.ts';
 
-/** A run in the recorded files' own shape. */
+/** A Sentinel run in the recordings' format. */
 export interface SentinelRun {
   readonly seed: number;
   /** The Sentinel that was elected first, and the replica that it promoted. */
   readonly leader: string | null;
   readonly promoted: string | null;
   readonly phases: Phases;
-  /** All that the Sentinels published. */
+  /** All events that the Sentinels published. */
   readonly events: readonly FeedEvent[];
 }

@@ -1,4 +1,7 @@
-/** Masters with replicas, and Sentinels that have found everybody: where the Sentinels' experiments begin and end. */
+/**
+ * Sets up the Sentinel experiments (masters, replicas, and Sentinels that have discovered all of
+ * them) and detects their end.
+ */
 import { giveInput, nodeStatuses, summarize, type World } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { POLL_US, advance, countedSetup, startTrial, type Trial } from '../trialWorld.ts';
@@ -6,7 +9,7 @@ import { POLL_US, advance, countedSetup, startTrial, type Trial } from '../trial
 export interface DeploymentOptions {
   readonly seed: number;
   readonly masters: number;
-  /** Replicas of each master. */
+  /** Replicas per master. */
   readonly replicas: number;
   readonly sentinels: number;
   readonly quorum: number;
@@ -16,13 +19,13 @@ export interface DeploymentOptions {
   readonly config?: Readonly<Record<string, string>>;
 }
 
-/** The first master is the one that is struck. */
+/** The first master is the one that fails. */
 export const VICTIM = 0;
 
 const INFO_PERIOD_US = 10_000_000;
 const LIMIT_US = 60_000_000;
 
-/** Settled, and then at any point of the ten seconds between two INFOs. */
+/** Creates a settled deployment at a random point in the ten seconds between two INFO polls. */
 export function createDeployment(options: DeploymentOptions): Trial {
   const { masters, replicas, sentinels, quorum, downAfterMs, failoverTimeoutMs } = options;
   const counted = countedSetup(options, {
@@ -45,16 +48,17 @@ export function createDeployment(options: DeploymentOptions): Trial {
   return trial;
 }
 
-/** All processes are there by then. */
+/** All processes have started by then. */
 const STARTED_US = 2_000_000;
 
-/** From the start of one process to the next, at most. */
+/** Maximum time between the starts of two processes. */
 const START_GAP_US = 8_000;
 
 /**
- * The harness started all processes at once. So soon after it the PINGs of the Sentinels are nearly in step still, and a
- * master that freezes is missed by all within a fifth of a second, or by one a second before the others. The crons of
- * the nodes stay in step: a master that waits for its replicas gives up a whole number of seconds after they last told.
+ * Restarts all processes at once, as the harness did. Shortly afterwards the Sentinels' PINGs are
+ * still nearly synchronized, so a frozen master is detected by all within a fifth of a second, or
+ * by one a second before the others. The nodes' crons also stay synchronized, so a master that
+ * waits for its replicas gives up a whole number of seconds after their last acknowledgement.
  */
 function startTogether({ world, below }: Trial): void {
   const nodes = [...world.shared.processes.keys()];
@@ -73,14 +77,18 @@ function isSettled(world: World, { masters, replicas, sentinels }: DeploymentOpt
   );
 }
 
-/** Looks at the world as often as the harness did, a minute at most. @returns whether it came true */
+/**
+ * Polls as often as the harness did, for at most a minute.
+ *
+ * @returns whether the condition became true
+ */
 export function pollFor(world: World, isThere: () => boolean): boolean {
   const endUs = world.nowUs + LIMIT_US;
   while (!isThere() && world.nowUs < endUs) advance(world, POLL_US);
   return isThere();
 }
 
-/** Every Sentinel has the same other master in the victim's place, and nobody is at work on it. */
+/** Whether every Sentinel has switched to the same new master and no failover is in progress. */
 export function hasSwitched(world: World): boolean {
   const [first, ...others] = summarize(world, []).sentinels.filter(({ name }) => name === MASTER);
   return (
@@ -90,10 +98,10 @@ export function hasSwitched(world: World): boolean {
   );
 }
 
-/** The Sentinels' name for the master that is struck. */
+/** The Sentinels' name for the master that fails. */
 export const MASTER = 'mymaster';
 
-/** The victim has become a replica. */
+/** Whether the failed master has become a replica. */
 export function isReplica(world: World): boolean {
   return nodeStatuses(world)[VICTIM]?.role === 'replica';
 }

@@ -1,6 +1,6 @@
 /**
- * Experiment j: a master is killed or frozen, and its Sentinels replace it. A killed one returns a while after all have
- * switched, and is made a replica.
+ * Experiment j: a master is killed or frozen, and its Sentinels replace it. A killed master
+ * restarts some time after all Sentinels have switched, and is made a replica.
  */
 import { giveInput } from '../../../src/engine/index.ts';
 import type { SentinelEvent } from '../../../src/protocol/sentinel/events.table.ts';
@@ -22,9 +22,9 @@ export interface SentinelFailoverOptions extends DeploymentOptions {
   readonly fault: 'kill' | 'stop';
 }
 
-/** The harness restarted the master so long after everybody had switched, */
+/** The harness restarted the master this long after all Sentinels had switched. */
 const AFTER_SWITCH_US = 3_500_000;
-/** and stopped listening so long after its return. */
+/** The harness stopped listening this long after the master's return. */
 const LAST_EVENTS_US = 100_000;
 
 export function runSentinelFailover(options: SentinelFailoverOptions): SentinelRun {
@@ -53,7 +53,7 @@ export function runSentinelFailover(options: SentinelFailoverOptions): SentinelR
   };
 }
 
-/** Starts the old master again; ms until it is a replica. */
+/** Restarts the old master and returns the ms until it is a replica. */
 function returnMs({ world }: Trial): number | null {
   const startUs = world.nowUs;
   giveInput(world, { type: 'node.restart', node: VICTIM, files: 'kept' });

@@ -1,6 +1,6 @@
 /**
- * The Sentinels' events about the master that is struck, in the shorthand of the recording: `master M`,
- * `slave R1`, `sentinel S2`, a vote `S2 1`, a switch `mm M R1`.
+ * The Sentinels' events about the failed master, in the recording's shorthand: `master M`, `slave
+ * R1`, `sentinel S2`, a vote `S2 1`, a switch `mm M R1`.
  */
 import type { World } from '../../../src/engine/index.ts';
 import type { SentinelEvent } from '../../../src/protocol/sentinel/events.table.ts';
@@ -8,10 +8,13 @@ import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { stampMs, type Trial } from '../trialWorld.ts';
 import { MASTER, VICTIM } from './deployment.ts';
 
-/** Moment (ms since the fault), who told it, `s:` and the channel, payload. */
+/** The time in ms since the fault, the reporting node, `s:` plus the channel, and the payload. */
 export type FeedEvent = readonly [ms: number, node: string, channel: string, payload: string];
 
-/** Names of the recording: M, its replicas R1, R2, …, and S1, S2, …; others keep theirs. */
+/**
+ * Returns the recording's node names: M, its replicas R1, R2, …, and S1, S2, …. Other nodes keep
+ * their own names.
+ */
 function recordedNames(world: World): readonly string[] {
   const { processes } = world.shared;
   const { shard } = processes[VICTIM] ?? {};
@@ -34,7 +37,7 @@ export function feedOf({ world, sink }: Trial, faultUs: number): FeedEvent[] {
 
 type Facts = TraceEvent['facts'];
 
-/** Some events are about no master. */
+/** Events that are not about any master match too. */
 function isAbout(facts: Facts, master: string): boolean {
   return facts['master'] === master || facts['master'] === '';
 }
@@ -43,7 +46,7 @@ function isAbout(facts: Facts, master: string): boolean {
 const RECORDED_MASTER = 'mm';
 
 function payloadOf(world: World, facts: Facts, names: readonly string[]): string {
-  // The recorder left out whose replica or Sentinel it is, and what followed.
+  // The recorder dropped the `@ master` suffix and everything after it.
   let [text = ''] = String(facts['text']).split(' @ ');
   world.processes.forEach(({ host, port }, index) => {
     text = text.replaceAll(`${world.hosts[host]?.ip} ${port}`, names[index] ?? '');
@@ -54,7 +57,7 @@ function payloadOf(world: World, facts: Facts, names: readonly string[]): string
     .replace(`${MASTER} `, `${RECORDED_MASTER} `);
 }
 
-/** The events on a channel whose payload begins so. */
+/** Returns the events on a channel whose payload starts with the given text. */
 export function eventsOf(
   feed: readonly FeedEvent[],
   event: SentinelEvent,

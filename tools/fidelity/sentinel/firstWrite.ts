@@ -1,16 +1,17 @@
 /**
- * When the recording's client writes again: it asks one Sentinel after the other for the master and tries to write
- * there. Retold from the trace, for it changes nothing that is measured.
+ * Computes when the recording's client can write again. It asks each Sentinel in turn for the
+ * master and tries to write there. It affects no measurement, so it is derived from the trace
+ * instead of being simulated.
  */
 import { isSentinel } from '../../../src/protocol/deployment.ts';
 import { stampMs, type Trial } from '../trialWorld.ts';
 
-/** From one try to the next; read off the times between promotion and write. */
+/** The interval between attempts, inferred from the times between promotion and the first write. */
 const PAUSE_US = 20_000;
-/** A frozen master takes the connection and does not answer. */
+/** A frozen master accepts the connection but does not reply. */
 const TIMEOUT_US = 300_000;
 
-/** From these events on a Sentinel sends clients to another master. */
+/** After these events, a Sentinel directs clients to the new master. */
 const SENDS_ELSEWHERE: ReadonlySet<unknown> = new Set(['+promoted-slave', '+switch-master']);
 
 export function firstWriteMs(

@@ -1,4 +1,4 @@
-/** Runs with Sentinels as the recorded files hold them. */
+/** Formats Sentinel runs in the recordings' format. */
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import type { PhaseStats } from '../stats.ts';
 import type { SentinelScenario } from './runSentinelTrial.ts';

@@ -9,7 +9,7 @@ export function isSentinelScenario(name: ScenarioName): name is SentinelScenario
   return name.startsWith('sentinel-');
 }
 
-/** One trial with Sentinels; the same options and seed give the same run. */
+/** Runs a Sentinel experiment once. The same options and seed give the same run. */
 export function runSentinelTrial(
   options: ScenarioOptions,
   scenario: SentinelScenario,

@@ -1,4 +1,7 @@
-/** Recorded files of the Sentinels' experiments; those of the split hold a group for each value of min-replicas. */
+/**
+ * Groups the recordings of the Sentinel experiments. The split-brain recordings have a group for
+ * each min-replicas value.
+ */
 import type { RecordedFile, RecordedRun } from '../Recorded.ts';
 import type { RecordedGroup } from '../RecordedGroup.ts';
 import { DEFAULT_SCENARIO, type ScenarioOptions } from '../ScenarioOptions.ts';

@@ -1,6 +1,7 @@
 /**
- * Experiment j, the split: a master and its clients alone for 20 s while Sentinels promote one of its replicas, then
- * healed. What it acknowledged meanwhile is lost when it is made a replica.
+ * Experiment j, split brain: a master and its clients are partitioned for 20 s while the Sentinels
+ * promote one of its replicas, and the partition then heals. The writes that the old master
+ * acknowledged meanwhile are lost when it becomes a replica.
  */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import {
@@ -97,7 +98,10 @@ function phasesOf(feed: readonly FeedEvent[], healMs: number): Phases {
   };
 }
 
-/** Writes that the old master acknowledged after the cut and that the new one lacks in the end. */
+/**
+ * Counts the writes that the old master acknowledged during the partition and that the new master
+ * lacks at the end.
+ */
 function lossesOf(world: World, group: number, cutUs: number): Phases {
   const { ackedKeys, ackedWrites, ackedUs, refusals } = boundGroup(world, group);
   const master = summarize(world, []).sentinels[0]?.master ?? VICTIM;
