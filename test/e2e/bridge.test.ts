@@ -166,7 +166,7 @@ test('a real program that asks one node only is told what to change, and one tha
     const story = storyOf(page);
     await story.getByRole('button', { name: 'Why?', exact: true }).click();
     const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
-    await expect(proof).toContainText(/A client in cluster mode\s*300 of 300 answered/);
+    await expect(proof).toContainText(/A client in cluster mode\s*300 of 300 succeeded/);
     await proof.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');
     await expect(proof).toContainText(
       `Redis.Cluster([{ host: "127.0.0.1", port: ${bridge.port} }])`,

@@ -13,7 +13,7 @@ test('the Persistence tab switches the append-only file on, hands out files and 
   await panel.getByRole('button', { name: 'Turn on appendonly' }).click();
   await expect(panel.getByRole('radio', { name: 'everysec' })).toBeChecked();
   await expect(
-    panel.getByText(/^A has acknowledged \d+ writes? that (is|are) not on its disk/),
+    panel.getByText(/^A has acknowledged \d+ writes? that (is|are) not on disk/),
   ).toBeVisible();
 
   const folder = page.waitForEvent('download');
@@ -33,7 +33,7 @@ test('the Persistence tab switches the append-only file on, hands out files and 
     await (await chooser).setFiles({ name, mimeType: 'application/octet-stream', buffer });
   };
   await give('torn.rdb', bytes.subarray(0, -20));
-  await expect(page.getByText(/Refused: .*Unexpected EOF reading RDB file/)).toBeVisible();
+  await expect(page.getByText(/Rejected: .*Unexpected EOF reading RDB file/)).toBeVisible();
   await give('dump.rdb', bytes);
   await page.getByRole('button', { name: 'Show events' }).click();
   await expect(

@@ -10,7 +10,7 @@ const SET = '1700000001.100000 [0 127.0.0.1:40100] "set" "a" "1"';
 const GET = '1700000001.250000 [0 127.0.0.1:40100] "get" "a"';
 
 const TRAFFIC = [
-  ['MONITOR by telnet', `+OK\r\n+${SET}\r\n+${GET}\r\n`, /2 commands of 1 clients over 150 ms/],
+  ['MONITOR by telnet', `+OK\r\n+${SET}\r\n+${GET}\r\n`, /2 commands from 1 client over 150 ms/],
   ['MONITOR by IPv6', `${SET}\n${GET}`.replaceAll('127.0.0.1', '[::1]'), /2 commands.*150 ms/],
   ['MONITOR cut off', `${SET}\n${GET}\n17000000`, /2 commands.*The last line was incomplete/],
   ['a session', '127.0.0.1:7000> SET a 1\nOK\n127.0.0.1:7000> GET a\n"1"\n', /2 commands.*session/],
@@ -49,7 +49,7 @@ test('a redis.conf becomes the settings of a new cluster', async ({ page }) => {
     'port 7000\ncluster-enabled yes\nmaxmemory 100mb\nrepl-backlog-size 2gb\nhz x',
   );
 
-  await expect(form(page).getByText(/3 directives taken:.*maxmemory 104857600/)).toBeVisible();
+  await expect(form(page).getByText(/3 directives applied:.*maxmemory 104857600/)).toBeVisible();
   await expect(form(page).getByText(/^Line 5: hz: /)).toBeVisible();
   const timeout = form(page).getByLabel('Node timeout (ms)');
   await expect(timeout).toHaveValue('15000');

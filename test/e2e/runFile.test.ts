@@ -13,7 +13,7 @@ const TRAFFIC = Array.from({ length: 3_000 }, (_, i) => {
 async function replayTraffic(page: Page): Promise<void> {
   await dropFile(page, TRAFFIC);
   const form = page.getByRole('dialog', { name: 'New cluster' });
-  await expect(form.getByText(/^3000 commands of/)).toBeVisible();
+  await expect(form.getByText(/^3000 commands from/)).toBeVisible();
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form).toBeHidden();
 }

@@ -116,7 +116,7 @@ test('a dropped file is replayed; a wrong one is refused by line', async ({ page
     '1339518083.107412 [0 127.0.0.1:60866] "set" "greeting" "hello"\n' +
       '1339518083.207412 [0 127.0.0.1:60867] "append" "greeting" " world"\n',
   );
-  await expect(form.getByText(/2 commands of 2 clients over 100 ms \(MONITOR\)/)).toBeVisible();
+  await expect(form.getByText(/2 commands from 2 clients over 100 ms \(MONITOR\)/)).toBeVisible();
   await form.getByRole('button', { name: 'Change the workload of the running cluster' }).click();
   await waitForClock(page, (await clockOf(page)) + 0.5);
   await type(page, 'GET greeting');
@@ -132,7 +132,7 @@ test('a chosen file is replayed as a dropped one is', async ({ page }) => {
   const file = { name: 'traffic.txt', mimeType: 'text/plain', buffer: Buffer.from('PING\nPING\n') };
   await (await chooser).setFiles(file);
 
-  await expect(form.getByText(/^2 commands of/)).toBeVisible();
+  await expect(form.getByText(/^2 commands from/)).toBeVisible();
 });
 
 test('of many nodes the chosen one comes into sight in the list of shards', async ({ page }) => {

@@ -15,7 +15,7 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
       ['redis.conf', 'min-replicas-to-write 1\n'],
       ['sentinel.conf', 'sentinel monitor orders 10.4.0.1 6379 2\n'],
     ]);
-    await expect(form.getByText(/1 directive taken: min-replicas-to-write 1/)).toBeVisible();
+    await expect(form.getByText(/1 directive applied: min-replicas-to-write 1/)).toBeVisible();
     await expect(form.getByText('10.4.0.1:6379 is A')).toBeVisible();
   });
   await test.step('a log that comes later tells why a failover was given up', async () => {

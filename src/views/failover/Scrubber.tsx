@@ -32,6 +32,10 @@ export function Scrubber({ data }: { readonly data: TimelineData }) {
     goTo(scaleLinear([left, right], [fromUs, toUs]).clamp(true)(clientX));
   };
   const onKey = ({ key, shiftKey }: KeyboardEvent): boolean => {
+    if (key === 'Home' || key === 'End') {
+      goTo(key === 'Home' ? 0 : runClock().headUs);
+      return true;
+    }
     const step = KEY_STEPS[key];
     if (step === undefined) return false;
     const fromUs = Math.min(runClock().cursorUs, view().toUs);

@@ -65,7 +65,7 @@ function ReplayRead({ parsed, isCluster }: ReplayReadProps) {
   const remarks = parsed.remarks.filter((remark) => isCluster || remark !== 'databases');
   const ready = t('setup.replayReady', {
     count: commands.length,
-    clients,
+    clients: t('setup.replayClients', { count: clients }),
     time: formatDuration(durationUs),
     format: t(`setup.format_${format}`),
   });

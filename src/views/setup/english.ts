@@ -81,7 +81,10 @@ export const english = {
     'Drop, choose or paste a file that contains MONITOR output or redis-cli commands, one per line.',
   replayChoose: 'Choose a file',
   replayPaste: 'Commands or MONITOR output',
-  replayReady: '{{count}} commands from {{clients}} clients over {{time}} ({{format}})',
+  replayReady_one: '{{count}} command from {{clients}} over {{time}} ({{format}})',
+  replayReady_other: '{{count}} commands from {{clients}} over {{time}} ({{format}})',
+  replayClients_one: '{{count}} client',
+  replayClients_other: '{{count}} clients',
   replayWrong:
     'The replay input cannot be read. Correct it, or clear it to start without a replay.',
   replayRemove: 'Remove',
