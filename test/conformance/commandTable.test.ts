@@ -3,6 +3,7 @@
  * real one, or tested elsewhere, `differ.test.ts` holds.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { withoutHelpProse } from '../support/helpProse.ts';
 import { ELSEWHERE } from './elsewhere.ts';
 import { RealServer, type RealClient } from './RealServer.ts';
 import { plainReply, readNode, type ReplyNode } from './replies.ts';
@@ -20,8 +21,10 @@ beforeAll(async () => {
 });
 afterAll(() => real.stop());
 
+/** Runs a command on both servers and returns the replies with their descriptions masked. */
 async function both(...argv: string[]): Promise<[real: string, simulated: string]> {
-  return [(await client.send([argv])).join(), simulated.run(argv)];
+  const wanted = (await client.send([argv])).join();
+  return [withoutHelpProse(wanted), withoutHelpProse(simulated.run(argv))];
 }
 
 /** Commands and subcommands come in the order of a hash table: they are sorted, and all else stays as it is. */

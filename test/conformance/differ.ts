@@ -1,11 +1,12 @@
 /**
  * The differential run: the same generated commands to a real server and to a simulated one, replies
- * compared byte by byte.
+ * compared byte by byte, except for the descriptions in HELP and COMMAND DOCS.
  *
  * Commands go in batches: the real server gets a batch at once, the simulated one command by command. At
  * the end of each batch both datasets are compared by DEBUG DIGEST, and what was sent to replicas. After a difference both start empty
  * again, so that one cause is reported once.
  */
+import { withoutHelpProse } from '../support/helpProse.ts';
 import { tieOfTimes } from './closeTimes.ts';
 import { Draw } from './Draw.ts';
 import type { Argv, Family, Plain, Rule } from './Family.ts';
@@ -189,7 +190,7 @@ class Run {
     const tieMs = tieOfTimes(argv, reply, this.#simulated);
     if (tieMs !== null) this.#simulated.expireIn(argv[1] as string, tieMs);
     const simulated = this.#attempt(argv);
-    if (repliesAgree(real, simulated, rule)) return true;
+    if (repliesAgree(withoutHelpProse(real), withoutHelpProse(simulated), rule)) return true;
     this.#report(real, simulated);
     return false;
   }

@@ -1,10 +1,13 @@
 /**
- * Writes the replies of a real redis-server into transcripts: `node captureTranscript.mjs port file…`.
+ * Writes the replies of a real redis-server into transcripts:
+ * `node scripts/runNode.mjs test/fidelity/captureTranscript.mjs port file…`.
  *
- * Orders are kept, what follows `----` is replaced. The server must be freshly started and empty.
+ * The commands are kept, and the replies after `----` are replaced. Descriptions in HELP and COMMAND
+ * DOCS replies are masked. The server must be freshly started and empty.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
+import { withoutHelpProse } from '../support/helpProse.ts';
 import { readReply, shown, splitOrder, withoutChance } from './transcript.mjs';
 
 /** Messages that do not come within this time do not come. */
@@ -68,7 +71,7 @@ async function capture(port, file) {
       const connection = clients.get(client) ?? open(port);
       clients.set(client, connection);
       const reply = await (argv[0] === '<' ? connection.next() : connection.send(argv));
-      replies.push(shown(withoutChance(reply)));
+      replies.push(shown(withoutHelpProse(withoutChance(reply))));
     }
     const answer = replies.length > 0 ? `\n----\n${replies.join('\n')}` : '';
     written.push(orders.join('\n') + answer);

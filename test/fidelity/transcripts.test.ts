@@ -8,10 +8,11 @@ import { listsExtension } from '../../src/engine/commands/lists/listsExtension.t
 import { setsExtension } from '../../src/engine/commands/sets/members.ts';
 import { sortingExtension } from '../../src/engine/commands/sorting/sort.ts';
 import { zsetsExtension } from '../../src/engine/commands/zsets/zsetsExtension.ts';
+import { withoutHelpProse } from '../support/helpProse.ts';
 import { oneServer, type OneServer } from '../support/oneServer.ts';
 import { readTranscript, splitOrder, withoutChance } from './transcript.mjs';
 
-/** Replies of a real 7.0.15, byte for byte. */
+/** Replies of a real 7.0.15, byte for byte, with the descriptions in HELP masked. */
 const FOLDER = new URL('transcripts/', import.meta.url);
 
 const TYPES = [
@@ -44,7 +45,7 @@ test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.txt')))('%s', (na
 
   const answered = lines.map(({ order }) => {
     const reply = answer(server, order);
-    return { order, reply: reply === null ? null : withoutChance(reply) };
+    return { order, reply: reply === null ? null : withoutHelpProse(withoutChance(reply)) };
   });
 
   const wrong = lines

@@ -2,6 +2,7 @@
  * A Sentinel's reply as text that must be the same on both sides: times stand for themselves only by name, and what
  * Redis keeps in a dictionary, which has another order in each process, is sorted.
  */
+import { withoutHelpProse } from '../../support/helpProse.ts';
 import type { Argv } from '../Family.ts';
 import { readNode, type ReplyNode } from '../replies.ts';
 
@@ -25,7 +26,7 @@ const TIMES: ReadonlySet<string> = new Set([
 const LISTS: ReadonlySet<string> = new Set(['masters', 'replicas', 'slaves', 'sentinels']);
 
 export function comparable(argv: Argv, bytes: string): string {
-  const node = readNode(bytes, 0);
+  const node = readNode(withoutHelpProse(bytes), 0);
   if (node === null) return JSON.stringify(bytes);
   const [word = '', sub = ''] = argv.map((each) => each.toLowerCase());
   if (word === 'info' && node.items === null) return infoText(node.text);

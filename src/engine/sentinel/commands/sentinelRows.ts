@@ -1,6 +1,6 @@
 /**
- * The command table rows of SENTINEL as COMMAND describes them in redis-sentinel 7.0.15, with their
- * handlers.
+ * The command table rows of SENTINEL, with their handlers. Arities, flags and versions are those of
+ * redis-sentinel 7.0.15. The summaries are written for this project.
  *
  * Differs from Redis: COMMAND DOCS shows neither their complexity nor their arguments.
  */
@@ -10,52 +10,62 @@ import { error } from '../../server/Reply.ts';
 type Facts = readonly [arity: number, since: string, summary: string, syntax: string];
 
 const SUBCOMMANDS = {
-  ckquorum: [3, '2.8.4', 'Check for a Sentinel quorum', 'master-name'],
-  config: [-3, '6.2.0', 'Configure Sentinel', 'SET parameter value|GET parameter'],
+  ckquorum: [
+    3,
+    '2.8.4',
+    'Check that enough Sentinels are reachable for a quorum and a majority',
+    'master-name',
+  ],
+  config: [
+    -3,
+    '6.2.0',
+    "Read or change this Sentinel's own settings",
+    'SET parameter value|GET parameter',
+  ],
   debug: [
     -2,
     '7.0.0',
-    'List or update the current configurable parameters',
+    'Show or change the internal timing values',
     '[parameter value [parameter value ...]]',
   ],
-  failover: [3, '2.8.4', 'Force a failover', 'master-name'],
-  flushconfig: [2, '2.8.4', 'Rewrite configuration file', ''],
-  'get-master-addr-by-name': [3, '2.8.4', 'Get port and address of a master', 'master-name'],
-  help: [2, '6.2.0', 'Show helpful text about the different subcommands', ''],
+  failover: [3, '2.8.4', 'Promote a replica now, without a vote', 'master-name'],
+  flushconfig: [2, '2.8.4', 'Write the settings and state to sentinel.conf now', ''],
+  'get-master-addr-by-name': [3, '2.8.4', "Look up the current master's address", 'master-name'],
+  help: [2, '6.2.0', 'List the subcommands', ''],
   'info-cache': [
     -3,
     '3.2.0',
-    'Get cached INFO from the instances in the deployment',
+    'Show the last INFO received from a master and its replicas',
     'nodename [nodename ...]',
   ],
   'is-master-down-by-addr': [
     6,
     '2.8.4',
-    'Check if a master is down',
+    'Ask whether a master is seen as down, or ask for a vote',
     'ip port current-epoch runid',
   ],
-  master: [3, '2.8.4', 'Shows the state of a master', 'master-name'],
-  masters: [2, '2.8.4', 'List the monitored masters', ''],
-  monitor: [6, '2.8.4', 'Start monitoring', 'name ip port quorum'],
-  myid: [2, '6.2.0', 'Get the Sentinel instance ID', ''],
-  'pending-scripts': [2, '2.8.4', 'Get information about pending scripts', ''],
-  remove: [3, '2.8.4', 'Stop monitoring', 'master-name'],
-  replicas: [3, '5.0.0', 'List the monitored replicas', 'master-name'],
-  reset: [3, '2.8.4', 'Reset masters by name pattern', 'pattern'],
-  sentinels: [3, '2.8.4', 'List the Sentinel instances', 'master-name'],
+  master: [3, '2.8.4', 'Describe one monitored master', 'master-name'],
+  masters: [2, '2.8.4', 'Describe every monitored master', ''],
+  monitor: [6, '2.8.4', 'Add a master to monitor', 'name ip port quorum'],
+  myid: [2, '6.2.0', "Show this Sentinel's ID", ''],
+  'pending-scripts': [2, '2.8.4', 'Show the scripts that are queued or running', ''],
+  remove: [3, '2.8.4', 'Forget a monitored master', 'master-name'],
+  replicas: [3, '5.0.0', 'Describe each replica of a master', 'master-name'],
+  reset: [3, '2.8.4', 'Clear the discovered state of the masters that fit a pattern', 'pattern'],
+  sentinels: [3, '2.8.4', 'Describe the other Sentinels that monitor a master', 'master-name'],
   set: [
     -5,
     '2.8.4',
-    'Change the configuration of a monitored master',
+    'Change the settings for one master',
     'master-name option value [option value ...]',
   ],
   'simulate-failure': [
     -3,
     '3.2.0',
-    'Simulate failover scenarios',
+    'Make this Sentinel crash during its next failover',
     '[CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]',
   ],
-  slaves: [3, '2.8.0', 'List the monitored slaves', 'master-name'],
+  slaves: [3, '2.8.0', 'Old name of SENTINEL REPLICAS', 'master-name'],
 } as const satisfies Readonly<Record<string, Facts>>;
 
 export type Subcommand = keyof typeof SUBCOMMANDS;
@@ -64,7 +74,7 @@ export type Subcommand = keyof typeof SUBCOMMANDS;
 export function sentinelRows(
   runs: Readonly<Record<Subcommand, CommandSpec['run']>>,
 ): CommandSpec[] {
-  const container = row('sentinel', -2, '2.8.4', 'A container for Sentinel commands', '', () =>
+  const container = row('sentinel', -2, '2.8.4', 'Inspect and control a Sentinel', '', () =>
     error("ERR unknown command 'sentinel'"),
   );
   const subcommands = Object.entries(SUBCOMMANDS).map(([name, [arity, since, summary, syntax]]) =>

@@ -24,20 +24,20 @@ describe('COMMAND DOCS', () => {
     const server = oneServer();
     expect(plain(server.command('COMMAND', 'DOCS', 'getset', 'nosuch', 'GETEX'))).toEqual({
       getset: {
-        summary: 'Set the string value of a key and return its old value',
+        summary: 'Replace a string and reply with the previous one',
         since: '1.0.0',
         group: 'string',
         complexity: 'O(1)',
         doc_flags: ['deprecated'],
         deprecated_since: '6.2.0',
-        replaced_by: '`SET` with the `!GET` argument',
+        replaced_by: 'SET ... GET',
         arguments: [
           { name: 'key', type: 'key', key_spec_index: 0 },
           { name: 'value', type: 'string' },
         ],
       },
       getex: {
-        summary: 'Get the value of a key and optionally set its expiration',
+        summary: 'Read a string and change when it expires',
         since: '6.2.0',
         group: 'string',
         complexity: 'O(1)',
