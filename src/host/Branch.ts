@@ -1,4 +1,7 @@
-/** One line of history: its inputs, how far it was computed, and what was kept of it. */
+/**
+ * One branch of a run's history: its inputs, how far it has been simulated, and its checkpoints and
+ * logs.
+ */
 import type { BranchCard } from '../protocol/messages.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Checkpoints } from './Checkpoints.ts';
@@ -11,14 +14,14 @@ export interface Branch {
   /** -1 for the first branch. */
   readonly parent: number;
   readonly forkedAtUs: number;
-  /** All inputs since the start of the run, the parent's first ones included. */
+  /** All inputs since the start of the run, including those inherited from the parent branch. */
   readonly inputs: TimedInput[];
-  /** The furthest moment computed. */
+  /** The furthest position that has been simulated. */
   head: Moment;
   readonly checkpoints: Checkpoints;
   readonly trace: TraceLog;
   readonly clients: ClientLog;
-  /** Console answers already shown. */
+  /** Number of console replies that have already been shown. */
   repliesShown: number;
 }
 

@@ -1,31 +1,43 @@
-/** How often something is told: no oftener than it is good for, and so that making it leaves most of the time to the run. */
+/**
+ * Rate limiter for updates to the page. It enforces a minimum interval, and lengthens it when an
+ * update is expensive to build, so that most of the time is left for the simulation.
+ */
 
-/** Making it may take one part in this many of the wall time; less of a run that cannot keep its pace. */
+/**
+ * Building updates may use at most 1/`SHARE` of the wall-clock time, or 1/`SHARE_BEHIND` while the
+ * run is falling behind.
+ */
 const SHARE = 8;
 const SHARE_BEHIND = 16;
-/** However dear it was, it comes again after this. */
+/** Upper limit on the interval, however expensive the update was. */
 const GAP_MS_MAX = 1_000;
 
 export class Cadence {
-  /** There is something new to tell. */
+  /** Whether there is a change to send. */
   isWanted = true;
   private nextMs = -Infinity;
   private begunMs = 0;
   private lastCostMs = 0;
 
-  /** Infinity = there is nothing to tell. */
+  /** The time at which the next update is due, or Infinity if there is nothing to send. */
   get dueMs(): number {
     return this.isWanted ? this.nextMs : Infinity;
   }
 
-  /** One that fails from here on is not tried again before something changes. */
+  /**
+   * Records the start of an update. If the update then fails, it is not retried until something
+   * changes.
+   */
   noteBegun(nowMs: number, gapMsMin: number): void {
     this.isWanted = false;
     this.begunMs = nowMs;
     this.nextMs = nowMs + gapMsMin;
   }
 
-  /** One that was dear by chance, such as before its code was compiled, does not count. */
+  /**
+   * Records the end of an update. Uses the lower of the last two costs, to ignore outliers such as
+   * JIT warm-up.
+   */
   noteDone(nowMs: number, isBehind: boolean): void {
     const costMs = Math.min(nowMs - this.begunMs, this.lastCostMs);
     this.lastCostMs = nowMs - this.begunMs;

@@ -1,25 +1,26 @@
 /**
- * When the next checkpoint is due: when replaying from the last one would take this machine `REPLAY_MS`,
- * but never so soon that copying takes more than a small share of the time.
+ * Decides when the next checkpoint is due: when a replay from the last one would take `REPLAY_MS`
+ * on this machine, but never so often that copying takes more than a small share of the time.
  *
- * Measured, hence different on every machine; the run never depends on it (a replay through a checkpoint
- * and one without give the same state).
+ * The decision is based on measurements and therefore differs between machines. It never affects
+ * the result of a run, because a replay gives the same state with or without a checkpoint.
  */
 const REPLAY_MS = 30;
-/** Copying may take one part in this many of the wall time. */
+/** Copying may use at most 1/`COPY_SHARE` of the wall-clock time. */
 const COPY_SHARE = 5;
 const EVENTS_MIN = 2_000;
 /** Weight of the newest measurement in the running mean. */
 const NEW = 0.1;
 
 /**
- * A copy of a heavy run (`isHeavy`) stops it for some tenths of a second. One is made when it saves so long a replay:
- * while somebody watches the run, and where a seek is about to end.
+ * Copying a heavy run (`isHeavy`) pauses it for a few tenths of a second, so a checkpoint is made
+ * only if it saves this much replay time. `passing` applies during playback, `arriving` near the
+ * end of a seek.
  */
 const HEAVY_REPLAY_MS = { passing: 30_000, arriving: 500 } as const;
 
 export class CheckpointPolicy {
-  /** Until something is measured: a slow machine's figure, so that the first checkpoints come early. */
+  /** The initial value is that of a slow machine, so that the first checkpoints are made early. */
   private eventsPerMs = 150;
   private copyMs = 0;
   private lastCopyMs = -Infinity;
@@ -34,7 +35,7 @@ export class CheckpointPolicy {
     this.lastCopyMs = endMs;
   }
 
-  /** @param events handled since the nearest checkpoint before */
+  /** @param events the number of events processed since the previous checkpoint */
   isDue(events: number, nowMs: number): boolean {
     const isFar = events >= Math.max(EVENTS_MIN, this.eventsPerMs * REPLAY_MS);
     return isFar && nowMs - this.lastCopyMs >= this.copyMs * COPY_SHARE;

@@ -1,9 +1,12 @@
 /**
- * Copies of a world along one branch, as few as keep every moment a short replay away.
+ * The checkpoints (copies of the world) of one branch: just enough to reach any position with a
+ * short replay.
  *
- * The start is always among them. When there are too many, or they weigh too much, the one goes whose
- * neighbours lie closest together, the older first: gaps grow evenly over the whole run. A heavy run (`isHeavy`) has no
- * copy of its start, which is made anew, and two others at least: where it was furthest, and where somebody looks.
+ * There is always a checkpoint for the start. When the count or the memory limit is exceeded, the
+ * checkpoint with the closest neighbours is dropped, the older one first, so the gaps grow evenly
+ * over the whole run. A heavy run (`isHeavy`) recreates its start instead of storing a copy. It
+ * keeps at least two other checkpoints: one at its furthest position, and one near the position
+ * being viewed.
  */
 import { must } from '../base/assert.ts';
 import type { EngineWorld, Weight } from '../engine/Engine.ts';
@@ -11,15 +14,18 @@ import { isBefore, type Moment } from './Moment.ts';
 
 export interface Checkpoint {
   readonly moment: Moment;
-  /** Never run: it is copied again before anything happens to it. Null: the start of a heavy run. */
+  /**
+   * A snapshot that is never advanced; it is copied again before use. Null for the start of a heavy
+   * run.
+   */
   readonly world: EngineWorld | null;
-  /** Estimated. */
+  /** Estimated memory usage. */
   readonly weight: Weight;
 }
 
 const COUNT_MAX = 128;
 export const COPIES_BYTES_MAX = 320 * 1024 * 1024;
-/** Kept of a branch that is left: enough to come back. */
+/** Number of checkpoints kept for an inactive branch, enough to switch back to it. */
 const COUNT_LEFT = 6;
 
 export class Checkpoints {
@@ -39,7 +45,10 @@ export class Checkpoints {
     return must(this.list[this.list.length - 1], 'the start is always a checkpoint');
   }
 
-  /** The last one that is at or before the wanted place. */
+  /**
+   * Returns the last checkpoint that satisfies `isUsable`, i.e. that is at or before the target
+   * position.
+   */
   lastWhere(isUsable: (moment: Moment) => boolean): Checkpoint {
     for (let i = this.list.length - 1; i > 0; i--) {
       const checkpoint = this.list[i] as Checkpoint;
@@ -48,7 +57,7 @@ export class Checkpoints {
     return must(this.list[0], 'the start is always a checkpoint');
   }
 
-  /** The copies of earlier places, the latest first. */
+  /** Yields the snapshots from before the given position, newest first. */
   *worldsBefore({ events }: Moment): IterableIterator<EngineWorld> {
     for (let i = this.list.length - 1; i >= 0; i--) {
       const { moment, world } = this.list[i] as Checkpoint;
@@ -56,7 +65,10 @@ export class Checkpoints {
     }
   }
 
-  /** Events between the checkpoints around this place, for deciding whether another is worth it. */
+  /**
+   * Returns the number of events since the previous checkpoint, which determines whether a new one
+   * is worthwhile.
+   */
   eventsSinceLast(moment: Moment): number {
     return moment.events - this.lastWhere((one) => one.events <= moment.events).moment.events;
   }
@@ -80,22 +92,25 @@ export class Checkpoints {
     return must(this.list[0], 'there is always a checkpoint');
   }
 
-  /** Forgets the first: what lies before the second can no longer be reached. */
+  /** Drops the first checkpoint. Positions before the second one become unreachable. */
   dropOldest(): void {
     if (this.list.length > 1) this.list.shift();
   }
 
-  /** All of them, as `change` makes them. */
+  /** Returns a new list in which `change` has been applied to every checkpoint. */
   map(change: (checkpoint: Checkpoint) => Checkpoint): Checkpoints {
     return new Checkpoints(this.list.map(change));
   }
 
-  /** The checkpoints that a branch leaving at this moment shares with us. */
+  /** Returns the checkpoints shared with a branch that forks at this position. */
   upTo(moment: Moment): Checkpoints {
     return new Checkpoints(this.list.filter((one) => !isBefore(moment, one.moment)));
   }
 
-  /** The branch is left: keeps a few, or none that is heavy. */
+  /**
+   * Called when the branch becomes inactive. Keeps only a few checkpoints, or only the start for a
+   * heavy run.
+   */
   rest(): void {
     while (this.list.length > (this.isHeavy ? 1 : COUNT_LEFT)) this.dropOne(null);
   }

@@ -1,18 +1,22 @@
 /**
- * The clients' results in each virtual second of a branch, noted once, when it was first computed: charts
- * show a stretch that was passed in a moment, or lies before a link's, as if one had watched it.
+ * The client results for each simulated second of a branch, recorded when that second is first
+ * simulated. This lets charts show periods that were skipped by a seek or that precede the start
+ * time of a shared link.
  */
 import type { ClientSecond } from '../protocol/messages.ts';
 
-/** Older seconds are forgotten; more than the page's charts show. */
+/** Older seconds are dropped. The limit is more than the charts show. */
 const SECONDS_MAX = 3_600;
 
 export class ClientLog {
-  /** Seconds in front of this are noted, or had nobody to note them. */
+  /** The next second to record. Earlier seconds have been recorded or were skipped. */
   nextSecond = 1;
   private seconds: ClientSecond[] = [];
 
-  /** @param read the last full second of a world that stands in `second`; asked only if it is new */
+  /**
+   * @param read returns the last complete second of a world that is in `second`; called only if
+   *   `second` is new
+   */
   note(second: number, read: () => ClientSecond): void {
     if (second < this.nextSecond) return;
     this.nextSecond = second + 1;
@@ -20,12 +24,12 @@ export class ClientLog {
     if (this.seconds.length > SECONDS_MAX) this.seconds.splice(0, SECONDS_MAX / 10);
   }
 
-  /** The entries for a moment in `second` or later. */
+  /** Returns the entries from `second` on. */
   from(second: number): readonly ClientSecond[] {
     return this.seconds.slice(this.indexOf(second));
   }
 
-  /** The log of a branch that leaves this one in `second`. */
+  /** Returns the log for a branch that forks from this one during `second`. */
   forkIn(second: number): ClientLog {
     const fork = new ClientLog();
     fork.seconds = this.seconds.slice(0, this.indexOf(second + 1));

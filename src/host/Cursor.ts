@@ -1,4 +1,4 @@
-/** A world that moves along one branch, taking the branch's inputs as it passes them. */
+/** A world that advances along one branch and applies the branch's inputs as it reaches them. */
 import { must } from '../base/assert.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
@@ -33,7 +33,7 @@ export class Cursor {
     return isBefore(this.moment, this.branch.head);
   }
 
-  /** Goes to another place at once. */
+  /** Moves the cursor directly to another position, without replaying. */
   jump(branch: Branch, world: EngineWorld, moment: Moment): void {
     this.branch = branch;
     this.world = world;
@@ -42,14 +42,14 @@ export class Cursor {
   }
 
   /**
-   * Handles everything up to and including `untilUs`, at most `eventsMax` events. An input is given when
-   * every event of its microsecond has been handled.
+   * Processes events up to and including `untilUs`, at most `eventsMax` of them. An input is
+   * applied after all events of its microsecond.
    *
-   * @returns whether `untilUs` is reached
+   * @returns whether `untilUs` was reached
    */
   advance(untilUs: number, eventsMax: number): boolean {
     const { engine, world, branch } = this;
-    // Replaying what is already known needs no trace; its numbers are counted all the same.
+    // Tracing is off while replaying known history. Trace sequence numbers still advance.
     this.sink.isOn = this.events + eventsMax >= branch.head.events;
     for (let left = eventsMax; left > 0;) {
       const next = branch.inputs[this.inputs];
@@ -57,14 +57,18 @@ export class Cursor {
       left -= isDue ? this.approach(next, left) : this.handle(untilUs, left);
       if (left === 0) break;
       if (!isDue) return this.arrive(true);
-      // An input that was accepted once is accepted again; one of a foreign link may be refused, always.
+      // Replay is deterministic: an input is either always accepted or, if it came from a link,
+      // possibly always rejected.
       engine.giveInput(world, next.input);
       this.inputs++;
     }
     return this.arrive(false);
   }
 
-  /** Goes on, from before it, to a place where this branch has been. Its sink is as the caller left it. */
+  /**
+   * Replays forward to a position that this branch has already reached. Does not change the
+   * settings of the sink.
+   */
   catchUp({ nowUs, events, inputs }: Moment): void {
     while (this.inputs < inputs) {
       const next = must(this.branch.inputs[this.inputs], 'a branch knows its inputs');
@@ -77,7 +81,7 @@ export class Cursor {
     this.arrive(false);
   }
 
-  /** @returns events handled */
+  /** @returns the number of events processed */
   private approach(next: TimedInput, eventsMax: number): number {
     const handled = runUpToInput(this.engine, this.world, next, this.events, eventsMax);
     this.events += handled;
@@ -90,7 +94,10 @@ export class Cursor {
     return handled;
   }
 
-  /** This world was just given an input: it precedes what a script or a link has in store. */
+  /**
+   * Records an input that was just applied to the world. It is inserted before any inputs scheduled
+   * by a script or link.
+   */
   noteInput(input: TimedInput): void {
     this.branch.inputs.splice(this.inputs, 0, input);
     this.inputs++;

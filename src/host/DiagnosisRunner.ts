@@ -1,4 +1,7 @@
-/** Works on the requests `run.diagnose` and `run.survey` in slices, and tells what is known whenever it is more. */
+/**
+ * Processes `run.diagnose` and `run.survey` requests in time slices, and posts partial results as
+ * they become available.
+ */
 import { fail, ok } from '../base/Result.ts';
 import type { Answer, ToPage } from '../protocol/messages.ts';
 import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
@@ -17,10 +20,13 @@ export class DiagnosisRunner {
   private readonly engine: Engine;
   private readonly port: RunnerPort;
   private readonly sliceMs: number;
-  /** The latest question of each kind counts: a page that asks again has done something meanwhile. */
+  /**
+   * The latest request of each kind. It supersedes earlier ones, because the page only asks again
+   * after a change.
+   */
   private readonly latest = new Map<DiagnosisRequest, Steps<void>>();
 
-  /** @param sliceMs how long other work on this thread may have to wait */
+  /** @param sliceMs the longest time that other work on this thread may be blocked */
   constructor(engine: Engine, port: RunnerPort, sliceMs: number) {
     this.engine = engine;
     this.port = port;

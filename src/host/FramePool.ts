@@ -1,4 +1,7 @@
-/** Buffers that travel to the page and back; a frame is sent only when one of them is at home. */
+/**
+ * A pool of frame buffers that are transferred to the page and back. A frame is sent only when a
+ * buffer is available.
+ */
 const BUFFERS = 3;
 
 export class FramePool {
@@ -9,7 +12,10 @@ export class FramePool {
     return this.away < BUFFERS;
   }
 
-  /** A buffer of at least `byteLength` bytes, with room to grow so that it need not be made anew. */
+  /**
+   * Returns a buffer of at least `byteLength` bytes. New buffers have spare capacity, to avoid
+   * frequent reallocation.
+   */
   take(byteLength: number): ArrayBuffer {
     this.away++;
     const known = this.home.pop();
@@ -17,7 +23,7 @@ export class FramePool {
     return new ArrayBuffer(2 ** Math.ceil(Math.log2(byteLength + 4_096)));
   }
 
-  /** The page gives one back. A page that returns what it never got only costs itself frames. */
+  /** Takes a buffer back from the page. Returning an invalid buffer is harmless to the host. */
   giveBack(buffer: unknown): void {
     this.away = Math.max(0, this.away - 1);
     if (buffer instanceof ArrayBuffer && buffer.byteLength > 0 && this.home.length < BUFFERS)

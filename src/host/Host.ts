@@ -1,9 +1,11 @@
 /**
- * The host's front: takes the page's messages, answers each, and keeps turns going.
+ * The entry point of the host: receives messages from the page, replies to each request, and
+ * schedules turns.
  *
- * Nothing throws across the wall. What a simulated process throws ends that process (`Run.ts`), what an observer
- * throws costs what it was to show. Any other failed claim ends the run with a `crashed` event that carries its
- * reproduction; the host itself goes on and can open another run.
+ * No exception crosses the worker boundary. An exception in a simulated process crashes only that
+ * process (`Run.ts`), and one in an observer loses only that observer's output. Any other failed
+ * assertion ends the run with a `crashed` event that contains the data to reproduce it. The host
+ * itself survives and can open another run.
  */
 import { AssertionFailure } from '../base/assert.ts';
 import { fail } from '../base/Result.ts';
@@ -28,23 +30,26 @@ import { NOTHING_WANTED } from './Publisher.ts';
 import { Session } from './Session.ts';
 import { Run } from './Run.ts';
 
-/** The next turn shows what the last one could not get to. */
+/**
+ * Delay before the next turn after an observer has failed. That turn publishes whatever the failed
+ * one skipped.
+ */
 const AFTER_FAILURE_MS = 15;
 
 export class Host implements HostContext {
   session: Session | null = null;
-  /** Kept from run to run: the page's panels stay as they are. */
+  /** The page's subscription. It is kept across runs, because the visible panels do not change. */
   wants: ViewWants = NOTHING_WANTED;
   readonly port: HostPort;
   readonly engine: Engine;
   private readonly lua: LuaGate;
   private readonly pool = new FramePool();
-  /** Requests not answered yet; a crash answers them all. */
+  /** Pending requests. A crash fails all of them. */
   private readonly open = new Map<number, Reply<RequestName>>();
-  /** The run that is being made: part of a crash's reproduction. */
+  /** The run that is currently being opened, kept for the crash report. */
   private opening: { readonly setup: RunSetup; readonly inputs: readonly TimedInput[] } | null =
     null;
-  /** Turns that were scheduled before this number are void. */
+  /** Number of the latest scheduled turn. Turns with a lower number are ignored. */
   private turnNumber = 0;
   private dueMs = Infinity;
 
@@ -61,7 +66,7 @@ export class Host implements HostContext {
     this.port.post({ kind: 'event', name: 'host.ready', payload }, []);
   }
 
-  /** One message of the page. Whatever it holds, the answer is a message too. */
+  /** Handles one message from the page. Never throws: errors are sent back as messages. */
   receive(message: unknown): void {
     const { id, name, payload, buffer } = (message ?? {}) as Record<string, unknown>;
     if (name === 'frame.return') this.pool.giveBack(buffer);
@@ -139,7 +144,10 @@ export class Host implements HostContext {
     if (waitMs < Infinity) this.wake(waitMs);
   }
 
-  /** Anything thrown inside is a bug of ours; one in an observer has done no harm. */
+  /**
+   * Runs `work` and catches internal errors. An error in an observer leaves the run intact; any
+   * other crashes the run.
+   */
   private guard(work: () => void, onLookFailure: (failure: LookFailure) => void): void {
     try {
       work();

@@ -1,4 +1,4 @@
-/** The context in which the host's handlers of requests work. */
+/** The context that is passed to the host's request handlers. */
 import type {
   Answer,
   RequestName,
@@ -19,7 +19,10 @@ export interface HostContext {
   wants: ViewWants;
   readonly port: HostPort;
   readonly engine: Engine;
-  /** Calls `go` when the engine has all that `payload` may need, mostly at once; or with why it has not. */
+  /**
+   * Calls `go` once the engine has loaded everything that `payload` may need (usually immediately),
+   * or with an error if loading fails.
+   */
   whenReadyFor(payload: unknown, go: (refusal: RequestError | null) => void): void;
   openRun(setup: RunSetup, inputs: readonly TimedInput[]): Session;
 }

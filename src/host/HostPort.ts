@@ -1,7 +1,8 @@
 /**
- * The host's surroundings: a clock, a timer, a way out, and compression.
+ * The host's environment: a clock, a timer, a message channel and compression.
  *
- * The worker, the bridge and the tests each bring their own; the host itself runs anywhere.
+ * The worker, the bridge and the tests each provide their own implementation, so the host itself
+ * runs anywhere.
  */
 import type { ToPage } from '../protocol/messages.ts';
 import type { Codec } from '../formats/runs/Codec.ts';
@@ -9,11 +10,14 @@ import type { Codec } from '../formats/runs/Codec.ts';
 export interface HostPort {
   /** Monotonic wall clock in ms; only pacing and slice lengths depend on it, never the run. */
   nowMs(): number;
-  /** Calls `turn` once after about `delayMs`; 0 = as soon as waiting messages were delivered. */
+  /**
+   * Calls `turn` once after about `delayMs`. With 0, calls it as soon as pending messages have been
+   * delivered.
+   */
   schedule(delayMs: number, turn: () => void): void;
-  /** Sends a message to the page; buffers in `transfer` change hands. */
+  /** Sends a message to the page. Ownership of the buffers in `transfer` is transferred. */
   post(message: ToPage, transfer: readonly ArrayBuffer[]): void;
   readonly codec: Codec;
-  /** Gives the engine Lua; absent = it has it from the start. */
+  /** Loads Lua into the engine. Absent if Lua is already loaded. */
   readonly fetchLua?: (done: (isThere: boolean) => void) => void;
 }

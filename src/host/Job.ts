@@ -1,10 +1,13 @@
-/** Work that may take longer than a slice: a seek, a step. One at a time; a newer one replaces it. */
+/**
+ * Work that may take longer than one time slice, such as a seek or a step. Only one job runs at a
+ * time, and a new job replaces the current one.
+ */
 export interface Job {
-  /** Does a bit of it; true when it is done. */
+  /** Does a small amount of work. Returns true when the job is finished. */
   work(): boolean;
 }
 
-/** One job, then the other. */
+/** Returns a job that runs two jobs in sequence. */
 export function inTurn(first: Job, then: () => Job): Job {
   let second: Job | null = null;
   return {
@@ -16,5 +19,5 @@ export function inTurn(first: Job, then: () => Job): Job {
   };
 }
 
-/** Events between two looks at the clock. */
+/** Number of events processed between two checks of the clock. */
 export const EVENTS_PER_LOOK = 256;

@@ -1,15 +1,22 @@
-/** Holds back what may bring a script until the engine has Lua. Requests keep their order. */
+/**
+ * Delays requests that may run a script until the engine has loaded Lua. The order of requests is
+ * preserved.
+ */
 import type { RequestError } from '../protocol/messages.ts';
 import type { HostPort } from './HostPort.ts';
 
 /**
- * Commands that run Lua, a directive that may give them other names, files, which may hold libraries, and bytes of real
- * programs, which only a node can read.
+ * Matches anything that may need Lua: scripting commands, `rename-command` (which can alias them),
+ * files (which may contain function libraries), and raw data from external clients (which only a
+ * node can parse).
  */
 const SIGNS =
   /^(?:(?:eval|evalsha|fcall)(?:_ro)?|script|function|files\.give|outside\.data)$|^rename-command /i;
 
-/** Whether any text or name in it, however deep, is one of the signs. A false alarm costs a download. */
+/**
+ * Whether any string or key in the payload, at any depth, matches `SIGNS`. A false positive only
+ * costs a download.
+ */
 export function mayNeedLua(payload: unknown): boolean {
   const found = new Set<unknown>([payload]);
   for (const value of found) {
@@ -31,16 +38,16 @@ const NOT_FETCHED: RequestError = {
 type Go = (refusal: RequestError | null) => void;
 
 export class LuaGate {
-  /** Null: Lua is there. */
+  /** Null once Lua is loaded. */
   private fetchLua: NonNullable<HostPort['fetchLua']> | null;
-  /** Null: nothing is being fetched. */
+  /** Requests queued while Lua is loading, or null if no download is in progress. */
   private waiting: { readonly needsLua: boolean; readonly go: Go }[] | null = null;
 
   constructor({ fetchLua }: HostPort) {
     this.fetchLua = fetchLua ?? null;
   }
 
-  /** Calls `go` when all that `payload` may need is there, mostly at once. */
+  /** Calls `go` once everything that `payload` may need is loaded, which is usually immediately. */
   pass(payload: unknown, go: Go): void {
     if (this.fetchLua === null) return go(null);
     const needsLua = mayNeedLua(payload);

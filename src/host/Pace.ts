@@ -1,22 +1,24 @@
 /**
- * Virtual time against wall time: where the run should be now, and how fast it really went.
+ * Paces simulated time against wall-clock time: computes the time that the run should have reached,
+ * and measures its actual speed.
  *
- * A run that cannot keep up is not given the debt: the clock is slower and `behind` says so. A heavy run (`isHeavy`) does
- * most of a second's work in a tenth of it, and far more when a site is lost: it may owe some seconds, and hurries
- * until they are made up.
+ * A run that cannot keep up does not accumulate a backlog. Its clock runs slower, and `behind`
+ * reports that. A heavy run (`isHeavy`) has bursty load: it does most of each second's work in a
+ * tenth of that second, and far more when a site fails. It may therefore fall a few seconds behind,
+ * and then runs faster until it has caught up.
  */
 const WINDOW_MS = 1_000;
-/** Less than this measured: no verdict. */
+/** Minimum measurement period for deciding whether the run is behind. */
 const WINDOW_MIN_MS = 400;
-/** Debt in wall ms beyond which it is forgiven. */
+/** Maximum backlog in wall-clock ms. Anything beyond it is discarded. */
 const DEBT_MS_MAX = 150;
 const HEAVY_DEBT_MS_MAX = 5_000;
-/** Times its speed at which a run makes up for a greater debt. */
+/** Speed multiplier at which a run catches up on a larger backlog. */
 const HURRY = 3;
 const BEHIND_BELOW = 0.93;
 const AHEAD_ABOVE = 0.98;
 
-/** A clock that the run follows, and that is put back to it when the run is too far behind. */
+/** A target clock for the run to follow. It is set back when the run falls too far behind. */
 class Lead {
   private speed = 1;
   private anchorMs = 0;
@@ -56,7 +58,7 @@ export class Pace {
     this.even = new Lead(isHeavy ? HEAVY_DEBT_MS_MAX : DEBT_MS_MAX);
   }
 
-  /** Counts from here: after play, pause, seek and every change of speed. */
+  /** Resets the reference point. Called after play, pause, seek and every change of speed. */
   restart(speed: number, nowMs: number, nowUs: number): void {
     this.speed = speed;
     this.even.set(speed, nowMs, nowUs);
@@ -66,13 +68,16 @@ export class Pace {
     this.achieved = 0;
   }
 
-  /** The time that the run should have reached at `nowMs`; Infinity = as far as it gets. */
+  /**
+   * Returns the simulated time that the run should have reached at `nowMs`, or Infinity at maximum
+   * speed.
+   */
   targetUs(nowMs: number): number {
     if (this.speed === 0) return Infinity;
     return Math.min(this.even.atUs(nowMs), this.hurried.atUs(nowMs));
   }
 
-  /** After a slice: the run stands at `nowUs`. */
+  /** Records that the run has reached `nowUs` at the end of a time slice. */
   note(nowMs: number, nowUs: number): void {
     this.even.waitFor(nowMs, nowUs);
     this.hurried.waitFor(nowMs, nowUs);

@@ -1,8 +1,9 @@
 /**
- * Moves a run on while it plays: at a pace, as fast as it goes, or until something happens; or part by part, each in
- * the time that it was given on screen.
+ * Advances a run during playback: at a fixed speed, at maximum speed, until a condition is met, or
+ * segment by segment with a given on-screen duration for each.
  *
- * Owns no timer: `Session` calls `play` once a turn and asks how soon the next turn should come.
+ * The player has no timer of its own. `Session` calls it once per turn and asks when the next turn
+ * is due.
  */
 import type { Leg, RunUntil } from '../protocol/messages.ts';
 import { EVENTS_PER_LOOK } from './Job.ts';
@@ -10,15 +11,15 @@ import { RUN_US_MAX } from '../protocol/limits.ts';
 import { Pace } from './Pace.ts';
 import type { Run } from './Run.ts';
 
-/** Turns of a run that is on time. */
+/** Interval between turns while the run is keeping up. */
 const TURN_MS = 8;
-/** Longest leap between two looks at the clock when there is hardly an event. */
+/** Maximum simulated time between two checks of the clock, for runs with very few events. */
 const LEAP_US = 1_000_000;
 
 export class Player {
   isPlaying = false;
   until: RunUntil | null = null;
-  /** Still to be played in their own time, the present one first. */
+  /** The remaining playback segments, starting with the current one. */
   private legs: readonly Leg[] = [];
   private legSpeed = 1;
   private stopsAfterLegs = false;
@@ -31,7 +32,7 @@ export class Player {
     this.pace = new Pace(run.isHeavy);
   }
 
-  /** Wanted virtual seconds per wall second; 0 = as fast as possible. */
+  /** Target speed in simulated seconds per wall-clock second, or 0 for maximum speed. */
   get speed(): number {
     return this.legs.length > 0 ? this.legSpeed : this.ownSpeed;
   }
@@ -47,14 +48,14 @@ export class Player {
     this.restart(nowMs);
   }
 
-  /** After a pause the rest of the parts is shown in their own time. */
+  /** Pauses playback. The remaining segments keep their speeds when playback resumes. */
   pause(nowMs: number): void {
     this.isPlaying = false;
     this.until = null;
     this.restart(nowMs);
   }
 
-  /** @param stops whether the run then stands still */
+  /** @param stops whether to pause after the last segment */
   glide(legs: readonly Leg[], stops: boolean, nowMs: number): void {
     this.legs = legs.filter(({ untilUs }) => untilUs > this.run.nowUs);
     this.stopsAfterLegs = stops;
@@ -63,7 +64,9 @@ export class Player {
     this.beginLeg(nowMs);
   }
 
-  /** The run is somewhere else, or its future is another one. */
+  /**
+   * Discards the remaining segments, e.g. after a seek or an input that changes what happens next.
+   */
   endLegs(): void {
     this.legs = [];
   }
@@ -83,12 +86,18 @@ export class Player {
     this.restart(nowMs);
   }
 
-  /** The run was moved by something else: time counts from here. */
+  /**
+   * Restarts pacing from the current position, after something other than playback has moved the
+   * run.
+   */
   restart(nowMs: number): void {
     this.pace.restart(this.until === null ? this.speed : 0, nowMs, this.run.nowUs);
   }
 
-  /** One turn: plays until the target, the end of the slice, or what is waited for. */
+  /**
+   * Plays one turn, until the target time, the end of the time slice, or the stop condition is
+   * reached.
+   */
   turn(nowMs: () => number, sliceEndMs: number): void {
     const legEndUs = this.legs[0]?.untilUs ?? Infinity;
     const targetUs = Math.min(this.pace.targetUs(nowMs()), legEndUs, RUN_US_MAX);
@@ -110,12 +119,12 @@ export class Player {
     this.beginLeg(nowMs);
   }
 
-  /** 0 when there is work waiting. */
+  /** Returns the delay until the next turn, or 0 if work is pending. */
   waitMs(nowMs: number): number {
     return this.pace.targetUs(nowMs) - this.run.nowUs > TURN_MS * 1_000 * this.speed ? 0 : TURN_MS;
   }
 
-  /** Advances and stops as soon as what is waited for has happened. */
+  /** Advances the run, and stops as soon as the `until` condition is met. */
   private watch(until: RunUntil, untilUs: number): void {
     const { run } = this;
     const endUs = until.kind === 'time' ? until.atUs : until.atMostUs;

@@ -1,4 +1,6 @@
-/** The things that a page is shown: a world, the history around it, and what consoles printed. */
+/**
+ * The parts of a run that are published to a page: the world, its history and the console output.
+ */
 import type { Branch } from './Branch.ts';
 import type { ClientLog } from './ClientLog.ts';
 import type { EngineWorld, NumberedReply } from '../engine/Engine.ts';
@@ -9,10 +11,10 @@ export interface PublishedRun {
   readonly branch: {
     readonly id: number;
     readonly trace: TraceLog;
-    /** Absent = nobody counts: the page samples for itself. */
+    /** Absent if the host does not record client results. The page then samples them itself. */
     readonly clients?: ClientLog;
   };
   readonly branches: readonly Pick<Branch, 'id' | 'parent' | 'forkedAtUs' | 'inputs' | 'head'>[];
-  /** Console answers that were not shown before. */
+  /** Returns the console replies that have not been shown yet. */
   takeReplies(): readonly NumberedReply[];
 }

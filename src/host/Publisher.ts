@@ -1,8 +1,9 @@
 /**
- * Sends the page everything that it gets without asking: frames, summary, trace, transport, branches, console answers.
+ * Pushes updates to the page: frames, summaries, trace events, transport state, branches and
+ * console replies.
  *
- * Everything is told only when it changed, and no oftener than it is good for: a frame at most every
- * animation frame, a summary ten times a second; where they are dear, more seldom (`Cadence`).
+ * Each is sent only when it has changed, and is rate-limited: at most one frame per animation frame
+ * and ten summaries per second, or fewer when they are expensive to build (`Cadence`).
  */
 import type {
   ConsoleReply,
@@ -28,7 +29,10 @@ import { LookFailure } from './guardLook.ts';
 
 const FRAME_MS = 15;
 const SUMMARY_MS = 100;
-/** That of a large run is dear for the page too, and its figures are read more slowly. */
+/**
+ * Summary interval for large runs. Their summaries are also expensive for the page, and take the
+ * user longer to read.
+ */
 const LARGE_SUMMARY_MS = 250;
 const CLOCK_MS = 50;
 
@@ -45,7 +49,7 @@ export class Publisher {
   private readonly port: Pick<HostPort, 'post' | 'nowMs'>;
   private readonly engine: Engine;
   private readonly run: PublishedRun;
-  /** The shown branch's events, as far as summaries have read them. */
+  /** The trace of the current branch, with the state of the summary's incremental readers. */
   private past: { readonly log: TraceLog; readonly read: TracePast } | null = null;
   private readonly frames = new Cadence();
   private readonly summaries = new Cadence();
@@ -74,21 +78,24 @@ export class Publisher {
     this.pool = pool;
   }
 
-  /** The world has moved, or is to be shown otherwise. */
+  /** Requests a new frame and summary, because the world or the subscription has changed. */
   noteChange(): void {
     this.frames.isWanted = true;
     this.summaries.isWanted = true;
   }
 
-  /** A page that asks to play or pause gets the transport, also when nothing has changed by it. */
+  /**
+   * Forces the transport state to be resent. A play or pause request always gets an update, even if
+   * it changed nothing.
+   */
   noteAsked(): void {
     this.sentTransport = '';
   }
 
-  /** Notes the lag at a moment of which the page gets no frame. */
+  /** Samples the replication lag at a time for which the page receives no frame. */
   sampleLag(transport: TransportState): void {
     const { world } = this.run.cursor;
-    // A playing clock asks for the cheaper reading of a large cluster.
+    // Setting `playing` selects the cheaper way to read a large cluster.
     const clock = { ...transport, playing: true };
     try {
       const buffer = this.engine.look.fillFrame(
@@ -99,21 +106,21 @@ export class Publisher {
       );
       this.passedLag.push({ branch: this.run.branch.id, moment: readLagMoment(readFrame(buffer)) });
     } catch (thrown) {
-      // `guardLook` has reported it, and the seek must go on.
+      // `guardLook` has already reported the error, and the seek must continue.
       if (!(thrown instanceof LookFailure)) throw thrown;
     }
   }
 
-  /** Tells what is due. */
+  /** Sends all updates that are due. */
   publish(nowMs: number, transport: TransportState): void {
     this.publishHistory(nowMs, transport.playing || transport.seeking);
     for (const reply of joinOutput(this.run.takeReplies())) this.post('console.reply', reply);
-    // The frame of a run that stands still is read more closely.
+    // Send a new frame on pause, because frames of a paused run are more precise.
     if (this.wasPlaying && !transport.playing) this.frames.isWanted = true;
     this.wasPlaying = transport.playing;
     this.publishTransport(nowMs, transport);
     this.publishBranches();
-    // Those of a small run cost nothing worth measuring.
+    // Updates for a small run are too cheap to be worth timing.
     const clock = (): number => (this.run.branch.trace.isLarge ? this.port.nowMs() : nowMs);
     const isSummaryDue = nowMs >= this.summaryDueMs;
     try {
@@ -128,13 +135,15 @@ export class Publisher {
     return this.pool.hasRoom ? this.frames.dueMs : Infinity;
   }
 
-  /** A summary waits for a frame of the same moment, if one is coming, because the page reads the two together. */
+  /**
+   * A summary is delayed until any pending frame is due, because the page reads the two together.
+   */
   private get summaryDueMs(): number {
     const { frameDueMs, summaries } = this;
     return frameDueMs === Infinity ? summaries.dueMs : Math.max(summaries.dueMs, frameDueMs);
   }
 
-  /** Ms until something postponed may be told; Infinity when there is nothing. */
+  /** Returns the ms until the next postponed update is due, or Infinity if there is none. */
   waitMs(nowMs: number): number {
     const trace = this.feed?.dueMs ?? Infinity;
     const clock = this.isClockDue ? this.clockMs + CLOCK_MS : Infinity;
@@ -169,7 +178,9 @@ export class Publisher {
     this.frames.noteDone(clock(), transport.behind);
   }
 
-  /** A change of state at once, a mere step of the clock now and then. */
+  /**
+   * Sends state changes immediately, and throttles updates in which only the clock has advanced.
+   */
   private publishTransport(nowMs: number, transport: TransportState): void {
     const { nowUs, headUs, pace: _pace, ...state } = transport;
     const text = JSON.stringify(state);
@@ -190,7 +201,7 @@ export class Publisher {
     this.post('branches', branches.map(branchCard));
   }
 
-  /** Sends what the branch remembers of its past, all of it when another one is shown. */
+  /** Sends the new part of the branch's history, or all of it after a switch to another branch. */
   private publishHistory(nowMs: number, isMoving: boolean): void {
     const { branch } = this.run;
     const reset = branch.id !== this.sentBranch;
@@ -201,7 +212,10 @@ export class Publisher {
     if (branch.clients !== undefined) this.publishClients(branch.clients, reset);
   }
 
-  /** Up to which moment this branch is the same as the one that was shown; -1 if it was not forked from it. */
+  /**
+   * The time up to which this branch is identical to the previously published one, or -1 if it is
+   * not a fork of it.
+   */
   private get sharedUntilUs(): number {
     const own = this.run.branches.find(({ id }) => id === this.run.branch.id);
     return this.sentBranch >= 0 && own?.parent === this.sentBranch ? own.forkedAtUs : -1;
@@ -227,7 +241,10 @@ export class Publisher {
   }
 }
 
-/** Shards follow from them. */
+/**
+ * Whether the node cards are unchanged. Shards are derived from the cards, so they need no separate
+ * comparison.
+ */
 function areSame(cards: readonly NodeCard[], former: readonly NodeCard[]): boolean {
   const fields = Object.keys(cards[0] ?? {}) as (keyof NodeCard)[];
   const isSame = (card: NodeCard, at: number): boolean =>
@@ -235,7 +252,10 @@ function areSame(cards: readonly NodeCard[], former: readonly NodeCard[]): boole
   return cards.length === former.length && cards.every(isSame);
 }
 
-/** Programs print thousands of short pieces a second: what one printed since the last turn is told at once. */
+/**
+ * Merges consecutive output chunks from the same program, which can print thousands of short chunks
+ * per second.
+ */
 function joinOutput(replies: readonly NumberedReply[]): readonly ConsoleReply[] {
   const joined: ConsoleReply[] = [];
   for (const { reply } of replies) {

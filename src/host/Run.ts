@@ -1,8 +1,9 @@
 /**
- * One opened run and its whole past: branches, checkpoints, and the cursor that stands somewhere in it.
+ * An open run and its entire history: branches, checkpoints, and a cursor for the current position.
  *
- * History is setup + inputs. Going somewhere is: the nearest copy before it, then replay. Nothing here
- * knows wall time, pages or messages; `Session` slices the work and paces it.
+ * The history consists of the setup and the inputs. A seek restores the nearest earlier checkpoint
+ * and replays from there. This module is independent of wall-clock time, pages and messages;
+ * `Session` does the time slicing and pacing.
  */
 import { assert, must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
@@ -20,10 +21,13 @@ import { beyond } from '../formats/validation/keepWithin.ts';
 import { isBefore, START, type Moment } from './Moment.ts';
 import { TraceLog } from './TraceLog.ts';
 
-/** More events within one microsecond can only be a loop without cost: a bug. */
+/**
+ * More events than this within one microsecond indicate a bug: a loop that consumes no simulated
+ * time.
+ */
 const EVENTS_PER_US_MAX = 1_000_000;
 
-/** Part of a history that was made elsewhere. Its worlds write to `sink`. */
+/** A section of history that was recorded elsewhere. Its worlds write to `sink`. */
 export interface PastStretch {
   readonly branch: Branch;
   readonly sink: HistorySink;
@@ -36,13 +40,19 @@ export class Run {
   readonly sink: HistorySink;
   /** See `isHeavy`. */
   readonly isHeavy: boolean;
-  /** The input being given: part of a crash's reproduction before it is part of the history. */
+  /**
+   * The input currently being applied. A crash report needs it, and it is not yet part of the
+   * history.
+   */
   inHand: TimedInput | null = null;
   private readonly engine: Engine;
-  /** Processes that have crashed. */
+  /** Number of process crashes so far. */
   private crashes = 0;
 
-  /** @param past a stretch of another run's history to stand in, at its first checkpoint */
+  /**
+   * @param past a section of another run's history to use; the cursor starts at its first
+   *   checkpoint
+   */
   constructor(
     engine: Engine,
     setup: RunSetup,
@@ -60,7 +70,7 @@ export class Run {
     this.cursor.jump(main, this.cursor.world, start.moment);
   }
 
-  /** The first branch of a new run, at its start. */
+  /** Creates the first branch of a new run. */
   private openBranch(inputs: readonly TimedInput[]): Branch {
     const { engine, setup } = this;
     const world = this.isHeavy ? null : engine.createWorld(setup, this.sink);
@@ -79,7 +89,7 @@ export class Run {
     };
   }
 
-  /** A world that may be run. */
+  /** Returns a world that can be advanced without changing the checkpoint. */
   private restore({ world }: Checkpoint): EngineWorld {
     const { engine } = this;
     return world === null ? engine.createWorld(this.setup, this.sink) : engine.copyWorld(world);
@@ -93,7 +103,7 @@ export class Run {
     return this.cursor.world.nowUs;
   }
 
-  /** Nodes that there are at this moment. */
+  /** The number of nodes at the current position. */
   get nodeCount(): number {
     return this.engine.look.nodeCount(this.cursor.world);
   }
@@ -102,13 +112,13 @@ export class Run {
     return this.engine.hashWorld(this.cursor.world);
   }
 
-  /** Inputs given up to now, and the one in hand. */
+  /** Returns the inputs applied so far, including the one currently being applied. */
   inputsSoFar(): readonly TimedInput[] {
     const given = this.branch.inputs.slice(0, this.cursor.moment.inputs);
     return this.inHand === null ? given : [...given, this.inHand];
   }
 
-  /** Advances like the cursor; but an error in a process's code ends that process, and nothing else. */
+  /** Advances the cursor. An exception in a simulated process crashes only that process. */
   advance(untilUs: number, eventsMax: number): boolean {
     try {
       return this.cursor.advance(untilUs, eventsMax);
@@ -118,7 +128,7 @@ export class Run {
     }
   }
 
-  /** Remembers this place. */
+  /** Creates a checkpoint at the current position. */
   checkpoint(): void {
     this.keep(this.engine.copyWorld(this.cursor.world));
   }
@@ -130,34 +140,39 @@ export class Run {
     branch.checkpoints.add({ moment, world, weight });
   }
 
-  /** Goes to the nearest place from which a replay reaches every moment after those usable. */
+  /**
+   * Moves to the latest usable starting point for a replay: either the current position or a
+   * checkpoint.
+   */
   rewind(isUsable: (moment: Moment) => boolean): void {
     const here = this.cursor.moment;
     const { moment } = this.branch.checkpoints.lastWhere(isUsable);
     if (isUsable(here) && !isBefore(here, moment)) return;
-    // The world that is left is a copy that costs nothing: the way back to the present is short.
+    // The abandoned world makes a free checkpoint, which makes returning to the present fast.
     const isFurthest =
       !this.cursor.isLookingBack && this.branch.checkpoints.eventsSinceLast(here) > 0;
     if (this.isHeavy && isFurthest) this.keep(this.cursor.world);
     this.goBack(isUsable);
   }
 
-  /** Goes to the last checkpoint that is usable, wherever we stand. */
+  /** Restores the last usable checkpoint, regardless of the current position. */
   goBack(isUsable: (moment: Moment) => boolean): void {
     const checkpoint = this.branch.checkpoints.lastWhere(isUsable);
     this.cursor.jump(this.branch, this.restore(checkpoint), checkpoint.moment);
   }
 
   /**
-   * Acts now. In the past it first leaves the branch: what followed there stays as it was.
+   * Applies an input at the current position. If that is in the past, forks a new branch and leaves
+   * the old one unchanged.
    *
-   * @returns whether a branch was made; a refusal has changed nothing but finished the microsecond
+   * @returns whether a branch was created; a rejected input has no effect except to finish the
+   *   current microsecond
    */
   give(input: WorldInput): Result<boolean, RequestError> {
     const { cursor, engine } = this;
     this.finishMicrosecond();
     const kept = cursor.isLookingBack ? cursor.moment.inputs : cursor.branch.inputs.length;
-    // A longer run could be saved and not be opened again.
+    // A run with more inputs could be saved but not reopened.
     const tooMany = beyond('tooManyActions', 'inputs', kept + 1);
     if (tooMany !== null) return fail(tooMany);
     const branch = cursor.isLookingBack ? this.fork() : cursor.branch;
@@ -180,8 +195,8 @@ export class Run {
   }
 
   /**
-   * Leaves this branch before anything was done at `atUs`; on the new one only `inputs` are given from then on. Stands
-   * somewhere before that moment: the caller then seeks.
+   * Forks a branch just before the inputs at `atUs`, with `inputs` as its only inputs from then on.
+   * Leaves the cursor somewhere before that time, so the caller must seek afterwards.
    */
   leaveAt(atUs: number, inputs: readonly TimedInput[]): void {
     const earlier = this.branch.inputs.filter((input) => input.atUs < atUs);
@@ -190,8 +205,9 @@ export class Run {
   }
 
   /**
-   * Gives up what is in store: on every branch that which has not happened yet, and what this one would repeat from here
-   * on. The latter is history, and stays where it was: only the way on leaves it.
+   * Cancels all scheduled inputs that have not been reached yet, on every branch. If the current
+   * branch would replay recorded inputs from here on, forks a branch without them and leaves the
+   * recorded history unchanged.
    */
   dropPlans(): void {
     this.finishMicrosecond();
@@ -201,7 +217,10 @@ export class Run {
     if (moment.inputs < this.branch.inputs.length) this.enter(this.fork(), moment);
   }
 
-  /** Stands at the start of another branch's memory; the caller then seeks. False: no such branch. */
+  /**
+   * Switches to the newest checkpoint of another branch; the caller then seeks. Returns false if
+   * there is no such branch.
+   */
   switchTo(id: number): boolean {
     const branch = this.branches.find((one) => one.id === id);
     if (branch === undefined) return false;
@@ -212,7 +231,7 @@ export class Run {
     return true;
   }
 
-  /** Console answers that were not shown on this branch before. */
+  /** Returns the console replies that have not yet been shown on this branch. */
   takeReplies(): readonly NumberedReply[] {
     if (this.sink.replies.length === 0) return [];
     const { branch } = this;
@@ -222,7 +241,10 @@ export class Run {
     return fresh;
   }
 
-  /** Handles what is left of this microsecond: actions and links speak of whole ones. */
+  /**
+   * Processes the remaining events of the current microsecond, because inputs and links refer to
+   * whole microseconds.
+   */
   finishMicrosecond(): void {
     const { nowUs } = this;
     for (let crashes = -1; crashes < this.crashes;) {
@@ -232,7 +254,10 @@ export class Run {
     assert(false, 'a microsecond ends');
   }
 
-  /** The input that was just given has failed. @returns whether a branch was made */
+  /**
+   * Handles an exception thrown by the input that was just applied. @returns whether a branch was
+   * created
+   */
   private crashInstead(thrown: unknown): boolean {
     const { branch, nowUs } = this;
     this.crash(thrown, 0);
@@ -242,10 +267,12 @@ export class Run {
   }
 
   /**
-   * A process's code has thrown, and may have left anything half done: goes back to right before, where an input
-   * ends that process. A failure that comes again all the same is the host's to report.
+   * Recovers from an exception in a simulated process, which may have left the world inconsistent.
+   * Replays to just before the failure and inserts an input that crashes the process. If the
+   * failure recurs, it is rethrown for the host to report.
    *
-   * @param stored inputs of the branch that it replaces if it was an input that failed
+   * @param stored the number of the branch's inputs to replace, if the failure was caused by an
+   *   input
    */
   private crash(thrown: unknown, stored: number): void {
     const { cursor, engine, sink } = this;
@@ -263,7 +290,8 @@ export class Run {
     cursor.catchUp(place);
     sink.replies = replies.filter(({ seq }) => seq < cursor.world.replySeq);
     const { head } = cursor.branch;
-    // A replay that fails where none did before leaves what followed as it was.
+    // If a replay fails where the original run did not, fork so that the recorded history is
+    // preserved.
     if (place.events < head.events || inputs < head.inputs) this.enter(this.fork(), cursor.moment);
     const replaced = failure.handled === null ? stored : 0;
     this.branch.inputs.splice(inputs, replaced, crash);

@@ -1,7 +1,9 @@
 /**
- * A run with a clock: does its work in slices short enough that a click is felt within a frame.
+ * Drives a run in real time, in time slices that are short enough to respond to a click within one
+ * frame.
  *
- * Each turn is one slice (a job if there is one, else playing) and then whatever the page must be told.
+ * Each turn runs one slice (of the current job if there is one, otherwise of playback) and then
+ * publishes updates to the page.
  */
 import type {
   Answer,
@@ -26,10 +28,15 @@ import { seekTo } from './seekJob.ts';
 import { stepBack, stepForward, type StepBy } from './stepJob.ts';
 
 const SLICE_MS = 8;
-/** A job that ends within this shows its end alone; one that takes longer shows how far it is. */
+/**
+ * A job that finishes within this time shows only its result. A longer job also shows its progress.
+ */
 const QUIET_JOB_MS = 150;
 
-/** A heavy run is copied so long before the end of a seek: who looks there goes on looking around it. */
+/**
+ * A heavy run is checkpointed this long before the target of a seek, because users tend to seek
+ * again nearby.
+ */
 const LEAD_US = 3_000_000;
 
 export class Session {
@@ -42,9 +49,9 @@ export class Session {
   private readonly policy = new CheckpointPolicy();
   private job: Job | null = null;
   private jobSinceMs = 0;
-  /** From this moment on the seek in hand may leave its copy of a heavy run. */
+  /** The simulated time from which the current seek may checkpoint a heavy run. */
   private copyAtUs = Infinity;
-  /** Called when the job ends, whether it got there or was replaced. */
+  /** Called when the job ends, whether it completed or was replaced. */
   private settle: (() => void) | null = null;
   private waiting: (() => void)[] = [];
 
@@ -71,7 +78,10 @@ export class Session {
     };
   }
 
-  /** One turn. @returns ms until the next one is wanted; Infinity = nothing to do */
+  /**
+   * Runs one turn. @returns the ms until the next turn is due, or Infinity if there is nothing to
+   * do
+   */
   turn(): number {
     const { port, player } = this;
     const startMs = port.nowMs();
@@ -89,7 +99,7 @@ export class Session {
     return this.waitMs(port.nowMs());
   }
 
-  /** Runs `act` now, or when the job in hand is done. */
+  /** Runs `act` now, or after the current job has finished. */
   whenIdle(act: () => void): void {
     if (this.job === null) act();
     else this.waiting.push(act);
@@ -100,7 +110,7 @@ export class Session {
     this.publisher.noteAsked();
   }
 
-  /** Also ends a seek, where it has got to. */
+  /** Pauses playback, and stops a seek in progress at its current position. */
   pause(): void {
     this.player.pause(this.port.nowMs());
     this.endJob();
@@ -111,12 +121,12 @@ export class Session {
     this.player.setSpeed(speed, this.port.nowMs());
   }
 
-  /** Plays parts of the run each in its own time; see `Player.glide`. */
+  /** Plays segments of the run, each at its own speed. See `Player.glide`. */
   glide(legs: readonly Leg[], stops: boolean): void {
     this.player.glide(legs, stops, this.port.nowMs());
   }
 
-  /** Goes back to a moment on a branch of its own, on which `inputs` are all that was done from then on. */
+  /** Rewinds to `atUs` on a new branch, which has `inputs` as its only inputs from then on. */
   again(atUs: number, inputs: readonly TimedInput[], done: () => void): void {
     this.player.pause(this.port.nowMs());
     this.start(() => {
@@ -125,13 +135,13 @@ export class Session {
     }, done);
   }
 
-  /** Gives up the run's stored copies. */
+  /** Cancels the run's scheduled inputs. See `Run.dropPlans`. */
   free(): void {
     this.run.dropPlans();
     this.publisher.noteChange();
   }
 
-  /** Goes to a moment of this branch, beyond its head too, and stays there. */
+  /** Seeks to a time on this branch, which may be beyond its head, and pauses there. */
   seek(atUs: number, done: () => void): void {
     this.player.pause(this.port.nowMs());
     this.start(() => this.seekJob(atUs), done);
@@ -163,7 +173,7 @@ export class Session {
     return ok({ branched: given.value, branch: this.run.branch.id });
   }
 
-  /** Shows other sections in frames from now on. */
+  /** Changes which sections are included in subsequent frames. */
   show(wants: ViewWants): void {
     this.publisher.wants = wants;
     this.publisher.noteChange();
@@ -215,7 +225,11 @@ export class Session {
     return this.policy.isDueInHeavyRun(events, isArriving ? 'arriving' : 'passing') && this.fits();
   }
 
-  /** A storm makes a large world several times as heavy for a while. It is weighed once in a virtual second. */
+  /**
+   * Whether a copy of the world fits the memory limit. A message storm can temporarily make a large
+   * world several times bigger. A world that is too big is measured again at most once per
+   * simulated second.
+   */
   private fits(): boolean {
     const second = Math.floor(this.run.nowUs / 1_000_000);
     if (second === this.tooHeavySecond) return false;

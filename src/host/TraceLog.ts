@@ -1,8 +1,8 @@
 /**
- * The events of one branch, oldest first, without gaps and without duplicates.
+ * The trace events of one branch, oldest first, without gaps or duplicates.
  *
- * Bounded: when there are too many the oldest are dropped and `droppedBefore` says so. A replay emits
- * the same events again, with the same numbers; those are passed over.
+ * The log is bounded: when it is full, the oldest events are dropped and `droppedBefore` advances.
+ * A replay emits the same events again with the same sequence numbers, and these are skipped.
  */
 import { assert } from '../base/assert.ts';
 import { FEW_NODES_MAX } from '../protocol/Frame.ts';
@@ -12,21 +12,24 @@ import { PlainEvents, type EventList } from './trace/EventList.ts';
 import { PackedEvents } from './trace/PackedEvents.ts';
 
 export class TraceLog {
-  /** Events with a smaller number are gone. */
+  /** Events with a lower sequence number have been dropped. */
   droppedBefore = 0;
   private events: EventList;
 
-  /** @param nodeCount with which the run opens */
+  /** @param nodeCount the number of nodes at the start of the run */
   constructor(nodeCount: number) {
     this.events = nodeCount > FEW_NODES_MAX ? new PackedEvents() : new PlainEvents();
   }
 
-  /** Of a run with so many nodes that its events are packed here, and folded for the page. */
+  /**
+   * Whether the run has so many nodes that its events are stored packed, and grouped before they
+   * are sent to the page.
+   */
   get isLarge(): boolean {
     return this.events instanceof PackedEvents;
   }
 
-  /** Number of the next event that is new here. */
+  /** The sequence number of the next event that is not yet in the log. */
   get nextSeq(): number {
     return this.droppedBefore + this.events.length;
   }
@@ -40,7 +43,7 @@ export class TraceLog {
     this.droppedBefore += this.events.trim();
   }
 
-  /** The same events for somebody who reads them one by one, and remembers where they were. */
+  /** Returns a view of the log for incremental readers, which store their position in it. */
   past(): TracePast {
     return new LogPast(this);
   }
@@ -53,7 +56,7 @@ export class TraceLog {
     return this.events.kindAt(seq - this.droppedBefore);
   }
 
-  /** Events numbered `fromSeq` (inclusive) to `toSeq` (exclusive), as far as they are kept. */
+  /** Returns the retained events from `fromSeq` (inclusive) to `toSeq` (exclusive). */
   between(fromSeq: number, toSeq: number): readonly TraceEvent[] {
     const events: TraceEvent[] = [];
     const end = Math.min(toSeq, this.nextSeq);
@@ -62,7 +65,7 @@ export class TraceLog {
     return events;
   }
 
-  /** The log of a branch that leaves this one before event `seq`. */
+  /** Returns the log for a branch that forks from this one before event `seq`. */
   forkBefore(seq: number): TraceLog {
     const fork = new TraceLog(0);
     fork.droppedBefore = Math.min(this.droppedBefore, seq);

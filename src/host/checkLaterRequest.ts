@@ -1,4 +1,7 @@
-/** Small requests that nobody has before the page is whole, checked: steps, stretches of time, what to look into. */
+/**
+ * Validates the small requests that are sent only after the page has fully loaded: steps, time
+ * ranges and inspection targets.
+ */
 import { RUN_US_MAX } from '../protocol/limits.ts';
 import {
   INSPECT_TOPICS,
@@ -10,7 +13,7 @@ import type { NodeIndex } from '../protocol/WorldInput.ts';
 import type { Checker } from '../formats/validation/Checker.ts';
 import type { StepBy } from './stepJob.ts';
 
-/** An hour on screen is more than anybody watches. */
+/** Maximum on-screen duration of a playback segment. One hour is more than any real use needs. */
 const LEG_SECONDS_MAX = 3_600;
 
 export function readGlide(
@@ -37,7 +40,7 @@ export function readStep(check: Checker, payload: unknown): { by: StepBy; back: 
   return { by, back: check.flag(given['back'], 'back') };
 }
 
-/** Null when it was refused. */
+/** Returns null if the payload is invalid. */
 export function readUntil(check: Checker, payload: unknown, nowUs: number): RunUntil | null {
   const given = check.record(payload, 'payload');
   const kind = check.choice(given['kind'], 'kind', ['traceEvent', 'time']);

@@ -1,4 +1,7 @@
-/** The small requests that the first run gets, checked: where to go, how fast, what to show. */
+/**
+ * Validates the small requests that are needed for the first run: seek target, speed and view
+ * subscription.
+ */
 import type { ViewWants } from '../protocol/messages.ts';
 import type { Checker } from '../formats/validation/Checker.ts';
 import { NODES_MAX, RUN_US_MAX } from '../protocol/limits.ts';
@@ -9,7 +12,7 @@ export function readMoment(check: Checker, given: Given): number {
   return check.whole(given['atUs'], 'atUs', 0, RUN_US_MAX);
 }
 
-/** 0 = as fast as possible, else 1/1000 to 1000. */
+/** Reads the playback speed: 0 for maximum speed, otherwise 1/1000 to 1000. */
 export function readSpeed(check: Checker, payload: unknown): number {
   const { speed } = check.record(payload, 'payload');
   const isRight = typeof speed === 'number' && (speed === 0 || (speed >= 0.001 && speed <= 1_000));

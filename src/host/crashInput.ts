@@ -1,9 +1,11 @@
-/** The input by which a process crashes where its code has failed. */
+/**
+ * Builds the input that crashes a simulated process at the point where its code threw an exception.
+ */
 import type { Failure } from '../engine/index.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { ERROR_CHARS_MAX } from '../protocol/limits.ts';
 
-/** @param events of the run before it */
+/** @param events the number of events processed before the crash */
 export function crashInput(failure: Failure, thrown: unknown, events: number): TimedInput {
   const { atUs, process, words } = failure;
   const text = thrown instanceof Error ? thrown.message : String(thrown);
@@ -11,7 +13,10 @@ export function crashInput(failure: Failure, thrown: unknown, events: number): T
   return { atUs, input: { type: 'process.crash', process, events, error, words } };
 }
 
-/** Whether the process has crashed there already, and it did not help. An input that fails is gone, and fails once. */
+/**
+ * Whether the process was already crashed at this position and the failure still recurred. This
+ * never applies to a failing input, because such an input is removed after its first failure.
+ */
 export function isCrashedAgain(
   former: TimedInput | undefined,
   failure: Failure,

@@ -1,7 +1,7 @@
 import type { RunOpened } from '../protocol/messages.ts';
 import type { Session } from './Session.ts';
 
-/** An opened run, as the page first learns of it. */
+/** Builds the initial description of an opened run for the page. */
 export function describe(session: Session): RunOpened {
   const { run, publisher } = session;
   return { setup: run.setup, summary: publisher.summarize(), nowUs: run.nowUs };

@@ -1,4 +1,7 @@
-/** The worker's handler of the requests that are answered by trials: the run comes with the request. */
+/**
+ * The worker's handler for requests that need what-if simulations. The request contains the run to
+ * analyse.
+ */
 import type { Answer } from '../protocol/messages.ts';
 import { checkHistory } from '../formats/validation/checkHistory.ts';
 import type { HostContext } from './HostContext.ts';

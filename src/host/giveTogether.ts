@@ -1,8 +1,10 @@
 /**
- * Several inputs in one moment: a site falls at once, and not node by node while the others already fail over.
+ * Applies several inputs at the same simulated time, so that a site fails all at once instead of
+ * node by node while a failover is already starting.
  *
- * All are checked before any is given. What an earlier one of them has brought about is no refusal of a later one: of two
- * nodes on a machine the second has no power either once the first has none.
+ * All inputs are validated before any is applied. An input that an earlier one has made redundant
+ * does not fail the request. For example, cutting the power to one node also cuts it for a second
+ * node on the same machine.
  */
 import { fail, type Result } from '../base/Result.ts';
 import type { Awaitable } from '../base/whenThere.ts';
@@ -12,14 +14,16 @@ import { checkInput } from '../formats/validation/checkInput.ts';
 
 type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
 
-/** More nodes than any run has. */
+/** Maximum number of inputs in one request. It exceeds the number of nodes in any run. */
 const INPUTS_MAX = 2_000;
 const BAD_LIST: RequestError = {
   code: 'badList',
   text: `A deed is a list of 1 to ${INPUTS_MAX} inputs.`,
 };
 
-/** @param give gives one input at the moment where the world stands, which does not move meanwhile */
+/**
+ * @param give applies one input at the current simulated time, which does not advance between calls
+ */
 export function giveTogether(
   payload: unknown,
   nodeCount: number,
@@ -39,7 +43,7 @@ export function giveTogether(
   return Promise.all(answers.map((answer) => Promise.resolve(answer))).then(sumUp);
 }
 
-/** Refused only if nothing came of it. */
+/** Combines the results. The request fails only if every input was rejected. */
 function sumUp(answers: readonly Given[]): Given {
   const given = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
   const last = given.at(-1);

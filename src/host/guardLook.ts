@@ -1,15 +1,18 @@
 /**
- * Observers change nothing, so one that throws costs only what it was to show: the run goes on, and who looks is
- * told once what went wrong.
+ * Isolates errors in observers. Observers do not change the world, so an exception loses only that
+ * observer's output. The run continues, and the error is reported once.
  */
 import type { Observers } from '../engine/Engine.ts';
 
-/** An error that was thrown while looking at the world. */
+/** An error thrown by an observer while reading the world. */
 export class LookFailure extends Error {
   override readonly name = 'LookFailure';
 }
 
-/** The same observers; what one of them throws is a `LookFailure`, and `tell` hears of each kind once. */
+/**
+ * Wraps the observers so that they throw `LookFailure`. Each distinct error is reported to `tell`
+ * once.
+ */
 export function guardLook(look: Observers, tell: (text: string) => void): Observers {
   const told = new Set<string>();
   const guarded = Object.entries(look).map(([name, see]) => [

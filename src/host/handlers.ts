@@ -1,7 +1,9 @@
 /**
- * The host's handler for each request: checks it, does it, answers it, at once or when it is done.
+ * The host's request handlers. Each validates its request, executes it, and replies either
+ * immediately or on completion.
  *
- * Payloads come as `unknown`: the type of a message is a promise of the page, not a fact.
+ * Payloads are typed as `unknown`, because the host cannot rely on the page sending the declared
+ * type.
  */
 import { assert } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
@@ -111,7 +113,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
 
 const NO_RUN: RequestError = { code: 'noRun', text: 'No run is open.' };
 
-/** Acts on the open run as soon as no seek or step is under way. */
+/** Creates a handler that acts on the open run as soon as no seek or step is in progress. */
 function withRun<K extends RequestName>(
   act: (session: Session, context: HostContext, payload: unknown, reply: Reply<K>) => void,
 ): Handler<K> {
@@ -122,7 +124,7 @@ function withRun<K extends RequestName>(
   };
 }
 
-/** Acts on the open run at once, whatever it is doing. */
+/** Creates a handler that acts on the open run immediately, even during a seek or step. */
 function now<K extends RequestName, T extends Requests[K][1]>(
   act: (session: Session, check: Checker, payload: unknown) => T | void,
 ): Handler<K> {
@@ -188,7 +190,8 @@ function onSubscribe(context: HostContext, payload: unknown, reply: Reply<'view.
   const last = run === undefined ? -1 : run.nodeCount - 1;
   const wants = readWants(check, payload);
   if (check.error !== null) return reply(fail(check.error));
-  // Wants outlive runs: a node that the next run lacks is simply nobody's view.
+  // The subscription outlives the run, so `seenBy` may refer to a node that the current run does
+  // not have.
   context.wants = { ...wants, seenBy: Math.min(wants.seenBy, Math.max(last, -1)) };
   if (context.session !== null) context.session.show(context.wants);
   reply(ok(null));

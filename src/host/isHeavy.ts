@@ -1,7 +1,13 @@
-/** From here on a copy of a world takes longer than a frame, and from 1000 nodes on some 160 MB. */
+/**
+ * Above this many nodes, copying a world takes longer than a frame. At 1000 nodes a copy needs
+ * about 160 MB.
+ */
 const LIGHT_NODES_MAX = 300;
 
-/** Whether copies of a run's world are so dear that it keeps few, and none of its start. */
+/**
+ * Whether copying the world is so expensive that the run keeps only a few checkpoints, and no copy
+ * of its start.
+ */
 export function isHeavy(nodeCount: number): boolean {
   return nodeCount > LIGHT_NODES_MAX;
 }

@@ -1,4 +1,7 @@
-/** The handlers of requests that are answered by a what-if run beside the open one. */
+/**
+ * Handlers for requests that are answered by a what-if simulation, which runs alongside the open
+ * run.
+ */
 import { ClaimSearch } from '../analysis/preview/ClaimSearch.ts';
 import { dryRun } from '../analysis/preview/dryRun.ts';
 import { Sandbox, type Steps } from '../analysis/Sandbox.ts';
@@ -21,7 +24,7 @@ import type { Session } from './Session.ts';
 import { foldAlike } from './trace/foldAlike.ts';
 
 const SLICE_MS = 8;
-/** No page runs a program of its own in this console. */
+/** The console number used for dry runs. The page never uses this console itself. */
 const DRY_RUN_CONSOLE = 15;
 
 const NO_PROGRAM: RequestError = {
@@ -29,13 +32,14 @@ const NO_PROGRAM: RequestError = {
   text: 'Only a program such as redis-cli --cluster check has a dry run.',
 };
 
-/** Computes another run from its start, to its summary at some time. */
+/** Simulates a separate run from its start, and replies with its summary at the requested time. */
 export function onTryRun(context: HostContext, payload: unknown, reply: Reply<'run.try'>): void {
   const { engine, port } = context;
   const checked = checkHistory(engine, payload, 'untilUs');
   if (!checked.ok) return reply(checked);
   const { setup, momentUs } = checked.value;
-  // A setup of any size can be checked for whether it starts at all.
+  // The size limit does not apply at time 0, so a setup of any size can be checked for whether it
+  // starts.
   const refusal = momentUs > 0 ? tooLargeToTry(setup.processes.length) : null;
   if (refusal !== null) return reply(fail(refusal));
   runInSlices(summarizeRun(engine, checked.value), { port, sliceMs: SLICE_MS }, reply);
@@ -48,7 +52,10 @@ function* summarizeRun(engine: Engine, history: History): Steps<Answer<RunSummar
   return ok(sandbox.summarize());
 }
 
-/** A user who is still choosing what to move asks again and again, and only the last request counts. */
+/**
+ * The latest dry run of each host. The page sends many requests while the user is choosing slots,
+ * and only the last one matters.
+ */
 const latestDryRuns = new WeakMap<HostContext, Sandbox>();
 
 export function onDryRun(
@@ -72,7 +79,10 @@ export function onDryRun(
   runInSlices(dryRun(sandbox, input.value), slicing, reply);
 }
 
-/** Runs ahead of the open run, with the inputs that its branch has in store, until some claims have come true. */
+/**
+ * Simulates ahead of the open run, including its scheduled inputs, until the given conditions are
+ * met.
+ */
 export function onLookAhead(
   { run }: Session,
   { engine, port }: HostContext,

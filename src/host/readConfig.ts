@@ -1,4 +1,7 @@
-/** Directives of somebody's redis.conf or sentinel.conf, each told what it would do. */
+/**
+ * Checks the directives of a user's redis.conf or sentinel.conf, and reports the effect that each
+ * one would have.
+ */
 import { fail, ok } from '../base/Result.ts';
 import type { Answer, DirectiveVerdict } from '../protocol/messages.ts';
 import { Checker } from '../formats/validation/Checker.ts';
@@ -29,7 +32,7 @@ const TOO_LONG = `longer than the ${COMMAND_BYTES_MAX / 1_024} KiB that a line c
 const SENTINEL = 'sentinel ';
 const MONITOR = `${SENTINEL}monitor `;
 
-/** A line about a master needs the line that names it, wherever that stands. */
+/** Builds the verdict for one directive: accepted if `reason` is null, otherwise invalid. */
 function judge(name: string, value: string, reason: string | null): DirectiveVerdict {
   return reason === null ? { name, kind: 'taken', value } : { name, kind: 'wrong', reason };
 }

@@ -1,4 +1,7 @@
-/** Records the messages that a page would get in a run's first seconds, with a clock that waits for nobody. */
+/**
+ * Records the messages that a page would receive in the first seconds of a run, using a fake clock
+ * instead of real time.
+ */
 import { assert } from '../base/assert.ts';
 import { FrameHeader, readFrame } from '../protocol/Frame.ts';
 import type { Requests, RequestName, RunOpened, ToPage, ViewWants } from '../protocol/messages.ts';
@@ -6,7 +9,7 @@ import type { Opening, EventMessage } from '../protocol/Opening.ts';
 import type { Engine } from '../engine/Engine.ts';
 import { Host } from './Host.ts';
 
-/** The host of a page that gives each frame back at once. */
+/** Runs a host against a fake page that returns each frame buffer immediately. */
 class Recorder {
   nowMs = 0;
   told: { readonly atMs: number; readonly message: EventMessage }[] = [];
@@ -20,14 +23,14 @@ class Recorder {
       schedule: (delayMs: number, turn: () => void) =>
         void this.turns.push({ dueMs: this.nowMs + delayMs, turn }),
       post: (message: ToPage) => this.take(message),
-      // Only links and files are packed.
+      // Compression is only needed for links and files.
       codec: { deflate: () => {}, inflate: () => {} },
     };
     this.host = new Host(port, engine);
     this.host.start();
   }
 
-  /** @returns the answer's value */
+  /** @returns the value of the reply */
   ask<K extends RequestName>(name: K, payload: Requests[K][0]): Requests[K][1] {
     const asked = this.answers.length;
     this.host.receive({ id: asked, name, payload });
@@ -35,7 +38,7 @@ class Recorder {
     return this.answers[asked] as Requests[K][1];
   }
 
-  /** Lets wall time pass. */
+  /** Advances the fake wall clock. */
   wait(ms: number): void {
     const endMs = this.nowMs + ms;
     while (this.turns.some(({ dueMs }) => dueMs <= endMs)) this.turnOnce();
@@ -67,14 +70,14 @@ class Recorder {
   }
 }
 
-/** As long as what is in it: the host's buffers have room to grow. */
+/** Copies a frame, trimmed to its contents. The host's buffers have spare capacity. */
 function copyOf({ payload }: Extract<EventMessage, { readonly name: 'frame' }>): EventMessage {
   const { buffer } = payload;
   const byteLength = readFrame(buffer).header[FrameHeader.byteLength] ?? 0;
   return { kind: 'event', name: 'frame', payload: { buffer: buffer.slice(0, byteLength) } };
 }
 
-/** Plays the run for `lastsMs` from the moment at which the request opens it. */
+/** Opens the run with `request`, and records `lastsMs` of playback. */
 export function recordOpening(
   engine: Engine,
   request: Opening['request'],

@@ -5,13 +5,19 @@ import type { HostPort } from './HostPort.ts';
 
 export interface Slicing {
   readonly port: Pick<HostPort, 'nowMs' | 'schedule'>;
-  /** How long other work on this thread may have to wait. */
+  /** The longest time that other work on this thread may be blocked. */
   readonly sliceMs: number;
-  /** False: a newer request has replaced this one. Absent: none ever does. */
+  /**
+   * Returns false once a newer request has superseded this one. Absent if the request cannot be
+   * superseded.
+   */
   readonly isWanted?: () => boolean;
 }
 
-/** Computes a what-if run between the turns of the open run. If it throws, only its own request fails. */
+/**
+ * Runs a what-if simulation between the turns of the open run. If it throws, only its own request
+ * fails.
+ */
 export function runInSlices<T>(
   steps: Steps<Answer<T>>,
   slicing: Slicing,

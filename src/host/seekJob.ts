@@ -1,4 +1,4 @@
-/** Going to a moment: the nearest copy before it, then replay. */
+/** Seeking: restores the nearest earlier checkpoint and replays from there. */
 import { EVENTS_PER_LOOK, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
 import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagMoment.ts';
@@ -24,7 +24,7 @@ export function seekTo(run: Run, atUs: number, sample?: () => void): Job {
   };
 }
 
-/** Stands right after event number `events` (of a moment not after `untilUs`). */
+/** Moves the run to just after event number `events`, which must not be later than `untilUs`. */
 export function seekToEvent(run: Run, events: number, untilUs: number): Job {
   run.rewind((moment) => moment.events <= events);
   return {

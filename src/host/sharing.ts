@@ -1,4 +1,4 @@
-/** Runs that leave the page and come back: as a link, or as a file where a link would be too long. */
+/** Exports and imports runs, as a link or, if a link would be too long, as a file. */
 import { fail, ok, type Result } from '../base/Result.ts';
 import type { Answer, RunOpened, RequestError } from '../protocol/messages.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
@@ -70,7 +70,7 @@ function openWhenReady(
   );
 }
 
-/** Goes to the moment that was shared, and compares what came of the run with what its sender saw. */
+/** Opens a shared run at the shared time, and checks that the result matches the sender's. */
 function openShared(
   context: HostContext,
   { run: shared, dropped }: OpenedRun,

@@ -1,9 +1,9 @@
 /**
- * Steps by one event, one message between nodes, one cron tick; forward and back.
+ * Steps forward or backward by one event, one message between nodes, or one cron tick.
  *
- * Forward stops right after it; back stops right before the last one, so that a step forward repeats it. A
- * step by message ends where the next one is about to arrive: it is seen in flight, and the next step
- * delivers it.
+ * A forward step stops just after the next occurrence. A backward step stops just before the
+ * previous one, so that a forward step repeats it. A message step stops just before the next
+ * message arrives, so the message is shown in flight and the next step delivers it.
  */
 import type { Observers } from '../engine/Engine.ts';
 import { EVENTS_PER_LOOK, inTurn, type Job } from './Job.ts';
@@ -12,9 +12,9 @@ import { seekToEvent } from './seekJob.ts';
 
 export type StepBy = 'event' | 'message' | 'tick';
 
-/** A world in which nothing is going on moves on by this. */
+/** The length of a step when nothing happens in the world. */
 const QUIET_US = 1_000_000;
-/** How long before its arrival a message is shown. */
+/** A message step stops this long before the message arrives. */
 const DOOR_US = 1;
 
 export function stepForward(run: Run, look: Observers, by: StepBy): Job {
@@ -25,7 +25,7 @@ export function stepForward(run: Run, look: Observers, by: StepBy): Job {
     : approach(run, look);
 }
 
-/** Goes on until the next message is about to arrive. */
+/** Advances until the next message is about to arrive. */
 function approach(run: Run, look: Observers): Job {
   const quietUs = run.nowUs + QUIET_US;
   return {
@@ -58,7 +58,10 @@ export function stepBack(run: Run, look: Observers, by: StepBy): Job {
   return new BackJob(run, look, by, events, nowUs);
 }
 
-/** Looks for the last step of its kind before `end`, one checkpoint interval after the other. */
+/**
+ * Searches backward for the last step of the requested kind before `end`, one checkpoint interval
+ * at a time.
+ */
 class BackJob implements Job {
   private readonly run: Run;
   private readonly look: Observers;
@@ -97,7 +100,9 @@ class BackJob implements Job {
     return by === 'message' ? inTurn(before, () => approach(run, look)) : before;
   }
 
-  /** Goes strictly before `end`, away from where we stand now. */
+  /**
+   * Restores the last checkpoint that is strictly before `end`, regardless of the current position.
+   */
   private openInterval(): void {
     const { run, end } = this;
     run.goBack((moment) => moment.events < end);

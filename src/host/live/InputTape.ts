@@ -1,12 +1,15 @@
-/** Everything that a live world was given since its start, as long as a link or a file could hold it. */
+/**
+ * Records all inputs of a live world since its start, for as long as they fit into a link or a
+ * file.
+ */
 import { INPUTS_MAX } from '../../protocol/limits.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
-/** A file has room for these bytes even if each is written as six characters. */
+/** This many bytes fit into a file even if each is escaped as six characters. */
 export const TAPE_BYTES_MAX = 8 * 1024 * 1024;
 
 export class InputTape {
-  /** Null: there was too much. */
+  /** Null once the limit has been exceeded. */
   inputs: TimedInput[] | null = [];
   private bytes = 0;
 

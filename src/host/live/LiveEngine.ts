@@ -1,4 +1,7 @@
-/** The engine as a live host sees it: what `Engine` offers, and what only programs outside need. */
+/**
+ * The engine interface for a live host: `Engine`, plus the functions that only external clients
+ * need.
+ */
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';
 import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 import type { NodeStatus } from '../../engine/index.ts';
@@ -8,9 +11,9 @@ import type { Engine, EngineWorld, HistorySink } from '../../engine/Engine.ts';
 
 export interface LiveSink extends HistorySink {
   outside: OutsideEvent[];
-  /** Absent while nobody records them. */
+  /** Commands sent by external clients. Undefined while recording is off. */
   commands: SentCommand[] | undefined;
-  /** Absent unless a caller will ask for the names of lost writes. */
+  /** Acknowledged writes. Recorded only if a caller will ask which writes were lost. */
   writes?: AckedWrite[] | undefined;
 }
 
@@ -21,15 +24,18 @@ export interface LiveEngine extends Engine {
   nodeMemory(world: EngineWorld): readonly number[];
   nodePorts(world: EngineWorld): readonly number[];
   nodeStatuses(world: EngineWorld): readonly NodeStatus[];
-  /** One for each Sentinel that runs and each master that it watches. */
+  /** Returns one view for each pair of a running Sentinel and a master that it monitors. */
   sentinelViews(world: EngineWorld): readonly SentinelView[];
   latencyUs(world: EngineWorld): number;
   linkFaults(world: EngineWorld): readonly LinkFault[];
   nodeFaults(world: EngineWorld): readonly NodeFault[];
-  /** What is still to come before the deployment is at rest and serves, in English; null = nothing. */
+  /**
+   * Explains in English why the deployment is not yet stable and serving requests, or returns null
+   * if it is.
+   */
   whyUnsettled(world: EngineWorld): string | null;
   /** The acknowledged writes that are at risk or lost, oldest first. */
   unsafeWrites(world: EngineWorld): readonly UnsafeWrite[];
-  /** A copy from now on writes what happens in it to another sink. */
+  /** Redirects the output of a copied world to another sink. */
   attachSink(world: EngineWorld, sink: HistorySink): void;
 }

@@ -1,9 +1,11 @@
 /**
- * A live world's memory of its past, for pages that look back: the newest inputs and a few copies.
+ * The recent history of a live world, which lets pages rewind: the newest inputs and a few
+ * checkpoints.
  *
- * A live world runs for ever, so its history is a window: at most `WINDOW_US` of virtual time and
- * `INPUT_BYTES_MAX` of what programs sent, whichever is less. Before the first copy in it there is no way
- * back. Without a page only the way from the last copy is kept, for when a process crashes.
+ * A live world runs indefinitely, so its history is a sliding window, limited to `WINDOW_US` of
+ * simulated time and `INPUT_BYTES_MAX` of client data. Times before the first checkpoint are
+ * unreachable. If no page is attached, only the history since the last checkpoint is kept, for
+ * recovery from a process crash.
  */
 import { must } from '../../base/assert.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -18,37 +20,50 @@ import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 
 const WINDOW_US = 10 * 60 * 1_000_000;
 export const INPUT_BYTES_MAX = 64 * 1024 * 1024;
-/** A copy is due, at the latest, after as many bytes of input, or as long a time. */
+/** A checkpoint is due after this many bytes of input or this much time, at the latest. */
 const COPY_BYTES = 8 * 1024 * 1024;
 const COPY_WAIT_MS = 30_000;
-/** And not before as many events, or as short a time; copying may take one part in `COPY_SHARE`. */
+/**
+ * Minimum number of events and minimum time between checkpoints. Copying may use at most
+ * 1/`COPY_SHARE` of the time.
+ */
 const COPY_EVENTS_MIN = 10_000;
 const COPY_WAIT_MS_MIN = 1_000;
 const COPY_SHARE = 10;
-/** Without a page a copy is due after as many events: after a crash they are gone through again, in about a second. */
+/**
+ * Events between checkpoints when no page is attached. Replaying this many after a crash takes
+ * about a second.
+ */
 const COPY_EVENTS_ALONE = 150_000;
-/** Each keeps alive what the world has overwritten since. */
+/**
+ * Maximum number of checkpoints. Each one retains the data that the world has overwritten since.
+ */
 const COPIES_MAX = 6;
-/** Answers of consoles and acts of people that a new page is told of. */
+/** Maximum numbers of console replies and user actions that are sent to a newly attached page. */
 const REPLIES_MAX = 200;
 const ACTS_MAX = 500;
 
-/** Trials play their stretch of the past many times: it has at most so many inputs, and is about so long. */
+/**
+ * What-if simulations replay a section of the history many times, so it is limited to this many
+ * inputs and roughly this duration.
+ */
 const REPLAYED_INPUTS_MAX = 20_000;
 const REPLAYED_US = 120 * 1_000_000;
 
 export class LiveHistory {
   readonly trace: TraceLog;
-  /** The newest deeds of people: faults, commands at consoles. */
+  /** The most recent user actions: faults and console commands. */
   readonly acts: TimedInput[] = [];
   readonly replies: NumberedReply[] = [];
   readonly isWatched: boolean;
   private readonly engine: LiveEngine;
-  /** Worlds of the past write here; whoever runs one takes it at once. */
+  /**
+   * The sink for replayed worlds. Code that advances such a world must drain the sink immediately.
+   */
   private readonly pastSink: HistorySink = { events: [], isOn: false, replies: [] };
   private checkpoints: Checkpoints;
   private inputs: TimedInput[] = [];
-  /** Inputs forgotten: the first of `inputs` has this number. */
+  /** The number of dropped inputs, which is also the absolute index of `inputs[0]`. */
   private forgotten = 0;
   private inputBytes = 0;
   private events = 0;
@@ -63,7 +78,7 @@ export class LiveHistory {
     this.checkpoints = new Checkpoints([this.copyOf(start)], COPIES_MAX);
   }
 
-  /** The world has handled some events. */
+  /** Records that the world has processed events, and collects their output from the sink. */
   noteEvents(handled: number, sink: LiveSink): void {
     this.events += handled;
     if (sink.events.length > 0) {
@@ -76,7 +91,7 @@ export class LiveHistory {
     sink.replies = [];
   }
 
-  /** The world was just given an input. */
+  /** Records an input that was just applied to the world. */
   noteInput(timed: TimedInput): void {
     const bytes = bytesOf(timed);
     this.inputs.push(timed);
@@ -87,7 +102,7 @@ export class LiveHistory {
     this.acts.splice(0, this.acts.length - ACTS_MAX);
   }
 
-  /** Copies the world if it is time, and forgets what lies before the window. */
+  /** Creates a checkpoint if one is due, and drops the history that has left the window. */
   keep(world: EngineWorld, nowMs: () => number): void {
     const startMs = nowMs();
     if (!this.isDue(startMs)) return;
@@ -97,24 +112,30 @@ export class LiveHistory {
     this.forget(world.nowUs);
   }
 
-  /** Copies the world: the way back here is short from now on. */
+  /** Creates a checkpoint at the current position. */
   remember(world: EngineWorld): void {
     this.checkpoints.add(this.copyOf(world));
     this.bytesSince = 0;
   }
 
-  /** There is no way back before now: what copies of the past held is free again. */
+  /**
+   * Drops all history before the current position, which frees the memory held by older
+   * checkpoints.
+   */
   forgetPast(world: EngineWorld): void {
     this.remember(world);
     while (this.checkpoints.count > 1) this.dropOldest();
   }
 
-  /** Oldest moment that can be gone to, µs. */
+  /** The earliest time that can be rewound to, in µs. */
   get firstUs(): number {
     return this.checkpoints.oldest.moment.nowUs;
   }
 
-  /** The window as it is now, for a run that stands in the past; what comes later is not in it. */
+  /**
+   * Returns a snapshot of the current window for a rewound run. The snapshot does not include later
+   * history.
+   */
   stretch(world: EngineWorld): PastStretch {
     const { forgotten } = this;
     const checkpoints = this.checkpoints.map((one) => ({
@@ -136,7 +157,10 @@ export class LiveHistory {
     return { branch, sink: this.pastSink };
   }
 
-  /** The latest stretch of the window that trials can afford: a copy, and the inputs since. */
+  /**
+   * Returns the most recent history that is short enough for what-if simulations: a checkpoint and
+   * the inputs since.
+   */
   replayable(nowUs: number): {
     readonly world: EngineWorld;
     readonly inputs: readonly TimedInput[];
@@ -190,7 +214,7 @@ function shifted({ moment }: { readonly moment: Moment }, forgotten: number): Mo
   return { ...moment, inputs: moment.inputs - forgotten };
 }
 
-/** About the memory that an input takes in the log. */
+/** Estimates the memory that an input uses in the log. */
 function bytesOf({ input }: TimedInput): number {
   return 128 + (input.type === 'outside.data' ? input.bytes.length : 0);
 }

@@ -1,6 +1,7 @@
 /**
- * One page that looks at a live world: at the world itself while it follows, at a replayed copy while it
- * looks back. The page speaks the worker's protocol; what a live world cannot do is refused with a reason.
+ * Serves one page that is attached to a live world. The page sees the world itself while following
+ * it, and a replayed copy while rewound. It uses the same protocol as with the worker; requests
+ * that a live world cannot support are rejected with a reason.
  */
 import { assert } from '../../base/assert.ts';
 import { fail, type Result } from '../../base/Result.ts';
@@ -28,17 +29,20 @@ import type { LiveHistory } from './LiveHistory.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 import { answerRequest, type Given, type Viewer } from './viewerRequests.ts';
 
-/** Work on a replay in one turn: the live world must not wait. */
+/** Time spent on a replay per turn. It is short so that the live world is not delayed. */
 const SLICE_MS = 4;
-/** Trials give way to real programs sooner still: they may go on for seconds. */
+/** What-if simulations can run for seconds, so they yield to external clients even sooner. */
 const TRIAL_SLICE_MS = 1;
-/** A shorter job shows only its end, not the way. */
+/** A job that finishes within this time shows only its result, not its progress. */
 const QUIET_JOB_MS = 250;
-/** A page that asks for a moment as new as this means now: its own idea of now is a little old when it says so. */
+/**
+ * A seek to within this distance of the present means "follow the live world", because the page's
+ * clock lags slightly.
+ */
 const HEAD_US = 500_000;
 
 export interface ViewerPort extends RunnerPort {
-  /** Gives the live world an input, as soon as it can be carried out. */
+  /** Applies an input to the live world as soon as that is possible. */
   readonly give: (input: WorldInput) => Awaitable<Result<null, RequestError>>;
 }
 
@@ -49,13 +53,13 @@ export class LiveViewer implements PublishedRun, Viewer {
   private readonly port: ViewerPort;
   private readonly history: LiveHistory;
   private readonly desk: DiagnosisRunner;
-  /** The run in which the page looks back; null = it follows. */
+  /** The replayed run while the page is rewound, or null while it follows the live world. */
   private past: Run | null = null;
   private job: Job | null = null;
   private jobSinceMs = 0;
   private settle: (() => void) | null = null;
   private repliesShown: number;
-  /** The last problem that the page was told of: something could not be shown. */
+  /** The last observer error that was reported to the page. */
   private problem = '';
 
   constructor(port: ViewerPort, live: LiveWorld) {
@@ -73,7 +77,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.port.post({ kind: 'event', name: 'host.ready', payload }, []);
   }
 
-  /** One message of the page. Whatever it holds, the answer is a message too. */
+  /** Handles one message from the page. Invalid requests get an error reply. */
   receive(message: unknown): void {
     const { id, name, payload } = (message ?? {}) as Record<string, unknown>;
     if (typeof id !== 'number') return;
@@ -91,12 +95,12 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.desk.begin(name, { setup, inputs, since: { world, setup } }, nowUs, reply);
   }
 
-  /** The page is gone. */
+  /** Called when the page disconnects. */
   close(): void {
     this.desk.close();
   }
 
-  /** An observer that throws has done no harm: only this page goes without what it was to show. */
+  /** Catches observer errors. They leave the world intact and only cost this page an update. */
   private guard(work: () => void, onFailure: (text: string) => void): void {
     try {
       work();
@@ -106,7 +110,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     }
   }
 
-  /** A turn of the world's loop has ended. */
+  /** Called after each turn of the live world's loop. */
   turn(): void {
     this.guard(
       () => this.show(),
@@ -165,7 +169,11 @@ export class LiveViewer implements PublishedRun, Viewer {
     );
   }
 
-  /** The first brings the world up to the wall clock; the others find it there. A new process may wait for its port. */
+  /**
+   * Returns a function that applies inputs at the same simulated time. Only the first input
+   * advances the world to the wall clock, but an input that starts a process may have to wait for
+   * its port.
+   */
   giveAtOnce(): (input: WorldInput) => Awaitable<Given> {
     let isUpToDate = false;
     return (input) => {
@@ -179,7 +187,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     };
   }
 
-  /** Goes to a moment of the window, or back to following. */
+  /** Seeks to a time within the history window, or resumes following the live world. */
   seek(atUs: number, done: () => void): void {
     this.endJob();
     if (atUs >= this.live.nowUs - HEAD_US) {
@@ -196,7 +204,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.publisher.noteChange();
   }
 
-  /** One step; from where the page follows only back. */
+  /** Takes one step. While the page follows the live world, only backward steps are possible. */
   step(by: StepBy, isBack: boolean, done: () => void): void {
     this.endJob();
     const { live, past } = this;
@@ -213,7 +221,10 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.settle = done;
   }
 
-  /** A step must not leave what is known: beyond it the page follows again. */
+  /**
+   * Steps forward within the recorded history. At the end of it, the page resumes following the
+   * live world.
+   */
   private stepOn(run: Run, by: StepBy): Job {
     const job = stepForward(run, this.live.engine.look, by);
     return {
@@ -225,7 +236,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     };
   }
 
-  /** A run that stands in the window and reaches at least to `atUs`. */
+  /** Returns a run over the history window that extends at least to `atUs`. */
   private lookBack(atUs: number): Run {
     const { past, live } = this;
     if (past !== null && past.branch.head.nowUs >= atUs && this.reaches(past, atUs)) return past;
@@ -234,7 +245,10 @@ export class LiveViewer implements PublishedRun, Viewer {
     return run;
   }
 
-  /** The former stretch may have forgotten its past by now: that is no reason to lose it. */
+  /**
+   * Whether `run` reaches back far enough. Its snapshot may still contain history that the live
+   * window has dropped.
+   */
   private reaches(run: Run, atUs: number): boolean {
     return run.branch.checkpoints.oldest.moment.nowUs <= Math.max(atUs, this.history.firstUs);
   }

@@ -1,8 +1,8 @@
 /**
- * A world that real programs talk to while time goes by: it only ever moves forward.
+ * A world that serves external clients in real time. It only moves forward.
  *
- * Knows no wall clock and no socket: whoever drives it says how far to go and what came in, and takes
- * what went out.
+ * This class has no access to the wall clock or to sockets. The caller advances it, passes in the
+ * received data, and collects the output.
  */
 import type { NodeStatus } from '../../engine/index.ts';
 import { ok, type Result } from '../../base/Result.ts';
@@ -25,10 +25,16 @@ import { LiveHistory } from './LiveHistory.ts';
 import { WriteJournal } from './WriteJournal.ts';
 import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 
-/** More events within one microsecond can only be a loop without cost: a bug. */
+/**
+ * More events than this within one microsecond indicate a bug: a loop that consumes no simulated
+ * time.
+ */
 const EVENTS_PER_US_MAX = 1_000_000;
 
-/** `count` may be greater than the list: the commands of simulated clients and of old writes are not kept. */
+/**
+ * `count` may exceed the length of `named`, because commands are not kept for simulated clients or
+ * for old writes.
+ */
 export interface WriteList {
   readonly named: readonly (AckedWrite & UnsafeWrite)[];
   readonly count: number;
@@ -44,7 +50,10 @@ export class LiveWorld {
   private current: EngineWorld;
   private crashes: ProcessCrashInput[] = [];
 
-  /** @param isWatched whether somebody may look back; else only the way back from a crash is kept */
+  /**
+   * @param isWatched whether a page may rewind; if not, only the history needed for crash recovery
+   *   is kept
+   */
   constructor(engine: LiveEngine, setup: RunSetup, isWatched = false) {
     this.engine = engine;
     this.setup = setup;
@@ -53,7 +62,7 @@ export class LiveWorld {
     this.history = new LiveHistory(engine, this.current, isWatched);
   }
 
-  /** Another one after a crash. */
+  /** The current world. It is replaced by a new object after a process crash. */
   get world(): EngineWorld {
     return this.current;
   }
@@ -62,7 +71,10 @@ export class LiveWorld {
     return this.world.nowUs;
   }
 
-  /** Handles events up to and including `untilUs`, at most `eventsMax`. @returns whether it got there */
+  /**
+   * Processes at most `eventsMax` events, up to and including `untilUs`. @returns whether `untilUs`
+   * was reached
+   */
   advance(untilUs: number, eventsMax: number): boolean {
     if (untilUs < this.world.nowUs) return true;
     const mark = markOf(this.world, this.sink);
@@ -78,7 +90,7 @@ export class LiveWorld {
     return handled < eventsMax;
   }
 
-  /** Gives an input now, when everything of this microsecond has happened. */
+  /** Applies an input at the current time, after all events of the current microsecond. */
   give(input: WorldInput): Result<null, RequestError> {
     this.finishMicrosecond();
     const mark = markOf(this.world, this.sink);
@@ -99,17 +111,20 @@ export class LiveWorld {
     this.tape.add(timed);
   }
 
-  /** Handles what is left of this microsecond. */
+  /** Processes the remaining events of the current microsecond. */
   finishMicrosecond(): void {
     const { nowUs } = this;
-    // When a process crashes, the call ends early.
+    // `advance` returns early when a process crashes, so retry after each crash.
     for (let crashes = -1; crashes < this.crashes.length;) {
       crashes = this.crashes.length;
       if (this.advance(nowUs, EVENTS_PER_US_MAX)) return;
     }
   }
 
-  /** The process that failed ends; everybody else goes on as if it had ended right before. */
+  /**
+   * Crashes the process that threw. The other processes continue as if it had exited just before
+   * the exception.
+   */
   private crash(mark: Mark, thrown: unknown): void {
     const { engine, history, sink } = this;
     const { world, crash, handled } = crashLive(engine, this.world, history, sink, mark, thrown);
@@ -119,26 +134,29 @@ export class LiveWorld {
     this.crashes.push(crash.input as ProcessCrashInput);
   }
 
-  /** Processes that have crashed since last asked. */
+  /** Returns the process crashes since the last call. */
   takeCrashes(): readonly ProcessCrashInput[] {
     const { crashes } = this;
     if (crashes.length > 0) this.crashes = [];
     return crashes;
   }
 
-  /** Remembers this place if it is time. */
+  /** Creates a checkpoint if one is due. */
   keepHistory(nowMs: () => number): void {
     this.history.keep(this.world, nowMs);
   }
 
-  /** Events of connections from outside since last asked. */
+  /** Returns the events on external connections since the last call. */
   takeOutside(): readonly OutsideEvent[] {
     const { outside } = this.sink;
     if (outside.length > 0) this.sink.outside = [];
     return outside;
   }
 
-  /** Commands that programs sent since last asked. @param isRecording whether to note further ones */
+  /**
+   * Returns the commands that external clients sent since the last call. @param isRecording whether
+   * to keep recording
+   */
   takeCommands(isRecording = true): readonly SentCommand[] {
     const { commands = [] } = this.sink;
     if (!isRecording) this.sink.commands = undefined;
@@ -146,12 +164,15 @@ export class LiveWorld {
     return commands;
   }
 
-  /** From now on writes of programs are noted, so that `writesThatAre` can name them. */
+  /**
+   * Starts recording the writes of external clients, so that `writesThatAre` can list their
+   * commands.
+   */
   nameWrites(): void {
     this.sink.writes ??= [];
   }
 
-  /** The acknowledged writes that have a status, oldest first. */
+  /** Returns the acknowledged writes with the given status, oldest first. */
   writesThatAre(status: 'atRisk' | 'lost'): WriteList {
     const count = this.engine.look.countWrites(this.world)[status];
     if (count === 0) return { named: [], count };
@@ -165,22 +186,25 @@ export class LiveWorld {
     return { named, count };
   }
 
-  /** What is still to come before all is at rest and serves, in English; null = nothing. */
+  /**
+   * Explains in English why the deployment is not yet stable and serving requests, or returns null
+   * if it is.
+   */
   whyUnsettled(): string | null {
     return this.engine.whyUnsettled(this.world);
   }
 
-  /** Whether a connect to this node is taken; false = refused. */
+  /** Whether this node accepts connections. */
   isAccepting(node: number): boolean {
     return this.engine.isAccepting(this.world, node);
   }
 
-  /** Cuts and slow or lossy links in force. */
+  /** Returns the active partitions and the slow or lossy links. */
   faults(): readonly LinkFault[] {
     return this.engine.linkFaults(this.world);
   }
 
-  /** Faults that are in force on single machines. */
+  /** Returns the active faults on individual machines. */
   nodeFaults(): readonly NodeFault[] {
     return this.engine.nodeFaults(this.world);
   }
@@ -195,7 +219,7 @@ export class LiveWorld {
     return this.engine.nodePorts(this.world);
   }
 
-  /** Memory of each node's data and buffers by Redis's count. */
+  /** Returns the memory used by each node's data and buffers, as Redis accounts for it. */
   memoryBytes(): readonly number[] {
     return this.engine.nodeMemory(this.world);
   }
@@ -204,7 +228,7 @@ export class LiveWorld {
     return this.engine.nodeStatuses(this.world);
   }
 
-  /** The beliefs of the Sentinels. */
+  /** Returns each Sentinel's view of the masters that it monitors. */
   sentinels(): readonly SentinelView[] {
     return this.engine.sentinelViews(this.world);
   }

@@ -1,21 +1,28 @@
 /**
- * The newest commands that programs sent, as a file that a run can replay: lines as MONITOR prints them.
+ * Records the most recent commands from external clients in MONITOR format, as a file that a run
+ * can replay.
  *
- * Bounded as replays are; what a replay cannot use (subscriptions, logins, very long commands) is left out
- * and counted.
+ * The recording has the same limits as a replay. Commands that a replay cannot use (subscriptions,
+ * authentication, very long commands) are skipped and counted.
  */
 import { isMonitored, quoteBytes } from '../../engine/index.ts';
 import type { SentCommand } from '../../protocol/Outside.ts';
 import { ARGUMENTS_MAX, COMMAND_BYTES_MAX, REPLAY_COMMANDS_MAX } from '../../protocol/limits.ts';
 
-/** Bytes of words kept; quoted they may grow fourfold, and a replay's file has at most 8 MB. */
+/**
+ * Maximum total size of the recorded arguments. Quoting can quadruple it, and a replay file is
+ * limited to 8 MB.
+ */
 const BYTES_MAX = 2 * 1024 * 1024;
-/** Commands that are recorded in each second; the others are not. */
+/** Maximum number of commands recorded per second. Further commands are skipped. */
 const PER_SECOND_MAX = 20_000;
-/** Dropped at once, so that dropping costs little. */
+/** Old commands are dropped in batches of this size, to keep trimming cheap. */
 const SLACK = 10_000;
 
-/** About the connection or another server, not about data; or secret. What administers servers is left out as MONITOR does it. */
+/**
+ * Commands that concern the connection or another server instead of data, or that contain secrets.
+ * Administrative commands are also omitted, as in MONITOR.
+ */
 const NOT_REPLAYED: ReadonlySet<string> = new Set(
   'auth hello client quit reset subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe command ping sentinel'.split(
     ' ',
@@ -36,7 +43,10 @@ export class WorkloadRecorder {
     this.startWallUs = startWallUs;
   }
 
-  /** Whether there is room for more in the second of this moment: keeping them costs a busy world time. */
+  /**
+   * Whether the quota for the current second has room left. Recording every command would slow down
+   * a busy world.
+   */
   isRecording(nowUs: number): boolean {
     const second = Math.floor(nowUs / 1_000_000);
     if (second !== this.second) [this.second, this.inSecond] = [second, 0];
@@ -57,7 +67,7 @@ export class WorkloadRecorder {
       this.trim();
   }
 
-  /** The file's text, ASCII, and how many commands it holds. */
+  /** Returns the file's contents as ASCII text, and the number of commands in it. */
   write(): { readonly text: string; readonly commands: number } {
     this.trim();
     const lines = this.kept

@@ -1,4 +1,7 @@
-/** Remembers the commands of external clients' newest acknowledged writes. The engine knows a write only by its serial. */
+/**
+ * Stores the commands of the most recent acknowledged writes from external clients. The engine
+ * identifies a write only by its serial number.
+ */
 import type { AckedWrite } from '../../protocol/Writes.ts';
 
 const WRITES_MAX = 200_000;

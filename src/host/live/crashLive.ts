@@ -1,8 +1,10 @@
 /**
- * A live world whose engine has thrown: the same world again, from right before, without the process that failed.
+ * Recovers a live world after the engine has thrown: rebuilds the world as it was just before, and
+ * crashes the process that failed.
  *
- * The last copy and what came in since lead there. What programs and pages were told before stays told; what the
- * failed call said is taken back and said again, as far as it had come by then.
+ * The world is rebuilt from the last checkpoint and the inputs since. Output that was already
+ * delivered to clients and pages is not repeated. Output of the failed call is discarded and
+ * produced again, up to the point of failure.
  */
 import { must } from '../../base/assert.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -12,7 +14,10 @@ import type { EngineWorld } from '../../engine/Engine.ts';
 import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 import type { LiveHistory } from './LiveHistory.ts';
 
-/** A world's place before a call of the engine, and how much it had said that nobody has taken yet. */
+/**
+ * The position of a world before an engine call, and the amount of output that was waiting in its
+ * sink.
+ */
 export interface Mark {
   readonly nowUs: number;
   readonly events: number;
@@ -45,11 +50,11 @@ function takeBack(sink: LiveSink, mark: Mark): void {
 interface Crashed {
   readonly world: EngineWorld;
   readonly crash: TimedInput;
-  /** Events that the failed call had handled. */
+  /** The number of events that the failed call had processed. */
   readonly handled: number;
 }
 
-/** Throws again what is nobody's failure. */
+/** Rethrows the error if it cannot be attributed to a simulated process. */
 export function crashLive(
   engine: LiveEngine,
   failed: EngineWorld,
@@ -73,7 +78,7 @@ export function crashLive(
     engine.copyWorld(must(world, 'a live world has copies')),
   );
   cursor.jump(branch, cursor.world, moment);
-  // The history has what was told of it, if anybody looks.
+  // Do not trace the replay. If a page is attached, the history already contains these events.
   pastSink.isOn = false;
   cursor.catchUp({ nowUs: mark.nowUs, events, inputs });
   pastSink.replies = [];

@@ -1,6 +1,7 @@
 /**
- * A Sentinel's file has directives of its own, and the nodes' do not concern it. Two it must have nevertheless: the
- * password that opens the nodes, and how many clients this machine allows.
+ * Copies two settings from the nodes' configuration to each Sentinel: the password for the nodes,
+ * and this machine's `maxclients` limit. Other node directives do not apply, because Sentinel has
+ * its own configuration file.
  */
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel } from '../../protocol/deployment.ts';

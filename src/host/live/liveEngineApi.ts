@@ -1,4 +1,4 @@
-/** The engine behind its only door, for a live host. */
+/** The engine API for a live host, built from the engine's single entry point. */
 import {
   attachSink,
   isAccepting,

@@ -1,4 +1,7 @@
-/** The setup of a live world: nodes as redis-server is started by hand, no traffic but what programs send. */
+/**
+ * Builds the setup of a live world. Nodes are configured like a manually started redis-server, and
+ * the only traffic comes from external clients.
+ */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
@@ -14,18 +17,18 @@ export interface LiveOptions {
   readonly masters: number;
   readonly replicas: number;
   readonly empty: number;
-  /** The counts of the mode `sentinel`. */
+  /** Process counts for the `sentinel` mode. */
   readonly sentinels?: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
-  /** Absent = cold. */
+  /** Defaults to `cold`. */
   readonly start?: 'settled' | 'cold';
-  /** Data centres, and the way there and back between two; absent = one. */
+  /** The number of data centres (default 1), and the round-trip time between two of them. */
   readonly sites?: number;
   readonly siteLatencyMs?: number;
   readonly ip: string;
   readonly port: number;
   readonly seed: number;
-  /** Directives of every node. */
+  /** Configuration directives that apply to every node. */
   readonly config: Readonly<Record<string, string>>;
   readonly cpu: 'real' | 'free';
   /** Wall clock (Unix epoch, µs) at virtual time 0. */
@@ -33,13 +36,14 @@ export interface LiveOptions {
 }
 
 /**
- * Virtual µs before the doors open: a cluster of known nodes serves after two seconds, replicas have their
- * data after the five of repl-diskless-sync-delay and a cron, and everybody lists them (CLUSTER SLOTS
- * leaves out a replica at offset 0) after the first ping of repl-ping-replica-period, ten seconds later.
+ * Simulated warm-up time before connections are accepted. A preconfigured cluster starts serving
+ * after two seconds. Replicas have their data after repl-diskless-sync-delay (five seconds) and one
+ * cron run. CLUSTER SLOTS omits a replica at offset 0, so all nodes list the replicas only after
+ * the first ping, another ten seconds later (repl-ping-replica-period).
  */
 export const WARM_UP_US = 30_000_000;
 
-/** The network between processes of one machine. */
+/** Network parameters for processes on the same machine. */
 const NETWORK = {
   latencyUs: 25,
   jitterUs: 8,

@@ -1,4 +1,7 @@
-/** A live world as a link or a file: what its programs sent are inputs like any other, so the page repeats the very run. */
+/**
+ * Exports a live world as a link or a file. Data from external clients is stored as ordinary
+ * inputs, so the page reproduces the run exactly.
+ */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { INPUTS_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';

@@ -1,4 +1,7 @@
-/** A live world's answers to each request of a page; the worker's requests, as far as they make sense. */
+/**
+ * Handles a page's requests for a live world. These are the worker's requests, where they are
+ * applicable.
+ */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { whenThere, type Awaitable } from '../../base/whenThere.ts';
 import type { Answer, RequestName, Requests, RequestError } from '../../protocol/messages.ts';
@@ -17,20 +20,20 @@ import type { LiveWorld } from './LiveWorld.ts';
 
 export type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
 
-/** A page that looks at a live world: what requests act on. */
+/** The interface that request handlers use to act on a page's view of a live world. */
 export interface Viewer {
   readonly live: LiveWorld;
   readonly publisher: Publisher;
-  /** The world as it is shown. */
+  /** The world currently shown on the page. */
   readonly world: EngineWorld;
   give(input: WorldInput): Awaitable<Given>;
-  /** Gives each at the moment at which the world stands when the first is given. */
+  /** Returns a function that applies all inputs at the same simulated time as the first one. */
   giveAtOnce(): (input: WorldInput) => Awaitable<Given>;
   seek(atUs: number, done: () => void): void;
-  /** Back to the present. */
+  /** Returns to the present and follows the live world. */
   follow(): void;
   step(by: StepBy, isBack: boolean, done: () => void): void;
-  /** In copies of the live world as it is now. */
+  /** Starts what-if simulations on copies of the live world in its current state. */
   beginTrials(name: DiagnosisRequest, reply: (answer: Answer<null>) => void): void;
 }
 
@@ -121,7 +124,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'console.commands': (viewer, _payload, reply) => reply(ok(viewer.live.engine.look.commandHelp())),
 };
 
-/** Number of nodes at the moment that the page looks at. */
+/** Returns the number of nodes at the time shown on the page. */
 function nodesOf({ live, world }: Viewer): number {
   return live.engine.look.nodeCount(world);
 }
@@ -135,7 +138,7 @@ function give(viewer: Viewer, input: unknown, reply: (answer: Given) => void): v
   void whenThere(checked.ok ? viewer.give(checked.value) : checked, reply);
 }
 
-/** Answers one request, at once or when it is done. */
+/** Handles one request, and replies either immediately or on completion. */
 export function answerRequest(
   viewer: Viewer,
   name: unknown,

@@ -1,19 +1,22 @@
-/** Where a `TraceLog` keeps its events: as they are, or packed (`PackedEvents`). Places count from the oldest one kept. */
+/**
+ * The storage behind a `TraceLog`: either plain objects or `PackedEvents`. Index 0 is the oldest
+ * retained event.
+ */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 
 export interface EventList {
   readonly length: number;
   push(event: TraceEvent): void;
   at(place: number): TraceEvent | undefined;
-  /** Without making the event. */
+  /** Returns the kind of an event without unpacking the event. */
   kindAt(place: number): TraceKind | undefined;
-  /** A list of its own with the first so many. */
+  /** Returns an independent list with the first `count` events. */
   first(count: number): EventList;
-  /** Forgets the oldest if there are too many. @returns how many */
+  /** Drops the oldest events if the list is too long. @returns the number of dropped events */
   trim(): number;
 }
 
-/** Events that are kept as objects. */
+/** Maximum number of events stored as objects. */
 export const WHOLE_EVENTS_MAX = 100_000;
 
 export class PlainEvents implements EventList {

@@ -1,20 +1,27 @@
 /**
- * The events of a large run. Those that many nodes have alike are 33 bytes in columns, and become objects again where
- * somebody looks; the others stay as they are. Full blocks never change, so branches share them.
+ * Compact storage for the trace of a large run. Events that many nodes emit are stored in columns
+ * at 33 bytes each, and unpacked into objects on access. Other events are stored as objects. Full
+ * blocks are immutable, so branches share them.
  */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
 import { WHOLE_EVENTS_MAX, type EventList } from './EventList.ts';
 
 const BLOCK = 4_096;
-/** 2.1 million events in 69 MB: a thousand nodes lose a site and get it back in some 1.5 million. */
+/**
+ * Allows 2.1 million events in 69 MB. A site outage and recovery in a 1000-node cluster produces
+ * about 1.5 million.
+ */
 const BLOCKS_MAX = 512;
 
-/** Numbers of an event: node, cause, and those of its facts. */
+/** 32-bit words per event: the node, the cause and the numeric facts. */
 const WORDS = 6;
 const FACTS_AT = 2;
 
-/** A kind with the names of its facts, and those of them that are words. */
+/**
+ * The layout of a packed event: its kind, the names of its facts, and the values of its string
+ * facts.
+ */
 interface Form {
   readonly kind: TraceKind;
   readonly facts: Readonly<Record<string, number | string>>;
@@ -22,7 +29,7 @@ interface Form {
   readonly count: number;
 }
 
-/** Form of an event that is kept as an object. */
+/** The form number of an event that is stored as an object. */
 const WHOLE = 255;
 
 interface Block {
@@ -36,7 +43,7 @@ interface Block {
 export class PackedEvents implements EventList {
   length = 0;
   private blocks: Block[] = [];
-  /** It only grows, so lists that share blocks share it. */
+  /** Append-only, so lists that share blocks can also share this array. */
   private forms: Form[] = [];
   private wholeCount = 0;
 
@@ -105,7 +112,7 @@ export class PackedEvents implements EventList {
     return before - this.length;
   }
 
-  /** `WHOLE` = its numbers do not fit. */
+  /** Returns the event's form number, or `WHOLE` if its values do not fit the packed format. */
   private formOf(event: TraceEvent): number {
     const { forms } = this;
     const { kind, cause, facts } = event;

@@ -1,33 +1,40 @@
 /**
- * What a page gets of a branch's trace. A small run's events go at once and as they are. A large run's are folded, and in
- * a storm gathered for a moment first, since only those that go together can be folded.
+ * Sends a branch's trace to the page. Events of a small run are sent immediately and unchanged.
+ * Similar events of a large run are grouped. During a burst they are buffered briefly first,
+ * because only events in the same message can be grouped.
  */
 import type { WallEvents } from '../../protocol/messages.ts';
 import type { TraceLog } from '../TraceLog.ts';
 import { WHOLE_EVENTS_MAX } from './EventList.ts';
 import { foldAlike, foldedCauses } from './foldAlike.ts';
 
-/** Events in one message, before folding; a long history arrives in several. */
+/**
+ * Maximum number of events per message, before grouping. A long history is sent in several
+ * messages.
+ */
 const PLAIN_MAX = 20_000;
 const FOLDED_MAX = 100_000;
-/** A large run's are gathered for so long, ms; and for one more for each that the page got last, up to the most. */
+/**
+ * Buffering time for a large run: `GATHER_MS`, plus 1 ms per event in the previous message, up to
+ * `GATHER_MS_MAX`.
+ */
 const GATHER_MS = 50;
 const GATHER_MS_MAX = 500;
 
 type Told = WallEvents['trace'];
 
 export class TraceFeed {
-  /** When what is held back goes; Infinity = nothing is. */
+  /** The time at which the buffered events are due, or Infinity if there are none. */
   dueMs = Infinity;
   private sentSeq = 0;
   private isNew = true;
   private nextMs = -Infinity;
-  /** The folded messages that the page still holds. */
+  /** The grouped messages that the page still retains. */
   private readonly held: { readonly toSeq: number; readonly count: number }[] = [];
   private heldCount = 0;
   private forgottenBefore = 0;
 
-  /** @param isMoving more is about to come */
+  /** @param isMoving whether the run is advancing, so that more events are expected */
   take(log: TraceLog, nowMs: number, isMoving: boolean): readonly Told[] {
     const messages: Told[] = [];
     const isHeld = isMoving && nowMs < this.nextMs;
@@ -43,7 +50,8 @@ export class TraceFeed {
     const { droppedBefore } = log;
     const fromSeq = Math.max(this.sentSeq, droppedBefore);
     const toSeq = Math.min(log.nextSeq, fromSeq + (log.isLarge ? FOLDED_MAX : PLAIN_MAX));
-    // What the host has dropped a page may well keep, but not if there is a gap after it.
+    // The page may keep events that the host has dropped, unless that would leave a gap in its
+    // trace.
     if (fromSeq > this.sentSeq) this.forgottenBefore = fromSeq;
     [this.sentSeq, this.isNew] = [toSeq, false];
     if (!log.isLarge) return { events: log.between(fromSeq, toSeq), reset, droppedBefore };
@@ -53,7 +61,7 @@ export class TraceFeed {
     return { events, causes, reset, droppedBefore: this.forgottenBefore };
   }
 
-  /** A page holds no more of a large run than of a small one. */
+  /** Limits the page to the same number of events for a large run as for a small one. */
   private hold(toSeq: number, count: number): void {
     const { held } = this;
     held.push({ toSeq, count });

@@ -1,13 +1,14 @@
 /**
- * What a page is told of a large run: events that many nodes have alike become the first of them, with the nodes of the
- * others. Nobody is left out, and what one node thinks of another changes in the order in which it did.
+ * Groups the trace of a large run for the page. Identical events from many nodes are merged into
+ * the first one, which lists the other nodes. No node is omitted, and changes in one node's view of
+ * another keep their order.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { TraceLog } from '../TraceLog.ts';
 import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
 
-/** An event is told at most so much earlier than it happened. */
+/** Grouping moves an event back in time by at most this much. */
 const TOGETHER_US = 500_000;
 
 interface Fold {
@@ -15,15 +16,15 @@ interface Fold {
   readonly alike: NodeIndex[];
 }
 
-/** The events about one thing. */
+/** The events that concern the same subject. */
 interface Thread {
-  /** The latest fold for each way of saying something about it. */
+  /** The latest group for each distinct event about this subject. */
   readonly open: Fold[];
-  /** For each node, the number of the event that holds its latest word. */
+  /** For each node, the sequence number of the group that contains its latest event. */
   readonly heldBy: Map<NodeIndex, number>;
 }
 
-/** The events numbered `fromSeq` (inclusive) to `toSeq` (exclusive), as far as they are kept. */
+/** Groups the retained events from `fromSeq` (inclusive) to `toSeq` (exclusive). */
 export function foldAlike(log: TraceLog, fromSeq: number, toSeq: number): TraceEvent[] {
   const folds: Fold[] = [];
   const threads = new Map<number, Thread>();
@@ -31,7 +32,8 @@ export function foldAlike(log: TraceLog, fromSeq: number, toSeq: number): TraceE
     const event = log.bySeq(seq);
     if (event === undefined) break;
     const names = GROUPED_BY[event.kind];
-    // A node that ends loses its beliefs: what it says afterwards must not be told before that.
+    // A node loses its cluster view when it stops, so its later events must not be merged into
+    // earlier groups.
     if (names === undefined && isTurningPoint(event)) threads.clear();
     const fold =
       names === undefined ? { first: event, alike: [] } : join(threadOf(threads, event), event);
@@ -44,7 +46,10 @@ function isTurningPoint({ kind }: TraceEvent): boolean {
   return kind.startsWith('fault.') || kind === 'node.exited' || kind === 'node.crashed';
 }
 
-/** Beliefs in a node, votes for it and its slots share one; the state of the cluster has its own. */
+/**
+ * Events about a node's state, votes for it and its slots share one thread. Cluster state events
+ * have their own.
+ */
 function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
   const about = factOf(event, GROUPED_BY[event.kind]?.[0] ?? '');
   const key = typeof about === 'number' ? about : -1;
@@ -53,11 +58,11 @@ function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
   return thread;
 }
 
-/** @returns the fold that holds the event now */
+/** @returns the group that now contains the event */
 function join({ open, heldBy }: Thread, event: TraceEvent): Fold {
   const place = open.findIndex(({ first }) => isAlike(first, event));
   let fold = open[place];
-  // A report changes nobody's mind, so its place among the rest does not matter.
+  // A failure report does not change any node's view, so its order does not matter.
   const isOrdered = event.kind !== 'node.reported';
   const afterSeq = isOrdered ? (heldBy.get(event.node) ?? -1) : -1;
   if (fold && event.atUs - fold.first.atUs <= TOGETHER_US && fold.first.seq >= afterSeq)
@@ -78,7 +83,10 @@ function factOf(event: TraceEvent, name: string): number | string | undefined {
   return name === 'node' ? event.node : event.facts[name];
 }
 
-/** What led to these events and may have been folded away: a page follows causes through them. */
+/**
+ * Returns the causes of these events that grouping may have removed. The page needs them to follow
+ * causal chains.
+ */
 export function foldedCauses(log: TraceLog, events: readonly TraceEvent[]): TraceEvent[] {
   const known = new Set(events.map(({ seq }) => seq));
   const causes: TraceEvent[] = [];
