@@ -1,6 +1,6 @@
 /**
- * Those events of the trace that a list shows, in a form of its own. Each event is looked at once: what a list costs
- * grows with what is new, and not with what a long run has kept.
+ * Incrementally filters the trace and maps its events to the rows of a list. Each event is
+ * processed once, so the cost depends on the number of new events and not on the length of the run.
  */
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TraceList } from './trace.ts';
@@ -9,16 +9,19 @@ export class TracePick<Row> {
   private readonly pick: (event: TraceEvent) => Row | null;
   private rows: readonly Row[] = [];
   private seqs: number[] = [];
-  /** Events of the list that were looked at, those since forgotten included. */
+  /** Number of events processed so far, including those that have since been dropped. */
   private seen = 0;
   private epoch = -1;
 
-  /** @param pick null = the event is not shown */
+  /** @param pick maps an event to a row, or returns null to hide the event */
   constructor(pick: (event: TraceEvent) => Row | null) {
     this.pick = pick;
   }
 
-  /** The same array as long as nothing has come or gone. @param epoch grows when the list begins again */
+  /**
+   * Returns the rows. The array keeps its identity until a row is added or dropped. @param epoch
+   * increases when the list is reset
+   */
   read(
     list: Pick<TraceList, 'events' | 'dropped' | 'droppedBefore'>,
     epoch: number,

@@ -1,4 +1,4 @@
-/** The person's actions on the run; refusals become a notice, never an exception. */
+/** User actions on the run. A rejected request shows a notice and never throws. */
 import type {
   Answer,
   RequestName,
@@ -23,7 +23,7 @@ import { clearSelection, selectNode } from './selection.ts';
 import { beginConsole } from './console/consoleLog.ts';
 import { lookThrough, EVERYONE } from './layout.ts';
 
-/** Orders that say whether the run plays. */
+/** Requests that start or stop playback. */
 const STEERING: ReadonlySet<RequestName> = new Set([
   'transport.play',
   'transport.pause',
@@ -32,13 +32,16 @@ const STEERING: ReadonlySet<RequestName> = new Set([
 ]);
 let timesSteered = 0;
 
-/** For work that ends by playing: tells whether the user has played, paused or stepped since this call. */
+/**
+ * Returns a function that reports whether the user has played, paused or stepped since this call.
+ * Used by tasks that start playback when they finish.
+ */
 export function watchSteering(): () => boolean {
   const before = timesSteered;
   return () => timesSteered !== before;
 }
 
-/** Asks and tells the person when it was refused. */
+/** Sends a request to the host, and shows a notice if it is rejected. */
 export async function order<K extends RequestName>(
   name: K,
   payload: Requests[K][0],
@@ -46,16 +49,16 @@ export async function order<K extends RequestName>(
   if (STEERING.has(name)) timesSteered++;
   const answer = await askHost(name, payload);
   if (answer.ok) endNotice('deed');
-  // A crash has a screen of its own, which may come a moment after this answer.
+  // A crash has its own screen, which may appear shortly after this reply.
   const isTold = runStore.getState().phase === 'crashed';
   if (!answer.ok && !isTold && answer.error.code !== 'crashed') notifyRefusal(answer.error);
   return answer;
 }
 
-/** Refusals of a live world have sentences of their own. */
+/** Errors from a live world have their own messages. */
 function notifyRefusal({ code, params = {}, text }: RequestError): void {
   const isOfLive = code.startsWith('live');
-  // A bound that a person met has a sentence of its own.
+  // Each limit that a user can exceed has its own message.
   notify(
     isOfLive ? code : `error.${params['bound'] ?? code}`,
     isOfLive ? 'calm' : 'bad',
@@ -64,13 +67,16 @@ function notifyRefusal({ code, params = {}, text }: RequestError): void {
   );
 }
 
-/** @returns false when it was refused */
+/** @returns false if the input was rejected */
 export async function giveInput(input: WorldInput): Promise<boolean> {
   cursorStore.setState({ atUs: null });
   return noteGiven(await order('input.give', input), [input]);
 }
 
-/** Gives several inputs as one deed, in one moment. @returns false when nothing came of it */
+/**
+ * Applies several inputs as one action, at the same simulated time. @returns false if all were
+ * rejected
+ */
 export async function giveTogether(inputs: readonly WorldInput[]): Promise<boolean> {
   const [first] = inputs;
   if (first !== undefined && inputs.length === 1) return giveInput(first);
@@ -87,7 +93,7 @@ function noteGiven(
   return answer.ok;
 }
 
-/** @returns false when it was refused */
+/** @returns false if the workload was rejected */
 export async function setWorkload(workload: WorkloadSetup): Promise<boolean> {
   const answer = await order('workload.set', workload);
   if (answer.ok && answer.value.branched) notify('branched', 'calm');
@@ -110,7 +116,10 @@ export function setSpeed(speed: number): void {
   });
 }
 
-/** The speed last asked for: a key pressed again must not wait until the host says that it has it. */
+/**
+ * Returns the most recently requested speed, so that repeated key presses need not wait for the
+ * host to confirm it.
+ */
 export function wantedSpeed(): number {
   return speedOrdered ?? runStore.getState().transport.speed;
 }
@@ -120,14 +129,17 @@ export function switchBranch(branch: number): void {
   void order('branch.switch', { branch });
 }
 
-/** A formed cluster refuses every command for its first two seconds; by then replicas are in sync, too. */
+/**
+ * A preconfigured cluster rejects all commands for its first two seconds. By this time the replicas
+ * are also in sync.
+ */
 const SETTLED_US = 4_000_000;
-/** More nodes would take longer to compute than a person likes to wait. */
+/** Simulating the startup of more nodes than this would keep the user waiting too long. */
 const QUICK_NODES = 12;
 
 /**
- * The moment at which a new run is opened: a small cluster when it serves, its boot a rewind away; others at their
- * start.
+ * Returns the time at which a new run opens. A small preconfigured cluster opens once it is serving
+ * (the user can rewind to its startup). Other runs open at time 0.
  */
 function settledAtUs(setup: RunSetup): number {
   const isFormed = topologyOf(setup).start === 'formed';
@@ -136,7 +148,7 @@ function settledAtUs(setup: RunSetup): number {
   return isQuick ? SETTLED_US : 0;
 }
 
-/** Opens a run, forgets everything that pointed into the former one, and sets it in motion. */
+/** Opens a run, clears all state that referred to the previous run, and starts playback. */
 export async function openRun(
   wanted: RunSetup | CountedSetup,
   inputs: readonly TimedInput[] = [],
@@ -145,7 +157,8 @@ export async function openRun(
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
   const atUs = momentUs ?? settledAtUs(setup);
   const wasSteered = watchSteering();
-  // A crowd takes seconds to start, and more to come to its moment: that way is shown with its own setup.
+  // A large cluster takes seconds to start and longer to reach the target time, so open it at 0 and
+  // show the seek.
   const isSlow = setup.processes.length > FEW_NODES_MAX;
   if (isSlow) notify('starting');
   const answer = await order('run.open', { setup, inputs, atUs: isSlow ? 0 : atUs });
@@ -156,17 +169,20 @@ export async function openRun(
   return true;
 }
 
-/** Joins the world that the host has going. */
+/** Attaches to the world that the host is already running. */
 export async function attachRun(): Promise<void> {
   const answer = await askHost('run.attach', null);
   if (answer.ok) becomeOpened(answer.value);
 }
 
-/** Forgets everything that pointed into the former run. */
+/**
+ * Switches the page to a newly opened run, and clears all state that referred to the previous one.
+ */
 export function becomeOpened(opened: RunOpened): void {
   dropClockStep();
   endNotices();
-  // The first master is selected: the dangerous button is live from the first second. A crowd is seen as a whole first.
+  // Select the first master so that the fault buttons are usable immediately. A large cluster
+  // starts with no selection.
   clearSelection();
   const { length } = opened.summary.nodes;
   selectNode(length > 0 && length <= FEW_NODES_MAX ? 0 : null);
@@ -179,7 +195,7 @@ export function becomeOpened(opened: RunOpened): void {
     summary: isolateNames(opened.summary),
     sharedNote: opened.shared ?? null,
     sharedTitle: null,
-    // The person no longer waits for the run that could not be opened.
+    // An earlier failure to open a link is no longer relevant.
     linkError: null,
     crash: null,
     diagnosis: null,

@@ -1,7 +1,7 @@
 /**
- * One more redis-server or Sentinel for the running world, on a machine of its own. In a cluster a server is introduced to
- * the others by a command that the console shows, as `redis-cli --cluster add-node` does, and owns no slots yet; without
- * Cluster it becomes a replica of whoever is the master now.
+ * Adds a redis-server or Sentinel to the running world, on its own machine. In a cluster, the
+ * server joins through a command that is shown in the console, as with `redis-cli --cluster
+ * add-node`, and owns no slots yet. Without Cluster, it becomes a replica of the current master.
  */
 import { isSentinel } from '../protocol/deployment.ts';
 import { hostIp, shardLetter } from '../formats/setup/expandSetup.ts';
@@ -20,14 +20,14 @@ const FIRST_PORT = 7_000;
 
 type Known = Pick<NodeCard, 'name' | 'ip' | 'port' | 'shard' | 'kind'>;
 
-/** The first that nobody has, from a place in the list on. */
+/** Returns the first value of `make` that is not taken, counting up from `from`. */
 function free<T>(make: (at: number) => T, taken: readonly T[], from: number): T {
   let at = from;
   while (taken.includes(make(at))) at++;
   return make(at);
 }
 
-/** A machine and a port that nobody has. */
+/** Returns an unused IP address and an unused port. */
 function freePlace(cards: readonly Known[]): { readonly ip: string; readonly port: number } {
   const addresses = cards.map(({ ip }) => ip);
   const ports = cards.map(({ port }) => port);
@@ -38,14 +38,15 @@ function freePlace(cards: readonly Known[]): { readonly ip: string; readonly por
 }
 
 /**
- * The newcomer gets the next name, machine and port that nobody has.
+ * Builds the input that adds a server, with the next unused name, address and port.
  *
- * @param master whom it replicates from its start on; null = it is empty and knows nobody
+ * @param master the master to replicate from startup, or null for an empty node with no peers
  */
 export function newServer(cards: readonly Known[], master: Known | null): ProcessAddInput {
   const names = cards.map(({ name }) => name);
   const shards = Math.max(-1, ...cards.map(({ shard }) => shard)) + 1;
-  // After a failover the master has a replica's name.
+  // Use the name of the shard's first node, because after a failover the master has a replica's
+  // name.
   const first = cards.find(({ shard }) => shard === master?.shard)?.name ?? '';
   const nameOf = (at: number): string => (master === null ? shardLetter(at) : `${first}/${at}`);
   const { ip, port } = freePlace(cards);
@@ -77,16 +78,19 @@ export async function addServer(): Promise<void> {
     await typeAt(host, `CLUSTER MEET ${input.on.ip} ${input.process.port}`);
 }
 
-/** Lines of a sentinel.conf that are true of one Sentinel, or were at its time. */
+/**
+ * Matches sentinel.conf lines that are specific to one Sentinel or that record its runtime state.
+ */
 const ITS_OWN = /^sentinel (myid|known-|announce-|(current|config|leader)-epoch)/;
 
 /**
- * One more Sentinel. It is told what the first one was told at its start, but where the masters and their replicas are now;
- * through them it finds the others.
+ * Builds the input that adds a Sentinel. It gets the first Sentinel's initial configuration,
+ * updated with the current addresses of the masters and replicas, through which it discovers the
+ * other Sentinels.
  *
- * @param told the first one's configuration
- * @param views what the Sentinels that run believe of each master
- * @param masters those that run, for want of a Sentinel that knows
+ * @param told the first Sentinel's configuration
+ * @param views the running Sentinels' views of each master
+ * @param masters the running masters, used as a fallback if no Sentinel has a view
  */
 export function newSentinel(
   cards: readonly Known[],
@@ -127,7 +131,7 @@ export async function addSentinel(): Promise<void> {
   if (await giveInput(input)) selectWhenThere(nodes.length);
 }
 
-/** The page hears of the newcomer with the next summary. */
+/** Selects the new node once it appears in a summary. */
 function selectWhenThere(node: number): void {
   const { generation } = runStore.getState();
   const stop = runStore.subscribe((run) => {

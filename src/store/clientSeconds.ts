@@ -1,9 +1,11 @@
-/** The seconds of the workload that the host has told of, for whoever draws them. Outside React. */
+/**
+ * The per-second client results received from the host, for use by charts. Stored outside React.
+ */
 import type { ClientSecond, WallEvents } from '../protocol/messages.ts';
 
 type Listener = (told: WallEvents['clients.seconds']) => void;
 
-/** Older ones are forgotten, here as by the host; charts show less. */
+/** Older seconds are dropped, as on the host. The limit is more than the charts show. */
 const SECONDS_MAX = 3_600;
 
 let seconds: readonly ClientSecond[] = [];
@@ -15,14 +17,17 @@ export function applyClientSeconds(told: WallEvents['clients.seconds']): void {
   for (const listener of listeners) listener(told);
 }
 
-/** Begins with all that is known; the returned function ends it. */
+/**
+ * Subscribes to client results. The listener first receives all known seconds. Returns a function
+ * that unsubscribes.
+ */
 export function onClientSeconds(listener: Listener): () => void {
   listener({ seconds, reset: true });
   listeners.add(listener);
   return () => void listeners.delete(listener);
 }
 
-/** All that are known of the open branch. */
+/** Returns all known seconds of the current branch. */
 export function knownSeconds(): readonly ClientSecond[] {
   return seconds;
 }

@@ -1,17 +1,20 @@
-/** Processes that crashed on a fault of our own code, as the run's inputs tell. */
+/** Finds the processes that crashed because of a simulator bug, from the run's inputs. */
 import type { NodeIndex, ProcessCrashInput, TimedInput } from '../protocol/WorldInput.ts';
 import { pickInputs } from './pickInputs.ts';
 import type { RunState } from './run.ts';
 
 type Moments = Pick<RunState, 'branches' | 'transport'>;
 
-/** The latest crash up to the moment that is shown whose process has not been started again; null = none. */
+/**
+ * Returns the latest crash up to the displayed time, or null if there is none or its process has
+ * been restarted.
+ */
 export function latestCrash(run: Moments): ProcessCrashInput | null {
   const crash = crashIn(crashesUntilNow(run).at(-1));
   return crash !== null && crashOf(run, crash.process) === crash ? crash : null;
 }
 
-/** The crash by which a node that is not running has ended; null = it ended otherwise. */
+/** Returns the crash that stopped a node, or null if the node stopped for another reason. */
 export function crashOf(run: Moments, node: NodeIndex): ProcessCrashInput | null {
   if (crashesUntilNow(run).length === 0) return null;
   const latest = untilNow(run, inputsOf(run)).findLast(({ input }) =>

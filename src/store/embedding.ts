@@ -1,10 +1,12 @@
-/** Whether the page stands in somebody's article or slide (`?embed`), and what it shows there. */
+/**
+ * Whether the page is embedded in an article or slide (`?embed`), and which panels it shows there.
+ */
 export interface Embedding {
-  /** Names of panels beside the Stage. */
+  /** Names of the panels to show next to the topology. */
   readonly panels: readonly string[];
 }
 
-/** @returns null for a page of its own */
+/** @returns null if the page is not embedded */
 export function readEmbedding(search: string): Embedding | null {
   const params = new URLSearchParams(search);
   if (!params.has('embed')) return null;

@@ -1,7 +1,7 @@
 /**
- * The actions that are possible on the selected nodes now, as data: the palette, the context menu, the keys and the
- * command list all read this. What there is stands in `protocol/faults/faults.table.ts`; an action without
- * effect carries the code of the reason why.
+ * Computes which fault actions are available for the selected nodes. The palette, the context menu,
+ * the keyboard shortcuts and the command list all use this data. The faults are defined in
+ * `protocol/faults/faults.table.ts`. An action that would have no effect carries a reason code.
  */
 import { ProcessState } from '../protocol/Frame.ts';
 import {
@@ -20,7 +20,7 @@ interface Offered extends Offer {
   readonly icon: FaultIcon;
 }
 
-/** By action, in the order in which menus show them. */
+/** The definition of each action, in menu order. */
 export const OFFERS = Object.fromEntries(
   FAULT_TYPES.flatMap((type) =>
     Object.entries(FAULT_ROWS[type].offers).map(([action, offer]) => [action, { ...offer, type }]),
@@ -29,7 +29,7 @@ export const OFFERS = Object.fromEntries(
 
 export const FAULT_ACTIONS = Object.keys(OFFERS) as readonly FaultAction[];
 
-/** Each once, as `Kbd` shows them. */
+/** The distinct keyboard shortcuts, in the format that `Kbd` displays. */
 export const FAULT_KEYS = [...new Set(FAULT_ACTIONS.map((action) => OFFERS[action].keys))];
 
 export type WhyNot =
@@ -78,7 +78,10 @@ function isUndoing(action: FaultAction): boolean {
   return FAULT_ROWS[OFFERS[action].type].undoneBy === undefined;
 }
 
-/** The action of a key that several share: the one that undoes, if there is something to undo. */
+/**
+ * Returns the action for a shortcut that several actions share. Prefers the undo action if there is
+ * a fault to undo.
+ */
 export function actionOfKey(keys: string, context: FaultContext): FaultAction {
   const sharing = FAULT_ACTIONS.filter((action) => OFFERS[action].keys === keys);
   const undoing = sharing.find(
@@ -87,7 +90,10 @@ export function actionOfKey(keys: string, context: FaultContext): FaultAction {
   return undoing ?? (sharing[0] as FaultAction);
 }
 
-/** Several actions of one key are shown as one, and an action that makes sense in few states only in those. */
+/**
+ * Whether to show an action. Only one action per shortcut is shown, and some actions are shown only
+ * when they apply.
+ */
 export function isWorthShowing(action: FaultAction, context: FaultContext): boolean {
   const { keys, toolbar } = OFFERS[action];
   if (actionOfKey(keys, context) !== action) return false;
@@ -99,7 +105,7 @@ export const LINK_ACTIONS = FAULT_ACTIONS.filter(
   (action) => 'from' in FAULT_ROWS[OFFERS[action].type].fields,
 );
 
-/** A fault between all links of two groups. */
+/** Builds a fault that affects all links between two groups of nodes. */
 export function linkFault(
   action: FaultAction,
   from: readonly NodeIndex[],
@@ -108,7 +114,7 @@ export function linkFault(
   return input(action, { from, to });
 }
 
-/** The row says which fields there are besides whom it concerns. */
+/** Builds a fault input from its target nodes and the fixed fields in the fault table. */
 function input(action: FaultAction, whom: Readonly<Record<string, unknown>>): WorldInput {
   const { type, with: fields } = OFFERS[action];
   return { type, ...whom, ...fields } as FaultInput;
@@ -137,7 +143,10 @@ function whyNotIn(needs: Need, { group, states }: FaultContext): WhyNot {
   return needs === 'running' && isAnyPaused ? 'alreadyPaused' : WHY_NOT[needs];
 }
 
-/** A lasting fault cannot be given twice, and only one that is in force can be undone. */
+/**
+ * Whether the action would have an effect. A persistent fault cannot be applied twice, and only an
+ * active one can be undone.
+ */
 function hasEffect(type: FaultType, node: NodeIndex, inForce: readonly NodeFault[]): boolean {
   const here = inForce.filter((fault) => fault.node === node);
   if (FAULT_ROWS[type].lasts === 'once') return here.every((fault) => fault.type !== type);

@@ -1,7 +1,10 @@
 import { isolate } from '../base/isolate.ts';
 import type { NodeCard, RunSummary } from '../protocol/Summary.ts';
 
-/** Links and files name their nodes as they like: from here on the names can stand in any sentence and drawing. */
+/**
+ * Makes node names safe to display (see `isolate`). Names from links and files are arbitrary text,
+ * and must not disturb the sentences and drawings around them.
+ */
 export function isolateNames(summary: RunSummary): RunSummary {
   const isFit = ({ name }: NodeCard): boolean => isolate(name) === name;
   if (summary.nodes.every(isFit)) return summary;

@@ -1,4 +1,7 @@
-/** Which panels show, and through whose eyes. Sizes of panels are remembered by the layout itself. */
+/**
+ * Which panels are shown, and which node's view of the cluster they show. The layout components
+ * store the panel sizes themselves.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
@@ -33,26 +36,26 @@ export type StartPart = 'scenarios' | 'lessons';
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
 
-/** God view: nobody's eyes. */
+/** The `seenBy` value that shows the actual state instead of one node's view. */
 export const EVERYONE = -1;
 
 export interface LayoutState {
-  /** Name of the panel in the middle; one that this version does not know counts as the Overview. */
+  /** Name of the centre panel. An unknown name falls back to the Overview. */
   readonly centreTab: string;
   readonly inspectorTab: InspectorTab;
-  /** Name of the panel that a phone shows. */
+  /** Name of the panel that is shown on a phone. */
   readonly sheetTab: string;
   readonly openDocks: readonly DockName[];
   /** The part that the `start` dialog shows. */
   readonly startPart: StartPart;
-  /** Node through whose beliefs Stage and Slots are drawn; `EVERYONE` for the god view. */
+  /** The node whose view the topology and the slot map show, or `EVERYONE` for the actual state. */
   readonly seenBy: NodeIndex;
-  /** Name of the panel that stands over those on the right; null = none does. */
+  /** Name of the panel that covers the right-hand panels, or null if there is none. */
   readonly cover: string | null;
   readonly dialog: DialogName | null;
-  /** Presentation mode: the current view has the whole page, in large type. */
+  /** Presentation mode: the current view fills the page, with large text. */
   readonly isPresenting: boolean;
-  /** The mouse draws a wall instead of selecting. */
+  /** Whether dragging the mouse draws a network partition instead of selecting nodes. */
   readonly isDrawingWall: boolean;
 }
 
@@ -99,7 +102,10 @@ export function showSheetTab(sheetTab: string): void {
   layoutStore.setState({ sheetTab });
 }
 
-/** On a phone it is a sheet like the others. */
+/**
+ * Shows a panel over the right-hand panels, or closes it. On a phone, the panel is an ordinary
+ * sheet.
+ */
 export function coverSide(cover: string | null): void {
   layoutStore.setState((former) => {
     const isSheet = former.sheetTab === former.cover;
@@ -124,7 +130,10 @@ export function openDialog(dialog: DialogName | null): void {
   layoutStore.setState({ dialog });
 }
 
-/** The sheet of lessons and runs. An article shows what its author chose, and a bridge has its own world. */
+/**
+ * Whether the start dialog (lessons and runs) is available. It is not on an embedded page or when
+ * attached to a bridge.
+ */
 export function canOpenStart(): boolean {
   return EMBEDDING === null && !runStore.getState().isLive;
 }

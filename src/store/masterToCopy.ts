@@ -1,6 +1,6 @@
 /**
- * Finds the master that a server replicates when it joins without Cluster: the one of today, not of the run's
- * beginning.
+ * Finds the master for a new server to replicate in a deployment without Cluster. This is the
+ * current master, which may differ from the initial one.
  */
 import type { NodeCard } from '../protocol/Summary.ts';
 import { holdsData } from '../protocol/deployment.ts';
@@ -15,16 +15,22 @@ type Facts = Pick<NodeFacts, 'state' | 'isMaster' | 'master'>;
 interface Deployed {
   readonly cards: readonly Card[];
   readonly facts: readonly (Facts | undefined)[];
-  /** The beliefs of the Sentinels that run; none where nobody watches. */
+  /** The views of the running Sentinels. Empty if there are no Sentinels. */
   readonly sentinels: readonly SentinelView[];
 }
 
-/** One that was cut off may not have heard of the last failover. */
+/**
+ * Returns the view with the highest config epoch. A partitioned Sentinel may have missed the last
+ * failover.
+ */
 export function latestOf(views: readonly SentinelView[]): SentinelView | undefined {
   return views.toSorted((a, b) => b.configEpoch - a.configEpoch)[0];
 }
 
-/** @param chosen the node that the visitor points at: its shard is meant. Else the one with the fewest replicas */
+/**
+ * @param chosen the selected node, whose shard is used; if null, the master with the fewest
+ *   replicas is used
+ */
 export function masterToCopy(now: Deployed, chosen: NodeIndex | null): NodeIndex | null {
   const servers = now.cards.filter(holdsData);
   const meant = servers.find(({ index }) => index === chosen)?.shard;
@@ -40,8 +46,9 @@ export function masterToCopy(now: Deployed, chosen: NodeIndex | null): NodeIndex
 }
 
 /**
- * The node that has a shard's data now. While its master is down that is a replica: Sentinels know only the replicas
- * that a master has told them of, so nobody would lead one away that follows a dead master.
+ * Returns the node that currently has a shard's data. While the master is down, that is a replica.
+ * Sentinels discover replicas only through the master, so they would never reconfigure a new
+ * replica of a dead master.
  */
 function sourceOf(
   now: Deployed,
@@ -52,7 +59,8 @@ function sourceOf(
   const up = members.filter((node) => facts[node]?.state === ProcessState.up);
   const replicas = up.filter((node) => facts[node]?.isMaster === false);
   const watched = latestOf(sentinels.filter(({ address }) => members.includes(address)))?.address;
-  // Another one that calls itself master was one, and has just come back.
+  // Trust the Sentinels. Any other node that reports itself as master is a former master that has
+  // just returned.
   if (watched !== undefined) return up.includes(watched) ? watched : (replicas[0] ?? watched);
   const masters = up
     .filter((node) => facts[node]?.isMaster === true)

@@ -1,6 +1,7 @@
 /**
- * The slow part of each node's numbers (state, role, slots…), copied from the frame that precedes each summary, so that
- * both describe one moment. Lists, labels and buttons render from this; lag and rates are drawn live.
+ * The slowly changing fields of each node (state, role, slots…). They are copied from the frame
+ * that precedes each summary, so that both describe the same time. Lists, labels and buttons render
+ * from this store; lag and rates are drawn directly from frames.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -11,7 +12,7 @@ export { readFacts, type NodeFacts };
 
 export type RoleWord = 'sentinel' | 'master' | 'replica' | 'wasMaster' | 'wasReplica';
 
-/** Its role by its own belief; a process that does not run had one. */
+/** Returns the role that the node itself reports, or its last role if it is not running. */
 export function roleOf(facts: NodeFacts | null): RoleWord {
   if (facts?.isSentinel) return 'sentinel';
   const isGone = ENDED.includes(facts?.state);
@@ -25,7 +26,9 @@ export function isRunningMaster(facts: NodeFacts | null | undefined): boolean {
 
 export type NodeShape = 'disc' | 'ring' | 'killed' | 'paused' | 'powerCut';
 
-/** How lists draw it, as the Stage does: a ring is a replica, and nobody else. */
+/**
+ * Returns the node's shape in lists, matching the topology view. Only replicas are drawn as rings.
+ */
 export function shapeOf(facts: NodeFacts | null): NodeShape {
   if (facts?.state === ProcessState.killed) return 'killed';
   if (facts?.state === ProcessState.paused) return 'paused';
@@ -50,7 +53,7 @@ const FIELDS = [
   NodeField.failSeen,
 ] as const;
 
-/** A frame that no summary has followed for this long is read by itself. */
+/** If no summary follows a frame within this time, the frame is read without one. */
 const OVERDUE_MS = 400;
 
 const nodeFactsStore = createStore<{ readonly facts: readonly NodeFacts[] }>()(() => ({
@@ -73,7 +76,10 @@ let unreadSinceMs = Infinity;
 let lastSerial = -1;
 let former = new Float64Array(0);
 
-/** Called by the frame loop. A frame comes after its summary when the host had no free buffer for it. */
+/**
+ * Called by the frame loop to read frames that arrive after their summary, which happens when the
+ * host has no free buffer.
+ */
 export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial: number): void {
   if (serial === lastSerial) return;
   unreadSinceMs = Math.min(unreadSinceMs, timeMs);
@@ -81,7 +87,10 @@ export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial
   if (isFirst || timeMs - unreadSinceMs >= OVERDUE_MS) readNodeFacts(frame, serial);
 }
 
-/** Unchanged nodes keep their object, so a row renders only for its own news. */
+/**
+ * Reads the facts from a frame. Unchanged nodes keep their object identity, so a row re-renders
+ * only when its node changes.
+ */
 export function readNodeFacts(frame: FrameView | null, serial: number): void {
   if (!frame || serial === lastSerial) return;
   unreadSinceMs = Infinity;

@@ -5,12 +5,18 @@ import { runStore, useRun, type RunState } from './run.ts';
 
 type NameOf = (node: number) => string;
 
-/** Another function when somebody joins or another run begins, and only then. */
+/**
+ * Returns the name lookup function. Its identity changes only when a node joins or another run is
+ * opened.
+ */
 export function useNameOf(): NameOf {
   return useRun(namesOf);
 }
 
-/** The same for who is no component, or renders anyhow when something is told of others. */
+/**
+ * The non-reactive form of `useNameOf`, for code outside components and for components that
+ * re-render anyway.
+ */
 export const nameOf: NameOf = (node) => namesOf(runStore.getState())(node);
 
 const known: { cards: readonly NodeCard[]; nameOf: NameOf } = { cards: [], nameOf: namesIn([]) };

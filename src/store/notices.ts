@@ -1,19 +1,21 @@
 /**
- * Things to say in passing, in a toast. Views and the host's events push; the app words and shows them.
+ * Toast notices. Views and host events add them, and the app translates and displays them.
  *
- * One stands for each topic: what is said next of the same replaces it. It ends after a while, and before that with its
- * cause: with the run it was said in, and as `TOPICS` tells.
+ * There is at most one notice per topic, and a new one replaces the previous one. A notice
+ * disappears after a timeout, or earlier when it no longer applies: when another run is opened, or
+ * as its topic (`TOPICS`) specifies.
  */
 import { createStore } from 'zustand/vanilla';
 import { selectionStore } from './selection.ts';
 
 /**
- * `deed`: until something else is done or chosen. `branch`: until another branch is chosen. `copy`: until the next copy.
- * `file`: until another file is brought. `run`: as long as the run is open.
+ * Determines when a notice is dismissed. `deed`: on the next action or selection. `branch`: on a
+ * switch to another branch. `copy`: on the next copy. `file`: when another file is loaded. `run`:
+ * when the run is closed.
  */
 export type Topic = 'deed' | 'branch' | 'copy' | 'file' | 'run';
 
-/** By the code of the sentence; all others are about what was just tried. */
+/** The topic for each message code. Other codes are about the user's latest action. */
 const TOPICS: Readonly<Record<string, Topic>> = {
   branched: 'branch',
   copied: 'copy',
@@ -28,24 +30,24 @@ const TOPICS: Readonly<Record<string, Topic>> = {
   runTooLarge: 'run',
 };
 
-/** Notices about files that somebody brought, or gave to a node. */
+/** Matches the codes of notices about files that the user loaded or gave to a node. */
 const ABOUT_FILES = /^(?:file|given)/;
 
 export interface Notice {
-  /** The same as long as the same is said again. */
+  /** Unchanged when an identical notice is repeated. */
   readonly id: number;
   readonly topic: Topic;
-  /** Key of a sentence in the `notices` strings. */
+  /** Key of a message in the `notices` strings. */
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
   readonly tone: 'calm' | 'bad';
-  /** English text from the host, shown when `code` has no sentence of ours. */
+  /** English text from the host, shown if there is no message for `code`. */
   readonly text: string;
 }
 
 export interface NoticeState {
   readonly latest: Notice | null;
-  /** The notices whose cause stands, by topic. */
+  /** The notices that still apply, by topic. */
   readonly standing: Readonly<Partial<Record<Topic, Notice>>>;
 }
 
@@ -66,7 +68,10 @@ export function notify(
   noticeStore.setState(({ standing }) => ({ latest, standing: { ...standing, [topic]: latest } }));
 }
 
-/** Tells a size that is above its bound, in MB: rounded up, so that it never seems to fit. */
+/**
+ * Shows a notice that a file is too large. The size in MB is rounded up, so that it never appears
+ * to be within the limit.
+ */
 export function notifyTooLarge(code: string, name: string, bytes: number, bytesMax: number): void {
   const size = Math.ceil((bytes / MEGABYTE) * 10) / 10;
   notify(code, 'bad', { name, size, max: bytesMax / MEGABYTE });
@@ -74,7 +79,7 @@ export function notifyTooLarge(code: string, name: string, bytes: number, bytesM
 
 const MEGABYTE = 2 ** 20;
 
-/** The topic of a notice has ended, and the notice goes. */
+/** Dismisses the notice for a topic. */
 export function endNotice(topic: Topic): void {
   const { standing } = noticeStore.getState();
   if (standing[topic] === undefined) return;
@@ -82,7 +87,7 @@ export function endNotice(topic: Topic): void {
   noticeStore.setState({ standing: others });
 }
 
-/** Another run is open: nothing that was said of the former one holds. */
+/** Dismisses all notices. Called when another run is opened. */
 export function endNotices(): void {
   noticeStore.setState({ standing: {} });
 }

@@ -1,4 +1,7 @@
-/** @returns a function that does what it is given when all that it was given before is done, or has failed */
+/**
+ * @returns a function that runs async tasks in sequence, each after the previous one has finished
+ *   or failed
+ */
 export function oneAtATime(): <T>(act: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (act) => {

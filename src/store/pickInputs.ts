@@ -1,8 +1,8 @@
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 /**
- * Those of a branch's inputs that somebody asks for with every step of the clock. A list never changes, so each is gone
- * through once.
+ * Returns a memoised filter for a branch's inputs, for code that runs on every clock tick. Input
+ * lists are immutable, so each is scanned only once.
  */
 export function pickInputs(
   isMeant: (input: TimedInput['input']) => boolean,

@@ -1,8 +1,12 @@
-/** The workload in force, which may have been set on the way. */
+/** The current workload, which may have been changed during the run. */
 import { asking, type WorkloadSetup } from '../protocol/RunSetup.ts';
 import { inputsOfBranch, runStore } from './run.ts';
 
-/** @param isFixed whether its clients have an address written down and never ask; null = no run is open */
+/**
+ * Returns the current workload with the given client behaviour, or null if no run is open.
+ *
+ * @param isFixed whether clients use a fixed address instead of discovering the master
+ */
 export function workloadWith(isFixed: boolean): WorkloadSetup | null {
   const present = presentWorkload();
   if (present === null) return null;

@@ -1,4 +1,7 @@
-/** Reads a node's slow numbers out of a frame; apart from their store, for whoever has frames and no page. */
+/**
+ * Reads a node's slowly changing fields from a frame. It is separate from their store, so that it
+ * can be used without a page.
+ */
 import { NodeField, NodeRole } from '../protocol/Frame.ts';
 
 export interface NodeFacts {
@@ -6,19 +9,19 @@ export interface NodeFacts {
   readonly state: number;
   readonly isMaster: boolean;
   readonly isSentinel: boolean;
-  /** By its own belief; -1 = none or unknown. */
+  /** The node's master according to the node itself, or -1 if it has none or it is unknown. */
   readonly master: number;
   readonly slots: number;
   readonly isClusterOk: boolean;
   readonly replLink: number;
-  /** A replica that has had its master's data since it started. */
+  /** Whether this replica has synced with its master at least once since it started. */
   readonly hasCopy: boolean;
   readonly election: number;
   readonly votes: number;
   readonly votesNeeded: number;
   readonly configEpoch: number;
   readonly currentEpoch: number;
-  /** Nodes it believes PFAIL and FAIL. */
+  /** The numbers of nodes that this node has flagged as PFAIL and as FAIL. */
   readonly pfailSeen: number;
   readonly failSeen: number;
 }

@@ -1,10 +1,13 @@
-/** Small choices kept in this browser. Storage may be absent or full: then they last for the visit. */
+/**
+ * Small preferences stored in this browser. If storage is unavailable or full, they last only for
+ * the current visit.
+ */
 
 export function recall(key: string): unknown {
   return recallForeign(PREFIX + key);
 }
 
-/** By a key that is not ours alone. */
+/** Reads a value by its full key, without Slotscope's prefix. */
 export function recallForeign(key: string): unknown {
   try {
     return JSON.parse(localStorage.getItem(key) ?? 'null');
@@ -17,17 +20,23 @@ export function remember(key: string, value: unknown): void {
   try {
     localStorage.setItem(PREFIX + key, JSON.stringify(value));
   } catch {
-    // Private windows and full disks: the choice simply is not remembered.
+    // Storage can fail in private windows or on a full disk. The preference is then not saved.
   }
 }
 
-/** The remembered string if it is one of `allowed`, else the fallback: storage is data from outside. */
+/**
+ * Returns the stored string if it is one of `allowed`, otherwise the fallback. Stored data is
+ * untrusted.
+ */
 export function recallOneOf<T extends string>(key: string, allowed: readonly T[], fallback: T): T {
   const found = recall(key);
   return allowed.find((one) => one === found) ?? fallback;
 }
 
-/** The remembered string, which may name what this version does not know, else the fallback. */
+/**
+ * Returns the stored string, or the fallback if there is none. The string may be unknown to this
+ * version.
+ */
 export function recallText(key: string, fallback: string): string {
   const found = recall(key);
   return typeof found === 'string' ? found : fallback;

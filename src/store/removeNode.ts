@@ -1,4 +1,7 @@
-/** The way out of a cluster: a master first gives its slots to the others, then redis-cli has everybody forget the node. */
+/**
+ * Removes a node from a cluster. A master first moves its slots to the other masters, then
+ * redis-cli makes all nodes forget it.
+ */
 import type { NodeCard } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import type { NodeFacts } from './nodeFacts.ts';
@@ -10,7 +13,10 @@ export interface Removal {
   readonly argv: readonly string[];
 }
 
-/** Null = nobody would be left with slots, or could be asked to forget it. */
+/**
+ * Returns the next removal step, or null if the node cannot be removed, e.g. because no other
+ * running master owns slots.
+ */
 export function removalOf(
   node: NodeIndex,
   cards: readonly NodeCard[],
@@ -21,7 +27,7 @@ export function removalOf(
   const staying = cards.find(({ index }) => index !== node && owns(index));
   if (leaving === undefined || staying === undefined) return null;
   const own = facts[node];
-  // Alone it sees that no slot has an owner.
+  // An already removed node is an empty master that sees no slot owners.
   if (own?.isMaster === true && own.slots === 0 && !own.isClusterOk) return null;
   if (owns(node)) return { step: 'empty', argv: emptyLine(staying, leaving) };
   return { step: 'remove', argv: delNodeLine(staying, leaving) };

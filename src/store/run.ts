@@ -1,4 +1,4 @@
-/** The run as the page knows it: what was opened, what the host said last, and how it ended. */
+/** The page's state of the run: its setup, the latest updates from the host, and any crash. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { hasSlots } from '../protocol/deployment.ts';
@@ -19,7 +19,10 @@ export interface RunState {
   /** `loading` until a run is open; `crashed` after an engine assert; `lost` when the worker itself died. */
   readonly phase: 'loading' | 'running' | 'crashed' | 'lost';
   readonly engineVersion: number;
-  /** The page is attached to a bridge's world: it can look back, but not pause, slow or branch it. */
+  /**
+   * Whether the page is attached to a bridge's live world, which it can rewind but not pause, slow
+   * down or branch.
+   */
   readonly isLive: boolean;
   readonly setup: RunSetup | null;
   readonly summary: RunSummary | null;
@@ -28,15 +31,21 @@ export interface RunState {
   readonly crash: CrashReport | null;
   /** Why the link in the address bar could not be opened. */
   readonly linkError: RequestError | null;
-  /** The note of a shared run about itself, until it is read; null = the run began here. */
+  /**
+   * Information about a shared run, shown until the user dismisses it. Null if the run was started
+   * on this page.
+   */
   readonly sharedNote: SharedNote | null;
-  /** The title that the sender of the link gave it. */
+  /** The title that the sender gave the shared link. */
   readonly sharedTitle: string | null;
-  /** The diagnosis, as far as it is known; null = nothing was found to be wrong. */
+  /** The diagnosis so far, or null if no problem has been detected. */
   readonly diagnosis: Diagnosis | null;
-  /** What would come of each loss, as far as it is known; null = nobody has asked since the last deed. */
+  /**
+   * The simulated effect of each possible failure so far, or null if it has not been requested
+   * since the last action.
+   */
   readonly survey: Survey | 'asked' | null;
-  /** Counts opened runs: a change means that everything drawn belongs to another world. */
+  /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
   readonly generation: number;
 }
 
@@ -69,13 +78,16 @@ export const runStore = createStore<RunState>()(() => ({
   generation: 0,
 }));
 
-/** Everything done in this branch, and what a script has in store for it. */
+/** Returns all inputs of the current branch, including those that a script has scheduled. */
 export function inputsOfBranch(): readonly TimedInput[] {
   const { branches, transport } = runStore.getState();
   return branches.find(({ id }) => id === transport.branch)?.inputs ?? [];
 }
 
-/** Another one as soon as anything more was done: what was found out about the run before may not hold any more. */
+/**
+ * Returns a key that changes with every new action, run or branch. A change invalidates earlier
+ * analysis results.
+ */
 export function deedsOf({ generation, branches, transport }: RunState): string {
   const counts = branches.map(({ inputs }) => inputs.length).join('+');
   return `${generation}/${transport.branch}/${counts}`;
@@ -85,7 +97,7 @@ export function useRun<T>(select: (state: RunState) => T): T {
   return useStore(runStore, select);
 }
 
-/** Servers without Cluster know no slots, gossip or elections: the page does not speak of them then. */
+/** Whether the run uses Redis Cluster. If not, the page hides slots, gossip and elections. */
 export function isClusterRun({ setup }: Pick<RunState, 'setup'>): boolean {
   return setup === null || hasSlots(setup);
 }

@@ -1,4 +1,4 @@
-/** Carries out an action of the fault palette on the selection, or on the nodes given. */
+/** Applies an action from the fault palette to the selection or to the given nodes. */
 import { NodeField, ProcessState } from '../protocol/Frame.ts';
 import type { FaultAction } from '../protocol/faults/faults.table.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
@@ -10,7 +10,7 @@ import { readFacts } from './nodeFacts.ts';
 import { runStore } from './run.ts';
 import { aimOf, selectionStore } from './selection.ts';
 
-/** The known facts about the nodes that a fault would concern. */
+/** Returns the current state of the nodes that a fault would affect. */
 export function faultContext(
   group: readonly NodeIndex[] = selectionStore.getState().group,
 ): FaultContext {
@@ -24,7 +24,7 @@ export function faultContext(
   return { group, states, faults, nodeFaults };
 }
 
-/** The facts about the nodes that a key concerns now. */
+/** Returns the fault context for the nodes that a keyboard shortcut currently targets. */
 export function contextOfKey(keys: string): FaultContext {
   return faultContext(aimOf(selectionStore.getState(), keys));
 }
@@ -36,7 +36,7 @@ export function planFault(
   return decideFault(action, faultContext(group));
 }
 
-/** Whoever falls by one deed falls in one moment. */
+/** Applies the fault to all target nodes at the same simulated time. */
 export async function runFault(action: FaultAction, group?: readonly NodeIndex[]): Promise<void> {
   const plan = planFault(action, group);
   if (!plan.canAct) {

@@ -1,21 +1,27 @@
-/** The selection of the whole page: the nodes that the person points at. Every panel shows and changes it. */
+/** The page-wide selection of nodes. Every panel displays it and can change it. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 
 export interface SelectionState {
-  /** The node that inspector, console and keys act on. */
+  /** The node that the inspector, the console and keyboard shortcuts act on. */
   readonly node: NodeIndex | null;
-  /** Several nodes at once (a drawn side of a partition); contains `node` when it is not empty. */
+  /**
+   * A selection of several nodes, such as one side of a drawn partition. Contains `node` unless it
+   * is empty.
+   */
   readonly group: readonly NodeIndex[];
-  /** The link between two nodes; while one is selected no node is. */
+  /** The selected link between two nodes. While a link is selected, no node is. */
   readonly link: readonly [NodeIndex, NodeIndex] | null;
   readonly slot: number | null;
   /** `seq` of the selected trace event. */
   readonly event: number | null;
-  /** Under the pointer or keyboard focus: light emphasis only. */
+  /** The node under the pointer or with keyboard focus. It is only lightly highlighted. */
   readonly hoverNode: NodeIndex | null;
-  /** The fault that a button proposes for one node; its key does that while nothing is selected. */
+  /**
+   * The fault that a button currently suggests for one node. Its shortcut applies that fault while
+   * nothing is selected.
+   */
   readonly offered: Offered | null;
 }
 
@@ -46,13 +52,16 @@ export function selectNode(node: NodeIndex | null): void {
 
 const clickListeners = new Set<() => void>();
 
-/** Selects a node that the user clicked in the topology, which asks for its details too. */
+/**
+ * Selects a node that the user clicked in the topology, and notifies the listeners that show its
+ * details.
+ */
 export function selectClickedNode(node: NodeIndex): void {
   selectNode(node);
   for (const listener of clickListeners) listener();
 }
 
-/** @returns stops listening */
+/** @returns a function that unsubscribes */
 export function onNodeClick(listener: () => void): () => void {
   clickListeners.add(listener);
   return () => void clickListeners.delete(listener);
@@ -66,7 +75,7 @@ export function selectLink(link: readonly [NodeIndex, NodeIndex]): void {
   selectionStore.setState({ node: null, group: [], link });
 }
 
-/** The nodes that a key of the fault palette concerns, and the button that shows it. */
+/** Returns the nodes targeted by a fault palette shortcut and by its button. */
 export function aimOf(
   { group, link, offered }: Pick<SelectionState, 'group' | 'link' | 'offered'>,
   keys: string,
@@ -75,7 +84,7 @@ export function aimOf(
   return isFree && offered?.keys === keys ? offered.group : group;
 }
 
-/** @param node -1 = no button proposes anything */
+/** @param node the suggested node, or -1 to clear the suggestion */
 export function offerOn(node: NodeIndex, keys: string): void {
   selectionStore.setState({ offered: node < 0 ? null : { keys, group: [node] } });
 }
@@ -92,7 +101,10 @@ export function hoverNode(node: NodeIndex | null): void {
   if (selectionStore.getState().hoverNode !== node) selectionStore.setState({ hoverNode: node });
 }
 
-/** Before a node joined, or in another run, it cannot be chosen. */
+/**
+ * Deselects nodes that do not exist, e.g. after rewinding to before they joined or opening another
+ * run.
+ */
 export function keepSelected(nodes: number): void {
   const { node, group, link } = selectionStore.getState();
   if (link?.some((end) => end >= nodes)) selectNode(null);
@@ -100,7 +112,10 @@ export function keepSelected(nodes: number): void {
   else if (group.some((one) => one >= nodes)) selectGroup(group.filter((one) => one < nodes));
 }
 
-/** The offer stays: it follows from the story, which goes on telling. */
+/**
+ * Clears the selection. The suggested fault is kept, because it comes from the headline, which is
+ * still shown.
+ */
 export function clearSelection(): void {
   selectionStore.setState(({ offered }) => ({ ...NOTHING, offered }), true);
 }

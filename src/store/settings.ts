@@ -1,4 +1,4 @@
-/** Theme, language and motion: chosen by the person, else taken from the system. */
+/** Settings for theme, language and motion. Each defaults to the system setting. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { recall, recallOneOf, remember } from './remembered.ts';
@@ -14,7 +14,10 @@ export interface SettingsState {
   readonly theme: Theme;
   readonly language: Language;
   readonly motion: Motion;
-  /** Single letters act (K kills…); can be switched off for speech input and trembling hands. */
+  /**
+   * Whether single-letter shortcuts (such as K to kill) are enabled. Users of speech input or with
+   * tremors can turn them off.
+   */
   readonly hasLetterKeys: boolean;
 }
 
@@ -49,10 +52,10 @@ export function setLetterKeys(hasLetterKeys: boolean): void {
   settingsStore.setState({ hasLetterKeys });
 }
 
-/** Asked many times a second: the live query is kept. */
+/** The media query is cached, because it is checked many times per second. */
 let reducedBySystem: MediaQueryList | null = null;
 
-/** True when movement must step instead of glide. */
+/** Whether animations should be replaced by discrete steps. */
 export function isMotionReduced(): boolean {
   const { motion } = settingsStore.getState();
   if (motion !== 'system') return motion === 'reduced';

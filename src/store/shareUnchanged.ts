@@ -1,8 +1,10 @@
 /**
- * The new value, with every part that equals the former one replaced by the former's object.
+ * Structural sharing: returns the new value, reusing the previous value's objects wherever they are
+ * deeply equal.
  *
- * Summaries cross the wall as fresh copies ten times a second; without this each of them would look
- * new to every component, although names, shards and faults hardly ever change. Plain data only.
+ * Summaries arrive from the worker as fresh copies ten times per second. Without sharing, each one
+ * would re-render every component, although names, shards and faults rarely change. Supports plain
+ * data only.
  */
 export function shareUnchanged<T>(former: T, next: T): T {
   return share(former, next) as T;

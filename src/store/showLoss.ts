@@ -12,7 +12,9 @@ export function showLoss(): void {
   );
 }
 
-/** Opens the lanes, which draw the causes of the newest loss of that kind. */
+/**
+ * Opens the timeline lanes, which show the causes of the most recent write loss with this reason.
+ */
 export function showLossOnLanes(reason: string): void {
   selectNewestLoss(reason);
   setDockOpen('lanes', true);

@@ -1,4 +1,7 @@
-/** The sites of the open run, what can be done to each as a whole, and the sites of a run that is being set up. */
+/**
+ * The sites of the open run, the actions that apply to a whole site, and the assignment of sites
+ * for a new run.
+ */
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { RunSetup, SitesSetup } from '../protocol/RunSetup.ts';
@@ -9,12 +12,12 @@ import { runStore } from './run.ts';
 export const SITE_ACTIONS = ['powerCut', 'powerOn', 'isolate'] as const;
 
 export interface Site {
-  /** From 1. */
+  /** One-based site number. */
   readonly number: number;
   readonly nodes: readonly NodeIndex[];
 }
 
-/** Those in which a node stands. */
+/** Returns the sites that contain at least one node. */
 export function sitesOfRun(): readonly Site[] {
   const { setup, summary } = runStore.getState();
   const sites = setup === null ? [] : nodesBySite(setup, summary?.nodes.length);
@@ -25,7 +28,10 @@ export function siteCount(sites: SitesSetup | null): number {
   return Math.max(0, ...(sites?.ofHost ?? [])) + 1;
 }
 
-/** @param former where hosts stood: they stay there while there are as many of them, and as many sites */
+/**
+ * @param former the previous assignment of hosts to sites, which is kept if the numbers of hosts
+ *   and sites are unchanged
+ */
 export function inSites(
   wanted: CountedSetup | RunSetup,
   count: number,

@@ -1,19 +1,23 @@
 /**
- * The run's trace on the page. The list itself is one growing array outside zustand (a run may hold
- * 100,000 events; copying them at each append would be absurd); `version` tells React that it changed.
+ * The page's copy of the run's trace. The list is a single mutable array outside zustand, because
+ * copying up to 100,000 events on every append would be too slow. `version` signals changes to
+ * React.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { TraceEvent } from '../protocol/Trace.ts';
 
 export class TraceList {
-  /** In order of `seq` and therefore of time. Never change it from outside. */
+  /** Ordered by `seq`, and therefore by time. Must not be modified from outside this class. */
   readonly events: TraceEvent[] = [];
-  /** Events with a smaller `seq` are forgotten, here as by the host. */
+  /** Events with a lower `seq` have been dropped, as on the host. */
   droppedBefore = 0;
-  /** How many that were, of those that the page had since the last reset. */
+  /** The number of events that the page has dropped since the last reset. */
   dropped = 0;
-  /** Those of the list, and of a large run the causes that are folded into others. */
+  /**
+   * Events by `seq`: those in the list and, for a large run, the causes that were merged into
+   * groups.
+   */
   readonly #known = new Map<number, TraceEvent>();
 
   /** Adds events; those already known (same or smaller `seq`) are ignored. */
@@ -27,7 +31,7 @@ export class TraceList {
     }
   }
 
-  /** A long run forgets its oldest events, or it would fill the machine. */
+  /** Drops the oldest events, to bound the memory used by a long run. */
   dropBefore(seq: number): void {
     if (seq === this.droppedBefore) return;
     this.droppedBefore = seq;
@@ -50,7 +54,9 @@ export class TraceList {
     return this.#known.get(seq);
   }
 
-  /** Index of the first event at or after the moment; `events.length` when there is none. */
+  /**
+   * Returns the index of the first event at or after `atUs`, or `events.length` if there is none.
+   */
   firstIndexAt(atUs: number): number {
     let low = 0;
     let high = this.events.length;
@@ -62,7 +68,10 @@ export class TraceList {
     return low;
   }
 
-  /** The event and what led to it, oldest first; stops at a dropped or unknown cause. */
+  /**
+   * Returns the event and its chain of causes, oldest first. The chain stops at a dropped or
+   * unknown cause.
+   */
   causesOf(seq: number): readonly TraceEvent[] {
     const chain: TraceEvent[] = [];
     let event = this.bySeq(seq);
@@ -76,9 +85,9 @@ export class TraceList {
 
 export interface TraceState {
   readonly list: TraceList;
-  /** Grows with each append or reset. */
+  /** Incremented on every append or reset. */
   readonly version: number;
-  /** Grows with each reset only: everything cached by `seq` is void. */
+  /** Incremented only on a reset, which invalidates everything cached by `seq`. */
   readonly epoch: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Operators' programs that the page starts: like a shell's jobs with `&` they run beside the console, which shows what
- * they print and stays free for commands. One at a time.
+ * Operator jobs that the page starts. Like shell jobs started with `&`, they run in the background:
+ * the console shows their output and remains available for commands. Only one job runs at a time.
  */
 import type { OperatorView } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -9,22 +9,22 @@ import { appendEntry } from './consoleLog.ts';
 import { interruptConsole } from './interruptConsole.ts';
 import { runStore } from '../run.ts';
 
-/** The console's own programs run at 0. */
+/** The console number of background jobs. Foreground programs use console 0. */
 const JOB_CONSOLE = 1;
 
-/** @returns false when it was refused, or one runs already */
+/** @returns false if the job was rejected or another job is already running */
 export async function startJob(node: NodeIndex, argv: readonly string[]): Promise<boolean> {
   if (jobOf(runStore.getState().summary?.operators ?? []) !== undefined) return false;
   appendEntry('prompt', `${argv.join(' ')} &`, '$ ');
   return giveInput({ type: 'console.command', console: JOB_CONSOLE, node, argv, follow: false });
 }
 
-/** The job that runs, if one does. */
+/** Returns the running background job, if any. */
 export function jobOf(operators: readonly OperatorView[]): OperatorView | undefined {
   return operators.find(({ console, state }) => console === JOB_CONSOLE && state !== 'ended');
 }
 
-/** Stops the program, or lets it go on, like Ctrl-Z and `fg`. */
+/** Suspends the program, like Ctrl-Z. `continueProgram` resumes it, like `fg`. */
 export function stopProgram({ console }: OperatorView): Promise<boolean> {
   return giveInput({ type: 'console.interrupt', console, how: 'stop' });
 }
@@ -33,7 +33,7 @@ export function continueProgram({ console }: OperatorView): Promise<boolean> {
   return giveInput({ type: 'console.interrupt', console, how: 'continue' });
 }
 
-/** It ends where it is: nobody closes the slot that it has opened. */
+/** Kills the program immediately. A slot that it was migrating stays open. */
 export async function killProgram({ console }: OperatorView): Promise<void> {
   if (console !== JOB_CONSOLE) return interruptConsole();
   appendEntry('note', '^C');

@@ -1,18 +1,24 @@
-/** Tab completion and the grey hint of the console, over the command names the host knows. */
+/** Tab completion and the grey syntax hint of the console, based on the host's list of commands. */
 export interface CommandHelp {
   readonly name: string;
   readonly syntax: string;
   readonly summary: string;
 }
 
-/** Names that begin with what is typed, letter case aside, in order; the typed case is kept by none. */
+/**
+ * Returns the command names that start with the typed text, ignoring case. The results are in upper
+ * case.
+ */
 export function completionsOf(typed: string, commands: readonly CommandHelp[]): readonly string[] {
   const start = typed.trimStart().toUpperCase().replace(/\s+/g, ' ');
   if (start === '') return [];
   return commands.map((one) => one.name.toUpperCase()).filter((name) => name.startsWith(start));
 }
 
-/** The rest of the longest command whose name the line has in full; '' when unknown. */
+/**
+ * Returns the remaining syntax of the longest command name that the line contains in full, or '' if
+ * there is none.
+ */
 export function hintFor(typed: string, commands: readonly CommandHelp[]): string {
   const words = typed.trimStart().split(/\s+/);
   const line = words.join(' ').toUpperCase();
@@ -26,7 +32,7 @@ export function hintFor(typed: string, commands: readonly CommandHelp[]): string
   return (typed.endsWith(' ') ? '' : ' ') + rest.join(' ');
 }
 
-/** Top-level parts of a syntax line; brackets stay together. */
+/** Splits a syntax line into its top-level parts, without splitting inside brackets. */
 function splitSyntax(syntax: string): readonly string[] {
   const parts: string[] = [];
   let depth = 0;

@@ -1,4 +1,7 @@
-/** The console's lines and memory. One console for the page; its endpoint is the selected node. */
+/**
+ * The console's output and command history. The page has one console, which is connected to the
+ * selected node.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ConsoleReply } from '../../protocol/messages.ts';
@@ -13,25 +16,25 @@ export interface ConsoleEntry {
 
 export interface ConsoleState {
   readonly entries: readonly ConsoleEntry[];
-  /** Oldest first, without repeats in a row. */
+  /** Command history, oldest first, without consecutive duplicates. */
   readonly history: readonly string[];
   /** `-c`: follow MOVED and ASK. */
   readonly isFollowing: boolean;
-  /** Endpoint; follows redirects as redis-cli does. */
+  /** The node that the console is connected to. It changes on a redirect, as in redis-cli. */
   readonly node: NodeIndex;
   readonly underWay: UnderWay;
 }
 
 /**
- * A command that nothing has answered yet, one that prints what comes until it is interrupted, or a program that runs to
- * its end and may ask for a line.
+ * What the console is waiting for: a command's reply, a stream of messages that continues until
+ * interrupted, or a running program that may prompt for input.
  */
 export type UnderWay = 'nothing' | 'answer' | 'messages' | 'program';
 
-/** More lines than anybody scrolls; older ones are dropped, and the first line says so. */
+/** Maximum number of console entries. Older entries are dropped, and the first line says so. */
 const ENTRIES_MAX = 500;
 const HISTORY_MAX = 200;
-/** A program's output is one entry until it gets longer than this. */
+/** A program's output is appended to a single entry until that entry exceeds this length. */
 const OUTPUT_CHARS = 10_000;
 
 export const consoleStore = createStore<ConsoleState>()(() => ({
@@ -60,11 +63,14 @@ export function rememberLine(line: string): void {
   consoleStore.setState({ history: [...history.slice(1 - HISTORY_MAX), line] });
 }
 
-/** A reply from the host; a followed redirect moves the endpoint, as redis-cli's prompt does. */
+/**
+ * Handles a console reply from the host. A followed redirect changes the connected node, as in
+ * redis-cli.
+ */
 export function applyConsoleReply(reply: ConsoleReply): void {
   if (reply.kind === 'output') appendOutput(reply.text);
   else if (reply.kind !== 'ended') appendEntry(reply.kind, reply.text);
-  // A program in the background prints here, too; what this console has under way goes on.
+  // Output from a background job does not affect the pending foreground command.
   if (reply.console !== 0) return;
   const { isFollowing, node, underWay } = consoleStore.getState();
   if (underWay !== 'nothing' && isLast(reply, underWay))
@@ -73,7 +79,7 @@ export function applyConsoleReply(reply: ConsoleReply): void {
     consoleStore.setState({ node: reply.node });
 }
 
-/** Goes on where a program's last piece ended, in the middle of a line perhaps. */
+/** Appends program output to the previous chunk, which may have ended in the middle of a line. */
 function appendOutput(text: string): void {
   const { entries } = consoleStore.getState();
   const last = entries.at(-1);
@@ -84,7 +90,10 @@ function appendOutput(text: string): void {
   });
 }
 
-/** A redirected command is sent again; who listens hears no more after an error or without a connection. */
+/**
+ * Whether this reply completes the pending command. A redirected command is sent again, and a
+ * message stream ends only on an error or a lost connection.
+ */
 function isLast({ kind }: ConsoleReply, underWay: UnderWay): boolean {
   if (underWay === 'program') return kind === 'ended';
   return underWay === 'messages' ? kind === 'error' || kind === 'connection' : kind !== 'redirect';
@@ -98,7 +107,9 @@ export function clearConsole(): void {
   consoleStore.setState({ entries: [] });
 }
 
-/** For a new run: nothing said, nothing under way, at the first node. */
+/**
+ * Resets the console for a new run: no output, no pending command, and connected to the first node.
+ */
 export function beginConsole(): void {
   consoleStore.setState({ entries: [], underWay: 'nothing', node: 0 });
 }

@@ -1,7 +1,10 @@
 import { giveInput } from '../actions.ts';
 import { appendEntry, consoleStore, setUnderWay } from './consoleLog.ts';
 
-/** Ctrl-C: gives up what the console waits for or listens to. Without either there is nothing to tell the run. */
+/**
+ * Handles Ctrl-C: cancels the pending command or message stream. Does nothing if the console is
+ * idle.
+ */
 export function interruptConsole(): void {
   if (consoleStore.getState().underWay === 'nothing') return;
   appendEntry('note', '^C');

@@ -2,7 +2,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { setConsoleNode } from './consoleLog.ts';
 import { coverSide, setDockOpen, showSheetTab } from '../layout.ts';
 
-/** redis-cli on this node, ready to be typed into. */
+/** Opens redis-cli connected to this node, and focuses it. */
 export function openConsole(node: NodeIndex): void {
   setConsoleNode(node);
   showConsole();
@@ -13,6 +13,6 @@ export function showConsole(): void {
   coverSide(null);
   setDockOpen('console', true);
   showSheetTab('console');
-  // The panel may be rendered only now.
+  // The panel may not be rendered until the next frame.
   requestAnimationFrame(() => document.getElementById('console-input')?.focus());
 }

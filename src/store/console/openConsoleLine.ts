@@ -1,4 +1,6 @@
-/** Handles Enter in the console: checks the line as redis-cli would and gives it to the engine. */
+/**
+ * Handles Enter in the console: validates the line as redis-cli would, and sends it to the engine.
+ */
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { giveInput } from '../actions.ts';
 import {
@@ -16,7 +18,7 @@ import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../../formats/toBytes.ts';
 
 const REPEATS_MAX = 100;
-/** They print what comes, for ever. */
+/** Commands that stream messages until they are interrupted. */
 const LISTENING = ['monitor', 'subscribe', 'psubscribe', 'ssubscribe'];
 
 export type LineRefusal = 'tooLong' | 'noSuchEndpoint' | 'tooManyRepeats';
@@ -33,7 +35,7 @@ export async function openConsoleLine(line: string, prompt: string): Promise<Lin
   return runArguments(argv);
 }
 
-/** Types a line at a node, as a person would: the console shows it with its answer. */
+/** Enters a line in the console for the given node, as if the user had typed it. */
 export async function typeAt(node: NodeIndex, line: string): Promise<void> {
   const card = runStore.getState().summary?.nodes[node];
   if (card === undefined) return;
@@ -43,7 +45,7 @@ export async function typeAt(node: NodeIndex, line: string): Promise<void> {
 
 async function runArguments(argv: readonly string[]): Promise<LineRefusal | null> {
   const word = argv[0]?.toLowerCase();
-  // An answer to a program's question is no command.
+  // A response to a program's prompt must not be interpreted as a command.
   if (consoleStore.getState().underWay === 'program') return send(argv);
   if (word === 'clear') clearConsole();
   else if (word === 'connect' && argv.length === 3) return connect(argv[1] ?? '', argv[2] ?? '');
@@ -51,7 +53,7 @@ async function runArguments(argv: readonly string[]): Promise<LineRefusal | null
   return null;
 }
 
-/** redis-cli repeats a command that follows a number. */
+/** Sends a command. As in redis-cli, a leading number repeats it. */
 async function send(argv: readonly string[]): Promise<LineRefusal | null> {
   const { node, isFollowing, underWay } = consoleStore.getState();
   if (underWay === 'program' || isOperatorLine(argv)) {

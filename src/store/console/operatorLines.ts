@@ -1,4 +1,4 @@
-/** Lines of `redis-cli --cluster` and of its like, as one would type them. */
+/** Builds command lines for `redis-cli --cluster` and similar tools, as a user would type them. */
 import { MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
 import type { NodeCard } from '../../protocol/Summary.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
@@ -9,7 +9,7 @@ function redisCli(subcommand: string, { ip, port }: Place, ...options: string[])
   return ['redis-cli', '--cluster', subcommand, `${ip}:${port}`, ...options];
 }
 
-/** Moves the lowest slots of one master. */
+/** Returns the command that moves a master's lowest-numbered slots to another master. */
 export function reshardLine(
   source: Pick<NodeCard, 'ip' | 'port' | 'id'>,
   target: Pick<NodeCard, 'id'>,
@@ -19,7 +19,7 @@ export function reshardLine(
   return redisCli('reshard', source, ...ends, '--cluster-slots', String(count), '--cluster-yes');
 }
 
-/** Moves any slots. */
+/** Returns the command that moves arbitrary slot ranges. */
 export function moveSlotsLine(
   known: Place,
   target: Pick<NodeCard, 'id'>,
@@ -31,17 +31,17 @@ export function moveSlotsLine(
   return [MOVE_SLOTS, `${known.ip}:${known.port}`, target.id, ...ranges];
 }
 
-/** Gives every master the same number of slots, those that have none included. */
+/** Returns the command that balances slots evenly across all masters, including empty ones. */
 export function rebalanceLine(known: Place): string[] {
   return redisCli('rebalance', known, '--cluster-use-empty-masters');
 }
 
-/** Gives the slots of one master to the others. */
+/** Returns the command that moves all slots of one master to the other masters. */
 export function emptyLine(known: Place, { id }: Pick<NodeCard, 'id'>): string[] {
   return redisCli('rebalance', known, '--cluster-weight', `${id}=0`);
 }
 
-/** Everybody forgets the node, which owns no slots any more. */
+/** Returns the command that removes a node from the cluster. The node must not own any slots. */
 export function delNodeLine(known: Place, { id }: Pick<NodeCard, 'id'>): string[] {
   return [...redisCli('del-node', known), id];
 }

@@ -1,33 +1,33 @@
-/** Runs that this browser keeps, and what keeps them. */
+/** Types for the runs saved in this browser, and for their storage. */
 import type { Miniature } from '../../protocol/Miniature.ts';
 
-/** All that the list shows of a run; its file is kept beside this. */
+/** The metadata of a saved run that the list displays. The run's file is stored separately. */
 export interface KeptRun {
-  /** Checksum of its setup and of all that was done: the same run is kept once. */
+  /** A checksum of the setup and the inputs, so that identical runs are saved only once. */
   readonly key: string;
-  /** Empty = nobody has named it, and it makes room for newer ones. */
+  /** Empty for an unnamed run, which may be evicted to make room for newer ones. */
   readonly name: string;
   readonly scenario: string;
-  /** The moment at which it opens. */
+  /** The simulated time at which the run opens. */
   readonly atUs: number;
-  /** By the wall clock, since 1970; 0 = unknown. */
+  /** The time of saving in ms since the Unix epoch, or 0 if unknown. */
   readonly keptAtMs: number;
-  /** Null = the stored miniature is damaged. */
+  /** The thumbnail, or null if the stored one is damaged. */
   readonly miniature: Miniature | null;
 }
 
 export interface StorageChange {
   readonly put?: KeptRun;
-  /** The file of `put`; absent = it has one already. */
+  /** The file contents for `put`. Absent if the file is already stored. */
   readonly text?: string;
   readonly remove?: readonly string[];
 }
 
-/** Everything may fail: storage can be full, or forbidden. */
+/** Storage for saved runs. Every operation can fail, because storage may be full or disabled. */
 export interface RunStorage {
   readonly list: () => Promise<readonly KeptRun[]>;
   readonly textOf: (key: string) => Promise<string | null>;
-  /** All of it, or nothing. */
+  /** Applies the change atomically. */
   readonly change: (change: StorageChange) => Promise<void>;
   /** Asks the browser not to evict the storage when the disk is low on space. The browser may decline. */
   readonly requestPersistence: () => void;

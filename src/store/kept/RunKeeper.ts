@@ -1,29 +1,30 @@
 /**
- * Decides what a new state of the open run replaces among the kept ones.
+ * Decides which saved run is replaced when the open run is saved again.
  *
- * A run that goes on replaces its former state, and nothing else: another branch, and a run that got its name in an
- * earlier visit, stay as they are. Runs are known by their content, so two tabs never overwrite each other's deeds.
+ * A run replaces only its own previous state. Other branches, and runs that were named in an
+ * earlier visit, are left unchanged. Runs are keyed by their content, so two tabs never overwrite
+ * each other's changes.
  */
 import { fnv1a } from '../../base/fnv.ts';
 import type { KeptRun, RunStorage } from './KeptRun.ts';
 
-/** So many runs without a name are kept; named runs stay until the user deletes them. */
+/** Maximum number of unnamed runs. Named runs are kept until the user deletes them. */
 export const UNNAMED_MAX = 20;
 
 export interface RunSnapshot extends Omit<KeptRun, 'key' | 'name'> {
-  /** Which opened run, and which of its branches. */
+  /** Identifies the opened run and its branch. */
   readonly line: string;
-  /** Its file. */
+  /** The contents of the run's file. */
   readonly text: string;
 }
 
 export class RunKeeper {
   private readonly storage: RunStorage;
-  /** The last state of each line. */
+  /** The key that was last saved for each `line`. */
   private readonly keys = new Map<string, string>();
-  /** Lines that were named while they were open: the name goes on with them. */
+  /** Lines that were named during this visit. Their later states inherit the name. */
   private readonly named = new Set<string>();
-  /** They are not kept again only because they are still open. */
+  /** Keys of deleted runs, so that a run is not saved again just because it is still open. */
   private readonly deleted = new Set<string>();
 
   constructor(storage: RunStorage) {
@@ -34,7 +35,7 @@ export class RunKeeper {
     return this.keys.get(line) ?? null;
   }
 
-  /** @param newName somebody names it now */
+  /** @param newName the name that the user is giving the run now, if any */
   async keep({ line, text, ...facts }: RunSnapshot, newName?: string): Promise<void> {
     const key = keyOfFile(text);
     const formerKey = this.keys.get(line);
@@ -46,7 +47,7 @@ export class RunKeeper {
     const same = all.find((run) => run.key === key);
     const former = all.find((run) => run.key === formerKey && run !== same && isFree(run));
     const name = newName ?? (same?.name || (former?.name ?? ''));
-    // Who looks back has not undone anything.
+    // Rewinding must not move a saved run's position backwards.
     const stays = same !== undefined && (!isFree(same) || same.atUs > facts.atUs);
     const unnamed = all.filter((run) => run.name === '' && run !== same && run !== former);
     const dropped = newestFirst(unnamed).slice(UNNAMED_MAX - (name === '' ? 1 : 0));
@@ -64,7 +65,7 @@ export class RunKeeper {
     if (run !== undefined) await this.storage.change({ put: { ...run, name } });
   }
 
-  /** @returns what brings it back */
+  /** @returns a function that undoes the deletion */
   async delete(run: KeptRun): Promise<() => Promise<void>> {
     const text = await this.storage.textOf(run.key);
     await this.storage.change({ remove: [run.key] });
@@ -80,7 +81,7 @@ export function newestFirst(runs: readonly KeptRun[]): readonly KeptRun[] {
   return runs.toSorted((a, b) => b.keptAtMs - a.keptAtMs);
 }
 
-/** Of the setup and the inputs in a run's file, whatever its moment. */
+/** Computes a key from the setup and the inputs in a run's file, ignoring its playback position. */
 function keyOfFile(text: string): string {
   const { run } = JSON.parse(text) as { readonly run: Readonly<Record<string, unknown>> };
   const history = JSON.stringify([run['s'], run['i']]);

@@ -1,4 +1,7 @@
-/** Kept runs in IndexedDB, which has room for runs with recorded traffic. Listing them reads no file. */
+/**
+ * Stores saved runs in IndexedDB, which has enough room for runs with recorded traffic. Listing the
+ * runs does not read their files.
+ */
 import type { RunStorage } from './KeptRun.ts';
 import { CARDS, FILES, openDatabase } from './openDatabase.ts';
 import { readCard } from './readCard.ts';
@@ -39,7 +42,7 @@ async function transact<T>(
     stores.addEventListener('abort', () => reject(stores.error ?? new Error('aborted')));
     try {
       done = work(stores);
-      // A tab that is being closed has no later turn in which this would happen by itself.
+      // Commit explicitly, because a closing tab never reaches the automatic commit.
       stores.commit();
     } catch (thrown) {
       stores.abort();

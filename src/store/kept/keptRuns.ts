@@ -1,4 +1,4 @@
-/** The runs that this browser keeps, as the page lists them, and what can be done with them. */
+/** The store for the list of runs saved in this browser, and the actions on them. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { notify } from '../notices.ts';
@@ -10,9 +10,9 @@ import { newestFirst, RunKeeper } from './RunKeeper.ts';
 export interface KeptRuns {
   /** Newest first. */
   readonly runs: readonly KeptRun[];
-  /** Why the last change was not kept. */
+  /** Why the last change could not be saved. */
   readonly trouble: 'full' | 'forbidden' | null;
-  /** The run that was deleted last, until it is brought back or the page is left. */
+  /** The most recently deleted run. It can be restored until the page is closed. */
   readonly deleted: { readonly run: KeptRun; readonly undo: () => Promise<void> } | null;
 }
 
@@ -30,7 +30,7 @@ const CHANNEL = 'slotscope.savedRuns';
 /** Why the last change failed. Reading the list successfully does not clear it. */
 let changeTrouble: KeptRuns['trouble'] = null;
 
-/** @param change absent: the list is only read again, since another tab may have changed it */
+/** @param change if absent, the list is only reloaded, since another tab may have changed it */
 export function changeKept(change?: () => Promise<void>): Promise<void> {
   return inTurn(async () => {
     if (change !== undefined) changeTrouble = await applyChange(change);
@@ -61,9 +61,10 @@ async function applyChange(change: () => Promise<void>): Promise<KeptRuns['troub
 }
 
 /**
- * Reads the list again when another tab has changed it, and when this tab becomes visible: a frozen tab misses messages.
+ * Reloads the list when another tab has changed it. Also reloads when this tab becomes visible,
+ * because a frozen tab misses messages.
  *
- * @returns unsubscribes
+ * @returns a function that unsubscribes
  */
 export function followOtherTabs(): () => void {
   const refresh = (): void => {

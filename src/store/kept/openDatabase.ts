@@ -33,7 +33,7 @@ async function connect(): Promise<IDBDatabase> {
   return database;
 }
 
-/** @param version absent = the current version, or 1 for a new database */
+/** @param version if absent, the current version, or 1 for a new database */
 function request(version?: number): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const blocked = new Error('another tab is blocking the database upgrade');
@@ -51,7 +51,7 @@ function request(version?: number): Promise<IDBDatabase> {
       reject(opening.error ?? new Error('the database cannot be opened'));
     });
     opening.addEventListener('success', () => {
-      // The promise of a blocked request has been rejected, so its connection has no user.
+      // The promise of a blocked request has already been rejected, so its connection is unused.
       if (isUpgradeBlocked) opening.result.close();
       isUpgradeBlocked = false;
       resolve(opening.result);

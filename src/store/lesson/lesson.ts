@@ -1,4 +1,7 @@
-/** The lesson that is open, if one is. What plays it comes later: see `playLesson.ts`. */
+/**
+ * The store for the open lesson, if any. The code that plays lessons is loaded later; see
+ * `playLesson.ts`.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
@@ -6,28 +9,28 @@ import type { LeftLesson } from '../../lessons/LessonPlayer.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 
-/** Whoever does the same sees the same figures. */
+/** A fixed seed, so that all learners who take the same actions see the same numbers. */
 export const LESSON_SEED = 42;
 
 export interface OpenLesson {
-  /** Null = the page is free. */
+  /** Null if no lesson is open. */
   readonly state: LessonState | null;
-  /** The last one that was left: where it stood, and how to get there. */
+  /** The lesson that the user last left, with its position and the data needed to resume it. */
   readonly left: LeftLesson | null;
-  /** Somebody brought it: it has no address. */
+  /** Whether the user supplied this lesson. Such a lesson has no URL. */
   readonly isBrought: boolean;
-  /** One is being opened. */
+  /** Whether a lesson is being opened. */
   readonly isComing: boolean;
-  /** Which one, and at which of its steps, as soon as that is known: all steps before it are run through. */
+  /** The lesson and step being opened, once known. All earlier steps are simulated first. */
   readonly coming: { readonly lesson: Lesson; readonly at: number } | null;
-  /** The person's own deeds at this step, oldest first. */
+  /** The user's own actions during this step, oldest first. */
   readonly deeds: readonly WorldInput[];
   /**
-   * The meaning of these: `try` = a way of their own to do what the step asks for; `aside` = something else, and the
-   * lesson waits until somebody leads back to it.
+   * How `deeds` are interpreted. `try`: the user's own attempt at the step's task. `aside`:
+   * unrelated actions, which pause the lesson until the user returns to it.
    */
   readonly own: 'try' | 'aside' | null;
-  /** The room is to look at whoever speaks, not at the screen. */
+  /** Whether the screen is blanked, so that the audience looks at the presenter. */
   readonly isDark: boolean;
 }
 
@@ -50,7 +53,9 @@ export function isLessonOpen({ state, isComing }: OpenLesson): boolean {
   return state !== null || isComing;
 }
 
-/** Somebody has done this by hand: the lesson's own deeds do not come this way. */
+/**
+ * Records an action that the user took manually. The lesson's own actions are not recorded here.
+ */
 export function noteDeed(input: WorldInput): void {
   if (lessonStore.getState().state === null) return;
   lessonStore.setState(({ deeds }) => ({ deeds: [...deeds, input] }));

@@ -1,6 +1,6 @@
 /**
- * Addresses of lessons, behind `#`: `takeover`, `takeover/5` for its fifth step, and `?seed=7&lang=zh` behind that.
- * They stay as they are in every later version.
+ * Lesson addresses in the URL fragment: `takeover`, or `takeover/5` for its fifth step, optionally
+ * followed by `?seed=7&lang=zh`. The format is stable across versions.
  */
 import type { LessonState } from '../../lessons/LessonState.ts';
 import { numberOfStep } from '../../lessons/stepNumbers.ts';
@@ -10,20 +10,25 @@ type LessonPlace = Pick<LessonState, 'lesson' | 'at' | 'seed'>;
 
 export interface LessonAddress {
   readonly name: string;
-  /** The step's number, from 0 (`stepNumbers.ts`). */
+  /** The zero-based step number (see `stepNumbers.ts`). */
   readonly step: number;
-  /** Null = the lesson's own; `each` = whoever opens it gets another one. */
+  /**
+   * Null for the lesson's default seed, or `each` for a different random seed for every visitor.
+   */
   readonly seed: number | 'each' | null;
   readonly language: 'en' | 'zh-CN' | null;
 }
 
-/** A sentence or a mailing program may have left something at the end, which is not part of it. */
+/**
+ * Ignores trailing characters, such as punctuation from the surrounding sentence or text added by a
+ * mail client.
+ */
 const FORM = /^([a-z][a-z-]*)(?:\/(\d{1,3})?)?(?:\?(.*)|[^\w/-].*)?$/s;
 const SEED_MAX = 2 ** 32 - 1;
 
-/** @returns null for anything else, such as the link of a run */
+/** @returns null if the fragment is not a lesson address, e.g. if it is a link to a run */
 export function readLessonAddress(hash: string): LessonAddress | null {
-  // Some chat programs encode these two as well.
+  // Some chat apps also percent-encode `/` and `?`.
   const address = hash.replace(/%2f/i, '/').replace(/%3f/i, '?');
   const [, name, step = '1', query = ''] = FORM.exec(address) ?? [];
   if (name === undefined) return null;

@@ -1,10 +1,10 @@
 import { recall, remember } from '../remembered.ts';
 
-/** How far somebody has come in this browser. */
+/** The user's lesson progress, stored in this browser. */
 export interface LessonProgress {
-  /** Names of the lessons that were seen to their end. */
+  /** Names of the completed lessons. */
   readonly done: readonly string[];
-  /** The last lesson, if it was left before its end, and the number of its step there. */
+  /** The most recent lesson and its step number, if the user left it unfinished. */
   readonly begun: { readonly name: string; readonly step: number } | null;
 }
 

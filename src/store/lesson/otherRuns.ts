@@ -1,4 +1,4 @@
-/** The runs with other seeds that *Other seeds* has begun, for as long as their step stands. */
+/** The runs started by *Other seeds*. They are kept until the lesson moves to another step. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { LeftLesson } from '../../lessons/LessonPlayer.ts';
@@ -8,14 +8,17 @@ import { WorkerPool } from '../runs/WorkerPool.ts';
 import { lessonStore } from './lesson.ts';
 
 export interface OtherRuns {
-  /** Null = nobody has asked. */
+  /** Null until the user requests the runs. */
   readonly runs: readonly OtherRun[] | null;
   readonly error: RequestError | null;
 }
 
-/** Starting a worker takes as long as a few runs. */
+/** Maximum number of workers. Starting one takes as long as a few runs. */
 const HOSTS_MAX = 3;
-/** A larger world takes hundreds of MB in each host: one plays them all. */
+/**
+ * Above this many nodes, a world needs hundreds of MB per worker, so a single worker simulates all
+ * runs.
+ */
 const SHARED_NODES_MAX = 300;
 
 const otherRunsStore = createStore<OtherRuns>()(() => ({ runs: null, error: null }));
@@ -25,11 +28,12 @@ export function useOtherRuns(): OtherRuns {
   return useStore(otherRunsStore);
 }
 
-/** Once for a step. */
+/** Starts the runs with other seeds, at most once per step. */
 export async function playOtherRuns(way: LeftLesson): Promise<void> {
   if (otherRunsStore.getState().runs !== null) return;
   const hostsMax = way.state.facts.setup.processes.length > SHARED_NODES_MAX ? 1 : HOSTS_MAX;
-  // A pool that is asked one thing after the other keeps to one host, and so to one run.
+  // A pool that receives requests sequentially uses a single host, so all its requests go to the
+  // same run.
   const count = Math.min(hostsMax, new WorkerPool().count);
   const own = (pools = Array.from({ length: count }, () => new WorkerPool()));
   otherRunsStore.setState({ runs: [] });

@@ -1,6 +1,7 @@
 /**
- * Plays lessons on the page: the player's host is the page's run, its eyes are the Stage. A lesson has the run for itself
- * until it is left, or until another run takes its place; what it still wants after that, nobody does.
+ * Plays lessons on the page: connects the lesson player to the page's run and to the topology view.
+ * A lesson controls the run until the user leaves it or opens another run. After that, its
+ * remaining requests are ignored.
  */
 import type { Beat } from '../../lessons/beats.ts';
 import { lessonAfter, LESSONS } from '../../lessons/courses.ts';
@@ -35,20 +36,20 @@ import { endShow, showBeats, turnStill } from '../time/showBeats.ts';
 import { isReplaying, slowMotionStore } from '../time/slowMotion.ts';
 import { workingStore } from './working.ts';
 
-/** From opening a lesson until it is left. */
+/** The state of one lesson session, from opening the lesson until leaving it. */
 interface Visit {
   readonly player: LessonPlayer;
-  /** Steps before this one are passed without being told. */
+  /** Steps before this index are simulated without being shown. */
   toldFrom: number;
   isOver: boolean;
-  /** Orders that are being carried out. */
+  /** Number of player operations in progress. */
   acting: number;
-  /** A step stands on the wall, or none ever will. */
+  /** Called with true when a step is shown, or with false when the lesson ends. */
   onTold: (isTold: boolean) => void;
 }
 
 let visit: Visit | null = null;
-/** The run that is being opened is the lesson's own. */
+/** Whether the run being opened belongs to the lesson. */
 let isOpening = false;
 
 const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was left.' };
@@ -77,18 +78,18 @@ function takeRun(run: RunOpened): void {
   isOpening = true;
   becomeOpened(run);
   isOpening = false;
-  // Nobody is pointed at: all nodes are equal until something happens to one.
+  // Start with no selection, so that no node is emphasised before something happens to it.
   selectNode(null);
 }
 
-/** A command that the lesson gives stands in the console as if somebody had typed it. */
+/** Shows a command from the lesson in the console, as if the user had typed it. */
 function showTyped(input: WorldInput): void {
   if (input.type !== 'console.command') return;
   const card = runStore.getState().summary?.nodes[input.node];
   appendEntry('prompt', input.argv.join(' '), card && `${card.ip}:${card.port}> `);
 }
 
-/** A seed for someone who gets a run of their own. */
+/** Returns a random seed, for links that give each visitor a different run. */
 function drawSeed(): number {
   return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
 }
@@ -97,7 +98,9 @@ export function hasLesson(name: string): boolean {
   return LESSONS.some((one) => one.name === name);
 }
 
-/** @returns whether it stands on the wall: there is such a lesson, and nothing else was opened meanwhile */
+/**
+ * @returns whether the lesson is now shown: it exists, and nothing else was opened in the meantime
+ */
 export async function openAddress({ name, step, seed }: LessonAddress): Promise<boolean> {
   const lesson = LESSONS.find((one) => one.name === name);
   if (lesson === undefined) return false;
@@ -110,7 +113,7 @@ export async function openAddress({ name, step, seed }: LessonAddress): Promise<
   return playLesson(lesson, at, seed === 'each' ? drawSeed() : (seed ?? LESSON_SEED));
 }
 
-/** The same. */
+/** @returns whether the lesson is now shown, as for `openAddress` */
 export async function openLesson(name: string): Promise<boolean> {
   const lesson = LESSONS.find((one) => one.name === name);
   return lesson !== undefined && playLesson(lesson);
@@ -122,7 +125,7 @@ export function playLesson(lesson: Lesson, at = 0, seed = LESSON_SEED): Promise<
   return begin(coming, toldFrom, (player) => player.open(lesson, at, seed));
 }
 
-/** To the step at which it was left, with all that was said and done there. */
+/** Resumes the lesson at the step where the user left it, with the earlier answers and actions. */
 export async function returnToLesson(): Promise<boolean> {
   const { left } = lessonStore.getState();
   return left !== null && begin(left.state, 0, (player) => player.resume(left));
@@ -145,7 +148,8 @@ function begin(
     lessonStore.setState({ isComing: true, coming: { lesson, at } });
     void busy(work).then(() => {
       if (visit !== mine || !lessonStore.getState().isComing) return;
-      // On the way to the step that was wanted something did not come, or there is no such world.
+      // The requested step was not reached: an expected event did not occur, or the run could not
+      // be opened.
       mine.toldFrom = 0;
       if (player.state === null) close();
       else show(mine, player.state);
@@ -153,7 +157,7 @@ function begin(
   });
 }
 
-/** The open lesson's pending steps do not happen any more. */
+/** Ends the current lesson session and cancels its pending steps. */
 function end(): ReturnType<LessonPlayer['close']> {
   if (visit === null) return null;
   const { player, onTold } = visit;
@@ -164,7 +168,7 @@ function end(): ReturnType<LessonPlayer['close']> {
   return player.close();
 }
 
-/** The page is free. */
+/** Closes the lesson and resets the lesson state. */
 function close(): void {
   const left = end() ?? lessonStore.getState().left;
   const closed = {
@@ -179,27 +183,33 @@ function close(): void {
   slowMotionStore.setState({ beats: [], stills: [] });
 }
 
-/** The world stays as it is, and is everybody's again: nothing happens in it but what somebody does. */
+/**
+ * Leaves the lesson but keeps its world. Scheduled inputs are cancelled, so from now on only the
+ * user's actions apply.
+ */
 export function leaveLesson(): void {
   close();
   void askHost('run.free', null);
   void askHost('transport.glide', { legs: [], stops: true });
 }
 
-/** A lesson stands over its own world only. */
+/** Closes the lesson when another run is opened. */
 runStore.subscribe(({ generation }, former) => {
   if (generation !== former.generation && !isOpening && visit !== null) close();
 });
 
-/** Handles a clicker: ends what plays, goes on, or does what is asked. */
+/**
+ * Handles "next", e.g. from a presentation remote: skips the current playback, advances, or
+ * performs the step's action.
+ */
 export async function goOn(): Promise<void> {
   const { state, own, isComing } = lessonStore.getState();
   if (state === null || isComing || turnStill()) return;
   if (own === 'aside') return goToStep(state.at);
-  // Whoever presses twice means the same thing.
+  // Ignore a double press while the first one is being handled.
   if (isActing() && state.phase !== 'moving') return;
   if (isAtEnd(state) && !isAsked(state)) return endLesson(state);
-  // In a room hands rise now: the question stays until the next press.
+  // In presentation mode the audience votes now, so the question stays until the next press.
   if (needsBet(state))
     return busy((player) => player.bet(-1, !layoutStore.getState().isPresenting));
   if (!isAsked(state)) return busy((player) => player.next());
@@ -209,14 +219,17 @@ export async function goOn(): Promise<void> {
   if (act !== undefined) await doAct(act);
 }
 
-/** To the lesson that follows, or back to the puzzle that was not solved. */
+/** Opens the next lesson, or returns to the puzzle if it was not solved. */
 async function endLesson(state: LessonState): Promise<void> {
   if (hasFailed(state)) return goToStep(puzzleOf(state.lesson));
   const next = lessonAfter(state.lesson.name);
   if (next !== null) await openLesson(next.lesson.name);
 }
 
-/** From a run of another seed, or from something else, to the lesson's own; else to the step before. */
+/**
+ * Goes to the previous step. After a run with another seed or the user's own actions, restores the
+ * current step instead.
+ */
 export async function goBack(): Promise<void> {
   const { state, own } = lessonStore.getState();
   if (state === null) return;
@@ -224,7 +237,9 @@ export async function goBack(): Promise<void> {
   await goToStep(isAway ? state.at : state.at - 1);
 }
 
-/** Is it always so? One run with another seed is shown, and twenty are played beside it. */
+/**
+ * Repeats the step with other seeds: shows one run, and simulates twenty more in the background.
+ */
 export async function repeatStep(seed?: number): Promise<void> {
   const { state = null, places = [] } = visit?.player ?? {};
   if (state !== null && canRepeat(state)) void playOtherRuns({ state, places: [...places] });
@@ -232,20 +247,20 @@ export async function repeatStep(seed?: number): Promise<void> {
   await busy((player) => player.repeat(seed));
 }
 
-/** The failover that has just ended, once more and without slow motion. */
+/** Replays the failover that has just ended, without slow motion. */
 export async function replayFailover(): Promise<void> {
   endShow();
   await busy((player) => player.replay());
 }
 
-/** Asks once more the bets that were missed. */
+/** Repeats the prediction questions that the user got wrong. */
 export async function askMissed(): Promise<void> {
   await busy((player) => player.askAgain());
 }
 
 export async function goToStep(at: number): Promise<void> {
   endShow();
-  // A node that somebody has pointed at in between is no part of the lesson.
+  // Clear any selection that the user made while experimenting.
   if (lessonStore.getState().own !== null) selectNode(null);
   await busy((player) => player.goTo(at));
 }
@@ -258,7 +273,8 @@ export async function doAct(act: Act): Promise<void> {
   if (isActing()) return;
   const { own, state } = lessonStore.getState();
   await busy(async (player) => {
-    // A choice is made in the world that it was offered in.
+    // Undo the user's own actions first, so that the choice applies to the state in which it was
+    // offered.
     if (own !== null && state !== null) await player.goTo(state.at);
     await player.act(act);
   });
@@ -268,7 +284,10 @@ function isActing(): boolean {
   return visit !== null && visit.acting > 0;
 }
 
-/** An order that fails is over like any other: going on then leads back to the step. */
+/**
+ * Runs a player operation and marks the lesson as busy. If the operation throws, "next" returns to
+ * the step.
+ */
 async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void> {
   const mine = visit;
   if (mine === null) return;
@@ -288,7 +307,7 @@ async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void
 
 function show(mine: Visit, state: LessonState): void {
   if (state.at < mine.toldFrom) return;
-  // A panel beside the nodes shows one of them.
+  // The step's side panel needs a selected node.
   const { look } = state.lesson.steps[state.at] ?? {};
   const hasPanel = look !== undefined && look !== 'timeout';
   if (hasPanel && selectionStore.getState().node === null) selectNode(0);
@@ -304,7 +323,7 @@ function show(mine: Visit, state: LessonState): void {
   else if (!isBrought) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
 
-/** While somebody reads nothing is pointed out on the Stage. */
+/** A placeholder segment that highlights nothing in the topology while the user reads. */
 const STANDING: Beat = { name: 'pass', untilUs: 0, seconds: 0 };
 
 lessonStore.subscribe(({ deeds, state, own }, former) => {
@@ -319,7 +338,10 @@ lessonStore.subscribe(({ deeds, state, own }, former) => {
   else goAside();
 });
 
-/** Somebody asks "what if …?": the run answers, without what the lesson had in store, and the lesson waits. */
+/**
+ * Pauses the lesson while the user experiments. The run continues without the lesson's scheduled
+ * inputs.
+ */
 function goAside(): void {
   visit?.player.stray();
   endShow();

@@ -1,4 +1,7 @@
-/** Whether a lesson carries out an order. With hundreds of nodes that takes seconds, in which it takes no other. */
+/**
+ * Whether the lesson player is busy. With hundreds of nodes an operation takes seconds, and no
+ * other is accepted meanwhile.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 

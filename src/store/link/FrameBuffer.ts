@@ -1,12 +1,15 @@
 /**
- * Holds the newest frame, mutable and outside zustand: sixty frames a second must not reach React.
- * Only the frame loop and canvases read it. A replaced buffer goes back to the host at once.
+ * Holds the newest frame. It is mutable and outside zustand, so that 60 frames per second do not
+ * trigger React renders. Only the frame loop and canvases read it. A replaced buffer is returned to
+ * the host immediately.
  */
 import { readFrame, type FrameView } from '../../protocol/Frame.ts';
 
 export class FrameBuffer {
   latest: FrameView | null = null;
-  /** Grows by one with every frame received; a drawer that saw this number has nothing new to draw. */
+  /**
+   * Incremented for every frame received. A renderer can skip drawing if the value has not changed.
+   */
   serial = 0;
   readonly #giveBack: (buffer: ArrayBuffer) => void;
 

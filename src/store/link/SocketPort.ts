@@ -1,12 +1,13 @@
 /**
- * A WebSocket to a bridge that looks like a Worker: messages as JSON, frames as bytes.
+ * Adapts a WebSocket connection to a bridge to the Worker interface. Messages are sent as JSON and
+ * frames as binary.
  *
- * Buffers do not travel back over a wire, so a frame that is returned is simply dropped.
+ * Buffers cannot be transferred back over a socket, so returned frames are discarded.
  */
 import type { ToHost, ToPage } from '../../protocol/messages.ts';
 import type { WallPort } from './WorkerLink.ts';
 
-/** The part of a WebSocket that is needed; a fake in a test will do. */
+/** The subset of WebSocket that is used, so that tests can provide a fake. */
 export type SocketLike = Pick<
   WebSocket,
   'send' | 'close' | 'binaryType' | 'readyState' | 'onopen' | 'onmessage' | 'onclose'

@@ -1,8 +1,8 @@
 /**
- * The page's end of the wall: requests with their answers, and events, over a Worker-like port.
+ * The page's connection to a host: requests, replies and events over a Worker-like port.
  *
- * Knows no store and no React. A port that dies (script failed to load, worker killed) is reported once
- * through `onDeath` and every open request is answered with the error `hostGone`.
+ * It does not depend on any store or on React. If the port dies (the script fails to load, or the
+ * worker is killed), `onDeath` is called once and all pending requests fail with `hostGone`.
  */
 import type {
   Answer,
@@ -14,7 +14,7 @@ import type {
   WallEvents,
 } from '../../protocol/messages.ts';
 
-/** The part of a Worker that `WorkerLink` needs; a MessagePort or a fake in a test will do. */
+/** The subset of Worker that `WorkerLink` uses, so that a MessagePort or a test fake also works. */
 export interface WallPort {
   postMessage(message: ToHost, transfer: Transferable[]): void;
   onmessage: ((event: MessageEvent<ToPage>) => void) | null;
@@ -49,7 +49,8 @@ export class WorkerLink {
       try {
         this.#port.postMessage({ id, name, payload } as ToHost, []);
       } catch (thrown) {
-        // A payload that cannot be copied, or a port that is closing: whoever asked goes on as after any refusal.
+        // The payload cannot be cloned, or the port is closing. The caller gets an ordinary error
+        // reply.
         this.#open.delete(id);
         const text = thrown instanceof Error ? thrown.message : String(thrown);
         resolve({ ok: false, error: { code: 'notSent', text } });
@@ -57,7 +58,7 @@ export class WorkerLink {
     });
   }
 
-  /** Gives a frame's buffer back, so that the host can fill it again. */
+  /** Returns a frame's buffer to the host for reuse. */
   returnFrame(buffer: ArrayBuffer): void {
     if (this.#isDead || buffer.byteLength === 0) return;
     this.#port.postMessage({ name: 'frame.return', buffer }, [buffer]);

@@ -1,6 +1,7 @@
 /**
- * Keeps the clock's 60 updates a second out of React: a change of state (play, speed, branch…) is
- * applied at once, a mere step of the clock at most ten times a second, and the last one always.
+ * Throttles the 60 clock updates per second before they reach React. State changes (play, speed,
+ * branch…) apply immediately. Clock-only updates apply at most ten times per second, and the last
+ * one is never dropped.
  */
 import type { TransportState } from '../../protocol/messages.ts';
 import { runStore } from '../run.ts';
@@ -20,7 +21,10 @@ export function applyTransport(next: TransportState): void {
   timer ??= setTimeout(flush, CLOCK_PERIOD_MS);
 }
 
-/** Another run is open: a step of the former one's clock that still waits is not its. */
+/**
+ * Discards a pending clock update. Called when another run is opened, because the update belongs to
+ * the previous run.
+ */
 export function dropClockStep(): void {
   if (timer !== null) clearTimeout(timer);
   timer = null;

@@ -1,4 +1,7 @@
-/** Has the open run tried as it is now: by the second worker, or by the bridge whose world it is. */
+/**
+ * Requests what-if simulations of the open run in its current state, from the background worker or,
+ * for a live world, from the bridge.
+ */
 import type { Answer } from '../../protocol/messages.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { notify } from '../notices.ts';
@@ -9,7 +12,10 @@ import { askHost } from './link.ts';
 
 const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
 
-/** Whether the open run is small enough for trials. @param isTold the user asked for one, so a notice explains a refusal */
+/**
+ * Whether the open run is small enough for what-if simulations. @param isTold whether to show a
+ * notice if it is not
+ */
 export function canBeTried(isTold = false): boolean {
   const refusal = tooLargeToTry(runStore.getState().setup?.processes.length ?? 0);
   if (refusal !== null && isTold)
@@ -17,7 +23,7 @@ export function canBeTried(isTold = false): boolean {
   return refusal === null;
 }
 
-/** @param hear is told what is found out on the way */
+/** @param hear receives partial results as they arrive */
 export function askForTrials<K extends Finding>(
   finding: K,
   hear: Hearers[K],

@@ -1,6 +1,6 @@
 /**
- * A second host, for work that the open run must not wait for. It has a worker of its own, which starts when it is first
- * asked for something.
+ * A second host for work that must not block the open run. It has its own worker, which starts on
+ * the first request.
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import { FINDINGS } from './findings.ts';
@@ -9,7 +9,10 @@ import { WorkerLink, type EventSink, type WallPort } from './WorkerLink.ts';
 let makePort: (() => WallPort) | null = null;
 let link: WorkerLink | null = null;
 
-/** Only runs of the page's own can be worked on: the history of a live world is with its bridge. */
+/**
+ * Registers the factory for background workers. They can only process local runs, because the
+ * bridge holds the history of a live world.
+ */
 export function provideBackgroundHost(make: () => WallPort): void {
   makePort = make;
 }
@@ -21,14 +24,17 @@ export function askInBackground<K extends RequestName>(
   try {
     link ??= makePort && new WorkerLink(makePort(), SINK, () => (link = null));
   } catch {
-    // A policy of the site allows no second worker.
+    // The site's security policy does not allow a second worker.
     makePort = null;
   }
   if (link !== null) return link.ask(name, payload);
   return Promise.resolve({ ok: false, error: { code: 'hostGone', text: 'No second worker.' } });
 }
 
-/** One more host, which its caller closes. Null: this page can have none. */
+/**
+ * Starts an additional host, which the caller must close. Returns null if the page cannot start
+ * one.
+ */
 export function newBackgroundLink(onDeath: () => void): WorkerLink | null {
   try {
     return makePort && new WorkerLink(makePort(), SINK, onDeath);

@@ -1,4 +1,6 @@
-/** Passes what trials have found out on to whoever asked last, from whichever host works on them. */
+/**
+ * Routes the results of what-if simulations to the latest requester, whichever host computes them.
+ */
 import type { WallEvents } from '../../protocol/messages.ts';
 
 export type Finding = 'diagnosis' | 'survey';

@@ -1,13 +1,16 @@
 /**
- * One requestAnimationFrame for the whole page. A panel registers what it draws and unregisters when
- * it hides; nothing else may start an animation frame of its own.
+ * A single requestAnimationFrame loop for the whole page. Panels register a draw callback and
+ * unregister it when hidden. Other code must not start its own animation loop.
  */
 import type { FrameView } from '../../protocol/Frame.ts';
 import { notify } from '../notices.ts';
 import { frames } from './link.ts';
 
 export interface Draw {
-  /** @param timeMs the animation clock; @param serial changes when `frame` is another one than last time */
+  /**
+   * @param timeMs the animation clock
+   * @param serial changes whenever `frame` is a new frame
+   */
   (frame: FrameView | null, timeMs: number, serial: number): void;
 }
 
@@ -16,7 +19,7 @@ const draws = new Set<Draw>();
 const reported = new WeakSet<Draw>();
 let handle = 0;
 
-/** @returns unregisters */
+/** @returns a function that unregisters the callback */
 export function onFrame(draw: Draw): () => void {
   draws.add(draw);
   if (handle === 0) handle = requestAnimationFrame(turn);
@@ -43,7 +46,9 @@ function report(draw: Draw, thrown: unknown): void {
   notify('problem', 'bad', { text }, text);
 }
 
-/** For drawers that need only the clock. @returns unregisters */
+/**
+ * Registers a callback that needs only the animation clock. @returns a function that unregisters it
+ */
 export function onTick(draw: (timeMs: number) => void): () => void {
   return onFrame((_frame, timeMs) => draw(timeMs));
 }

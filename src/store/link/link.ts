@@ -1,4 +1,4 @@
-/** The page's one connection to its host, and the frames that come through it. */
+/** The page's single connection to its host, and the buffer for the frames that it delivers. */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import { applyTrace } from '../trace.ts';
 import { applyClientSeconds } from '../clientSeconds.ts';
@@ -20,7 +20,7 @@ let link: WorkerLink | null = null;
 /** Read by the frame loop only. */
 export const frames = new FrameBuffer((buffer) => link?.returnFrame(buffer));
 
-/** Takes a new host; a former one is let go. Resolves when the host says it is ready. */
+/** Connects to a new host and closes any previous connection. Resolves when the host is ready. */
 export function connectHost(port: WallPort): Promise<void> {
   link?.close();
   frames.clear();
@@ -30,7 +30,9 @@ export function connectHost(port: WallPort): Promise<void> {
   });
 }
 
-/** Asks the host; before one is connected the answer is an error like any other. */
+/**
+ * Sends a request to the host. If no host is connected yet, resolves with an ordinary error reply.
+ */
 export function askHost<K extends RequestName>(
   name: K,
   payload: Requests[K][0],

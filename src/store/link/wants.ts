@@ -1,4 +1,7 @@
-/** Which sections of frames the visible panels want; the host is told when the sum changes. */
+/**
+ * Tracks which frame sections the visible panels need, and updates the host's subscription when
+ * their union changes.
+ */
 import type { ViewWants } from '../../protocol/messages.ts';
 import { askHost } from './link.ts';
 import { layoutStore } from '../layout.ts';
@@ -8,7 +11,7 @@ export type Want = Partial<Omit<ViewWants, 'seenBy'>>;
 const wants = new Set<Want>();
 let sent = '';
 
-/** Registers what a panel needs while it shows; returns how to stop. */
+/** Registers the sections that a visible panel needs. Returns a function that unregisters them. */
 export function want(what: Want): () => void {
   wants.add(what);
   sendWants();
@@ -18,7 +21,7 @@ export function want(what: Want): () => void {
   };
 }
 
-/** @param isForced also when nothing changed: a new host knows nothing yet */
+/** @param isForced send even if nothing has changed, e.g. to a new host */
 export function sendWants(isForced = false): void {
   const sum = sumWants([...wants], layoutStore.getState().seenBy);
   const text = JSON.stringify(sum);

@@ -4,7 +4,10 @@ import { isolateNames } from '../isolateNames.ts';
 
 let last: RunSummary | null = null;
 
-/** A summary as it was told, made whole: that of a large run leaves out cards that are the same as before. */
+/**
+ * Completes a summary from the host. Summaries of large runs omit the node cards if they have not
+ * changed.
+ */
 export function withCards({ hasSameCards, ...told }: WallEvents['summary']): RunSummary {
   last =
     hasSameCards && last ? { ...told, nodes: last.nodes, shards: last.shards } : isolateNames(told);

@@ -1,27 +1,27 @@
 /**
- * Background hosts for many runs: as many as the machine has cores, less the one that the open run needs. Each starts
- * when there is work for it; whoever makes a pool closes it.
+ * A pool of background hosts for batches of runs, with one per CPU core minus one for the open run.
+ * Hosts start on demand. The creator of a pool must close it.
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import type { Workers } from '../../analysis/experiments/Workers.ts';
 import { newBackgroundLink } from '../link/backgroundHost.ts';
 import type { WorkerLink } from '../link/WorkerLink.ts';
 
-/** Each holds an engine of its own, some tens of MB. */
+/** Maximum number of workers. Each has its own engine, which uses tens of MB. */
 const WORKERS_MAX = 16;
-/** The answer of a closed pool. */
+/** The error that a closed pool returns. */
 export const STOPPED = { code: 'stopped', text: 'The runs were stopped.' } as const;
 const NO_WORKER = { code: 'noWorker', text: 'No background worker can be started here.' } as const;
 
 export class WorkerPool implements Workers {
   readonly count = Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1));
-  /** Each host with the number of requests that it has yet to answer. */
+  /** The number of pending requests for each host. */
   readonly #hosts = new Map<WorkerLink, number>();
   #isClosed = false;
 
   readonly measure: Workers['measure'] = (plan) => this.ask('run.measure', plan);
 
-  /** Asks the host that has least to do. */
+  /** Sends a request to the least busy host. */
   async ask<K extends RequestName>(
     name: K,
     payload: Requests[K][0],
@@ -34,7 +34,7 @@ export class WorkerPool implements Workers {
     return this.#isClosed ? { ok: false, error: STOPPED } : answer;
   }
 
-  /** Ends all workers at once, in the middle of whatever they do. */
+  /** Terminates all workers immediately, including any work in progress. */
   close(): void {
     this.#isClosed = true;
     for (const host of this.#hosts.keys()) host.close();

@@ -1,4 +1,4 @@
-/** The question that is being asked on the page, and its answer as far as it has come. */
+/** The store for the page's experiment: the question, and its results so far. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -18,34 +18,37 @@ import { STOPPED, WorkerPool } from './WorkerPool.ts';
 type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
 
 export interface ManyRunsState {
-  /** As it stands in the form; null = the form was never open. */
+  /** The question currently in the form, or null if the form has never been opened. */
   readonly question: Question | null;
-  /** The usual question that it began as, and still is if `isUntouched`; null = it came as a link or a file. */
+  /**
+   * The built-in question that the form started from (unmodified if `isUntouched`), or null if it
+   * came from a link or a file.
+   */
   readonly topic: Topic | null;
   readonly isUntouched: boolean;
-  /** Seeds that somebody chose: they stay when another usual question is taken. */
+  /** Seed settings chosen by the user. They are kept when another built-in question is selected. */
   readonly ownSeeds: OwnSeeds;
   /** The number of seeds that the built-in question has on the command line; 0 = the question is not built in. */
   readonly fullSeeds: number;
-  /** The question that was asked last; the form may have changed since. */
+  /** The experiment that was started last. The form may have changed since. */
   readonly inquiry: Experiment | null;
-  /** Counts up when the inquiry has more figures. */
+  /** Incremented whenever the experiment has new results. */
   readonly version: number;
   readonly isPlaying: boolean;
-  /** Time on the wall that its runs have taken. */
+  /** Wall-clock time spent on the experiment's runs. */
   readonly elapsedMs: number;
   readonly error: RequestError | null;
-  /** `generation` of the run that was opened from an answer last. */
+  /** The `generation` of the run that was last opened from the results. */
   readonly openedGeneration: number;
-  /** The inputs that it was opened with. */
+  /** The number of inputs with which that run was opened. */
   readonly openedInputs: number;
 }
 
-/** The answer is drawn anew no more often than this. */
+/** Minimum interval between redraws of the results. */
 const REDRAW_MS = 300;
 /** A built-in question starts with at most this many seeds, so that one click does not start minutes of work. */
 const FIRST_SEEDS = 20;
-/** A run opens so long before its fault. */
+/** A run opens this long before its fault. */
 const LEAD_US = 1_500_000;
 
 export const manyRunsStore = createStore<ManyRunsState>()(() => ({
@@ -69,13 +72,19 @@ export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
   return useStore(manyRunsStore, select);
 }
 
-/** The form opens: one in which nothing was written or asked follows the open run. */
+/**
+ * Called when the form opens. If it has not been edited or submitted, it is rebuilt from the open
+ * run.
+ */
 export function prepareQuestion(): void {
   const { question, topic, isUntouched, inquiry } = manyRunsStore.getState();
   if (question === null || (isUntouched && inquiry === null)) chooseTopic(topic ?? 'timeout');
 }
 
-/** Puts a usual question to the open run; if that is just one of an answer's, to the deployment that was asked about. */
+/**
+ * Fills the form with a built-in question about the open run. If that run was opened from the
+ * results, uses the experiment's original deployment instead.
+ */
 export function chooseTopic(topic: Topic): void {
   const { setup: open, generation } = runStore.getState();
   const { question: former, openedGeneration, ownSeeds } = manyRunsStore.getState();
@@ -106,14 +115,17 @@ export function chooseSeeds(chosen: OwnSeeds): void {
   if (question !== null) editQuestion({ ...question, ...chosen });
 }
 
-/** Somebody else's question takes the page, and is computed again. */
+/** Opens a shared question and runs it again. */
 export function openQuestion(question: Question): void {
   manyRunsStore.setState({ question, topic: null, fullSeeds: 0, isUntouched: false });
   openDialog('runs');
   void playQuestion();
 }
 
-/** Plays the form's question; if that is the one that was stopped, the runs that are missing. */
+/**
+ * Runs the form's question. If the same question was stopped earlier, simulates only the missing
+ * runs.
+ */
 export async function playQuestion(): Promise<void> {
   stopPlaying();
   const { question, inquiry: former, elapsedMs } = manyRunsStore.getState();
@@ -141,7 +153,7 @@ export async function playQuestion(): Promise<void> {
   tell({ error: failure === STOPPED ? null : failure });
 }
 
-/** What has been played stays. */
+/** Stops the experiment and keeps the results so far. */
 export function stopPlaying(): void {
   if (pool === null) return;
   pool.close();
@@ -153,7 +165,7 @@ export function opensAtUs({ faultUs }: WholeRun): number {
   return Math.max(0, faultUs - LEAD_US);
 }
 
-/** The answer stays, for who comes back to it. */
+/** Opens one run of the experiment. The results are kept, so that the user can return to them. */
 export async function openWholeRun(run: WholeRun): Promise<void> {
   if (!(await openRun(run.setup, run.inputs, opensAtUs(run)))) return;
   manyRunsStore.setState({

@@ -1,8 +1,10 @@
 /**
- * The same run under other settings: the same seed, and everything that was done to it at the same moments.
+ * Compares the same run under different settings, with the same seed and the same inputs at the
+ * same times.
  *
- * One run is the baseline. Every alternative is its setup with some settings changed, computed beside the open run, and
- * compared with it at one moment. Any of them can be opened; the baseline stays what it was.
+ * One run is the baseline. Each alternative changes some of its settings, is simulated alongside
+ * the open run, and is compared with the baseline at the same simulated time. Opening an
+ * alternative does not change the baseline.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -29,7 +31,7 @@ export interface Change {
   readonly workload?: Partial<WorkloadSetup>;
   /** Settings of all Sentinels. */
   readonly sentinels?: SentinelOptions;
-  /** Clients that know one address only ask the Sentinels instead. */
+  /** Makes clients with a fixed address discover the master through Sentinel instead. */
   readonly asksSentinels?: true;
 }
 
@@ -37,49 +39,61 @@ export interface ComparedOutcome {
   readonly acked: number;
   readonly lost: number;
   readonly atRisk: number;
-  /** Writes whose callers were told that they failed. */
+  /** Writes for which the client received an error. */
   readonly refused: number;
-  /** The failover that clients of a shard waited for the longest; null = none that has ended. */
+  /**
+   * The completed failover with the longest outage for clients, or null if no failover has
+   * completed.
+   */
   readonly longest: { readonly failover: FailoverAnatomy; readonly outageUs: number } | null;
-  /** The master's verdict when each replica last asked to go on. */
+  /** The master's decision on each replica's latest partial resync request. */
   readonly verdicts: Readonly<Record<NodeIndex, SyncVerdict>>;
 }
 
 /** The baseline, or one alternative to it. */
 export interface Tried {
   readonly setup: RunSetup;
-  /** `null` while it is computed. */
+  /** `null` while the simulation is running. */
   readonly outcome: ComparedOutcome | 'failed' | null;
 }
 
 export interface Comparison {
   readonly inputs: readonly TimedInput[];
-  /** The moment at which the baseline was looked at. */
+  /** The simulated time that was displayed when the baseline was captured. */
   readonly atUs: number;
-  /** When all are judged. */
+  /** The simulated time at which all runs are compared. */
   readonly untilUs: number;
-  /** The baseline first. */
+  /** The compared runs, starting with the baseline. */
   readonly tried: readonly Tried[];
-  /** Generation of the open run, as long as it is one of them; within a branch things are only added. */
+  /**
+   * The generation and branch of the open run while it is one of the compared runs. Within a
+   * branch, inputs are only ever added.
+   */
   readonly generation: number;
   readonly branch: number;
 }
 
-/** After the last thing that was done: a master that came back has copied its successor's data by then. */
+/**
+ * Runs are compared this long after the last input. By then, a restarted master has synced from its
+ * successor.
+ */
 const JUDGED_US = 20_000_000;
 
 export const comparisonStore = createStore<{ readonly comparison: Comparison | null }>()(() => ({
   comparison: null,
 }));
 
-/** The comparison that the open run belongs to, as baseline or as alternative; null = none yet. */
+/**
+ * Returns the comparison that includes the open run as baseline or alternative, or null if there is
+ * none.
+ */
 export function useComparison(): Comparison | null {
   const comparison = useStore(comparisonStore, (state) => state.comparison);
   const isOfRun = useRun(() => isOfOpenRun(comparison));
   return isOfRun ? comparison : null;
 }
 
-/** Otherwise more was done to the run since, or it is another one. */
+/** Whether the comparison still applies: the same run is open, and it has no new inputs. */
 function isOfOpenRun(comparison: Comparison | null): boolean {
   const { generation, transport } = runStore.getState();
   return (
@@ -89,16 +103,16 @@ function isOfOpenRun(comparison: Comparison | null): boolean {
   );
 }
 
-/** Computes the baseline with these changes together. */
+/** Simulates an alternative with all of these changes applied to the baseline. */
 export function compareWith(change: Change): void {
   const { setup } = baseline()?.tried[0] ?? {};
   if (setup !== undefined) void compute(changed(setup, change));
 }
 
 /**
- * Opens the same run under another setup, beside the baseline.
+ * Opens the same run with another setup, as an alternative to the baseline.
  *
- * @returns false when it was refused
+ * @returns false if the setup was rejected
  */
 export async function runAgain(wanted: RunSetup | CountedSetup): Promise<boolean> {
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
@@ -108,7 +122,7 @@ export async function runAgain(wanted: RunSetup | CountedSetup): Promise<boolean
   return true;
 }
 
-/** Opens the baseline or an alternative, at the moment at which the baseline was looked at. */
+/** Opens the baseline or an alternative at the time at which the baseline was captured. */
 export async function reopen(comparison: Comparison, setup: RunSetup): Promise<boolean> {
   if (!(await openRun(setup, inputsFor(comparison, setup), comparison.atUs))) return false;
   const { generation } = runStore.getState();
@@ -116,7 +130,10 @@ export async function reopen(comparison: Comparison, setup: RunSetup): Promise<b
   return true;
 }
 
-/** A workload that was set on the way is changed as the first one is, and a Sentinel that joined as the first ones are. */
+/**
+ * Adapts the inputs to an alternative setup. Later workload changes and added Sentinels get the
+ * same changes as the initial ones.
+ */
 function inputsFor({ inputs, tried }: Comparison, setup: RunSetup): readonly TimedInput[] {
   const { workload } = setup;
   const told = sentinelOptions(setup);
@@ -151,7 +168,10 @@ function changed(setup: RunSetup, change: Change): RunSetup {
   };
 }
 
-/** The baseline in force; the open run becomes it when it is none of those compared, or more was done to it. */
+/**
+ * Returns the current comparison. The open run becomes the new baseline if it is not part of the
+ * comparison or has new inputs.
+ */
 function baseline(): Comparison | null {
   const { setup, transport, generation } = runStore.getState();
   const { comparison } = comparisonStore.getState();
@@ -170,7 +190,7 @@ function update(change: (comparison: Comparison) => Comparison): void {
   if (comparison !== null) comparisonStore.setState({ comparison: change(comparison) });
 }
 
-/** The open run goes on meanwhile. */
+/** Alternatives are simulated one at a time, while the open run continues. */
 const inTurn = oneAtATime();
 
 async function compute(setup: RunSetup): Promise<void> {
@@ -180,7 +200,7 @@ async function compute(setup: RunSetup): Promise<void> {
   const inputs = inputsFor(comparison, setup);
   update(({ tried, ...rest }) => ({ ...rest, tried: [...tried, { setup, outcome: null }] }));
   const answer = await inTurn(() => askHost('run.try', { setup, inputs, untilUs }));
-  // More was done to the run meanwhile: what is compared now has other inputs.
+  // Discard the result if the run got new inputs in the meantime.
   if (comparisonStore.getState().comparison?.inputs !== comparison.inputs) return;
   const outcome = answer.ok ? comparedOutcome(answer.value) : 'failed';
   update(({ tried, ...rest }) => ({
@@ -189,7 +209,7 @@ async function compute(setup: RunSetup): Promise<void> {
   }));
 }
 
-/** Whether two setups make the same run; the scenario's name makes none. */
+/** Whether two setups produce the same run. The scenario name is ignored. */
 export function isSameSetup(one: RunSetup, other: RunSetup): boolean {
   return JSON.stringify({ ...one, scenario: '' }) === JSON.stringify({ ...other, scenario: '' });
 }
@@ -217,7 +237,7 @@ export function comparedOutcome(summary: RunSummary): ComparedOutcome {
   };
 }
 
-/** Directives that differ, with their value in the second setup; null = Redis's default. */
+/** Returns the directives that differ, each with its value in `to`, or null for Redis's default. */
 export function changedDirectives(
   from: RunSetup['config'],
   to: RunSetup['config'],

@@ -1,4 +1,7 @@
-/** Has each node, machine and site of the open run lost in a copy; what comes of it holds until something is done. */
+/**
+ * Simulates the failure of each node, machine and site in copies of the open run. The result is
+ * valid until the next action.
+ */
 import { askForTrials } from '../link/askForTrials.ts';
 import { notify } from '../notices.ts';
 import { deedsOf, runStore } from '../run.ts';

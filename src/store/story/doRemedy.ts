@@ -1,4 +1,7 @@
-/** Does what was tried: the very same inputs, commands where people see them. */
+/**
+ * Applies a remedy with exactly the inputs that were simulated. Commands are entered visibly in the
+ * console.
+ */
 import type { Trial } from '../../protocol/Diagnosis.ts';
 import { giveTogether } from '../actions.ts';
 import { typeAt } from '../console/openConsoleLine.ts';

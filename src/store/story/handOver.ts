@@ -1,11 +1,11 @@
-/** A failover that somebody orders: whom a node can replace, and the command for it. */
+/** Manual failover: finds the master that a node can fail over, and the command to do it. */
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { NodeFacts } from '../nodeFacts.ts';
 
 export interface HandOver {
-  /** The master that gives up its place. */
+  /** The master to be replaced. */
   readonly master: NodeIndex;
   readonly node: NodeIndex;
   readonly line: string;
@@ -13,7 +13,10 @@ export interface HandOver {
 
 type Deployment = Pick<RunSummary, 'sentinels'> & { readonly isCluster: boolean };
 
-/** The place that a running replica of a Cluster can take over, or a Sentinel hand on; null = none. */
+/**
+ * Returns the manual failover that a running cluster replica or Sentinel can start, or null if
+ * there is none.
+ */
 export function handOverOf(
   node: NodeIndex,
   facts: readonly NodeFacts[],
@@ -25,7 +28,8 @@ export function handOverOf(
   if (view !== undefined)
     return { master: view.master, node, line: `SENTINEL FAILOVER ${view.name}` };
   if (!isCluster || own.isMaster || own.master < 0) return null;
-  // A master that is gone cannot stop its clients first, as the plain form asks of it.
+  // Use FORCE if the master is down, because a plain failover needs the master to pause its clients
+  // first.
   const isGone = facts[own.master]?.state !== ProcessState.up;
   return { master: own.master, node, line: `CLUSTER FAILOVER${isGone ? ' FORCE' : ''}` };
 }

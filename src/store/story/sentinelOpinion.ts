@@ -2,13 +2,13 @@ import { nameAt } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { RunState } from '../run.ts';
 
-/** How bad a Sentinel finds things, and which master it is about: the one that is worst off to it. */
+/** A Sentinel's worst verdict on any master that it monitors, and the name of that master. */
 export interface SentinelOpinion {
   readonly verdict: 'up' | 'sdown' | 'odown';
   readonly master: string;
 }
 
-/** @returns null for whoever is no Sentinel, does not run, or watches nobody yet */
+/** @returns null if the node is not a Sentinel, is not running, or does not monitor a master yet */
 export function opinionOf(
   { summary }: Pick<RunState, 'summary'>,
   node: number,

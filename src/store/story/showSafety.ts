@@ -2,7 +2,7 @@ import { coverSide } from '../layout.ts';
 import { canBeTried } from '../link/askForTrials.ts';
 import { askForSurvey } from './askForSurvey.ts';
 
-/** Opens the column that answers "is it safe?" for the run as it is now. */
+/** Opens the safety panel, which analyses the current state of the run. */
 export function showSafety(): void {
   if (!canBeTried(true)) return;
   void askForSurvey();

@@ -1,6 +1,6 @@
 /**
- * Asks for a diagnosis when clients of the open run suffer, and once more whenever something was done or time has passed.
- * It is worked on beside the run, which goes on.
+ * Requests a diagnosis when clients of the open run show symptoms, and again after each action or
+ * after some time. The diagnosis is computed in the background while the run continues.
  */
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -8,15 +8,22 @@ import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { askForTrials, canBeTried } from '../link/askForTrials.ts';
 import { deedsOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
 
-/** A deed shows its effect by then, to clients and to whoever looks on. */
+/** Time to wait after an action, so that its effect is visible to clients and to the user. */
 const SETTLED_US = 2_000_000;
-/** A shorter one is no harm, but a moment in which nobody asked. */
+/** Minimum duration of a symptom. A shorter one may just be a gap in client traffic. */
 const LASTING_US = 1_000_000;
-/** Then the same run is another one. */
+/**
+ * The diagnosis is repeated after this time, because the state may have changed without any action.
+ */
 const AGAIN_US = 10_000_000;
-/** A failover or a hand-over is looked after for so long: another one may follow. */
+/**
+ * A failover, automatic or manual, counts as recent for this long, because another one may follow.
+ */
 const LATELY_US = 30_000_000;
-/** The share of errors among all answers: redirections and a slow one are no harm. */
+/**
+ * The tolerated ratio of errors to successful replies. Redirections and an occasional slow reply
+ * are not a problem.
+ */
 const ERRORS_MAX = 0.05;
 
 interface Asked {
@@ -25,10 +32,10 @@ interface Asked {
 }
 
 let asked: (Asked & { readonly signs: string }) | null = null;
-/** Since when clients have suffered without a break; null = they do not. */
+/** The start of the current uninterrupted period of symptoms, or null if there are none. */
 let suffering: Asked | null = null;
 
-/** @returns ends it */
+/** @returns a function that stops watching */
 export function watchHarm(): () => void {
   return runStore.subscribe((run, former) => {
     if (run.summary !== former.summary || run.transport !== former.transport) consider(run);
@@ -46,20 +53,22 @@ function consider(run: RunState): void {
   }
   if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US) return;
   if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
-  // A live world is tried as it is now, not as whoever looks back sees it.
+  // A live world is diagnosed in its current state, so skip the diagnosis while the page is
+  // rewound.
   if (run.isLive && !transport.playing) return;
   const signs = signsOf(summary);
   if (isOfNow && asked?.signs === signs && isNothingToSay(diagnosis)) return;
   const inputs = inputsOfBranch();
   const lastUs = inputs.at(-1)?.atUs ?? 0;
-  // A script or a link has more in store: nothing is said that could spoil it.
+  // Wait until all inputs scheduled by a script or link have taken effect, so that the diagnosis
+  // does not spoil them.
   if (lastUs + SETTLED_US > nowUs || transport.seeking) return;
   if (!isSuffering(summary)) {
     suffering = null;
     if (diagnosis !== null) runStore.setState({ diagnosis: null });
     return;
   }
-  // A run that was just opened has answered nobody yet.
+  // Require the symptoms to persist, because a newly opened run has not served any requests yet.
   if (suffering?.deeds !== deeds || suffering.atUs > nowUs) suffering = { deeds, atUs: nowUs };
   if (nowUs - suffering.atUs < LASTING_US) return;
   asked = { deeds, atUs: nowUs, signs };
@@ -75,7 +84,10 @@ function consider(run: RunState): void {
   void askForTrials('diagnosis', hear);
 }
 
-/** As long as they stay the same, a run in which no harm was found is not tried again. */
+/**
+ * Returns a fingerprint of the symptoms. A run that was found healthy is not diagnosed again until
+ * it changes.
+ */
 function signsOf({ causes, ledger, clients, failovers }: RunSummary): string {
   const ids = causes.map(({ id }) => id);
   return [...ids, ledger.lost, clients.errors, failovers.length].join();
@@ -87,7 +99,9 @@ function isNothingToSay(diagnosis: Diagnosis | null): boolean {
   );
 }
 
-/** Signs that come for nothing; whether they mean harm is found out by asking. */
+/**
+ * A cheap check for possible symptoms. The diagnosis determines whether there is a real problem.
+ */
 function isSuffering(summary: RunSummary): boolean {
   const { clients, causes, ledger, nodeFaults, faults, failovers, handovers, nowUs } = summary;
   const { errorsPerSecond, okPerSecond, shardOk } = clients;

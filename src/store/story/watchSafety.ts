@@ -1,11 +1,14 @@
-/** Asks by itself whether a deployment is safe where that is not plain to see, and forgets the answer after any deed. */
+/**
+ * Starts the safety analysis automatically for deployments whose safety is not obvious, and
+ * discards the result after any action.
+ */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { canBeTried } from '../link/askForTrials.ts';
 import { deedsOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
 import { askForSurvey } from './askForSurvey.ts';
 
-/** @returns ends it */
+/** @returns a function that stops watching */
 export function watchSafety(): () => void {
   let lookedAt = -1;
   const look = (run: RunState, former: RunState): void => {
@@ -21,7 +24,10 @@ export function watchSafety(): () => void {
   return runStore.subscribe(look);
 }
 
-/** Processes share a machine or a site, or it is somebody's own cluster, with the IDs that it has there. */
+/**
+ * Whether processes share a machine or a site, or the setup is an imported cluster with its real
+ * node IDs.
+ */
 function isWorthAsking({ processes, network }: RunSetup): boolean {
   const isOwn = processes.some(
     ({ files }) => typeof files?.nodesConf === 'object' && 'id' in files.nodesConf,

@@ -1,6 +1,7 @@
 /**
- * The page's one vertical line. `atUs` null means "now": the line stands at the transport's clock.
- * While the person drags it, `atUs` leads and the host is asked to seek; `hoverAtUs` is only a hint.
+ * The time cursor: the vertical line shared by all charts. When `atUs` is null, it follows the
+ * transport's clock. While the user drags it, `atUs` holds the target and the host seeks there.
+ * `hoverAtUs` is only a visual hint.
  */
 import { createStore } from 'zustand/vanilla';
 

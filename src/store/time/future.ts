@@ -1,19 +1,21 @@
-/** What became of a copy of the run, while the timeline shows it to the right of now. */
+/**
+ * The result of a what-if simulation, which the timeline shows to the right of the current time.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface ShownFuture {
-  /** The copy was made at this moment of the run, and watched for so long. */
+  /** The time at which the simulation started (`atUs`), and its duration (`forUs`). */
   readonly atUs: number;
   readonly forUs: number;
   readonly events: readonly TraceEvent[];
-  /** What was done to it, in words. */
+  /** A description of the simulated action. */
   readonly label: string;
 }
 
 export interface FutureState {
   readonly shown: ShownFuture | null;
-  /** Tells drawings that they are stale. */
+  /** Incremented on every change, so that canvases know when to redraw. */
   readonly changes: number;
 }
 

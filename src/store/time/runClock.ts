@@ -1,15 +1,18 @@
-/** The moments a drawing needs, as fresh as the last frame; the store's own clock ticks ten times a second. */
+/**
+ * The times that canvases need, read from the latest frame. The store's clock updates only ten
+ * times per second.
+ */
 import { FrameHeader } from '../../protocol/Frame.ts';
 import { cursorStore } from './cursor.ts';
 import { frames } from '../link/link.ts';
 import { runStore } from '../run.ts';
 
 export interface RunClock {
-  /** The run's present time. */
+  /** The run's current time. */
   readonly nowUs: number;
-  /** Furthest computed moment of this branch. */
+  /** The furthest simulated time of this branch. */
   readonly headUs: number;
-  /** The page's one line: leads `nowUs` while it is dragged. */
+  /** The position of the time cursor. During a drag, it moves before `nowUs` does. */
   readonly cursorUs: number;
 }
 

@@ -1,11 +1,14 @@
-/** Runs on until something of a kind happens. Where nothing does, the run stops after a while, and the page says so. */
+/**
+ * Runs until the next event of a given kind. If none occurs, the run stops after a time limit and
+ * the page shows a notice.
+ */
 import { RUN_US_MAX } from '../../protocol/limits.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';
 import { order } from '../actions.ts';
 import { notify } from '../notices.ts';
 import { runStore } from '../run.ts';
 
-/** The events that can be waited for, with the names of their words. */
+/** The events that can be waited for, each with the key of its label. */
 export const UNTIL = [
   ['pfail', 'node.pfail'],
   ['fail', 'node.fail'],
@@ -13,7 +16,10 @@ export const UNTIL = [
   ['lost', 'write.lost'],
 ] as const satisfies readonly (readonly [string, TraceKind])[];
 
-/** Elections are repeated after four times the timeout at most: what has not come after ten will not come. */
+/**
+ * The time limit, in node timeouts. Elections are retried after at most four timeouts, so ten are
+ * enough.
+ */
 const TIMEOUTS = 10;
 const LEAST_US = 60_000_000;
 const REDIS_TIMEOUT_MS = 15_000;

@@ -1,6 +1,6 @@
 /**
- * Moves the cursor through time. While a drag runs, only the newest wanted moment is sent, and only
- * when the former seek has been answered: the host is never flooded.
+ * Seeks to the time cursor. During a drag, only the latest target is sent, and only after the
+ * previous seek has completed, so the host is never flooded.
  */
 import { askHost } from '../link/link.ts';
 import { cursorStore } from './cursor.ts';
@@ -15,7 +15,7 @@ export function seek(atUs: number): void {
   if (!isSeeking) void run();
 }
 
-/** The drag ended: the line follows the transport's clock again. */
+/** Ends a drag, so that the cursor follows the transport's clock again. */
 export function endSeek(): void {
   if (!isSeeking) cursorStore.setState({ atUs: null });
 }

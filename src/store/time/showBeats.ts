@@ -1,4 +1,7 @@
-/** How a lesson's way from one step to the next is seen: in slow motion, or in stills by those who want no movement. */
+/**
+ * Shows the transition from one lesson step to the next: in slow motion or, if the user prefers
+ * reduced motion, as still frames.
+ */
 import { stillOf, type Beat } from '../../lessons/beats.ts';
 import { askHost } from '../link/link.ts';
 import { runStore } from '../run.ts';
@@ -8,13 +11,18 @@ import { isReplaying, slowMotionStore } from './slowMotion.ts';
 interface Show {
   readonly isStill: boolean;
   isOver: boolean;
-  /** Ends what is waited for: the next still, or the end of the last beat. */
+  /**
+   * Resolves the current wait, either for the next still frame or for the end of the last segment.
+   */
   wake: () => void;
 }
 
 let show: Show | null = null;
 
-/** Resolves when the run stands at the end of the last one, or `endShow` was called. */
+/**
+ * Plays the segments. Resolves when the run reaches the end of the last one, or when `endShow` is
+ * called.
+ */
 export async function showBeats(beats: readonly Beat[]): Promise<void> {
   endShow();
   const isStill = isMotionReduced() && !isReplaying({ beats });
@@ -26,7 +34,7 @@ export async function showBeats(beats: readonly Beat[]): Promise<void> {
   if (show === mine) show = null;
 }
 
-/** Whatever is shown is not looked at any more; the run stays where it is. */
+/** Ends the current playback, if any, and leaves the run at its current position. */
 export function endShow(): void {
   if (show === null) return;
   show.isOver = true;
@@ -34,7 +42,11 @@ export function endShow(): void {
   show = null;
 }
 
-/** @returns false when there is no still to turn */
+/**
+ * Advances to the next still frame. @returns false if no still frames are being shown
+ *
+ * @returns false when there is no still to turn
+ */
 export function turnStill(): boolean {
   if (show?.isStill !== true) return false;
   show.wake();
@@ -44,7 +56,7 @@ export function turnStill(): boolean {
 async function showMoving(mine: Show, beats: readonly Beat[]): Promise<void> {
   const hasEnded = untilPlayed(mine);
   const answer = await askHost('transport.glide', { legs: beats, stops: true });
-  // A refusal is followed by nothing that could be waited for.
+  // If the request was rejected, there is no playback to wait for.
   if (!answer.ok) mine.wake();
   await hasEnded;
 }
@@ -64,7 +76,7 @@ function untilPlayed(mine: Show): Promise<void> {
   });
 }
 
-/** Each stands until somebody turns it. */
+/** Shows each still frame until the user advances to the next one. */
 async function showStills(mine: Show, fromUs: number, beats: readonly Beat[]): Promise<void> {
   for (const [at, beat] of beats.slice(0, -1).entries()) {
     await askHost('transport.seek', { atUs: stillOf(beats[at - 1]?.untilUs ?? fromUs, beat) });

@@ -1,6 +1,7 @@
 /**
- * Slows down what matters: when something breaks, the host is asked whether a failover comes of it, and the way there is
- * played beat by beat. On for the first failover of a visit, until somebody switches it on or off for good.
+ * Automatic slow motion for failovers. After a fault, the host simulates ahead to see whether a
+ * failover follows, and if so it is played segment by segment. By default this applies only to the
+ * first failover of a visit; the user can turn it on or off permanently.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -18,11 +19,11 @@ const SLOWING = ['first', 'always', 'never'] as const;
 
 export interface SlowMotionState {
   readonly slows: (typeof SLOWING)[number];
-  /** The first failover of this visit is over. */
+  /** Whether the first failover of this visit has been shown. */
   readonly wasShown: boolean;
-  /** The beats that are being played, or shown in stills; empty = time goes on as it is. */
+  /** The segments being played or shown as still frames. Empty during normal playback. */
   readonly beats: readonly Beat[];
-  /** Moments still to be shown, where movement is not wanted. */
+  /** The times of the remaining still frames, in reduced-motion mode. */
   readonly stills: readonly number[];
 }
 
@@ -49,24 +50,27 @@ export function setSlowing(isOn: boolean): void {
   if (!isOn) void endBeats();
 }
 
-/** Larger clusters take too long to look ahead in. */
+/** Simulating ahead takes too long for clusters with more nodes than this. */
 export const SLOWED_NODES_MAX = 24;
 const FAILOVER: Claim = {
   any: [{ event: 'failover.won' }, { event: 'sentinel.event', facts: { event: '+switch-master' } }],
 };
 const WITHIN_US = 30_000_000;
-/** Until then everybody has heard of the new master, also where no client ever failed. */
+/**
+ * Time for all nodes to learn about the new master. It ends the slow motion if no client write
+ * marks the recovery.
+ */
 const NEWS_US = 100_000;
-/** For what no mark of the table ends. */
+/** On-screen seconds for a segment that does not end at one of the predefined events. */
 const REST_S = 2;
 
-/** Number of the latest look ahead: whatever happened since makes another future. */
+/** Sequence number of the latest lookahead. A newer one supersedes earlier results. */
 let lastPlan = 0;
 let plannedAt = '';
-/** Between two beats that somebody does not wait for, the host plays none. */
+/** Whether a seek between segments is in progress. The host plays no segment during that time. */
 let isPassing = false;
 
-/** Plays these beats from another moment on. */
+/** Seeks to `atUs` and plays these segments from there. */
 export async function playFrom(atUs: number, legs: readonly Beat[]): Promise<void> {
   slowMotionStore.setState({ beats: legs, stills: [] });
   const wasSteered = watchSteering();
@@ -81,10 +85,13 @@ export async function playFrom(atUs: number, legs: readonly Beat[]): Promise<voi
   }
 }
 
-/** A fault within the page's first second may come before this part of the page does. */
+/**
+ * Faults this recent are still handled at startup, because this module may load after the user's
+ * first fault.
+ */
 const JUST_NOW_US = 1_000_000;
 
-/** @returns stops watching */
+/** @returns a function that stops watching */
 export function watchForFailovers(): () => void {
   const { nowUs } = runStore.getState().transport;
   const { events } = traceStore.getState().list;
@@ -100,7 +107,10 @@ export function watchForFailovers(): () => void {
   return () => stops.forEach((stop) => stop());
 }
 
-/** A person who chose a speed, looks back or steps does not want to be led. */
+/**
+ * Whether slow motion may start. It must not interfere if the user has chosen a speed, rewound or
+ * is stepping.
+ */
 function isWatched(): boolean {
   const { transport, isLive, setup } = runStore.getState();
   const isFree = transport.playing && (transport.speed === 1 || transport.legsLeft > 0);
@@ -118,7 +128,7 @@ async function slowDown(): Promise<void> {
   const ahead = await askHost('run.ahead', { waits, withinUs: WITHIN_US });
   const run = runStore.getState();
   if (placeOf(run) !== place || plan !== lastPlan || !ahead.ok) return;
-  // Slow motion plays the run, which would undo a pause.
+  // Starting slow motion would resume playback and override the user's pause.
   if (wasSteered()) return;
   const [wonUs, writtenUs] = ahead.value.foundUs;
   if (wonUs === undefined) return endBeats();
@@ -138,7 +148,7 @@ async function showStills(fromUs: number, beats: readonly Beat[]): Promise<void>
   await nextBeat();
 }
 
-/** Passes what is left of this beat, or turns to the next still. */
+/** Skips the rest of the current segment, or advances to the next still frame. */
 export async function nextBeat(): Promise<void> {
   const { beats, stills } = slowMotionStore.getState();
   const [still, ...later] = stills;
@@ -153,7 +163,7 @@ export async function nextBeat(): Promise<void> {
   await playFrom(current.untilUs, rest);
 }
 
-/** Time goes on as it is. */
+/** Ends slow motion and returns to normal playback. */
 export async function endBeats(): Promise<void> {
   const isReal = isReplaying(slowMotionStore.getState());
   if (slowMotionStore.getState().beats.length === 0) return;
@@ -162,12 +172,12 @@ export async function endBeats(): Promise<void> {
   else await askHost('transport.glide', { legs: [], stops: false });
 }
 
-/** Whether the beats that were shown are being seen again as fast as they were. */
+/** Whether a failover is being replayed at real speed. */
 export function isReplaying({ beats }: Pick<SlowMotionState, 'beats'>): boolean {
   return beats[0]?.name === 'real';
 }
 
-/** The beat in which the run stands. */
+/** Returns the segment that contains the run's current time. */
 export function currentBeat(
   { beats }: Pick<SlowMotionState, 'beats'>,
   { transport }: Pick<RunState, 'transport'>,
@@ -175,7 +185,9 @@ export function currentBeat(
   return beats.find(({ untilUs }) => transport.nowUs < untilUs) ?? beats.at(-1) ?? null;
 }
 
-/** The host has played the last beat, or somebody took time into their own hands. */
+/**
+ * Ends slow motion when the host has played the last segment, or when the user takes over playback.
+ */
 function follow(run: RunState, former: RunState): void {
   const { beats, stills } = slowMotionStore.getState();
   if (beats.length === 0) return;
@@ -189,7 +201,7 @@ function follow(run: RunState, former: RunState): void {
   slowMotionStore.setState({ beats: [], stills: [], wasShown: true });
 }
 
-/** Run and branch. */
+/** Returns a key that identifies the run and the branch. */
 export function placeOf({ generation, transport }: RunState): string {
   return `${generation}/${transport.branch}`;
 }

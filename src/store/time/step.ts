@@ -1,4 +1,7 @@
-/** Steps through a run. The unit of the last step stays: forward and back go on with it. */
+/**
+ * Steps through a run. The step unit is remembered and used for subsequent forward and backward
+ * steps.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { order } from '../actions.ts';
@@ -9,7 +12,7 @@ import { runStore } from '../run.ts';
 export const STEP_UNITS = ['message', 'tick', 'event'] as const;
 export type StepUnit = (typeof STEP_UNITS)[number];
 
-/** Its key, which also chooses it. */
+/** The keyboard shortcut for each unit, which also selects that unit. */
 export const STEP_KEYS = { message: 'M', tick: 'T', event: 'E' } as const;
 
 const unitStore = createStore<{ readonly unit: StepUnit; readonly isStepping: boolean }>()(() => ({
@@ -36,7 +39,7 @@ export function stepBy(unit: StepUnit): void {
   step(false);
 }
 
-/** @param isBack right before the last one, so that a step forward repeats it */
+/** @param isBack go to just before the previous step, so that a forward step repeats it */
 export function step(isBack: boolean): void {
   cursorStore.setState({ atUs: null });
   unitStore.setState({ isStepping: true });

@@ -3,22 +3,28 @@ import { cursorStore } from './cursor.ts';
 import { runStore, type RunState } from '../run.ts';
 import { seek } from './seek.ts';
 
-/** A microsecond is rounding; a step back by one message may be little more. */
+/**
+ * A difference of one microsecond is treated as rounding. A backward step by one message may be
+ * only slightly longer.
+ */
 const ROUNDING_US = 1;
 
-/** Whether the page looks back, or repeats what was already computed. */
+/** Whether the page is rewound, or is replaying history that has already been simulated. */
 export function isPast({ transport }: Pick<RunState, 'transport'>): boolean {
   return transport.headUs - transport.nowUs > ROUNDING_US;
 }
 
-/** To the newest moment. That of a live world is another one by the time the wish arrives: it is followed. */
+/**
+ * Jumps to the latest time. A live world keeps advancing while the request is in flight, so it is
+ * followed instead.
+ */
 export function toNow(): void {
   const { isLive, transport } = runStore.getState();
   if (isLive) void order('transport.play', null);
   else seek(transport.headUs);
 }
 
-/** To the newest moment, and on from there. */
+/** Jumps to the latest time and resumes playback. */
 export async function goOnFromNow(): Promise<void> {
   const run = runStore.getState();
   const wasSteered = watchSteering();

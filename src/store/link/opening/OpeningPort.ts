@@ -1,22 +1,26 @@
 /**
- * A worker whose first run is seen before the worker is there.
+ * A worker port that shows the first run before the worker has loaded.
  *
- * The page is shown what the build recorded of that run. Meanwhile the engine loads, runs to a moment that is just about to
- * be shown, and goes on from there: a run depends on its seed and inputs alone, so nobody can tell where the one ends and
- * the other begins. A person who acts before stops the recording, and the engine is asked to act at that very moment.
+ * The page first plays a recording of that run, made at build time. Meanwhile the engine loads,
+ * simulates up to a time just ahead of the playback, and takes over from there. The switch is
+ * seamless because a run depends only on its seed and inputs. If the user acts earlier, the
+ * recording stops and the engine applies the action at exactly that time.
  */
 import type { RequestName, ToHost, ToPage } from '../../../protocol/messages.ts';
 import type { Opening, EventMessage } from '../../../protocol/Opening.ts';
 import type { WallPort } from '../WorkerLink.ts';
 import { Playback } from './Playback.ts';
 
-/** How far ahead of the picture the engine is sent: what it needs to get there, or a little more. */
+/**
+ * How far ahead of the playback the engine's target is: the time it needs to catch up, plus a small
+ * margin.
+ */
 const LEAD_MS = 150;
-/** Numbers of our own requests; the page counts up from 1. */
+/** IDs of this port's own requests. The page's IDs count up from 1. */
 const CATCH_UP = -1;
 const PLAY = -2;
 
-/** Requests that only ask, and so can wait while the picture moves on. */
+/** Read-only requests, which can be queued while the recording continues to play. */
 const QUESTIONS: ReadonlySet<RequestName> = new Set([
   'run.ahead',
   'run.file',
@@ -37,20 +41,23 @@ export class OpeningPort implements WallPort {
   onmessage: WallPort['onmessage'] = null;
   onerror: WallPort['onerror'] = null;
   readonly #worker: WallPort;
-  /** Null until it has come, and again as soon as page and worker speak with each other. */
+  /** The recording. Null until it has loaded, and again after the worker has taken over. */
   #opening: Opening | null = null;
-  /** Null until the page has asked for the run that was recorded. */
+  /** Null until the page opens the recorded run. */
   #playback: Playback | null = null;
   #isWorkerReady = false;
-  /** The moment to which the engine was sent; null = it has not been sent. */
+  /** The simulated time that the engine was asked to reach, or null before that request. */
   #goalUs: number | null = null;
-  /** The engine stands there, and waits for the picture. */
+  /** Whether the engine has reached `#goalUs` and is waiting for the playback. */
   #hasArrived = false;
-  /** It was told to play, and may still say that it stands. */
+  /**
+   * Whether a play request is in flight. Until it is handled, the engine may still report that it
+   * is paused.
+   */
   #isStarting = false;
-  /** Requests for the engine, once it stands where the page is. */
+  /** Requests queued until the engine has reached the page's position. */
   #waiting: Request[] = [];
-  /** The engine's messages on its way there. */
+  /** Events that the engine sent while catching up. */
   #early: EventMessage[] = [];
 
   constructor(worker: WallPort, opening: Promise<Opening | null>) {
@@ -81,7 +88,10 @@ export class OpeningPort implements WallPort {
     this.#worker.terminate?.();
   }
 
-  /** The first request decides: any other run than the recorded one is the worker's from its start. */
+  /**
+   * Handles the first request. Unless it opens the recorded run, the recording is discarded and the
+   * worker handles everything.
+   */
   #begin(message: Request, opening: Opening): void {
     const isRecorded =
       message.name === 'run.open' &&
@@ -127,7 +137,10 @@ export class OpeningPort implements WallPort {
     } else if (message.name !== 'transport.state') this.#early.push(message);
   }
 
-  /** Sends the engine to where the picture will be when it gets there. */
+  /**
+   * Asks the engine to advance to the time that the playback will have reached when the engine gets
+   * there.
+   */
   #catchUp(): void {
     const [opening, playback] = [this.#opening, this.#playback];
     if (!this.#isWorkerReady || opening === null || playback === null) return;
@@ -135,7 +148,8 @@ export class OpeningPort implements WallPort {
     if (this.#goalUs !== null && atUs >= this.#goalUs)
       this.#order({ id: CATCH_UP, name: 'transport.seek', payload: { atUs } });
     else {
-      // Anew, too, if it has gone too far: who acts in the past of a run makes a branch.
+      // Also reopen the run if the engine has overshot, because an action in the past would create
+      // a branch.
       this.#early = [];
       this.#order({ id: CATCH_UP, name: 'run.open', payload: { ...opening.request, atUs } });
     }
@@ -154,7 +168,7 @@ export class OpeningPort implements WallPort {
     else this.#catchUp();
   }
 
-  /** The engine stands at the moment that is shown. */
+  /** Switches from the recording to the engine, which has reached the displayed time. */
   #handOver(playback: Playback): void {
     playback.stop();
     for (const message of this.#early) this.#tell(message);
@@ -163,7 +177,7 @@ export class OpeningPort implements WallPort {
     this.#end();
   }
 
-  /** From now on page and worker speak with each other. */
+  /** Ends the playback. From now on, messages pass directly between the page and the worker. */
   #end(): void {
     this.#playback?.stop();
     [this.#opening, this.#playback] = [null, null];

@@ -1,9 +1,9 @@
-/** Tells a page what was recorded, each thing at its time. */
+/** Replays recorded messages to the page with their original timing. */
 import { FrameHeader, readFrame } from '../../../protocol/Frame.ts';
 import type { Opening, EventMessage } from '../../../protocol/Opening.ts';
 
 export class Playback {
-  /** The moment of the run that is shown. */
+  /** The simulated time currently shown. */
   shownUs: number;
   hasBegun = false;
   isPlaying = false;
@@ -32,13 +32,13 @@ export class Playback {
     this.#turn();
   }
 
-  /** For good: what follows is the engine's. */
+  /** Stops the playback permanently, so that the engine can take over. */
   stop(): void {
     this.isPlaying = false;
     clearTimeout(this.#timer);
   }
 
-  /** The moment that is shown `ms` from now. */
+  /** Returns the simulated time that will be shown `ms` from now. */
   momentIn(ms: number): number {
     if (!this.isPlaying) return this.shownUs;
     const atMs = performance.now() - this.#startMs + ms;
@@ -46,7 +46,7 @@ export class Playback {
     return Math.max(frame?.nowUs ?? 0, this.shownUs);
   }
 
-  /** Shows no more than the moment `atUs`, which is yet to come. */
+  /** Makes the playback stop when it reaches `atUs`, which must be in the future. */
   stopAt(atUs: number, onStop: () => void): void {
     this.#stop = { atUs, onStop };
   }
@@ -75,7 +75,7 @@ export class Playback {
   }
 }
 
-/** Null for what is no frame. */
+/** Returns the simulated time of a frame message, or null for other messages. */
 function momentOf(message: EventMessage): number | null {
   if (message.name !== 'frame') return null;
   return readFrame(message.payload.buffer).header[FrameHeader.nowUs] ?? null;

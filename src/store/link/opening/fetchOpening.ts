@@ -1,10 +1,13 @@
 import type { Opening } from '../../../protocol/Opening.ts';
 import { readOpening } from './readOpening.ts';
 
-/** Written by the build (`scripts/openingFile.mjs`); without one there is nothing to show until the engine is there. */
+/**
+ * The URL of the recording, filled in by the build (`scripts/openingFile.mjs`). Without it, nothing
+ * is shown until the engine has loaded.
+ */
 const ADDRESS = 'OPENING_FILE';
 
-/** The recording of the first run; null if there is no such file, or it does not come whole. */
+/** Fetches the recording of the first run. Returns null if the file is missing or incomplete. */
 export async function fetchOpening(): Promise<Opening | null> {
   if (!ADDRESS.includes('/')) return null;
   try {
