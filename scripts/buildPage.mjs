@@ -19,11 +19,11 @@ const SOURCES = [
 ];
 const STAMP = '.build/page.fingerprint';
 
-/** Where the built page lies. */
+/** The output folder of the built page. */
 export const DIST = join(ROOT, 'dist');
 
 /**
- * Builds the page into dist unless it is there and fresh.
+ * Builds the page into dist, unless an up-to-date build exists.
  *
  * @returns {Promise<boolean>} false when the build failed
  */
@@ -31,7 +31,7 @@ export async function ensurePageIsBuilt() {
   const fingerprint = fingerprintOf(SOURCES);
   const isFresh = existsSync(join(DIST, 'index.html')) && readStamp(STAMP) === fingerprint;
   if (isFresh) return true;
-  // A test runner says `test`, which would leave us React's development build.
+  // Test runners set NODE_ENV to `test`, which would select React's development build.
   const env = { NODE_ENV: 'production' };
   if ((await runTool('vite/bin/vite.js', ['build'], { env })) !== 0) return false;
   writeStamp(STAMP, fingerprint);

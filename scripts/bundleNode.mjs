@@ -16,7 +16,7 @@ const SOURCES = [
   'tools',
 ];
 
-/** The programs of the package, by the names of their files. */
+/** The package's entry points, by output file name. */
 const PACKAGE_ENTRIES = {
   bridge: 'src/bridge/bridge.ts',
   try: 'src/cli/try.ts',
@@ -25,9 +25,11 @@ const PACKAGE_ENTRIES = {
 };
 
 /**
- * Makes one program of a TypeScript entry, once for each state of the sources: Node 20 strips no types.
+ * Bundles a TypeScript entry point into one file, because Node 20 cannot strip types. The bundle is
+ * cached until the sources change.
  *
- * Packages stay outside, but for `ws`: the bridge runs where nothing is installed beside it.
+ * Dependencies stay external, except for `ws`, because the bridge must run without any installed
+ * packages.
  *
  * @param {string} entry
  * @returns {Promise<string>} the program's path
@@ -39,7 +41,8 @@ export async function bundleNode(entry) {
 }
 
 /**
- * Makes the programs of the package. They share one copy of the engine, and are minified like the page's.
+ * Bundles the package's entry points. They share one copy of the engine, and are minified like the
+ * page.
  *
  * @returns {Promise<string>} their folder
  */
@@ -63,7 +66,8 @@ async function bundle(name, entries, output) {
   const isThere = Object.keys(entries).every((file) => existsSync(join(folder, `${file}.mjs`)));
   if (isThere && readStamp(stamp) === fingerprint) return folder;
 
-  // Built aside and moved: two runs at once must not see half a bundle.
+  // Build in a temporary folder and rename it, so that a concurrent run never sees a partial
+  // bundle.
   const aside = `${folder}.${process.pid}`;
   await build(entries, aside, output);
   rmSync(folder, { recursive: true, force: true });
@@ -98,7 +102,7 @@ async function build(input, outDir, output) {
         ...CONSTANTS,
         input,
         output: { ...CONSTANTS.output, entryFileNames: '[name].mjs', ...output },
-        // Advice of a busy machine would stand among the program's own output.
+        // On a busy machine, plugin timing warnings would be mixed into the program's own output.
         checks: { pluginTimings: false },
       },
     },

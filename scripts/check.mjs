@@ -1,4 +1,7 @@
-/** `npm run check`: every check that needs no browser. All of them run; the failed ones are named last. */
+/**
+ * `npm run check`: runs every check that needs no browser, even after a failure, and lists the
+ * failed checks at the end.
+ */
 import { runTool } from './run.mjs';
 
 const FOLDERS = ['src', 'test', 'scripts', 'tools'];
@@ -13,7 +16,7 @@ const PROJECTS = [
 /** @type {readonly (readonly [tool: string, args: readonly string[]])[]} */
 const STEPS = [
   ...PROJECTS.map((project) => /** @type {const} */ (['typescript/bin/tsc', ['-p', project]])),
-  // Without folders it would lint node_modules.
+  // Without explicit folders, oxlint would lint node_modules.
   ['oxlint/bin/oxlint', ['--deny-warnings', ...FILES]],
   ['oxfmt/bin/oxfmt', ['--check', ...FILES, 'index.html']],
   ['knip/bin/knip.js', []],

@@ -3,8 +3,9 @@ import { delimiter, join } from 'node:path';
 import { run, runTool } from './run.mjs';
 
 /**
- * Chromium heeds the last list of features only: Playwright's own, and after them the suggestions of the address bar,
- * which are two more pages beside each of ours and take as long to load.
+ * Chromium uses only the last `--disable-features` flag, so this list repeats Playwright's own. It
+ * also disables the omnibox popups, which would load two extra pages for each test page and take as
+ * long as that page.
  */
 const DISABLED_FEATURES = [
   'AvoidUnnecessaryBeforeUnloadCheckSync',
@@ -24,7 +25,7 @@ const DISABLED_FEATURES = [
   'WebUIOmniboxAimPopup',
 ];
 
-/** Quiet, offline and able to run as root in a container. */
+/** Flags that keep Chromium quiet and offline, and let it run as root in a container. */
 export const CHROMIUM_FLAGS = [
   '--no-sandbox',
   '--disable-gpu',
@@ -39,7 +40,7 @@ export const CHROMIUM_FLAGS = [
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /**
- * The Chromium that is here already: CHROMIUM_PATH, then PATH, then Playwright's own download.
+ * Finds an installed Chromium: first CHROMIUM_PATH, then PATH, then Playwright's own download.
  *
  * @returns {Promise<string | undefined>}
  */
@@ -55,7 +56,7 @@ export async function findChromium() {
   return existsSync(chromium.executablePath()) ? chromium.executablePath() : undefined;
 }
 
-/** The browser in which the page is measured. */
+/** Launches the browser for performance measurements. */
 export async function launchChromium() {
   const executablePath = await findChromium();
   const { chromium } = await import('@playwright/test');
@@ -63,15 +64,16 @@ export async function launchChromium() {
 }
 
 /**
- * Finds Chromium or installs it: Debian's package where we may, else Playwright's download.
+ * Finds Chromium or installs it, from Debian's package when running as root and otherwise from
+ * Playwright's download.
  *
- * @returns {Promise<string | undefined>} undefined after telling the reader what to do
+ * @returns {Promise<string | undefined>} the path, or undefined after printing instructions
  */
 export async function ensureChromium() {
   const found = await findChromium();
   if (found) return found;
   if (process.env['CHROMIUM_PATH']) {
-    console.error(`CHROMIUM_PATH names no program: ${process.env['CHROMIUM_PATH']}`);
+    console.error(`CHROMIUM_PATH is not an executable file: ${process.env['CHROMIUM_PATH']}`);
     return undefined;
   }
   const installed = (await installPackage()) || (await installDownload());

@@ -1,14 +1,18 @@
 /**
- * A Vite plugin: makes every function of a bundle a constant, `function f() {}` → `const f = function () {}`,
- * ahead of everything else.
+ * A Vite plugin that turns every top-level function of a bundle into a constant, `function f() {}`
+ * → `const f = function () {}`, and moves it to the top.
  *
- * To V8 a declared function is a variable: code that it inlines at a call compares, at each call, whether the
- * variable still holds that function. Nothing reassigns one here, and a constant need not be looked at. They
- * come first, so that nothing that runs while the bundle loads finds one missing.
+ * V8 treats a function declaration as a mutable variable, so an inlined call must check each time
+ * that the variable still holds the same function. This project never reassigns functions, and a
+ * constant needs no check. The constants come first so that they are defined before any code runs
+ * while the bundle loads.
  */
 import MagicString from 'magic-string';
 
-/** What the bundler can do of the kind itself: numbers in place of their names, constants that stay such. */
+/**
+ * Related bundler options: inline constant values, and keep top-level `const` instead of converting
+ * it to `var`.
+ */
 export const CONSTANTS = {
   optimization: { inlineConst: true },
   output: { topLevelVar: false },

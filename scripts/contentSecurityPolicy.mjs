@@ -1,9 +1,9 @@
 /**
- * The built page's Content-Security-Policy, as a meta tag because static hosts set no headers.
+ * The built page's Content-Security-Policy. It is a meta tag because static hosts set no headers.
  *
- * `wasm-unsafe-eval` lets Lua's WebAssembly compile; `style-src 'unsafe-inline'` is for the positions
- * that overlays write on elements; `ws://127.0.0.1:*` is the bridge. The development server needs
- * inline scripts and its own socket, so the policy is written by the build only.
+ * `wasm-unsafe-eval` lets Lua's WebAssembly compile, `style-src 'unsafe-inline'` lets overlays set
+ * the positions of elements, and `ws://127.0.0.1:*` allows the bridge. Only the build adds the
+ * policy, because the development server needs inline scripts and its own socket.
  */
 const POLICY = [
   "default-src 'self'",

@@ -13,10 +13,10 @@ import { ROOT } from './run.mjs';
 /** @typedef {{ type: string, props: { style: Style, children: Children | undefined } }} Box */
 /** @typedef {string | readonly Box[]} Children */
 
-/** What chat programs show without cutting anything off. */
+/** The image size that chat apps show without cropping. */
 const SIZE = { width: 1_200, height: 630 };
 const MARGIN = 72;
-/** Longer questions take a second line in smaller letters. */
+/** Titles with more characters than this use a smaller font and wrap to a second line. */
 const LONG = 36;
 const MASTER = 148;
 const REPLICA = 104;
@@ -34,10 +34,10 @@ const fonts = /** @type {const} */ ([400, 600]).map((weight) => ({
 }));
 
 /**
- * A lesson's picture, drawn from its data: its question, who takes part, and what breaks first.
+ * Draws a lesson's preview image, which shows its title, its nodes and its first fault.
  *
  * @param {Lesson} lesson
- * @returns {Promise<Buffer>} a PNG: chat programs show no SVG
+ * @returns {Promise<Buffer>} a PNG, because chat apps do not show SVG
  */
 export async function drawPreview(lesson) {
   const { en: question } = lesson.title;
@@ -59,7 +59,7 @@ export async function drawPreview(lesson) {
       box({ marginTop: 'auto' }, [drawCast(castOf(lesson), paper)]),
     ],
   );
-  // Its elements are those of React, of which it reads type and props.
+  // Satori expects React elements, but reads only their `type` and `props`.
   const svg = await satori(
     /** @type {import('react').ReactNode} */ (/** @type {unknown} */ (page)),
     {
@@ -78,7 +78,12 @@ function box(style, children) {
   };
 }
 
-/** Each master with its replicas, then Sentinels. @param {Lesson} lesson @returns {readonly Actor[]} */
+/**
+ * Lists each master with its replicas, then the Sentinels.
+ *
+ * @param {Lesson} lesson
+ * @returns {readonly Actor[]}
+ */
 function castOf(lesson) {
   const deeds = [...(lesson.script ?? []), ...(lesson.steps[0]?.acts?.[0]?.does ?? [])].join('\n');
   const place = (/** @type {number} */ shard) => (shard < 0 ? Infinity : shard);
@@ -97,14 +102,21 @@ function drawCast(cast, paper) {
   const scale = Math.min(1, (SIZE.width - 2 * MARGIN) / width);
   const discs = cast.flatMap((actor) => {
     const disc = drawActor(actor, scale, paper);
-    // A wall beside whoever is cut off.
+    // Draw a partition line next to an isolated node.
     const wall = box({ width: 9, height: 200 * scale, background: colourOf('failed') });
     return actor.fate === 'cut' ? [disc, wall] : [disc];
   });
   return box({ alignItems: 'center', gap: GAP * scale }, discs);
 }
 
-/** As on the Stage: a master is full, a replica a ring, who dies is crossed out. @param {Actor} actor @param {number} scale @param {string} paper */
+/**
+ * Draws a node as the Overview does: a master is a filled circle, a replica is a ring, and a killed
+ * node is crossed out.
+ *
+ * @param {Actor} actor
+ * @param {number} scale
+ * @param {string} paper
+ */
 function drawActor({ name, shard, isMaster, fate }, scale, paper) {
   const size = (isMaster ? MASTER : REPLICA) * scale;
   const hue = colourOf(shard < 0 || fate === 'dies' ? 'ink-2' : `shard-${shardMark(shard).hue}`);
@@ -127,7 +139,7 @@ function drawActor({ name, shard, isMaster, fate }, scale, paper) {
       height: size,
       alignItems: 'center',
       justifyContent: 'center',
-      // A Sentinel has corners.
+      // A Sentinel is a rounded square.
       borderRadius: shard < 0 ? 12 * scale : size / 2,
       border: `${7 * scale}px solid ${hue}`,
       background: isFull ? hue : paper,
@@ -141,7 +153,11 @@ function drawActor({ name, shard, isMaster, fate }, scale, paper) {
 
 const theme = readFileSync(join(ROOT, 'src/app/theme.css'), 'utf8');
 
-/** Of the page's light theme. @param {string} name */
+/**
+ * Reads a colour from the page's light theme.
+ *
+ * @param {string} name
+ */
 function colourOf(name) {
   const colour = new RegExp(`--${name}: light-dark\\((#\\w+)`).exec(theme)?.[1];
   if (colour === undefined) throw new Error(`src/app/theme.css has no colour --${name}`);

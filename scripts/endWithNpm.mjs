@@ -1,8 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 
 /**
- * Who stops npm means the program; but npm's shell, and npm itself when it is killed, leave us behind
- * without a word. Then we end, and with us what we run.
+ * Exits when the npm process that started this one is gone, which also stops this process's
+ * children. npm's shell does not forward signals, and npm cannot do so when it is killed, so the
+ * program would otherwise keep running.
  */
 export function endWithNpm() {
   if (process.env['npm_lifecycle_event'] === undefined) return;
@@ -10,7 +11,7 @@ export function endWithNpm() {
   setInterval(() => ancestors() !== before && process.exit(1), 250).unref();
 }
 
-/** Our parent, and its parent where the system shows it. */
+/** The PID of the parent process, and of the grandparent where /proc is available. */
 function ancestors() {
   const stat = `/proc/${process.ppid}/stat`;
   const shown = existsSync(stat) ? readFileSync(stat, 'utf8').split(') ')[1] : undefined;

@@ -4,12 +4,12 @@ import { dirname, join } from 'node:path';
 import { ROOT } from './run.mjs';
 
 /**
- * Tells whether something built is still what its sources would give.
+ * Hashes a set of sources, to detect whether a build is out of date.
  *
- * Contents are hashed, not times: a fresh clone, a switched branch or a deleted file must count, and
- * reading the whole of src takes less than 50 ms.
+ * It hashes contents rather than modification times, so it is correct after a fresh clone, a branch
+ * switch or a deleted file. Reading all of src takes less than 50 ms.
  *
- * @param {readonly string[]} paths files and folders of the project; absent ones count as absent
+ * @param {readonly string[]} paths files and folders of the project; missing ones are skipped
  * @returns {string}
  */
 export function fingerprintOf(paths) {
@@ -32,7 +32,7 @@ function addPath(hash, path) {
 }
 
 /**
- * @param {string} stamp file that remembers a fingerprint
+ * @param {string} stamp the file that stores a fingerprint
  * @returns {string | undefined}
  */
 export function readStamp(stamp) {

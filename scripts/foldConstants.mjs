@@ -1,11 +1,13 @@
 /**
- * A Vite plugin: writes numbers where the sources name them, `words[row + Word.bits]` → `words[row + 1]`.
+ * A Vite plugin that replaces named constants with their values: `words[row + Word.bits]` →
+ * `words[row + 1]`.
  *
- * V8 inlines functions by the length of their bytecode, and the engine's inner loops work on tables of
- * numbers with named columns: a name costs three times the bytes of its number. Folded, a heartbeat takes
- * a tenth fewer instructions. Only tables that say they never change are folded: `const Name = { a: 1 }
- * as const` at the top level of a module, with nothing but whole numbers in it. A top-level statement that
- * declares the same name anywhere inside itself may shadow the table, so that name is not folded in it.
+ * V8 decides whether to inline a function by its bytecode size. The engine's inner loops use
+ * numeric tables with named columns, and a name takes three times as much bytecode as a number.
+ * With folding, a heartbeat takes 10 % fewer instructions. Only immutable tables are folded: `const
+ * Name = { a: 1 } as const` at the top level of a module, with only integer values. A top-level
+ * statement that declares the same name anywhere inside itself may shadow the table, so that name
+ * is not folded there.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -49,7 +51,7 @@ export function foldConstants() {
 }
 
 /**
- * Tables of whole numbers that a source declares.
+ * Finds the tables of integers that a source file declares.
  *
  * @param {string} source
  */
@@ -67,7 +69,11 @@ export function readTables(source) {
   return tables;
 }
 
-/** Leaves out text in comments, strings and functions that looks like a table. @param {string} source */
+/**
+ * Finds top-level tables, ignoring similar text in comments, strings and functions.
+ *
+ * @param {string} source
+ */
 function topLevelTables(source) {
   const matches = [...source.matchAll(TABLE)];
   const statements = matches.length > 0 ? parseAst(source, { lang: 'ts' }).body : [];
@@ -87,7 +93,7 @@ function readTable(entries) {
 }
 
 /**
- * A module's own tables and those it imports, by the names it calls them.
+ * Collects a module's own tables and its imported tables, by their local names.
  *
  * @param {string} code without types
  * @param {string} id

@@ -1,7 +1,8 @@
 /**
- * A small page for each lesson, `l/takeover.html`, with its question in the head: programs that preview links do not read
- * what follows `#`. Whoever opens it is led on to the lesson. Pictures need a full address, so there are some only if the
- * build is told where the page will be.
+ * A Vite plugin that emits a small page for each lesson, such as `l/takeover.html`, with the
+ * lesson's title in its metadata. Link previews need this because they ignore the URL fragment. The
+ * page redirects visitors to the lesson. Preview images need an absolute URL, so they are generated
+ * only when the build is given `--url`.
  *
  * @param {readonly import('../src/formats/lessons/Lesson.ts').Lesson[]} lessons
  * @returns {import('vite').Plugin}
@@ -18,7 +19,7 @@ export function lessonPages(lessons) {
         this.emitFile({ type: 'asset', fileName: `l/${lesson.name}.html`, source });
       }
       if (!hasUrl) return;
-      // Fonts and a program of the machine's own kind, which other builds do not need.
+      // Imported lazily, because it loads fonts and a native module that other builds do not need.
       const { drawPreview } = await import('./drawPreview.mjs');
       for (const lesson of lessons) {
         const source = await drawPreview(lesson);

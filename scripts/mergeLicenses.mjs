@@ -1,9 +1,9 @@
-/** A Vite plugin: packages with the same licence, word for word, share one copy of it in the list of licences. */
+/** A Vite plugin that merges identical licence texts in the list of third-party licences. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * @param {string} fileName of the list, in which each package has a heading of the second level
+ * @param {string} fileName the licence list, which has a level-2 heading for each package
  * @returns {import('vite').Plugin}
  */
 export function mergeLicenses(fileName) {

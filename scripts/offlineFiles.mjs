@@ -2,12 +2,13 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
-/** The service worker's place in a build. */
+/** Path of the service worker in a build. */
 export const SERVICE_WORKER = 'serviceWorker.js';
 const MARK = '{"OFFLINE_FILES":""}';
 
 /**
- * Tells the built service worker which files belong to its build.
+ * A Vite plugin that writes the list of the build's files, with their hashes, into the service
+ * worker.
  *
  * @returns {import('vite').Plugin}
  */
@@ -22,7 +23,7 @@ export function offlineFiles() {
           .filter((entry) => entry.isFile())
           .map((entry) => join(entry.parentPath, entry.name).slice(dir.length + 1))
           .map((path) => path.replaceAll(sep, '/'))
-          // Pages for link previews lead to this one.
+          // Skip the link-preview pages, which only redirect to the main page.
           .filter((path) => !/^(l\/|preview)|(^|\/)\.|\.(map|md)$/.test(path))
           .filter((path) => path !== SERVICE_WORKER);
         const sums = paths.toSorted().map((path) => [
@@ -33,7 +34,7 @@ export function offlineFiles() {
         ]);
         const worker = join(dir, SERVICE_WORKER);
         const code = readFileSync(worker, 'utf8');
-        if (!code.includes(MARK)) throw new Error(`${worker} has no place for its list of files`);
+        if (!code.includes(MARK)) throw new Error(`${worker} has no placeholder for the file list`);
         writeFileSync(worker, code.replace(MARK, JSON.stringify(Object.fromEntries(sums))));
       },
     },

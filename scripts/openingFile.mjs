@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that records the first seconds of the run that opens by itself, so that the page can show them while the
- * engine, ten times as large, is still on its way (`src/store/link/opening`).
+ * A Vite plugin that records the first seconds of the default run. The page plays the recording
+ * while the engine, which is ten times as large, is still downloading (`src/store/link/opening`).
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -29,11 +29,12 @@ export function openingFile() {
         return { code: code.replace(MARK, `./${fileName}`), map: null };
       },
     },
-    // Without its name the page would wait for the engine, and nobody would notice.
+    // Fail the build if the file name was not inserted, because the page would then silently wait
+    // for the engine.
     buildEnd(error) {
-      if (!error && !isNamed) this.error(`nothing in the page says ${MARK}`);
+      if (!error && !isNamed) this.error(`the placeholder ${MARK} was not found in the page`);
     },
-    // Asked for with the first script, not by it.
+    // Preload the recording, so that it downloads in parallel with the first script.
     transformIndexHtml: () => [
       {
         tag: 'link',
@@ -44,7 +45,7 @@ export function openingFile() {
   };
 }
 
-/** In a process of its own: the program that records is built, too. */
+/** Records the run in a child process, because the recorder itself must be bundled first. */
 async function record() {
   const file = join(ROOT, `.build/opening.${process.pid}.bin`);
   mkdirSync(dirname(file), { recursive: true });

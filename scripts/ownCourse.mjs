@@ -1,4 +1,7 @@
-/** A Vite plugin that puts somebody's own lessons and saved runs on the page: see docs/hosting.md. */
+/**
+ * A Vite plugin that adds a custom course (lessons and saved runs) to the page. See
+ * docs/hosting.md.
+ */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readCourse, titleOfRun } from './readCourse.mjs';
@@ -9,7 +12,10 @@ import { ROOT, run } from './run.mjs';
 
 const RUN = 'course-run-';
 
-/** Reads and plays the course; one with a fault ends the build, for its class would miss a part of it. */
+/**
+ * Reads the course and simulates its runs. Any error fails the build, so that an incomplete course
+ * is never published.
+ */
 export async function loadCourse() {
   const folder = process.env['SLOTSCOPE_COURSE'] || join(ROOT, 'course');
   const course = await readCourse(folder);
@@ -50,10 +56,11 @@ function ownCourse({ title, lessons, runs }, played) {
 }
 
 /**
- * In a process of its own, which has the engine; a page without a course needs none.
+ * Simulates the course's runs in a child process, so that a build without a course does not have to
+ * load the engine.
  *
  * @param {CourseFiles} course
- * @returns {Promise<readonly PlayedRun[] | string>} a text: the first thing that is wrong
+ * @returns {Promise<readonly PlayedRun[] | string>} the runs, or the first error message
  */
 async function playedRunsOf({ worlds, runs }) {
   if (worlds.length + runs.length === 0) return [];
@@ -62,7 +69,7 @@ async function playedRunsOf({ worlds, runs }) {
   writeFileSync(file, JSON.stringify({ worlds, runs }));
   const code = await run(process.execPath, ['scripts/runNode.mjs', 'tools/build/course.ts', file]);
   const played =
-    code === 0 ? JSON.parse(readFileSync(file, 'utf8')) : 'its runs could not be played';
+    code === 0 ? JSON.parse(readFileSync(file, 'utf8')) : 'Its runs could not be simulated.';
   rmSync(file);
   return played;
 }

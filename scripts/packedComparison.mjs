@@ -1,6 +1,7 @@
 /**
- * A Vite plugin: the comparison with real servers is plain JSON in the sources and gzip in the built page, where it
- * would else be a twelfth of the package. Its name ends in `.bin`, so that no host unpacks it on the way.
+ * A Vite plugin that gzips the comparison with real servers, which is plain JSON in the sources and
+ * would otherwise be a twelfth of the package. The file name ends in `.bin`, so that no host
+ * decompresses it in transit.
  */
 import { gzipSync } from 'node:zlib';
 

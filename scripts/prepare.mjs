@@ -1,11 +1,14 @@
-/** npm's `prepare`: builds what the package holds, so that nothing is left to build where it is installed. */
+/**
+ * npm's `prepare` script. It builds the package's contents, so that installing the package needs no
+ * build step.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensurePageIsBuilt } from './buildPage.mjs';
 import { bundlePackage } from './bundleNode.mjs';
 import { ROOT } from './run.mjs';
 
-// Without the packages of development there is nothing to build with.
+// Skip the build if the development dependencies are not installed.
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
   if (!(await ensurePageIsBuilt())) process.exit(1);
   await bundlePackage();

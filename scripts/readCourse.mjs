@@ -1,4 +1,7 @@
-/** Reads the folder of somebody's course: lessons and saved runs as `.json`, and its title in `title.txt`. */
+/**
+ * Reads a custom course folder: lessons and saved runs as `.json` files, and the title in
+ * `title.txt`.
+ */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeText, hasNoText } from '../src/formats/decodeText.ts';
@@ -12,10 +15,10 @@ import { setupsOf } from '../src/formats/lessons/setupOf.ts';
 /** @typedef {{ title: { en: string, zh: string }, lessons: readonly Lesson[] } & CourseJob} CourseFiles */
 
 /**
- * In the order of the files' names; a folder that is not there is an empty one.
+ * Reads the files in name order. A missing folder counts as empty.
  *
  * @param {string} folder
- * @returns {Promise<CourseFiles | string>} a text: the first thing that is wrong
+ * @returns {Promise<CourseFiles | string>} the course, or the first error message
  */
 export async function readCourse(folder) {
   const files = (existsSync(folder) ? readdirSync(folder) : [])
@@ -32,24 +35,34 @@ export async function readCourse(folder) {
       runs.push({ file, text });
       continue;
     }
-    if (hasNoText(text)) return `${file}: its text is not UTF-8; save it as UTF-8`;
+    if (hasNoText(text)) return `${file}: the file is not valid UTF-8; save it as UTF-8`;
     const lesson = readLesson(text);
     if (typeof lesson === 'string') return `${file}: ${lesson}`;
     if ([...LESSONS, ...lessons].some(({ name }) => name === lesson.name))
-      return `${file}: there is a lesson "${lesson.name}" already; give this one another name`;
+      return `${file}: a lesson named "${lesson.name}" already exists; choose another name`;
     lessons.push(lesson);
     for (const [place, setup] of setupsOf(lesson)) worlds.push([`${file}: ${place}`, setup]);
   }
   return { title: titleIn(folder), lessons, worlds, runs };
 }
 
-/** `02 Checkout without WAIT.json` is called `Checkout without WAIT`. @param {string} file */
+/**
+ * Derives a run's title from its file name: `02 Checkout without WAIT.json` → `Checkout without
+ * WAIT`.
+ *
+ * @param {string} file
+ */
 export function titleOfRun(file) {
   const name = file.replace(/\.json$/i, '');
   return name.replace(/^(?:\d\d[ ._-]+)?(?:slotscope-)?/, '') || name;
 }
 
-/** Its first line, and a second one in Chinese. @param {string} folder */
+/**
+ * Reads `title.txt`, which has the English title and, optionally, the Chinese title on a second
+ * line.
+ *
+ * @param {string} folder
+ */
 function titleIn(folder) {
   const file = join(folder, 'title.txt');
   const text = existsSync(file) ? decodeText(readFileSync(file)) : '';

@@ -2,19 +2,20 @@ import { spawn } from 'node:child_process';
 import { setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
-/** The project's root folder, whatever folder the command was given in. */
+/** The project's root folder, regardless of the working directory. */
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
 /**
- * Runs a program, in the project's root unless told otherwise, with the terminal attached and waits for its end.
+ * Runs a program with the terminal attached, by default in the project's root, and waits for it to
+ * exit.
  *
- * Ctrl-C reaches the child by itself (same terminal), so that we only wait for it to finish; a
- * `kill` of ours alone is passed on.
+ * Ctrl-C reaches the child directly through the shared terminal, so this process only waits for it.
+ * A SIGTERM sent to this process is forwarded.
  *
- * `tied`: a program that may run for days. It also gets an interrupt that was sent to us alone (it may
- * see two), and learns by the end of a channel that we are gone, however we ended.
- *
- * `output`: a file that is open for what it says. `nice`: how far it steps back for others, 0 to 19.
+ * - `tied`: for long-running programs. SIGINT is forwarded too (so the child may receive it twice),
+ *   and an IPC channel lets the child detect that this process has exited for any reason.
+ * - `output`: a file descriptor for the child's stdout and stderr.
+ * - `nice`: the child's niceness, from 0 to 19.
  *
  * @typedef {{ env?: Record<string, string>, quiet?: boolean, output?: number, nice?: number }} Manner
  *

@@ -1,7 +1,9 @@
 /**
- * `npm run conformance`: everything that drives real Redis programs, ending in `N passed, N failed`.
+ * `npm run conformance`: runs all tests that use real Redis programs, and prints `N passed, N
+ * failed`.
  *
- * With arguments, the differential run alone: `-- --family lists --seeds 2 --commands 20000`.
+ * With arguments, it runs only the differential test: `-- --family lists --seeds 2 --commands
+ * 20000`.
  */
 import { printTally, tallyVitest } from './tally.mjs';
 

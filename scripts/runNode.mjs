@@ -1,7 +1,9 @@
 /**
- * Runs a TypeScript entry in Node: `node scripts/runNode.mjs [node flags] tools/sim.ts [arguments]`.
+ * Runs a TypeScript entry point in Node: `node scripts/runNode.mjs [node flags] tools/sim.ts
+ * [arguments]`.
  *
- * An entry that wants worker threads can start itself again by `import.meta.filename`: its program is one file.
+ * The bundle is a single file, so an entry point can start worker threads from
+ * `import.meta.filename`.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,11 +16,11 @@ const args = process.argv.slice(2);
 const at = args.findIndex((argument) => !argument.startsWith('-'));
 const entry = args[at];
 if (entry === undefined || !existsSync(join(ROOT, entry))) {
-  console.error(`no such entry: ${entry ?? '(none given)'}`);
+  console.error(`no such entry point: ${entry ?? '(none given)'}`);
   process.exit(2);
 }
 const flags = ['--enable-source-maps', ...args.slice(0, at)];
-// The bridge serves the built page when asked to.
+// With `--ui`, the bridge needs the built page.
 if (args.some((argument) => /^--ui(=|$)/.test(argument)) && !(await ensurePageIsBuilt()))
   process.exit(1);
 const program = [...flags, await bundleNode(entry), ...args.slice(at + 1)];

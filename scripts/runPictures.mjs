@@ -1,7 +1,7 @@
 /**
- * A Vite plugin that gives each offered run its picture. Playing all of them takes longer than the rest of the build, so
- * `src/scenarios/pictures.jsonl` keeps the pictures, each with a checksum of its run. A run that is new or has changed
- * is played now.
+ * A Vite plugin that provides a thumbnail for each built-in scenario. Simulating all scenarios
+ * takes longer than the rest of the build, so `src/scenarios/pictures.jsonl` caches each thumbnail
+ * with a checksum of its scenario. Only new or changed scenarios are simulated during the build.
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -30,10 +30,10 @@ export function runPictures(wanted) {
 }
 
 /**
- * @param {string} kept pictures, one in a line
+ * @param {string} kept the cached thumbnails, one per line
  * @param {readonly Wanted[]} wanted
  * @param {(names: readonly string[]) => Promise<string>} drawMissing
- * @returns {Promise<string>} a line for each that is wanted
+ * @returns {Promise<string>} one line for each requested thumbnail
  */
 export async function completePictures(kept, wanted, drawMissing) {
   const lines = kept.split(/\r?\n/);
@@ -51,7 +51,7 @@ async function draw(names) {
   mkdirSync(dirname(file), { recursive: true });
   const program = ['scripts/runNode.mjs', 'tools/build/pictures.ts', file, ...names];
   if ((await run(process.execPath, program)) !== 0)
-    throw new Error(`these runs could not be played: ${names.join(', ')}`);
+    throw new Error(`these scenarios could not be simulated: ${names.join(', ')}`);
   const text = readFileSync(file, 'utf8');
   rmSync(file);
   return text;

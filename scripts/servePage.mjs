@@ -10,7 +10,7 @@ const ALL_ADDRESSES = '0.0.0.0';
 
 /**
  * @typedef {object} ServeOptions
- * @property {string} [port] the first port to try, as it was typed
+ * @property {string} [port] the first port to try, as given on the command line
  * @property {string} [host] an address of this machine to listen on besides the loopback; 0.0.0.0 means all of them
  */
 
@@ -33,7 +33,7 @@ export function readServeOptions(args) {
 }
 
 /**
- * Addresses of this machine that others in its network can open.
+ * Addresses of this machine that other devices on the network can reach.
  *
  * @param {ReturnType<typeof networkInterfaces>} [interfaces]
  */
@@ -45,7 +45,8 @@ export function openAddresses(interfaces = networkInterfaces()) {
 }
 
 /**
- * Serves a built page until Ctrl-C, and prints where: to this machine, and with `host` to others.
+ * Serves a built page until Ctrl-C, and prints its URL. It listens on loopback, and also on `host`
+ * if that is given.
  *
  * @param {string} folder
  * @param {ServeOptions} [options]
@@ -60,13 +61,13 @@ export async function servePage(folder, { port: wanted, host } = {}) {
     return giveUp('--host needs a network address, and this machine has none', 1);
   const hosts = [...new Set([THIS_MACHINE, ...others])];
   const server = await serveFrom(folder, Number(first), hosts);
-  console.log(`\n${sayWhere(server.urls, others)}\n  Ctrl-C stops it.\n`);
+  console.log(`\n${sayWhere(server.urls, others)}\n  Press Ctrl-C to stop.\n`);
   for (const signal of ['SIGINT', 'SIGTERM'])
     process.on(signal, () => void server.close().then(() => process.exit(0)));
 }
 
 /**
- * @param {readonly string[]} urls that of this machine first
+ * @param {readonly string[]} urls the loopback URL comes first
  * @param {readonly string[]} others
  */
 function sayWhere(urls, others) {
@@ -76,7 +77,7 @@ function sayWhere(urls, others) {
 }
 
 /**
- * The same port on each of these addresses: the first that is free on all.
+ * Listens on all of these addresses, using the first port that is free on every one.
  *
  * @param {string} folder
  * @param {number} port

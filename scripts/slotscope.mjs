@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `slotscope`: the installed package's command. It serves the page, runs the bridge, or answers a question. */
+/**
+ * `slotscope`, the installed package's command. It serves the page, runs the bridge, or runs an
+ * experiment.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { endWithNpm } from './endWithNpm.mjs';

@@ -1,4 +1,7 @@
-/** `npm start`: builds the page if it is missing or stale, serves it and prints where. `-- --host` lets others in. */
+/**
+ * `npm start`: builds the page if it is missing or stale, serves it and prints its URL. `-- --host`
+ * also serves other devices.
+ */
 import { DIST, ensurePageIsBuilt } from './buildPage.mjs';
 import { endWithNpm } from './endWithNpm.mjs';
 import { readServeOptions, servePage } from './servePage.mjs';

@@ -2,13 +2,14 @@ import { createServer } from 'node:http';
 import { findFile, sendFile } from '../src/bridge/ui/staticFiles.mjs';
 
 /**
- * Serves a folder as any static host would, under a path of choice, and unless told otherwise to this machine only.
+ * Serves a folder like a static host, under an optional base path. By default it listens on
+ * loopback only.
  *
  * @param {object} options
  * @param {string} options.folder
  * @param {string} [options.basePath] begins and ends with '/'
- * @param {number} [options.port] 0 takes any free one
- * @param {string} [options.host] address of this machine at which it is served
+ * @param {number} [options.port] 0 selects any free port
+ * @param {string} [options.host] the local address to listen on
  * @returns {Promise<{ url: string, close: () => Promise<void> }>} rejects when the port is taken
  */
 export function startStaticServer({ folder, basePath = '/', port = 0, host = '127.0.0.1' }) {

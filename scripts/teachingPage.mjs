@@ -1,4 +1,7 @@
-/** A Vite plugin that lays docs/teaching.md beside the page, for printing; its addresses of lessons become links. */
+/**
+ * A Vite plugin that publishes docs/teaching.md as a printable page, and turns its lesson addresses
+ * into links.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './run.mjs';
@@ -27,7 +30,7 @@ export function teachingPage() {
 /** @param {string} markdown */
 async function teachingHtml(markdown) {
   const { marked } = await import('marked');
-  // The other documents are not part of a built page.
+  // Remove links to other documents, which are not part of the build.
   const linked = markdown
     .replaceAll(/\[([^\]]+)\]\((\w+\.md)[^)]*\)/g, '$1 (docs/$2)')
     .replaceAll(/`(#[a-z-]+)`/g, '[$&](./$1)');

@@ -14,12 +14,12 @@ import (
 )
 
 type world struct {
-	t       *testing.T
-	nodes   []string
-	control redis.Conn
+	t     *testing.T
+	nodes []string
+	conn  redis.Conn
 }
 
-// start gives the test a cluster of its own, which ends with it.
+// start launches a cluster for this test and stops it when the test ends.
 func start(t *testing.T) *world {
 	bridge := exec.Command("npx", "--no", "slotscope", "bridge", "--port", "0", "--control-port", "0")
 	bridge.Stderr = os.Stderr
@@ -33,7 +33,7 @@ func start(t *testing.T) *world {
 	w := &world{t: t}
 	for _, word := range strings.Fields(ready)[1:] {
 		if port := strings.TrimPrefix(word, "control="); port != word {
-			w.control, err = redis.Dial("tcp", "127.0.0.1:"+port)
+			w.conn, err = redis.Dial("tcp", "127.0.0.1:"+port)
 			must(t, err)
 		} else {
 			w.nodes = append(w.nodes, "127.0.0.1:"+word)
@@ -41,16 +41,17 @@ func start(t *testing.T) *world {
 	}
 	t.Cleanup(func() {
 		if t.Failed() {
-			t.Logf("%s", w.order("REPORT"))
+			t.Logf("%s", w.control("REPORT"))
 		}
 	})
 	return w
 }
 
-func (w *world) order(word string, arguments ...any) any {
-	answer, err := w.control.Do(word, arguments...)
+// control sends one command to the control port.
+func (w *world) control(command string, arguments ...any) any {
+	reply, err := w.conn.Do(command, arguments...)
 	must(w.t, err)
-	return answer
+	return reply
 }
 
 func must(t *testing.T, err error) {
@@ -60,35 +61,35 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// do sends one command to the master of its key.
+// do sends one command to the master that owns its key.
 func do(t *testing.T, cluster *redisc.Cluster, command string, arguments ...any) string {
 	conn, err := redisc.RetryConn(cluster.Get(), 3, 10*time.Millisecond)
 	must(t, err)
 	defer conn.Close()
-	answer, err := redis.String(conn.Do(command, arguments...))
+	reply, err := redis.String(conn.Do(command, arguments...))
 	must(t, err)
-	return answer
+	return reply
 }
 
-func TestAnOrderOutlivesItsMaster(t *testing.T) {
+func TestAnOrderSurvivesAFailover(t *testing.T) {
 	w := start(t)
 	cluster := &redisc.Cluster{StartupNodes: w.nodes}
 	defer cluster.Close()
 	must(t, cluster.Refresh())
 
 	do(t, cluster, "SET", "order", "1")
-	w.order("SETTLED")
-	w.order("KILL", w.order("OWNER", "order"))
-	w.order("ADVANCE", 5000)
+	w.control("SETTLED")
+	w.control("KILL", w.control("OWNER", "order"))
+	w.control("ADVANCE", 5000)
 	must(t, cluster.Refresh())
 
 	if order := do(t, cluster, "GET", "order"); order != "1" {
 		t.Errorf("the order is %q", order)
 	}
-	if lost := w.order("LOST").([]any); len(lost) > 0 {
+	if lost := w.control("LOST").([]any); len(lost) > 0 {
 		t.Errorf("lost: %s", lost)
 	}
-	if atRisk := w.order("ATRISK").([]any); len(atRisk) > 0 {
+	if atRisk := w.control("ATRISK").([]any); len(atRisk) > 0 {
 		t.Errorf("at risk: %s", atRisk)
 	}
 }

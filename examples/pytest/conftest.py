@@ -9,10 +9,10 @@ import redis
 class World:
     def __init__(self, ready):
         self.ports = [int(word) for word in ready.split() if word.isdigit()]
-        self.control = redis.Redis("127.0.0.1", int(re.search(r"control=(\d+)", ready)[1]))
+        self.conn = redis.Redis("127.0.0.1", int(re.search(r"control=(\d+)", ready)[1]))
 
-    def order(self, *words):
-        return json.loads(self.control.execute_command("JSON", *words))
+    def control(self, *args):
+        return json.loads(self.conn.execute_command("JSON", *args))
 
 
 @pytest.fixture(scope="session")
@@ -27,6 +27,6 @@ def bridge():
 
 @pytest.fixture
 def world(bridge):
-    bridge.order("RESET")
+    bridge.control("RESET")
     yield bridge
-    print(bridge.order("REPORT"))  # pytest shows it if the test has failed
+    print(bridge.control("REPORT"))  # pytest shows it if the test has failed

@@ -7,21 +7,21 @@ def connect(world):
     return RedisCluster(startup_nodes=[ClusterNode("127.0.0.1", port) for port in world.ports])
 
 
-def test_an_order_outlives_its_master(world):
+def test_an_order_survives_a_failover(world):
     redis = connect(world)
     redis.set("order", "1")
-    world.order("SETTLED")
-    world.order("KILL", world.order("OWNER", "order")["port"])
-    world.order("ADVANCE", 5000)
+    world.control("SETTLED")
+    world.control("KILL", world.control("OWNER", "order")["port"])
+    world.control("ADVANCE", 5000)
 
     assert redis.get("order") == b"1"
-    assert world.order("LOST") == []
-    assert world.order("ATRISK") == []
+    assert world.control("LOST") == []
+    assert world.control("ATRISK") == []
 
 
-def test_a_full_server_refuses(world):
+def test_a_full_server_rejects_writes(world):
     redis = connect(world)
-    world.order("ERROR", "SET", "OOM command not allowed")
+    world.control("ERROR", "SET", "OOM command not allowed")
 
     with pytest.raises(ResponseError, match="command not allowed"):
         redis.set("order", "1")

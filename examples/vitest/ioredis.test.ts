@@ -2,7 +2,7 @@ import { Cluster, Redis } from 'ioredis';
 import { startCluster, startSentinel } from 'slotscope';
 import { expect, onTestFailed, onTestFinished, test } from 'vitest';
 
-test('an order outlives ten masters', { timeout: 30_000 }, async () => {
+test('an order survives ten failovers', { timeout: 30_000 }, async () => {
   await using world = await startCluster({ masters: 3, replicas: 1 });
   onTestFailed(async () => console.log(await world.report()));
   const redis = new Cluster(world.nodes, { retryDelayOnFailover: 10, maxRedirections: 100 });
@@ -10,10 +10,10 @@ test('an order outlives ten masters', { timeout: 30_000 }, async () => {
 
   for (let round = 1; round <= 10; round++) {
     await redis.set('order', round);
-    await world.settled(); // views agree, replicas have everything
+    await world.settled(); // all nodes agree and all replicas are in sync
     const master = await world.ownerOf('order');
     await world.kill(master);
-    await world.advance(5_000); // a failover, without waiting for it
+    await world.advance(5_000); // fast-forward through the failover
     expect(await redis.get('order')).toBe(String(round));
     await world.restart(master);
   }
@@ -21,7 +21,7 @@ test('an order outlives ten masters', { timeout: 30_000 }, async () => {
   expect(await world.atRisk()).toEqual([]);
 });
 
-test('Sentinels replace a master', async () => {
+test('Sentinels fail over a dead master', async () => {
   await using world = await startSentinel();
   const redis = new Redis({ sentinels: world.sentinels, name: world.name }).on('error', () => {});
   onTestFinished(() => redis.disconnect());
@@ -29,6 +29,6 @@ test('Sentinels replace a master', async () => {
   await redis.set('order', '1');
   await world.settled();
   await world.kill(await world.master());
-  await world.settled(); // as long as the Sentinels need
+  await world.settled(); // fast-forward until the failover has finished
   expect(await redis.get('order')).toBe('1');
 });

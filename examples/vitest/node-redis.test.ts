@@ -2,13 +2,13 @@ import { createCluster } from 'redis';
 import { startCluster } from 'slotscope';
 import { expect, onTestFinished, test } from 'vitest';
 
-test('a master that is cut off loses what it acknowledged', async () => {
+test('a partitioned master loses acknowledged writes', async () => {
   await using world = await startCluster({ nodeTimeoutMs: 15_000 });
   const redis = createCluster({ rootNodes: world.nodes }).on('error', () => {});
   await redis.connect();
   onTestFinished(() => redis.destroy());
 
-  await world.cut(await world.ownerOf('order')); // from all other nodes
+  await world.cut(await world.ownerOf('order')); // partition it from all other nodes
   await redis.set('order', '1');
   await world.settled();
   await world.heal();

@@ -1,4 +1,7 @@
-/** The live world and its doors: connections in, events out. */
+/**
+ * Connects the live world to its TCP listeners: client bytes go in as inputs, and replies come out
+ * as events.
+ */
 import type { Socket } from 'node:net';
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
 import type { OutsideEvent } from '../protocol/Outside.ts';
@@ -10,7 +13,7 @@ import { Doors } from './Doors.ts';
 import { Loop } from './Loop.ts';
 import { Starts } from './Starts.ts';
 
-/** A turn of the loop has ended. */
+/** Called at the end of each iteration of the loop. */
 type OnTurn = () => void;
 
 export class BridgeServer {
@@ -43,13 +46,19 @@ export class BridgeServer {
     this.starts = new Starts(this.loop.act.bind(this.loop), this.doors);
   }
 
-  /** Rejects with a plain reason when a port cannot be had. */
+  /**
+   * Opens the nodes' ports and starts the loop. Rejects with a readable message if a port cannot be
+   * opened.
+   */
   async open(): Promise<void> {
     await this.doors.openAll(this.world.ports());
     this.loop.start();
   }
 
-  /** All connections end, and the ports lead to the nodes of another world. Rejects as `open` does. */
+  /**
+   * Closes all connections and routes the ports to the nodes of another world. Rejects as `open`
+   * does.
+   */
   replaceWorld(world: LiveWorld, clock: Clock): Promise<void> {
     for (const connection of this.connections.values()) connection.destroy();
     this.world = world;
@@ -57,7 +66,11 @@ export class BridgeServer {
     return this.doors.openAll(world.ports());
   }
 
-  /** Resets the connections to these nodes; null = to all. @returns how many */
+  /**
+   * Resets the connections to these nodes, or to all nodes if `nodes` is null.
+   *
+   * @returns the number of connections that were reset
+   */
   disconnect(nodes: readonly number[] | null): number {
     return [...this.connections.values()].filter(
       (one) => (nodes === null || nodes.includes(this.nodes.get(one) ?? -1)) && one.reset(),

@@ -1,17 +1,23 @@
-/** Virtual time that follows the wall: how far the world should be now. */
+/** Maps real time to the virtual time that the world should have reached. */
 import { monotonicMs, wallMs } from './realTime.ts';
 
-/** A debt beyond this is not made up: the process was stopped, or this machine is too slow. */
+/**
+ * The world does not catch up on a larger lag, which means that the process was suspended or the
+ * machine is too slow.
+ */
 const DEBT_US_MAX = 30_000_000;
 
 export class Clock {
   private anchorMs: number;
   private anchorUs: number;
   private readonly startWallUs: number;
-  /** The world's own time is ahead of the true one by all its leaps. */
+  /** Total time that was fast-forwarded. The world's time is ahead of real time by this amount. */
   private leaptUs = 0;
 
-  /** @param atUs virtual moment that is now; @param startWallUs wall clock at virtual time 0 */
+  /**
+   * @param atUs the current virtual time
+   * @param startWallUs the wall-clock time at virtual time 0
+   */
   constructor(atUs: number, startWallUs: number) {
     this.anchorMs = monotonicMs();
     this.anchorUs = atUs;
@@ -27,14 +33,19 @@ export class Clock {
     this.leaptUs += us;
   }
 
-  /** The world stands at `worldUs`: forgives what cannot be made up. */
+  /**
+   * Resets the clock to the world's time, `worldUs`, if the world lags too far behind to catch up.
+   */
   forgive(worldUs: number): void {
     if (this.nowUs() - worldUs <= DEBT_US_MAX) return;
     this.anchorMs = monotonicMs();
     this.anchorUs = worldUs;
   }
 
-  /** The offset that a host's wall clock must add to the virtual time to show the true time plus all leaps, µs. */
+  /**
+   * The offset that a host's wall clock must add to virtual time to show real time plus all
+   * fast-forwarded time, in µs.
+   */
   wallOffsetUs(): number {
     return wallMs() * 1_000 + this.leaptUs - (this.startWallUs + this.nowUs());
   }

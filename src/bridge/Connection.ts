@@ -1,15 +1,16 @@
 /**
- * One real connection of a program to a node: its bytes go into the world as inputs, what the world sends
- * back goes out. Both ways the slower side is waited for, so nothing piles up here: the world keeps what the
- * program does not take, where it counts as the node's output.
+ * One real TCP connection from a client to a node. Received bytes become inputs to the world, and
+ * the world's replies are written to the socket. Backpressure applies in both directions, so
+ * nothing accumulates here: replies that the client has not read stay in the world, where they
+ * count towards the node's output buffer.
  */
 import type { Socket } from 'node:net';
 import { TAKEN_BYTES_STEP, type OutsideEvent } from '../protocol/Outside.ts';
 import type { OutsideInput } from '../protocol/WorldInput.ts';
 
-/** Bytes that are handed over before the kernel has taken earlier ones. */
+/** Maximum number of bytes that may wait in the socket's write buffer. */
 const WRITTEN_BYTES_MAX = 1_048_576;
-/** Small pieces are written as one. */
+/** Small chunks are joined into one write of about this size. */
 const JOINED_BYTES_MAX = 131_072;
 
 export class Connection {
@@ -18,9 +19,9 @@ export class Connection {
   private readonly give: (input: OutsideInput) => void;
   private queue: string[] = [];
   private queuedBytes = 0;
-  /** Bytes from the world that it does not know to be taken. */
+  /** Bytes received from the world that have not yet been reported to it as written. */
   private unreportedBytes = 0;
-  /** The world has closed its end; nothing is told to it any more. */
+  /** True once the connection is closed in the world. No further inputs are sent after that. */
   private isOver = false;
   private endsWith: 'end' | 'reset' | null = null;
 
@@ -31,7 +32,7 @@ export class Connection {
     socket.on('data', (bytes: Buffer) => this.onData(bytes));
     socket.on('end', () => this.reportClose('end'));
     socket.on('drain', () => this.flush());
-    // A reset or a broken pipe: `close` follows.
+    // Ignore resets and broken pipes, because a `close` event follows.
     socket.on('error', () => {});
     socket.on('close', () => {
       this.reportClose('gone');
@@ -40,7 +41,7 @@ export class Connection {
     });
   }
 
-  /** Takes an event of the world; `flush` then writes what it brought. */
+  /** Queues an event from the world. Call `flush` afterwards to write its data. */
   receive(event: OutsideEvent): void {
     switch (event.kind) {
       case 'data':
@@ -65,7 +66,7 @@ export class Connection {
     }
   }
 
-  /** Writes what the kernel takes, and tells the world how much that was. */
+  /** Writes as much as the socket accepts, and reports the written bytes to the world. */
   flush(): void {
     const { socket } = this;
     if (socket.destroyed) return;
@@ -78,13 +79,17 @@ export class Connection {
     if (!this.isOver) this.reportTaken();
   }
 
-  /** Its world is gone, and is told nothing. */
+  /** Destroys the socket without notifying the world, which is being discarded. */
   destroy(): void {
     this.isOver = true;
     this.socket.destroy();
   }
 
-  /** Broken on the way, as by a proxy. @returns false: it was gone already */
+  /**
+   * Resets the connection at both ends, as a proxy might.
+   *
+   * @returns false if the connection was already closed
+   */
   reset(): boolean {
     if (this.isOver || this.socket.destroyed) return false;
     this.reportClose('gone');
@@ -121,7 +126,10 @@ export class Connection {
     return (count === queue.length ? queue.splice(0) : queue.splice(0, count)).join('');
   }
 
-  /** Ends like a server's close(2): what was written still travels; unread bytes make it a reset. */
+  /**
+   * Closes the socket as close(2) does on a server: written data is still delivered, and unread
+   * input causes a reset.
+   */
   private finish(): void {
     const { socket } = this;
     if (this.endsWith === 'reset' && socket.writableLength === 0) socket.resetAndDestroy();

@@ -1,6 +1,6 @@
 /**
- * One listening port for each node, open while its process lives: a dead node's port refuses, as a real
- * one's does.
+ * One TCP listener for each node, open while the node's process is alive. The port of a dead node
+ * refuses connections, as it would on a real server.
  */
 import { createServer, type Server, type Socket } from 'node:net';
 import { monotonicMs } from './realTime.ts';
@@ -8,15 +8,19 @@ import { monotonicMs } from './realTime.ts';
 interface Door {
   port: number;
   server: Server | null;
-  /** Opening again failed: when it was tried last, ms, and what was said of it. */
+  /**
+   * Time of the last attempt to reopen the port, in ms. `told` is the last error that was reported
+   * for it.
+   */
   triedMs: number;
   told: string;
 }
 
 const RETRY_MS = 250;
 /**
- * Connections that wait to be taken (the system may allow fewer). Longer than a redis-server's 511: thousands
- * that come at once are taken more slowly here, and a SYN that finds no room is repeated a second later.
+ * Length of the accept queue (the OS may cap it). It is longer than redis-server's 511 because the
+ * bridge accepts a burst of thousands of connections more slowly, and a dropped SYN is only
+ * retransmitted a second later.
  */
 const BACKLOG = 65_535;
 
@@ -27,7 +31,7 @@ export class Doors {
   private readonly say: (text: string) => void;
   private isClosed = false;
 
-  /** @param ports of the nodes, by their numbers */
+  /** @param ports the nodes' ports, by node index */
   constructor(
     host: string,
     ports: readonly number[],
@@ -40,7 +44,10 @@ export class Doors {
     this.say = say;
   }
 
-  /** Opens each at its port, unless it is open there. Rejects with the first problem, when all have been tried. */
+  /**
+   * Opens each listener that is not already on its port. Tries all ports, then rejects with the
+   * first error, if any.
+   */
   async openAll(ports: readonly number[]): Promise<void> {
     for (const [node, door] of this.doors.entries())
       if (door.port !== ports[node]) this.close(door);
@@ -55,13 +62,13 @@ export class Doors {
     for (const one of tried) if (one.status === 'rejected') throw one.reason;
   }
 
-  /** Whether the node has this port already. */
+  /** Whether the node is already listening on this port. */
   isOpen(node: number, port: number): boolean {
     const door = this.doors[node];
     return door !== undefined && door.server !== null && door.port === port;
   }
 
-  /** From now on the node is reached by this server, which `listen` has opened. */
+  /** Replaces the node's listener with `server`, which was opened by `listen`. */
   replace(node: number, port: number, server: Server): void {
     const door = this.doors[node];
     if (door === undefined || this.isClosed) return void server.close();
@@ -69,7 +76,7 @@ export class Doors {
     Object.assign(door, { port, server, told: '' });
   }
 
-  /** Brings every door into the state of its node. */
+  /** Opens or closes each listener to match the state of its node. */
   follow(isAccepting: (node: number) => boolean): void {
     for (const [node, door] of this.doors.entries()) {
       const isWanted = isAccepting(node);
@@ -103,7 +110,7 @@ export class Doors {
     );
   }
 
-  /** A server at this port, whose connections go to that node. Rejects with a plain reason. */
+  /** Starts a listener on `port` for connections to `node`. Rejects with a readable message. */
   listen(node: number, port: number): Promise<Server> {
     const server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
       this.onConnection(node, socket.unref()),
@@ -124,10 +131,10 @@ export class Doors {
   }
 }
 
-/** The system does not let us have a port. */
+/** The OS did not allow a port to be opened. */
 export class PortRefused extends Error {
   readonly port: number;
-  /** Another program has it. */
+  /** True if another program is using the port. */
   readonly isInUse: boolean;
 
   constructor(text: string, port: number, isInUse = true) {
@@ -137,15 +144,15 @@ export class PortRefused extends Error {
   }
 }
 
-/** Why a port cannot be opened, in plain words. */
+/** Explains to the user why a port cannot be opened. */
 export function whyNot(problem: NodeJS.ErrnoException, host: string, port: number): string {
   switch (problem.code) {
     case 'EADDRINUSE':
       return `port ${port} on ${host} is in use by another program; choose another port`;
     case 'EACCES':
-      return `port ${port} on ${host} may not be opened by this user; ports from 1024 on may`;
+      return `permission denied for port ${port} on ${host}; use port 1024 or higher`;
     case 'EADDRNOTAVAIL':
-      return `${host} is no address of this machine; choose another --host`;
+      return `${host} is not an address of this machine; choose another --host`;
     default:
       return `port ${port} on ${host} cannot be opened: ${problem.message}`;
   }

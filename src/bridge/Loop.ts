@@ -1,9 +1,10 @@
 /**
- * Real time: brings the world up to now, gives it what came in, and lets it run ahead a little until the
- * answers are out.
+ * Runs the world in real time. Each iteration advances the world to the current time, applies the
+ * inputs that have arrived, and runs slightly ahead until the replies have been produced.
  *
- * One turn serves everything that one round of the process's own event loop brought, as a redis-server
- * serves one epoll. The lead over the wall clock is bounded, so the model's CPU costs are felt.
+ * One iteration handles everything that arrived in one round of Node's event loop, as redis-server
+ * handles one epoll result. The lead over the wall clock is bounded, so clients experience the
+ * simulated CPU costs.
  */
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
 import type { OutsideEvent } from '../protocol/Outside.ts';
@@ -13,31 +14,40 @@ import { clearTimeout, monotonicMs, nextRound, setImmediate, setTimeout } from '
 import { awaitTick, WallClock } from './WallClock.ts';
 
 export interface LoopListener {
-  /** In the order in which they happened. */
+  /** Receives the world's events for clients, in the order in which they happened. */
   onEvents(events: readonly OutsideEvent[]): void;
-  /** At the end of every turn. */
+  /** Called at the end of every iteration. */
   onTurn(): void;
 }
 
-/** Most events between two looks at the clock. */
+/** Maximum number of events to process between two reads of the clock. */
 const EVENTS_PER_LOOK = 512;
-/** A turn gives way to the sockets after this long. */
+/** An iteration yields to socket I/O after this time. */
 const SLICE_MS = 8;
-/** The world may lead the wall by this; by the second while answers of this very turn are still to come. */
+/**
+ * The world normally leads the wall clock by at most `LEAD_US`, and by `LEAD_US_MAX` while replies
+ * are pending.
+ */
 const LEAD_US = 1_000;
 const LEAD_US_MAX = 5_000;
-/** The virtual time by which a turn may always run ahead from where it stands, whatever the lead. */
+/**
+ * Virtual time by which an iteration may run ahead of the world's current time, even beyond
+ * `LEAD_US`.
+ */
 const AHEAD_US_MIN = 300;
 const STEP_US = 32;
-/** Turns come as often while something was heard lately. */
+/** Interval between iterations if input has arrived within the last `BUSY_MS`. */
 const BUSY_WAIT_MS = 1;
 const BUSY_MS = 20;
 const IDLE_WAIT_MS = 10;
-/** Rounds of the event loop in which a program of this process reads, reacts and is read; and most, if it never stops. */
+/**
+ * Event-loop rounds that an in-process client needs to read a reply, react, and have its next
+ * request read. `EXCHANGE_ROUNDS_MAX` bounds the wait for a client that never goes quiet.
+ */
 const QUIET_ROUNDS = 3;
 const EXCHANGE_ROUNDS_MAX = 12;
 
-/** Somebody waited for a world that was closed meanwhile. */
+/** Thrown when the world is closed while a caller is waiting for it. */
 export class LoopStopped extends Error {}
 
 export class Loop {
@@ -47,14 +57,14 @@ export class Loop {
   private clock: Clock;
   private readonly listener: LoopListener;
   private pending: OutsideInput[] = [];
-  /** Connections that were given bytes in this turn and have not been answered. */
+  /** Connections that sent bytes in this iteration and have not received a reply yet. */
   private readonly asked = new Set<number>();
   private isScheduled = false;
   private isStopped = false;
   private timer: NodeJS.Timeout | null = null;
   private heardMs = -Infinity;
   private wall = new WallClock();
-  /** Counts what passes between world and programs, either way. */
+  /** Counts the inputs and events exchanged between the world and its clients. */
   private traffic = 0;
   private exchangedMs = 0;
 
@@ -75,13 +85,16 @@ export class Loop {
     if (this.timer !== null) clearTimeout(this.timer);
   }
 
-  /** Goes on with another world; what came in for the former one is dropped. */
+  /** Continues with another world, and drops the pending inputs for the previous one. */
   replace(world: LiveWorld, clock: Clock): void {
     [this.world, this.clock, this.pending, this.wall] = [world, clock, [], new WallClock()];
     this.start();
   }
 
-  /** Resolves when the world has come so much further, and programs have heard what it told them meanwhile. */
+  /**
+   * Fast-forwards the world by `us`. Resolves once clients have received what the world sent during
+   * that time.
+   */
   async leap(us: number): Promise<void> {
     const { world, clock, traffic } = this;
     clock.leap(us);
@@ -93,7 +106,7 @@ export class Loop {
     if (this.isStopped) throw new LoopStopped('this world is closed');
   }
 
-  /** Resolves when nothing more passes between world and programs for now. */
+  /** Resolves when the traffic between the world and its clients has gone quiet. */
   async exchange(): Promise<void> {
     for (let round = 0, quiet = 0; quiet < QUIET_ROUNDS && round < EXCHANGE_ROUNDS_MAX; round++) {
       const { traffic } = this;
@@ -104,14 +117,14 @@ export class Loop {
     this.exchangedMs = monotonicMs();
   }
 
-  /** Gives the world an input from outside in this round of the event loop. */
+  /** Queues a client's input, which the world receives in this round of the event loop. */
   give(input: OutsideInput): void {
     this.pending.push(input);
     this.traffic++;
     this.wake();
   }
 
-  /** Acts on the world as it is now. */
+  /** Advances the world to the current time, then runs `work` on it. */
   act<T>(work: (world: LiveWorld) => T): T {
     if (!this.isStopped) this.catchUp();
     const result = work(this.world);
@@ -144,7 +157,7 @@ export class Loop {
     this.arm(startMs);
   }
 
-  /** @returns false when the time of this turn was not enough */
+  /** @returns false if the iteration's time slice ran out before the world caught up */
   private catchUp(): boolean {
     const { world, clock } = this;
     clock.forgive(world.nowUs);
@@ -192,7 +205,10 @@ export class Loop {
     if (!this.keepsProcessAlive) this.timer.unref();
   }
 
-  /** The nodes' wall clocks show the true time, also after this machine slept or was set right. */
+  /**
+   * Keeps the nodes' wall clocks on real time, even after this machine has slept or its clock was
+   * adjusted.
+   */
   private followWall(nowMs: number): void {
     const offsetUs = this.wall.look(nowMs, this.clock.wallOffsetUs());
     if (offsetUs === null) return;

@@ -1,8 +1,9 @@
 /**
- * Does what a kernel does on a machine that runs out of memory: the process that takes most is killed, and the others
- * go on. Here all nodes share one heap, whose end would be everybody's.
+ * Acts like the kernel's OOM killer: when memory runs out, the largest node is killed and the
+ * others keep running. All nodes share one heap, so exhausting it would otherwise crash them all.
  *
- * Looked at a few times a second, between the world's turns: what a command costs is not touched.
+ * Memory is checked a few times a second, between loop iterations, so the check adds no cost to
+ * commands.
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -11,16 +12,22 @@ import { heapBytes } from './memory.ts';
 
 export interface Heap {
   readonly limitBytes: () => number;
-  /** Memory in use, and memory that only waits for being collected. */
+  /** Heap usage, including garbage that has not been collected yet. */
   readonly usedBytes: () => number;
-  /** Frees what nobody refers to. */
+  /** Runs a full garbage collection. */
   readonly collect: () => void;
 }
 
 const LOOK_MS = 100;
-/** Beyond this part of the heap it is worth a second to know what is really in use. */
+/**
+ * Above this fraction of the heap, it is worth spending a second on a collection to measure the
+ * live data.
+ */
 const CLOSE = 0.8;
-/** Parts of the heap: so much may be in use, and it must grow by so much before it is measured again. */
+/**
+ * Fractions of the heap: `FULL` is the limit for live data, and usage must grow by `GROWTH` before
+ * it is measured again.
+ */
 const FULL = 0.75;
 const GROWTH = 0.1;
 
@@ -30,10 +37,10 @@ export class MemoryWatch {
   private readonly say: (text: string) => void;
   private readonly leavePast: () => void;
   private lookedMs = -Infinity;
-  /** In use when it was last measured, bytes. */
+  /** Live bytes at the last measurement. */
   private knownBytes = 0;
 
-  /** @param leavePast brings pages that look back to the present */
+  /** @param leavePast returns attached pages that are viewing the past to the present */
   constructor(
     world: LiveWorld,
     say: (text: string) => void,
@@ -46,14 +53,15 @@ export class MemoryWatch {
     this.heap = heap;
   }
 
-  /** At the end of every turn. */
+  /** Checks memory usage. Called at the end of every loop iteration. */
   look(nowMs: number): void {
     if (nowMs - this.lookedMs < LOOK_MS) return;
     this.lookedMs = nowMs;
     const limitBytes = this.heap.limitBytes();
     const worthBytes = Math.max(limitBytes * CLOSE, this.knownBytes + limitBytes * GROWTH);
     if (this.heap.usedBytes() < worthBytes || !this.isFull()) return;
-    // Copies of the past keep what was overwritten since, and the data of nodes that have ended; pages have some, too.
+    // Checkpoints retain overwritten values and the data of dead nodes. Pages that view the past
+    // hold such copies too.
     this.leavePast();
     this.world.history.forgetPast(this.world.world);
     if (this.isFull()) this.killLargest();
@@ -74,8 +82,8 @@ export class MemoryWatch {
     this.knownBytes = 0;
     const megabytes = Math.round((bytes[largest] ?? 0) / 1_048_576);
     this.say(
-      `node ${world.ports()[largest]} was killed with ${megabytes} MB of data: this process has no memory left. ` +
-        'The others go on; --config maxmemory=... lets nodes refuse writes before that',
+      `node ${world.ports()[largest]} was killed with ${megabytes} MB of data: the bridge is out of memory. ` +
+        'The other nodes keep running. Use --config maxmemory=... to make nodes reject writes before this happens',
     );
   }
 }

@@ -1,4 +1,7 @@
-/** A live world with all its surroundings: the nodes' ports, the control port, the page. Command and library open one. */
+/**
+ * A running bridge: a live world, its nodes' ports, the control port and the page server. Both the
+ * command and the library use it.
+ */
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
@@ -19,18 +22,24 @@ import { monotonicMs } from './realTime.ts';
 import { PageServer } from './ui/PageServer.ts';
 import '../engine/lua.ts';
 
-/** The built page. Bundles lie in a folder of .build/node, in a checkout and in the package alike. */
+/**
+ * Path of the built page, relative to a bundle. Bundles are in a subfolder of .build/node, both in
+ * a checkout and in the package.
+ */
 const PAGE = '../../../dist';
 
 export interface Manner {
   readonly say: (text: string) => void;
-  /** It runs in somebody else's process, whose memory is not its to watch, and is given orders without a port. */
+  /**
+   * True if the bridge runs inside a test's process. It then does not monitor memory, and receives
+   * control commands by direct call.
+   */
   readonly isGuest: boolean;
 }
 
 export class OpenBridge {
   readonly context: ControlContext;
-  /** As they were opened; null = not asked for. */
+  /** The control port and page URL that were actually opened, or null if not requested. */
   controlPort: number | null = null;
   pageUrl: string | null = null;
   private readonly options: Options;
@@ -42,7 +51,7 @@ export class OpenBridge {
   private memory: MemoryWatch | null = null;
   private pages: PageServer | null = null;
 
-  /** Rejects with a plain reason, and leaves nothing open then. */
+  /** Opens a bridge. On failure, closes everything and rejects with a readable message. */
   static async open(wished: Options, manner: Manner): Promise<OpenBridge> {
     const ip = await announcedIp(wished.host);
     for (const remark of remarksOn(wished, ip)) manner.say(remark);
@@ -78,7 +87,7 @@ export class OpenBridge {
     };
   }
 
-  /** The words behind `ready`. */
+  /** The fields of the `ready` line. */
   get ready(): readonly string[] {
     const { controlPort, pageUrl } = this;
     return [
@@ -88,7 +97,10 @@ export class OpenBridge {
     ];
   }
 
-  /** Resolves when the world has what programs of this process have sent, and they have its answers. */
+  /**
+   * Resolves when the world has received what in-process clients have sent, and they have received
+   * its replies.
+   */
   exchange(): Promise<void> {
     return this.server.loop.exchange();
   }
@@ -133,7 +145,7 @@ export class OpenBridge {
 
   private async openServices(): Promise<void> {
     const { host, controlPort, uiPort, token } = this.options;
-    /** Nobody from elsewhere reaches these without a token. */
+    /** Without a token, the control port and the page listen on loopback only. */
     const ownHost = token !== null || isLoopback(host) ? host : '127.0.0.1';
     if (controlPort !== null) {
       const control = new ControlServer(this.context, token);
@@ -152,24 +164,27 @@ export class OpenBridge {
   }
 }
 
-/** The address that nodes announce: a name's first, and this machine's own for "every address". */
+/**
+ * The address that nodes announce: the first IPv4 address of a hostname, or loopback for a wildcard
+ * address.
+ */
 async function announcedIp(host: string): Promise<string> {
   if (host === '0.0.0.0') return '127.0.0.1';
   if (host === '::') return '::1';
   if (isIP(host) !== 0) return host;
   const found = await lookup(host, { family: 4 }).catch(() => null);
   if (found !== null) return found.address;
-  throw new Error(`--host ${host} is no address and no name that can be resolved`);
+  throw new Error(`--host ${host} is neither an IP address nor a hostname that resolves`);
 }
 
 function gossipWarning({ mode, masters, replicas, nodeTimeoutMs, config }: Options): string | null {
   const nodes = masters * (1 + replicas);
   const timeoutMs = Number(config['cluster-node-timeout'] ?? nodeTimeoutMs);
   if (mode !== 'cluster' || !drownsInGossip(nodes, timeoutMs)) return null;
-  return `${nodes} nodes drown in heartbeats at a node-timeout of ${timeoutMs} ms, and may fall behind the clock; Redis's default is 15000`;
+  return `${nodes} nodes send so many heartbeats at a cluster-node-timeout of ${timeoutMs} ms that the simulation may fall behind real time; Redis's default is 15000`;
 }
 
-/** Sentences about options that will not do what people expect. */
+/** Warnings about options that will not behave as the user probably expects. */
 function remarksOn(options: Options, ip: string): readonly string[] {
   const onConfig = Object.entries(options.config).map(([name, value]) =>
     liveEngineApi.look.remarkOnConfig(name, value),

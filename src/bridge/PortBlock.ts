@@ -1,9 +1,11 @@
 /**
- * Neighbouring ports for a world that was given none, which no other such world takes while it lives.
+ * Reserves a range of consecutive ports for a world that was started without a fixed port. No other
+ * such world uses the range while this one is open.
  *
- * A dead node's port is closed, so listening cannot be what keeps it. Each block of ports has one more port elsewhere,
- * and who listens at that one has the block. All lie below the ports that systems give to outgoing connections: one of
- * those could take a dead node's port, too.
+ * A dead node's port is closed, so listening on the nodes' ports cannot reserve them. Instead each
+ * block has a separate guard port, and the process that listens on the guard owns the block. All
+ * ports are below the ephemeral range, because an outgoing connection could otherwise take a dead
+ * node's port.
  */
 import { randomInt } from 'node:crypto';
 import { createServer, type Server } from 'node:net';
@@ -13,7 +15,7 @@ const FIRST_PORT = 27_100;
 const BLOCK_PORTS = 10;
 const BLOCKS = 480;
 const FIRST_GUARD = 32_000;
-/** Behind the nodes', for those that come back at another port. */
+/** Extra ports after the nodes' ports, for nodes that restart on a different port. */
 const SPARE_PORTS = 2;
 
 export interface PortBlock {
@@ -22,9 +24,11 @@ export interface PortBlock {
 }
 
 /**
- * Lets `open` try blocks until it finds all its ports free. The block is the caller's to close.
+ * Calls `open` with one block after another until all ports of a block are free. The caller must
+ * close the block.
  *
- * @param open rejects with `PortRefused` where another program has one of them, and leaves nothing open then
+ * @param open must close everything and reject with `PortRefused` if another program is using one
+ *   of the ports
  */
 export async function inFreeBlock<T>(
   ports: number,
@@ -32,7 +36,8 @@ export async function inFreeBlock<T>(
 ): Promise<readonly [T, PortBlock]> {
   const blocks = Math.ceil((ports + SPARE_PORTS) / BLOCK_PORTS);
   const places = BLOCKS - blocks + 1;
-  // Not the same as last time: clients of a world that has ended may still be looking for it.
+  // Start at a random block, because clients of a closed world may still be trying to reconnect to
+  // its ports.
   const start = randomInt(places);
   for (let tried = 0; tried < places; tried++) {
     const block = await takeBlocks((start + tried) % places, blocks);
@@ -45,10 +50,10 @@ export async function inFreeBlock<T>(
     }
   }
   const last = FIRST_PORT + BLOCKS * BLOCK_PORTS - 1;
-  throw new Error(`no ${ports} neighbouring ports are free from ${FIRST_PORT} to ${last}`);
+  throw new Error(`cannot find ${ports} consecutive free ports between ${FIRST_PORT} and ${last}`);
 }
 
-/** Null: another world has one of them. */
+/** Reserves `count` blocks, or returns null if another world has reserved one of them. */
 async function takeBlocks(at: number, count: number): Promise<PortBlock | null> {
   const guards: Server[] = [];
   const close = (): void => guards.forEach((guard) => guard.close());

@@ -1,6 +1,6 @@
 /**
- * Nodes that people start: a server that cannot have its port ends at once, so the port is opened before the node is told
- * to start, and whoever ordered it hears why it cannot be.
+ * Starts nodes on a user's request. A server that cannot bind its port exits immediately, so the
+ * port is opened before the node starts, and any error is returned to the caller.
  */
 import { fail, type Result } from '../base/Result.ts';
 import type { Awaitable } from '../base/whenThere.ts';
@@ -12,14 +12,17 @@ import { PortRefused, type Doors } from './Doors.ts';
 type Given = Result<null, RequestError>;
 type Act = <T>(work: (world: LiveWorld) => T) => T;
 
-/** Ports that are tried for a node that shall come back at any other one. */
+/** Number of ports to try when a node restarts on an unspecified new port. */
 const TRIES = 100;
 const PORT_MAX = 65_535;
 
 export class Starts {
   private readonly act: Act;
   private readonly doors: Doors;
-  /** The last start ordered: two of one node must not take the port from each other. */
+  /**
+   * The most recently queued start. Starts run one at a time, so that two starts of one node do not
+   * compete for its port.
+   */
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(act: Act, doors: Doors) {
@@ -27,21 +30,24 @@ export class Starts {
     this.doors = doors;
   }
 
-  /** Gives the world what somebody ordered. */
+  /** Applies a user's input to the world. */
   give(input: WorldInput): Awaitable<Given> {
     const isStart = input.type === 'node.restart' || input.type === 'host.powerOn';
     if (!isStart) return this.act((world) => this.giveAtOnce(world, input));
     return this.inTurn(() => this.start(input));
   }
 
-  /** Does something that opens ports, when all such work that was ordered before is done. */
+  /** Runs a task that opens ports, after all earlier such tasks have finished. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
     const done = this.last.then(work);
     this.last = done.catch(() => {});
     return done;
   }
 
-  /** Whoever hears that a node was killed finds its port closed. */
+  /**
+   * Applies an input and updates the listeners, so a killed node's port is closed before the caller
+   * gets the reply.
+   */
   private giveAtOnce(world: LiveWorld, input: WorldInput): Given {
     const given = world.give(input);
     this.doors.follow((node) => world.isAccepting(node));
@@ -53,7 +59,8 @@ export class Starts {
     const isMoving = input.type === 'node.restart' && input.address === 'new';
     const ports = this.act((world) => world.ports());
     const wanted = isMoving ? input.port : ports[node];
-    // Nothing to open; or another node's port, and the world says whose.
+    // Either the port is already open, or it belongs to another node and the world's error names
+    // that node.
     const isKnown = isMoving && wanted !== undefined && ports.includes(wanted);
     if (isKnown || (wanted !== undefined && this.doors.isOpen(node, wanted)))
       return this.act((world) => world.give(input));
@@ -70,11 +77,11 @@ export class Starts {
     }
   }
 
-  /** Opens the port that is wanted, or the next that nobody has. */
+  /** Opens the requested port, or the next free port if none was requested. */
   private async open(node: number, wanted: number | undefined) {
     if (wanted !== undefined) return [wanted, await this.doors.listen(node, wanted)] as const;
     const ports = this.act((world) => world.ports());
-    // Behind the last port there is none: whose that one is, the system or the world says.
+    // There is no port after 65535. If that one is taken, the OS or the world reports the conflict.
     const first = Math.min(Math.max(...ports) + 1, PORT_MAX);
     for (let port = first; ; port++) {
       const isLast = port === first + TRIES || port >= PORT_MAX;

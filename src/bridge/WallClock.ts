@@ -1,16 +1,19 @@
 /**
- * How far the nodes' wall clocks have to be set forward to show the true time: never behind it, so that
- * what a program on this machine takes for now is not the future to a node, and at most a ms ahead.
+ * Computes the offset that makes the nodes' wall clocks show real time. They must never be behind,
+ * or a client's current time would be in the future for a node, and they are at most 1 ms ahead.
  *
- * The one idea: Date.now() cuts off what is below a ms, so of many looks the greatest difference is the
- * true one.
+ * Date.now() truncates to whole milliseconds, so the largest difference among many samples is the
+ * most accurate.
  */
 import { wallMs } from './realTime.ts';
 
-/** Set ahead by this: looks miss the very moment of a tick. */
+/**
+ * Safety margin added to the offset, because samples never hit the exact moment of a millisecond
+ * tick.
+ */
 const AHEAD_US = 250;
 const AHEAD_US_MAX = 1_000;
-/** Looks within this long are taken together before the clocks are set back. */
+/** Samples are collected for this long before the clocks are set back. */
 const WINDOW_MS = 1_000;
 
 export class WallClock {
@@ -19,9 +22,10 @@ export class WallClock {
   private windowMs = -Infinity;
 
   /**
-   * @param nowMs monotonic
-   * @param differenceUs true time minus what the nodes' clocks would show unset, cut off to a ms
-   * @returns what the nodes' clocks have to be set forward by from now on; null = as before
+   * @param nowMs monotonic time
+   * @param differenceUs real time, truncated to 1 ms, minus the time that the nodes' clocks would
+   *   show without an offset
+   * @returns the new offset for the nodes' clocks, or null if it is unchanged
    */
   look(nowMs: number, differenceUs: number): number | null {
     this.greatestUs = Math.max(this.greatestUs, differenceUs);
@@ -41,7 +45,7 @@ export class WallClock {
   }
 }
 
-/** Returns when Date.now() has just changed. */
+/** Busy-waits until Date.now() changes. */
 export function awaitTick(): void {
   const before = wallMs();
   while (wallMs() === before);

@@ -1,15 +1,18 @@
-/** Decides who may attach: this machine, and whoever shows the token. */
+/** Access checks: a caller must either connect from this machine or present the token. */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { isIP } from 'node:net';
 
-/** Whether an address is this machine's own. A name is not: whoever owns it decides where it leads. */
+/**
+ * Whether `address` is a loopback IP address. Hostnames do not count, because their owner controls
+ * what they resolve to.
+ */
 export function isLoopback(address: string | undefined): boolean {
   if (address === undefined) return false;
   const plain = address.replace(/^::ffff:(?=\d+\.)/, '');
   return plain === '::1' || (isIP(plain) === 4 && plain.startsWith('127.'));
 }
 
-/** Compares in a time that tells nothing of either. */
+/** Compares in constant time, so the timing reveals nothing about either token. */
 export function sameToken(shown: string, wanted: string): boolean {
   return timingSafeEqual(digest(shown), digest(wanted));
 }

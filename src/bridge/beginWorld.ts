@@ -1,4 +1,7 @@
-/** A live world as options ask for it, at the moment when its nodes serve. */
+/**
+ * Builds a live world from the options, and runs it through its warm-up so that its nodes accept
+ * clients.
+ */
 import { guardLook } from '../host/guardLook.ts';
 import { liveEngineApi } from '../host/live/liveEngineApi.ts';
 import { liveSetup, WARM_UP_US } from '../host/live/liveSetup.ts';
@@ -8,7 +11,7 @@ import { Clock } from './Clock.ts';
 import type { Options } from './parseOptions.ts';
 import { wallMs } from './realTime.ts';
 
-/** What RESET replaces. */
+/** The state that RESET replaces. */
 export interface Life {
   readonly world: LiveWorld;
   readonly clock: Clock;
@@ -16,7 +19,7 @@ export interface Life {
 }
 
 /**
- * Throws what is wrong with the options.
+ * Throws if the options are invalid.
  *
  * @param ip the address that nodes announce
  */

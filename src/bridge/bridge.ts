@@ -1,7 +1,8 @@
 /**
- * `npm run bridge`: simulated nodes in real time, each behind a real TCP port.
+ * `npm run bridge`: runs simulated nodes in real time, each on a real TCP port.
  *
- * The world and its ports are `OpenBridge.ts`; here are only flags, what is said at the start, and a clean end.
+ * `OpenBridge.ts` has the world and its ports. This file handles only flags, startup messages and
+ * shutdown.
  */
 import { helpText } from './help.ts';
 import { memoryNotice, nodeMb } from './memory.ts';
@@ -9,7 +10,7 @@ import { OpenBridge } from './OpenBridge.ts';
 import { clientsMax, tooFewFiles } from './openFiles.ts';
 import { nodeCount, parseOptions, serverCount } from './parseOptions.ts';
 
-/** The installed package's command names itself. */
+/** The command to show in the help. The installed `slotscope` command sets its own name. */
 const COMMAND = process.env['SLOTSCOPE_COMMAND'] ?? 'npm run bridge --';
 
 function say(text: string): void {
@@ -33,7 +34,7 @@ async function main(): Promise<void> {
   };
   process.on('SIGINT', end);
   process.on('SIGTERM', end);
-  // Whoever started us is gone without a word.
+  // The parent process has exited without sending a signal.
   process.on('disconnect', end);
   const warning = tooFewFiles(nodeCount(options));
   if (warning !== null) say(warning);

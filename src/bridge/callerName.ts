@@ -1,4 +1,7 @@
-/** A caller as Redis shows it: `[::1]:50000`. An IPv4 address that came in on an IPv6 socket is shown as one. */
+/**
+ * Formats a client address as Redis does: `[::1]:50000`. An IPv4-mapped IPv6 address is shown as
+ * IPv4.
+ */
 export function callerName(address: string, port: number): string {
   const ip = address.replace(/^::ffff:(?=\d+\.)/, '');
   return ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`;

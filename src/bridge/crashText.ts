@@ -1,36 +1,39 @@
-/** The bridge's message when a node crashes on a fault of the simulation's own code, or stops at one of its limits. */
+/**
+ * The bridge's message when a node crashes because of a bug in the simulation, or stops at a
+ * simulation limit.
+ */
 import { shorten } from '../base/shorten.ts';
 import { limitIn } from '../base/simulationLimit.ts';
 import type { ProcessCrashInput } from '../protocol/WorldInput.ts';
 
 const WORD_CHARS_MAX = 40;
 
-/** @param ports of the nodes, by their numbers */
+/** @param ports the nodes' ports, by node index */
 export function crashText(
   { process, error, words }: ProcessCrashInput,
   ports: readonly number[],
 ): string {
   const port = ports[process];
-  const who = port === undefined ? 'what connects programs to the nodes' : `node ${port}`;
+  const who = port === undefined ? 'the simulated client connection layer' : `node ${port}`;
   const command = words.map(shown).join(' ');
-  const at = command === '' ? '' : ` at ${command}`;
+  const at = command === '' ? '' : ` while running ${command}`;
   const next =
     port === undefined
       ? 'All connections were reset.'
-      : `The others go on; its log holds its report, and RESTART ${port} on the control port starts it again.`;
+      : `The other nodes keep running. The crash report is in the node's log; send RESTART ${port} to the control port to restart it.`;
   const again =
     command === ''
-      ? 'What programs sent before repeats it: SAVE-WORKLOAD keeps that.'
-      : 'The same command repeats it.';
+      ? 'To reproduce this, save the client commands with SAVE-WORKLOAD and replay them.'
+      : 'Send the same command to reproduce this.';
   const limit = limitIn(error);
   const what =
     limit === null
-      ? `crashed${at}: the simulation's own code failed (${error})`
+      ? `crashed${at}: internal error in the simulation (${error})`
       : `stopped${at}: it reached a limit of the simulation that real Redis does not have (${limit})`;
   return `${who} ${what}. ${next} ${again}`;
 }
 
-/** A word as one types it at redis-cli, but cut to length. */
+/** Truncates an argument and quotes it as it would be typed in redis-cli. */
 function shown(word: string): string {
   const short = shorten(word, WORD_CHARS_MAX);
   return /^[\w.:*-]+$/.test(short) ? short : JSON.stringify(short);

@@ -1,35 +1,38 @@
 /** The text that `--help` prints. */
 import { CONTROL_PORT, UI_PORT } from './parseOptions.ts';
 
-/** @param command how people start it here: another one in a checkout than in the installed package */
+/**
+ * @param command the command that starts the bridge, which differs between a checkout and the
+ *   installed package
+ */
 export const helpText = (command: string): string => `${command} [flags]
 
-Hosts simulated Redis 7.0.15 nodes in real time, one TCP port for each, for redis-cli and every other
-client. Prints one line \`ready\` with the ports when they accept. Ctrl-C ends it.
+Runs simulated Redis 7.0.15 nodes in real time, each on its own TCP port, for redis-cli or any other client.
+Prints a \`ready\` line with the ports once they accept connections. Press Ctrl-C to stop. Defaults are in parentheses.
 
   --mode cluster|standalone|sentinel
-                              one Redis Cluster (the default), servers that are not in a cluster, or such
-                              servers with Sentinels that fail them over
-  --masters N                 masters, at most 1000 (cluster 3, standalone and sentinel 1)
-  --replicas N                replicas of each master (cluster 1, standalone 0, sentinel 2)
-  --empty N                   cluster nodes that know nobody and own nothing, for
-                              redis-cli --cluster create; alone unless --masters or --replicas is given
-  --sentinels N               Sentinels; their ports follow the nodes' (3)
-  --quorum N                  Sentinels that must find a master down (a majority)
+                              a Redis Cluster, standalone servers, or standalone servers monitored by Sentinels (cluster)
+  --masters N                 number of masters, at most 1000 (cluster 3, standalone and sentinel 1)
+  --replicas N                number of replicas per master (cluster 1, standalone 0, sentinel 2)
+  --empty N                   number of nodes that have not joined a cluster, for redis-cli --cluster create;
+                              only these nodes start unless --masters or --replicas is also given
+  --sentinels N               number of Sentinels, which use the ports after the data nodes (3)
+  --quorum N                  number of Sentinels that must agree that a master is down (a majority)
   --down-after MS             down-after-milliseconds (2000)
   --failover-timeout MS       failover-timeout of the Sentinels (180000)
-  --node-timeout MS           cluster-node-timeout (2000; with more than 334 masters 15000)
-  --start settled|cold        the cluster has run for an hour, or all nodes boot at once (cold up to 100
-                              nodes, else settled)
-  --sites N                   data centres over which the nodes are spread (1)
-  --site-latency MS           there and back between two of them (10)
-  --port N                    port of the first node; the others follow (7000); 0 = free ones, also
-                              for --control-port and --ui
-  --host ADDRESS              address to listen at and to announce (127.0.0.1)
-  --seed N                    every chance in the world derives from it (1)
-  --config NAME=VALUE         a directive of every node's redis.conf; may be repeated
-  --cpu real|free             commands cost CPU time as on a real machine (the default), or nothing
-  --control-port [N]          break the world with redis-cli -p ${CONTROL_PORT}: COMMANDS lists the words
-  --ui [N]                    serve the page on port ${UI_PORT}, attached to this very world
-  --token WORD                everybody must show it at control port and page; without one only this machine may
+  --node-timeout MS           cluster-node-timeout (2000, or 15000 with more than 334 masters)
+  --start settled|cold        start a cluster that has already run for an hour, or boot all nodes at once
+                              (cold for up to 100 nodes, otherwise settled)
+  --sites N                   number of data centres to spread the nodes across (1)
+  --site-latency MS           round-trip time between two sites (10)
+  --port N                    port of the first node; the other nodes use the following ports (7000);
+                              0 selects free ports, and also works for --control-port and --ui
+  --host ADDRESS              address to listen on and to announce (127.0.0.1)
+  --seed N                    seed for all randomness in the simulation (1)
+  --config NAME=VALUE         a redis.conf directive for every node; may be repeated
+  --cpu real|free             whether commands take CPU time as on a real machine, or no time (real)
+  --control-port [N]          open a port for injecting faults (${CONTROL_PORT}); send COMMANDS to list its commands
+  --ui [N]                    serve the page on this port, attached to the running nodes (${UI_PORT})
+  --token TOKEN               require this token for the control port and the page;
+                              without a token, both accept only local connections
 `;

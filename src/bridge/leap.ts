@@ -1,18 +1,21 @@
 /**
- * Time that leaps: the world runs as fast as it goes, in steps. Between them programs get what was sent to them and may
- * answer, so that they see everything in its order; only their own timers do not leap.
+ * Fast-forwards the world in steps, as fast as possible. Between steps, clients receive what was
+ * sent to them and can respond, so they see all events in order. The clients' own timers are not
+ * fast-forwarded.
  */
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
 import type { Loop } from './Loop.ts';
 
 const STEP_US_MIN = 1_000;
 const STEP_US_MAX = 1_000_000;
-/** A step is this part of the way so far: what is waited for is overshot by a twentieth at most. */
+/**
+ * Each step is 1/20 of the time skipped so far, so the awaited event is overshot by at most 5 %.
+ */
 const STEP_SHARE = 20;
 
 /**
- * @param isDone asked before each step
- * @returns µs that were leapt; null = `usMax` were, and it is not done
+ * @param isDone checked before each step
+ * @returns the time skipped in µs, or null if `isDone` is still false after `usMax`
  */
 export async function leap(
   loop: Loop,

@@ -1,23 +1,28 @@
 /**
- * How much data the nodes may hold: all of them live in this process, whose heap has a bound of its own.
+ * Limits how much data the nodes may hold. All nodes share this process's heap, which has a fixed
+ * maximum size.
  *
- * `maxmemory` is set so that it is not reached: then a node refuses writes as a redis-server does (OOM).
+ * `maxmemory` is set low enough to stay within the heap, so a full node rejects writes with OOM as
+ * redis-server does.
  */
 import { getHeapStatistics } from 'node:v8';
 
 const MB = 1_048_576;
 /**
- * Part of the heap that `used_memory` of all nodes together may come to. Millions of tiny keys take 1.6 times as much of
- * the heap as Redis would take, long values less.
+ * Fraction of the heap that the total `used_memory` of all nodes may reach. Millions of tiny keys
+ * take 1.6 times as much heap as they would take memory in Redis; long values have less overhead.
  */
 const DATA_SHARE = 0.5;
-/** Among many nodes few are filled: each may hold this all the same. */
+/** Minimum `maxmemory` per node. In a large cluster, usually only a few nodes are filled. */
 const NODE_MB_MIN = 100;
 
-/** The young generation, three times `--max-semi-space-size` as the bridge is started; no data stays in it. */
+/**
+ * Size of V8's young generation: three times the bridge's `--max-semi-space-size`. It holds no
+ * long-lived data.
+ */
 const YOUNG_BYTES = 3 * 64 * MB;
 
-/** Bytes that data can take. */
+/** Heap bytes available for data. */
 export function heapBytes(): number {
   return getHeapStatistics().heap_size_limit - YOUNG_BYTES;
 }
@@ -26,15 +31,19 @@ function heapMb(): number {
   return Math.floor(heapBytes() / MB);
 }
 
-/** `maxmemory` for each of so many nodes, MB. */
+/** The `maxmemory` of each node, in MB, when `nodes` nodes share the heap. */
 export function nodeMb(nodes: number, heap = heapMb()): number {
   return Math.max(NODE_MB_MIN, Math.floor((heap * DATA_SHARE) / nodes));
 }
 
-/** The sentence about memory at the start. @param given `maxmemory` as somebody wished it; null = it is ours */
+/**
+ * The startup notice about memory.
+ *
+ * @param given the `maxmemory` that the user set, or null if the bridge chose it
+ */
 export function memoryNotice(nodes: number, given: string | null, heap = heapMb()): string {
-  const more = 'NODE_OPTIONS=--max-old-space-size=MB gives the bridge more';
+  const more = 'set NODE_OPTIONS=--max-old-space-size=MB for a larger heap';
   return given === null
-    ? `each node holds up to ${nodeMb(nodes, heap)} MB (maxmemory), so that all fit into the ${heap} MB of this process; ${more}`
-    : `all nodes share the ${heap} MB of this process, and the largest is killed when they are used up; ${more}`;
+    ? `each node holds up to ${nodeMb(nodes, heap)} MB (maxmemory), so that all nodes fit in the bridge's ${heap} MB heap; ${more}`
+    : `all nodes share the bridge's ${heap} MB heap, and the largest node is killed if it runs out; ${more}`;
 }

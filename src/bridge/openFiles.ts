@@ -1,33 +1,36 @@
-/** How many connections the system lets this process have. */
+/** Derives the maximum number of client connections from the OS limit on open files. */
 
-/** Files kept for listening, the log, the page and the like. */
+/** File descriptors reserved for listeners, logging, the page server and so on. */
 const KEPT = 96;
-/** Number of clients that a redis-server takes by default. */
+/** The default `maxclients` of redis-server. */
 const CLIENTS_WANTED = 10_000;
 
-/** Connections to all nodes together; Infinity = the system sets no limit that we know. */
+/** Maximum number of connections across all nodes, or Infinity if no OS limit is known. */
 function connectionsMax(nodes: number): number {
   const limit = openFilesMax();
   return Number.isFinite(limit) ? Math.max(1, limit - KEPT - nodes) : Infinity;
 }
 
-/** `maxclients` of each node: what redis-server sets itself when it may not open more. */
+/**
+ * The `maxclients` of each node. Like redis-server, the bridge lowers it to fit the open-file
+ * limit.
+ */
 export function clientsMax(nodes: number): number {
   return Math.min(CLIENTS_WANTED, connectionsMax(nodes));
 }
 
-/** A plain sentence when that is less than ten thousand; null = it is enough. */
+/** A warning if the open-file limit allows fewer than 10,000 connections, otherwise null. */
 export function tooFewFiles(nodes: number): string | null {
   const most = connectionsMax(nodes);
   if (most >= CLIENTS_WANTED) return null;
   return (
-    `this process may open ${openFilesMax()} files, so at most ${most} connections; ` +
-    `ulimit -n ${CLIENTS_WANTED + KEPT + nodes} before starting allows ${CLIENTS_WANTED}`
+    `the limit of ${openFilesMax()} open files allows at most ${most} connections; ` +
+    `run ulimit -n ${CLIENTS_WANTED + KEPT + nodes} before starting the bridge to allow ${CLIENTS_WANTED}`
   );
 }
 
 function openFilesMax(): number {
-  // Absent on systems without such limits.
+  // `userLimits` is absent on systems without such limits.
   const report = process.report?.getReport() as unknown as {
     readonly userLimits?: { readonly open_files?: { readonly soft?: number | string } };
   };

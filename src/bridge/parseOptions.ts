@@ -1,4 +1,4 @@
-/** The bridge's command line: every flag checked, every refusal says what is allowed. */
+/** Parses and validates the bridge's command line. Every error says what is allowed. */
 import { parseArgs } from 'node:util';
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
@@ -13,7 +13,10 @@ const MODES = ['cluster', 'standalone', 'sentinel'] as const;
 
 type Mode = (typeof MODES)[number];
 
-/** With more masters the node-timeout is Redis's own unless told otherwise: at 2000 they would drown in heartbeats. */
+/**
+ * With more masters than this, the node timeout defaults to Redis's 15000 ms, because 2000 ms would
+ * cause too many heartbeats.
+ */
 const QUICK_MASTERS_MAX = 334;
 
 export interface Options {
@@ -21,24 +24,24 @@ export interface Options {
   readonly masters: number;
   readonly replicas: number;
   readonly empty: number;
-  /** Null in the other modes. */
+  /** Null unless the mode is `sentinel`. */
   readonly sentinels: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
   /** `settled`: the cluster has run for an hour; `cold`: all nodes boot at once. */
   readonly start: 'settled' | 'cold';
-  /** 1 = all nodes stand in one place. */
+  /** Number of sites (data centres); 1 means that all nodes are in the same site. */
   readonly sites: number;
-  /** There and back between two sites. */
+  /** Round-trip time between two sites. */
   readonly siteLatencyMs: number;
-  /** 0 = free ones; so for the two below. */
+  /** Port of the first node. Here and in `controlPort` and `uiPort`, 0 selects free ports. */
   readonly port: number;
   readonly host: string;
   readonly seed: number;
   readonly config: Readonly<Record<string, string>>;
   readonly cpu: 'real' | 'free';
-  /** Null = no control port. */
+  /** Null if there is no control port. */
   readonly controlPort: number | null;
-  /** Null = the page is not served. */
+  /** Null if the page is not served. */
   readonly uiPort: number | null;
   readonly token: string | null;
 }
@@ -119,7 +122,7 @@ function readFlags(args: readonly string[]): Values {
     const name = token.kind === 'option' ? token.rawName : args[token.index];
     const flag = FLAGS.find((each) => each === name);
     if (flag === undefined || token.kind !== 'option')
-      throw new BadFlag(`there is no flag ${name}; there are ${FLAGS.join(' ')} --help`);
+      throw new BadFlag(`unknown flag ${name}; valid flags: ${FLAGS.join(' ')} --help`);
     const { value, inlineValue } = token;
     if (value === undefined || (!inlineValue && value.startsWith('--')))
       throw new BadFlag(`${flag} needs a value`);
@@ -170,9 +173,9 @@ function readOptions(values: Values): Options {
     token: one('--token') ?? null,
   };
   if (values.has('--site-latency') && options.sites === 1)
-    throw new BadFlag('--site-latency is the way between sites; it goes with --sites 2 or more');
+    throw new BadFlag('--site-latency requires --sites 2 or more');
   if (values.has('--start') && mode !== 'cluster')
-    throw new BadFlag(`--start is about a cluster; it does not go with --mode ${mode}`);
+    throw new BadFlag(`--start applies only to a cluster and cannot be used with --mode ${mode}`);
   checkTogether(options);
   return options;
 }
@@ -182,7 +185,10 @@ function readMode(name: string): Mode {
   return mode === 'replication' ? 'standalone' : mode;
 }
 
-/** Empty nodes are alone, unless a cluster is asked for beside them. */
+/**
+ * The default node counts. `--empty` starts only empty nodes, unless masters or replicas are also
+ * requested.
+ */
 function usualNodes(
   mode: Mode,
   hasEmpty: boolean,
@@ -199,14 +205,14 @@ function readSentinels(mode: Mode, values: Values): SentinelCounts | null {
   const one = (flag: Flag): string | undefined => values.get(flag)?.[0];
   const flag = SENTINEL_FLAGS.find((each) => values.has(each));
   if (mode !== 'sentinel' && flag !== undefined)
-    throw new BadFlag(`${flag} is about Sentinels; it goes with --mode sentinel`);
+    throw new BadFlag(`${flag} requires --mode sentinel`);
   if (mode !== 'sentinel') return null;
   const count = whole('--sentinels', one('--sentinels') ?? '3', 1, SENTINELS_MAX);
   const failoverTimeout = one('--failover-timeout');
   const majority = Math.floor(count / 2) + 1;
   return {
     count,
-    // More than there are could never agree.
+    // A quorum larger than the number of Sentinels could never be reached.
     quorum: whole('--quorum', one('--quorum') ?? String(majority), 1, count),
     downAfterMs: whole('--down-after', one('--down-after') ?? '2000', 1, DOWN_AFTER_MS_MAX),
     ...(failoverTimeout !== undefined && {
@@ -215,7 +221,7 @@ function readSentinels(mode: Mode, values: Values): SentinelCounts | null {
   };
 }
 
-/** Nodes that the options ask for, Sentinels included. */
+/** Total number of nodes, including Sentinels. */
 export function nodeCount(options: Options): number {
   return serverCount(options) + (options.sentinels?.count ?? 0);
 }
@@ -228,15 +234,15 @@ export function serverCount({ masters, replicas, empty }: Options): number {
 function checkTogether(options: Options): void {
   const { mode, empty, port, controlPort, uiPort, token } = options;
   if (mode !== 'cluster' && empty > 0)
-    throw new BadFlag(`--empty makes cluster nodes; it does not go with --mode ${mode}`);
+    throw new BadFlag(`--empty creates cluster nodes and cannot be used with --mode ${mode}`);
   if (nodeCount(options) > NODES_MAX)
     throw new BadFlag(
-      `there can be at most ${NODES_MAX} nodes, not ${nodeCount(options)}: ask for fewer --masters or --replicas`,
+      `there can be at most ${NODES_MAX} nodes, not ${nodeCount(options)}; reduce --masters or --replicas`,
     );
   const last = port + nodeCount(options) - 1;
   if (last > 65_535)
     throw new BadFlag(
-      `${nodeCount(options)} nodes from port ${port} on end at ${last}; 65535 is the last`,
+      `${nodeCount(options)} nodes starting at port ${port} need ports up to ${last}, but the highest port is 65535`,
     );
   for (const [flag, extra] of [
     ['--control-port', controlPort],

@@ -1,6 +1,6 @@
 /**
- * Foretells refusals by protected mode at an address that is not this machine's own: a sentence at the start
- * spares people a search for it.
+ * Warns at startup if protected mode will reject clients on a non-loopback address, which is
+ * otherwise hard to diagnose.
  */
 import { isLoopback } from './access.ts';
 
@@ -14,14 +14,14 @@ interface Listening {
 }
 
 const REMEDY =
-  'give --config protected-mode=no, or --config requirepass=... and --config masterauth=...';
+  'use --config protected-mode=no, or --config requirepass=... and --config masterauth=...';
 
-/** A plain sentence when somebody will be denied; null = nobody. */
+/** A warning if protected mode will deny some clients, otherwise null. */
 export function protectedModeWarning({ host, ip, config }: Listening): string | null {
   const isProtected = config['protected-mode']?.toLowerCase() !== 'no';
   if (!isProtected || (config['requirepass'] ?? '') !== '') return null;
   if (host === '0.0.0.0' || host === '::')
     return `protected mode denies clients from other machines; ${REMEDY}`;
   if (isLoopback(ip)) return null;
-  return `protected mode denies every client at ${ip}, and the nodes' own replicas too; ${REMEDY}`;
+  return `protected mode denies every client at ${ip}, including the replicas; ${REMEDY}`;
 }

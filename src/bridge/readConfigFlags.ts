@@ -1,11 +1,11 @@
-/** The values of `--config`: `name=value`, or lines as in redis.conf. */
+/** Parses the values of `--config`, which are either `name=value` or lines as in redis.conf. */
 import { InputError, shortened } from '../formats/InputError.ts';
 import { directiveOf, readDirectives, type Directive } from '../formats/settings/directives.ts';
 import { splitSettings } from '../formats/settings/Setting.ts';
 import { toBytes } from '../formats/toBytes.ts';
 import type { Directives } from '../protocol/Directives.ts';
 
-/** Directives that have a flag of their own, or that the bridge decides. */
+/** Directives that `--config` cannot set, each with the flag to use instead. */
 const NOT_BY_CONFIG: Readonly<Record<string, string>> = {
   port: '--port',
   bind: '--host',
@@ -14,7 +14,7 @@ const NOT_BY_CONFIG: Readonly<Record<string, string>> = {
 };
 const PAIR = /^((?:user|rename-command) [^\s=]+|(?!user=|rename-command=)[^\s=]+)=(.*)$/is;
 
-/** @throws InputError, whose text continues "--config" */
+/** @throws InputError, whose text is meant to follow "--config" */
 export function readConfigFlags(values: readonly string[]): Directives {
   const config = readDirectives(values.flatMap(directivesIn));
   const taken = Object.keys(config).find((name) => Object.hasOwn(NOT_BY_CONFIG, name));
@@ -23,9 +23,9 @@ export function readConfigFlags(values: readonly string[]): Directives {
 }
 
 function directivesIn(typed: string): readonly Directive[] {
-  // Node has put this character in the place of each byte that is not UTF-8.
+  // Node replaces each byte that is not valid UTF-8 with this character.
   if (typed.includes('\uFFFD'))
-    throw new InputError('badConfig', `${shortened(typed)}: it is not text in UTF-8`);
+    throw new InputError('badConfig', `${shortened(typed)}: the value is not valid UTF-8`);
   // The shell has removed the quotes of a pair, so its value is taken literally.
   const [, name, value = ''] = PAIR.exec(toBytes(typed)) ?? [];
   if (name !== undefined) return [{ name, value: /^save=(?:""|'')$/i.test(typed) ? '' : value }];

@@ -1,6 +1,6 @@
 /**
- * Clocks and timers that go on when a test has put fake ones in place of the global ones: a world that runs in the
- * test's own process must not stand still then.
+ * Real clocks and timers that keep working when a test installs fake timers. A world that runs in
+ * the test's process must keep running in that case.
  */
 import { performance } from 'node:perf_hooks';
 import * as timers from 'node:timers';
@@ -8,13 +8,13 @@ import { runInNewContext } from 'node:vm';
 
 export const { setTimeout, clearTimeout, setInterval, setImmediate } = timers;
 
-/** Monotonic ms. */
+/** Monotonic time in ms. */
 export const monotonicMs: () => number = performance.now.bind(performance);
 
-/** `Date.now` of a context that nobody else has. */
+/** `Date.now` from a private VM context, which fake timers cannot replace. */
 export const wallMs = runInNewContext('Date.now') as () => number;
 
-/** Resolves when the sockets have had one round of the event loop. */
+/** Resolves after one round of the event loop, in which sockets are polled. */
 export function nextRound(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -22,7 +22,10 @@ export function readOptions(args: readonly string[], specs: Specs): Options {
   return readCommandLine(args, specs, 0).options;
 }
 
-/** Ends the process for `--help`, after listing the flags, and with exit code 2 for an invalid argument. */
+/**
+ * Parses a command line. For `--help`, lists the flags and exits. For an invalid argument, exits
+ * with code 2.
+ */
 export function readCommandLine(
   args: readonly string[],
   specs: Specs,
@@ -62,7 +65,9 @@ function parseCommandLine(
     tokens: true,
   });
   const unknown = (arg: string): Error =>
-    new Error(`unknown option ${arg}; known: ${types.map(([name]) => `--${name}`).join(' ')}`);
+    new Error(
+      `unknown option ${arg}; valid options: ${types.map(([name]) => `--${name}`).join(' ')}`,
+    );
   const options: Record<string, string | number | boolean> = {};
   for (const token of tokens) {
     if (token.kind !== 'option') continue;
@@ -86,13 +91,13 @@ function readValue(
   }
   if (text === undefined) throw new Error(`--${name} needs a value`);
   if (spec.values !== undefined && !spec.values.includes(text)) {
-    throw new Error(`--${name} is ${text}; allowed: ${spec.values.join(' ')}`);
+    throw new Error(`--${name} must be one of ${spec.values.join(', ')}, not '${text}'`);
   }
   if (spec.kind === 'text') return text;
   const value = Number(text);
   const { min = 0, max = 1e9 } = spec;
   if (!Number.isFinite(value) || value < min || value > max) {
-    throw new Error(`--${name} is ${text}; allowed: a number ${min}..${max}`);
+    throw new Error(`--${name} must be a number from ${min} to ${max}, not '${text}'`);
   }
   return value;
 }

@@ -1,4 +1,7 @@
-/** `slotscope try QUESTION`: plays a question's runs in threads, tells the answer, and fails if what must hold does not. */
+/**
+ * `slotscope try QUESTION`: runs an experiment in worker threads, prints the results, and fails if
+ * the requirements are not met.
+ */
 import { readFileSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { isMainThread } from 'node:worker_threads';
@@ -26,14 +29,14 @@ import '../engine/lua.ts';
 
 const HELP = `slotscope try QUESTION [flags]    QUESTION is a file or a link from the page's "Many runs"
 
-  --json         the answer as JSON
-  --csv          every run as a row
-  --seeds N      so many seeds instead of the question's
-  --workers N    so many threads; else one for each core
-  --each         what must hold has to hold for each choice, not just for one
+  --json         print the results as JSON
+  --csv          print one CSV row for each run
+  --seeds N      number of seeds (default: as in the question)
+  --workers N    number of worker threads (default: one per core)
+  --each         require every choice to meet the requirements (default: at least one)
 
 The exit code is 0 if the requirements are met and 1 if they are not. It is 2 if the question cannot be read, or if the
-experiment did not take place: a line was refused in every run, or no command succeeded before the first fault.`;
+experiment was invalid: a fault or command was rejected in every run, or no command succeeded before the first fault.`;
 
 const SPECS = {
   json: { kind: 'flag' },
@@ -58,7 +61,10 @@ function taken<T>(result: Result<T, RequestError>): T {
   return result.ok ? result.value : refuse(result.error.text);
 }
 
-/** A link is never fetched: all of its question stands behind `#`. */
+/**
+ * Reads a question from a file or a link. A link is never fetched, because the whole question is in
+ * its URL fragment.
+ */
 async function readQuestion(source: string): Promise<Question> {
   const [, link] = /(?:^|#)(ask\.[\w-]{40,}.*)$/.exec(source) ?? [];
   if (link !== undefined) return taken(readQuestionLink(link));
@@ -74,10 +80,12 @@ async function readQuestion(source: string): Promise<Question> {
 async function main(words: readonly string[]): Promise<void> {
   if (words.includes('--help') || words.includes('-h')) return console.log(HELP);
   const { options, positionals } = readCommandLine(words, SPECS, 1);
-  if (options['json'] && options['csv']) refuse('--json and --csv cannot both be written');
+  if (options['json'] && options['csv']) refuse('--json and --csv cannot be used together');
   for (const name of ['seeds', 'workers'])
     if (!Number.isInteger(options[name] ?? 1)) refuse(`--${name} must be a whole number`);
-  const question = await readQuestion(positionals[0] ?? refuse(`which question?\n\n${HELP}`));
+  const question = await readQuestion(
+    positionals[0] ?? refuse(`a question file or link is required\n\n${HELP}`),
+  );
   const inquiry = taken(
     planExperiment({ ...question, seeds: Number(options['seeds'] ?? question.seeds) }),
   );
@@ -104,7 +112,7 @@ async function main(words: readonly string[]): Promise<void> {
 }
 
 if (isMainThread) {
-  // The parent process has ended, or has closed our output.
+  // Exit if the parent process has exited or has closed stdout.
   process.on('disconnect', () => process.exit(2));
   process.channel?.unref();
   process.stdout.on('error', () => process.exit());

@@ -1,4 +1,4 @@
-/** The context in which the control port's commands work. */
+/** The operations that control-port commands use to act on the world. */
 import type { Result } from '../../base/Result.ts';
 import type { Awaitable } from '../../base/whenThere.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
@@ -7,20 +7,31 @@ import type { RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 
 export interface ControlContext {
-  /** Acts on the world as it is now. */
+  /** Advances the world to the current time, then runs `work` on it. */
   readonly act: <T>(work: (world: LiveWorld) => T) => T;
-  /** Gives the world what somebody ordered. A node that is to start may have to wait for its port. */
+  /**
+   * Applies a user's input. Starting a node may be asynchronous, because its port must be opened
+   * first.
+   */
   readonly give: (input: WorldInput) => Awaitable<Result<null, RequestError>>;
   readonly recorder: () => WorkloadRecorder;
-  /** Time leaps until it is done. @returns µs that it took; null = it is not done after `usMax` */
+  /**
+   * Fast-forwards until `isDone` returns true.
+   *
+   * @returns the time skipped in µs, or null if `isDone` is still false after `usMax`
+   */
   readonly leap: (usMax: number, isDone: (world: LiveWorld) => boolean) => Promise<number | null>;
-  /** Another world like the first takes this one's place. */
+  /** Replaces the world with a new one built from the same options. */
   readonly reset: () => Promise<void>;
-  /** Resets the programs' connections to these nodes; null = to all. @returns how many */
+  /**
+   * Resets the client connections to these nodes, or to all nodes if `nodes` is null.
+   *
+   * @returns the number of connections that were reset
+   */
   readonly disconnect: (nodes: readonly number[] | null) => number;
 }
 
-/** An order that cannot be carried out; its text goes to the caller. */
+/** A control command was rejected. The message is sent to the caller. */
 export class Refusal extends Error {}
 
 /** Index of the node with this port. */
@@ -32,10 +43,10 @@ export function nodeAt(context: ControlContext, text = ''): number {
 }
 
 export function noSuchNode(text: string, ports: readonly number[]): string {
-  return `'${text}' is no node; nodes are ${rangesOf(ports)}`;
+  return `unknown node '${text}'; valid ports: ${rangesOf(ports)}`;
 }
 
-/** `7000 to 7002, 7010`. */
+/** Formats ports as ranges: `7000 to 7002, 7010`. */
 function rangesOf(ports: readonly number[]): string {
   const sorted = ports.toSorted((a, b) => a - b);
   const ends = sorted.filter((port, at) => sorted[at + 1] !== port + 1);
@@ -49,7 +60,7 @@ function rangesOf(ports: readonly number[]): string {
     .join(', ');
 }
 
-/** One port, or several with commas. */
+/** Indexes of the nodes in a comma-separated list of ports. */
 export function groupAt(context: ControlContext, text = ''): readonly number[] {
   return [...new Set(text.split(',').map((one) => nodeAt(context, one)))];
 }

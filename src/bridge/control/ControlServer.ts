@@ -1,8 +1,8 @@
 /**
- * The control port: RESP in, RESP out, so that redis-cli and scripts can break the world.
+ * The control port. It speaks RESP, so redis-cli and scripts can use it to inject faults.
  *
- * Only this machine is listened to, unless there is a token: then everybody must show it first. What one connection
- * sends wrong ends that connection alone.
+ * Without a token it accepts only local connections. With a token, every client must authenticate
+ * first. A protocol error closes only the connection that caused it.
  */
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { respBytes, RespReader } from '../../engine/RespReader.ts';
@@ -11,7 +11,7 @@ import { isLoopback, sameToken } from '../access.ts';
 import { answerOrder, type ControlSession } from './answerOrder.ts';
 import type { ControlContext } from './ControlContext.ts';
 
-/** Longest word of an order. */
+/** Maximum length of one argument of a control command. */
 const WORD_BYTES_MAX = 16_384;
 
 export class ControlServer {
@@ -25,7 +25,11 @@ export class ControlServer {
     this.token = token;
   }
 
-  /** Rejects with a plain reason when the port cannot be had. @returns the port, which 0 leaves to the system */
+  /**
+   * Starts listening. Rejects with a readable message if the port cannot be opened.
+   *
+   * @returns the actual port, which the OS chooses if `port` is 0
+   */
   open(host: string, port: number): Promise<number> {
     const server = createServer({ noDelay: true }, (socket) => this.serve(socket));
     this.server = server;
@@ -61,7 +65,10 @@ export class ControlServer {
     });
   }
 
-  /** One order after the other, and their answers in that order: some must wait for the system. */
+  /**
+   * Runs the buffered commands one at a time, so that replies stay in order even when a command is
+   * asynchronous.
+   */
   private async answerAll(
     socket: Socket,
     reader: RespReader,
@@ -85,7 +92,7 @@ export class ControlServer {
   }
 }
 
-/** A web page made its reader's browser talk to us. */
+/** Detects an HTTP request, which a web page could make a browser send to this port. */
 function isBrowser([word = '']: readonly string[]): boolean {
   return /^(post|host:)$/i.test(word);
 }

@@ -2,16 +2,19 @@ import type { Awaitable } from '../../base/whenThere.ts';
 import type { RespReply } from '../../engine/RespReader.ts';
 import type { ControlContext } from './ControlContext.ts';
 
-/** A word of the control port. */
+/** A control-port command. */
 export interface Order {
-  /** Words after the name. */
+  /** The arguments, as shown in the usage error. */
   readonly syntax: string;
-  /** The lines of COMMANDS about it, one for each form: `KILL port - what it does`. */
+  /** The lines that COMMANDS prints, one for each form: `KILL port - what it does`. */
   readonly forms: readonly string[];
-  /** Fewest and most words after the name. */
+  /** Minimum and maximum number of arguments. */
   readonly words: readonly [number, number];
   readonly run: (context: ControlContext, words: readonly string[]) => Awaitable<RespReply>;
-  /** In place of `run` behind JSON, and for the library; absent = the reply is a text or a number as it is. */
+  /**
+   * Replaces `run` for the JSON command and the library. If absent, the string or number that `run`
+   * returns is used.
+   */
   readonly data?: (context: ControlContext, words: readonly string[]) => unknown;
 }
 

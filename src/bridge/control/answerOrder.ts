@@ -1,4 +1,4 @@
-/** From the words of a control command to its reply; whatever they are, there is one. */
+/** Runs a control command and returns its reply. Invalid input produces an error reply. */
 import { whenThere, type Awaitable } from '../../base/whenThere.ts';
 import type { RespReply } from '../../engine/RespReader.ts';
 import { LoopStopped } from '../Loop.ts';
@@ -8,23 +8,26 @@ import { runFault } from './faultCommands.ts';
 import type { Order } from './Order.ts';
 import { ORDERS } from './orders.ts';
 
-/** The memory of a connection. */
+/** The state of one control connection. */
 export interface ControlSession {
   resp: 2 | 3;
   isAllowed: boolean;
   isEnding: boolean;
-  /** A token is in force. */
+  /** Whether the bridge was started with a token. */
   readonly hasToken: boolean;
   readonly login: (token: string) => boolean;
 }
 
 type Small = (session: ControlSession, words: readonly string[]) => RespReply;
 
-/** Commands that redis-cli and client libraries send by themselves, and the rest that is not about the world. */
+/**
+ * Commands that do not affect the world, including those that redis-cli and client libraries send
+ * automatically.
+ */
 const SMALL: Readonly<Record<string, Small>> = {
   PING: (_session, [text]) => text ?? { simple: 'PONG' },
   HELP: () => helpLines(),
-  // redis-cli answers HELP itself.
+  // An alias for HELP, which redis-cli handles locally and never sends.
   COMMANDS: () => helpLines(),
   QUIT: (session) => {
     session.isEnding = true;
@@ -36,15 +39,18 @@ const SMALL: Readonly<Record<string, Small>> = {
   COMMAND: () => [],
 };
 
-/** @returns null = it may do everything */
+/** @returns null on success, otherwise an error reply */
 function login(session: ControlSession, token = ''): RespReply {
-  // redis-cli sends the password of its environment unasked: who may do everything already loses nothing by it.
+  // redis-cli automatically sends a password from its environment. That must not lock out a client
+  // that already has access.
   if (!session.hasToken && session.isAllowed) return null;
   session.isAllowed = session.login(token);
   return session.isAllowed ? null : { error: 'WRONGPASS invalid token' };
 }
 
-/** `HELLO [2|3 [AUTH user token] [SETNAME name]]`, which client libraries begin with. */
+/**
+ * `HELLO [2|3 [AUTH user token] [SETNAME name]]`, which client libraries send when they connect.
+ */
 function hello(session: ControlSession, [version, ...words]: readonly string[]): RespReply {
   const resp = version ?? String(session.resp);
   if (resp !== '2' && resp !== '3') return { error: 'NOPROTO unsupported protocol version' };
@@ -56,11 +62,11 @@ function hello(session: ControlSession, [version, ...words]: readonly string[]):
   return { map: ['server', 'slotscope-control', 'proto', session.resp] };
 }
 
-const NOAUTH = 'NOAUTH show the token first: redis-cli -a TOKEN, or AUTH TOKEN';
+const NOAUTH = 'NOAUTH authentication required; use redis-cli -a TOKEN, or send AUTH TOKEN';
 
-const JSON_FORM = 'JSON word ... - any of these words, answered by one JSON text';
+const JSON_FORM = 'JSON command ... - run any of these commands and return its reply as JSON';
 
-/** Words that need no token. */
+/** Commands that are allowed before authentication. */
 const OPEN: ReadonlySet<string> = new Set(['PING', 'QUIT', 'AUTH', 'HELLO']);
 
 export function answerOrder(
@@ -83,7 +89,10 @@ export function answerOrder(
   }
 }
 
-/** Carries out an order, and answers with plain data, at once or by a promise. Throws a `Refusal`. */
+/**
+ * Runs a control command and returns its result as plain data, or a promise of it. Throws a
+ * `Refusal`.
+ */
 export function orderData(context: ControlContext, argv: readonly string[]): unknown {
   if (argv.length === 0) throw new Refusal(`usage: ${JSON_FORM}`);
   const { run, data } = orderOf(argv);
@@ -101,7 +110,7 @@ function plainly(reply: RespReply): unknown {
 function orderOf([word = '', ...words]: readonly string[]): Pick<Order, 'run' | 'data'> {
   const name = word.toUpperCase();
   const order = Object.hasOwn(ORDERS, name) ? ORDERS[name] : undefined;
-  // Faults have more synonyms than the table of commands lists.
+  // The fault parser accepts synonyms that the command table does not list.
   if (order === undefined)
     return { run: (context) => runFault(context, [word, ...words], unknown(word)) };
   const [fewest, most] = order.words;
@@ -117,7 +126,7 @@ function refused(thrown: unknown): RespReply {
 
 function unknown(word: string): string {
   const known = Object.keys(ORDERS).join(', ');
-  return `there is no command '${word.slice(0, 64)}'; there are ${known}, JSON, COMMANDS, PING`;
+  return `unknown command '${word.slice(0, 64)}'; valid commands: ${known}, JSON, COMMANDS, PING`;
 }
 
 function oneLine(text: string): string {

@@ -21,7 +21,7 @@ export function applyFault(context: ControlContext, step: FaultStep): Awaitable<
   if (!('node' in first))
     return replyTo(context.act((world) => inputs.flatMap((one) => changeNetwork(world, one))));
   if (inputs.length === 1) return whenThere(context.give(first), (outcome) => replyTo([outcome]));
-  // Each start has to get its port back; one that fails does not keep the others from starting.
+  // Each node must reopen its port. If one fails, the others still start.
   if (first.type === 'node.restart' || first.type === 'host.powerOn')
     return Promise.all(inputs.map(async (input) => context.give(input))).then(replyTo);
   // All nodes fail at the same virtual time.
@@ -46,10 +46,10 @@ function replyTo(outcomes: readonly Outcome[]): RespReply {
 
 function changeNetwork(world: LiveWorld, input: WorldInput): readonly Outcome[] {
   if (input.type === 'link.heal') return heal(world, input.fault);
-  // A second cut like it would remain after the first one is healed.
+  // Ignore a duplicate partition, because it would remain after the first one is healed.
   if (input.type === 'link.cut' && world.faults().some((one) => isSameCut(one, input))) return [];
   if (input.type !== 'link.slow' && input.type !== 'outside.slow') return [world.give(input)];
-  // A latency replaces the earlier one between the same groups.
+  // New added latency replaces any earlier latency between the same groups.
   const [from, to] = input.type === 'link.slow' ? [input.from, input.to] : [input.nodes, []];
   const earlier = world.faults().filter((one) => one.kind === 'slow' && isBetween(one, from, to));
   for (const { id } of earlier) world.give({ type: 'link.heal', fault: id });
@@ -63,7 +63,7 @@ function heal(world: LiveWorld, fault: number | 'all'): readonly Outcome[] {
     world.give({ type: 'network.latency', latencyUs: world.setup.network.latencyUs });
     world.give({ type: 'outside.endErrors' });
   } else if (!outcome.ok)
-    throw new Refusal(`there is no fault ${fault}; STATUS shows those in force`);
+    throw new Refusal(`there is no fault ${fault}; STATUS lists the active faults`);
   return [];
 }
 

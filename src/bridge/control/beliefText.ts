@@ -1,6 +1,7 @@
 /**
- * A Sentinel's belief about a master, in one line of STATUS:
- * `mymaster at 7000 odown agreed 3 quorum 2 replicas 7001,7002 sentinels 7004,7005 epoch 1 vote 7003`.
+ * Formats a Sentinel's view of a master as one line of STATUS:
+ * `mymaster at 7000 odown agreed 3 quorum 2 replicas 7001,7002 sentinels 7004,7005 epoch 1 vote
+ * 7003`.
  */
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 
@@ -10,7 +11,7 @@ export function beliefText(view: SentinelView, names: Names): string {
   const { name, address, quorum, replicas, peers, epoch, votedFor, voteUntilUs, step } = view;
   const others = [...replicas, ...peers];
   const down = others.filter(({ isDown }) => isDown).map(({ node }) => node);
-  // Its vote in an election that is over says nothing of today.
+  // A vote in a finished election is no longer relevant.
   const hasVoted = votedFor >= 0 && voteUntilUs >= 0;
   const words = [
     `${name} at ${names([address])} ${stateOf(view)} quorum ${quorum}`,
@@ -37,7 +38,7 @@ function stateOf({ isOdown, isSdown, agreed }: SentinelView): string {
   return isSdown || isOdown ? `${isOdown ? 'odown' : 'sdown'} agreed ${agreed}` : 'up';
 }
 
-/** In the order of their ports: a Sentinel keeps them in one that means nothing. */
+/** Lists nodes in port order, because a Sentinel stores them in arbitrary order. */
 function listed(word: string, nodes: readonly number[], names: Names): readonly string[] {
   return nodes.length === 0 ? [] : [`${word} ${names(nodes.toSorted((a, b) => a - b))}`];
 }

@@ -1,4 +1,7 @@
-/** Servers and RESP hold bytes, a character each; people and JSON have text, which is taken to be UTF-8. */
+/**
+ * Converts between byte strings (one character per byte), which servers and RESP use, and text,
+ * which is encoded as UTF-8.
+ */
 
 export function textOf(bytes: string): string {
   return Buffer.from(bytes, 'latin1').toString();

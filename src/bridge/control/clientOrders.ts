@@ -1,4 +1,4 @@
-/** The control port's words for what happens between programs and nodes. */
+/** Control commands that affect the traffic between clients and nodes. */
 import { FORCED_ERROR_CHARS_MAX, type ForcedError } from '../../protocol/Outside.ts';
 import { groupAt, nodeAt, Refusal, type ControlContext } from './ControlContext.ts';
 import { OK, type Order } from './Order.ts';
@@ -11,7 +11,9 @@ function readForced(
 ): ForcedError {
   const error = text.replace(/^-/, '');
   if (!/^[^\r\n]+$/.test(error) || error.length > FORCED_ERROR_CHARS_MAX)
-    throw new Refusal(`an error is one line of 1 to ${FORCED_ERROR_CHARS_MAX} bytes`);
+    throw new Refusal(
+      `the error text must be a single line of 1 to ${FORCED_ERROR_CHARS_MAX} bytes`,
+    );
   const command = name.slice(0, 64).toLowerCase().replace(' ', '|');
   let forced: ForcedError = { command, error, key: null, node: null, times: 1 };
   for (let word = left.shift(); word !== undefined; word = left.shift()) {
@@ -21,8 +23,7 @@ function readForced(
     else if (option === 'KEY' && value !== undefined) forced = { ...forced, key: value };
     else if (option === 'AT') forced = { ...forced, node: nodeAt(context, value) };
     else if (option === 'TIMES') forced = { ...forced, times: readTimes(value) };
-    else
-      throw new Refusal(`usage: ERROR ${ERROR_SYNTAX}; a text with spaces is one word, in quotes`);
+    else throw new Refusal(`usage: ERROR ${ERROR_SYNTAX}; quote the text if it contains spaces`);
   }
   return forced;
 }
@@ -35,7 +36,7 @@ function readTimes(text = ''): number {
 export const CLIENT_ORDERS: Readonly<Record<string, Order>> = {
   ERROR: {
     syntax: ERROR_SYNTAX,
-    forms: [`ERROR ${ERROR_SYNTAX} - the next such command gets this error, and is not executed`],
+    forms: [`ERROR ${ERROR_SYNTAX} - reject the next matching command with this error`],
     words: [2, 8],
     run: (context, words) => {
       const forced = readForced(context, words);
@@ -46,7 +47,7 @@ export const CLIENT_ORDERS: Readonly<Record<string, Order>> = {
   },
   DISCONNECT: {
     syntax: '[ports]',
-    forms: ['DISCONNECT [ports] - resets the connections of programs, to these nodes or to all'],
+    forms: ['DISCONNECT [ports] - reset the client connections to these nodes, or to all nodes'],
     words: [0, 1],
     run: (context, [ports]) =>
       context.disconnect(ports === undefined ? null : groupAt(context, ports)),

@@ -1,4 +1,7 @@
-/** The control port's commands for faults. They only describe themselves here; `parseFault` reads them all. */
+/**
+ * The control commands that inject faults. This file defines their help text; `parseFault` parses
+ * them all.
+ */
 import { FAULT_ROWS, FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import type { RespReply } from '../../engine/RespReader.ts';
 import type { Awaitable } from '../../base/whenThere.ts';
@@ -16,20 +19,23 @@ const LINE_CHARS_MAX = 65_536;
 
 type Usage = readonly [form: string, about: string];
 
-/** The forms in the table of faults, and those that concern more than one of its rows. */
+/** The forms from the fault table, plus the forms that span several of its rows. */
 const USAGES: readonly Usage[] = [
   ...FAULT_TYPES.flatMap((type) =>
     FAULT_ROWS[type].forms.flatMap(({ control, about = '' }): Usage[] =>
       control === undefined ? [] : [[control, about]],
     ),
   ),
-  ['SITE number OFF', 'every machine of that site (see --sites) loses power'],
-  ['SITE number ON', 'they start again'],
-  ['SITE number CUT', 'nothing passes between that site and the others'],
-  ['HEAL [ALL|number]', 'undoes every cut, latency and forced error, or the fault of that number'],
+  ['SITE number OFF', 'power off every host in the site (see --sites)'],
+  ['SITE number ON', 'power on every host in the site'],
+  ['SITE number CUT', 'partition the site from the other sites'],
+  [
+    'HEAL [ALL|number]',
+    'remove all network faults and forced errors, or only the fault with this number',
+  ],
   [
     'LATENCY ms [a b]',
-    'one-way latency between all nodes, or added between a and b; 0 takes it back',
+    'set the one-way latency between all nodes, or add latency between a and b (0 removes it)',
   ],
 ];
 
@@ -79,16 +85,17 @@ export function runFault(
     );
   if (next !== undefined)
     throw new Refusal(
-      'the control port applies one fault at once; send each step as its own command, as in PAUSE 7000, ADVANCE 3000, RESUME 7000',
+      'the control port applies one fault per command; send each step separately, for example PAUSE 7000, ADVANCE 3000, RESUME 7000',
     );
   if (argv.some((arg) => /^--port(?:=|$)/i.test(arg)))
-    throw new Refusal(
-      '--port cannot be changed by a directive; RESTART port AT another one does it',
-    );
+    throw new Refusal('--port cannot be changed by a directive; use RESTART port AT new-port');
   return applyFault(context, step);
 }
 
-/** The client has split the arguments already, so the values of directives are quoted again and stay as they are. */
+/**
+ * Joins the arguments into one line for the parser. Directive values are quoted again, so that they
+ * reach it unchanged.
+ */
 function lineOf(argv: readonly string[]): string {
   const directivesAt = argv.findIndex((arg) => arg.startsWith('--'));
   return argv

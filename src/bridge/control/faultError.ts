@@ -1,11 +1,14 @@
-/** The parser's errors in the control port's terms. Scripts may match these texts, so they stay as they were released. */
+/**
+ * Translates the fault parser's errors into the control port's terms, such as ports in place of
+ * node names.
+ */
 import type { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { bytesOf } from './bytes.ts';
 import { noSuchNode } from './ControlContext.ts';
 
-/** @returns bytes; null = the command's usage says it best */
+/** @returns the error as a byte string, or null if the command's usage is the best message */
 export function faultError(
   { code, text, params = {} }: RequestError,
   argv: readonly string[],
@@ -23,15 +26,15 @@ export function faultError(
     case 'noSite':
       return noSuchSite(String(params['site']), directory);
     case 'badHeal':
-      return `'${given}' is no fault; HEAL takes ALL or a number that STATUS shows`;
+      return `invalid fault number '${given}'; HEAL takes ALL or a number from STATUS`;
     case 'misplacedClients':
       return /^lose$/i.test(argv[0] ?? '')
-        ? 'packets can only be lost between nodes'
+        ? 'packet loss can only be injected between nodes'
         : "'clients' can only be in the second group";
     case 'emptySide':
       if (params['a'] === '*') return "'*' (all others) can only be the second group";
       if (/^(?:\*|all)$/i.test(String(params['b']))) return 'no node is left on the other side';
-      return 'a node cannot stand on both sides of a link fault';
+      return 'a node cannot be on both sides of a network fault';
     default:
       if (code !== 'badAmount' || argv[0] !== 'LATENCY') return bytesOf(text.replace(/\.$/, ''));
       return `latency must be a number of ms from 0 to ${params['max']}, not '${given}'`;
@@ -41,7 +44,7 @@ export function faultError(
 function syntaxError([name, ...args]: readonly string[], directory: NodeDirectory): string | null {
   const [first = '', ...others] = args;
   if (name === 'LATENCY' && args.length === 2)
-    return 'LATENCY takes one time for all, or a time and two nodes';
+    return 'LATENCY takes a duration, optionally followed by two groups of nodes';
   if (name === 'SITE' && args.length === 2 && !directory.has(`site ${first}`))
     return noSuchSite(first, directory);
   if (name !== 'RESTART') return null;
@@ -50,10 +53,10 @@ function syntaxError([name, ...args]: readonly string[], directory: NodeDirector
     (arg, at) => !options.includes(arg.toUpperCase()) && others[at - 1]?.toUpperCase() !== 'AT',
   );
   if (unknown === undefined || unknown.startsWith('--')) return null;
-  return `'${unknown}' is no option of RESTART; there are WITHOUT-FILES, AT port`;
+  return `unknown RESTART option '${unknown}'; valid options: WITHOUT-FILES, AT port`;
 }
 
 function noSuchSite(site: string, { sites }: NodeDirectory): string {
   if (sites.length === 0) return 'there are no sites; start the bridge with --sites 2';
-  return `'${site}' is no site; sites are 1 to ${sites.length}`;
+  return `unknown site '${site}'; valid sites: 1 to ${sites.length}`;
 }

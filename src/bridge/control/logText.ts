@@ -1,4 +1,4 @@
-/** The output of LOG: the newest lines of a node's log, marked as redis-server marks them. */
+/** The output of LOG: the last lines of a node's log, with redis-server's log-level marks. */
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 
 const MARKS: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-/** The commands of the control port: what each does to the world, and what it answers. */
+/** The table of control-port commands. */
 import type { RespReply } from '../../engine/RespReader.ts';
 import { CLIENT_ORDERS } from './clientOrders.ts';
 import { nodeAt, Refusal, type ControlContext } from './ControlContext.ts';
@@ -20,7 +20,10 @@ function log(context: ControlContext, [port, lines = '50']: readonly string[]): 
   return { format: 'txt', text: context.act((world) => logText(world, node, readLines(lines))) };
 }
 
-/** redis-cli puts what is called INFO on the screen line by line; any other text it quotes there. */
+/**
+ * An alias for STATUS and LOG. redis-cli prints the reply to INFO line by line, but quotes other
+ * text replies on a terminal.
+ */
 function info(context: ControlContext, [word = 'STATUS', ...words]: readonly string[]): RespReply {
   const name = word.toUpperCase();
   if (name === 'STATUS' && words.length === 0) return status(context);
@@ -37,7 +40,7 @@ export const ORDERS: Readonly<Record<string, Order>> = {
   ...FAULT_COMMANDS,
   STATUS: {
     syntax: '',
-    forms: ['STATUS - nodes, faults and latency'],
+    forms: ['STATUS - show the nodes, the active faults and the latency'],
     words: [0, 0],
     run: status,
     data: (context) => context.act(statusData),
@@ -45,20 +48,20 @@ export const ORDERS: Readonly<Record<string, Order>> = {
   INFO: {
     syntax: '[LOG port [lines]]',
     forms: [
-      'INFO [LOG port [lines]] - STATUS, or LOG, for a terminal: redis-cli prints it line by line',
+      'INFO [LOG port [lines]] - same as STATUS or LOG, but redis-cli prints the reply line by line',
     ],
     words: [0, 3],
     run: info,
   },
   LOG: {
     syntax: 'port [lines]',
-    forms: ['LOG port [lines] - the end of what it logged, with the seconds that STATUS counts'],
+    forms: ['LOG port [lines] - show the last lines of the node log, with times as in STATUS'],
     words: [1, 2],
     run: log,
   },
   'SAVE-WORKLOAD': {
     syntax: 'file',
-    forms: ['SAVE-WORKLOAD file - saves what clients sent, for a replay in the page'],
+    forms: ['SAVE-WORKLOAD file - save the commands that clients sent, to replay them in the page'],
     words: [1, 1],
     run: saveWorkload,
   },

@@ -1,4 +1,4 @@
-/** The control port's words that tell what has happened, for whoever looks into a test that failed. */
+/** Control commands that report what happened, for debugging a failed test. */
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
@@ -24,7 +24,8 @@ function linkOf(world: LiveWorld, page: string): Result<string, RequestError> {
 
 function orRefuse(result: Result<string, RequestError>): string {
   if (result.ok) return result.value;
-  const hint = result.error.code === 'linkTooLong' ? ' SAVE-RUN writes it to a file.' : '';
+  const hint =
+    result.error.code === 'linkTooLong' ? ' Use SAVE-RUN to save the run to a file.' : '';
   throw new Refusal(`${result.error.text}${hint}`);
 }
 
@@ -38,7 +39,7 @@ function report(world: LiveWorld, lines: number): string {
     lost.length === 0 ? 'no acknowledged write is lost\n' : listPart('lost writes', lost),
     ...(atRisk.length === 0 ? [] : [listPart('writes at risk', atRisk)]),
     link.ok
-      ? `this run in the page, while \`npx slotscope\` serves it:\n${link.value}\n`
+      ? `to replay this run, start \`npx slotscope\` and open:\n${link.value}\n`
       : `no link to this run: ${link.error.text}\n`,
   ];
   return parts.join('\n');
@@ -56,19 +57,23 @@ function listPart(title: string, lines: readonly string[]): string {
 
 export function readLines(text: string): number {
   if (/^[1-9]\d{0,5}$/.test(text)) return Number(text);
-  throw new Refusal(`'${text}' is no number of lines`);
+  throw new Refusal(`invalid number of lines '${text}'`);
 }
 
-/** Never over a file that is there. @returns its whole path */
+/**
+ * Writes a new file and never overwrites an existing one.
+ *
+ * @returns the absolute path
+ */
 export function writeNewFile(file: string, text: string): string {
-  // npm runs us in the project's folder; the caller's own is where it says INIT_CWD.
+  // npm changes to the project's folder, and passes the user's working directory in INIT_CWD.
   const path = resolve(process.env['INIT_CWD'] ?? process.cwd(), textOf(file));
   const shown = bytesOf(path);
   try {
     writeFileSync(path, text, { flag: 'wx' });
   } catch (problem) {
     const { code, message } = problem as NodeJS.ErrnoException;
-    if (code === 'EEXIST') throw new Refusal(`${shown} exists already; name a new file`);
+    if (code === 'EEXIST') throw new Refusal(`${shown} already exists; choose another file name`);
     throw new Refusal(`the file cannot be written: ${bytesOf(message)}`);
   }
   return shown;
@@ -77,14 +82,18 @@ export function writeNewFile(file: string, text: string): string {
 export const RUN_ORDERS: Readonly<Record<string, Order>> = {
   LOST: {
     syntax: '',
-    forms: ['LOST - the acknowledged writes that no process and no file holds, and why'],
+    forms: [
+      'LOST - list the acknowledged writes that no longer exist in memory or on disk, with reasons',
+    ],
     words: [0, 0],
     run: (context) => context.act((world) => writeLines(world, 'lost')),
     data: (context) => context.act((world) => writeData(world, 'lost')),
   },
   ATRISK: {
     syntax: '',
-    forms: ['ATRISK - the acknowledged writes that only a file or a down or replaced node holds'],
+    forms: [
+      'ATRISK - list the acknowledged writes that exist only on disk or on a down or replaced node',
+    ],
     words: [0, 0],
     run: (context) => context.act((world) => writeLines(world, 'atRisk')),
     data: (context) => context.act((world) => writeData(world, 'atRisk')),
@@ -92,7 +101,7 @@ export const RUN_ORDERS: Readonly<Record<string, Order>> = {
   REPORT: {
     syntax: '[lines]',
     forms: [
-      'REPORT [lines] - STATUS, the end of every log, LOST, ATRISK and LINK: for a failed test',
+      'REPORT [lines] - show STATUS, the end of every log, LOST, ATRISK and LINK, to debug a failed test',
     ],
     words: [0, 1],
     run: (context, [lines = '12']) => ({
@@ -102,13 +111,15 @@ export const RUN_ORDERS: Readonly<Record<string, Order>> = {
   },
   LINK: {
     syntax: '[page]',
-    forms: ['LINK [page] - an address that opens this very run in the page'],
+    forms: ['LINK [page] - return a URL that replays this run in the page'],
     words: [0, 1],
     run: (context, [page = OWN_PAGE]) => orRefuse(context.act((world) => linkOf(world, page))),
   },
   'SAVE-RUN': {
     syntax: 'file',
-    forms: ['SAVE-RUN file - saves this very run, for the page, where a link would be too long'],
+    forms: [
+      'SAVE-RUN file - save this run as a file for the page, for example if a link would be too long',
+    ],
     words: [1, 1],
     run: (context, [file = '']) => ({
       simple: `saved to ${writeNewFile(file, orRefuse(context.act(liveFile)))}`,

@@ -1,9 +1,12 @@
-/** Checks that a fault's node is in a state that the fault applies to. */
+/** Checks that a fault can be applied to its node in the node's current state. */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { NEEDS, type Need, type NodeState } from '../../protocol/faults/FaultRow.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 
-/** @returns the node's state and what to do about it; null = the fault can be applied */
+/**
+ * @returns an error with the node's state and what to do about it, or null if the fault can be
+ *   applied
+ */
 export function stateError(
   input: WorldInput,
   nodes: readonly { readonly port: number; readonly state: NodeState }[],
@@ -16,12 +19,15 @@ export function stateError(
   return `node ${node.port} is ${node.state}; ${adviceOn(node.state, needs)}`;
 }
 
-/** The way to the state that is needed from the one that it is in. */
+/** Explains how to bring the node into the required state. */
 function adviceOn(state: NodeState, needs: Need): string {
   if (needs === 'unpowered')
-    return state === 'dead' ? 'it has power, and RESTART starts it' : 'it has power';
-  if (state === 'off') return 'POWERON gives the power back';
-  if (state === 'dead') return 'RESTART starts a dead node, POWERON one without power';
-  if (needs === 'dead') return 'only files of a dead node can be damaged, so KILL it first';
-  return needs === 'paused' ? 'only a paused node can be resumed' : 'RESUME lets it go on';
+    return state === 'dead'
+      ? 'its host is already powered on, so use RESTART'
+      : 'its host is already powered on';
+  if (state === 'off') return 'use POWERON to power it on';
+  if (state === 'dead') return 'use RESTART to start it';
+  if (needs === 'dead')
+    return 'KILL it first, because only the files of a dead node can be damaged';
+  return needs === 'paused' ? 'only a paused node can be resumed' : 'use RESUME to resume it';
 }

@@ -1,4 +1,4 @@
-/** STATUS for programs: what `JSON STATUS` answers, and the library's `status()`. */
+/** STATUS as structured data, for `JSON STATUS` and the library's `status()`. */
 import type { NodeStatus } from '../../host/live/LiveEngine.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import type { Address, NodeInfo, Status } from '../library/slotscope.d.ts';

@@ -1,4 +1,7 @@
-/** The output of STATUS: a line for each node, below a Sentinel's its beliefs, then what is broken. */
+/**
+ * The output of STATUS: one line for each node, each Sentinel's view of its masters, and then the
+ * active faults.
+ */
 import type { CopyStatus, NodeStatus } from '../../host/live/LiveEngine.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
@@ -10,7 +13,7 @@ export function statusText(world: LiveWorld): string {
   const names = (nodes: readonly number[]): string =>
     nodes.map((node) => String(statuses[node]?.port)).join(',');
   const isWatched = statuses.some(({ role }) => role === 'sentinel');
-  // A Sentinel keeps its masters in an order that means nothing.
+  // A Sentinel stores its masters in arbitrary order, so sort them by name.
   const sentinels = isWatched
     ? world.sentinels().toSorted((a, b) => (a.name < b.name ? -1 : 1))
     : [];
@@ -43,7 +46,10 @@ function nodeLine(node: NodeStatus): string {
   return words.join(' ');
 }
 
-/** Whether a replica has a copy of its master's data, and how old it is. */
+/**
+ * Describes a replica's link to its master, with the replication lag or the time since the link
+ * went down.
+ */
 function linkText({ link, lagBytes, downSeconds }: CopyStatus): string {
   switch (link) {
     case 'up':

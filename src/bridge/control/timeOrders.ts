@@ -1,20 +1,23 @@
-/** The control port's words that make time leap, or begin anew. */
+/** Control commands that fast-forward or reset the world. */
 import { PortRefused } from '../Doors.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
 import { OK, type Order } from './Order.ts';
 
 const DAY_MS = 86_400_000;
-/** Sentinels that split their votes try again after six minutes, and may split them again. */
+/**
+ * Default limit for SETTLED. After a split vote, Sentinels retry six minutes later, and the vote
+ * may split again.
+ */
 const SETTLED_MS = 30 * 60_000;
 
 function leapUs(text = ''): number {
   const ms = /^\d{1,15}(\.\d{1,3})?$/.test(text) ? Number(text) : NaN;
   if (ms <= DAY_MS) return Math.round(ms * 1_000);
-  const hint = ms > DAY_MS ? '; CLOCK lets keys expire after any time' : '';
+  const hint = ms > DAY_MS ? '; use CLOCK to expire keys with a longer TTL' : '';
   throw new Refusal(`ms must be a number from 0 to ${DAY_MS} (a day), not '${text}'${hint}`);
 }
 
-/** @returns ms that it took */
+/** @returns the simulated time that settling took, in ms */
 async function settle(context: ControlContext, ms = String(SETTLED_MS)): Promise<number> {
   let reason: string | null = null;
   const us = await context.leap(leapUs(ms), (world) => (reason = world.whyUnsettled()) === null);
@@ -25,14 +28,14 @@ async function settle(context: ControlContext, ms = String(SETTLED_MS)): Promise
 export const TIME_ORDERS: Readonly<Record<string, Order>> = {
   ADVANCE: {
     syntax: 'ms',
-    forms: ['ADVANCE ms - so much time passes in the world, as fast as it goes'],
+    forms: ['ADVANCE ms - fast-forward simulated time by ms'],
     words: [1, 1],
     run: (context, [ms]) => context.leap(leapUs(ms), () => false).then(() => OK),
   },
   SETTLED: {
     syntax: '[ms]',
     forms: [
-      'SETTLED [ms] - time leaps until views agree and replicas have everything, by so many ms at most',
+      'SETTLED [ms] - fast-forward, by at most ms, until all nodes agree and all replicas are in sync',
     ],
     words: [0, 1],
     run: (context, [ms]) => settle(context, ms).then(() => OK),
@@ -40,7 +43,9 @@ export const TIME_ORDERS: Readonly<Record<string, Order>> = {
   },
   RESET: {
     syntax: '',
-    forms: ['RESET - the world is as at its start, on the same ports; all connections end'],
+    forms: [
+      'RESET - restore the initial state on the same ports, and close all client connections',
+    ],
     words: [0, 0],
     run: async (context) => {
       await context.reset().catch((thrown: unknown) => {

@@ -8,9 +8,9 @@ import { textOf } from './bytes.ts';
 type Status = 'atRisk' | 'lost';
 
 const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
-  atRisk: 'only a file, or a node that is down, paused or replaced, holds it',
+  atRisk: 'it exists only on disk, or on a node that is down, paused or replaced',
   asyncReplication: 'its master stopped or was replaced before the write had reached a replica',
-  minorityMaster: 'its master was on the losing side of a partition',
+  minorityMaster: 'its master was on the minority side of a partition',
   promotedByHand: 'its master accepted it after REPLICAOF NO ONE had promoted another node',
   replacedMaster: 'its master accepted it after the Sentinels had promoted another node',
   resumedMaster: 'its master accepted it after a pause during which it had been replaced',
@@ -18,17 +18,20 @@ const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
   emptyRestart: 'its master restarted without it, and no replica has it any more',
   notOnDisk: 'it had not reached the append-only file on disk when its master stopped',
   notPersisted: 'the last node that held it is down, and no file has it',
-  staleVote: 'its master was elected by votes that were out of date',
+  staleVote: 'its master was elected with stale votes',
   neverSynced: 'a replica that never had the data became the master',
-  behindCopy: 'a replica that had been down meanwhile became the master',
-  slotSteal: 'another master took its slot, without the keys',
-  clustersMet: 'two clusters met, and its master was in the one that lost',
-  overwrittenByOlder: 'MIGRATE replaced its key by a value that lacks it',
+  behindCopy: 'a replica that was down at the time became the master',
+  slotSteal: 'another master took over its slot without migrating the keys',
+  clustersMet: 'two clusters were merged, and its master lost the slot',
+  overwrittenByOlder: 'MIGRATE overwrote its key with a value that does not include it',
   replicaWrite: 'a writable replica accepted it, and replicas do not propagate their own writes',
   unexplained: 'the reason is not known',
 };
 
-/** Oldest first; one entry without a command stands for all that are not known by name. */
+/**
+ * Lists the writes, oldest first. One entry without a command summarizes all writes whose details
+ * were not recorded.
+ */
 function listWrites(world: LiveWorld, status: Status): readonly LostWrite[] {
   const { named, count } = world.writesThatAre(status);
   const ports = world.ports();
@@ -58,7 +61,10 @@ export function writeData(world: LiveWorld, status: Status): readonly LostWrite[
 const WORD_CHARS_MAX = 60;
 const WORDS_MAX = 8;
 
-/** `31.204 7000 "set" "order" "1": its master …`, with the seconds that STATUS counts. */
+/**
+ * Formats each write as `31.204 7000 "set" "order" "1": its master …`, with the time in seconds as
+ * in STATUS.
+ */
 export function writeLines(world: LiveWorld, status: Status): readonly string[] {
   return listWrites(world, status).map(({ command, port, timeMs, why }) => {
     if (command.length === 0) return why;

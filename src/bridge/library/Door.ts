@@ -1,9 +1,15 @@
-/** The way from the library to its world, which runs in the same process or in a child. */
+/**
+ * The library's transport to its world, which runs either in the same process or in a child
+ * process.
+ */
 export interface Door {
   readonly controlPort: number | null;
   readonly pageUrl: string | null;
-  /** Words of the control port, as bytes. Resolves with what JSON would hold; rejects with a refusal's sentence. */
+  /**
+   * Runs a control command whose arguments are byte strings. Resolves with the JSON form of the
+   * reply, or rejects with the error.
+   */
   order(words: readonly string[]): Promise<unknown>;
-  /** @returns what gives the last report */
+  /** @returns a function that returns the final report */
   close(): Promise<() => string>;
 }

@@ -1,4 +1,7 @@
-/** The library's worlds: each method is a word of the control port, and is described in `slotscope.d.ts`. */
+/**
+ * The library's world classes. Each method sends a control-port command, and is documented in
+ * `slotscope.d.ts`.
+ */
 import { bytesOf } from '../control/bytes.ts';
 import { checkOptions } from './checkOptions.ts';
 import type { Door } from './Door.ts';
@@ -11,7 +14,7 @@ export class TestWorld implements Api.World {
   readonly controlPort: number | null;
   readonly pageUrl: string | null;
   readonly #door: Door;
-  /** Numbers of the Sentinels among all nodes. */
+  /** Indexes of the Sentinels among all nodes. */
   readonly #watchers: ReadonlySet<number>;
   readonly #untrack: () => void;
   #all: readonly Api.NodeInfo[];
@@ -30,31 +33,37 @@ export class TestWorld implements Api.World {
     return this.addresses(false);
   }
 
-  /** New objects each time: client libraries change what they are given. */
+  /**
+   * Returns new objects each time, because client libraries mutate the options that they receive.
+   */
   protected addresses(ofSentinels: boolean): Api.Address[] {
     return this.#all.filter((_, at) => this.#watchers.has(at) === ofSentinels).map(addressIn);
   }
 
-  async order(...words: readonly (string | number | Uint8Array)[]): Promise<unknown> {
+  async control(...args: readonly (string | number | Uint8Array)[]): Promise<unknown> {
     if (this.#closed !== null) throw new Error('slotscope: this world is closed');
-    const sent = words.map((word) => bytesOf(word instanceof Uint8Array ? word : String(word)));
+    const sent = args.map((arg) => bytesOf(arg instanceof Uint8Array ? arg : String(arg)));
     try {
       const answer = await this.#door.order(sent);
       if (/^(RESTART|RESET)$/i.test(sent[0] ?? '')) await this.status();
       return answer;
     } catch (thrown) {
-      // Made here, so that its stack leads to the test.
+      // Create the error here, so that its stack trace includes the calling test.
       throw new Error(`slotscope: ${(thrown as Error).message}`);
     }
   }
 
+  order(...args: readonly (string | number | Uint8Array)[]): Promise<unknown> {
+    return this.control(...args);
+  }
+
   async advance(ms: number): Promise<void> {
-    await this.order('ADVANCE', inMs(ms));
+    await this.control('ADVANCE', inMs(ms));
   }
 
   async settled(options: { readonly withinMs?: number | undefined } = {}): Promise<number> {
     checkOptions(options, ['withinMs']);
-    return (await this.order('SETTLED', ...given(options.withinMs).map(inMs))) as number;
+    return (await this.control('SETTLED', ...given(options.withinMs).map(inMs))) as number;
   }
 
   until<T>(condition: () => T, options?: Api.UntilOptions): Promise<Api.Truthy<Awaited<T>>>;
@@ -64,58 +73,58 @@ export class TestWorld implements Api.World {
   }
 
   async reset(): Promise<void> {
-    await this.order('RESET');
+    await this.control('RESET');
   }
 
   async ownerOf(key: string | Uint8Array): Promise<Api.Address> {
-    if (key === undefined) throw new TypeError('slotscope: ownerOf takes a key');
-    return (await this.order('OWNER', key)) as Api.Address;
+    if (key === undefined) throw new TypeError('slotscope: ownerOf requires a key');
+    return (await this.control('OWNER', key)) as Api.Address;
   }
 
   async replicasOf(master: Api.NodeRef): Promise<Api.Address[]> {
     const port = portOf(master);
     const { nodes } = await this.status();
     if (!nodes.some((node) => node.port === port))
-      throw new Error(`slotscope: '${port}' is no node`);
+      throw new Error(`slotscope: unknown node '${port}'`);
     return nodes.filter((node) => node.master === port).map(addressIn);
   }
 
   async status(): Promise<Api.Status> {
-    const status = (await this.order('STATUS')) as Api.Status;
+    const status = (await this.control('STATUS')) as Api.Status;
     this.#all = structuredClone(status.nodes);
     return status;
   }
 
   async lost(): Promise<Api.LostWrite[]> {
-    return (await this.order('LOST')) as Api.LostWrite[];
+    return (await this.control('LOST')) as Api.LostWrite[];
   }
 
   async atRisk(): Promise<Api.LostWrite[]> {
-    return (await this.order('ATRISK')) as Api.LostWrite[];
+    return (await this.control('ATRISK')) as Api.LostWrite[];
   }
 
   async kill(node: Api.NodeRef): Promise<void> {
-    await this.order('KILL', portOf(node));
+    await this.control('KILL', portOf(node));
   }
 
   async restart(node: Api.NodeRef, options: Api.RestartOptions = {}): Promise<void> {
-    await this.order('RESTART', portOf(node), ...restartWords(options));
+    await this.control('RESTART', portOf(node), ...restartWords(options));
   }
 
   async pause(node: Api.NodeRef): Promise<void> {
-    await this.order('PAUSE', portOf(node));
+    await this.control('PAUSE', portOf(node));
   }
 
   async resume(node: Api.NodeRef): Promise<void> {
-    await this.order('RESUME', portOf(node));
+    await this.control('RESUME', portOf(node));
   }
 
   async powerOff(node: Api.NodeRef): Promise<void> {
-    await this.order('POWEROFF', portOf(node));
+    await this.control('POWEROFF', portOf(node));
   }
 
   async powerOn(node: Api.NodeRef): Promise<void> {
-    await this.order('POWERON', portOf(node));
+    await this.control('POWERON', portOf(node));
   }
 
   async cut(
@@ -124,45 +133,45 @@ export class TestWorld implements Api.World {
     options: { readonly oneWay?: boolean | undefined } = {},
   ): Promise<void> {
     checkOptions(options, ['oneWay']);
-    await this.order(options.oneWay === true ? 'CUT-ONE-WAY' : 'CUT', sideOf(a), sideOf(b));
+    await this.control(options.oneWay === true ? 'CUT-ONE-WAY' : 'CUT', sideOf(a), sideOf(b));
   }
 
   async latency(ms: number, a?: Api.Nodes, b: Api.Side = 'others'): Promise<void> {
-    await this.order('LATENCY', inMs(ms), ...(a === undefined ? [] : [sideOf(a), sideOf(b)]));
+    await this.control('LATENCY', inMs(ms), ...(a === undefined ? [] : [sideOf(a), sideOf(b)]));
   }
 
   async heal(id?: number): Promise<void> {
-    await this.order('HEAL', ...given(id));
+    await this.control('HEAL', ...given(id));
   }
 
   async disk(node: Api.NodeRef, fault: Api.DiskFault): Promise<void> {
-    await this.order('DISK', portOf(node), ...diskWords(fault));
+    await this.control('DISK', portOf(node), ...diskWords(fault));
   }
 
   async clock(node: Api.NodeRef, ms: number | 'right'): Promise<void> {
-    await this.order('CLOCK', portOf(node), ms === 'right' ? ms : inMs(ms));
+    await this.control('CLOCK', portOf(node), ms === 'right' ? ms : inMs(ms));
   }
 
   async disconnect(nodes?: Api.Nodes): Promise<number> {
-    return (await this.order('DISCONNECT', ...given(nodes).map(sideOf))) as number;
+    return (await this.control('DISCONNECT', ...given(nodes).map(sideOf))) as number;
   }
 
   async forceError(command: string, error: string, options: Api.ErrorOptions = {}): Promise<void> {
-    if (typeof error !== 'string') throw new TypeError('slotscope: an error is given as its text');
-    await this.order('ERROR', command, error, ...errorWords(options));
+    if (typeof error !== 'string') throw new TypeError('slotscope: the error must be a string');
+    await this.control('ERROR', command, error, ...errorWords(options));
   }
 
   async log(node: Api.NodeRef, lines?: number): Promise<string> {
-    return (await this.order('LOG', portOf(node), ...given(lines))) as string;
+    return (await this.control('LOG', portOf(node), ...given(lines))) as string;
   }
 
   async link(page?: string): Promise<string> {
-    return (await this.order('LINK', ...given(page))) as string;
+    return (await this.control('LINK', ...given(page))) as string;
   }
 
   async report(): Promise<string> {
     return this.#closed === null
-      ? ((await this.order('REPORT')) as string)
+      ? ((await this.control('REPORT')) as string)
       : (await this.#closed)();
   }
 
@@ -184,7 +193,7 @@ export class WatchedWorld extends TestWorld implements Api.SentinelWorld {
   }
 
   async master(name: string = this.name): Promise<Api.Address> {
-    return (await this.order('MASTER', name)) as Api.Address;
+    return (await this.control('MASTER', name)) as Api.Address;
   }
 }
 
@@ -210,7 +219,7 @@ function given<T>(value: T | undefined): readonly T[] {
   return value === undefined ? [] : [value];
 }
 
-/** The world counts whole µs. */
+/** Rounds to whole microseconds, the resolution of simulated time. */
 function inMs(ms: number): number {
   return typeof ms === 'number' ? Math.round(ms * 1_000) / 1_000 : ms;
 }

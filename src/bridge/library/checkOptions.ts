@@ -2,13 +2,16 @@
 import { refuseWord } from '../../base/nearestWord.ts';
 import type { WorldOptions } from './slotscope.d.ts';
 
-/** Any value but `true` would silently count as `false`. */
+/**
+ * Options that must be booleans, because any value other than `true` would silently count as
+ * `false`.
+ */
 const BOOLEAN_OPTIONS = ['oneWay', 'withoutFiles', 'ownProcess'];
 
 /** Throws a TypeError unless `options` is an object with known keys only. */
 export function checkOptions(options: unknown, known: readonly string[]): void {
   if (!isRecord(options))
-    throw new TypeError(`slotscope: options are an object, with the keys ${known.join(', ')}`);
+    throw new TypeError(`slotscope: options must be an object; valid keys: ${known.join(', ')}`);
   for (const [name, value] of Object.entries(options)) {
     if (!known.includes(name))
       throw new TypeError(`slotscope: ${refuseWord('option', name, known)}`);
@@ -19,7 +22,8 @@ export function checkOptions(options: unknown, known: readonly string[]): void {
 
 /** The directives that have a value. An unset environment variable gives `undefined`, which must not become text. */
 export function directivesIn(config: WorldOptions['config'] = {}): Record<string, string | number> {
-  if (!isRecord(config)) throw new TypeError("slotscope: config is an object, as { hz: '20' }");
+  if (!isRecord(config))
+    throw new TypeError("slotscope: config must be an object, such as { hz: '20' }");
   return Object.fromEntries(
     Object.entries(config).flatMap(([name, value]) => (isSet(value) ? [[name, value]] : [])),
   );

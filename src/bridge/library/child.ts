@@ -1,4 +1,7 @@
-/** The program of a world that has a process of its own: it does what its parent's messages say, and ends with it. */
+/**
+ * Entry point of a world that runs in a child process. It handles requests from the parent, and
+ * exits when the parent does.
+ */
 import type { Door } from './Door.ts';
 import { guestDoor } from './guestDoor.ts';
 

@@ -1,14 +1,14 @@
-/** A world in a child process (`child.ts`). */
+/** The transport to a world in a child process (`child.ts`). */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { Outcome, Wish } from './child.ts';
 import type { Door } from './Door.ts';
 
-/** Beside this file in the package. */
+/** The child's entry point, which is next to this file in the package. */
 const PROGRAM = './child.mjs';
 
 export async function childDoor(flags: readonly string[]): Promise<Door> {
-  // The flags of a test runner's own Node (--test, --inspect, loaders) are not for it.
+  // Do not pass on the test runner's Node flags (--test, --inspect, loaders).
   const child = fork(fileURLToPath(new URL(PROGRAM, import.meta.url)), {
     execArgv: [],
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

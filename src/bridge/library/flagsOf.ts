@@ -1,4 +1,4 @@
-/** The library's options as the bridge's flags, so that both are checked by the same rules. */
+/** Converts the library's options to the bridge's flags, so that the same rules validate both. */
 import { checkOptions, directivesIn, isSet } from './checkOptions.ts';
 import type { ServerOptions, WorldOptions } from './slotscope.d.ts';
 
@@ -36,16 +36,17 @@ const OPTIONS: Readonly<Record<Mode, readonly string[]>> = {
   standalone: ['replicas', ...COMMON],
 };
 
-/** Throws when there is no such option. */
+/** Throws if an option is unknown. */
 export function flagsOf(mode: Mode, options: WorldOptions): readonly string[] {
   checkOptions(options, OPTIONS[mode]);
   const { config: given, password, ownProcess: _own, port = 0, ...rest } = options;
   const config = directivesIn(given);
   const { replicas = mode === 'standalone' ? 0 : 1 } = options as ServerOptions;
-  // Replicas that are refused try again without a pause, which keeps the world busy for as long as it is waited for.
+  // A replica that fails to authenticate retries without a delay, which would keep the world busy
+  // during every wait.
   if (replicas > 0 && !isSet(password) && config['requirepass'] && !config['masterauth'])
     throw new TypeError(
-      'slotscope: replicas need masterauth beside requirepass; the option password sets both',
+      'slotscope: replicas need masterauth when requirepass is set; the password option sets both',
     );
   const secrets = directivesIn({ requirepass: password, masterauth: password });
   return [
@@ -63,7 +64,7 @@ function flagOf(name: string, value: string | number | boolean | undefined): rea
   return [`${FLAGS[name]}=${isSwitch && value === true ? 0 : value}`];
 }
 
-/** A sentence of the bridge with the names of options in place of flags. */
+/** Replaces flag names with the library's option names in a message from the bridge. */
 export function inOwnWords(text: string): string {
   const names = new Map(Object.entries(FLAGS).map(([name, flag]) => [flag, name]));
   names.set('--mode', 'startCluster, startSentinel or startServer');

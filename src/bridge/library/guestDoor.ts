@@ -1,4 +1,4 @@
-/** A world in the caller's own process. */
+/** The transport to a world in the caller's own process. */
 import { orderData } from '../control/answerOrder.ts';
 import { textOf } from '../control/bytes.ts';
 import { Refusal } from '../control/ControlContext.ts';
@@ -17,7 +17,8 @@ export async function guestDoor(flags: readonly string[]): Promise<Door> {
     controlPort,
     pageUrl,
     async order(words) {
-      // What a client sent before the order comes before it, and what the order does to clients has happened after it.
+      // Deliver earlier client traffic before the command runs, and deliver its effects on clients
+      // before returning.
       await bridge.exchange();
       try {
         const answer = await orderData(context, words);

@@ -1,4 +1,7 @@
-/** `import { startCluster } from 'slotscope'`. Its types are those of `slotscope.d.ts`, which the package holds as it is. */
+/**
+ * The entry point of `import { startCluster } from 'slotscope'`. The package ships `slotscope.d.ts`
+ * unchanged as its types.
+ */
 import { childDoor } from './childDoor.ts';
 import { flagsOf, inOwnWords, type Mode } from './flagsOf.ts';
 import { guestDoor } from './guestDoor.ts';
@@ -14,7 +17,10 @@ export const startSentinel: typeof Api.startSentinel = (options) =>
 export const startServer: typeof Api.startServer = (options) =>
   start(SingleWorld, 'standalone', options);
 
-/** Nodes are given half a minute before their doors open; only unusual time-outs need this on top. */
+/**
+ * Extra time allowed for settling at startup. Nodes get 30 s before their ports open, so only
+ * unusual timeouts need this.
+ */
 const LATE_MS = 120_000;
 
 async function start<W extends TestWorld>(

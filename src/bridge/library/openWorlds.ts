@@ -30,7 +30,7 @@ export function trackOpenWorld(port: number): () => void {
 function warnAndKeepAlive(): void {
   for (const { port } of openWorlds)
     console.error(
-      `slotscope: the world on port ${port} is still open and keeps this process running. Call "await world.close()" to end it.`,
+      `slotscope: the world on port ${port} is still open and keeps this process running. Call "await world.close()" to close it.`,
     );
   keepAlive = setInterval(() => {}, KEEP_ALIVE_MS);
 }

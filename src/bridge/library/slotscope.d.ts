@@ -1,144 +1,186 @@
-/** Simulated Redis 7.0.15 nodes behind real TCP ports, for tests. The manual is docs/testing.md. */
+/**
+ * Simulated Redis 7.0.15 nodes on real TCP ports, for tests. See docs/testing.md for the manual.
+ */
 /// <reference lib="esnext.disposable" />
 
-/** Resolves when every node serves, all agree, and every replica has its copy. */
+/**
+ * Starts a Redis Cluster. Resolves when every node accepts commands, all nodes agree, and every
+ * replica is in sync.
+ */
 export declare function startCluster(options?: ClusterOptions): Promise<ClusterWorld>;
-/** A master with replicas, and Sentinels that know all of them and each other. */
+/** Starts a master with replicas, and Sentinels that have discovered all of them and each other. */
 export declare function startSentinel(options?: SentinelOptions): Promise<SentinelWorld>;
-/** One server with 16 databases, and replicas if asked for. */
+/** Starts a standalone server with 16 databases, and optionally replicas. */
 export declare function startServer(options?: ServerOptions): Promise<ServerWorld>;
 
 export interface WorldOptions {
-  /** Directives of every node's redis.conf: `{ maxmemory: '10mb', appendonly: 'yes' }`. `undefined` = not set. */
+  /**
+   * Directives for every node's redis.conf, such as `{ maxmemory: '10mb', appendonly: 'yes' }`.
+   * `undefined` values are ignored.
+   */
   readonly config?: Readonly<Record<string, string | number | undefined>> | undefined;
-  /** `requirepass` and `masterauth` of every node. Sentinels are told it, and need none themselves. */
+  /**
+   * Sets `requirepass` and `masterauth` on every node. Sentinels use it to connect to the nodes,
+   * but require no password themselves.
+   */
   readonly password?: string | undefined;
-  /** Data centres over which the nodes are spread, for the order `SITE`; 1 unless given. */
+  /** Number of data centres to spread the nodes across, for the `SITE` command. Default: 1. */
   readonly sites?: number | undefined;
-  /** There and back between two of them; 10 unless given. */
+  /** Round-trip time between two sites. Default: 10. */
   readonly siteLatencyMs?: number | undefined;
-  /** Every chance in the world derives from it; 1 unless given. */
+  /** Seed for all randomness in the simulation. Default: 1. */
   readonly seed?: number | undefined;
-  /** Port of the first node, which the others follow; free ones unless given. */
+  /** Port of the first node; the other nodes use the following ports. Default: any free range. */
   readonly port?: number | undefined;
-  /** Address to listen at and to announce; 127.0.0.1 unless given. */
+  /** Address that the nodes listen on and announce. Default: 127.0.0.1. */
   readonly host?: string | undefined;
-  /** `free`: commands cost no simulated time. */
+  /**
+   * `real` (the default) simulates the CPU time of each command. With `free`, commands take no
+   * simulated time.
+   */
   readonly cpu?: 'real' | 'free' | undefined;
-  /** Opens the control port, for other programs: this port, or a free one. */
+  /** Opens the control port for other programs. Pass a port number, or `true` for any free port. */
   readonly controlPort?: number | boolean | undefined;
-  /** Serves the page, attached to this world: at this port, or at a free one. */
+  /** Serves the page, attached to this world. Pass a port number, or `true` for any free port. */
   readonly ui?: number | boolean | undefined;
-  /** The world runs in a child process, and goes on while this one blocks, as in `execSync`. */
+  /**
+   * Runs the world in a child process, so that it keeps running while this process blocks, for
+   * example in `execSync`.
+   */
   readonly ownProcess?: boolean | undefined;
 }
 
 export interface ClusterOptions extends WorldOptions {
-  /** At most 1000; 3 unless given. */
+  /** Number of masters, at most 1000. Default: 3. */
   readonly masters?: number | undefined;
-  /** Of each master; 1 unless given. */
+  /** Number of replicas per master. Default: 1. */
   readonly replicas?: number | undefined;
-  /** Further nodes that know nobody and own nothing; alone unless masters or replicas are given. */
+  /**
+   * Number of extra nodes that have no slots and have not joined a cluster. Unless `masters` or
+   * `replicas` is also set, only these nodes start.
+   */
   readonly empty?: number | undefined;
-  /** `cluster-node-timeout`; 2000 unless given, with more than 334 masters 15000. */
+  /** `cluster-node-timeout`. Default: 2000, or 15000 with more than 334 masters. */
   readonly nodeTimeoutMs?: number | undefined;
-  /** It has run for an hour, or all nodes boot at once; unless given `cold` up to 100 nodes. */
+  /**
+   * `settled` starts a cluster that has already run for an hour; `cold` boots all nodes at once.
+   * Default: `cold` for up to 100 nodes, otherwise `settled`.
+   */
   readonly start?: 'settled' | 'cold' | undefined;
 }
 
 export interface SentinelOptions extends WorldOptions {
-  /** Called `mymaster`, `mymaster2` and so on; 1 unless given. */
+  /** Number of masters, which are named `mymaster`, `mymaster2` and so on. Default: 1. */
   readonly masters?: number | undefined;
-  /** Of each master; 2 unless given. */
+  /** Number of replicas per master. Default: 2. */
   readonly replicas?: number | undefined;
-  /** 3 unless given. */
+  /** Number of Sentinels. Default: 3. */
   readonly sentinels?: number | undefined;
-  /** A majority unless given. */
+  /** Number of Sentinels that must agree that a master is down. Default: a majority. */
   readonly quorum?: number | undefined;
-  /** `down-after-milliseconds`; 2000 unless given. */
+  /** `down-after-milliseconds`. Default: 2000. */
   readonly downAfterMs?: number | undefined;
-  /** `failover-timeout`; Redis's 180000 unless given. */
+  /** `failover-timeout`. Default: 180000, as in Redis. */
   readonly failoverTimeoutMs?: number | undefined;
 }
 
 export interface ServerOptions extends WorldOptions {
-  /** None unless given. */
+  /** Number of replicas. Default: 0. */
   readonly replicas?: number | undefined;
 }
 
-/** As ioredis (`host`, `port`) and node-redis (`url`) take it. */
+/** A node's address, in the forms that ioredis (`host`, `port`) and node-redis (`url`) accept. */
 export interface Address {
   host: string;
   port: number;
   url: string;
 }
 
-/** A node or a Sentinel: anything that has its port, or the port. */
+/** Identifies a node or a Sentinel, by its port number or by any object with that `port`. */
 export type NodeRef = { readonly port: number } | number;
 export type Nodes = NodeRef | readonly NodeRef[];
-/** The other side of a fault: nodes, all `others`, the `clients`, or several of these. */
+/**
+ * The other side of a network fault: specific nodes, all other nodes (`others`), the `clients`, or
+ * a list of these.
+ */
 export type Side = NodeRef | 'others' | 'clients' | readonly (NodeRef | 'others' | 'clients')[];
 
 export interface RestartOptions {
-  /** As a new node: no data, and in a Cluster another identity. */
+  /**
+   * Deletes the node's files first, so it starts with no data and, in a cluster, with a new node
+   * ID.
+   */
   readonly withoutFiles?: boolean | undefined;
-  /** Another port, which it keeps. */
+  /** Restarts the node on this port, which it also uses for later restarts. */
   readonly port?: number | undefined;
-  /** Directives for this start alone. */
+  /** Directives that apply to this start only. */
   readonly config?: Readonly<Record<string, string | number | undefined>> | undefined;
 }
 
 export type DiskFault =
-  /** No room is left. */
+  /** Fills the disk. */
   | 'full'
-  /** Room and speed as before. */
+  /** Restores the disk's free space and speed. */
   | 'free'
-  /** Each fsync takes so much longer. */
+  /** Adds this delay to each fsync. */
   | { readonly slowMs: number }
-  /** Of a dead node: so much is gone from the end of its append-only file. */
+  /** Truncates the append-only file by this many bytes. The node must be dead. */
   | { readonly tearBytes: number }
-  /** Of a dead node: four bytes in the middle of that file are overwritten. */
-  | { readonly spoil: 'aof' | 'rdb' };
+  /** Overwrites four bytes in the middle of the AOF or the RDB file. The node must be dead. */
+  | { readonly corrupt: 'aof' | 'rdb' }
+  | {
+      /** @deprecated Use `corrupt`. */
+      readonly spoil: 'aof' | 'rdb';
+    };
 
 export interface ErrorOptions {
-  /** 1 unless given; `Infinity` = until `heal()`. */
+  /** Number of commands to reject. Default: 1. `Infinity` rejects them until `heal()` is called. */
   readonly times?: number | undefined;
-  /** Only commands that have this key. */
+  /** Rejects only commands that use this key. */
   readonly key?: string | Uint8Array | undefined;
-  /** Only at this node. */
+  /** Rejects only commands that are sent to this node. */
   readonly node?: NodeRef | undefined;
 }
 
 export interface UntilOptions {
-  /** Simulated time that may be leapt; a minute unless given. */
+  /** Maximum simulated time to fast-forward. Default: 60000. */
   readonly withinMs?: number | undefined;
-  /** Real time that is waited after that, for the timers of clients; 3000 unless given. */
+  /** Real time to keep waiting after `withinMs`, so that client timers can fire. Default: 3000. */
   readonly graceMs?: number | undefined;
 }
 
 export interface LostWrite {
   key: string;
-  /** Empty in one entry that stands for all writes that are no longer known by name. */
+  /**
+   * The command and its arguments. Empty in the one entry that summarizes all writes whose details
+   * were not recorded.
+   */
   command: string[];
-  /** The node that acknowledged it, and when, as `Status.timeMs` counts. */
+  /**
+   * Port of the node that acknowledged the write. `timeMs` is when it did so, on the clock of
+   * `Status.timeMs`.
+   */
   port: number;
   timeMs: number;
-  /** A code such as `asyncReplication`, `minorityMaster`, `emptyRestart` or `notOnDisk`; in `atRisk()` it is `atRisk`. */
+  /**
+   * A reason code such as `asyncReplication`, `minorityMaster`, `emptyRestart` or `notOnDisk`. In
+   * the result of `atRisk()` it is `atRisk`.
+   */
   reason: string;
-  /** The same for people. */
+  /** The reason as a human-readable sentence. */
   why: string;
 }
 
 export interface NodeInfo extends Address {
-  /** As the page calls it: `A`, `A/1`, `S1`. */
+  /** The node's name in the page, such as `A`, `A/1` or `S1`. */
   name: string;
-  /** `off`: its machine has no power. */
+  /** State of the process. `off` means that its host is powered off. */
   state: 'up' | 'paused' | 'dead' | 'off';
-  /** By its own belief; `unknown` while it is dead. */
+  /** The role that the node itself reports, or `unknown` while it is dead. */
   role: 'master' | 'replica' | 'sentinel' | 'unknown';
-  /** Port of the master that it follows. */
+  /** Port of the master that this node replicates from, or null. */
   master: number | null;
-  /** A replica's link to its master, and the bytes that it is behind. */
+  /** State of a replica's link to its master. `lagBytes` is its replication lag. */
   link: 'up' | 'syncing' | 'down' | 'never' | null;
   lagBytes: number;
   clusterState: 'ok' | 'fail' | null;
@@ -148,23 +190,23 @@ export interface NodeInfo extends Address {
   clients: number;
 }
 
-/** What one Sentinel believes of one master; both by their ports. */
+/** One Sentinel's view of one master. `sentinel` and `master` are ports. */
 export interface Belief {
   sentinel: number;
   name: string;
   master: number;
   state: 'up' | 'sdown' | 'odown';
-  /** The step of a failover that it leads. */
+  /** The current step of the failover that this Sentinel is leading, or null. */
   failover: string | null;
 }
 
 export interface NetworkFault {
-  /** What `heal` takes. */
+  /** Pass this ID to `heal()` to remove the fault. */
   id: number;
   kind: 'cut' | 'slow' | 'lossy';
   from: number[];
   to: number[];
-  /** Clients are on the side of `to`. */
+  /** Whether the clients are on the same side as the `to` nodes. */
   withClients: boolean;
   isOneWay: boolean;
   addedMs: number;
@@ -174,83 +216,144 @@ export interface Status {
   /** Simulated time since the processes started. */
   timeMs: number;
   seed: number;
-  /** What `settled()` would wait for first; null = nothing. */
+  /** The first condition that `settled()` would wait for, or null if the world has settled. */
   waitingFor: string | null;
-  /** Sentinels, too. */
+  /** All nodes, including Sentinels. */
   nodes: NodeInfo[];
   beliefs: Belief[];
   faults: NetworkFault[];
   latencyMs: number;
 }
 
-/** What cannot be done rejects, with a sentence that says what can. */
+/**
+ * A running simulated deployment. If an operation is not possible, its promise rejects with an
+ * error that explains why.
+ */
 export interface World extends AsyncDisposable {
-  /** The nodes that hold data: those that began as masters, then their replicas. */
+  /** Addresses of the data nodes: first the initial masters, then their replicas. */
   readonly nodes: Address[];
-  /** Null unless asked for. */
+  /** The control port, or null unless the `controlPort` option is set. */
   readonly controlPort: number | null;
+  /** The URL of the page, or null unless the `ui` option is set. */
   readonly pageUrl: string | null;
 
-  /** So much time passes in the world, as fast as it goes; a day at most. Timers of clients do not leap. */
+  /**
+   * Fast-forwards simulated time by `ms`, up to one day. The timers of your clients are not
+   * affected.
+   */
   advance(ms: number): Promise<void>;
   /**
-   * Time leaps until whoever is gone has been noticed and replaced, views agree and replicas have everything.
-   * Rejects with what is missing after `withinMs` of simulated time, half an hour unless given.
+   * Fast-forwards until all failures have been detected, failovers have finished, all nodes agree
+   * and all replicas are in sync. After `withinMs` of simulated time (default: 30 minutes), rejects
+   * with the condition that is still unmet.
    *
-   * @returns simulated ms that it took
+   * @returns the simulated time that it took, in ms
    */
   settled(options?: { readonly withinMs?: number | undefined }): Promise<number>;
-  /** Time leaps until the condition gives something truthy, which is returned. To throw is to say "not yet". */
+  /**
+   * Fast-forwards until `condition` returns a truthy value, and resolves with that value. If
+   * `condition` throws, it is retried.
+   */
   until<T>(condition: () => T, options?: UntilOptions): Promise<Truthy<Awaited<T>>>;
-  /** Time leaps until the promise is fulfilled or rejected, and so is this. */
+  /** Fast-forwards until `promise` settles, then resolves or rejects with its result. */
   until<T>(promise: PromiseLike<T>, options?: UntilOptions): Promise<T>;
-  /** The world is as at its start, on the same ports: no data, no faults, the true time. All connections end. */
+  /**
+   * Restores the initial state on the same ports, with no data, no faults and the clocks at real
+   * time. Closes all client connections.
+   */
   reset(): Promise<void>;
 
-  /** The master that has this key; a dead one until it is replaced. */
+  /**
+   * Returns the master that owns this key. A dead master remains the owner until it is failed over.
+   */
   ownerOf(key: string | Uint8Array): Promise<Address>;
-  /** The running nodes that follow this one. */
+  /** Returns the running nodes that replicate from `master`. */
   replicasOf(master: NodeRef): Promise<Address[]>;
+  /** Returns the state of every node, and the active network faults. */
   status(): Promise<Status>;
-  /** The acknowledged writes that no process and no file holds, oldest first. To rule out data loss, check `atRisk()` too. */
+  /**
+   * Returns the acknowledged writes that no longer exist in memory or on disk on any node, oldest
+   * first. To rule out data loss, also check `atRisk()`.
+   */
   lost(): Promise<LostWrite[]>;
-  /** The acknowledged writes that only a file, or a node that is down, paused or replaced, holds; oldest first. */
+  /**
+   * Returns the acknowledged writes that exist only on disk, or on a node that is down, paused or
+   * replaced, oldest first.
+   */
   atRisk(): Promise<LostWrite[]>;
 
-  /** kill -9: its port refuses, its connections end. */
+  /** Kills the node, like `kill -9`. Its connections close, and its port refuses new ones. */
   kill(node: NodeRef): Promise<void>;
-  /** Starts it again, after a kill if it runs. */
+  /** Restarts the node. If it is running, it is killed first. */
   restart(node: NodeRef, options?: RestartOptions): Promise<void>;
-  /** SIGSTOP: it stays silent, its port still accepts. */
+  /**
+   * Freezes the node, like SIGSTOP. It stops responding, but its port still accepts connections.
+   */
   pause(node: NodeRef): Promise<void>;
+  /** Resumes a paused node, like SIGCONT. */
   resume(node: NodeRef): Promise<void>;
-  /** What was not on its disk is lost, and nobody is told. */
+  /**
+   * Powers off the node's host. Data that has not reached the disk is lost, and peers are not
+   * notified.
+   */
   powerOff(node: NodeRef): Promise<void>;
+  /** Powers on the node's host, which starts the node from the files on its disk. */
   powerOn(node: NodeRef): Promise<void>;
-  /** Nothing passes between the two sides; `b` is all other nodes unless given. `oneWay`: nothing of `a` reaches `b`. */
+  /**
+   * Creates a network partition between `a` and `b` (default: all other nodes). With `oneWay`, only
+   * traffic from `a` to `b` is dropped.
+   */
   cut(a: Nodes, b?: Side, options?: { readonly oneWay?: boolean | undefined }): Promise<void>;
-  /** One-way latency between all nodes, or added between two sides; 0 takes it back. */
+  /**
+   * Sets the one-way latency between all nodes. If `a` is given, adds latency between `a` and `b`
+   * instead, and 0 removes it.
+   */
   latency(ms: number, a?: Nodes, b?: Side): Promise<void>;
-  /** Undoes every cut, latency and forced error, or the fault that `status()` shows with this id. */
+  /**
+   * Removes all network faults and forced errors, or only the fault that has this `id` in
+   * `status()`.
+   */
   heal(id?: number): Promise<void>;
+  /** Injects a disk fault on the node, or restores its disk. */
   disk(node: NodeRef, fault: DiskFault): Promise<void>;
-  /** Its wall clock jumps, back if negative; `right` sets it to the world's time again. */
+  /**
+   * Shifts the node's wall clock by `ms`, backwards if negative. `right` resets it to the world's
+   * time.
+   */
   clock(node: NodeRef, ms: number | 'right'): Promise<void>;
-  /** Resets the connections of clients, to these nodes or to all. @returns how many */
+  /**
+   * Resets the client connections to these nodes, or to all nodes.
+   *
+   * @returns the number of connections that were reset
+   */
   disconnect(nodes?: Nodes): Promise<number>;
-  /** The next such command (`SET`, `CLUSTER SLOTS`, `*`) gets this error (`OOM no room`), and is not executed. */
+  /**
+   * Rejects the next matching command (such as `SET`, `CLUSTER SLOTS`, or `*` for any) with `error`
+   * (such as `OOM command not allowed`), without executing it.
+   */
   forceError(command: string, error: string, options?: ErrorOptions): Promise<void>;
 
-  /** The end of what it logged, 50 lines unless told. */
+  /** Returns the last lines of the node's log. Default: 50 lines. */
   log(node: NodeRef, lines?: number): Promise<string>;
-  /** An address that opens this very run in the page: the one that `npx slotscope` serves, unless another is named. */
+  /**
+   * Returns a URL that replays this run in the page. `page` defaults to the address that `npx
+   * slotscope` serves.
+   */
   link(page?: string): Promise<string>;
-  /** Status, logs, lost writes and link, for a test that failed. It still answers after `close()`. */
+  /**
+   * Returns the status, logs, lost writes and link as text, to debug a failed test. It also works
+   * after `close()`.
+   */
   report(): Promise<string>;
-  /** Any word of the control port, with its answer as JSON has it. */
-  order(...words: readonly (string | number | Uint8Array)[]): Promise<unknown>;
+  /**
+   * Runs any control-port command, such as `control('SITE', 2, 'OFF')`, and returns its reply as
+   * parsed JSON.
+   */
+  control(...args: readonly (string | number | Uint8Array)[]): Promise<unknown>;
+  /** @deprecated Use `control()`. */
+  order(...args: readonly (string | number | Uint8Array)[]): Promise<unknown>;
 
-  /** Ends all connections and frees the ports. An open world keeps the process running. */
+  /** Closes all connections and frees the ports. An open world keeps the process running. */
   close(): Promise<void>;
 }
 
@@ -262,9 +365,9 @@ export interface SentinelWorld extends World {
   readonly sentinels: Address[];
   /** The Sentinels' name for the first master: `mymaster`. */
   readonly name: string;
-  /** The node that the Sentinels name now. */
+  /** Returns the current master, as reported by the Sentinels. */
   master(name?: string): Promise<Address>;
 }
 
-/** It has the address of its first node. */
+/** A standalone deployment. `host`, `port` and `url` are the address of its first node. */
 export interface ServerWorld extends World, Readonly<Address> {}

@@ -1,17 +1,21 @@
 /**
- * Lets time leap until something holds that only the caller can judge.
+ * Fast-forwards until the caller's condition holds.
  *
- * A condition may wait for the world (a blocked command) or for its client's own timers (a reconnect). So time leaps on
- * while an answer is outstanding, if slowly; and when the simulated time is used up, some real time is waited, too.
+ * A condition may be waiting for the world (a blocked command) or for its client's own timers (a
+ * reconnect). Time therefore keeps advancing, slowly, while the condition is pending. When the
+ * simulated time runs out, a grace period of real time follows.
  */
 import { clearTimeout, monotonicMs, setTimeout } from '../realTime.ts';
 import { checkOptions } from './checkOptions.ts';
 import type { UntilOptions } from './slotscope.d.ts';
 
 const STEP_MS_MIN = 100;
-/** A step is this part of the way so far. */
+/** Each step is 1/20 of the time skipped so far. */
 const STEP_SHARE = 20;
-/** Real ms that an answer is waited for before time leaps again, and between two questions once it may not. */
+/**
+ * Real time to wait for a pending condition before advancing again. Also the polling interval in
+ * the grace period.
+ */
 const PATIENCE_MS = 10;
 
 type Answer = { readonly value: unknown } | { readonly thrown: unknown };
@@ -27,7 +31,7 @@ export async function until(
   if (!isCondition && typeof wanted?.then !== 'function')
     throw new TypeError('slotscope: until takes a function or a promise');
   if (!(withinMs >= 0 && graceMs >= 0))
-    throw new TypeError('slotscope: withinMs and graceMs are numbers of ms, from 0 on');
+    throw new TypeError('slotscope: withinMs and graceMs must be non-negative numbers');
   const ask = (): Promise<Answer> => answerOf(isCondition ? wanted : () => wanted);
   let [leaptMs, endMs] = [0, Infinity];
   let last: Answer | null = null;
@@ -44,7 +48,7 @@ export async function until(
       endMs = Math.min(endMs, monotonicMs() + graceMs);
       if (answer !== null) await withinPatience(new Promise(() => {}));
     }
-    // Also a leap by nothing finds out that the world was closed.
+    // Advance even by 0 ms, because that detects a closed world.
     await advance(Math.floor(stepMs));
     leaptMs += Math.floor(stepMs);
   }
@@ -58,7 +62,7 @@ async function answerOf(condition: () => unknown): Promise<Answer> {
   }
 }
 
-/** Null: it is still outstanding. */
+/** Resolves with the result, or with null if it is still pending after `PATIENCE_MS`. */
 function withinPatience(question: Promise<Answer>): Promise<Answer | null> {
   return new Promise((resolve) => {
     const timer = setTimeout(() => resolve(null), PATIENCE_MS);
@@ -68,7 +72,7 @@ function withinPatience(question: Promise<Answer>): Promise<Answer | null> {
 
 function notMet(withinMs: number, last: Answer | null): Error {
   const text = `slotscope: still waiting after ${withinMs} ms of simulated time`;
-  if (last === null) return new Error(`${text}; no answer came`);
-  if ('value' in last) return new Error(`${text}; the condition gave ${String(last.value)}`);
+  if (last === null) return new Error(`${text}; the promise is still pending`);
+  if ('value' in last) return new Error(`${text}; the condition returned ${String(last.value)}`);
   return new Error(`${text}; the condition threw ${String(last.thrown)}`, { cause: last.thrown });
 }

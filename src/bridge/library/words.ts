@@ -1,4 +1,4 @@
-/** Arguments of the library's methods as words of the control port. */
+/** Converts the arguments of the library's methods to control-command arguments. */
 import { checkOptions, directivesIn, isSet } from './checkOptions.ts';
 import type { DiskFault, ErrorOptions, NodeRef, RestartOptions, Side } from './slotscope.d.ts';
 
@@ -7,8 +7,8 @@ type Word = string | number | Uint8Array;
 export function portOf(node: NodeRef): number {
   const port = typeof node === 'number' ? node : node?.port;
   if (typeof port === 'number') return port;
-  const hint = node instanceof Promise ? ', not a promise of one: an await is missing' : '';
-  throw new TypeError(`slotscope: a node is its port or an object with a port${hint}`);
+  const hint = node instanceof Promise ? ', not a promise; add the missing await' : '';
+  throw new TypeError(`slotscope: a node must be a port number or an object with a port${hint}`);
 }
 
 export function sideOf(side: Side): string {
@@ -35,7 +35,7 @@ export function diskWords(fault: DiskFault): readonly Word[] {
   checkOptions(fault, kinds);
   const given = Object.entries<Word>(fault).filter(([, value]) => isSet(value));
   if (given.length !== 1)
-    throw new TypeError(`slotscope: a disk fault has exactly one of ${kinds.join(', ')}`);
+    throw new TypeError(`slotscope: a disk fault must have exactly one of ${kinds.join(', ')}`);
   return given.flatMap(([kind, value]) => [DISK_WORDS[kind as keyof typeof DISK_WORDS], value]);
 }
 

@@ -1,8 +1,8 @@
 /**
- * Serves the page over HTTP and lets it attach to the world by WebSocket.
+ * Serves the page over HTTP, and lets it attach to the world through a WebSocket.
  *
- * Only this machine may, unless there is a token: then everybody must show it. A page of another site
- * cannot attach from its reader's browser: host and origin must be ours.
+ * Without a token, only this machine has access. With a token, every client must present it. The
+ * Host and Origin headers are checked, so another website cannot attach from the user's browser.
  */
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -23,18 +23,20 @@ export interface PageAccess {
   readonly token: string | null;
 }
 
-/** The world of now: RESET puts another in its place. */
+/** Returns the current world, which changes on RESET. */
 type Shown = () => Pick<Life, 'world' | 'recorder'>;
 
-/** Said before there is a page that could choose the language. */
+/**
+ * These errors are in both languages, because they appear before the page can select a language.
+ */
 const ONLY_HERE =
-  'Only this machine is let in, by its own name. With --token the bridge lets others in, too.\n' +
-  '只允许本机以其自身的名称访问。用 --token 启动桥后，其他机器也可以访问。';
+  'Access is allowed only from this machine, through localhost or a loopback address. Start the bridge with --token to allow remote access.\n' +
+  '只允许本机通过 localhost 或回环地址访问。如需远程访问，请在启动时加上 --token。';
 const TOKEN_WANTED =
-  'Whoever shows the token is let in: open the address that the bridge printed at its start. It ends in ?token=...\n' +
+  'A token is required. Open the URL that the bridge printed at startup, which ends in ?token=...\n' +
   '出示令牌才能访问：请打开桥启动时打印的地址，它以 ?token=... 结尾。';
 
-/** Longest message of a page: a workload to replay is the longest. */
+/** Maximum size of a message from a page. The largest messages are workloads to replay. */
 const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;
 
 export class PageServer {
@@ -58,11 +60,16 @@ export class PageServer {
     );
   }
 
-  /** Rejects with a plain reason when the port cannot be had or there is no page. @returns the port */
+  /**
+   * Starts listening. Rejects with a readable message if the port cannot be opened or the page is
+   * not built.
+   *
+   * @returns the actual port
+   */
   open(): Promise<number> {
     const { host, port } = this.access;
     if (findFile(this.folder, '/') === undefined)
-      return Promise.reject(new Error('the page is not built; npm run build builds it'));
+      return Promise.reject(new Error('the page is not built; run npm run build first'));
     return new Promise((resolve, reject) => {
       this.server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
       this.server.listen({ host, port }, () =>
@@ -71,17 +78,17 @@ export class PageServer {
     });
   }
 
-  /** A turn of the loop has ended: every page is told what is new. */
+  /** Sends updates to every page. Called at the end of each loop iteration. */
   turn(): void {
     for (const page of this.pages) page.turn();
   }
 
-  /** Nobody looks back any more. */
+  /** Returns every page that is viewing the past to the present. */
   follow(): void {
     for (const page of this.pages) page.follow();
   }
 
-  /** The world that they show is gone. */
+  /** Disconnects all pages, because their world is being discarded. */
   detachAll(): void {
     for (const page of this.pages) page.close();
     this.pages.clear();
@@ -98,7 +105,7 @@ export class PageServer {
     if (url === null || !this.isHostOurs(url) || !isSeen(request, this.access.token))
       return end(response, 403, ONLY_HERE);
     if (request.method !== 'GET' && request.method !== 'HEAD')
-      return end(response, 405, 'GET or HEAD.');
+      return end(response, 405, 'Only GET and HEAD are allowed.');
     if (url.pathname === '/workload.txt') return this.sendWorkload(url, response);
     const file = findFile(this.folder, url.pathname);
     if (file === undefined) return end(response, 404, 'Not found.');
@@ -153,7 +160,10 @@ export class PageServer {
     return token === null || sameToken(url.searchParams.get('token') ?? '', token);
   }
 
-  /** A name that somebody else's DNS points at us is not ours. */
+  /**
+   * Guards against DNS rebinding: without a token, the Host header must be localhost or a loopback
+   * address.
+   */
   private isHostOurs({ hostname }: URL): boolean {
     const plain = hostname.replace(/^\[|\]$/g, '');
     return plain === 'localhost' || isLoopback(plain) || this.access.token !== null;
@@ -165,7 +175,7 @@ export class PageServer {
   }
 }
 
-/** Whether somebody at this address may see anything at all. */
+/** Whether a client at this remote address may access the server at all. */
 function isSeen(request: IncomingMessage, token: string | null): boolean {
   return token !== null || isLoopback(request.socket.remoteAddress);
 }

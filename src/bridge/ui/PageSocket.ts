@@ -1,5 +1,6 @@
 /**
- * One page's WebSocket: the worker's messages as JSON, frames as bytes. What it sends wrong closes it alone.
+ * The WebSocket of one attached page. It carries the worker's messages as JSON and frames as binary
+ * data. An invalid message closes only this socket.
  */
 import type { RawData, WebSocket } from 'ws';
 import { LiveViewer } from '../../host/live/LiveViewer.ts';
@@ -9,7 +10,7 @@ import type { ToPage } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Starts } from '../Starts.ts';
 
-/** Bytes on their way to a page beyond which it is told nothing new for now. */
+/** Updates to a page are suspended while more than this many bytes are waiting to be sent. */
 const WAITING_BYTES_MAX = 4 * 1024 * 1024;
 /** Close codes of RFC 6455. */
 const NOT_UNDERSTOOD = 1003;
@@ -29,7 +30,7 @@ export class PageSocket {
     };
     this.viewer = new LiveViewer(port, world);
     socket.on('message', (data, isBinary) => this.receive(data, isBinary));
-    // A frame that is none: the library closes this connection; `close` follows.
+    // On an invalid WebSocket frame, `ws` closes the connection and a `close` event follows.
     socket.on('error', () => {});
     socket.on('close', () => {
       this.viewer.close();
@@ -65,7 +66,7 @@ export class PageSocket {
       return this.socket.send(JSON.stringify(message));
     const { buffer } = message.payload;
     const [bytes = 0] = new Float64Array(buffer, FrameHeader.byteLength * 8, 1);
-    // The buffer is written to again when this has left.
+    // Return the buffer to the pool only after it has been sent, because it will be overwritten.
     this.socket.send(Buffer.from(buffer, 0, bytes), { binary: true }, () =>
       this.viewer.pool.giveBack(buffer),
     );

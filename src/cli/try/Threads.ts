@@ -1,11 +1,14 @@
-/** Node's threads as the workers of many runs. Each is the program itself, started anew. */
+/** A pool of Node worker threads for an experiment. Each thread runs this same program. */
 import { once } from 'node:events';
 import { parentPort, Worker } from 'node:worker_threads';
 import { engineApi } from '../../engine/engineApi.ts';
 import { measureRuns } from '../../analysis/experiments/measureRuns.ts';
 import type { Workers } from '../../analysis/experiments/Workers.ts';
 
-/** Worlds are made and dropped all the time: with room for the young, few of them are ever copied. */
+/**
+ * Size of each thread's young generation. Worlds are short-lived, so with enough space the garbage
+ * collector rarely copies one.
+ */
 const YOUNG_MB = 96;
 
 export class Threads implements Workers {
@@ -27,7 +30,7 @@ export class Threads implements Workers {
       this.idle.push(thread);
       return answer;
     } catch (thrown) {
-      const text = `The run of seed ${plan.setup.seed} cannot be computed: ${(thrown as Error).message}.`;
+      const text = `The run with seed ${plan.setup.seed} failed: ${(thrown as Error).message}.`;
       return { ok: false, error: { code: 'tryFailed', text } };
     }
   };
@@ -45,7 +48,7 @@ export class Threads implements Workers {
   }
 }
 
-/** What a thread does: it answers each plan with its figures. */
+/** The entry point of a worker thread, which replies to each plan with the measured metrics. */
 export function servePlans(): void {
   parentPort?.on('message', (plan: unknown) =>
     parentPort?.postMessage(measureRuns(engineApi, plan)),

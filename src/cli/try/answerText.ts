@@ -1,4 +1,4 @@
-/** The answer to a question for a terminal and for a script, in the page's own sentences. */
+/** Formats the results of an experiment as text or JSON, using the same sentences as the page. */
 import { isolate } from '../../base/isolate.ts';
 import { addWords, wordsIn, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
@@ -41,7 +41,7 @@ export function answerText(inquiry: Experiment): string {
   return [sentences, basis, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
 }
 
-/** Why the experiment did not take place; empty = it did. */
+/** Explains why the experiment is invalid, or returns an empty string if it is valid. */
 export function invalidText(inquiry: Experiment): string {
   return sayInvalid(englishWords(), inquiry).join(' ');
 }
@@ -63,7 +63,7 @@ function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
   ]);
 }
 
-/** An outage that never ended is null. */
+/** Formats the results as JSON. An outage that never ended is written as null. */
 export function answerJson(inquiry: Experiment, holds: boolean): string {
   const t = englishWords();
   const { many, search } = inquiry;

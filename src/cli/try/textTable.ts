@@ -1,4 +1,4 @@
-/** A table for a terminal, whose columns line up in any script. */
+/** Formats a table for a terminal, with columns that stay aligned for wide characters too. */
 import { isolate } from '../../base/isolate.ts';
 
 const GRAPHEMES = new Intl.Segmenter('en', { granularity: 'grapheme' });
@@ -7,7 +7,10 @@ const WIDE =
   /^[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]|\p{Emoji_Presentation}|\ufe0f/u;
 const INVISIBLE = /^[\p{Mark}\p{Format}]+$/u;
 
-/** Each cell stays on one line, and its control characters cannot steer the terminal. */
+/**
+ * Each cell stays on one line, and its control characters are neutralized so that they cannot
+ * affect the terminal.
+ */
 export function textTable(given: readonly (readonly string[])[]): string {
   const rows = given.map((row) =>
     row.map((text) => isolate(text.replaceAll(/[\t\r\n\u2028\u2029]+/g, ' '))),
@@ -24,7 +27,7 @@ export function textTable(given: readonly (readonly string[])[]): string {
     .join('\n');
 }
 
-/** In terminal columns. */
+/** Display width in terminal columns. */
 function widthOf(text: string): number {
   let width = 0;
   for (const { segment } of GRAPHEMES.segment(text))

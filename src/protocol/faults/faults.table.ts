@@ -32,7 +32,7 @@ const FAULTS = {
     forms: [
       {
         control: 'KILL port',
-        about: 'kill -9 of a node: its port refuses, its connections end',
+        about: 'kill the node (kill -9); its connections close and its port refuses new ones',
         lesson: 'kill {node}',
       },
     ],
@@ -95,7 +95,7 @@ const FAULTS = {
       {
         control: 'RESTART port [WITHOUT-FILES] [AT port] [--directive value ...]',
         about:
-          'starts it again, with its files or as an empty new node; AT another port, which it keeps; directives hold for this start alone',
+          'restart the node, with its files or as a new empty node; AT moves it to another port permanently; directives apply to this start only',
         lesson: 'restart {node}',
         with: { files: 'kept' },
         options: { 'WITHOUT-FILES': { files: 'lost' }, AT: { address: 'new' } },
@@ -124,7 +124,8 @@ const FAULTS = {
     forms: [
       {
         control: 'PAUSE port',
-        about: 'SIGSTOP: it stays silent, its port still accepts',
+        about:
+          'freeze the node (SIGSTOP); it stops responding, but its port still accepts connections',
         lesson: 'pause {node}',
       },
     ],
@@ -145,7 +146,9 @@ const FAULTS = {
         icon: 'play',
       },
     },
-    forms: [{ control: 'RESUME port', about: 'SIGCONT', lesson: 'resume {node}' }],
+    forms: [
+      { control: 'RESUME port', about: 'resume a paused node (SIGCONT)', lesson: 'resume {node}' },
+    ],
   },
   'host.powerCut': {
     fields: { node: NODE },
@@ -170,7 +173,7 @@ const FAULTS = {
     forms: [
       {
         control: 'POWEROFF port',
-        about: 'its machine loses power: what was not on disk is lost, nobody is told',
+        about: 'power off the host; data not yet on disk is lost, and peers are not notified',
         lesson: 'power off {node}',
       },
     ],
@@ -195,7 +198,7 @@ const FAULTS = {
     forms: [
       {
         control: 'POWERON port',
-        about: 'its machine starts again, and it with it',
+        about: 'power on the host and start the node',
         lesson: 'power on {node}',
       },
     ],
@@ -238,13 +241,13 @@ const FAULTS = {
       {
         control: 'CUT a b',
         about:
-          'nothing passes between a and b: ports, several with commas; b may be * (all others)',
+          'partition a from b; each is a comma-separated list of ports, and b may be * (all other nodes)',
         lesson: 'cut {a} from {b}',
         with: { ways: 'both', clients: false },
       },
       {
         control: 'CUT-ONE-WAY a b',
-        about: 'nothing of a reaches b; the other way works',
+        about: 'drop traffic from a to b, but not from b to a',
         with: { ways: 'one', clients: false },
       },
     ],
@@ -324,7 +327,7 @@ const FAULTS = {
         icon: 'disk',
       },
     },
-    forms: [{ control: 'DISK port FULL', about: 'no room is left on its disk: snapshots fail' }],
+    forms: [{ control: 'DISK port FULL', about: 'fill the disk, so that snapshots fail' }],
   },
   /** Adds latency to each fsync. */
   'disk.slow': {
@@ -354,7 +357,7 @@ const FAULTS = {
         with: { addedUs: 1_000_000 },
       },
     },
-    forms: [{ control: 'DISK port SLOW ms', about: 'each fsync takes so many ms more' }],
+    forms: [{ control: 'DISK port SLOW ms', about: 'add this delay to each fsync' }],
   },
   'disk.free': {
     fields: { node: NODE },
@@ -372,7 +375,7 @@ const FAULTS = {
         icon: 'disk',
       },
     },
-    forms: [{ control: 'DISK port FREE', about: 'room and speed as before' }],
+    forms: [{ control: 'DISK port FREE', about: 'restore the free space and speed of the disk' }],
   },
   /** Truncates the newest incremental append-only file. */
   'disk.tear': {
@@ -393,7 +396,7 @@ const FAULTS = {
     forms: [
       {
         control: 'DISK port TEAR bytes',
-        about: 'so many bytes are gone from the end of the append-only file of a dead node',
+        about: 'truncate the append-only file of a dead node by this many bytes',
       },
     ],
   },
@@ -422,11 +425,15 @@ const FAULTS = {
     },
     forms: [
       {
-        control: 'DISK port SPOIL AOF',
-        about: 'four bytes in the middle of the newest increment of a dead node are overwritten',
+        control: 'DISK port CORRUPT AOF',
+        about: 'overwrite four bytes in the middle of the newest incremental AOF of a dead node',
         with: { file: 'aof' },
       },
-      { control: 'DISK port SPOIL RDB', about: 'the same of its dump', with: { file: 'rdb' } },
+      {
+        control: 'DISK port CORRUPT RDB',
+        about: 'overwrite four bytes in the middle of the RDB file of a dead node',
+        with: { file: 'rdb' },
+      },
     ],
   },
   /** The machine's wall clock jumps forward or back. Elapsed time is unaffected. */
@@ -467,7 +474,10 @@ const FAULTS = {
       },
     },
     forms: [
-      { control: 'CLOCK port ms', about: 'its wall clock jumps by so many ms, back if negative' },
+      {
+        control: 'CLOCK port ms',
+        about: 'shift the wall clock of the node by ms, backwards if negative',
+      },
     ],
   },
   'clock.right': {
@@ -486,7 +496,12 @@ const FAULTS = {
         icon: 'clock',
       },
     },
-    forms: [{ control: 'CLOCK port RIGHT', about: 'it shows the true time again' }],
+    forms: [
+      {
+        control: 'CLOCK port RIGHT',
+        about: 'reset the wall clock of the node to the correct time',
+      },
+    ],
   },
   /**
    * The node's hostname stops resolving, as when a container is removed. A server that looks it up
@@ -523,12 +538,12 @@ const FAULTS = {
     forms: [
       {
         control: 'NAME port GONE',
-        about: 'nobody finds it by its name any more, and is told so at once',
+        about: 'make DNS lookups of the node fail immediately',
         with: { answerUs: 0 },
       },
       {
         control: 'NAME port SLOW ms',
-        about: 'the same, but who asks stands still for so many ms each time',
+        about: 'make DNS lookups of the node fail after blocking the caller for ms',
       },
     ],
   },
@@ -548,7 +563,7 @@ const FAULTS = {
         icon: 'name',
       },
     },
-    forms: [{ control: 'NAME port BACK', about: 'its name leads to it again' }],
+    forms: [{ control: 'NAME port BACK', about: 'make DNS lookups of the node succeed again' }],
   },
   /** Undoes one link fault by its id (see `LinkFault`), or all of them. */
   'link.heal': {
