@@ -39,7 +39,7 @@ const TEXT_CHARS_MAX = 200;
 const PROMPT = /[?:] $/;
 const AT_PROMPT = 'redis-cli was still waiting for the answer to a prompt';
 const UNREAD =
-  'redis-cli --cluster was still running in the same console, and never read this line';
+  'redis-cli --cluster was still running in the same console, so this line was never executed';
 /** For these commands, a closed connection counts as success. */
 const CLOSING = /^(?:shutdown|debug|client|quit|acl)$/;
 /** For these commands, blocking without a reply counts as success. */

@@ -10,6 +10,6 @@ const TRIED_NODES_MAX = 200;
 /** Returns an error if a run has too many nodes for what-if simulations, otherwise null. */
 export function tooLargeToTry(given: number): Required<RequestError> | null {
   if (given <= TRIED_NODES_MAX) return null;
-  const text = `Only runs of up to ${TRIED_NODES_MAX} nodes are tried in copies; this one has ${given}.`;
+  const text = `What-if simulations are limited to ${TRIED_NODES_MAX} nodes, but this run has ${given}.`;
   return { code: 'tooLargeToTry', text, params: { max: TRIED_NODES_MAX, given } };
 }

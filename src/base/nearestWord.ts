@@ -45,6 +45,6 @@ export function refuseWord(kind: string, word: string, known: readonly string[])
   const nearest = nearestWord(word, known);
   if (nearest !== null) return `there is no ${kind} ${word}, did you mean ${nearest}?`;
   const all =
-    known.length > LISTED_MAX || known.length === 0 ? '' : `; there are ${known.join(', ')}`;
+    known.length > LISTED_MAX || known.length === 0 ? '' : `; expected one of ${known.join(', ')}`;
   return `there is no ${kind} ${word}${all}`;
 }

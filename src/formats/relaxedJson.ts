@@ -9,7 +9,7 @@ import { InputError } from './InputError.ts';
 type Expected = 'value' | 'name' | 'colon' | 'comma' | 'end';
 
 const CAUSES: Readonly<Record<Expected, string>> = {
-  value: 'a value is missing, or a text is not in double quotes',
+  value: 'a value is missing, or a string is not in double quotes',
   name: 'a field name in double quotes is missing',
   colon: 'the colon after a field name is missing',
   comma: 'a comma or a closing bracket is missing',

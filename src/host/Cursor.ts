@@ -71,7 +71,7 @@ export class Cursor {
    */
   catchUp({ nowUs, events, inputs }: Moment): void {
     while (this.inputs < inputs) {
-      const next = must(this.branch.inputs[this.inputs], 'a branch knows its inputs');
+      const next = must(this.branch.inputs[this.inputs], 'the branch has a record of its inputs');
       this.approach(next, Infinity);
       this.engine.giveInput(this.world, next.input);
       this.inputs++;

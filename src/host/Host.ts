@@ -179,11 +179,15 @@ function unknownRequest(name: unknown): RequestError {
   const shown = String(name).slice(0, 64);
   return {
     code: 'unknownRequest',
-    text: `There is no request '${shown}'.`,
+    text: `Unknown request '${shown}'.`,
     params: { name: shown },
   };
 }
 
 function crashed(claim: string): RequestError {
-  return { code: 'crashed', text: `The simulation stopped itself: ${claim}.`, params: { claim } };
+  return {
+    code: 'crashed',
+    text: `The simulation stopped with an internal error: ${claim}.`,
+    params: { claim },
+  };
 }

@@ -32,7 +32,7 @@ export function mayNeedLua(payload: unknown): boolean {
 
 const NOT_FETCHED: RequestError = {
   code: 'noLua',
-  text: 'The part of the page that runs scripts could not be fetched. Check the connection and load the page again.',
+  text: 'The Lua interpreter could not be downloaded. Check your connection and reload the page.',
 };
 
 type Go = (refusal: RequestError | null) => void;

@@ -251,7 +251,7 @@ export class Run {
       crashes = this.crashes;
       if (this.advance(nowUs, EVENTS_PER_US_MAX)) return;
     }
-    assert(false, 'a microsecond ends');
+    assert(false, 'the events of one microsecond are finite');
   }
 
   /**

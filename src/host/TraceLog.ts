@@ -37,7 +37,7 @@ export class TraceLog {
   append(events: readonly TraceEvent[]): void {
     for (const event of events) {
       if (event.seq < this.nextSeq) continue;
-      assert(event.seq === this.nextSeq, 'a branch knows every event of its past');
+      assert(event.seq === this.nextSeq, 'the branch has a record of all its past events');
       this.events.push(event);
     }
     this.droppedBefore += this.events.trim();

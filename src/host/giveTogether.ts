@@ -18,7 +18,7 @@ type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
 const INPUTS_MAX = 2_000;
 const BAD_LIST: RequestError = {
   code: 'badList',
-  text: `A deed is a list of 1 to ${INPUTS_MAX} inputs.`,
+  text: `An action must be a list of 1 to ${INPUTS_MAX} inputs.`,
 };
 
 /**

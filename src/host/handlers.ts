@@ -108,7 +108,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     const checked = checkInput(input, session.run.nodeCount);
     reply(checked.ok ? session.give(checked.value) : checked);
   }),
-  'debug.crash': now(() => assert(false, 'nobody asks for a crash')),
+  'debug.crash': now(() => assert(false, 'a crash is never requested as an input')),
 };
 
 const NO_RUN: RequestError = { code: 'noRun', text: 'No run is open.' };
@@ -167,7 +167,7 @@ function onAgain(
   const inputs = checkInputs(given['inputs'], session.run.nodeCount);
   if (!inputs.ok) return reply(inputs);
   if (inputs.value.some((input) => input.atUs < atUs))
-    check.refuse('badMoment', 'On a branch nothing can be done before it begins.');
+    check.refuse('badMoment', 'An action cannot take place before the start of its branch.');
   if (check.error !== null) return reply(fail(check.error));
   session.again(atUs, inputs.value, () => reply(ok(null)));
 }

@@ -29,7 +29,7 @@ const DRY_RUN_CONSOLE = 15;
 
 const NO_PROGRAM: RequestError = {
   code: 'noProgram',
-  text: 'Only a program such as redis-cli --cluster check has a dry run.',
+  text: 'A dry run is available only for a redis-cli job, such as redis-cli --cluster check.',
 };
 
 /** Simulates a separate run from its start, and replies with its summary at the requested time. */
@@ -94,7 +94,7 @@ export function onLookAhead(
   const claims = check.list(given['waits'], 'waits', 0, 32).flatMap((one) => {
     const claim = readClaim(one);
     if (typeof claim !== 'string') return claim;
-    check.refuse('badClaim', `Nothing can wait for this: ${claim}.`, { why: claim });
+    check.refuse('badClaim', `Invalid condition to wait for: ${claim}.`, { why: claim });
     return [];
   });
   const withinUs = check.whole(given['withinUs'], 'withinUs', 0, RUN_US_MAX);

@@ -28,7 +28,7 @@ export function readConfig(look: Observers, payload: unknown): Answer<readonly D
   );
 }
 
-const TOO_LONG = `longer than the ${COMMAND_BYTES_MAX / 1_024} KiB that a line can have`;
+const TOO_LONG = `longer than the limit of ${COMMAND_BYTES_MAX / 1_024} KiB per line`;
 const SENTINEL = 'sentinel ';
 const MONITOR = `${SENTINEL}monitor `;
 

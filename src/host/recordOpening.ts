@@ -47,7 +47,7 @@ class Recorder {
 
   private turnOnce(): void {
     const [next] = this.turns.toSorted((a, b) => a.dueMs - b.dueMs);
-    assert(next !== undefined, 'a host that was asked has something to do');
+    assert(next !== undefined, 'a host with a pending request has work scheduled');
     this.turns.splice(this.turns.indexOf(next), 1);
     this.nowMs = Math.max(this.nowMs, next.dueMs);
     next.turn();
@@ -91,7 +91,10 @@ export function recordOpening(
   recorder.ask('transport.play', null);
   recorder.wait(lastsMs);
   const [ready, ...told] = recorder.told;
-  assert(ready?.message.name === 'host.ready', 'a host says first that it is there');
+  assert(
+    ready?.message.name === 'host.ready',
+    'the first message from a host announces that it is ready',
+  );
   const sinceMs = (atMs: number): number => Math.max(0, Math.round(atMs - fromMs));
   return {
     ready: ready.message,

@@ -35,6 +35,6 @@ export function runInSlices<T>(
     }
   } catch (thrown) {
     const cause = thrown instanceof Error ? thrown.message : String(thrown);
-    reply(fail({ code: 'tryFailed', text: `This run cannot be computed: ${cause}.` }));
+    reply(fail({ code: 'tryFailed', text: `This run could not be simulated: ${cause}.` }));
   }
 }

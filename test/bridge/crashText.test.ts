@@ -13,9 +13,9 @@ const CRASH: ProcessCrashInput = {
 
 test('a crash is told with the node, the command and the way on', () => {
   expect(crashText(CRASH, [7_000, 7_010])).toBe(
-    `node 7010 crashed at KEYS "${'*?'.repeat(20)}…": the simulation's own code failed (too deep). ` +
-      'The others go on; its log holds its report, and RESTART 7010 on the control port starts it again. ' +
-      'The same command repeats it.',
+    `node 7010 crashed while running KEYS "${'*?'.repeat(20)}…": internal error in the simulation (too deep). ` +
+      "The other nodes keep running. The crash report is in the node's log; send RESTART 7010 to the control port to restart it. " +
+      'Send the same command to reproduce this.',
   );
 });
 
@@ -30,6 +30,6 @@ test('a limit of the simulation is not called a failure', () => {
   const crash = { ...CRASH, error: limitError('a script does not end'), words: ['EVAL'] };
 
   expect(crashText(crash, [7_000, 7_001])).toContain(
-    'node 7001 stopped at EVAL: it reached a limit of the simulation that real Redis does not have (a script does not end).',
+    'node 7001 stopped while running EVAL: it reached a limit of the simulation that real Redis does not have (a script does not end).',
   );
 });

@@ -8,7 +8,7 @@ test('maxmemory of all nodes fits into the heap, and many nodes have room for so
   expect(nodeMb(6, 4_000)).toBe(333);
   expect(nodeMb(1_000, 4_000)).toBe(100);
   expect(memoryNotice(6, null, 4_000)).toContain('each node holds up to 333 MB (maxmemory)');
-  expect(memoryNotice(6, '0', 4_000)).toContain('the largest is killed when they are used up');
+  expect(memoryNotice(6, '0', 4_000)).toContain('the largest node is killed if it runs out');
 });
 
 /** A heap of 100 bytes, of which something is in use; the rest is garbage until it is collected. */

@@ -48,7 +48,7 @@ test('killed twice, a node is dead once; started twice, it answers', async () =>
   expect(await bench.order('KILL #0')).toBe(OK);
   await expect(openSocket(bench.port)).rejects.toThrow('ECONNREFUSED');
   expect(await bench.order('KILL #0')).toBe(
-    bench.named('-ERR node #0 is dead; RESTART starts a dead node, POWERON one without power\r\n'),
+    bench.named('-ERR node #0 is dead; use RESTART to start it\r\n'),
   );
   await closed;
   for (let times = 0; times < 2; times++) {
@@ -103,7 +103,7 @@ test('a node comes back at another port, keeps it, and is called by it', async (
 
   expect(await bench.order(`RESTART #1 AT ${to}`)).toBe(OK);
   expect(await bench.order('KILL #1')).toBe(
-    `-ERR '${bench.port + 1}' is no node; nodes are ${nodesText([bench.port, to])}\r\n`,
+    `-ERR unknown node '${bench.port + 1}'; valid ports: ${nodesText([bench.port, to])}\r\n`,
   );
   await expect(openSocket(bench.port + 1)).rejects.toThrow('ECONNREFUSED');
   bench.skip(7_000);
@@ -154,7 +154,7 @@ test('orders sent together are carried out and answered in their order', async (
   await endOf(socket);
 
   expect(heard).toBe(
-    OK + OK + OK + bench.named('-ERR node #0 is paused; RESUME lets it go on\r\n') + OK,
+    OK + OK + OK + bench.named('-ERR node #0 is paused; use RESUME to resume it\r\n') + OK,
   );
 });
 
@@ -255,7 +255,7 @@ test('a node that loads its data says so, and takes orders meanwhile', async () 
 
 test('a token is asked of everybody, by AUTH or with HELLO', async () => {
   const bench = await start({ token: 'secret' });
-  const refusal = '-NOAUTH show the token first: redis-cli -a TOKEN, or AUTH TOKEN\r\n';
+  const refusal = '-NOAUTH authentication required; use redis-cli -a TOKEN, or send AUTH TOKEN\r\n';
   const socket = await bench.connect('control');
 
   expect(await bench.order('STATUS', socket)).toBe(refusal);

@@ -85,27 +85,33 @@ test.each([
 });
 
 test.each([
-  ['--nodes 3', 'there is no flag --nodes; there are --mode --masters'],
-  ['7000', 'there is no flag 7000'],
+  ['--nodes 3', 'unknown flag --nodes; valid flags: --mode --masters'],
+  ['7000', 'unknown flag 7000'],
   ['--port', '--port needs a value'],
   ['--token --ui', '--token needs a value'],
-  ['--tokne=secret', 'there is no flag --tokne;'],
+  ['--tokne=secret', 'unknown flag --tokne;'],
   ['--port 65536', "--port must be a whole number from 0 to 65535, not '65536'"],
-  ['--failover-timeout 9', '--failover-timeout is about Sentinels'],
-  ['--port 65533', '6 nodes from port 65533 on end at 65538; 65535 is the last'],
+  ['--failover-timeout 9', '--failover-timeout requires --mode sentinel'],
+  [
+    '--port 65533',
+    '6 nodes starting at port 65533 need ports up to 65538, but the highest port is 65535',
+  ],
   ['--port 1 --port 2', '--port was given twice'],
   ['--masters 0', "--masters must be a whole number from 1 to 1000, not '0'"],
   ['--masters 1000', 'there can be at most 1024 nodes, not 2000'],
   ['--start warm', "--start must be one of settled, cold, not 'warm'"],
-  ['--mode sentinel --start settled', '--start is about a cluster'],
+  ['--mode sentinel --start settled', '--start applies only to a cluster'],
   ['--cpu fast', "--cpu must be one of real, free, not 'fast'"],
   ['--config maxmemory', "--config must be name=value, not 'maxmemory'"],
   ['--config port=1', '--config port: use --port instead'],
   ['--config cluster-enabled=no', '--config cluster-enabled: use --mode instead'],
-  ['--mode standalone --empty 2', '--empty makes cluster nodes'],
-  ['--mode sentinel --empty 2', '--empty makes cluster nodes; it does not go with --mode sentinel'],
-  ['--sentinels 3', '--sentinels is about Sentinels; it goes with --mode sentinel'],
-  ['--mode standalone --quorum 1', '--quorum is about Sentinels; it goes with --mode sentinel'],
+  ['--mode standalone --empty 2', '--empty creates cluster nodes'],
+  [
+    '--mode sentinel --empty 2',
+    '--empty creates cluster nodes and cannot be used with --mode sentinel',
+  ],
+  ['--sentinels 3', '--sentinels requires --mode sentinel'],
+  ['--mode standalone --quorum 1', '--quorum requires --mode sentinel'],
   ['--mode sentinel --sentinels 16', "--sentinels must be a whole number from 1 to 15, not '16'"],
   ['--mode sentinel --quorum 4', "--quorum must be a whole number from 1 to 3, not '4'"],
   ['--mode sentinel --down-after 0', '--down-after must be a whole number from 1 to 86400000'],
@@ -129,7 +135,9 @@ test('a directive keeps the bytes that were typed, as a redis.conf does', () => 
   );
 
   expect(parsed).toMatchObject({ options: { config: { requirepass: 'Gr\xC3\xBC\xC3\x9Fe' } } });
-  expect(JSON.stringify(spoilt)).toContain('--config requirepass=***: it is not text in UTF-8');
+  expect(JSON.stringify(spoilt)).toContain(
+    '--config requirepass=***: the value is not valid UTF-8',
+  );
 });
 
 test('flags take the names, units and repeated directives that questions take', () => {

@@ -5,8 +5,8 @@ const AWAY = { host: 'box', ip: '192.0.2.7', config: {} };
 
 test('who listens at an address of the network is told whom protected mode denies, and what to give', () => {
   expect(protectedModeWarning(AWAY)).toBe(
-    "protected mode denies every client at 192.0.2.7, and the nodes' own replicas too; " +
-      'give --config protected-mode=no, or --config requirepass=... and --config masterauth=...',
+    'protected mode denies every client at 192.0.2.7, including the replicas; ' +
+      'use --config protected-mode=no, or --config requirepass=... and --config masterauth=...',
   );
 });
 
@@ -14,7 +14,7 @@ test.each([
   ['0.0.0.0', '127.0.0.1'],
   ['::', '::1'],
 ])('at %s only other machines are denied', (host, ip) => {
-  expect(protectedModeWarning({ host, ip, config: {} })).toContain('from other machines; give');
+  expect(protectedModeWarning({ host, ip, config: {} })).toContain('from other machines; use');
 });
 
 test.each([

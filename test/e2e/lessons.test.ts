@@ -190,7 +190,7 @@ test('a lesson from a file opens when it is dropped, or says what is wrong', asy
     goal: { event: 'node.pfail' },
   };
   await dropFile(page, JSON.stringify({ ...lesson, steps: [{ says: '{mood}' }] }));
-  await expect(page.getByText('there is no figure {mood}')).toBeVisible();
+  await expect(page.getByText('there is no metric {mood}')).toBeVisible();
   await dropFile(page, JSON.stringify(lesson));
   await expect(page.getByText('This is my own lesson.')).toBeVisible();
 });

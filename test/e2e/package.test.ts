@@ -151,7 +151,7 @@ test('its types fit those of ioredis and node-redis, and refuse what is wrong', 
     export const clients = [new Cluster(cluster.nodes), new Redis({ sentinels, name }), createClient({ url }),
       createCluster({ rootNodes: cluster.nodes }), createSentinel({ name, sentinelRootNodes: sentinels })];
     export const found: string = await cluster.until(() => new Redis(url).get('order'));
-    // @ts-expect-error: an await is missing
+    // @ts-expect-error: add the missing await
     await cluster.kill(cluster.ownerOf('order'));`;
   writeFileSync(join(project, 'typed.mts'), text);
   const flags = '--ignoreConfig --noEmit --strict --module nodenext --target es2022 --types node';
@@ -174,7 +174,7 @@ test('a world in a process of its own answers a program that blocks ours, and al
     })();`;
 
   expect(await script('blocking.cjs', text)).toMatch(
-    /^\+PONG[^]*'1' is no node[^]*is in use by another program[^]*Ready to accept/,
+    /^\+PONG[^]*unknown node '1'[^]*is in use by another program[^]*Ready to accept/,
   );
 });
 

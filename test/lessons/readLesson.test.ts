@@ -78,19 +78,19 @@ test('every fact that a run tells of can be asked for', async () => {
 });
 
 test.each([
-  ['{', /^it is not JSON/],
+  ['{', /^it is not valid JSON/],
   ['[]', 'the lesson must be an object in braces'],
-  [{ ...SMALL, name: 'My lesson' }, /^name must be small letters/],
+  [{ ...SMALL, name: 'My lesson' }, /^name must consist of lowercase letters/],
   [{ ...SMALL, opensAtS: '5' }, /^opensAtS must be a number/],
   [{ ...SMALL, steps: [{ says: 7 }] }, 'step 1, says must be an object in braces'],
-  [{ ...SMALL, steps: [{ says: '{mood}' }] }, /^step 1, says: there is no figure \{mood\}/],
+  [{ ...SMALL, steps: [{ says: '{mood}' }] }, /^step 1, says: there is no metric \{mood\}/],
   [
     { ...SMALL, script: ['8 kill Q'] },
-    /^script: there is no node Q; there are A, B, C, A\/1, B\/1, C\/1 \(in "8 kill Q"\)$/,
+    /^script: there is no node named Q\. The nodes are A, B, C, A\/1, B\/1, C\/1 \(in "8 kill Q"\)$/,
   ],
-  [{ ...SMALL, script: ['kill A'] }, /must begin with its second/],
+  [{ ...SMALL, script: ['kill A'] }, /must begin with a time in seconds/],
   [{ ...SMALL, goal: { wish: 1 } }, /^goal: a claim needs one of event/],
-  [{ ...SMALL, world: { masters: 5_000 } }, /at most 100/],
+  [{ ...SMALL, world: { masters: 5_000 } }, /100 for the others/],
   [{ ...SMALL, world: { masters: 1_000, replicas: 1 } }, /at most 1024 nodes, not 2000/],
   [{ ...SMALL, world: { sites: 10 } }, 'world: sites must be a whole number from 1 to 9'],
   [{ ...SMALL, world: { settled: 'yes' } }, 'world: settled must be true or false'],
@@ -98,7 +98,7 @@ test.each([
   [{ ...SMALL, world: { replicas: 1.5 } }, /whole numbers/],
   [
     { ...SMALL, steps: [{ says: 'x', acts: [{ says: 'y', does: ['melt A'] }] }] },
-    /^step 1, act 1, does: "melt A" is not understood/,
+    /^step 1, act 1, does: "melt A" is not a valid fault/,
   ],
   [waiting({ event: 'node.pfial' }), 'there is no event node.pfial, did you mean node.pfail\\?'],
   [
@@ -109,10 +109,10 @@ test.each([
     waiting({ event: 'sentinel.event', facts: { event: '+swich-master' } }),
     'there is no event \\+swich-master, did you mean \\+switch-master\\?',
   ],
-  [waiting({ event: 'node.fail', node: 'D' }), 'there is no node D; there are A, B, C, A/1'],
+  [waiting({ event: 'node.fail', node: 'D' }), 'there is no node D; expected one of A, B, C, A/1'],
   [waiting({ event: 'node.fail', facts: { subject: 'A/9' } }), 'there is no node A/9'],
   [waiting({ reply: 'a', like: 'OK' }), 'there is no node a'],
-  [waiting({ figure: 'outgae', atLeast: 1 }), 'there is no figure outgae, did you mean outage'],
+  [waiting({ figure: 'outgae', atLeast: 1 }), 'there is no metric outgae, did you mean outage'],
   [waiting({ evnt: 'node.fail' }), 'there is no claim evnt, did you mean event'],
   [waiting({ event: 'node.fail', time: 2 }), 'there is no field time, did you mean times'],
   [{ ...SMALL, opensAt: 5 }, 'the lesson: there is no field opensAt, did you mean opensAtS'],

@@ -48,7 +48,7 @@ test('a world takes every name of a mode, and directives with units and old name
 test.each([
   [
     { script: ['2..8 kill A'] },
-    'script: a lesson needs one time, such as "2", not the range "2..8"',
+    'script: a lesson needs an exact time, such as "2", not the range "2..8"',
   ],
   [{ world: { config: { timeout: 'soon' } } }, 'world: timeout takes a whole number of s'],
 ])('%j is refused with its cause', (own, cause) => {

@@ -41,21 +41,21 @@ test('files come as people save them, and stand in the order of their names', as
 });
 
 test.each([
-  [{ 'a.json': lesson('takeover') }, 'a.json: there is a lesson "takeover" already'],
+  [{ 'a.json': lesson('takeover') }, 'a.json: a lesson named "takeover" already exists'],
   [
     { 'a.json': lesson('ours'), 'b.json': lesson('ours') },
-    'b.json: there is a lesson "ours" already',
+    'b.json: a lesson named "ours" already exists',
   ],
   [{ 'a.json': lesson('ours', { opensAtS: 'soon' }) }, 'a.json: opensAtS must be'],
   [
     { 'a.json': lesson('ours', { steps: [{ says: 'Type.', task: 'OK' }] }) },
-    'a.json: step 1: a task needs one act',
+    'a.json: step 1: a task needs exactly one act',
   ],
   [
     { 'a.json': lesson('ours', { world: { config: { maxmemory: 'lots' } } }) },
     /^a\.json: world: .*maxmemory/,
   ],
-  [{ 'notes.json': '{"a":1}' }, 'notes.json: This is not a run that Slotscope saved.'],
+  [{ 'notes.json': '{"a":1}' }, 'notes.json: This file is not a saved Slotscope run.'],
 ])('a fault is told with its file: %#', async (files, told) => {
   const course = await read(files);
 

@@ -14,7 +14,7 @@ export const USER = 'user ';
 export const EVERY_RIGHT = '+@all ~* &*';
 
 export function consoleCommand(node: NodeIndex, line: string, console = CONSOLE): WorldInput {
-  const argv = must(splitWords(line), 'we quote what we type');
+  const argv = must(splitWords(line), 'generated commands are quoted correctly');
   return { type: 'console.command', console, node, argv, follow: false };
 }
 

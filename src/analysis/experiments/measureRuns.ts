@@ -28,7 +28,7 @@ export function measureRuns(
     return ok(play(engine, checked.value));
   } catch (thrown) {
     const claim = thrown instanceof Error ? thrown.message : String(thrown);
-    const text = `The run of seed ${checked.value.setup.seed} cannot be computed: ${claim}.`;
+    const text = `The run with seed ${checked.value.setup.seed} failed: ${claim}.`;
     return fail({ code: 'tryFailed', text });
   }
 }
@@ -51,7 +51,10 @@ function checkPlan(engine: Engine, payload: unknown): Result<RunPlan, RequestErr
     before.some(({ atUs }) => atUs >= faultUs) ||
     scripts.flat().some(({ atUs }) => atUs < faultUs)
   )
-    check.refuse('badMoment', 'Runs of one plan are the same until faultUs, and only until then.');
+    check.refuse(
+      'badMoment',
+      'Shared inputs must come before faultUs, and the inputs of each run must not.',
+    );
   if (check.error !== null) return fail(check.error);
   return ok({ setup, before, faultUs, noticeUs, scripts });
 }

@@ -41,7 +41,7 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
   return reading(() => {
     const runs = runCount(question);
     if (runs > RUNS_MAX) {
-      const text = `These are ${runs} runs; a question has at most ${RUNS_MAX}.`;
+      const text = `This question needs ${runs} runs, but the limit is ${RUNS_MAX}.`;
       throw new InputError('tooManyRuns', text, { runs, max: RUNS_MAX });
     }
     const choices = question.choices.map((choice) => {

@@ -10,7 +10,7 @@ type Status = 'atRisk' | 'lost';
 const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
   atRisk: 'it exists only on disk, or on a node that is down, paused or replaced',
   asyncReplication: 'its master stopped or was replaced before the write had reached a replica',
-  minorityMaster: 'its master was on the minority side of a partition',
+  minorityMaster: 'its master was on the losing side of a partition',
   promotedByHand: 'its master accepted it after REPLICAOF NO ONE had promoted another node',
   replacedMaster: 'its master accepted it after the Sentinels had promoted another node',
   resumedMaster: 'its master accepted it after a pause during which it had been replaced',

@@ -108,7 +108,7 @@ export class NodeDirectory {
   private refuse(typed: string): never {
     const [, site] = SITE.exec(typed) ?? [];
     if (site !== undefined) {
-      const text = `No node is in site ${site}; "sites 2" spreads the nodes over two.`;
+      const text = `No node runs in site ${site}. Add more sites with a setting such as "sites 2".`;
       throw new InputError('noSite', text, { site: Number(site) });
     }
     const several = this.resembling(typed);
@@ -119,7 +119,7 @@ export class NodeDirectory {
       const text = `${name} could be any of ${names}; write one of these names.`;
       throw new InputError('ambiguousNode', text, { name, names });
     }
-    throw new InputError('noNode', `There is no node ${name}; there are ${names}.`, {
+    throw new InputError('noNode', `There is no node named ${name}. The nodes are ${names}.`, {
       name,
       names,
     });

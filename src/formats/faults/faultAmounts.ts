@@ -69,6 +69,6 @@ function faultNumber(text: string): number | 'all' {
   const number = parseQuantity(text, {});
   if (Number.isSafeInteger(number) && number >= 0) return number;
   const given = shortened(text);
-  const message = `"heal" takes no node. Write "heal" for all network faults, or "heal 1" for the first one, not "heal ${given}".`;
+  const message = `"heal" does not take a node, so "heal ${given}" is invalid. Write "heal" to heal all network faults, or "heal 1" to heal the first one.`;
   throw new InputError('badHeal', message, { given });
 }

@@ -39,6 +39,9 @@ const FURTHER: readonly (readonly [Phrase['type'], string, Fields?])[] = [
   ['link.slow', 'LATENCY {ms} {a} {b}'],
   ['network.latency', 'LATENCY {ms}'],
   ['host.powerCut', 'lose {node}'],
+  // SPOIL is the original name of CORRUPT. It is still written, so that older versions can read it.
+  ['disk.spoil', 'DISK {node} SPOIL AOF', { file: 'aof' }],
+  ['disk.spoil', 'DISK {node} SPOIL RDB', { file: 'rdb' }],
 ];
 
 /**

@@ -98,7 +98,7 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
       : restartSteps(text, directives, directory);
   if (steps !== null) return steps;
   const [line, near] = [shortened(typed), examplesLike(typed).join(' · ')];
-  throw new InputError('noFault', `"${line}" is not understood. You can write: ${near}`, {
+  throw new InputError('noFault', `"${line}" is not a valid fault. Try: ${near}`, {
     line,
     near,
   });
@@ -159,6 +159,6 @@ export function durationUs(text: string): number {
   const us = /\d$/.test(text) ? NaN : parseDurationUs(text, SECOND_US);
   if (us >= 0) return us;
   const given = shortened(text);
-  const message = `"${given}" is not a clear duration. Write it like "1.5 s" or "1500 ms".`;
+  const message = `The duration "${given}" is ambiguous. Write it as "1.5 s" or "1500 ms".`;
   throw new InputError('badDuration', message, { given });
 }

@@ -67,7 +67,7 @@ function linkInputs(
   const clients = splitNames(b).some(isClients);
   if (splitNames(a).some(isClients) || (clients && type === 'link.lossy')) {
     const text =
-      'Clients can only be on the second side of a cut, as in "cut A from B and clients".';
+      'Clients can only be on the second side of a partition, as in "cut A from B and clients".';
     throw new InputError('misplacedClients', text);
   }
   const from = directory.group(a);

@@ -41,7 +41,7 @@ const RELATIVE = new RegExp(`${BULLET}(?:then )?${DELAY}`, 'i');
 /** Parses the faults of one case of a question. @throws InputError */
 export function readFaults(lines: readonly string[], setup: RunSetup): readonly FaultLine[] {
   if (lines.length > FAULTS_MAX || lines.some(({ length }) => length > LINE_CHARS_MAX)) {
-    const text = `A list has at most ${FAULTS_MAX} lines of ${LINE_CHARS_MAX} characters.`;
+    const text = `A list is limited to ${FAULTS_MAX} lines of ${LINE_CHARS_MAX} characters each.`;
     throw new InputError('longList', text, { lines: FAULTS_MAX, chars: LINE_CHARS_MAX });
   }
   return readLines(lines, new NodeDirectory(setup));
@@ -55,7 +55,7 @@ export function readScript(
   const timed = readLines(lines, directory).flatMap(({ fromUs, toUs, inputs }) => {
     if (toUs === fromUs) return inputs.map((input) => ({ atUs: fromUs, input }));
     const [from, to] = [fromUs / SECOND_US, toUs / SECOND_US];
-    const text = `A lesson needs one time, such as "${from}", not the range "${from}..${to}".`;
+    const text = `A lesson needs an exact time, such as "${from}", not the range "${from}..${to}".`;
     throw new InputError('rangeInLesson', text);
   });
   return timed.toSorted((a, b) => a.atUs - b.atUs);
@@ -111,7 +111,7 @@ function readLine(
   const lastUs = toUs + Math.max(...steps.map(({ afterUs }) => afterUs));
   if (steps.length === 0 || lastUs > SECONDS_MAX * SECOND_US) throw noSecond(line);
   if (toUs > fromUs && steps.length > 1 && steps.some(({ isFixed }) => !isFixed)) {
-    const message = `"${shortened(line)}" has several steps, so it needs one second, not a range.`;
+    const message = `"${shortened(line)}" has several steps, so it needs an exact time, not a range.`;
     throw new InputError('rangeOfSteps', message, { line: shortened(line) });
   }
   return steps.map(({ afterUs, inputs, isFixed }) => ({
@@ -143,7 +143,7 @@ function relativeStart(line: string, previous: readonly FaultLine[]): Start | nu
 
 function noSecond(typed: string): InputError {
   const line = shortened(typed);
-  const text = `"${line}" must begin with its second, 0 to ${SECONDS_MAX}, as in "0 kill A" or "2..8 kill A".`;
+  const text = `"${line}" must begin with a time in seconds from 0 to ${SECONDS_MAX}, as in "0 kill A" or "2..8 kill A".`;
   return new InputError('noSecond', text, { line, max: SECONDS_MAX });
 }
 
@@ -162,7 +162,7 @@ function checkedSteps(text: string, directory: NodeDirectory): readonly FaultSte
 function checked(input: WorldInput, nodeCount: number): WorldInput {
   if (input.type === 'outside.slow' || (input.type === 'link.slow' && input.addedUs === 0)) {
     const text =
-      'In a list, latency must be above 0 and between nodes, as in "slow A to B by 20 ms". "heal" removes it.';
+      'In a fault list, added latency must be above 0 and apply between nodes, as in "slow A to B by 20 ms". Use "heal" to remove it.';
     throw new InputError('badLatency', text);
   }
   return input.type === 'network.latency' ? input : taken(checkInput(input, nodeCount));

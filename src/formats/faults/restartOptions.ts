@@ -39,7 +39,7 @@ export function readRestartDirectives(typed: string): string {
   const words = splitWords(text);
   if (words === null) {
     const line = shortened(typed);
-    const message = `The closing quote is missing in "${line}", or no space follows it.`;
+    const message = `"${line}" is missing a closing quote, or a space after the closing quote.`;
     throw new InputError('openQuote', message, { line });
   }
   const groups: string[][] = [];

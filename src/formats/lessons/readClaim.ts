@@ -3,6 +3,7 @@ import { nearestWord, refuseWord } from '../../base/nearestWord.ts';
 import { FACT_WORDS, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
+import { LESSON_ALIASES } from './lessonAliases.ts';
 
 /**
  * @param names the nodes that the claim may refer to; null skips this check
@@ -11,19 +12,31 @@ import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 export function readClaim(value: unknown, names: readonly string[] | null = null): Claim | string {
   if (!isRecord(value))
     return `a claim must be an object, not ${JSON.stringify(value) ?? 'nothing'}`;
-  const form = FORMS.find(({ key }) => Object.hasOwn(value, key));
+  const conflict = LESSON_ALIASES.conflictIn(value);
+  if (conflict !== null) return conflict;
+  const given = LESSON_ALIASES.resolve(value);
+  const form = FORMS.find(({ key }) => Object.hasOwn(given, key));
   if (form === undefined) return refuseForm(Object.keys(value));
-  const fields = [form.key, ...form.fields];
+  const fields = [LESSON_ALIASES.writtenIn(value, form.key), ...form.fields];
   const unknown = Object.keys(value).find((name) => !fields.includes(name));
   if (unknown !== undefined) return refuseWord('field', unknown, fields);
-  return form.refuse(value, names) ?? (value as unknown as Claim);
+  return form.refuse(given, names) ?? withInternalNames(value);
+}
+
+/** Renames the fields of a valid claim, and of the claims nested in it. */
+function withInternalNames(claim: Given): Claim {
+  const { all, any, not } = claim as { all?: Given[]; any?: Given[]; not?: Given };
+  if (all !== undefined) return { all: all.map(withInternalNames) };
+  if (any !== undefined) return { any: any.map(withInternalNames) };
+  if (not !== undefined) return { not: withInternalNames(not) };
+  return LESSON_ALIASES.resolve(claim) as unknown as Claim;
 }
 
 function refuseForm(given: readonly string[]): string {
-  const keys = FORMS.map(({ key }) => key);
+  const keys = FORMS.map(({ key }) => LESSON_ALIASES.standard(key));
   const near = given.find((name) => nearestWord(name, keys) !== null);
   if (near !== undefined) return refuseWord('claim', near, keys);
-  return `a claim needs one of ${keys.join(', ')}; this has ${given.join(', ') || 'nothing'}`;
+  return `a claim needs one of ${keys.join(', ')}, but this one has ${given.join(', ') || 'nothing'}`;
 }
 
 type Given = Readonly<Record<string, unknown>>;
@@ -49,8 +62,8 @@ const FORMS: readonly Form[] = [
     key: 'figure',
     fields: ['atLeast', 'atMost'],
     refuse: ({ figure, atLeast, atMost }) =>
-      wantText(figure, 'figure') ??
-      refuseUnless('figure', figure, CLAIM_METRIC_NAMES) ??
+      wantText(figure, 'metric') ??
+      refuseUnless('metric', figure, CLAIM_METRIC_NAMES) ??
       wantNumber(atLeast, 'atLeast') ??
       wantNumber(atMost, 'atMost'),
   },
@@ -96,7 +109,7 @@ function isRecord(value: unknown): value is Given {
 }
 
 function wantText(value: unknown, name: string): string | null {
-  return typeof value === 'string' && value !== '' ? null : `${name} must be a text`;
+  return typeof value === 'string' && value !== '' ? null : `${name} must be a non-empty string`;
 }
 
 function wantNumber(value: unknown, name: string): string | null {

@@ -16,6 +16,7 @@ import { modeNamed } from '../settings/defaults.ts';
 import { directivesIn, setupOf } from './setupOf.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from './placeholders.ts';
+import { LESSON_ALIASES } from './lessonAliases.ts';
 import { LESSON_VERSION, migrateLesson } from './migrateLesson.ts';
 
 type Given = Readonly<Record<string, unknown>>;
@@ -36,7 +37,7 @@ const FIELDS = {
   lesson: 'version name title world script opensAtS steps knows goal idle',
   world:
     'kind masters replicas emptyNodes strangers settled sites sentinels config workload network',
-  step: 'says orElse waits waitsS quickly joins bet reveals acts task again world look',
+  step: 'says orElse waits waitsS quickly joins prediction reveals acts task again world look',
   bet: 'asks options',
   option: 'says isTrue',
   act: 'says does script world solves',
@@ -68,7 +69,7 @@ export function readLesson(text: string): Lesson | string {
     const given = part(
       migrateLesson(
         text,
-        parsed('it is not JSON', () => parseRelaxedJson(text)),
+        parsed('it is not valid JSON', () => parseRelaxedJson(text)),
       ),
       'the lesson',
       'lesson',
@@ -100,17 +101,17 @@ function readWhole(given: Given): Lesson {
   const { version = 1 } = given;
   if (version !== 1 && version !== LESSON_VERSION)
     throw new Objection(
-      `version must be 1 or ${LESSON_VERSION}; a higher one needs a newer Slotscope`,
+      `version must be 1 or ${LESSON_VERSION}; a higher version needs a newer release of Slotscope`,
     );
   if (typeof given['name'] !== 'string' || !/^[a-z][a-z-]*$/.test(given['name']))
-    throw new Objection('name must be small letters and hyphens, such as "my-lesson"');
+    throw new Objection('name must consist of lowercase letters and hyphens, such as "my-lesson"');
   const title = said(given['title'], 'title');
   const world = readWorld(given['world'] ?? {}, 'world');
   const { opensAtS } = given;
   if (typeof opensAtS !== 'number' || !(opensAtS >= 0 && opensAtS <= 3_600))
     throw new Objection('opensAtS must be a number of seconds from 0 to 3600');
   const steps = list(given['steps'], 'steps');
-  if (steps.length === 0) throw new Objection('steps must hold at least one step');
+  if (steps.length === 0) throw new Objection('steps must contain at least one step');
   const added: WorldInput[] = [];
   const script = readLines(given['script'] ?? [], 'script', { world, added }, 'timed');
   const known = [...new Set(worldsIn(steps, world).flatMap(namesOf))];
@@ -174,7 +175,10 @@ function readStep(
   everybody: Names,
 ): Lesson['steps'][number] {
   const step = part(value, place, 'step');
-  if (step['waits'] !== undefined) claim(step['waits'], `${place}, waits`, everybody);
+  const waits =
+    step['waits'] === undefined
+      ? {}
+      : { waits: claim(step['waits'], `${place}, waits`, everybody) };
   const { look, waitsS } = step;
   oneOf(look, `${place}, look`, 'panel', PANELS);
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
@@ -186,10 +190,11 @@ function readStep(
   );
   if (step['task'] !== undefined && !isTyped(acts))
     throw new Objection(
-      `${place}: a task needs one act, which begins with a line such as "A> GET user:1"`,
+      `${place}: a task needs exactly one act, which must begin with a command such as "A> GET user:1"`,
     );
   return {
     ...step,
+    ...waits,
     ...(step['task'] === undefined ? {} : { task: said(step['task'], `${place}, task`) }),
     says: told(step['says'], `${place}, says`),
     ...(step['orElse'] === undefined ? {} : { orElse: told(step['orElse'], `${place}, orElse`) }),
@@ -204,7 +209,7 @@ function isTyped(acts: readonly Given[]): boolean {
 }
 
 function readBet(value: unknown, place: string, everybody: Names) {
-  const bet = part(value, `${place}, bet`, 'bet');
+  const bet = part(value, `${place}, prediction`, 'bet');
   const options = list(bet['options'], `${place}, options`).map((one, at) => {
     const name = `${place}, option ${at + 1}`;
     const option = part(one, name, 'option');
@@ -236,7 +241,7 @@ function namesOf(world: LessonWorld): Names {
     ![replicas, emptyNodes, sentinels?.count].every((count) => isCount(count))
   )
     throw new Objection(
-      `world: masters, replicas, emptyNodes and sentinels are whole numbers, masters at most ${MASTERS_MAX}, the others at most 100`,
+      `world: masters, replicas, emptyNodes and sentinels must be whole numbers; the limit is ${MASTERS_MAX} for masters and 100 for the others`,
     );
   if (masters * (1 + replicas) > NODES_MAX)
     throw new Objection(
@@ -253,7 +258,7 @@ function record(value: unknown, place: string): Given {
 /** Checks that a value is either absent or one of the known strings. */
 function oneOf(value: unknown, place: string, kind: string, known: readonly string[]): void {
   if (value === undefined) return;
-  if (typeof value !== 'string') throw new Objection(`${place}: ${kind} must be a text`);
+  if (typeof value !== 'string') throw new Objection(`${place}: ${kind} must be a string`);
   if (!known.includes(value)) throw new Objection(`${place}: ${refuseWord(kind, value, known)}`);
 }
 
@@ -261,9 +266,12 @@ function oneOf(value: unknown, place: string, kind: string, known: readonly stri
 function part(value: unknown, place: string, kind: keyof typeof FIELDS): Given {
   const given = record(value, place);
   const fields = FIELDS[kind].split(' ');
-  const unknown = strangerIn(given, fields);
-  if (unknown === undefined) return given;
-  throw new Objection(`${place}: ${refuseWord('field', unknown, fields)}`);
+  const originals = fields.map((name) => LESSON_ALIASES.original(name));
+  const unknown = strangerIn(given, [...fields, ...originals]);
+  const error =
+    unknown === undefined ? LESSON_ALIASES.conflictIn(given) : refuseWord('field', unknown, fields);
+  if (error !== null) throw new Objection(`${place}: ${error}`);
+  return LESSON_ALIASES.resolve(given);
 }
 
 function strangerIn(given: Given, known: readonly string[]): string | undefined {
@@ -279,7 +287,7 @@ function list(value: unknown, place: string): readonly unknown[] {
 function said(value: unknown, place: string) {
   const { en, zh = en } = typeof value === 'string' ? { en: value } : part(value, place, 'text');
   if (typeof en !== 'string' || typeof zh !== 'string')
-    throw new Objection(`${place} must be a text, or {"en": …, "zh": …}`);
+    throw new Objection(`${place} must be a string, or {"en": …, "zh": …}`);
   return { en, zh };
 }
 
@@ -291,7 +299,7 @@ function told(value: unknown, place: string) {
   );
   if (unknown === undefined) return { en, zh };
   const known = [REPLY, ...CLAIM_METRIC_NAMES].map((name) => `{${name}}`);
-  throw new Objection(`${place}: ${refuseWord('figure', `{${unknown}}`, known)}`);
+  throw new Objection(`${place}: ${refuseWord('metric', `{${unknown}}`, known)}`);
 }
 
 function claim(value: unknown, place: string, everybody: Names) {

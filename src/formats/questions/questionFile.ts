@@ -10,6 +10,7 @@ import { packSetup, unpackSetup } from '../runs/packedSetup.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../protocol/RunSetup.ts';
 import { METRIC_NAMES, type MetricName } from './metrics.ts';
+import { Aliases } from '../Aliases.ts';
 import { reading, shortened } from '../InputError.ts';
 import { parseRelaxedJson } from '../relaxedJson.ts';
 import {
@@ -30,15 +31,21 @@ const FORMAT = 1;
 const LINK_START = 'ask.';
 /** Same limit as for a run's link: chat applications truncate longer links. */
 const LINK_CHARS_MAX = 64_000;
+const ALIASES = new Aliases({
+  given: 'settings',
+  must: 'requirements',
+  figure: 'metric',
+  figures: 'metrics',
+});
 const FIELDS = [
   'question',
   'setup',
-  'given',
+  'settings',
   'choices',
   'cases',
   'seeds',
   'firstSeed',
-  'must',
+  'requirements',
   'worst',
 ];
 
@@ -70,7 +77,7 @@ export function readQuestionLink(address: string): Result<Question, RequestError
   const [, data = ''] = /^ask\.([\w-]+)/.exec(address.slice(0, 2 * LINK_CHARS_MAX)) ?? [];
   const read = readQuestionFile(new TextDecoder().decode(fromBase64Url(data) ?? undefined));
   if (read.ok || read.error.code !== 'noJson') return read;
-  const reason = 'a part of it is missing';
+  const reason = 'it is truncated';
   return fail({ code: 'linkDamaged', text: `The link is damaged: ${reason}.`, params: { reason } });
 }
 
@@ -91,11 +98,14 @@ function readQuestion(json: unknown): Result<Question, RequestError> {
   const check = new Checker();
   const given = check.record(json, 'The question');
   if (given['question'] === undefined)
-    return fail({ code: 'noQuestion', text: 'This is no question: it lacks "question": 1.' });
+    return fail({
+      code: 'noQuestion',
+      text: 'This is not a question file, because "question": 1 is missing.',
+    });
   const format = numberIn(given['question']);
   if (typeof format === 'number' && format > FORMAT) return fail(laterVersion('format', format));
   if (format !== FORMAT)
-    check.refuse('badFormat', '"question" is the version of the format: write "question": 1.');
+    check.refuse('badFormat', '"question" is the format version. Write "question": 1.');
   const whole = unpackSetup(check.record(given['setup'] ?? {}, 'setup'));
   // Directives are not validated here; the engine does that when the runs start.
   const setup = readSetup({ ...whole, engineVersion: ENGINE_VERSION }, () => null);
@@ -106,20 +116,21 @@ function readQuestion(json: unknown): Result<Question, RequestError> {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function readFields(check: Checker, given: Fields): Omit<Question, 'setup'> {
-  refuseOthers(check, given, FIELDS);
+function readFields(check: Checker, written: Fields): Omit<Question, 'setup'> {
+  const given = knownFields(check, written, FIELDS);
+  const settings = ALIASES.writtenIn(written, 'given');
+  const requirements = ALIASES.writtenIn(written, 'must');
   const { choices = [''], cases = [], seeds = 100, firstSeed = 1, must = [], worst = 0 } = given;
   const depth = check.whole(numberIn(worst), 'worst', 0, 3);
   if (isEmptyList(cases) && !isEmptyList(must)) {
-    const text =
-      '"must" needs at least one entry in "cases": requirements are checked against cases, not against the search for the worst.';
+    const text = `"${requirements}" needs at least one entry in "cases", because requirements are not checked against the worst-case search.`;
     check.refuse('mustWithoutCases', text);
   }
   const read = check
     .list(cases, 'cases', depth > 0 ? 0 : 1, CASES_MAX)
     .map((one) => readCase(check, one));
   return {
-    given: check.text(joinedLines(given['given'] ?? ''), 'given', LINE_CHARS_MAX),
+    given: check.text(joinedLines(given['given'] ?? ''), settings, LINE_CHARS_MAX),
     choices: check
       .list(choices, 'choices', 1, CHOICES_MAX)
       .map((one) => check.text(one, 'choices', LINE_CHARS_MAX)),
@@ -127,15 +138,16 @@ function readFields(check: Checker, given: Fields): Omit<Question, 'setup'> {
     seeds: check.whole(numberIn(seeds), 'seeds', 1, SEEDS_MAX),
     firstSeed: check.whole(numberIn(firstSeed), 'firstSeed', 0, SEED_MAX),
     must: check
-      .list(must, '"must"', 0, DEMANDS_MAX)
-      .map((one) => readRequirement(check, one, read.length)),
+      .list(must, `"${requirements}"`, 0, DEMANDS_MAX)
+      .map((one) => readRequirement(check, one, requirements, read.length)),
     worst: depth,
   };
 }
 
 function readCase(check: Checker, value: unknown): Case {
-  const given = check.record(value, 'cases');
-  refuseOthers(check, given, ['name', 'faults', 'figures']);
+  const written = check.record(value, 'cases');
+  const given = knownFields(check, written, ['name', 'faults', 'metrics']);
+  const metrics = `cases.${ALIASES.writtenIn(written, 'figures')}`;
   return {
     name: check.text(given['name'] ?? '', 'cases.name', NAME_CHARS_MAX),
     faults: check
@@ -147,23 +159,24 @@ function readCase(check: Checker, value: unknown): Case {
       )
       .map((line) => check.text(line, 'cases.faults', LINE_CHARS_MAX)),
     figures: check
-      .list(given['figures'] ?? ['outage'], 'cases.figures', 0, METRIC_NAMES.length)
-      .map((figure) => metricIn(check, figure, 'cases.figures')),
+      .list(given['figures'] ?? ['outage'], metrics, 0, METRIC_NAMES.length)
+      .map((figure) => metricIn(check, figure, metrics)),
   };
 }
 
-function readRequirement(check: Checker, value: unknown, cases: number): Requirement {
-  const given = check.record(value, 'must');
-  refuseOthers(check, given, ['figure', 'atMost', 'percent', 'case']);
+/** @param list the name of the list of requirements in this file */
+function readRequirement(check: Checker, value: unknown, list: string, cases: number): Requirement {
+  const written = check.record(value, list);
+  const given = knownFields(check, written, ['metric', 'atMost', 'percent', 'case']);
   const { percent = 100, case: inCase = null } = given;
   const atMost = numberIn(given['atMost']);
   const isBound = typeof atMost === 'number' && Number.isFinite(atMost) && atMost >= 0;
-  if (!isBound) check.refuse('badBound', 'must.atMost must be a number, 0 or more.');
+  if (!isBound) check.refuse('badBound', `${list}.atMost must be a number, 0 or more.`);
   return {
-    figure: metricIn(check, given['figure'], 'must.figure'),
+    figure: metricIn(check, given['figure'], `${list}.${ALIASES.writtenIn(written, 'figure')}`),
     atMost: isBound ? atMost : 0,
-    percent: check.whole(numberIn(percent), 'must.percent', 1, 100),
-    case: inCase === null ? null : check.whole(numberIn(inCase), 'must.case', 0, cases - 1),
+    percent: check.whole(numberIn(percent), `${list}.percent`, 1, 100),
+    case: inCase === null ? null : check.whole(numberIn(inCase), `${list}.case`, 0, cases - 1),
   };
 }
 
@@ -188,12 +201,17 @@ function isEmptyList(value: unknown): boolean {
 }
 
 /**
- * Rejects unknown fields. Otherwise a misspelled `must` would be ignored and every build would
- * pass.
+ * Returns the fields under their internal names. Unknown fields are rejected, because a misspelt
+ * `requirements` would let every build pass.
  */
-function refuseOthers(check: Checker, given: Fields, known: readonly string[]): void {
-  const other = Object.keys(given).find((name) => !known.includes(name));
-  if (other === undefined) return;
-  const [name, allowed] = [shortened(other), known.join(', ')];
-  check.refuse('noField', `There is no field "${name}"; there are ${allowed}.`, { name, allowed });
+function knownFields(check: Checker, written: Fields, known: readonly string[]): Fields {
+  const other = Object.keys(written).find((name) => !known.includes(ALIASES.standard(name)));
+  if (other !== undefined) {
+    const [name, allowed] = [shortened(other), known.join(', ')];
+    const text = `Unknown field "${name}"; expected one of ${allowed}.`;
+    check.refuse('noField', text, { name, allowed });
+  }
+  const conflict = ALIASES.conflictIn(written);
+  if (conflict !== null) check.refuse('fieldTwice', `${conflict}.`);
+  return ALIASES.resolve(written);
 }

@@ -44,7 +44,7 @@ export function decodeLink(
   reader: RunReader,
   done: (run: Result<OpenedRun, RequestError>) => void,
 ): void {
-  if (typeof link !== 'string') return done(fail(damaged('it is not a text')));
+  if (typeof link !== 'string') return done(fail(damaged('it is not a string')));
   if (link.length > LINK_CHARS_MAX) return done(fail(tooLong(link.length)));
   const format = Number(/^s(\d{1,9})\./.exec(link)?.[1] ?? 0);
   if (format > FORMAT) return done(fail(laterVersion('format', format)));
@@ -52,9 +52,9 @@ export function decodeLink(
   const bytes = data === '' ? null : fromBase64Url(data);
   if (bytes === null) return done(fail(damaged('it is not a Slotscope link')));
   codec.inflate(bytes, INFLATED_BYTES_MAX, (inflated) => {
-    if (inflated === null) return done(fail(damaged('its data cannot be unpacked')));
+    if (inflated === null) return done(fail(damaged('its data cannot be decompressed')));
     const json = fromAsciiBytes(inflated);
-    if (checksum(json) !== check) return done(fail(damaged('its checksum does not fit')));
+    if (checksum(json) !== check) return done(fail(damaged('its checksum does not match')));
     done(readPackedRun(parseJson(json), format === 1 ? 1 : 2, reader));
   });
 }
@@ -95,6 +95,6 @@ function damaged(reason: string): RequestError {
 }
 
 function tooLong(length: number): RequestError {
-  const text = `The link would have ${length} characters; at most ${LINK_CHARS_MAX} are possible.`;
+  const text = `This run is too long for a link: it needs ${length} characters, but the limit is ${LINK_CHARS_MAX}.`;
   return { code: 'linkTooLong', text, params: { length, max: LINK_CHARS_MAX } };
 }

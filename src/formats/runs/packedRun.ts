@@ -158,6 +158,6 @@ function readOutcome(check: Checker, facts: unknown, hasSteps: boolean): RunOutc
 
 /** The error for data from a later version, which this version cannot interpret. */
 export function laterVersion(what: 'engine' | 'format', given: number): RequestError {
-  const text = `It was made by a later version of this page (${what} ${given}).`;
+  const text = `This file or link was created by a newer version of Slotscope (${what} ${given}).`;
   return { code: 'laterVersion', text, params: { what, given } };
 }

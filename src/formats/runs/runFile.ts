@@ -46,7 +46,9 @@ export function readRunFile(text: unknown, reader: RunReader): Result<OpenedRun,
   // `\s` and `trimStart` treat the byte-order mark as whitespace, but JSON does not.
   const whole = parseJson(text.trimStart());
   if (whole === null)
-    return fail(BEGINNING.test(text) ? damaged('it ends too early, or was changed') : notRunFile());
+    return fail(
+      BEGINNING.test(text) ? damaged('it is truncated or has been modified') : notRunFile(),
+    );
   const { slotscope, check, sum, directives, run } = new Checker().record(whole, 'file');
   if (typeof slotscope !== 'number') return fail(notRunFile());
   if (slotscope > FORMAT) return fail(laterVersion('format', slotscope));
@@ -55,7 +57,7 @@ export function readRunFile(text: unknown, reader: RunReader): Result<OpenedRun,
     sum === undefined
       ? readSortedRun(run, reader, (packed) => checksum(packed) === check)
       : readInOrder(run, directives, sum, reader);
-  return opened ?? fail(damaged('its checksum does not fit'));
+  return opened ?? fail(damaged('its checksum does not match'));
 }
 
 /** Returns null if anything other than the key order was changed. */
@@ -88,15 +90,15 @@ function checksum(run: unknown): string {
 }
 
 function notRunFile(): RequestError {
-  return { code: 'fileOther', text: 'This is not a run that Slotscope saved.' };
+  return { code: 'fileOther', text: 'This file is not a saved Slotscope run.' };
 }
 
 function damaged(reason: string): RequestError {
-  return { code: 'fileDamaged', text: `The file is damaged: ${reason}.`, params: { reason } };
+  return { code: 'fileDamaged', text: `This file is damaged: ${reason}.`, params: { reason } };
 }
 
 function tooLarge(): RequestError {
   const max = RUN_FILE_CHARS_MAX / 2 ** 20;
-  const text = `The run is larger than the ${max} MiB that a file may have.`;
+  const text = `This run exceeds the file size limit of ${max} MiB.`;
   return { code: 'runTooLarge', text, params: { max } };
 }

@@ -117,7 +117,7 @@ function splitArguments(text: string): readonly string[] | null {
 export function argumentsOf({ args, text }: Setting): readonly string[] {
   if (args !== null) return args.map(asBytes);
   const line = shortened(text);
-  const message = `The closing quote is missing in "${line}", or no space follows it.`;
+  const message = `"${line}" is missing a closing quote, or a space after the closing quote.`;
   throw new InputError('openQuote', message, { line });
 }
 

@@ -77,7 +77,7 @@ function workloadOf(setting: Setting): Partial<WorkloadSetup> {
   if (value === undefined)
     throw new InputError(
       'badWait',
-      'Clients wait for one replica: write "WAIT 1 500", with the ms.',
+      'Clients can wait for only one replica. Write "WAIT 1 500", where the last number is the timeout in ms.',
     );
   return { waitMs: wholeOf({ name: 'WAIT 1', value }, 1, 600_000, MILLISECONDS) };
 }

@@ -116,6 +116,6 @@ function badLine(typed: string): InputError {
 }
 
 export function noSentinels(name: string): InputError {
-  const text = `${name} is for Sentinels, and this deployment has none; "mode sentinel" makes one that has.`;
+  const text = `${name} applies only to Sentinels, and this deployment has none. Add "mode sentinel".`;
   return new InputError('noSentinels', text, { name });
 }

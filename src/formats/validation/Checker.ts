@@ -42,7 +42,7 @@ export class Checker {
   /** Expects a string of at most `lengthMax` characters. */
   text(value: unknown, name: string, lengthMax: number): string {
     if (typeof value === 'string' && value.length <= lengthMax) return value;
-    const text = `${name} must be a text of at most ${lengthMax} characters.`;
+    const text = `${name} must be a string of at most ${lengthMax} characters.`;
     this.refuse('badText', text, { name, max: lengthMax, given: shown(value) });
     return '';
   }
@@ -52,7 +52,7 @@ export class Checker {
     const text = this.text(value, name, lengthMax);
     for (let i = 0; i < text.length; i++) {
       if (text.charCodeAt(i) < 256) continue;
-      this.refuse('badBytes', `${name} holds a character that is not a byte.`, { name });
+      this.refuse('badBytes', `${name} contains a character that is not a byte.`, { name });
       return '';
     }
     return text;
@@ -69,7 +69,7 @@ export class Checker {
   record(value: unknown, name: string): Readonly<Record<string, unknown>> {
     if (typeof value === 'object' && value !== null && !Array.isArray(value))
       return value as Record<string, unknown>;
-    this.refuse('badShape', `${name} is missing or has the wrong form.`, { name });
+    this.refuse('badShape', `${name} is missing or is not an object.`, { name });
     return {};
   }
 }

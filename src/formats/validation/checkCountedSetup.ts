@@ -60,7 +60,7 @@ function checkTopology(check: Checker, topology: unknown): TopologySetup {
       : { sentinels: checkSentinels(check, given['sentinels']) }),
   };
   if (checked.sentinels !== undefined && checked.mode !== 'standalone')
-    check.refuse('sentinelsInCluster', 'Sentinels watch masters that are in no cluster');
+    check.refuse('sentinelsInCluster', 'Sentinels cannot monitor the masters of a cluster.');
   const sentinels = checked.sentinels?.count ?? 0;
   const nodes = checked.masters * (1 + checked.replicasPerMaster) + checked.emptyNodes + sentinels;
   keepWithin(check, 'tooManyNodes', 'nodes', nodes);

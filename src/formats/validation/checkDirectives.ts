@@ -47,7 +47,7 @@ export function sortDirectives(
     const isName = NAME.test(name);
     const text = isName ? check.bytes(value, name, 1_024) : '';
     if (check.error !== null) break;
-    const reason = isName ? refuseConfig(name, text, file) : 'there is no directive of that name';
+    const reason = isName ? refuseConfig(name, text, file) : 'unknown directive';
     if (reason === null) good[name] = text;
     else bad.push({ name: name.slice(0, 64), reason });
   }

@@ -15,7 +15,7 @@ export function checkInput(input: unknown, nodeCount: number): Result<WorldInput
   const check = new Checker();
   const checked = readInput(check, input, nodeCount);
   if (checked.type === 'process.crash')
-    check.refuse('crashHappens', 'A crash happens; nobody gives it. Use node.kill.');
+    check.refuse('crashHappens', 'A crash cannot be injected as an input. Use node.kill instead.');
   return check.error === null ? ok(checked) : fail(check.error);
 }
 

@@ -45,7 +45,9 @@ export function checkProcesses(
     };
     // Only a redis-server owns slots and has a nodes.conf.
     if (isSentinel(one) && files !== undefined)
-      check.refuse('badFiles', 'A Sentinel starts without files.', { name: 'files' });
+      check.refuse('badFiles', 'A Sentinel cannot start with data files or a nodes.conf.', {
+        name: 'files',
+      });
     if (check.error !== null) return checked;
     checked.push(one);
     shards = Math.max(shards, one.shard + 1);
@@ -84,7 +86,7 @@ export function checkProcess(
 
 function takeOnce(check: Checker, taken: Set<string>, name: string, value: string): void {
   if (taken.has(value))
-    check.refuse('taken', `Two processes cannot have the ${name} ${value}.`, { name, value });
+    check.refuse('taken', `Two processes cannot have the same ${name}: ${value}.`, { name, value });
   taken.add(value);
 }
 
@@ -110,7 +112,7 @@ function checkMember(check: Checker, member: unknown): MemberSetup {
 function checkId(check: Checker, id: unknown): string {
   const text = check.bytes(id, 'id', ID_CHARS);
   if (!/^[0-9a-f]{40}$/.test(text))
-    check.refuse('badId', 'The ID of a node has 40 hex digits.', { name: 'id' });
+    check.refuse('badId', 'A node ID must have 40 hex digits.', { name: 'id' });
   return text;
 }
 
@@ -140,13 +142,17 @@ function checkMembers(check: Checker, processes: readonly ProcessSetup[]): void 
     if (id !== undefined) takeOnce(check, ids, 'id', id);
     for (const [first, last] of slots) {
       if (isOwned.subarray(first, last + 1).includes(1))
-        check.refuse('taken', `Another member owns slots of ${name}.`, { name: 'slots' });
+        check.refuse('taken', `Some slots of ${name} are already assigned to another node.`, {
+          name: 'slots',
+        });
       isOwned.fill(1, first, last + 1);
     }
     if (replicaOf === undefined) continue;
     const master = processes[replicaOf]?.files?.nodesConf;
     const isMaster = typeof master === 'object' && master.replicaOf === undefined;
     if (!isMaster || slots.length > 0)
-      check.refuse('badReplica', `${name} cannot replicate ${replicaOf}.`, { name: 'replicaOf' });
+      check.refuse('badReplica', `${name} cannot replicate from node ${replicaOf}.`, {
+        name: 'replicaOf',
+      });
   }
 }

@@ -85,7 +85,7 @@ function otherVersion(version: unknown): Required<RequestError> {
   const given = typeof version === 'number' ? version : -1;
   return {
     code: 'linkVersion',
-    text: `This run was made by engine version ${given}; this page has version ${ENGINE_VERSION}.`,
+    text: `This run was created with engine version ${given}, but this page has version ${ENGINE_VERSION}.`,
     params: { given, supported: ENGINE_VERSION },
   };
 }

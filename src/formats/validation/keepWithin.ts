@@ -17,9 +17,9 @@ const BOUNDS = {
   tooManyNodes: [NODES_MAX, 'nodes in a run'],
   tooManyDirectives: [DIRECTIVES_MAX, 'directives in a setup'],
   tooManyActions: [INPUTS_MAX, 'faults and other actions in a run'],
-  tooManyFiles: [GIVEN_FILES_MAX, 'files given to a node at once'],
-  givenBytes: [GIVEN_BYTES_MAX, 'bytes of files given to a node at once'],
-  commandWords: [ARGUMENTS_MAX, 'words in a command'],
+  tooManyFiles: [GIVEN_FILES_MAX, 'files loaded into a node at once'],
+  givenBytes: [GIVEN_BYTES_MAX, 'bytes of files loaded into a node at once'],
+  commandWords: [ARGUMENTS_MAX, 'arguments in a command, including its name'],
   commandBytes: [COMMAND_BYTES_MAX, 'bytes in a command'],
 } as const;
 

@@ -66,7 +66,7 @@ function readFiles(check: Checker, files: unknown): readonly GivenFile[] {
     const given = check.record(file, 'files');
     const name = check.text(given['name'], 'files.name', NAME_CHARS_MAX);
     if (name === '' || name.includes('/'))
-      check.refuse('badFileName', 'A file needs a name without a folder.', { name });
+      check.refuse('badFileName', 'A file name must not be empty or include a folder.', { name });
     if (typeof given['text'] === 'string')
       keepWithin(check, 'givenBytes', 'files.text', GIVEN_BYTES_MAX - left + given['text'].length);
     const text = check.bytes(given['text'], 'files.text', left);

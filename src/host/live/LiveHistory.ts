@@ -171,7 +171,7 @@ export class LiveHistory {
     );
     const isTooMany = given - moment.inputs > REPLAYED_INPUTS_MAX * 2;
     const start = isTooMany ? this.checkpoints.newest : { moment, world };
-    const copy = must(start.world, 'a live world has copies');
+    const copy = must(start.world, 'a live world has checkpoints');
     return { world: copy, inputs: this.inputs.slice(start.moment.inputs - this.forgotten) };
   }
 

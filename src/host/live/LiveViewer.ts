@@ -63,7 +63,7 @@ export class LiveViewer implements PublishedRun, Viewer {
   private problem = '';
 
   constructor(port: ViewerPort, live: LiveWorld) {
-    assert(live.history.isWatched, 'a world that is looked at keeps its history');
+    assert(live.history.isWatched, 'a world with a viewer keeps its history');
     this.port = port;
     this.live = live;
     this.history = live.history;
@@ -273,5 +273,5 @@ export class LiveViewer implements PublishedRun, Viewer {
 
 const NO_BRANCH: RequestError = {
   code: 'liveNoBranch',
-  text: 'A live world goes on while you look back: its past cannot be changed. Go back to now.',
+  text: 'A live session keeps running while you rewind, so you cannot change its past. Return to the present first.',
 };

@@ -75,7 +75,7 @@ export function crashLive(
     engine,
     pastSink,
     branch,
-    engine.copyWorld(must(world, 'a live world has copies')),
+    engine.copyWorld(must(world, 'a live world has checkpoints')),
   );
   cursor.jump(branch, cursor.world, moment);
   // Do not trace the replay. If a page is attached, the history already contains these events.

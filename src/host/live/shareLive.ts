@@ -16,7 +16,7 @@ type Shared = Result<string, RequestError>;
 
 const TOO_MUCH: RequestError = {
   code: 'liveTooMuch',
-  text: `A run is kept up to ${INPUTS_MAX} packets of its programs, ${TAPE_BYTES_MAX / 2 ** 20} MB and 30 days; this one has more.`,
+  text: `This run exceeds the recording limit of ${INPUTS_MAX} client packets, ${TAPE_BYTES_MAX / 2 ** 20} MB or 30 days.`,
 };
 
 export function liveLink(live: LiveWorld, deflate: (bytes: Uint8Array) => Uint8Array): Shared {

@@ -42,16 +42,16 @@ type Handler<K extends RequestName> = (viewer: Viewer, payload: unknown, reply: 
 
 const NO_OPEN: RequestError = {
   code: 'liveNoOpen',
-  text: 'This page is attached to a bridge: other runs open in a page of their own.',
+  text: 'This page is attached to a bridge. Open other runs in a separate page.',
 };
 const NO_PACE: RequestError = {
   code: 'liveNoPace',
-  text: 'Real programs are connected to this world: its time cannot be paused, slowed or hurried.',
+  text: 'Real clients are connected, so the simulation cannot be paused, slowed down or sped up.',
 };
 
 const NO_FORESIGHT: RequestError = {
   code: 'liveNoForesight',
-  text: 'Real programs are connected to this world: what comes next depends on them.',
+  text: 'Real clients are connected, so the simulation cannot predict what happens next.',
 };
 
 const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
@@ -149,7 +149,7 @@ export function answerRequest(
   const handler = isKnown ? HANDLERS[name as RequestName] : undefined;
   if (handler === undefined) {
     const shown = String(name).slice(0, 64);
-    const text = `There is no request '${shown}'.`;
+    const text = `Unknown request '${shown}'.`;
     return reply(fail({ code: 'unknownRequest', text, params: { name: shown } }));
   }
   (handler as Handler<RequestName>)(viewer, payload, reply);

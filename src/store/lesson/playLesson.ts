@@ -52,7 +52,7 @@ let visit: Visit | null = null;
 /** Whether the run being opened belongs to the lesson. */
 let isOpening = false;
 
-const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was left.' };
+const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was closed.' };
 
 function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHost {
   return {

@@ -28,7 +28,10 @@ export function askInBackground<K extends RequestName>(
     makePort = null;
   }
   if (link !== null) return link.ask(name, payload);
-  return Promise.resolve({ ok: false, error: { code: 'hostGone', text: 'No second worker.' } });
+  return Promise.resolve({
+    ok: false,
+    error: { code: 'hostGone', text: 'No background worker is available.' },
+  });
 }
 
 /**

@@ -38,7 +38,10 @@ export function askHost<K extends RequestName>(
   payload: Requests[K][0],
 ): Promise<Answer<Requests[K][1]>> {
   if (link) return link.ask(name, payload);
-  return Promise.resolve({ ok: false, error: { code: 'hostGone', text: 'No simulation yet.' } });
+  return Promise.resolve({
+    ok: false,
+    error: { code: 'hostGone', text: 'The simulation has not started yet.' },
+  });
 }
 
 function onReady(ready: { readonly engineVersion: number }, resolve: () => void): void {

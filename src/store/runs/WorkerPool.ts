@@ -11,7 +11,10 @@ import type { WorkerLink } from '../link/WorkerLink.ts';
 const WORKERS_MAX = 16;
 /** The error that a closed pool returns. */
 export const STOPPED = { code: 'stopped', text: 'The runs were stopped.' } as const;
-const NO_WORKER = { code: 'noWorker', text: 'No background worker can be started here.' } as const;
+const NO_WORKER = {
+  code: 'noWorker',
+  text: 'This page cannot start a background worker.',
+} as const;
 
 export class WorkerPool implements Workers {
   readonly count = Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1));

@@ -65,7 +65,7 @@ test('a claim that is none is refused with its cause', () => {
     bench.ask('run.ahead', { waits: [{ figure: 'mood' } as never], withinUs: 1 }),
   ).toMatchObject({
     ok: false,
-    error: { code: 'badClaim', text: expect.stringContaining('there is no figure mood') },
+    error: { code: 'badClaim', text: expect.stringContaining('there is no metric mood') },
   });
 });
 

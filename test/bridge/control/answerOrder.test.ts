@@ -59,13 +59,13 @@ test('nodes die, come back, stop and go on; STATUS tells', () => {
 });
 
 test.each([
-  ['KILL 7000', 'KILL', 'RESTART starts a dead node, POWERON one without power'],
-  ['KILL 7000', 'PAUSE', 'RESTART starts a dead node, POWERON one without power'],
-  ['KILL 7000', 'POWERON', 'it has power, and RESTART starts it'],
-  ['PAUSE 7000', 'PAUSE', 'RESUME lets it go on'],
-  ['POWEROFF 7000', 'KILL', 'POWERON gives the power back'],
-  ['POWEROFF 7000', 'RESTART', 'POWERON gives the power back'],
-  ['POWEROFF 7000', 'CLOCK', 'POWERON gives the power back'],
+  ['KILL 7000', 'KILL', 'use RESTART to start it'],
+  ['KILL 7000', 'PAUSE', 'use RESTART to start it'],
+  ['KILL 7000', 'POWERON', 'its host is already powered on, so use RESTART'],
+  ['PAUSE 7000', 'PAUSE', 'use RESUME to resume it'],
+  ['POWEROFF 7000', 'KILL', 'use POWERON to power it on'],
+  ['POWEROFF 7000', 'RESTART', 'use POWERON to power it on'],
+  ['POWEROFF 7000', 'CLOCK', 'use POWERON to power it on'],
 ])('after %s, %s says how to go on', (before, word, advice) => {
   const control = new Control();
   expect(control.order(before)).toEqual(OK);
@@ -164,40 +164,43 @@ test('a name is gone, slow to be missed, and back; STATUS tells', () => {
 
 test.each([
   ['KILL', 'ERR usage: KILL port'],
-  ['DISK 7000', 'ERR usage: DISK port FULL|SLOW ms|FREE|TEAR bytes|SPOIL AOF|SPOIL RDB'],
-  ['DISK 7000 SLOW', 'ERR usage: DISK port FULL|SLOW ms|FREE|TEAR bytes|SPOIL AOF|SPOIL RDB'],
+  ['DISK 7000', 'ERR usage: DISK port FULL|SLOW ms|FREE|TEAR bytes|CORRUPT AOF|CORRUPT RDB'],
+  ['DISK 7000 SLOW', 'ERR usage: DISK port FULL|SLOW ms|FREE|TEAR bytes|CORRUPT AOF|CORRUPT RDB'],
   ['DISK 7000 SLOW 0', "ERR ms must be a number from 1 to 60000, not '0'"],
   ['CLOCK 7000 soon', "ERR ms must be a number from -31536000000 to 31536000000, not 'soon'"],
   ['KILL 7000 now', 'ERR usage: KILL port'],
-  ['KILL 7006', "ERR '7006' is no node; nodes are 7000 to 7005"],
-  ['KILL Z', "ERR 'Z' is no node; nodes are 7000 to 7005"],
+  ['KILL 7006', "ERR unknown node '7006'; valid ports: 7000 to 7005"],
+  ['KILL Z', "ERR unknown node 'Z'; valid ports: 7000 to 7005"],
   ['RESTART 7000 AT', "ERR port must be a whole number from 1 to 65535, not ''"],
   ['RESTART 7000 AT 65536', "ERR port must be a whole number from 1 to 65535, not '65536'"],
   ['RESTART 7000 AT 7001', 'ERR port 7001 belongs to node B'],
   [
     'RESTART 7000 --port 7100',
-    'ERR --port cannot be changed by a directive; RESTART port AT another one does it',
+    'ERR --port cannot be changed by a directive; use RESTART port AT new-port',
   ],
   [
     'DISK 7000 TEAR 5',
-    'ERR node 7000 is up; only files of a dead node can be damaged, so KILL it first',
+    'ERR node 7000 is up; KILL it first, because only the files of a dead node can be damaged',
   ],
   ['CUT 7000,7001,7002,7003,7004,7005 *', 'ERR no node is left on the other side'],
   ['LATENCY 5 * 7001', "ERR '*' (all others) can only be the second group"],
   ['INFO server', 'ERR usage: INFO [LOG port [lines]]'],
   ['RESUME 7000', 'ERR node 7000 is up; only a paused node can be resumed'],
-  ['POWERON 7000', 'ERR node 7000 is up; it has power'],
-  ['RESTART 7000 SLOWLY', "ERR 'SLOWLY' is no option of RESTART; there are WITHOUT-FILES, AT port"],
-  ['CUT 7000 7000', 'ERR a node cannot stand on both sides of a link fault'],
+  ['POWERON 7000', 'ERR node 7000 is up; its host is already powered on'],
+  [
+    'RESTART 7000 SLOWLY',
+    "ERR unknown RESTART option 'SLOWLY'; valid options: WITHOUT-FILES, AT port",
+  ],
+  ['CUT 7000 7000', 'ERR a node cannot be on both sides of a network fault'],
   ['CUT * 7000', "ERR '*' (all others) can only be the second group"],
-  ['HEAL 9', 'ERR there is no fault 9; STATUS shows those in force'],
-  ['HEAL x', "ERR 'x' is no fault; HEAL takes ALL or a number that STATUS shows"],
+  ['HEAL 9', 'ERR there is no fault 9; STATUS lists the active faults'],
+  ['HEAL x', "ERR invalid fault number 'x'; HEAL takes ALL or a number from STATUS"],
   ['LATENCY soon', "ERR latency must be a number of ms from 0 to 60000, not 'soon'"],
-  ['LATENCY 1 7000', 'ERR LATENCY takes one time for all, or a time and two nodes'],
-  ['LOG 7000 all', "ERR 'all' is no number of lines"],
+  ['LATENCY 1 7000', 'ERR LATENCY takes a duration, optionally followed by two groups of nodes'],
+  ['LOG 7000 all', "ERR invalid number of lines 'all'"],
   [
     'EXPLODE',
-    "ERR there is no command 'EXPLODE'; there are KILL, RESTART, PAUSE, RESUME, POWEROFF, POWERON, CUT, " +
+    "ERR unknown command 'EXPLODE'; valid commands: KILL, RESTART, PAUSE, RESUME, POWEROFF, POWERON, CUT, " +
       'CUT-ONE-WAY, DISK, CLOCK, NAME, SITE, HEAL, LATENCY, STATUS, INFO, LOG, SAVE-WORKLOAD, ERROR, DISCONNECT, ADVANCE, SETTLED, RESET, OWNER, MASTER, LOST, ATRISK, REPORT, LINK, SAVE-RUN, JSON, COMMANDS, PING',
   ],
 ])('%s is refused with a reason and changes nothing', (line, error) => {
@@ -217,11 +220,11 @@ test('what redis-cli and libraries say by themselves is answered', () => {
   expect(control.order('COMMANDS')).toEqual(control.order('HELP'));
   expect(control.order('HELP')).toContainEqual({
     simple:
-      'RESTART port [WITHOUT-FILES] [AT port] [--directive value ...] - starts it again, with its files or as an ' +
-      'empty new node; AT another port, which it keeps; directives hold for this start alone',
+      'RESTART port [WITHOUT-FILES] [AT port] [--directive value ...] - restart the node, with its files or as a ' +
+      'new empty node; AT moves it to another port permanently; directives apply to this start only',
   });
   expect(control.order('HELP')).toContainEqual({
-    simple: 'DISK port SLOW ms - each fsync takes so many ms more',
+    simple: 'DISK port SLOW ms - add this delay to each fsync',
   });
   // What is sent are bytes.
   expect(JSON.stringify(control.order('HELP'))).toMatch(/^[\x20-\x7e]+$/);
@@ -261,7 +264,7 @@ test('SAVE-WORKLOAD writes a file that the page can replay, and overwrites none'
     },
   });
   expect(control.order(`SAVE-WORKLOAD ${file}`)).toEqual({
-    error: `ERR ${file} exists already; name a new file`,
+    error: `ERR ${file} already exists; choose another file name`,
   });
 
   // Words come, and answers go, as bytes.
@@ -315,6 +318,7 @@ test('DISK damages files of a dead node', () => {
     error: 'ERR node A has no append-only file',
   });
   expect(control.order('DISK 7000 SPOIL RDB')).toEqual({ error: 'ERR node A has no dump' });
+  expect(control.order('DISK 7000 CORRUPT RDB')).toEqual({ error: 'ERR node A has no dump' });
 
   control.order('RESTART 7000 --appendonly yes');
   control.bench.run(5_000);

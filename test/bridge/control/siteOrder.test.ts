@@ -52,7 +52,7 @@ test('a site is cut off by one fault, and healing leaves the sites as far apart'
 
 test('what is no site is refused with what there is', async () => {
   const bench = await start();
-  expect(await bench.order('SITE 3 OFF')).toBe("-ERR '3' is no site; sites are 1 to 2\r\n");
+  expect(await bench.order('SITE 3 OFF')).toBe("-ERR unknown site '3'; valid sites: 1 to 2\r\n");
   expect(await bench.order('SITE 1 BURN')).toBe('-ERR usage: SITE number OFF|ON|CUT\r\n');
   bench.close();
 

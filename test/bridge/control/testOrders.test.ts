@@ -135,18 +135,18 @@ test('STATUS tells of faults towards clients, as text and as JSON', () => {
 
 test.each([
   [{}, 'ERROR stet OOM', "no node has a command 'stet'"],
-  [{}, 'ERROR set a\r\nb', 'an error is one line'],
-  [{}, 'ERROR set OOM no room', 'a text with spaces is one word'],
+  [{}, 'ERROR set a\r\nb', 'the error text must be a single line'],
+  [{}, 'ERROR set OOM no room', 'quote the text if it contains spaces'],
   [{}, 'ERROR set OOM TIMES 0', 'times must be a whole number'],
   [{}, 'CUT clients 7000', "'clients' can only be in the second group"],
-  [{}, 'JSON', 'usage: JSON word'],
+  [{}, 'JSON', 'usage: JSON command'],
   [{}, 'JSON OWNER', 'usage: OWNER key'],
-  [{}, 'ADVANCE 86400001', 'CLOCK lets keys expire'],
-  [{}, 'MASTER mymaster', 'no Sentinel runs'],
-  [{ masters: 2 }, 'OWNER a', 'several masters run'],
-  [CLUSTER, 'MASTER', 'in a Cluster OWNER key'],
-  [{ mode: 'cluster', masters: 0, empty: 1 }, 'OWNER b', 'nobody owns slot 3300'],
-  [{ ...WATCHED, masters: 2 }, 'MASTER', 'the Sentinels watch mymaster, mymaster2'],
+  [{}, 'ADVANCE 86400001', 'use CLOCK to expire keys'],
+  [{}, 'MASTER mymaster', 'no Sentinel is running'],
+  [{ masters: 2 }, 'OWNER a', 'because several are running'],
+  [CLUSTER, 'MASTER', 'in a cluster, use OWNER key'],
+  [{ mode: 'cluster', masters: 0, empty: 1 }, 'OWNER b', 'no node owns slot 3300'],
+  [{ ...WATCHED, masters: 2 }, 'MASTER', 'the Sentinels monitor mymaster, mymaster2'],
 ] as const)('%j: %j is refused', (options, line, text) => {
   expect(controlled(options).order(line)).toEqual({
     error: expect.stringContaining(text) as string,
@@ -180,7 +180,7 @@ describe('LINK', () => {
     for (let sent = 0; sent < INPUTS_MAX; sent++) program.send('\n');
 
     expect(order('LINK')).toEqual({
-      error: expect.stringContaining('this one has more') as string,
+      error: expect.stringContaining('exceeds the recording limit') as string,
     });
     expect(json('REPORT')).toMatch(/log of 7000[^]*no link to this run/);
   });

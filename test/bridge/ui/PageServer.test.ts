@@ -70,7 +70,7 @@ test('who comes without the token is told where it stands, in both languages', a
 
   for (const path of ['', 'index.html', '?token=guess'])
     expect(await got(`http://${address}/${path}`)).toMatch(
-      /^403 Whoever shows the token is let in: .*\?token=\.\.\.\n出示令牌才能访问/,
+      /^403 A token is required\. .*\?token=\.\.\.\n出示令牌才能访问/,
     );
   expect(await got(`http://${address}/?token=secret`)).toMatch(/^200 .*the page$/);
   expect(await got(`http://${address}/assets/a.css`)).toBe('200 a {}');

@@ -116,7 +116,7 @@ test('redis-cli prints a status in lines: by INFO in a terminal, by any word in 
   expect(await bridge.control('status')).toMatch(lines);
   expect(await bridge.control('-3', 'status')).toMatch(lines);
   expect(await bridge.control('info')).toMatch(lines);
-  expect(await inTerminal('commands')).toContain('[--directive value ...] - starts it again');
+  expect(await inTerminal('commands')).toContain('[--directive value ...] - restart the node');
 });
 
 test('client libraries can give orders', async () => {

@@ -44,11 +44,11 @@ test('a busy port is named, and nothing is left open', async () => {
 
 test.each([
   [['--port', 'x'], "--port must be a whole number from 0 to 65535, not 'x'"],
-  [['--ports', '1'], 'there is no flag --ports'],
+  [['--ports', '1'], 'unknown flag --ports'],
   [['--mode', 'raft'], "--mode must be one of cluster, standalone, sentinel, not 'raft'"],
   [['--config', 'maxmemory=lots'], 'maxmemory takes a whole number, as in "maxmemory 100mb"'],
   [['--config', 'nonsense=1'], 'nonsense: '],
-  [['--host', 'no.such.host.invalid'], '--host no.such.host.invalid is no address'],
+  [['--host', 'no.such.host.invalid'], '--host no.such.host.invalid is neither an IP address'],
 ])('%j is refused with a reason', async (args, reason) => {
   const { code, text } = await outcomeOf(args);
 
@@ -118,8 +118,8 @@ test('a process that may open few files says so, and takes no more clients', asy
   await once(child, 'exit');
 
   expect(said.replace(/^bridge: each node holds .*\n/m, '')).toBe(
-    'bridge: this process may open 200 files, so at most 103 connections; ' +
-      'ulimit -n 10097 before starting allows 10000\n',
+    'bridge: the limit of 200 open files allows at most 103 connections; ' +
+      'run ulimit -n 10097 before starting the bridge to allow 10000\n',
   );
   expect(stdout).toBe('maxclients\n103\n');
 });

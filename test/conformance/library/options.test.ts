@@ -20,14 +20,14 @@ test.each<[string, Call, unknown]>([
   ['no option withoutFile, did you mean withoutFiles?', restart, { withoutFile: true }],
   ['no option slowms, did you mean slowMs?', disk, { slowms: 1 }],
   ['no option time, did you mean times?', forceError, { time: 2 }],
-  ['options are an object, with the keys oneWay', cut, true],
-  ['options are an object, with the keys withinMs', settled, 5_000],
-  ['options are an object, with the keys withinMs, graceMs', until, 5_000],
+  ['options must be an object; valid keys: oneWay', cut, true],
+  ['options must be an object; valid keys: withinMs', settled, 5_000],
+  ['options must be an object; valid keys: withinMs, graceMs', until, 5_000],
   ['oneWay must be true or false', cut, { oneWay: 'yes' }],
   ['withoutFiles must be true or false', restart, { withoutFiles: 1 }],
-  ['config is an object', restart, { config: 'hz 20' }],
-  ['exactly one of slowMs, tearBytes, spoil', disk, {}],
-  ['exactly one of slowMs, tearBytes, spoil', disk, { slowMs: 1, tearBytes: 1 }],
+  ['config must be an object', restart, { config: 'hz 20' }],
+  ['exactly one of slowMs, tearBytes, corrupt', disk, {}],
+  ['exactly one of slowMs, tearBytes, corrupt', disk, { slowMs: 1, tearBytes: 1 }],
 ])('a mistake is refused and changes nothing: %s', async (text, call, options) => {
   const world = await kept(startServer({ replicas: 1 }));
 

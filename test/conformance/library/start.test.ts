@@ -114,13 +114,13 @@ test.each([
   [() => startCluster({ masters: 0 }), "masters must be a whole number from 1 to 1000, not '0'"],
   [() => startCluster({ replica: 1 } as never), 'no option replica, did you mean replicas?'],
   [() => startServer({ masters: 2 } as never), 'there is no option masters'],
-  [() => startServer(6379 as never), 'options are an object'],
+  [() => startServer(6379 as never), 'options must be an object'],
   [() => startSentinel({ quorum: 4 }), 'quorum must be a whole number from 1 to 3'],
   [() => startServer({ config: { maxmemory: 'much' } }), 'maxmemory'],
   [() => startServer({ config: { port: 1 } }), 'config port: use port instead'],
   [
     () => startServer({ replicas: 1, config: { requirepass: 'x' } }),
-    'the option password sets both',
+    'the password option sets both',
   ],
   [() => startServer({ replicas: 1, config: { 'repl-diskless-sync-delay': 999 } }), 'not in sync'],
 ])('options that cannot be are refused: %#', async (start, text) => {

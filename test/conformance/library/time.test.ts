@@ -136,12 +136,16 @@ test('what does not come is told', async () => {
 
   await expect(world.settled()).rejects.toThrow(`master ${port} is gone and has not been replaced`);
   await expect(world.until(() => null, brief)).rejects.toThrow(
-    '300 ms of simulated time; the condition gave null',
+    '300 ms of simulated time; the condition returned null',
   );
   await expect(world.until(() => JSON.parse('{'), brief)).rejects.toThrow('threw SyntaxError');
-  await expect(world.until(new Promise(() => {}), brief)).rejects.toThrow('no answer came');
+  await expect(world.until(new Promise(() => {}), brief)).rejects.toThrow(
+    'the promise is still pending',
+  );
   await expect(world.until(true as never)).rejects.toThrow('takes a function or a promise');
   await expect(world.advance(-1)).rejects.toThrow("from 0 to 86400000 (a day), not '-1'");
-  await expect(world.kill(world.ownerOf('order') as never)).rejects.toThrow('an await is missing');
+  await expect(world.kill(world.ownerOf('order') as never)).rejects.toThrow(
+    'add the missing await',
+  );
   await expect(world.kill(port)).rejects.toThrow(`node ${port} is dead`);
 });

@@ -211,18 +211,18 @@ describe('in a list', () => {
   test.each([
     [
       ['0 pause A for 500'],
-      'In "0 pause A for 500": "500" is not a clear duration. Write it like "1.5 s"',
+      'In "0 pause A for 500": The duration "500" is ambiguous. Write it as "1.5 s"',
     ],
     [['0 cut A from all for 3 s'], 'write "cut A from all, 3 s later heal"'],
-    [['0 slow A to B by 20'], 'You can write: slow A to B by 20 ms'],
-    [['0 cut A B C'], 'You can write: cut A from all'],
+    [['0 slow A to B by 20'], 'Try: slow A to B by 20 ms'],
+    [['0 cut A B C'], 'Try: cut A from all'],
     [['0 cut all from A'], 'Name the smaller side first'],
-    [['0 heal A'], '"heal" takes no node'],
-    [['0 LATENCY 0 A B'], '"heal" removes it'],
-    [['1,500 kill A'], 'must begin with its second'],
-    [['0:30 kill A'], '"0:30 kill A" must begin with its second'],
-    [['1. kill A'], 'must begin with its second'],
-    [['2..8 kill A', '1 s later kill B'], 'must begin with its second'],
+    [['0 heal A'], '"heal" does not take a node'],
+    [['0 LATENCY 0 A B'], 'Use "heal" to remove it'],
+    [['1,500 kill A'], 'must begin with a time in seconds'],
+    [['0:30 kill A'], '"0:30 kill A" must begin with a time in seconds'],
+    [['1. kill A'], 'must begin with a time in seconds'],
+    [['2..8 kill A', '1 s later kill B'], 'must begin with a time in seconds'],
     [['0 add server xY', '0 add server Xy', '1 kill xy'], 'xy could be any of xY, Xy'],
   ])('%j is refused with its cause', (lines, cause) => {
     expect(reading(() => readFaults(lines, SETUP))).toMatchObject({
@@ -233,9 +233,9 @@ describe('in a list', () => {
 
 describe('the control port', () => {
   test.each([
-    ['pause A for 3 s', 'send each step as its own command'],
+    ['pause A for 3 s', 'send each step separately'],
     ['A> GET a', 'send Redis commands to the port of a node'],
-    ['HEAL ', 'is no fault'],
+    ['HEAL ', 'invalid fault number'],
   ])('refuses "%s"', async (text, cause) => {
     await expect(atControlPort(text)).rejects.toThrow(cause);
   });

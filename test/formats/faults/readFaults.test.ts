@@ -71,14 +71,14 @@ test('a pasted list may have comments, empty lines, tabs, units and CRLF', () =>
 });
 
 test.each([
-  ['kill A', 'noSecond', 'must begin with its second'],
+  ['kill A', 'noSecond', 'must begin with a time in seconds'],
   ['8..2 kill A', 'noSecond', '8..2'],
   ['86401 kill A', 'noSecond', '0 to 86400'],
-  ['0 kill Z', 'noNode', 'no node Z; there are A, B, C'],
-  ['0 Z> PING', 'noNode', 'no node Z'],
+  ['0 kill Z', 'noNode', 'no node named Z. The nodes are A, B, C'],
+  ['0 Z> PING', 'noNode', 'no node named Z'],
   ['0 lose site 3', 'noSite', 'site 3'],
-  ['0 murder A', 'noFault', '"murder A" is not understood'],
-  ['0 pause A a while', 'noFault', 'You can write: pause A · pause A for 12 s'],
+  ['0 murder A', 'noFault', '"murder A" is not a valid fault'],
+  ['0 pause A a while', 'noFault', 'Try: pause A · pause A for 12 s'],
   ['2..8 pause A for 3 s', 'rangeOfSteps', 'not a range'],
   ['1 pause A for 86400 s', 'noSecond', '0 to 86400'],
   ['0 DISK A SLOW 0', 'badAmount', 'ms must be a number from 1 to 60000'],

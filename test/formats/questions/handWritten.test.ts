@@ -35,11 +35,11 @@ test.each([
   ['{\n"question": 1\n"seeds": 1 }', 'line 2: a comma or a closing bracket is missing'],
   ['// mine\n{\n"given": "requirepass x,\n"seeds": 1 }', 'line 3: a closing quote'],
   ['{\n"cases": [\n{ "faults": [] }\n', 'line 3: the closing ] is missing'],
-  ['{\n"given": hz 20 }', 'line 2: a value is missing, or a text is not in double quotes'],
+  ['{\n"given": hz 20 }', 'line 2: a value is missing, or a string is not in double quotes'],
   ['{ "seeds": 1,, }', 'line 1: a field name in double quotes is missing'],
   ['{}\n}', 'line 2: there is more text after the last closing bracket'],
   ['['.repeat(200_000), 'the closing ] is missing'],
-  ['{ "question": "Is it safe?" }', 'write "question": 1'],
+  ['{ "question": "Is it safe?" }', 'Write "question": 1'],
   [`{ "question": 1, ${CASES}, "seeds": {} }`, 'not an object'],
   [
     '{ "question": 1, "worst": 1, "must": [{ "figure": "lost", "atMost": 0 }] }',

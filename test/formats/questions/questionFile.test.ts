@@ -54,10 +54,10 @@ const CASES = '"question": 1, "cases": [{ "faults": [] }]';
 
 test.each([
   ['{', 'not valid JSON'],
-  ['{ "cases": [] }', 'lacks "question"'],
-  ['{ "question": 2 }', 'later version'],
+  ['{ "cases": [] }', '"question": 1 is missing'],
+  ['{ "question": 2 }', 'newer version'],
   ['{ "question": 1 }', 'cases must be a list of 1 to 12'],
-  [`{ ${CASES}, "musts": [] }`, 'no field "musts"'],
+  [`{ ${CASES}, "musts": [] }`, 'Unknown field "musts"'],
   [`{ ${CASES}, "seeds": 10001 }`, 'from 1 to 10000'],
   [`{ ${CASES}, "must": [{ "figure": "lost" }] }`, 'must.atMost'],
   [`{ ${CASES}, "must": [{ "figure": "lost", "atMost": 0, "case": 1 }] }`, 'must.case'],

@@ -102,9 +102,9 @@ test.each([
   ['quorum 2', 'mode sentinel'],
   ['sentinels 3', 'mode sentinel'],
   ['mode ring', 'one of replication, sentinel, cluster'],
-  ['S3 in site 1', 'no node S3'],
+  ['S3 in site 1', 'no node named S3'],
   ['A in site 10', 'from 1 to 9'],
-  ['__proto__ x; CAPS? 1', 'no directive of that name'],
+  ['__proto__ x; CAPS? 1', 'unknown directive'],
 ])('%s is refused with its cause', (text, cause) => {
   expect(reading(() => deployed(text))).toMatchObject({
     error: { text: expect.stringContaining(cause) },

@@ -131,7 +131,7 @@ test.each([
   ['cluster-node-timeout 1.000', 'as in "cluster-node-timeout 15000"'],
   ['cluster-node-timeout 1,500 s', "not '1,500 s'"],
   ['keys 1.000', "keys must be a whole number from 1 to 1000000, not '1.000'"],
-  ['dbfilename "a b', 'The closing quote is missing'],
+  ['dbfilename "a b', 'is missing a closing quote'],
   ['requirepass a;b', 'put the password in quotes'],
   ['mode sentinel; sentinel 5', 'write "sentinels 5"'],
   ['mode sentinel; masters 2; sentinel quorum prod 2', 'they monitor mymaster, mymaster2'],

@@ -56,7 +56,7 @@ test('directives that nodes cannot have are left out and named, the others stay'
       setup: DEFAULT_RUN,
       dropped: [
         { name: 'hz', reason: 'no such number' },
-        { name: 'a b', reason: 'there is no directive of that name' },
+        { name: 'a b', reason: 'unknown directive' },
       ],
     },
   });

@@ -20,7 +20,7 @@ test('a setup with a Sentinel passes unchanged', () => {
 test.each([
   [{ 'sentinel monitor a': '10.0.0.1 7000 0' }, 'Quorum must be 1 or greater.'],
   [{ 'sentinel failover-timeout b': '1' }, 'No such master with specified name.'],
-  [{ 'sentinel\nmonitor a': '10.0.0.1 7000 1' }, 'there is no directive of that name'],
+  [{ 'sentinel\nmonitor a': '10.0.0.1 7000 1' }, 'unknown directive'],
   [{ hz: 'soon' }, 'argument couldn’t be parsed into an integer'],
 ])('%j is refused as Redis does', (config, reason) => {
   expect(checkSetup(changed({ config }), refuse)).toMatchObject({

@@ -18,7 +18,7 @@ test.each([
   [{ 'user app': '+get (+set' }, /Unmatched parenthesis$/],
   [{ 'user app': 'on "' }, /^Unbalanced quotes/],
   [{ 'rename-command nosuch': '' }, /^No such command in rename-command$/],
-  [{ 'user a\nb': 'on' }, /^there is no directive of that name$/],
+  [{ 'user a\nb': 'on' }, /^unknown directive$/],
 ])('%j is refused as Redis does', (config, reason) => {
   expect(checkSetup({ ...WATCHED, config }, refuse)).toMatchObject({
     error: { code: 'badConfig', params: { reason: expect.stringMatching(reason) } },

@@ -26,12 +26,15 @@ test.each([
   ],
   ['256 directives in a setup, not 300', checkSetup({ ...DEFAULT_RUN, config }, () => null)],
   ['10000 faults and other actions in a run, not 10001', checkInputs(many(INPUTS_MAX + 1, {}), 6)],
-  ['64 files given to a node at once, not 65', checkInput(give(...many(65, 'x')), 6)],
+  ['64 files loaded into a node at once, not 65', checkInput(give(...many(65, 'x')), 6)],
   [
-    '16777216 bytes of files given to a node at once, not 16777217',
+    '16777216 bytes of files loaded into a node at once, not 16777217',
     checkInput(give('x', 'x'.repeat(GIVEN_BYTES_MAX)), 6),
   ],
-  ['1024 words in a command, not 1025', checkInput(command(...many(1_025, 'x')), 6)],
+  [
+    '1024 arguments in a command, including its name, not 1025',
+    checkInput(command(...many(1_025, 'x')), 6),
+  ],
   ['65536 bytes in a command, not 65537', checkInput(command('x', 'x'.repeat(65_536)), 6)],
 ])('at most %s', (words, checked) => {
   expect(checked).toMatchObject({ ok: false, error: { text: `There can be at most ${words}.` } });

@@ -1,0 +1,42 @@
+type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * The fields of a file format that have two names. The standard name is the documented one. The
+ * original name is still accepted, and is the one used internally and in files that Slotscope writes.
+ */
+export class Aliases {
+  readonly #pairs: readonly (readonly [original: string, standard: string])[];
+
+  /** @param standardNames the standard name for each original name */
+  constructor(standardNames: Readonly<Record<string, string>>) {
+    this.#pairs = Object.entries(standardNames);
+  }
+
+  original(name: string): string {
+    return this.#pairs.find(([, standard]) => standard === name)?.[0] ?? name;
+  }
+
+  standard(name: string): string {
+    return this.#pairs.find(([original]) => original === name)?.[1] ?? name;
+  }
+
+  /** The name for error messages: the one that `fields` uses, or else the standard one. */
+  writtenIn(fields: Fields, original: string): string {
+    return Object.hasOwn(fields, original) ? original : this.standard(original);
+  }
+
+  /** An error message if `fields` has both names of one field, otherwise null. */
+  conflictIn(fields: Fields): string | null {
+    const both = this.#pairs.find((names) => names.every((name) => Object.hasOwn(fields, name)));
+    if (both === undefined) return null;
+    const [original, standard] = both;
+    return `"${standard}" and "${original}" are two names for the same field; use only "${standard}"`;
+  }
+
+  /** A copy of `fields` with the original names. */
+  resolve(fields: Fields): Fields {
+    return Object.fromEntries(
+      Object.entries(fields).map(([name, value]) => [this.original(name), value]),
+    );
+  }
+}
