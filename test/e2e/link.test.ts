@@ -74,7 +74,7 @@ test('a link in which a node crashes says at what, and that the others go on', a
   const fresh = await context.newPage();
   await openPage(fresh, crashed);
   const notice = fresh.getByRole('alert');
-  await expect(notice).toContainText('A crashes at KEYS *?*?');
+  await expect(notice).toContainText('A crashes on KEYS *?*?');
   await expect(notice).toContainText('The rest of the simulation continues');
   await expect(rowOf(fresh, 'A')).toContainText('killed');
   await expect(rowOf(fresh, 'B')).toContainText('master');

@@ -154,7 +154,7 @@ test.describe('on a phone', () => {
     await speedUp(page);
     await chooseFault(page, 'Partition', /^Isolate/);
     const story = storyOf(page);
-    await expect(story).toContainText('A still thinks it is the master');
+    await expect(story).toContainText('A does not know yet');
 
     const isInside = await story.evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();
