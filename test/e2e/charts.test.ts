@@ -38,7 +38,7 @@ test('causes lead from the victory back to the kill, and time can be looked back
   await listEvents(page);
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('wins the election in epoch');
   await page.getByRole('button', { name: /B\/1 wins the election in epoch/ }).click();
-  await expect(page.getByText('since kill B')).toBeVisible();
+  await expect(page.getByText('time since “kill B”')).toBeVisible();
 
   await page.keyboard.press('Enter');
   await expect(

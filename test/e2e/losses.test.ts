@@ -28,7 +28,7 @@ test('a master parted from the others but not from its clients loses acknowledge
 
   await whyOf(page).click();
   await expect(page.getByTestId('loss-answer')).toContainText(/^B acknowledged \d+ writes from/);
-  await expect(page.getByText(/since isolate/)).toBeVisible();
+  await expect(page.getByText(/time since “isolate B”/)).toBeVisible();
   await expect(page.getByTestId('lost')).toHaveText(/^[1-9]/);
   await page.getByTestId('ledger').click();
   await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();

@@ -25,7 +25,7 @@ export const english = {
   noCause: 'no known cause',
   noEffect: 'no known effect',
   past: 'Viewing {{ago}} ago; your next action starts a new branch here',
-  since: 'since {{fault}}',
+  since: 'time since “{{fault}}”',
   clockTime: 'virtual clock',
   clients: 'clients',
   laneUp: 'up',
