@@ -92,7 +92,7 @@ describe('a line without effect', () => {
     ['0 add server D, 3 rebalance', /No rebalancing needed/],
     ['0 kill A, 10 add master D', /refused|connect/i],
     ['0 A> redis-cli --cluster reshard 10.0.0.1:7000', /prompt/],
-    ['0 A> redis-cli --cluster check 10.0.0.1:7000, 0 A> SHUTDOWN', /never read/],
+    ['0 A> redis-cli --cluster check 10.0.0.1:7000, 0 A> SHUTDOWN', /never executed/],
     ['0 kill A/1, 1 A/1> CLUSTER FAILOVER', /connect|not running/i],
   ])('in every run makes the experiment invalid: %s', async (faults, cause) => {
     const { conclusion, json } = await tried('', faults, { seeds: 2 });
