@@ -1,13 +1,13 @@
 /**
  * The built page's Content-Security-Policy. It is a meta tag because static hosts set no headers.
  *
- * `wasm-unsafe-eval` lets Lua's WebAssembly compile, `style-src 'unsafe-inline'` lets overlays set
- * the positions of elements, and `ws://127.0.0.1:*` allows the bridge. Only the build adds the
- * policy, because the development server needs inline scripts and its own socket.
+ * `style-src 'unsafe-inline'` lets overlays set the positions of elements, and `ws://127.0.0.1:*`
+ * allows the bridge. Only the build adds the policy, because the development server needs inline
+ * scripts and its own socket.
  */
 const POLICY = [
   "default-src 'self'",
-  "script-src 'self' 'wasm-unsafe-eval'",
+  "script-src 'self'",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
   "connect-src 'self' ws://127.0.0.1:*",
