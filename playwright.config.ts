@@ -4,15 +4,15 @@ import { CHROMIUM_FLAGS, findChromium } from './scripts/chromium.mjs';
 const executablePath = await findChromium();
 
 /**
- * The built page in a real Chromium. `siteSetup` serves dist under `/slotscope/`, because a page that
- * works at the root of a host only is not hosted easily; tests say `page.goto('./')`.
+ * Tests the built page in Chromium. `siteSetup` serves dist under `/slotscope/`, because the page
+ * must also work when it is not hosted at the root. Tests therefore call `page.goto('./')`.
  */
 export default defineConfig({
   testDir: 'test/e2e',
   outputDir: '.build/e2e',
   globalSetup: './test/e2e/siteSetup.ts',
   workers: '100%',
-  // A loaded two-core machine computes and draws slowly; what matters is that it comes.
+  // The timeouts are generous because a loaded two-core machine simulates and renders slowly.
   timeout: 120_000,
   expect: { timeout: 30_000 },
   retries: 0,
@@ -22,10 +22,10 @@ export default defineConfig({
     ...devices['Desktop Chrome'],
     baseURL: process.env['SLOTSCOPE_URL'] ?? '',
     viewport: { width: 1440, height: 900 },
-    // Recording costs as much as the page itself; `npm test -- FILE` does it.
+    // Tracing costs as much CPU as the page itself, so only `npm test -- FILE` turns it on.
     trace: 'off',
     screenshot: 'only-on-failure',
-    // Each test is a first visit; keeping the page for a second one is tried by offline.test.ts.
+    // Each test is a first visit. offline.test.ts covers caching the page for later visits.
     serviceWorkers: 'block',
     launchOptions: { args: CHROMIUM_FLAGS, ...(executablePath ? { executablePath } : {}) },
   },

@@ -39,7 +39,8 @@ export default defineConfig({
       checks: { pluginTimings: false },
       output: {
         ...CONSTANTS.output,
-        // Lua must not import the worker's own file: WebKit would run that a second time, with a second engine.
+        // The Lua chunk must not import the worker's entry file. WebKit would run that file again
+        // and create a second engine.
         codeSplitting: {
           groups: [
             { name: 'engine', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
@@ -52,7 +53,8 @@ export default defineConfig({
     target: 'es2023',
     sourcemap: true,
     license: { fileName: 'licenses.md' },
-    // No advice to who only wants to start it; test/e2e/firstLoad.test.ts holds the sizes.
+    // Suppresses the size warning for users who only want to start the app.
+    // test/e2e/firstLoad.test.ts enforces the sizes.
     chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
       checks: { pluginTimings: false },
@@ -63,9 +65,10 @@ export default defineConfig({
           name === 'serviceWorker' ? SERVICE_WORKER : 'assets/[name]-[hash].js',
         codeSplitting: {
           groups: [
-            // Each panel has its strings beside it; a browser that asks for Chinese gets them in one piece.
+            // Each panel keeps its own strings. The Chinese ones are bundled into a single chunk.
             { name: 'chinese', test: /[\\/]chinese(\.table)?\.ts$/ },
-            // What the first picture needs, in one piece too, also where later parts need it as well.
+            // Everything needed for first paint is also a single chunk, including code shared with
+            // later chunks.
             { name: 'page', tags: ['$initial'], test: (id) => !id.endsWith('/serviceWorker.ts') },
           ],
         },

@@ -19,9 +19,9 @@ function saveUnhandledError(error: object): void {
 
 export default defineConfig({
   test: {
-    // Every core; vitest alone would keep one back.
+    // Use every core. By default vitest leaves one unused.
     maxWorkers: '100%',
-    // A module is stripped of its types once for each state of its text, not once a run.
+    // Cache transformed modules, so that types are stripped once per edit rather than once per run.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.build/vitest' },
     onUnhandledError: saveUnhandledError,
     projects: [
@@ -30,8 +30,8 @@ export default defineConfig({
           name: 'unit',
           include: ['test/**/*.test.{ts,tsx}'],
           exclude: SLOWER.map((folder) => `test/${folder}/**`),
-          // Files share modules that are loaded and compiled already: half of the time of a fresh module
-          // graph for every file. What modules keep is emptied between them.
+          // Test files share loaded and compiled modules, which halves the run time. Module state
+          // is reset between files.
           isolate: false,
           setupFiles: [
             'src/engine/lua.ts',
@@ -39,12 +39,13 @@ export default defineConfig({
             'test/support/freshStores.ts',
           ],
           pool: 'threads',
-          // A test waits for virtual time only; this is for machines that are busy with other things.
+          // Tests wait only for virtual time. This timeout allows for busy machines.
           testTimeout: 180_000,
         },
       },
       {
-        // Real redis-server, redis-cli and clients, on real clocks: one file at a time has the machine's attention.
+        // These tests use real redis-server, redis-cli and clients in real time, so files run one
+        // at a time.
         test: {
           name: 'conformance',
           include: ['test/conformance/**/*.test.ts'],

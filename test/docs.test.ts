@@ -6,7 +6,7 @@ import { ORDERS } from '../src/bridge/control/orders.ts';
 import { listFiles, readText } from './support/tidy/SourceFile.ts';
 import { anchorsIn, codeFilesIn, functionsIn, linksIn } from './support/tidy/markdown.ts';
 
-/** The documents keep up with the product, as far as a machine can judge. */
+/** Checks that the documentation matches the product, as far as that can be automated. */
 const ROOT = join(import.meta.dirname, '..');
 const DOCUMENTS = [
   'README.md',
@@ -17,7 +17,10 @@ const DOCUMENTS = [
   ...listFiles(['docs', 'src']).filter((path) => path.endsWith('.md')),
 ];
 
-/** Sections and claims of papers that no reader has. The sign is escaped, or this line would be found. */
+/**
+ * Matches citations of sections and claims in documents that readers do not have. The section sign
+ * is escaped so that this line does not match.
+ */
 const FOREIGN_CITATION = /\u00a7|\bclaims? \d/;
 const TEXT = /\.(md|ts|tsx|mjs)$/;
 
@@ -36,7 +39,7 @@ test('links between documents lead somewhere', () => {
   expect(broken).toEqual([]);
 });
 
-/** Short names are those within the sources, or within the engine. */
+/** A short path in a document is relative to `src` or to the engine. */
 const CODE_ROOTS = ['', 'src', 'src/engine'];
 
 test('files and functions that documents name are there', () => {

@@ -4,8 +4,8 @@ import { familiesNamed } from './conformance/families.ts';
 import { missingRedis } from './conformance/RealServer.ts';
 
 /**
- * A taste of `npm run conformance` for every run of the tests, where a real server is installed. Its seeds are others
- * than there, so that a machine that runs both compares more, not the same twice.
+ * A short version of `npm run conformance` that runs wherever a real server is installed. It uses
+ * different seeds, so running both covers more cases.
  */
 const COMMANDS = 1_000;
 const FAMILIES = familiesNamed(['lists', 'zsets', 'cluster']);

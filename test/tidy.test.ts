@@ -6,7 +6,7 @@ import { tooLongFile, tooLongFunctions, unwantedConstructs } from './support/tid
 import { listFiles, readSources, readText } from './support/tidy/SourceFile.ts';
 import { ruleIdsIn, testedIdsIn } from './support/tidy/specRules.ts';
 
-/** The house rules that a machine can judge; each failure names the place. */
+/** Checks the project's style rules that can be automated. Each failure names its location. */
 const sources = readSources(['src', 'test', 'scripts', 'tools']);
 const product = sources.filter((file) => file.path.startsWith('src/'));
 const tests = sources.filter((file) => /^test\/.*\.test\.tsx?$/.test(file.path));
@@ -36,11 +36,11 @@ describe('tidy', () => {
   });
 
   test('what a process is, deployment.ts alone tells by its kind', () => {
-    // The engine's tables of kinds have a short way to the row of the commonest one.
+    // The engine's tables of process kinds have a fast path for the most common kind.
     const tables = ['src/engine/server/kit.ts', 'src/engine/kernel/Process.ts'];
     const asked = /\bkind [!=]== '(server|sentinel|outside)'/;
     const broken = product.filter(
-      // What a Sentinel knows of others has kinds of its own.
+      // A Sentinel's records of other instances have their own `kind` field.
       ({ path, text }) => !path.startsWith('src/engine/sentinel/') && asked.test(text),
     );
 

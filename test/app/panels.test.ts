@@ -13,7 +13,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-// `stage` was renamed, and a name that is not known opens the first view.
+// `stage` was renamed, and an unknown name opens the first view.
 test('what earlier versions kept as the chosen view names a panel of today', () => {
   expect(CENTRE_PANELS[0]?.panel.name).toBe('overview');
   const kept = ['slots', 'replication', 'beliefs', 'clients'];

@@ -1,6 +1,7 @@
 /**
- * No shard looks as if it were suspected or failed, in both themes and for eyes that lack one kind of cone: the distance
- * of colours by CIEDE2000. Shards are told from each other by hue and pattern together.
+ * Checks with the CIEDE2000 colour distance that no shard colour resembles the suspected or failed
+ * colour, in both themes and with each kind of colour blindness. Shards differ from each other by
+ * hue and pattern together.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -12,7 +13,7 @@ const THEMES = ['light', 'dark'] as const;
 const BLIND = EYES.filter((eyes) => eyes !== 'all');
 const HUES = [0, 1, 2, 3, 4, 5, 6, 7];
 
-/** What they mean must be seen at once; the others have marks of their own. */
+/** These colours must be recognizable at a glance. The other states also have their own symbols. */
 const ALARMS = ['suspect', 'suspect-mark', 'failed', 'lost'];
 const OTHERS = ['ok', 'paused', 'vote', 'repl'];
 
@@ -36,7 +37,9 @@ test('the distance is that of Sharma, Wu and Dalal’s table', () => {
   );
 });
 
-/** Pairs that are nearer than they may be; `least` tells for whom. */
+/**
+ * Returns the pairs whose colour distance is below `least` for any of the given kinds of vision.
+ */
 function tooNear(
   pairs: readonly (readonly [string, string])[],
   theme: (typeof THEMES)[number],

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import fc from 'fast-check';
 import { EventWheel } from '../../src/base/EventWheel.ts';
 
-/** Delays that cross every level of the wheel: same µs, same window, next windows, overflow. */
+/**
+ * Delays that cover every level of the wheel: the same µs, the same window, later windows and
+ * overflow.
+ */
 const delay = fc.oneof(
   fc.integer({ min: 0, max: 3 }),
   fc.integer({ min: 0, max: 10_000 }),
@@ -15,7 +18,10 @@ interface Pending {
   readonly id: number;
 }
 
-/** The model: a list sorted by time, stable, so that equal times keep their order of scheduling. */
+/**
+ * The reference model: a list stably sorted by time, so events at equal times keep their scheduling
+ * order.
+ */
 function takeNext(model: Pending[], until: number): Pending | undefined {
   let best = -1;
   model.forEach((event, i) => {

@@ -1,6 +1,6 @@
 /**
- * One test of ten failovers with ioredis, against the library and against six redis-servers:
- * `node scripts/runNode.mjs test/bench/failovers.ts [library|real]`.
+ * Benchmarks a test of ten failovers with ioredis, against the library and against six real
+ * servers: `node scripts/runNode.mjs test/bench/failovers.ts [library|real]`.
  */
 import { strictEqual } from 'node:assert';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -14,12 +14,15 @@ import { freePorts } from '../conformance/cluster/freePorts.ts';
 import { RealNode } from '../conformance/cluster/RealNode.ts';
 import '../../src/engine/lua.ts';
 
-/** As people set real servers for a test. */
+/** Typical settings for making real servers fail over quickly in a test. */
 const FASTEST = { 'cluster-node-timeout': '500', 'repl-diskless-sync-delay': '0' };
 
 interface Deployment {
   readonly ports: readonly number[];
-  /** Kills the master of `order`, waits for its successor, and starts it again; before, its replica has everything. */
+  /**
+   * Waits until the replica is in sync, kills the master of the key `order`, waits for the failover
+   * and restarts the old master.
+   */
   failOver(): Promise<void>;
   close(): Promise<void>;
 }
@@ -74,7 +77,9 @@ async function real(): Promise<Deployment> {
   return { ports, failOver, close };
 }
 
-/** Three links are up, and both ends of each stand at the same place. */
+/**
+ * Whether all three replication links are up, with the same replication ID and offset at both ends.
+ */
 function isCopied(infos: readonly string[]): boolean {
   const places = infos.map((info) => info.match(/master_repl(id|_offset):\w+/g)?.join());
   return (

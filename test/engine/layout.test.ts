@@ -4,13 +4,14 @@ import { expect, test } from 'vitest';
 import { copyWorld, createTraceSink, createWorld, runEvents } from '../../src/engine/index.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
-// Optimised code is for objects of one layout; what a copy lays out otherwise is slow after every seek.
+// V8 optimizes code for one object layout. If a copied world has different layouts, the engine is
+// slow after every seek.
 setFlagsFromString('--allow-natives-syntax');
 const haveSameMap = runInThisContext(
-  // A layout that has been replaced by a wider one goes with the next access.
+  // V8 migrates an object from a deprecated layout on its next access.
   '(a, b) => { %TryMigrateInstance(a); %TryMigrateInstance(b); return %HaveSameMap(a, b); }',
 ) as (a: object, b: object) => boolean;
-/** Touched once a second at most, or alive for some microseconds. */
+/** State that is accessed at most once per second, or that lives for only microseconds. */
 const COLD = /^\.(disks|ledger\.(terms|log)|clients\.cache\.groups|net\.segPayload)\b/;
 
 test('what a run works with has the same layout in a world and in its copy', () => {
@@ -31,7 +32,7 @@ function compare(
 ): void {
   if (!isObject(a) || !isObject(b) || a === b || seen.has(a)) return;
   seen.add(a);
-  // A list's layout is the engine's own business once somebody has derived a class from lists.
+  // Arrays are skipped, because their layout is up to V8 once any code has subclassed Array.
   if (!Array.isArray(a) && !haveSameMap(a, b)) report(path);
   const place = Array.isArray(a) || a instanceof Map ? '[]' : null;
   const [mine, theirs] = [childrenOf(a), childrenOf(b)];

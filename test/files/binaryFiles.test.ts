@@ -31,7 +31,7 @@ test.each([
   expect(await binaryKind(fileOf(bytes))).toBe(kind);
 });
 
-/** Everything that is said meanwhile. */
+/** The notices that are shown while `act` runs. */
 async function noticesOf(act: () => Promise<void>): Promise<readonly Partial<Notice>[]> {
   const said: Partial<Notice>[] = [];
   const end = noticeStore.subscribe(({ latest }) => {

@@ -1,4 +1,4 @@
-/** The same in both languages: lessons, scenarios, and all other strings of the page. */
+/** Checks that lessons, scenarios and all other strings of the page agree in both languages. */
 import { expect, test } from 'vitest';
 import { english, loadChinese } from '../../src/app/words.ts';
 import { COURSES } from '../../src/lessons/courses.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addWords, translate } from '../../src/i18n/translate.ts';
 
-// Languages that nobody else speaks: words are shared by all tests.
+// These tests use languages that no other test uses, because the string tables are global.
 addWords('en', { test: { only: 'only {{here}}' } });
 addWords('fr', {
   test: {
@@ -26,7 +26,7 @@ test('what is filled in cannot turn the sentence round', () => {
 });
 
 test('a count asks for the form of its language', () => {
-  // In French, none is one.
+  // In French, zero takes the singular.
   expect([0, 1, 2].map((count) => say('nodes', { count }))).toEqual([
     '0 nœud',
     '1 nœud',

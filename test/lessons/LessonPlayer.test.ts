@@ -1,4 +1,4 @@
-/** Going to and fro in a lesson, and leaving its path. */
+/** Tests moving back and forth in a lesson and deviating from its script. */
 import { expect, test } from 'vitest';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { MOVING } from '../../src/lessons/cluster/moving.ts';
@@ -35,7 +35,7 @@ test('who does something else is told that the path is left, and finds back to i
   const { player, bench } = new LessonBench();
   await player.open(TAKEOVER, 0, 42);
   await player.bet(0);
-  // A dies with its only copy: there will be no election.
+  // A is killed together with its only replica, so there will be no election.
   for (const node of [0, 3]) bench.get('input.give', { type: 'node.kill', node });
   await player.goOn();
   while (player.state?.phase !== 'missed') await player.next();
@@ -88,7 +88,7 @@ test('what somebody typed is judged under its own name, not under that of a butt
   const { player, bench } = await openCommand();
   const { state } = player;
   if (state === null) throw new Error('no lesson is open');
-  // Chosen, and left before it came out.
+  // The user chose an action and left before its outcome was known.
   player.state = { ...state, tries: [{ says: { en: '-', zh: '-' }, isSolved: null }] };
   await player.goTo(COMMAND);
   const argv = ['SAVE'];

@@ -1,4 +1,4 @@
-/** What is played in slow motion, cut out of real failovers. */
+/** Tests how slow-motion segments are extracted from simulated failovers. */
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { planBeats, stillOf } from '../../src/lessons/beats.ts';
@@ -10,7 +10,10 @@ import { HostBench } from '../support/hostBench.ts';
 
 const FROM_US = 8_000_000;
 
-/** The beats from the death of A to the first write at its successor, and what happens in them. */
+/**
+ * The slow-motion segments from A's failure to the first write on the new master, with their
+ * events.
+ */
 function failoverOf(setup: CountedSetup) {
   const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: expandSetup(setup), inputs: [], atUs: FROM_US });
@@ -49,7 +52,7 @@ test('votes that take less than 2 ms are seen for 8 s, most of it in flight', ()
   expect(vote.reduce((sum, { seconds }) => sum + seconds, 0)).toBe(8);
   expect(vote.filter(({ seconds }) => seconds >= 3)).toHaveLength(2);
   const asked = vote[1];
-  // Who wants no movement is shown the questions half-way.
+  // With reduced motion, the still frame shows the vote requests in flight.
   expect(stillOf(vote[0]?.untilUs ?? 0, asked as (typeof vote)[number])).toBeLessThan(
     at('failover.voted'),
   );

@@ -1,9 +1,12 @@
-/** What a button says is what it does: settings, commands and seconds, in both languages. */
+/**
+ * Checks in both languages that a button's label matches the settings, commands and times of its
+ * action.
+ */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import type { Act, Lesson } from '../../src/formats/lessons/Lesson.ts';
 
-/** As redis.conf reads them, so that `1gb` is 1073741824. */
+/** Size units as in redis.conf, so `1gb` is 1073741824. */
 const SIZES: Readonly<Record<string, number>> = { kb: 1_024, mb: 1_048_576, gb: 1_073_741_824 };
 
 function inBytes(text: string): string {
@@ -12,13 +15,13 @@ function inBytes(text: string): string {
   );
 }
 
-/** What is typed at consoles, and how a world is configured, in words. */
+/** The console commands and the configuration of an action, as text. */
 function typedBy({ does = [], script = [], world }: Act): string {
   const settings = Object.entries(world?.config ?? {}).map((setting) => setting.join(' '));
   return inBytes([...does, ...script, ...settings].join('\n'));
 }
 
-/** Parts of a label that somebody could type: commands, settings with their values. */
+/** The parts of a label that a user could type: commands, and settings with their values. */
 function commandsIn(label: string): readonly string[] {
   const typed =
     /(?:[A-Z]{3,}(?: [A-Z]+)*(?= [\w{])(?: [\w{}:.]+)*|[a-z]+(?:-[a-z]+)+ (?:\d\w*|yes|no)|--[\w-]+)/g;
@@ -31,14 +34,17 @@ function secondsIn(label: string): readonly number[] {
   return [...label.matchAll(/(\d+(?:\.\d+)?) ?(?:s\b|秒)/g)].map(([, seconds]) => Number(seconds));
 }
 
-/** All spans of time that come with it. */
+/** All durations that an action involves. */
 function secondsOf({ script = [], world }: Act, { opensAtS }: Lesson): readonly number[] {
   const moments = script.map((line) => Number(line.split(' ')[0]) - opensAtS);
   const times = Object.values(world?.config ?? {}).map((value) => Number(value) / 1_000);
   return [...moments, ...times].map((seconds) => Math.round(seconds * 1_000) / 1_000);
 }
 
-/** Settings that were changed, and flags of a program that is named: who reads the button can do the same. */
+/**
+ * The changed settings and redis-cli flags that a label omits. A reader must be able to repeat the
+ * action from its label.
+ */
 function unsaid(label: string, { does = [] }: Act): readonly string[] {
   const settings = does.flatMap((deed) => /CONFIG SET (\S+ .+)$/.exec(deed)?.[1] ?? []);
   const flags = does.flatMap((deed) => deed.match(/(?<=redis-cli --cluster .*)--[\w-]+/g) ?? []);

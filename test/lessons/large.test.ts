@@ -1,4 +1,4 @@
-/** The lessons of hundreds of nodes: each is played once, and its sentences are held against the run. */
+/** Plays each lesson with hundreds of nodes once, and checks its sentences against the run. */
 import { expect, test } from 'vitest';
 import { CrowdNodes } from '../../src/charts/crowd/CrowdNodes.ts';
 import { GOSSIP } from '../../src/lessons/large/gossip.ts';
@@ -13,10 +13,10 @@ import { claimsOf, contradictions } from '../support/lessonWalk/contradictions.t
 import { walkLesson } from '../support/lessonWalk/walkLesson.ts';
 import type { ClaimMetricName } from '../../src/protocol/claims/metricNames.table.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 400_000;
 
-/** Goes through it, with the checks of every lesson. Steps count from 1. */
+/** Plays the lesson with the checks that apply to every lesson. Steps count from 1. */
 async function play(lesson: Lesson) {
   const stops = await walkLesson(lesson);
   const stopAt = (step: number) => stops.find(({ place }) => place === `${lesson.name}/${step}`);
@@ -31,7 +31,10 @@ async function play(lesson: Lesson) {
   }
   return {
     factsAt,
-    /** Running nodes to which the cluster is down: the masters among them are pale. */
+    /**
+     * The number of running nodes that consider the cluster down. The masters among them are drawn
+     * pale.
+     */
     refusingAt: (step: number): number => {
       const nodes = new CrowdNodes(stopAt(step)?.wall.frame.nodes ?? new Float64Array(), Infinity);
       return nodes.all.filter((node) => nodes.isUp(node) && !nodes.read(node, NodeField.clusterOk))

@@ -1,4 +1,7 @@
-/** Every lesson, played on the real engine: it can be solved, and the run says what its sentences say. */
+/**
+ * Plays every lesson on the real engine, and checks that it can be solved and that its sentences
+ * match the run.
+ */
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import type { Lesson, Said, Step } from '../../src/formats/lessons/Lesson.ts';
@@ -10,7 +13,7 @@ import { LessonBench } from '../support/LessonBench.ts';
 import { SMALL_LESSONS } from '../support/smallLessons.ts';
 import { placeholdersIn } from '../../src/formats/lessons/placeholders.ts';
 
-/** What comes true of each bet, by its lesson and step. */
+/** The correct answer to each prediction, by lesson and step. */
 const TRUE: Readonly<Record<string, string>> = {
   'one-server/5': 'no',
   'anybody/1': 'no',
@@ -54,7 +57,7 @@ const TRUE: Readonly<Record<string, string>> = {
   'myths/25': 'true',
 };
 
-/** Clients at full speed make a second of a run as long as a minute of another. */
+/** With clients at full speed, one second of a run costs as much as a minute of another run. */
 const idleUs = ({ world }: Lesson): number =>
   world.workload?.ratePerSecond === 0 ? 1_000_000 : 30_000_000;
 
@@ -66,7 +69,7 @@ function textOf(state: LessonState, language: keyof Said): string {
   return sayStep(said, language, state.facts, say);
 }
 
-/** The step that decides a bet, and its facts. */
+/** The state of the step that resolves a prediction. */
 function revealOf(told: readonly LessonState[], at: number): LessonState | undefined {
   return told.find((state) => state.at > at && state.lesson.steps[state.at]?.reveals === true);
 }
@@ -84,7 +87,7 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
       for (const state of told)
         for (const language of ['en', 'zh'] as const)
           expect(textOf(state, language)).not.toMatch(/–|NaN/);
-      // Of a bet's options exactly one comes true.
+      // Exactly one option of each prediction is true.
       for (const [at, { bet }] of lesson.steps.entries()) {
         const reveal = revealOf(told, at);
         if (bet === undefined) continue;

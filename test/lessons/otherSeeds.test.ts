@@ -1,4 +1,4 @@
-/** Twenty runs for "Always so?", and for each place of the slider. */
+/** Tests the twenty runs with other seeds, for a step and for each position of the slider. */
 import { expect, test } from 'vitest';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import type { LessonHost } from '../../src/lessons/LessonHost.ts';

@@ -1,4 +1,7 @@
-/** A lesson is data: what comes with the page opens as a file, and a file with a fault is refused with its place. */
+/**
+ * Lessons are data: every built-in lesson opens as a file, and an invalid file is rejected with the
+ * location of the error.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
@@ -44,7 +47,7 @@ test('the lesson in the manual can be opened and solved', async () => {
   expect(isTrue(lesson.goal, end.facts)).toBe(true);
 });
 
-/** A lesson whose second step waits for this. */
+/** A lesson whose second step waits for `claim`. */
 function waiting(claim: unknown): object {
   return { ...SMALL, steps: [SMALL.steps[0], { waits: claim, says: 'Now.' }] };
 }

@@ -1,4 +1,4 @@
-/** The same again: in a run of another seed, or as fast as it was. */
+/** Tests replaying a lesson with another seed or at real speed. */
 import { expect, test } from 'vitest';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { PATIENCE } from '../../src/lessons/failover/patience.ts';
@@ -34,7 +34,7 @@ test('a bet is decided once more by a run of another seed, and one comes back to
   expect(truthOf(other, other.facts)).toBe(truthOf(own, own.facts));
   expect(CLAIM_METRICS.vote.read(other.facts)).not.toBe(CLAIM_METRICS.vote.read(own.facts));
   expect(bench.bench.host.session?.run.nowUs).toBe(other.facts.summary.nowUs);
-  // From the bet to its end, and quicker than the first time.
+  // The replay runs from the prediction to its outcome, faster than the first time.
   const shown = bench.played.at(-1) ?? [];
   expect(shown.reduce((sum, { seconds }) => sum + seconds, 0)).toBeCloseTo(8);
 

@@ -1,4 +1,4 @@
-/** Who was wrong is asked again, and about nothing else. */
+/** The second round repeats only the questions that were answered incorrectly. */
 import { expect, test } from 'vitest';
 import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
 import { isAtEnd, needsBet } from '../../src/lessons/LessonState.ts';
@@ -7,7 +7,7 @@ import { LessonBench } from '../support/LessonBench.ts';
 
 const says = { en: '-', zh: '-' };
 
-/** Do all masters serve? They do. */
+/** A prediction of whether all masters are serving. The correct answer is yes. */
 const ASKED: readonly Step[] = [
   {
     says,
@@ -33,7 +33,7 @@ const LESSON: Lesson = {
 };
 const [RIGHT, WRONG] = [0, 1];
 
-/** Goes on to the end; returns the places of the bets that were asked. */
+/** Plays to the end and returns the step indexes of the predictions that were asked. */
 async function answer({ player }: LessonBench, answers: readonly number[]): Promise<number[]> {
   const asked: number[] = [];
   for (let turns = 0; turns < 20; turns++) {

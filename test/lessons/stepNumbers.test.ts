@@ -5,7 +5,7 @@ import { numberOfStep, placeOfStep } from '../../src/lessons/stepNumbers.ts';
 
 const named = (name: string): Lesson => LESSONS.find((one) => one.name === name) as Lesson;
 
-/** How many steps could be linked to in the version whose addresses have to go on working. */
+/** The number of linkable steps per lesson in the release whose links must keep working. */
 const RELEASED: Readonly<Record<string, number>> = {
   takeover: 8,
   patience: 6,

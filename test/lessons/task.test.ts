@@ -1,4 +1,4 @@
-/** A line to type, and the look back at a lesson's end. */
+/** Tests the steps that ask the user to type a command, and the recap at the end of a lesson. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import { ANYBODY } from '../../src/lessons/failover/anybody.ts';

@@ -1,4 +1,7 @@
-/** Whenever time stands still in a lesson, its sentence tells what is on the wall: each lesson, each deed, both languages. */
+/**
+ * Whenever a lesson pauses, its sentence must match what is on screen, for every lesson and action
+ * in both languages.
+ */
 import { expect, test } from 'vitest';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { isUnread } from '../support/lessonWalk/claimsIn.ts';
@@ -13,7 +16,7 @@ test.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
     expect([...new Set(stops.flatMap(contradictions))]).toEqual([]);
     for (const stop of stops)
       expect([stop.place, ...claimsOf(stop, 'zh')]).toEqual([stop.place, ...claimsOf(stop, 'en')]);
-    // Who has solved it is told something else than who has not.
+    // The closing text depends on whether the user solved the task.
     const endings = (isSolved: boolean): readonly string[] =>
       stops.flatMap((stop) => (stop.isSolved === isSolved ? [stop.said.en] : []));
     const solved = endings(true);

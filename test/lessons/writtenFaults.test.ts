@@ -1,4 +1,4 @@
-/** A lesson file takes the faults and settings that questions take. */
+/** A lesson file accepts the same faults and settings as a question. */
 import { expect, test } from 'vitest';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';

@@ -1,4 +1,7 @@
-/** What release 91b1794d left in a browser: saved runs in IndexedDB and lesson progress in localStorage. */
+/**
+ * Checks the data that release 91b1794d left in a browser: saved runs in IndexedDB and lesson
+ * progress in localStorage.
+ */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { LESSONS } from '../../src/lessons/courses.ts';

@@ -1,4 +1,7 @@
-/** Works a released page as its users did, and keeps the links it gave with what it showed. */
+/**
+ * Drives a released page as a user would, and saves its share links together with what it
+ * displayed.
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import {
   clickNode,
@@ -19,7 +22,7 @@ import { keep } from './keep.ts';
 import { rowOf } from './releasedControls.ts';
 import { shownRun } from './shown.ts';
 
-/** Collects one link: `act` leaves the run where it is to be shared. */
+/** Collects one link. `act` brings the run to the point at which it is shared. */
 function collect(name: string, act: (page: Page) => Promise<void>): void {
   test(name, async ({ page }) => {
     await openRunning(page);
@@ -30,7 +33,7 @@ function collect(name: string, act: (page: Page) => Promise<void>): void {
   });
 }
 
-/** A story or a cluster that the page offers, up to that second. */
+/** Collects a built-in scenario or cluster, played up to `untilS`. */
 function collectOffered(name: string, offered: string, untilS: number): void {
   collect(name, async (page) => {
     await command(page, `Scenario: ${offered}`);
@@ -59,7 +62,7 @@ collectOffered('sentinelPartition', 'Split brain: two masters accept writes', 45
 collectOffered('resharding', 'A crash during slot migration', 32);
 
 async function openForm(page: Page): Promise<Locator> {
-  // The first releases had a menu where later ones have a sheet.
+  // The first releases had a menu where later ones have a dialog.
   const name = /^Your own (cluster|setup)…$/;
   await page.getByRole('button', { name: /^(Scenario:|Lessons and runs)/ }).click();
   await page.getByRole('menuitemcheckbox', { name }).or(page.getByRole('button', { name })).click();
@@ -115,7 +118,10 @@ collect('settledStart', async (page) => {
   await passes(page, 2);
 });
 
-/** Directives that this release keeps without effect: later ones may simulate them, or be stricter. */
+/**
+ * Directives that this release accepts but ignores. Later releases may simulate them or validate
+ * them more strictly.
+ */
 collect('idleDirectives', async (page) => {
   const form = await openForm(page);
   await form.locator('summary').filter({ hasText: 'More settings' }).click();
@@ -254,7 +260,8 @@ collect('branch', async (page) => {
 });
 
 /**
- * Runs in the page: the link of the same run without Cluster, which the page never offered but opens.
+ * Runs in the page. Returns a link to the same run without Cluster, which the page can open but
+ * never offered.
  *
  * @param url address of the page's worker
  */

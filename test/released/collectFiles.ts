@@ -1,4 +1,7 @@
-/** Traffic that a released page read from files, its bridge's among them, and what it left in the browser. */
+/**
+ * Collects the traffic files that a released page read, including one from its bridge, and the
+ * page's browser storage.
+ */
 import { expect, type Page } from '@playwright/test';
 import { Redis } from 'ioredis';
 import { spawn } from 'node:child_process';
@@ -9,7 +12,10 @@ import { keep } from './keep.ts';
 import { shownRun, shownSettings } from './shown.ts';
 import { checkoutOfRelease } from './siteSetup.ts';
 
-/** Keeps a file with what the page says of it, and its replay as a link with what it showed. */
+/**
+ * Saves a traffic file with the page's description of it, and a link to its replay with what the
+ * page displayed.
+ */
 async function collectFile(page: Page, name: string, text: string): Promise<void> {
   await openRunning(page);
   await dropFile(page, text);
@@ -50,7 +56,7 @@ test('commands', async ({ page }) => {
   await collectFile(page, 'commands', lines.join('\r\n'));
 });
 
-/** What its bridge saves of real programs' commands. */
+/** Collects the bridge's recording of real clients' commands. */
 test('bridge', async ({ page }) => {
   const ports = await freePorts(4);
   const flags = `--port ${ports} --mode cluster --masters 1 --replicas 0 --ui ${ports + 2}`;
@@ -89,7 +95,7 @@ test('settings', async ({ page }) => {
   await command(page, 'Theme: Dark');
   await command(page, '中文');
   await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
-  // Sizes are remembered a moment after the last change.
+  // Panel sizes are saved shortly after the last change.
   await expect
     .poll(() => page.evaluate(() => Object.keys(localStorage).length))
     .toBeGreaterThanOrEqual(7);

@@ -20,7 +20,9 @@ async function failOver(page: Page, master: string): Promise<void> {
   await pause(page);
 }
 
-/** The file goes into the course folder, where a teacher would put it. Its link records the facts. */
+/**
+ * The file goes into the course folder, where a teacher would put it. Its link records the outcome.
+ */
 test('savedRun', async ({ page }) => {
   await openRunning(page);
   await failOver(page, 'B');

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nameOfRelease } from './siteSetup.ts';
 
-/** Writes what was collected into the release's folder: text as it is, anything else as JSON. */
+/** Writes collected data into the release's folder: text unchanged, anything else as JSON. */
 export function keep(path: string, content: unknown): void {
   const file = join(import.meta.dirname, nameOfRelease(), path);
   mkdirSync(dirname(file), { recursive: true });

@@ -1,22 +1,24 @@
-/** What people kept of released versions: links and files with the facts that their page showed, beside each other. */
+/** Links and files saved by released versions, each with the values that the page displayed. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SavedRunDatabase } from '../e2e/savedRuns.ts';
 import type { ShownFacts, ShownSettings } from './shown.ts';
 
 export interface KeptRun {
-  /** `49606f0/links/minority`. */
+  /** For example `49606f0/links/minority`. */
   readonly name: string;
   readonly link: string;
-  /** Of the released engine; another state has another one. */
+  /** The state hash computed by the released engine. Different states have different hashes. */
   readonly hash: string;
   readonly facts: ShownFacts;
 }
 
-/** Traffic, and its replay as a link. */
+/** A traffic file and a link to its replay. */
 export interface KeptFile extends KeptRun {
   readonly text: string;
-  /** What the form said of it: `200 commands of 3 clients over 3.98 s (MONITOR)`. */
+  /**
+   * The form's description of the file, such as `200 commands of 3 clients over 3.98 s (MONITOR)`.
+   */
   readonly read: string;
 }
 
@@ -26,7 +28,7 @@ export interface KeptSettings {
   readonly shown: ShownSettings;
 }
 
-/** A question as the page saved it, and as the part of its link behind `#`. */
+/** A question as the page saved it, and as the fragment of its link. */
 export interface KeptQuestion {
   readonly name: string;
   readonly file: string;
@@ -40,10 +42,10 @@ export interface KeptBrowser {
 }
 
 /**
- * Corrected figures. The released ledger left out what was typed at a console, and took the QUEUED of a recorded
- * transaction for an acknowledgement, also where none was ever executed. Its clients that were to read from replicas
- * found none until a connection of theirs broke. `appendonly yes`, as
- * in ownCluster, changed nothing: now writes wait for the disk.
+ * Values that have been corrected since the release. The released ledger omitted console commands,
+ * and counted QUEUED in a recorded transaction as an acknowledgement even if the transaction never
+ * ran. Clients that should read from replicas found none until one of their connections broke.
+ * `appendonly yes`, as in ownCluster, had no effect, whereas writes now wait for the disk.
  */
 const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '49606f0/links/oddBytes': { acknowledged: '3331' },
@@ -54,7 +56,7 @@ const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> 
   '49606f0/files/commands': { acknowledged: '739' },
 };
 
-/** The other rows of released pages showed how far replication had come, and have no counterpart today. */
+/** The other rows of released pages showed replication progress, and have no counterpart today. */
 const COMPARED_ROWS: readonly string[] = ['acknowledged', 'lost', 'stale reads'];
 
 const FOLDER = import.meta.dirname;

@@ -1,4 +1,4 @@
-/** Lesson files and lesson addresses of release 52e80f5d still open. */
+/** Lesson files and lesson links of release 52e80f5d still open. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';

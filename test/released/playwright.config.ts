@@ -1,11 +1,12 @@
 /**
- * Collects test data from a released version's page; run once a release, from a checkout of it:
+ * Collects test data from a released version's page. Run it once per release, from a checkout of
+ * that release:
  *
  *   git worktree add .build/49606f0 49606f0 && (cd .build/49606f0 && npm ci && npm run build)
  *   RELEASE=49606f0 npx playwright test --config test/released/playwright.config.ts
  *
- * Every link and file is a test of its own (`-g NAME` collects one again). Facts are what that page showed: they are
- * never edited.
+ * Every link and file is a separate test (`-g NAME` collects one again). The collected values are
+ * what that page displayed, and are never edited.
  */
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';

@@ -49,7 +49,7 @@ function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownF
   };
 }
 
-/** The inputs of a link, read without any code of ours. */
+/** The inputs of a link, decoded without any of the product's code. */
 function inputsIn(link: string): readonly { atUs: number; input: unknown }[] {
   const data = Buffer.from(link.split('.')[2] ?? '', 'base64url');
   const { i } = JSON.parse(inflateRawSync(data).toString('latin1')) as { i: [number, unknown][] };

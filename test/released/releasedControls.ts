@@ -1,4 +1,4 @@
-/** The controls that released pages had and today's page has under other names. */
+/** Locators for controls of released pages that have other names today. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { clickNode, faultsOf } from '../e2e/controls.ts';
 

@@ -1,4 +1,7 @@
-/** Links and saved runs of release 52e80f5d open whole and reach the outcome that they recorded. */
+/**
+ * Links and saved runs of release 52e80f5d open completely and reach the outcome that they
+ * recorded.
+ */
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -14,16 +17,16 @@ const RUNS = JSON.parse(readKept('52e80f5d/runs.json')) as readonly Shared[];
 
 /** Counts that the release had wrong. */
 const CORRECTED: Readonly<Record<string, { acked?: number; lost?: number }>> = {
-  // It counted MIGRATE as a write.
+  // The release counted MIGRATE as a write.
   sourceDies: { acked: 3056 },
   'sourceDies-2': { acked: 5477 },
   targetDies: { acked: 5474 },
-  // It counted only the last write to each key that an empty restart took.
+  // The release counted only the last write to each key that an empty restart erased.
   watchdogWipe: { lost: 1150 },
   powerAndFsync: { lost: 1841 },
-  // It counted writes as lost that the old master's append-only file still holds.
+  // The release counted writes as lost although the old master's append-only file still holds them.
   newerData: { lost: 19 },
-  // It counted no loss while a shard had no running node.
+  // The release counted no loss while a shard had no running node.
   orphan: { lost: 889 },
 };
 

@@ -1,4 +1,7 @@
-/** What the page shows of a run: the facts that are kept beside a link of a released version. */
+/**
+ * The values that the page displays for a run. They are saved beside each link of a released
+ * version.
+ */
 import { expect, type Page } from '@playwright/test';
 import { share } from '../e2e/controls.ts';
 
@@ -7,20 +10,28 @@ export interface ShownFacts {
   readonly clock: string;
   /** Empty where the page has no button for the seed. */
   readonly seed: string;
-  /** By name: role, and state if it does not simply run, e.g. `was master, killed`. */
+  /**
+   * Each node's role by name, plus its state unless it is running normally, e.g. `was master,
+   * killed`.
+   */
   readonly nodes: Readonly<Record<string, string>>;
-  /** The judge's table: `acknowledged`, `kept`, `lost`…; empty without clients. */
+  /**
+   * The rows of the write ledger (`acknowledged`, `kept`, `lost` and so on). Empty without clients.
+   */
   readonly ledger: Readonly<Record<string, string>>;
 }
 
-/** A run that stands still: its link, its state hash and what the page says of it, in its Clients. */
+/**
+ * Reads a paused run's link, its state hash and the values that the page displays in the Clients
+ * view.
+ */
 export async function shownRun(
   page: Page,
 ): Promise<{ link: string; hash: string; facts: ShownFacts }> {
   const { link, hash } = await share(page);
   await page.getByTestId('ledger').click();
   let facts = await page.evaluate(readPage);
-  // Numbers are written some times a second: all are there when two looks see the same.
+  // The page updates its numbers a few times per second, so wait until two reads agree.
   await expect(async () => {
     const former = facts;
     facts = await page.evaluate(readPage);
@@ -58,13 +69,13 @@ export interface ShownSettings {
   readonly language: string;
   readonly theme: string;
   readonly motion: string;
-  /** Names of the tabs that are on top, in the page's language. */
+  /** The names of the selected tabs, in the page's language. */
   readonly tabs: readonly string[];
-  /** In CSS pixels: the list of shards' width, the timeline's height. */
+  /** The width of the shard list and the height of the timeline, in CSS pixels. */
   readonly sizes: readonly number[];
 }
 
-/** What the browser's memory makes of the page. */
+/** Reads the settings that the page restored from browser storage. */
 export function shownSettings(page: Page): Promise<ShownSettings> {
   return page.evaluate(() => {
     const { lang, dataset } = document.documentElement;

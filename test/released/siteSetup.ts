@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { ROOT } from '../../scripts/run.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
-/** Serves the page of the release that is collected from. */
+/** Serves the page of the release from which data is being collected. */
 export default async function setup(): Promise<() => Promise<void>> {
   const server = await startStaticServer({ folder: join(checkoutOfRelease(), 'dist') });
   process.env['SLOTSCOPE_URL'] = server.url;

@@ -1,4 +1,4 @@
-/** Each incident goes wrong with the setting that people had, and not with the other one. */
+/** Each incident occurs with its original setting, and not with the alternative. */
 import { expect, test } from 'vitest';
 import {
   CONFIG_FORBIDDEN,
@@ -27,7 +27,7 @@ test('replicas of priority 0 are never promoted, and the repair takes effect wit
   const usual = new PlayedScenario(PRIORITY_ZERO, '100', 30);
 
   expect(none.first('-failover-abort-no-good-slave')).toBeLessThan(12);
-  // Twice the failover-timeout behind the first try.
+  // The second attempt comes twice the failover-timeout after the first.
   expect(none.first('+try-failover', 12) - none.first('+try-failover')).toBeGreaterThan(12);
   expect(none.masters).toEqual(['A/2']);
   expect(usual.first('+switch-master')).toBeLessThan(13);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { JOB_QUEUE } from '../../src/scenarios/jobQueue.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
-/** To whom a mail went, in the order in which the jobs were handed out. */
+/** The recipients of the mails, in the order in which the jobs were delivered. */
 function mailed({ replies }: PlayedScenario): string[] {
   return replies.flatMap((text) => /"mail"\s+2\) "(\w+)"/.exec(text)?.slice(1) ?? []);
 }
@@ -15,6 +15,6 @@ test.each([
 
   expect(played.masters).toEqual(['A', 'C', 'B/1']);
   expect(mailed(played)).toEqual(handedOut);
-  // bob has finished two, and so many jobs are known.
+  // bob has finished two jobs, and the stream holds the expected number.
   expect(played.replies.slice(-2)).toEqual(['(integer) 2', `(integer) ${jobs}`]);
 });

@@ -1,4 +1,7 @@
-/** The offered runs of hundreds of nodes. Those of 1000 take minutes to play: their kept pictures tell how they came out. */
+/**
+ * Tests the built-in scenarios with hundreds of nodes. Those with 1000 nodes take minutes to run,
+ * so their outcomes are read from the saved thumbnails.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RunPicture } from '../../src/protocol/Miniature.ts';
@@ -15,7 +18,7 @@ const PICTURES = readFileSync(
   .split('\n')
   .map((line) => JSON.parse(line) as RunPicture);
 
-/** Of the run as it is offered today. */
+/** The saved outcome of the current version of a scenario. */
 function outcomeOf(name: string) {
   const key = picturedRuns().find((run) => run.name === name)?.key;
   return PICTURES.find((picture) => picture.key === key)?.miniature.outcome;

@@ -1,4 +1,4 @@
-/** Who operates a cluster gets what each scenario says, in each position of its switch. */
+/** Checks that each cluster operations scenario does what it says, in each of its variants. */
 import { describe, expect, test, vi } from 'vitest';
 import { idOf, OPERATOR, VISITOR } from '../../src/scenarios/operate/cluster.ts';
 import {
@@ -29,7 +29,7 @@ vi.setConfig({ testTimeout: 120_000 });
 
 const [A, B, C, D, E, F] = [0, 1, 2, 3, 4, 5] as const;
 const NEWCOMERS = [D, E, F];
-/** Of the workload, where all is well. */
+/** The workload's throughput on a healthy cluster. */
 const SERVED = 290;
 
 test('scenarios know the IDs that their nodes have', () => {
@@ -48,7 +48,7 @@ describe('slots on their way', () => {
     for (const node of [A, B, C, ...NEWCOMERS])
       expect(Math.abs(using.slotsOf(node) - 16_384 / 6)).toBeLessThan(2);
     expect(using.ledger.lost).toBe(0);
-    // None but those that came before the cluster served.
+    // The only failed writes are those sent before the cluster was up.
     expect(using.summary.clients.failedWrites).toBe(plain.summary.clients.failedWrites);
   });
 
@@ -138,7 +138,7 @@ describe('members', () => {
         .map((text) => text.trim().split('\n').length);
 
     expect(views('A only')).toEqual([6, 6]);
-    // It knows them all, and none of them knows it.
+    // The node knows all the others, but none of them knows it.
     expect(views('all nodes')).toEqual([5, 6]);
   });
 

@@ -1,4 +1,4 @@
-/** Scenarios of plain replication show what they say, in each position of their switch. */
+/** Checks that each standalone replication scenario does what it says, in each of its variants. */
 import { describe, expect, test } from 'vitest';
 import {
   CUT_AND_BACKLOG,
@@ -18,14 +18,14 @@ import { comparedOutcome } from '../../src/store/story/alternatives.ts';
 import { enoughBacklog } from '../../src/views/replication/enoughBacklog.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
-/** Events of a kind at a node from a second on. */
+/** The events of one kind at a node, starting at `fromS`. */
 function eventsOf(played: PlayedScenario, kind: TraceKind, node: number, fromS = 5): TraceEvent[] {
   return played.sink.events.filter(
     (event) => event.kind === kind && event.node === node && event.atUs > fromS * 1_000_000,
   );
 }
 
-/** Seconds from A/1's return to its being in sync. */
+/** The seconds from A/1's return until it is in sync. */
 function copyTook(played: PlayedScenario): number {
   return (eventsOf(played, 'repl.loaded', 1, 9)[0]?.atUs ?? Infinity) / 1_000_000 - 9;
 }

@@ -1,4 +1,4 @@
-/** Scenarios with Sentinels show what they say, in each position of their switch. */
+/** Checks that each Sentinel scenario does what it says, in each of its variants. */
 import { describe, expect, test } from 'vitest';
 import { BY_HAND, MASTER_GONE, NEWER_DATA } from '../../src/scenarios/sentinel/masters.ts';
 import { CHOSEN, PARALLEL_SYNCS, SPLIT_WRITERS } from '../../src/scenarios/sentinel/replicas.ts';
@@ -27,7 +27,7 @@ describe('a master that is gone', () => {
     expect(soon.told('+sdown')).toEqual([]);
     expect(soon.masters).toEqual(['A']);
     expect(late.masters).toEqual(['A/1']);
-    // What it took between saving and dying is lost in any case.
+    // Writes accepted between the last save and the crash are lost in either case.
     expect(soon.ledger.lost).toBeLessThan(50);
     expect(late.ledger.lost).toBeGreaterThan(400);
   });

@@ -1,4 +1,4 @@
-/** The same seed and the same inputs give the same state, whatever the way one comes to it. */
+/** The same seed and inputs must produce the same state, however the run reaches it. */
 import { describe, expect, test } from 'vitest';
 import { createRandomStreams, nextBelow } from '../../src/base/random.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
@@ -13,7 +13,9 @@ import { DEFAULT_RUN } from '../support/defaultRun.ts';
 const S = 1_000_000;
 const END_US = 16 * S;
 
-/** A little of everything: kill, restart, pause, power, cuts, commands, another workload. */
+/**
+ * A mix of inputs: kill, restart, pause, power failure, partitions, commands and a workload change.
+ */
 const STORMY: readonly TimedInput[] = [
   { atUs: 2_500_000, input: consoleInput(1, 'SET', 'user:1', 'x') },
   { atUs: 3_000_001, input: { type: 'node.kill', node: 0 } },
@@ -68,7 +70,7 @@ describe('the state at a moment', () => {
 
   test('is the same through stops at random moments, forward and back', () => {
     const bench = open();
-    // A slow machine: many slices and with them many checkpoints.
+    // A slow machine needs many time slices and therefore makes many checkpoints.
     bench.lookMs = 5;
     const dice = createRandomStreams(7);
     const moments = Array.from({ length: 8 }, () => nextBelow(dice, 0, END_US));
@@ -151,7 +153,7 @@ describe('the state at a moment', () => {
 });
 
 describe('a branch made in the past', () => {
-  /** No event falls into the 200 µs behind this moment. */
+  /** No event occurs in the 200 µs after this time. */
   const FORK_US = 5_000_122;
 
   test.each([1, 50, 200])(
@@ -193,7 +195,7 @@ test.each([1, 2, 3, 4, 5, 6])(
     const below = (bound: number): number => nextBelow(dice, 0, bound);
     for (let round = 0; round < 3; round++) {
       const forkUs = S + below(6 * S);
-      // Far ahead, and so little that perhaps nothing happens between.
+      // Seek far ahead, and also so little that no event may lie in between.
       for (const aheadUs of [below(3 * S), below(300), 0])
         bench.get('transport.seek', { atUs: forkUs + aheadUs });
       bench.ask('input.give', { type: below(2) === 0 ? 'node.kill' : 'node.pause', node: 0 });

@@ -1,8 +1,11 @@
-/** Servers with append-only files that are killed and lose power: each policy of fsync keeps its promise. */
+/**
+ * Checks that each fsync policy keeps its durability guarantee when servers are killed or lose
+ * power.
+ */
 import { expect, test } from 'vitest';
 import { promisedAgeMs, runDisks } from '../../tools/simulation/runDisks.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 16 }, (_, i) => 7_000 + i);
 

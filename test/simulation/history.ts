@@ -1,10 +1,12 @@
 /**
- * What a random run shows to those who watch it: every traced event, every console reply, the counts.
+ * Prints the observable history of a random run: every trace event, every console reply and the
+ * counters.
  *
- * `tools/measure/compareHistories.mjs` lays this file into an earlier checkout, too, and compares. It therefore leans on
- * the engine's door and on `drawSwarm` alone, and on nothing in them that is younger than the first release.
+ * `tools/measure/compareHistories.mjs` also copies this file into an earlier checkout and compares
+ * the output. It may therefore use only the engine's API and `drawSwarm`, and only the parts that
+ * existed in the first release.
  *
- * `-- SEEDS` prints a line a seed; `-- --seed N` prints the whole history of one.
+ * `-- SEEDS` prints one line per seed. `-- --seed N` prints the whole history of one seed.
  */
 import { createHash } from 'node:crypto';
 import {
@@ -19,7 +21,10 @@ import {
 import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
 import '../../src/engine/lua.ts';
 
-/** Commands of a person who looks around, one every `ASK_EVERY_US`, at one node after the other. */
+/**
+ * Commands that a user might type to inspect the cluster. One is sent every `ASK_EVERY_US`, to each
+ * node in turn.
+ */
 const QUESTIONS: readonly (readonly string[])[] = [
   ['CLUSTER', 'NODES'],
   ['SET', 'user:1', 'x'],

@@ -1,11 +1,14 @@
-/** Random clusters whose operator moves slots, crashes and hands over while faults strike; and every seed that failed. */
+/**
+ * Runs random clusters with slot migrations, crashes and manual failovers under random faults, plus
+ * every seed that has failed.
+ */
 import { expect, test } from 'vitest';
 import { fnv1a } from '../../src/base/fnv.ts';
 import { drawMoved, drawOperated } from '../../tools/simulation/drawOperated.ts';
 import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 import { OPERATED_SEEDS_THAT_FAILED } from './seeds.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 8 }, (_, i) => 9_000 + i);
 

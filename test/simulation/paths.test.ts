@@ -1,4 +1,4 @@
-/** A few seeds of what `npm run paths` does with many. */
+/** Runs the check of `npm run paths` with a few seeds. */
 import { expect, test } from 'vitest';
 import { firstDifference, looksOf, type Look } from '../support/paths/comparePaths.ts';
 import { FAST_PATHS } from '../support/paths/fastPaths.ts';
@@ -6,14 +6,14 @@ import { drawMixedRun } from '../support/paths/mixedRun.ts';
 
 const straight = new Map<number, Look[]>();
 
-/** What a run looks like with every path on; each is run once. */
+/** The states of a run with every fast path enabled, cached by seed. */
 function looks(seed: number): Look[] {
   const known = straight.get(seed) ?? looksOf(drawMixedRun(seed), new Set());
   straight.set(seed, known);
   return known;
 }
 
-/** Seeds that failed once, each with its story. */
+/** Seeds that once failed, each with a description of the bug. */
 const REPAIRED: readonly (readonly [number, string])[] = [
   [7, 'an idle server overlooked that it shall tick more often'],
   [49, 'who waited for a failed node’s pong was not told that it had failed'],

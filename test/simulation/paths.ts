@@ -1,9 +1,11 @@
 /**
- * `npm run paths -- --seeds 200`: every fast path of the engine against the long way, in random runs.
+ * `npm run paths -- --seeds 200` compares every fast path of the engine with the slow path, in
+ * random runs.
  *
- * A seed is run with all paths and with none; if these differ, each path is tried alone, to name the one at fault.
- * `--each` tries each alone in any case, `--path idleSteps` only this one, `--from 5000` starts elsewhere.
- * `--seed 17` runs one and shows where the states differ first.
+ * Each seed runs with all fast paths and with none. If the results differ, each path is tested
+ * alone to find the faulty one. `--each` always tests each path alone, `--path idleSteps` tests
+ * only that path, and `--from 5000` sets the first seed. `--seed 17` runs one seed and shows where
+ * the states first differ.
  */
 import { readOptions, type OptionSpec } from '../../src/cli/arguments.ts';
 import {

@@ -1,9 +1,12 @@
-/** Every seed that ever failed. A file of its own, so that two cores share the simulation. */
+/**
+ * Runs every seed that has ever failed. This is a separate file so that the simulations can use two
+ * cores.
+ */
 import { expect, test } from 'vitest';
 import { runSwarm } from '../../tools/simulation/runSwarm.ts';
 import { SEEDS_THAT_FAILED } from './seeds.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 
 test.each(SEEDS_THAT_FAILED)('seed %i stays repaired: %s', { timeout: TIMEOUT_MS }, (seed) => {

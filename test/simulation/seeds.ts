@@ -1,4 +1,4 @@
-/** Seeds that failed once, each with its story. They are run for ever. */
+/** Seeds that once failed, each with a description of the bug. They remain as regression tests. */
 export const SEEDS_THAT_FAILED: readonly (readonly [number, string])[] = [
   [
     16,
@@ -31,7 +31,7 @@ export const SEEDS_THAT_FAILED: readonly (readonly [number, string])[] = [
   [60844, 'master and replica lost their files: two strangers, and nothing can be settled'],
 ];
 
-/** The same of runs in which somebody operates the cluster meanwhile. */
+/** Seeds that once failed in runs with operator actions. */
 export const OPERATED_SEEDS_THAT_FAILED: readonly (readonly [number, string])[] = [
   [
     7,

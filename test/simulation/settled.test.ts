@@ -5,7 +5,7 @@ import { checkSetup } from '../../src/formats/validation/checkSetup.ts';
 import { drawSettled } from '../../tools/simulation/drawSettled.ts';
 import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 
 test.each([

@@ -5,7 +5,7 @@ import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
 import { drawStrain } from '../../tools/simulation/drawStrain.ts';
 import { runDrawn, runSwarm } from '../../tools/simulation/runSwarm.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const FROM = 9000;
 const SEEDS = Array.from({ length: 24 }, (_, i) => FROM + i);

@@ -1,4 +1,7 @@
-/** Somebody who goes back and forth, acts, and shares the run: whoever opens the link sees the same. */
+/**
+ * A user seeks back and forth, applies inputs and shares the run. Opening the link must reproduce
+ * the same state.
+ */
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { Draw } from '../conformance/Draw.ts';
@@ -18,7 +21,7 @@ function wander(seed: number): HostBench {
     const atUs = draw.pick([1, 3, 5, 8]) * S + draw.below(1_000);
     bench.get('transport.seek', { atUs });
     if (draw.below(2) === 0) bench.host.session?.run.checkpoint();
-    // Nothing may happen between the two moments, or everything.
+    // The two times may have no events between them, or many.
     bench.get('transport.seek', { atUs: atUs - draw.pick([0, 1, 50, 200, 100_000]) });
     const type = draw.pick(['node.kill', 'node.kill', 'node.pause', 'node.resume'] as const);
     bench.ask('input.give', { type, node: draw.below(6) });

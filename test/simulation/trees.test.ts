@@ -1,9 +1,9 @@
-/** Servers that follow, promote and hand over to each other by hand, under random faults. */
+/** Runs servers that are manually reconfigured, promoted and failed over, under random faults. */
 import { expect, test } from 'vitest';
 import { drawTrees } from '../../tools/simulation/drawTrees.ts';
 import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 4 }, (_, i) => 7000 + i);
 
@@ -15,7 +15,7 @@ test.each(SEEDS)(
   },
 );
 
-// 1245: a replica's replica had not heard yet that its master started anew, from an older place.
+// Seed 1245: a sub-replica had not yet learned that its master restarted from an older offset.
 test('nor does a link that has ended count, seed 1245', () => {
   const told: string[] = [];
   expect(runDrawn(drawTrees(1245), (line) => told.push(line)).broken).toEqual([]);

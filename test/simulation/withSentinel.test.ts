@@ -1,4 +1,7 @@
-/** Random clusters under random faults, watched by a Sentinel that shares their fate: no checker takes it for a member. */
+/**
+ * Runs random clusters with a Sentinel under the same random faults. No checker may treat the
+ * Sentinel as a cluster member.
+ */
 import { expect, test } from 'vitest';
 import { drawSwarm, type Swarm } from '../../tools/simulation/drawSwarm.ts';
 import { drawStorm } from '../../tools/simulation/drawStorm.ts';
@@ -7,10 +10,10 @@ import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { WATCHED } from '../support/watchedSetup.ts';
 
-/** On a busy machine. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 
-/** The setup's first master watched by one more process on one more host. */
+/** Adds a Sentinel on its own host that monitors the setup's first master. */
 function watched(setup: RunSetup): RunSetup {
   const sentinel = WATCHED.processes.at(-1) as ProcessSetup;
   return {

@@ -3,7 +3,9 @@ import type { Miniature } from '../../src/protocol/Miniature.ts';
 import type { KeptRun, RunStorage } from '../../src/store/kept/KeptRun.ts';
 import { RunKeeper, UNNAMED_MAX } from '../../src/store/kept/RunKeeper.ts';
 
-/** A browser's storage, and tabs that share it. A run is told by its deeds, a letter for each. */
+/**
+ * A browser's storage, shared by several tabs. A run is represented by one letter per user action.
+ */
 function browser() {
   const kept = new Map<string, { run: KeptRun; text: string }>();
   const state = { isFull: false, clock: 0, persistenceRequests: 0 };

@@ -35,7 +35,7 @@ test('equals a filter of the whole list, and asks about each event once', () => 
     list.dropBefore(dropBefore);
     expect(picked.read(list, 0)).toEqual(anew());
   }
-  // Those from 121 to 199 were forgotten before anybody looked.
+  // Events 121 to 199 were dropped before they were read.
   expect(asked).toBe(260 - 79);
   expect(picked.read(list, 0)).toBe(picked.read(list, 0));
 });

@@ -7,7 +7,7 @@ import { WATCHED } from '../support/watchedSetup.ts';
 import { newSentinel, newServer } from '../../src/store/addServer.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 
-/** Adds two servers, as the page would; @returns the cards of all nodes */
+/** Adds two servers as the page would, and returns the summaries of all nodes. */
 function withTwoMore(setup: RunSetup, isCluster: boolean) {
   const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
   engineApi.runEvents(world, 1_000_000, Infinity);

@@ -9,7 +9,7 @@ import { WatchedRun } from '../support/watchedRun.ts';
 
 const QUICK = { 'cluster-enabled': 'no', 'repl-diskless-sync-delay': '0' };
 
-/** Whom a newcomer would follow now. */
+/** The master that a new server would replicate from now. */
 function sourceIn({ world, summary }: WatchedRun, chosen: number | null): number | null {
   const cards = summary.nodes;
   const fields = new Float64Array(cards.length * NodeField.size);
@@ -18,14 +18,14 @@ function sourceIn({ world, summary }: WatchedRun, chosen: number | null): number
   return masterToCopy({ cards, facts, sentinels: summary.sentinels }, chosen);
 }
 
-/** Adds a server as the page does; @returns its number */
+/** Adds a server as the page does, and returns its index. */
 function join(run: WatchedRun, chosen: number | null): number {
   const { nodes } = run.summary;
   run.give(newServer(nodes, nodes[sourceIn(run, chosen) ?? -1] ?? null));
   return nodes.length;
 }
 
-/** `master_link_status` and the address that it follows. */
+/** A replica's link state and master address. */
 function linkOf({ world }: WatchedRun, node: number): string {
   const { link = '', masterHost = '' } = world.servers[node]?.replication ?? {};
   return `${link} ${masterHost}`;
@@ -43,7 +43,7 @@ test('after a failover by Sentinels a new server copies the master of now, which
   expect(run.summary.nodes[newcomer]?.name).toBe('A/3');
   expect(linkOf(run, newcomer)).toBe(`connected ${run.summary.nodes[address]?.ip}`);
 
-  // For some seconds the former master takes itself for one.
+  // For a few seconds the old master still acts as a master.
   run.give({ type: 'node.restart', node: 0, files: 'kept' }).to(50_100);
   expect(run.world.servers[0]?.isReplica).toBe(false);
   expect(sourceIn(run, 0)).toBe(address);
@@ -68,7 +68,7 @@ test('without Sentinels it is the server that was promoted, also when the former
 
   run.give({ type: 'node.restart', node: 0, files: 'kept' }).to(12_000);
   expect(sourceIn(run, null)).toBe(1);
-  // Who points at one of two masters means that one.
+  // If the user selects one of two masters, that master is used.
   expect(sourceIn(run, 0)).toBe(0);
 });
 

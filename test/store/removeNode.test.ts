@@ -4,7 +4,7 @@ import { removalOf } from '../../src/store/removeNode.ts';
 import { ProcessState } from '../../src/protocol/Frame.ts';
 import { WatchedRun } from '../support/watchedRun.ts';
 
-/** What CLUSTER INFO and the like would say of a running node. */
+/** The state of a running node, as CLUSTER INFO and similar commands would report it. */
 function facts(change: Partial<NodeFacts>): NodeFacts {
   const running = { state: ProcessState.up, isMaster: true, slots: 0, isClusterOk: true };
   return { ...running, ...change } as NodeFacts;

@@ -1,7 +1,9 @@
 import type { Surface } from '../../src/ui/LiveCanvas.tsx';
 import type { Palette } from '../../src/ui/palette.ts';
 
-/** A canvas that notes what is done to it, a line a call: `arc 14 40 5.5 …`, `fillRect 0 0 8 8 in shard-0`. */
+/**
+ * A canvas that logs one line per call, such as `arc 14 40 5.5 …` or `fillRect 0 0 8 8 in shard-0`.
+ */
 export class DrawingLog {
   readonly lines: string[] = [];
   readonly surface: Surface;
@@ -27,7 +29,7 @@ export class DrawingLog {
   }
 }
 
-/** Every colour is its name. */
+/** A palette in which each colour's value is its name. */
 const PALETTE: Palette = {
   colour: new Proxy({} as Palette['colour'], { get: (_, name: string) => name }),
   shard: Array.from({ length: 8 }, (_, hue) => `shard-${hue}`),

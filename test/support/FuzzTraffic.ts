@@ -1,10 +1,11 @@
 /**
- * Bytes as a broken or hostile program sends them: noise, pieces of the protocol in no order, and real
- * traffic with bytes changed, lost, doubled and moved. Same seed, same bytes.
+ * Generates the traffic of a broken or hostile client: noise, shuffled protocol fragments, and
+ * valid traffic with bytes changed, dropped, duplicated or moved. The same seed gives the same
+ * bytes.
  */
 import { createRandomStreams, nextBelow, randomStream } from '../../src/base/random.ts';
 
-/** Commands whose replies depend on nothing but what was sent before. */
+/** Commands whose replies depend only on the commands sent before them. */
 const COMMANDS: readonly (readonly string[])[] = [
   ['PING'],
   ['ping', 'howdy'],
@@ -32,7 +33,7 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['TYPE', 'l'],
   ['OBJECT', 'ENCODING', 'l'],
   ['CLIENT', 'SETNAME', 'x'],
-  // Long patterns, which no name here is long enough for.
+  // Patterns that are too long to match any name used here.
   ['KEYS', '*?'.repeat(300)],
   ['CONFIG', 'GET', '*[^a]'.repeat(200)],
   ['HSCAN', 'h', '0', 'MATCH', '[^'.repeat(500)],
@@ -69,7 +70,7 @@ const TOKENS = [
   'QUIT\r\n',
 ];
 
-/** Longer than any line or count may be. */
+/** Inputs that exceed the maximum length of a line or a count. */
 const TOO_LONG = ['x', '*1', '*1\r\n$1', '*1\r\n\0', 'GET "'].map(
   (head) => head + '1'.repeat(90_000),
 );
@@ -83,12 +84,15 @@ export class FuzzTraffic {
     this.stream = randomStream(this.random, 'fuzz');
   }
 
-  /** 0 .. bound - 1. */
+  /** A random integer from 0 to bound - 1. */
   below(bound: number): number {
     return nextBelow(this.random, this.stream, bound);
   }
 
-  /** What one connection sends, 1 .. `bytesMax` bytes. @param drawn further commands to send */
+  /**
+   * The traffic of one connection, 1 to `bytesMax` bytes long. `drawn` supplies additional
+   * commands.
+   */
   session(bytesMax: number, drawn: () => readonly string[] | null = () => null): string {
     const wanted = 1 + this.below(bytesMax);
     const kind = this.below(8);
@@ -101,7 +105,7 @@ export class FuzzTraffic {
     return bytes.slice(0, bytesMax);
   }
 
-  /** The same bytes in pieces of random lengths. */
+  /** Splits the bytes into pieces of random length. */
   cut(bytes: string): string[] {
     const pieces: string[] = [];
     for (let at = 0; at < bytes.length;) {
@@ -118,7 +122,7 @@ export class FuzzTraffic {
     return `*${argv.length}\r\n${argv.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
   }
 
-  /** Most pieces of real traffic stay whole, so that the connection lives for a while. */
+  /** Most pieces of valid traffic are left intact, so that the connection survives for a while. */
   private damaged(bytes: string, kind: number): string {
     if (this.below(kind === 2 ? 3 : 40) !== 0) return bytes;
     const at = this.below(bytes.length + 1);

@@ -1,4 +1,7 @@
-/** A lesson on a host without a page: nothing is shown, so every stretch is passed at once. */
+/**
+ * Plays a lesson on a host without a page. Nothing is rendered, so every segment completes
+ * immediately.
+ */
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Beat } from '../../src/lessons/beats.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
@@ -10,9 +13,9 @@ import { HostBench } from './hostBench.ts';
 export class LessonBench {
   readonly bench = new HostBench(engineApi);
   readonly player: LessonPlayer;
-  /** What was shown on the way, oldest first. */
+  /** The segments that were played, oldest first. */
   readonly played: (readonly Beat[])[] = [];
-  /** Every step as it was told, in order. */
+  /** Every state that the player published, in order. */
   readonly told: LessonState[] = [];
 
   constructor() {
@@ -32,7 +35,7 @@ export class LessonBench {
     this.player = new LessonPlayer(host);
   }
 
-  /** Goes through all of it, choosing what solves. */
+  /** Plays the whole lesson, choosing the actions that solve it. */
   async solve(lesson: Lesson, seed = 42): Promise<LessonState> {
     await this.player.open(lesson, 0, seed);
     for (let turns = 0; turns < 100; turns++) {

@@ -1,4 +1,7 @@
-/** A crowd made by hand, without an engine: a test says who is dead, cut off or elected, and looks at what views make of it. */
+/**
+ * A hand-built large cluster without an engine. A test marks nodes as killed, partitioned or
+ * promoted, and checks how the views present them.
+ */
 import { groupCrowd, type Crowd } from '../../src/charts/crowd/groupCrowd.ts';
 import type { Standing } from '../../src/charts/crowd/Standing.ts';
 import { standingOf } from '../../src/charts/crowd/standingOf.ts';
@@ -18,7 +21,7 @@ export class MadeCrowd {
   readonly fields: Float64Array;
   summary: RunSummary;
 
-  /** @param sites 0 = the run has none */
+  /** @param sites the number of sites, or 0 for none */
   constructor(topology: Partial<TopologySetup>, sites = 0) {
     const isCluster = topology.mode !== 'standalone';
     const plain = expandSetup({
@@ -61,7 +64,7 @@ export class MadeCrowd {
     return this.summary.nodes.findIndex((card) => card.name === name);
   }
 
-  /** @param number from 1 */
+  /** @param number the site number, starting at 1 */
   site(number: number): readonly number[] {
     return this.crowd.sites[number - 1]?.nodes ?? [];
   }
@@ -81,7 +84,7 @@ export class MadeCrowd {
     return this;
   }
 
-  /** Cuts these off from all others. */
+  /** Partitions these nodes from all others. */
   cut(from: readonly number[], sinceUs = 0): this {
     const { nodes, faults } = this.summary;
     const to = nodes.map(({ index }) => index).filter((node) => !from.includes(node));
@@ -91,7 +94,7 @@ export class MadeCrowd {
     return this;
   }
 
-  /** A replica takes its master's place; a master that runs has not heard of it. */
+  /** Promotes a replica. If the old master is running, it does not know yet. */
   elect(replica: number): this {
     const master = this.read(replica, 'master');
     const slots = this.read(master, 'slots');

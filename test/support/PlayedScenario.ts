@@ -1,4 +1,4 @@
-/** An offered scenario, played in the engine with everything that happens in it by itself. */
+/** Runs a built-in scenario in the engine, including its scripted inputs. */
 import {
   createTraceSink,
   createWorld,
@@ -16,7 +16,10 @@ import type { SentinelEvent } from '../../src/protocol/sentinel/events.table.ts'
 import type { LedgerSummary, RunSummary } from '../../src/protocol/Summary.ts';
 import type { Scenario } from '../../src/scenarios/Scenario.ts';
 
-/** What a Sentinel told: when (s), who, and about which node. */
+/**
+ * A Sentinel event: its time in seconds, the Sentinel that published it, and the node that it
+ * concerns.
+ */
 export interface Told {
   readonly atS: number;
   readonly by: string;
@@ -27,7 +30,10 @@ export class PlayedScenario {
   readonly world: World;
   readonly sink: TraceSink = createTraceSink();
 
-  /** @param label where its switch stands, in English @param untilS what is to happen later does not */
+  /**
+   * @param label the English label of the variant to run @param untilS the time after which
+   *   scripted inputs are omitted
+   */
   constructor({ name, choices }: Scenario, label: string, untilS: number) {
     const choice = choices.find((one) => one.label?.en === label);
     if (choice === undefined) throw new Error(`${name} has no choice ${label}`);
@@ -55,7 +61,7 @@ export class PlayedScenario {
       }));
   }
 
-  /** Second of the first such event; Infinity = there is none. */
+  /** The time of the first such event in seconds, or Infinity if there is none. */
   first(event: SentinelEvent, fromS = 0): number {
     return this.told(event, fromS)[0]?.atS ?? Infinity;
   }
@@ -68,7 +74,7 @@ export class PlayedScenario {
     return this.summary.ledger;
   }
 
-  /** Slots that a node owns by its own belief. */
+  /** The number of slots that a node owns in its own view. */
   slotsOf(node: number): number {
     const cell = ownCell(this.world, node);
     return cell < 0 ? 0 : (this.world.bus.numSlots[cell] as number);
@@ -80,7 +86,7 @@ export class PlayedScenario {
     return own.map(({ reply }) => reply.text).join('\n');
   }
 
-  /** Names of running masters by their own belief. */
+  /** The names of the running nodes that consider themselves masters. */
   get masters(): readonly string[] {
     return nodeStatuses(this.world).flatMap(({ role }, node) =>
       role === 'master' && this.world.servers[node] !== null
@@ -97,7 +103,7 @@ export class PlayedScenario {
     });
   }
 
-  /** What consoles were answered, in turn. */
+  /** The replies to all consoles, in order. */
   get replies(): readonly string[] {
     return this.sink.replies.map(({ reply }) => reply.text);
   }

@@ -1,4 +1,6 @@
-/** A live world behind real sockets of this machine, in this process; its time can be hurried. */
+/**
+ * A live world in this process, served on real local sockets, whose clock can be fast-forwarded.
+ */
 import type { Socket } from 'node:net';
 import { BridgeServer } from '../../src/bridge/BridgeServer.ts';
 import { Clock } from '../../src/bridge/Clock.ts';
@@ -10,7 +12,7 @@ import { freePorts } from '../conformance/bridge/RunningBridge.ts';
 import { contextOf } from './controlContext.ts';
 import { LiveBench } from './liveWorld.ts';
 
-/** Follows the wall, and skips what nobody wants to wait for. */
+/** Follows the wall clock, but lets a test skip ahead. */
 class HurriedClock extends Clock {
   private skippedUs = 0;
 
@@ -18,7 +20,7 @@ class HurriedClock extends Clock {
     this.skippedUs += us;
   }
 
-  /** What is skipped is a debt that has to be made up. */
+  /** Skipped time must be simulated, so the backlog is never dropped. */
   override forgive(): void {}
 
   override nowUs(): number {
@@ -27,10 +29,10 @@ class HurriedClock extends Clock {
 }
 
 export interface SocketOptions extends Partial<LiveOptions> {
-  /** Nodes of the world, so that each has a port. */
+  /** The number of nodes, each of which needs a port. */
   readonly nodes: number;
   readonly token?: string;
-  /** Pages can attach to it. */
+  /** Whether pages can attach to the bridge. */
   readonly isWatched?: boolean;
 }
 
@@ -38,7 +40,7 @@ export class SocketBench {
   readonly port: number;
   readonly world: LiveWorld;
   readonly bridge: BridgeServer;
-  /** What the bridge says of its own accord. */
+  /** The messages that the bridge printed unprompted. */
   readonly said: string[] = [];
   private readonly clock: HurriedClock;
   private readonly control: ControlServer;
@@ -75,7 +77,7 @@ export class SocketBench {
     this.bridge.close();
   }
 
-  /** A connection of its own to a node, by its number, or to the control port. */
+  /** Opens a new connection to a node, by index, or to the control port. */
   async connect(to: number | 'control'): Promise<Socket> {
     const port = to === 'control' ? this.controlPort : (this.world.ports()[to] ?? 0);
     const socket = await openSocket(port);
@@ -83,17 +85,20 @@ export class SocketBench {
     return socket;
   }
 
-  /** One order, as typed at telnet; `#` before a number names the port of that node. */
+  /**
+   * Sends one inline command to the control port. `#` followed by a node index stands for that
+   * node's port.
+   */
   async order(line: string, by?: Socket): Promise<string> {
     return asked(by ?? (await this.connect('control')), `${this.named(line)}\r\n`);
   }
 
-  /** `#1` becomes the port that node 1 began with. */
+  /** Replaces `#1` with the initial port of node 1, and likewise for other nodes. */
   named(line: string): string {
     return line.replaceAll(/#(\d+)/g, (_, node: string) => String(this.port + Number(node)));
   }
 
-  /** Lets virtual time pass at once. */
+  /** Advances virtual time immediately. */
   skip(ms: number): void {
     const untilUs = this.world.nowUs + ms * 1_000;
     this.clock.skip(ms * 1_000);

@@ -1,4 +1,7 @@
-/** A crowd in three sites with a trace that is written by hand: shard n has its master in site n % 3, its copy in the next. */
+/**
+ * A large cluster in three sites with a hand-written trace. Shard n has its master in site n % 3
+ * and its replica in the next site.
+ */
 import { CrowdHistory } from '../../src/charts/history/CrowdHistory.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
@@ -17,8 +20,8 @@ export class TracedCrowd {
   }
 
   /**
-   * At 10 s site 3 is cut off and B, whose copy is there, is killed. Suspicion comes at 15 s (of B at 16 s), FAIL at 17 s,
-   * and from 18 s on a master of site 3 is replaced every second.
+   * At 10 s site 3 is partitioned and B, whose replica is in that site, is killed. PFAIL follows at
+   * 15 s (16 s for B) and FAIL at 17 s. From 18 s on, one master of site 3 fails over each second.
    */
   static cutAndKilled(): TracedCrowd {
     const run = new TracedCrowd();

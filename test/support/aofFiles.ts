@@ -1,4 +1,7 @@
-/** The append-only folder of a server in a test: names, and bytes as a real server would find them. */
+/**
+ * Helpers for a test server's AOF directory: its file names, and the bytes that a real server would
+ * read.
+ */
 import { diskOf, writeFile } from '../../src/engine/disk/Disk.ts';
 import { fileText } from '../../src/engine/persistence/aof/aofText.ts';
 import type { Servers } from './replicationPair.ts';
@@ -16,7 +19,7 @@ export function aofBytes(s: Servers, name: string, index = 0): string {
   return fileText(s.world, s.process(index).host, `${index}/${FOLDER}${name}`) ?? '';
 }
 
-/** Commands of a file as lines of words. */
+/** The commands in a file, one line each. */
 export function aofWords(s: Servers, name: string, index = 0): string[] {
   const lines = aofBytes(s, name, index).split('\r\n');
   const found: string[] = [];
@@ -33,12 +36,12 @@ export const MANIFEST = 'appendonly.aof.manifest';
 export const BASE = 'appendonly.aof.1.base.rdb';
 export const INCR = 'appendonly.aof.1.incr.aof';
 
-/** A command as a real server keeps it. */
+/** A command in the encoding that a real server writes to its AOF. */
 export function commandText(...words: readonly string[]): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** Puts a file below the folder of a server, as somebody would who copies it there. */
+/** Writes a file into a server's directory, as if a user had copied it there. */
 export function putFile(s: Servers, path: string, text: string, index = 0): void {
   const { host } = s.process(index);
   writeFile(s.world, host, `${index}/${path}`, { bytes: text.length, shared: { text } });

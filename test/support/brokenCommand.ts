@@ -1,13 +1,16 @@
-/** A command whose code throws: what any engine function may do, and none that we know of does. */
+/** Makes a command's handler throw. Any engine function could throw, although none is known to. */
 import { onTestFinished } from 'vitest';
 import { assembleEngine } from '../../src/engine/assemble.ts';
 import type { Call, CommandSpec } from '../../src/engine/server/CommandSpec.ts';
 import { findCommand } from '../../src/engine/server/dispatch.ts';
 
-/** What a stack that is too short says in V8. */
+/** V8's message for a stack overflow. */
 export const TOO_DEEP = 'Maximum call stack size exceeded';
 
-/** @param fail may throw; if it does not, the command runs as ever. It is mended when the test ends. */
+/**
+ * @param fail may throw; otherwise the command runs normally. The command is restored when the test
+ *   ends.
+ */
 export function breakCommand(
   name: string,
   fail: (call: Call) => void = () => {

@@ -1,8 +1,9 @@
 /**
- * A simulated cluster and the words to break it: `cluster({seed: 3}).node('A').kill()`.
+ * A simulated cluster with an API for injecting faults: `cluster({seed: 3}).node('A').kill()`.
  *
- * Nodes are called as in the product: `A`, `B` are the first masters, `A/1` the first replica of A.
- * Virtual time passes only in `run` and `runUntil`; `ask` lets as much pass as the answer needs.
+ * Nodes are named as in the product: `A` and `B` are the first masters, and `A/1` is the first
+ * replica of A. Virtual time advances only in `run` and `runUntil`, and in `ask` for as long as the
+ * reply takes.
  */
 import { expect, onTestFinished } from 'vitest';
 import { EventWheel } from '../../src/base/EventWheel.ts';
@@ -30,7 +31,10 @@ import { TestNode } from './clusterNode.ts';
 
 export interface ClusterOptions {
   readonly seed?: number;
-  /** Masters with slots, 3 unless said; 0 with `emptyNodes` for strangers. */
+  /**
+   * The number of masters with slots, 3 by default. Use 0 with `emptyNodes` for nodes that have not
+   * joined a cluster.
+   */
   readonly masters?: number;
   readonly replicasPerMaster?: number;
   readonly emptyNodes?: number;
@@ -38,24 +42,27 @@ export interface ClusterOptions {
   readonly config?: Readonly<Record<string, string>>;
   readonly network?: Partial<NetworkSetup>;
   readonly machine?: MachineName;
-  /** Virtual moment of the start: for clocks that run for weeks. */
+  /** The virtual start time, for tests of clocks that have run for weeks. */
   readonly startUs?: number;
-  /** It has run for an hour. */
+  /** Start as if the cluster had been running for an hour. */
   readonly settled?: true;
 }
 
 /** Seeds for outcomes that hold in every run. */
 export const SEEDS = [1, 2, 3];
 
-/** How finely `runUntil` looks at its condition, virtual µs. */
+/** How often `runUntil` checks its condition, in virtual µs. */
 const LOOK_US = 2_000;
 
-/** A cluster just switched on: processes start within the first 100 ms. */
+/** A newly started cluster. Its processes start within the first 100 ms. */
 export function cluster(options: ClusterOptions = {}): TestCluster {
   return new TestCluster(options);
 }
 
-/** A cluster in which everybody is ok, linked and suspects nobody, and replicas follow. */
+/**
+ * A cluster in which every node is ok and connected, no node is flagged as failing, and the
+ * replicas are in sync.
+ */
 export function healthyCluster(options: ClusterOptions = {}): TestCluster {
   const made = new TestCluster(options);
   const members = made.nodes.length - (options.emptyNodes ?? 0);
@@ -71,7 +78,7 @@ function isFormed(world: World, index: number): boolean {
   return clusterStateAt(world, index) === 'ok' && isFullyLinked(world, index);
 }
 
-/** Running nodes that know nobody. */
+/** Running nodes that have not joined a cluster. */
 export function strangers(count: number, options: ClusterOptions = {}): TestCluster {
   const made = new TestCluster({ masters: 0, ...options, emptyNodes: count });
   made.run(300);
@@ -104,12 +111,12 @@ export class TestCluster {
     return found;
   }
 
-  /** Every node of a shard at the start, the master first. */
+  /** The original nodes of a shard, master first. */
   shardNodes(letter: string): TestNode[] {
     return this.nodes.filter((node) => node.name === letter || node.name.startsWith(`${letter}/`));
   }
 
-  /** Nodes of this shard at the start that run and take themselves for masters with slots. */
+  /** The shard's original nodes that are running and consider themselves masters with slots. */
   mastersOf(letter: string): TestNode[] {
     return this.shardNodes(letter).filter(
       (node) => node.isRunning && node.isMaster && node.ownSlots > 0,
@@ -120,7 +127,10 @@ export class TestCluster {
     runEvents(this.world, this.world.nowUs + Math.round(ms * 1000), Infinity);
   }
 
-  /** Runs until the condition holds; returns the virtual ms it took; fails the test after `withinMs`. */
+  /**
+   * Runs until the condition holds and returns the elapsed virtual ms. Fails the test after
+   * `withinMs`.
+   */
   runUntil(condition: () => boolean, { withinMs }: { withinMs: number }): number {
     const startUs = this.world.nowUs;
     while (!condition()) {
@@ -132,7 +142,7 @@ export class TestCluster {
     return (this.world.nowUs - startUs) / 1000;
   }
 
-  /** Runs until the trace has such an event, looked for from now on, and returns it. */
+  /** Runs until a new matching event is traced, and returns it. */
   runUntilTrace(
     kind: TraceKind,
     withinMs: number,
@@ -150,7 +160,7 @@ export class TestCluster {
     if (!outcome.ok) throw new Error(outcome.error.text);
   }
 
-  /** Cuts two groups of nodes off from each other, both ways unless said; returns the fault's number. */
+  /** Partitions two groups of nodes, by default in both directions, and returns the fault's ID. */
   partition(
     from: readonly string[],
     to: readonly string[],
@@ -171,7 +181,7 @@ export class TestCluster {
     return fault;
   }
 
-  /** Cuts one node off from all others. */
+  /** Partitions one node from all others. */
   isolate(name: string, how: { clients?: boolean; plane?: CutPlane } = {}): number {
     return this.partition(
       [name],
@@ -191,7 +201,7 @@ export class TestCluster {
     );
   }
 
-  /** ms from a moment (virtual ms) to an event. */
+  /** The virtual ms from `startMs` to an event. */
   msSince(startMs: number, event: TraceEvent): number {
     return event.atUs / 1000 - startMs;
   }
@@ -200,7 +210,7 @@ export class TestCluster {
     return this.node(name).id;
   }
 
-  /** Joins strangers: everybody meets the first node; returns when all know each other. */
+  /** Joins empty nodes by having each meet the first. Returns when all know each other. */
   join(): void {
     const [first, ...others] = this.nodes as [TestNode, ...TestNode[]];
     for (const other of others) {
@@ -213,7 +223,7 @@ export class TestCluster {
     });
   }
 
-  /** ID behind a column: for looking into tables. */
+  /** The node ID of a column in the bus tables. */
   idOf(column: number): string {
     return nodeId(this.world, column);
   }

@@ -1,4 +1,4 @@
-/** One node of a `TestCluster`: its fate, its console, and what it believes. */
+/** One node of a `TestCluster`: its process state, its console and its view of the cluster. */
 import { messagesOf, NOBODY, Traffic } from '../../src/engine/cluster/BusTable.ts';
 import { clusterOf, type ClusterState } from '../../src/engine/cluster/ClusterState.ts';
 import { clusterInfoText } from '../../src/engine/cluster/clusterInfo.ts';
@@ -26,7 +26,7 @@ export interface NodeLine {
   readonly slots: string;
 }
 
-/** Long enough for any answer that comes at all. */
+/** Long enough for any reply that will ever arrive. */
 const ANSWER_MS = 5_000;
 
 export class TestNode {
@@ -119,8 +119,8 @@ export class TestNode {
   }
 
   /**
-   * Types a command at this node's redis-cli and returns what it prints; errors without `(error) `. A
-   * connection that died with a former life of the node is noticed by the first try, as in redis-cli.
+   * Runs a command in this node's redis-cli and returns the output, without the `(error) ` prefix.
+   * As in redis-cli, the first attempt detects a connection that closed when the node restarted.
    */
   ask(...argv: string[]): string {
     const { text, kind } = this.#type(argv);
@@ -145,7 +145,10 @@ export class TestNode {
     return answer() as ConsoleReply;
   }
 
-  /** The reply of a command's handler, at once and past the gates: for questions that change nothing. */
+  /**
+   * Calls a command's handler directly, bypassing the dispatch checks. Use it only for read-only
+   * commands.
+   */
   look(...argv: string[]): Reply | NoReply {
     const spec = findCommand(argv);
     if ('error' in spec) return spec;
@@ -170,12 +173,15 @@ export class TestNode {
     return new Map(lines.map(parseLine).map((line) => [line.id, line]));
   }
 
-  /** This node's line about another (or a remembered ID); undefined when it does not know it. */
+  /**
+   * This node's CLUSTER NODES line for another node or ID, or undefined if it does not know that
+   * node.
+   */
   lineOf(other: TestNode | string): NodeLine | undefined {
     return this.lines().get(typeof other === 'string' ? other : other.id);
   }
 
-  /** Flags under which this node knows another (or a remembered ID), e.g. `master,fail`. */
+  /** The flags that this node has for another node or ID, e.g. `master,fail`. */
   flagsOf(other: TestNode | string): string {
     const { bus } = this.#cluster.world;
     const column = bus.columnOfId.get(typeof other === 'string' ? other : other.id) ?? NOBODY;
@@ -183,14 +189,16 @@ export class TestNode {
     return representNodeFlags(bus.flags[this.index * bus.stride + column] as number);
   }
 
-  /** ID of the master of another (or of ourselves) in this node's table; empty = none. */
+  /** The ID of a node's master in this node's table, or an empty string if it has none. */
   masterOf(other: TestNode): string {
     const { bus } = this.#cluster.world;
     const column = bus.slaveOf[this.index * bus.stride + other.cluster.myself] as number;
     return column === NOBODY ? '' : this.#cluster.idOf(column);
   }
 
-  /** ID of the owner of a slot in this node's table; empty = nobody. */
+  /**
+   * The ID of a slot's owner in this node's table, or an empty string if the slot is unassigned.
+   */
   ownerOf(slot: number): string {
     const column = this.cluster.owner[slot] as number;
     return column === NOBODY ? '' : this.#cluster.idOf(column);

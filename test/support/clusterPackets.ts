@@ -1,4 +1,6 @@
-/** Bus packets made by hand: as a node would send them now, or with something changed. */
+/**
+ * Hand-built cluster bus packets, either as a node would send them now or with fields overridden.
+ */
 import type { Waiting } from '../../src/engine/cluster/ClusterState.ts';
 import { SOCKET_WORDS, Word } from '../../src/engine/network/Network.ts';
 import { NodeFlag } from '../../src/engine/cluster/BusTable.ts';
@@ -17,18 +19,18 @@ import type { TestNode } from './clusterNode.ts';
 
 type MessageName = keyof typeof MessageType;
 
-/** Column of a node's present ID. */
+/** The column of a node's current ID. */
 export function columnOf(node: TestNode): number {
   return node.cluster.myself;
 }
 
-/** Cell of `observer`'s row about `subject`. */
+/** The cell for `subject` in the row of `observer`. */
 export function cellOf(c: TestCluster, observer: string, subject: string): number {
   const { index } = c.node(observer);
   return index * c.world.bus.stride + columnOf(c.node(subject));
 }
 
-/** What may be changed in a packet: its own fields, and what its header says. */
+/** The packet and header fields that a test can override. */
 export type PacketChange = Partial<
   BusMessage &
     Pick<Heading, 'currentEpoch' | 'configEpoch' | 'slotSet' | 'master' | 'flags' | 'address'>
@@ -77,7 +79,10 @@ export function entry(
   return [columnOf(c.node(subject)) * ENTRY_COLUMN + flags, pongSec];
 }
 
-/** Hands a packet to `receiver`, as if it came on the sender's link to it (or on its own link). */
+/**
+ * Delivers a packet to `receiver` as if it had arrived on the sender's link, or on the receiver's
+ * own link.
+ */
 export function deliver(
   c: TestCluster,
   receiver: string,
@@ -92,14 +97,14 @@ export function deliver(
   processPacket(c.world, node.server, socket, message);
 }
 
-/** Lets a server's clock show the present moment, as at the start of a loop iteration. */
+/** Updates a server's cached clock, as at the start of an event loop iteration. */
 export function catchUp(c: TestCluster, name: string): void {
   const { server } = c.node(name);
   server.loopStartUs = c.world.nowUs;
   server.cpuUs = 0;
 }
 
-/** Interned number of a set of slots. */
+/** The interned ID of a set of slots. */
 export function slots(c: TestCluster, ...ranges: readonly (readonly [number, number])[]): number {
   const bitmap = new Uint8Array(2_048);
   for (const [from, to] of ranges) {
@@ -127,12 +132,12 @@ export function gossipOf(
   return found;
 }
 
-/** The writes to sockets that a node has queued in the running iteration. */
+/** The socket writes that a node has queued in the current iteration. */
 export function outboxOf(c: TestCluster, sender: string): Waiting[] {
   return c.node(sender).cluster.outbox.filter((waiting) => typeof waiting !== 'number');
 }
 
-/** Messages that a node has queued in the running iteration, by destination socket's peer. */
+/** The messages that a node has queued in the current iteration, each with its recipient. */
 export function queuedBy(c: TestCluster, sender: string): { to: string; message: BusMessage }[] {
   return outboxOf(c, sender).flatMap(({ socket, messages }) => {
     const process = c.world.net.words[(socket ^ 1) * SOCKET_WORDS + Word.process] as number;

@@ -1,4 +1,4 @@
-/** How far apart two colours are for a person, and what is left of them without one kind of cone. */
+/** Perceptual colour distance, with simulation of the three kinds of dichromatic vision. */
 type Three = readonly [number, number, number];
 
 export const EYES = ['all', 'protan', 'deutan', 'tritan'] as const;
@@ -28,7 +28,7 @@ const SEEN: Readonly<Record<Eyes, readonly [Three, Three, Three]>> = {
   ],
 };
 
-/** CIELAB (D65) of `#rrggbb` as these eyes see it. */
+/** The CIELAB (D65) value of `#rrggbb` as seen with this kind of vision. */
 export function seenBy(eyes: Eyes, colour: string): Three {
   const [r, g, b] = [1, 3, 5].map((at) =>
     linear(Number.parseInt(colour.slice(at, at + 2), 16) / 255),

@@ -1,4 +1,4 @@
-/** What the control port's words work on, for a world that has no sockets and no clock. */
+/** A context for control port commands, for a world without sockets or a clock. */
 import type { ControlContext } from '../../src/bridge/control/ControlContext.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { WorkloadRecorder } from '../../src/host/live/WorkloadRecorder.ts';

@@ -1,6 +1,6 @@
 /**
- * Commands that fill a server with values of every type and encoding, from a seed: for tests of what a dataset
- * is written as.
+ * Generates commands from a seed that fill a server with values of every type and encoding, for
+ * serialization tests.
  */
 import { createRandomStreams, nextBelow, randomStream } from '../../src/base/random.ts';
 
@@ -10,7 +10,7 @@ type Below = (bound: number) => number;
 const NUMBERS = ['0', '-1', '127', '-129', '40000', '-2147483648', '2147483648', '99999999999'];
 const SCORES = ['0', '-0', '1.5', '-inf', 'inf', '1e300', '3', '-17', '0.1'];
 
-/** Short or long, a number, of one letter, of words, or of noise that no compression shortens. */
+/** A short or long string: a number, one repeated letter, words or incompressible noise. */
 function text(below: Below): string {
   const length = 1 + below(below(10) === 0 ? 3000 : 40);
   switch (below(6)) {
@@ -28,7 +28,7 @@ function text(below: Below): string {
 }
 
 function many(below: Below, make: (at: number) => Words): string[] {
-  // Past the limits of the packed forms now and then.
+  // Occasionally exceed the limits of the compact encodings.
   const count = 1 + below(below(6) === 0 ? 700 : 20);
   return Array.from({ length: count }, (_, at) => make(at)).flat();
 }
@@ -56,7 +56,7 @@ const COMMANDS: readonly ((below: Below, key: string) => Words)[] = [
   (below) => ['SELECT', String(below(3) === 0 ? 11 : 0)],
 ];
 
-/** As many commands; some of them fail, as on a value of another type. */
+/** Returns `count` commands. Some of them fail, for example with WRONGTYPE. */
 export function datasetCommands(seed: number, count: number): readonly Words[] {
   const streams = createRandomStreams(seed);
   const stream = randomStream(streams, 'dataset');

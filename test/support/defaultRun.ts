@@ -2,5 +2,5 @@ import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 
-/** The run that opens by itself, as the host is given it. */
+/** The default run, in the form that the host receives. */
 export const DEFAULT_RUN: RunSetup = expandSetup(DEFAULT_SETUP);

@@ -1,6 +1,6 @@
 /**
- * A master, two replicas, and three Sentinels that have found everybody: for tests of what Sentinels do together.
- * `told()` gives their events since `mark()`, in the order in which they were published.
+ * A master, two replicas and three Sentinels that have completed discovery, for tests of how
+ * Sentinels cooperate. `told()` returns their events since `mark()`, in publication order.
  */
 import { encodeReply } from '../../src/engine/server/encodeReply.ts';
 import { addFault, healFault } from '../../src/engine/network/faults.ts';
@@ -16,12 +16,12 @@ export interface DeploymentOptions extends Pick<ServersOptions, 'seed' | 'config
   readonly quorum?: number;
   readonly downAfterMs?: number;
   readonly failoverTimeoutMs?: number;
-  /** Further lines of every Sentinel's file. */
+  /** Additional lines for every Sentinel's config file. */
   readonly lines?: Readonly<Record<string, string>>;
 }
 
 export interface Told {
-  /** Since `mark()`. */
+  /** The time since `mark()`. */
   readonly ms: number;
   readonly by: number;
   readonly event: SentinelEvent;
@@ -54,14 +54,17 @@ export class Deployment extends Servers {
     });
     this.replicas = Array.from({ length: replicas }, (_, at) => 1 + at);
     this.sentinels = Array.from({ length: sentinels }, (_, at) => first + at);
-    // They start when there is something to be found.
+    // The Sentinels start only after replication is up, so that they can discover the replicas.
     for (const sentinel of this.sentinels) this.kill(sentinel);
     for (const replica of this.replicas) this.follow(replica, MASTER);
     this.mark();
     for (const sentinel of this.sentinels) this.start(sentinel);
   }
 
-  /** Until every Sentinel knows all others and all replicas, and `ms` more. */
+  /**
+   * Runs until every Sentinel knows all other Sentinels and all replicas, and then for another
+   * `ms`.
+   */
   settle(ms = 1_000): this {
     this.until(() => this.sentinels.every((sentinel) => this.#knowsAll(sentinel)), 13_000);
     this.run(ms);
@@ -82,14 +85,14 @@ export class Deployment extends Servers {
     return state;
   }
 
-  /** What a Sentinel thinks of the master; the first that it monitors unless named. */
+  /** A Sentinel's view of the named master. */
   master(sentinel: number, name = 'mymaster'): Master {
     const found = this.state(sentinel).masters.find((master) => master.name === name);
     if (found === undefined) throw new Error(`${sentinel} does not monitor ${name}`);
     return found;
   }
 
-  /** Events told from now on count. */
+  /** Makes `told()` ignore all earlier events. */
   mark(): void {
     this.#markUs = this.world.nowUs;
     this.#marked = this.trace('sentinel.event').length;
@@ -109,13 +112,13 @@ export class Deployment extends Servers {
       }));
   }
 
-  /** Runs until an event is told. */
+  /** Runs until an event is published. */
   untilTold(event: SentinelEvent, withinMs = 10_000, by?: number): Told {
     this.until(() => this.told(event, by).length > 0, withinMs);
     return this.told(event, by)[0] as Told;
   }
 
-  /** Who runs the failover that was tried last. */
+  /** The Sentinel that leads the failover. */
   leader(): number {
     return this.untilTold('+elected-leader').by;
   }
@@ -125,7 +128,7 @@ export class Deployment extends Servers {
     return encodeReply(this.ask(index, line), 2);
   }
 
-  /** A black hole between some processes and all others, or `to`. */
+  /** Drops all traffic between the given processes and `to`, which defaults to all others. */
   isolate(from: readonly number[], to = this.#others(from)): void {
     addFault(this.world, { kind: 'cut', from, to, ways: 'both', clients: false, amount: 0 });
   }

@@ -1,7 +1,9 @@
 /**
- * All that a command does, as a line: reply, changes counted, events, what replicas get, hits and misses.
+ * Formats all effects of a command as one line: the reply, the dirty count, keyspace events,
+ * propagated commands, and hits and misses.
  *
- * Captured lines of a real server are of the same form, so that a whole session is compared at once.
+ * Lines captured from a real server have the same format, so a whole session can be compared at
+ * once.
  */
 import { encodeReply } from '../../src/engine/server/encodeReply.ts';
 import type { ServerExtension } from '../../src/engine/server/Extension.ts';
@@ -11,7 +13,7 @@ export class WatchedServer {
   readonly server: OneServer;
   #events: string[] = [];
 
-  /** @param extensions what a plain server of the tests lacks */
+  /** @param extensions extensions to add to the basic test server */
   constructor(...extensions: readonly ServerExtension[]) {
     const recorder: ServerExtension = {
       name: 'eventRecorder',
@@ -21,7 +23,7 @@ export class WatchedServer {
     this.server = oneServer({ config, extensions: [...extensions, recorder] });
   }
 
-  /** Runs an order without quotes; lines of the reply are parted by spaces. */
+  /** Runs a command without quoted arguments. The lines of the reply are joined by spaces. */
   line(order: string): string {
     const { server } = this;
     const { stats } = server.server;
@@ -40,14 +42,14 @@ export class WatchedServer {
     ].join(' | ');
   }
 
-  /** Runs a captured session; its lines of which the server made something else: [captured, ours]. */
+  /** Replays a captured session and returns the lines that differ, as [captured, simulated]. */
   deviations(session: string): [string, string][] {
     const found: [string, string][] = [];
     for (const captured of session.split('\n')) {
       if (captured === '' || captured.startsWith('#')) continue;
       const order = captured.split(' | ')[0] as string;
       const ours = this.line(order);
-      // A line that ends in a bar leaves hits and misses open.
+      // If a line ends in a bar, hits and misses are not compared.
       const shown = captured.endsWith('| ') ? ours.replace(/[^|]*$/, ' ') : ours;
       if (captured !== order && shown !== captured) found.push([captured, ours]);
     }

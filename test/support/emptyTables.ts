@@ -1,8 +1,8 @@
 /**
- * Runs before every file of tests: nobody has assembled a server yet.
+ * Runs before every test file and resets the server to one without extensions.
  *
- * Files share their modules, hence the engine's tables of functions. A file that relied on what another
- * one assembled would pass or fail by the order of files.
+ * Test files share modules, including the engine's handler tables. A file that relied on another
+ * file's tables would pass or fail depending on file order.
  */
 import { assembleServer } from '../../src/engine/server/kit.ts';
 

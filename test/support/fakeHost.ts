@@ -1,4 +1,7 @@
-/** The canned world behind the real wall: a `WallPort` for views under development and in tests. */
+/**
+ * A `WallPort` that serves the fake world over the real worker protocol, for developing and testing
+ * views.
+ */
 import type {
   RequestName,
   Requests,

@@ -1,4 +1,4 @@
-/** Runs before every file of tests: the page's stores hold what they begin with, whatever the file before left there. */
+/** Runs before every test file and resets the page's stores to their initial state. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StoreApi } from 'zustand/vanilla';
@@ -6,7 +6,8 @@ import { ROOT } from '../../scripts/run.mjs';
 import { dropClockStep } from '../../src/store/link/applyTransport.ts';
 import { frames } from '../../src/store/link/link.ts';
 
-// Listed at each start: a glob would be kept with this module, and go on naming files that were moved.
+// The files are listed on every start. A glob would be cached with this module and keep naming
+// files that have moved.
 const STORES = join(ROOT, 'src/store');
 const names = readdirSync(STORES, { recursive: true, encoding: 'utf8' }).filter(
   (name) =>
@@ -18,7 +19,7 @@ const modules = await Promise.all(
 
 for (const exported of modules.flatMap((module) => Object.values(module)))
   if (isStore(exported)) exported.setState(exported.getInitialState(), true);
-// The clock of drawings goes by the last frame.
+// The animation clock is derived from the last frame.
 frames.clear();
 // A clock step that the file before left waiting would otherwise reach this file's stores.
 dropClockStep();

@@ -1,6 +1,7 @@
 /**
- * Sends fuzzed bytes to a live node of one's own and judges what comes of it: nothing throws, every reply
- * is RESP, every protocol error is one of Redis's, a second connection never notices, nothing is left.
+ * Sends fuzzed bytes to a simulated node and checks that nothing throws, every reply is valid RESP,
+ * every protocol error is one that Redis has, a second connection is unaffected, and no state
+ * leaks.
  */
 import type { World } from '../../src/engine/kernel/World.ts';
 import { replyEnd } from '../conformance/replies.ts';
@@ -10,9 +11,9 @@ import { LiveBench, type OutsideProgram } from './liveWorld.ts';
 export interface FuzzReport {
   readonly bytes: number;
   readonly connections: number;
-  /** Protocol error → how often. */
+  /** The count of each protocol error. */
   readonly errors: ReadonlyMap<string, number>;
-  /** What was wrong, with the bytes that led to it; empty = nothing. */
+  /** Each problem found, with the bytes that caused it. */
   readonly findings: readonly string[];
 }
 
@@ -69,7 +70,7 @@ function judge(program: OutsideProgram, errors: Map<string, number>): string | n
   return null;
 }
 
-/** The world survives what throws; the fuzzer is there to find it. */
+/** The world survives exceptions, so the fuzzer must look for them explicitly. */
 function crashOf({ world }: LiveBench): string | null {
   const [crash] = world.takeCrashes();
   return crash === undefined ? null : `crashed at ${crash.words.join(' ')}: ${crash.error}`;
@@ -80,7 +81,7 @@ function disturbance(witness: OutsideProgram, at: number): string | null {
   return answer === `$${String(at).length}\r\n${at}\r\n` ? null : `the witness got ${answer}`;
 }
 
-/** Only the witness and nothing of the others is left. */
+/** Checks that only the witness connection remains, with no state left from the others. */
 function leftovers(bench: LiveBench): string[] {
   const world = bench.world.world as unknown as World;
   const server = world.servers[0];

@@ -1,4 +1,7 @@
-/** A host with hands: a clock that tests turn, a page that keeps what it was told, Node's deflate. */
+/**
+ * A host for tests, with a manual clock, a fake page that records every message, and Node's
+ * deflate.
+ */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Engine } from '../../src/engine/Engine.ts';
 import { Host } from '../../src/host/Host.ts';
@@ -25,9 +28,9 @@ export const nodeCodec: Codec = {
 
 export class HostBench {
   nowMs = 0;
-  /** How far each look at the clock moves it: a machine whose work takes time. */
+  /** How far each read of the clock advances it, to simulate work that takes time. */
   lookMs = 0;
-  /** The page gives frames back at once. */
+  /** Whether the page returns frame buffers immediately. */
   returnsFrames = true;
   readonly told: ToPage[] = [];
   readonly host: Host;
@@ -48,14 +51,14 @@ export class HostBench {
     this.host.start();
   }
 
-  /** Sends a request; the answer is undefined until there is one. */
+  /** Sends a request. The returned function gives the reply, or undefined until there is one. */
   send<K extends RequestName>(name: K, payload: unknown): () => Answer<Requests[K][1]> | undefined {
     const id = ++this.lastId;
     this.host.receive({ id, name, payload });
     return () => this.answers.get(id) as Answer<Requests[K][1]> | undefined;
   }
 
-  /** Sends a request and turns until it is answered. */
+  /** Sends a request and runs the host until it replies. */
   ask<K extends RequestName>(name: K, payload: Requests[K][0]): Answer<Requests[K][1]> {
     const answer = this.send(name, payload);
     for (let turns = 0; turns < 100_000 && answer() === undefined; turns++) this.turnOnce();
@@ -71,7 +74,7 @@ export class HostBench {
     return answer.value;
   }
 
-  /** Lets wall time pass. */
+  /** Advances the wall clock. */
   wait(ms: number): void {
     const endMs = this.nowMs + ms;
     while (this.turns.some(({ dueMs }) => dueMs <= endMs)) this.turnOnce();
@@ -84,7 +87,7 @@ export class HostBench {
     );
   }
 
-  /** Does what is due first, if anything is. */
+  /** Runs the earliest scheduled task, if there is one. */
   private turnOnce(): void {
     const next = this.turns.toSorted((a, b) => a.dueMs - b.dueMs)[0];
     if (next === undefined) return;

@@ -1,4 +1,7 @@
-/** Something that listens where a server was, and answers each command as a test wants it. */
+/**
+ * A fake server that listens on a real node's address and answers each command as the test
+ * specifies.
+ */
 import { driveProcesses, type Process } from '../../src/engine/kernel/Process.ts';
 import type { World } from '../../src/engine/kernel/World.ts';
 import { listen, readSegments, takeEvents } from '../../src/engine/network/sockets.ts';
@@ -7,11 +10,14 @@ import type { RequestPayload } from '../../src/engine/server/clients.ts';
 import type { Reply } from '../../src/engine/server/Reply.ts';
 import type { Servers } from './replicationPair.ts';
 
-/** The kind of real programs, which these worlds have none of: no other driver is displaced. */
+/**
+ * Reuses the process kind of external clients. These worlds have none, so no other driver is
+ * replaced.
+ */
 const IMPOSTOR = 'outside';
 const REPLY_BYTES = 30;
 
-/** @param answer the reply to a command, given its words */
+/** @param answer returns the reply to a command, given its arguments */
 export function takePlaceOf(
   servers: Servers,
   index: number,

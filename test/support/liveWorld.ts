@@ -1,4 +1,7 @@
-/** A live world without a real socket: programs are numbers, what they get is collected. */
+/**
+ * A live world without real sockets. Clients are identified by number, and their replies are
+ * collected.
+ */
 import { liveEngineApi } from '../../src/host/live/liveEngineApi.ts';
 import { liveSetup, WARM_UP_US, type LiveOptions } from '../../src/host/live/liveSetup.ts';
 import { LiveWorld } from '../../src/host/live/LiveWorld.ts';
@@ -19,14 +22,14 @@ const DEFAULTS: LiveOptions = {
   startWallUs: 1_700_000_000_000_000,
 };
 
-/** What programs have taken is reported as often as a bridge's turns come. */
+/** How often clients report the bytes that they have read. It matches the bridge's time slice. */
 const REPORT_US = 1_000;
 
-/** One program's connection. */
+/** One external client's connection. */
 export class OutsideProgram {
   readonly conn: number;
   received = '';
-  /** How it ended; null = it is open. */
+  /** How the connection ended, or null while it is open. */
   ended: 'end' | 'reset' | 'refused' | null = null;
   isFull = false;
   private isReading = true;
@@ -55,7 +58,7 @@ export class OutsideProgram {
     this.bench.give({ type: 'outside.close', conn: this.conn, how });
   }
 
-  /** A program that does not read takes nothing of what is sent to it. */
+  /** A client that is not reading leaves everything sent to it in the buffers. */
   setReading(isReading: boolean): void {
     this.isReading = isReading;
     this.reportTaken();
@@ -87,7 +90,7 @@ export class LiveBench {
     this.run(WARM_UP_US / 1_000);
   }
 
-  /** Connects; what the program sends may follow at once. */
+  /** Opens a connection. The client may send immediately. */
   connect(node = 0): OutsideProgram {
     const conn = this.programs.size + 1;
     const program = new OutsideProgram(this, conn);
@@ -101,7 +104,7 @@ export class LiveBench {
     if (!given.ok) throw new Error(given.error.text);
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   run(ms: number): void {
     const untilUs = this.world.nowUs + ms * 1_000;
     while (this.world.nowUs < untilUs) {

@@ -1,4 +1,4 @@
-/** Questions and their runs, played in this thread. */
+/** Helpers that run experiments in the current thread. */
 import type { Result } from '../../src/base/Result.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { measureRuns } from '../../src/analysis/experiments/measureRuns.ts';
@@ -29,7 +29,7 @@ export function caseOf(...faults: readonly string[]): Case {
   return { name: '', faults, figures: ['outage'] };
 }
 
-/** A master of the usual cluster is killed, once, unless the test says otherwise. */
+/** A question that by default kills one master of the default cluster, in a single run. */
 export function questionOf(own: Partial<Question> = {}): Question {
   const cases = [caseOf('0 kill A')];
   return {

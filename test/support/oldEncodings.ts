@@ -1,4 +1,4 @@
-/** Packed forms that servers before 7.0 wrote into their files: ziplist, zipmap, intset. */
+/** The compact encodings in RDB files of servers before 7.0: ziplist, zipmap and intset. */
 
 function integer(value: number | bigint, bytes: number): string {
   const buffer = Buffer.alloc(8);
@@ -35,7 +35,7 @@ export function ziplist(texts: readonly string[]): string {
   return `${integer(end + 1, 4)}${integer(end - before, 4)}${integer(texts.length, 2)}${entries}\xff`;
 }
 
-/** Each value has a spare byte behind it, as one that was made shorter. */
+/** Each value is followed by a free byte, as if it had been shortened. */
 export function hashZipmap(flat: readonly string[]): string {
   const words = flat.map((text, at) => {
     const spare = at % 2 === 1 ? '\x01' : '';

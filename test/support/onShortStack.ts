@@ -1,15 +1,15 @@
 /**
- * Runs something where most of the stack is in use already.
+ * Runs a function with most of the stack already in use.
  *
- * `call(...values)` puts its values on the stack. How many fit depends on the thread: a worker of the tests
- * has four times the stack of the thread in which the bridge runs. With little left, a call that is too
- * wide for somebody's stack is too wide here at a fraction of the words.
+ * `call(...values)` puts its values on the stack, and how many fit depends on the thread: a test
+ * worker has four times the stack of the bridge's thread. With little stack left, a call that could
+ * overflow in production overflows here with far fewer arguments.
  */
 
-/** Words of eight bytes. */
+/** One stack frame's arguments, of eight bytes each. */
 const FRAME = Array.from({ length: 2_000 }, () => 0);
 
-/** What is left for `run`, frames: room for ordinary calls, but not for 20,000 arguments. */
+/** The number of frames left for `run`: enough for ordinary calls, but not for 20,000 arguments. */
 const LEFT = 8;
 
 export function onShortStack(run: () => void): void {

@@ -1,4 +1,4 @@
-/** One server and what lies on its disk: for tests of what it does with its files. */
+/** Helpers for testing how a single server handles its files. */
 import { diskOf } from '../../src/engine/disk/Disk.ts';
 import { persistenceLines } from '../../src/engine/persistence/persistenceInfo.ts';
 import { Servers } from './replicationPair.ts';
@@ -8,7 +8,7 @@ export const SLOW_CHILD = { 'rdb-key-save-delay': '100000' };
 export const alone = (config: Record<string, string> = {}): Servers =>
   new Servers({ count: 1, config });
 
-/** Until the child that writes has ended; the virtual ms that it took. */
+/** Runs until the forked child exits, and returns the elapsed virtual ms. */
 export const childEnds = (s: Servers): number =>
   s.until(() => s.server(0).persistence.child === null);
 
@@ -18,7 +18,7 @@ export const info = (s: Servers, name: string): string =>
     .find((line) => line.startsWith(`${name}:`))
     ?.slice(name.length + 1) ?? '';
 
-/** Lines of its log that begin so. */
+/** The number of log lines that start with `text`. */
 export const count = (s: Servers, text: string, index = 0): number =>
   s.log(index).filter((line) => line.startsWith(text)).length;
 

@@ -1,7 +1,8 @@
 /**
- * One redis-server without a network: commands in, replies out. For tests of commands.
+ * One redis-server without a network, for testing commands.
  *
- * `oneServer()` gives a started server; `command('SET', 'a', '1')` runs one command of its first client.
+ * `oneServer()` returns a started server. `command('SET', 'a', '1')` runs one command as its first
+ * client.
  */
 import { onTestFinished } from 'vitest';
 import { aclExtension } from '../../src/engine/acl/aclExtension.ts';
@@ -49,7 +50,7 @@ export class OneServer {
   readonly world: World;
   readonly #process: Process;
   readonly server: ServerState;
-  /** What was propagated: `[db] words`. */
+  /** The propagated commands, as `[db] arguments`. */
   readonly stream: string[] = [];
   readonly #clients = new Map<number, Client>();
 
@@ -67,7 +68,7 @@ export class OneServer {
       machine: options.machine ?? 'free',
       config: options.config ?? {},
     });
-    // As a real server numbers its clients when nothing else has connected.
+    // Matches a real server's client IDs when nothing else has connected.
     this.server.nextClientId = 3;
   }
 
@@ -76,12 +77,15 @@ export class OneServer {
     return this.commandOf(0, ...argv);
   }
 
-  /** Runs one command of the n-th client; undefined = no reply (yet). */
+  /** Runs one command as the n-th client. Returns undefined if there is no reply yet. */
   commandOf(index: number, ...argv: string[]): Reply | undefined {
     return this.run(index, ...argv) ? this.taken(index)[0] : undefined;
   }
 
-  /** Runs one command of the n-th client, who keeps what it is sent; false = it has to wait. */
+  /**
+   * Runs one command as the n-th client and leaves the reply in its output. Returns false if the
+   * client is blocked.
+   */
   run(index: number, ...argv: string[]): boolean {
     const client = this.client(index);
     if (client.blocked !== null) {
@@ -95,7 +99,7 @@ export class OneServer {
     return true;
   }
 
-  /** The oldest thing that the n-th client was sent and that was not asked for yet, in RESP; '' = nothing. */
+  /** The n-th client's oldest unread reply in RESP, or an empty string if there is none. */
   next(index: number): string {
     const client = this.client(index);
     const reply = client.output.shift();
@@ -105,7 +109,7 @@ export class OneServer {
     return bytes;
   }
 
-  /** What the n-th client was sent since last asked, a message as its words. */
+  /** The n-th client's unread replies, with each push message as an array. */
   heard(index: number): unknown[] {
     return this.taken(index).map((reply) =>
       typeof reply === 'object' && reply !== null && Object.hasOwn(reply, 'push')
@@ -114,13 +118,13 @@ export class OneServer {
     );
   }
 
-  /** Runs one command given as a line without quotes; the reply in RESP. */
+  /** Runs one command, given as a line without quotes, and returns the reply in RESP. */
   resp(line: string): string {
     const reply = this.command(...line.split(' '));
     return reply === undefined ? '' : encodeReply(reply, this.client(0).resp);
   }
 
-  /** Replies that the n-th client got since last asked. */
+  /** Takes the n-th client's unread replies. */
   taken(index: number): readonly Reply[] {
     const client = this.client(index);
     const replies = client.output;
@@ -132,7 +136,7 @@ export class OneServer {
   client(index: number): Client {
     const known = this.#clients.get(index);
     if (known !== undefined) return known;
-    // A socket number that nobody has opened: replies stay in the client's output.
+    // The socket number is not open, so replies stay in the client's output buffer.
     const client = createClient(this.server.nextClientId++, 100_000 + index * 2, this.world.nowUs);
     client.authenticated = (this.server.config.get('requirepass') ?? '') === '';
     this.server.clients.set(client.id, client);
@@ -140,7 +144,7 @@ export class OneServer {
     return client;
   }
 
-  /** Lets virtual time pass, cron included. */
+  /** Advances virtual time and runs the cron. */
   advance(ms: number): void {
     runEvents(this.world, this.world.nowUs + ms * 1000, Infinity);
     runServerLoop(this.world, this.#process, -1);
@@ -171,7 +175,7 @@ const EXTENSIONS: readonly ServerExtension[] = [
   },
 ];
 
-/** A started server; the tables that other tests assembled come back when the test ends. */
+/** Returns a started server. The previous handler tables are restored when the test ends. */
 export function oneServer(options: OneServerOptions = {}): OneServer {
   const before = kit.extensions;
   onTestFinished(() => assembleServer(before));

@@ -1,11 +1,11 @@
-/** What the examples in Python and Go are run with, where it is installed. */
+/** Finds the tools that run the Python and Go examples, if they are installed. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 
 /** Where Debian's packages of Go libraries lie. */
 const GOPATH = '/usr/share/gocode';
 
-/** A Python that has pytest and redis-py; Debian's need not be the first on the PATH. */
+/** Finds a Python with pytest and redis-py. Debian's Python may not be the first on the PATH. */
 export function findPython(): string | null {
   const hasBoth = (python: string): boolean =>
     spawnSync(python, ['-c', 'import pytest, redis']).status === 0;

@@ -1,4 +1,7 @@
-/** The real host behind the page's wall, on a clock that waits for nobody: hours on screen pass as fast as they are computed. */
+/**
+ * The real host on a clock that never waits, so hours of playback pass as fast as they can be
+ * computed.
+ */
 import { Host } from '../../src/host/Host.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Answer, ToHost, ToPage } from '../../src/protocol/messages.ts';
@@ -9,7 +12,7 @@ import { nodeCodec } from './hostBench.ts';
 export class QuickHost implements WallPort {
   onmessage: WallPort['onmessage'] = null;
   onerror: WallPort['onerror'] = null;
-  /** Names of requests that are refused from now on. */
+  /** The names of the requests to reject. */
   readonly refused = new Set<string>();
   readonly host: Host;
   private nowMs = 0;
@@ -28,7 +31,7 @@ export class QuickHost implements WallPort {
     );
   }
 
-  /** Connects the page's stores to a new one. */
+  /** Connects the page's stores to a new host. */
   static async connect(): Promise<QuickHost> {
     const quick = new QuickHost();
     const isReady = connectHost(quick);
@@ -53,7 +56,7 @@ export class QuickHost implements WallPort {
     queueMicrotask(() => this.onmessage?.({ data: message } as MessageEvent<ToPage>));
   }
 
-  /** What is due first, then everything that the page makes of it. */
+  /** Runs the earliest scheduled task, and then lets the page process the results. */
   private turnOnce(): void {
     if (this.isOver) return;
     const next = this.turns.toSorted((a, b) => a.dueMs - b.dueMs)[0];

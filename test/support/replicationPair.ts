@@ -1,6 +1,6 @@
 /**
- * A few plain servers on a simulated network, and clients to talk to them: for tests of replication.
- * `servers({count: 2})` gives started servers; `replica()` makes one follow another.
+ * A few standalone servers and their clients on a simulated network, for replication tests. `new
+ * Servers({count: 2})` starts the servers, and `follow()` makes one replicate from another.
  */
 import { aclExtension } from '../../src/engine/acl/aclExtension.ts';
 import { onTestFinished } from 'vitest';
@@ -62,25 +62,25 @@ import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import { transactionsExtension } from '../../src/engine/transactions/transactionsExtension.ts';
 
 const PORT = 22_001;
-/** A kind of its own, so that no other driver is displaced. */
+/** A separate process kind, so that no other driver is replaced. */
 const TESTER = 'tester' as 'clients';
 
 export interface ServersOptions {
   readonly seed?: number;
   readonly count?: number;
-  /** Of every server; `save ""` and no diskless delay unless said. */
+  /** The configuration of every server. It defaults to `save ""` and no diskless sync delay. */
   readonly config?: Readonly<Record<string, string>>;
   readonly network?: Partial<NetworkOptions>;
   /** The last process is a Sentinel with these lines in its file. */
   readonly sentinel?: Readonly<Record<string, string>>;
-  /** As many of the last processes are Sentinels like that; 1 unless said. */
+  /** How many of the last processes are such Sentinels, 1 by default. */
   readonly sentinels?: number;
   readonly machine?: MachineName;
 }
 
 export const SEEDS = [1, 2, 3, 4, 5];
 
-/** What a connection of the test received. */
+/** A test connection and everything that it has received. */
 export interface Talker {
   readonly socket: number;
   readonly replies: Reply[];
@@ -184,7 +184,8 @@ export class Servers {
     const start = this.world.nowUs;
     while (!condition()) {
       if (this.world.nowUs - start > withinMs * 1000) throw new Error('it did not happen in time');
-      // Fine at first, where tests measure; coarse when waiting for a cron.
+      // Use fine steps at first, where tests measure latency, and coarse steps when waiting for a
+      // cron.
       const step = this.world.nowUs - start < 20_000 ? 100 : 1_000;
       runEvents(this.world, this.world.nowUs + step, Infinity);
     }
@@ -222,7 +223,7 @@ export class Servers {
     send(this.world, talker.socket, bytes, { commands }, this.world.nowUs);
   }
 
-  /** Sends one command over a standing connection and waits for its reply. */
+  /** Sends one command over a persistent connection and waits for its reply. */
   ask(index: number, line: string, withinMs = 5_000): Reply {
     let talker = this.#consoles.get(index);
     if (talker === undefined || talker.isClosed) {
@@ -242,7 +243,7 @@ export class Servers {
     talker.isClosed = true;
   }
 
-  /** Makes `replica` follow `master` and waits until the link is up and the stream flows. */
+  /** Makes `replica` replicate from `master`, and waits until the link is up and streaming. */
   follow(replica: number, master: number): void {
     const target = this.process(master);
     const ip = this.world.hosts[target.host]?.ip ?? '';
@@ -272,7 +273,7 @@ export class Servers {
     return this.server(index).log.map(([, , text]) => text);
   }
 
-  /** `db:key` → value of everything it holds. */
+  /** All of a server's data, as a map from `db:key` to value. */
   data(index: number): Record<string, unknown> {
     const found: [string, unknown][] = [];
     for (const database of this.server(index).keyspace.databases)
@@ -312,7 +313,10 @@ export class Servers {
   }
 }
 
-/** What the kit holds while it is ours; other tests' worlds share its module. */
+/**
+ * The extensions that this file assembled. Other tests' worlds share the kit module and may replace
+ * them.
+ */
 let ours: typeof kit.extensions | null = null;
 
 function assemble(): void {

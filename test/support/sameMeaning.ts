@@ -1,6 +1,6 @@
 /**
- * Whether an English and a Chinese text can mean the same, by all that can be told without understanding them: numbers and
- * their units, names of nodes, parameters, words of Redis, and whether they deny something.
+ * Heuristic checks that an English and a Chinese text agree in numbers and units, node names,
+ * placeholders, Redis terms and negation.
  */
 
 export interface Pair {
@@ -9,7 +9,7 @@ export interface Pair {
   readonly zh: string;
 }
 
-/** Every text in two languages within some data, with the way to it. */
+/** Every bilingual text in some data, with its path. */
 export function pairsIn(data: unknown, place: string): readonly Pair[] {
   if (typeof data !== 'object' || data === null) return [];
   const { en, zh } = data as Partial<Pair>;
@@ -17,7 +17,7 @@ export function pairsIn(data: unknown, place: string): readonly Pair[] {
   return Object.entries(data).flatMap(([key, value]) => pairsIn(value, `${place}.${key}`));
 }
 
-/** @returns in what they differ; none = they may mean the same */
+/** @returns the differences, or an empty list if the texts may mean the same */
 export function differences(pair: Pair): readonly string[] {
   // Commands and values are the same in any language.
   if (pair.en === pair.zh) return [];
@@ -34,7 +34,7 @@ export function differences(pair: Pair): readonly string[] {
   ];
 }
 
-/** Chinese sentences that stand for several English ones. */
+/** Chinese sentences that translate several different English ones. */
 export function sharedBy(pairs: readonly Pair[]): readonly string[] {
   const english = new Map<string, Set<string>>();
   for (const { en, zh } of pairs) {
@@ -72,14 +72,14 @@ const ENGLISH_NUMBERS = 'zero one two three four five six seven eight nine ten e
   ' ',
 );
 const CHINESE_DIGITS = '零一二三四五六七八九十';
-/** Chinese says a number where English has a word of its own. */
+/** English words that Chinese expresses with a number. */
 const HIDDEN: Readonly<Record<number, RegExp>> = {
   2: /\b(?:both|twice|second|between|again|QR)\b/i,
   3: /\b(?:third|triangle)\b/i,
   10: /\btenth/i,
 };
 
-/** One is an article in both. */
+/** The number one is ignored, because both languages use it as an article. */
 function numbersApart(en: string, zh: string): readonly string[] {
   const words = (en.toLowerCase().match(/[a-z]+/g) ?? []).map(
     (word, at, all) => ENGLISH_NUMBERS.indexOf(word) * (all[at + 1] === 'thousand' ? 1_000 : 1),
@@ -122,7 +122,10 @@ function timesIn(text: string, units: Units): readonly string[] {
   );
 }
 
-/** A alone is an article in English: it has to be there if the Chinese names it, and that cannot be told the other way. */
+/**
+ * A bare A can be the English article. It is required if the Chinese names node A, but the reverse
+ * cannot be checked.
+ */
 function nodesIn(text: string): readonly string[] {
   return text.match(/(?<![\w/])(?:[B-F](?:\/\d)?|A\/\d|S\d)(?![\w/])/g) ?? [];
 }
@@ -136,12 +139,12 @@ function knowsWord(en: string, word: string): boolean {
   return en.toLowerCase().includes(word.toLowerCase());
 }
 
-/** Values of settings deny nothing. */
+/** Setting values such as `no` are not negations. */
 const VALUES =
   /\b[a-z]+(?:-[a-z]+)+ (?:is )?(?:yes|no)\b|OF NO ONE|\bto no\b|appendfsync no|\bor not\b/g;
 const DENIES_EN =
   /\b(?:not|no|never|nobody|none|nothing|cannot|refuses?|refused|rejects?|rejected)\b/i;
-/** What a denial may become in the other language. */
+/** Words that can express a negation from the other language. */
 const LACKS_ZH = /[不没无别未拒非断失丢只]|取消|隔离|切勿|正常|暂停/;
 const DENIES_ZH = /不(?!同|一致|完整|互相|过)|没|无法|未|拒|别(?!的|处|人)/;
 const LACKS_EN = new RegExp(

@@ -1,4 +1,4 @@
-/** A program that runs scripts on a node of a live world, and gets the bytes of the answers. */
+/** A client that runs scripts on a node of a live world and returns the raw replies. */
 import { encodeReply } from '../../src/engine/server/encodeReply.ts';
 import type { LiveBench, OutsideProgram } from './liveWorld.ts';
 
@@ -11,14 +11,17 @@ export class ScriptCaller {
     this.program = bench.connect(node);
   }
 
-  /** Sends a command without waiting; what came before is forgotten. */
+  /** Sends a command without waiting, and discards earlier replies. */
   send(...argv: string[]): this {
     this.program.received = '';
     this.program.send(encodeReply(argv, 2));
     return this;
   }
 
-  /** What has come since the last command; waits for its beginning, or the end of the connection. */
+  /**
+   * Returns the bytes received since the last command, after waiting for the first byte or for the
+   * connection to close.
+   */
   answer(withinMs = 2_000): string {
     const { program, bench } = this;
     for (let ms = 0; ms < withinMs && program.received === '' && program.ended === null; ms++)
@@ -41,7 +44,10 @@ export function bulk(text: string): string {
   return encodeReply(text, 2);
 }
 
-/** Follows the first node as a replica does. @returns what tells the writes that it has been sent so far */
+/**
+ * Connects to the first node as a replica. Returns a function that lists the writes received so
+ * far.
+ */
 export function followWrites(bench: LiveBench): () => string[] {
   const replica = new ScriptCaller(bench);
   replica.send('SYNC');

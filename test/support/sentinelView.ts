@@ -1,6 +1,8 @@
 import type { PeerView, SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 
-/** S1 (node 3) of three Sentinels, which watches node 0 and finds it well. */
+/**
+ * The view of S1 (node 3), one of three Sentinels, which monitors node 0 and considers it healthy.
+ */
 export function sentinelView(differs: Partial<SentinelView> = {}): SentinelView {
   return {
     node: 3,

@@ -1,4 +1,4 @@
-/** Worlds that start settled, and their twins in which every link has its sockets all the time. */
+/** Worlds that start settled, and equivalent worlds in which every link always has sockets. */
 import { outSocket } from '../../src/engine/cluster/resting/wake.ts';
 import { NEAR, Near, NodeFlag } from '../../src/engine/cluster/BusTable.ts';
 import { failureReportsCount } from '../../src/engine/cluster/failure.ts';
@@ -51,7 +51,7 @@ export function settledWorld(options: SettledOptions = {}): World {
   return createWorld(settledSetup(options), createTraceSink(true));
 }
 
-/** From now on no link of this world is without sockets. */
+/** Makes every link in this world keep its sockets from now on. */
 export function keepSockets(world: World): World {
   world.resting.isOn = false;
   for (const server of world.servers)
@@ -72,7 +72,7 @@ export function typed(node: number, ...argv: string[]): WorldInput {
   return { type: 'console.command', console: node, node, argv, follow: false };
 }
 
-/** What each node believes, has counted and has spent; nothing of how its links are kept. */
+/** Each node's cluster view, counters and CPU time, without the representation of its links. */
 export function livedBy(world: World): readonly unknown[] {
   const { bus } = world;
   return world.servers.map((server) => {

@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { DEFAULT_RUN } from './defaultRun.ts';
 
-/** The default cluster, just shared, unless told otherwise. */
+/** A shared run, by default of the default cluster without inputs. */
 export function sharedRun(run: Partial<SharedRun> = {}): SharedRun & { outcome: RunOutcome } {
   const outcome = { masters: [[0, 5461] as const], acked: 7, lost: 1 };
   return {
@@ -18,7 +18,7 @@ export function sharedRun(run: Partial<SharedRun> = {}): SharedRun & { outcome: 
   };
 }
 
-/** Fifty different things a person does, at times no formula predicts. */
+/** Fifty different user inputs at irregular times. */
 export const FIFTY: readonly TimedInput[] = Array.from({ length: 50 }, (_, i) => {
   const atUs = 1_000_000 * (i + 1) + ((i * 7_919_317) % 999_983);
   const node = i % 6;

@@ -2,5 +2,8 @@ import { LESSONS } from '../../src/lessons/courses.ts';
 import { GOSSIP } from '../../src/lessons/large/gossip.ts';
 import { RACK } from '../../src/lessons/large/rack.ts';
 
-/** All but those that take long to play: `test/lessons/large.test.ts` plays each of them once, for all that is checked. */
+/**
+ * All lessons except the slow ones, which `test/lessons/large.test.ts` plays once each for all
+ * checks.
+ */
 export const SMALL_LESSONS = LESSONS.filter((lesson) => lesson !== GOSSIP && lesson !== RACK);

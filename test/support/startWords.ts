@@ -1,4 +1,6 @@
-/** All strings of the page in both languages, as it has them a moment after its first picture. */
+/**
+ * Loads all of the page's strings in both languages, as the page does shortly after first paint.
+ */
 import { english, loadChinese } from '../../src/app/words.ts';
 import { addWords } from '../../src/i18n/translate.ts';
 

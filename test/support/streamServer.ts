@@ -1,4 +1,4 @@
-/** One server with streams, and its commands as lines. */
+/** One server with stream support, which takes commands as lines of text. */
 import { dumpExtension } from '../../src/engine/commands/dump/dump.ts';
 import { streamsExtension } from '../../src/engine/commands/streams/streamsExtension.ts';
 import { evictionExtension } from '../../src/engine/database/evictionExtension.ts';
@@ -6,13 +6,13 @@ import { oneServer, type OneServer } from './oneServer.ts';
 
 export interface StreamServer {
   readonly server: OneServer;
-  /** Runs lines of the first client. @returns the last reply */
+  /** Runs commands as the first client and returns the last reply. */
   readonly send: (...lines: string[]) => unknown;
-  /** Runs a line of the n-th client: undefined = it waits. */
+  /** Runs a command as the n-th client. Returns undefined if the client blocks. */
   readonly sendOf: (client: number, line: string) => unknown;
   /** Adds the entries 1-0, 2-0, … to `s`. */
   readonly fill: (count: number) => void;
-  /** A fact of XINFO STREAM about `s`. */
+  /** A field of XINFO STREAM for `s`. */
   readonly fact: (name: string) => unknown;
 }
 

@@ -1,4 +1,4 @@
-/** What the page says of a run's present: story line, failover panel and list of events, in words. */
+/** The page's current text for a run: the status line, the failover panel and the event list. */
 import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { currentFailover } from '../../src/analysis/story/currentFailover.ts';
@@ -16,7 +16,7 @@ export interface Told {
   readonly story: string;
   readonly panel: string;
   readonly events: string;
-  /** In the panel, too: what would keep a failover from happening. */
+  /** The panel's warnings about conditions that would prevent a failover. */
   readonly warnings: readonly string[];
 }
 

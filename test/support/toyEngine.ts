@@ -1,8 +1,10 @@
 /**
- * A tiny world for tests of time travel: a few tickers with seeded waits that write a trace.
+ * A tiny world for testing seeking and rewinding: a few tickers with seeded delays that write a
+ * trace.
  *
- * Deterministic like the real one, with everything the host relies on: events that share a microsecond,
- * trace numbers in the state, inputs that are events, console answers, a claim that can be broken.
+ * It is deterministic like the real engine and has everything that the host relies on: events in
+ * the same microsecond, trace sequence numbers in the state, inputs as events, console replies, and
+ * an assertion that can be made to fail.
  */
 import { assert } from '../../src/base/assert.ts';
 import { EventWheel } from '../../src/base/EventWheel.ts';
@@ -27,7 +29,7 @@ interface ToyWorld {
   ticks: number[];
   lastKind: number;
   lastTicker: number;
-  /** Shared by copies, not state. */
+  /** Shared by all copies, and not part of the state. */
   trace: HistorySink;
 }
 

@@ -1,6 +1,7 @@
 /**
- * A failover as the page is told of it, with times recorded on Redis 7.0.15 (3 masters, 1 replica each,
- * node-timeout 2000, SIGKILL of the second master): what timeline and anatomy are tested and shown with.
+ * A failover as it is reported to the page, for testing and displaying the timeline and the
+ * failover phases. The times were recorded on Redis 7.0.15 (3 masters, 1 replica each, node-timeout
+ * 2000, SIGKILL of the second master).
  */
 import type { ClusterFailover, RunSummary, SentinelFailover } from '../../src/protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
@@ -22,7 +23,7 @@ export class TraceWriter {
   }
 }
 
-/** Cards of `masters` shards with `replicas` replicas each, named as the page names them. */
+/** Summaries of `masters` shards with `replicas` replicas each, named as on the page. */
 export function fakeRun(masters: number, replicas: number): Pick<RunSummary, 'nodes' | 'shards'> {
   const perShard = replicas + 1;
   const nodes = Array.from({ length: masters * perShard }, (_, index) => {
@@ -110,7 +111,7 @@ export function recordedFailover(): TraceEvent[] {
   return trace.events;
 }
 
-/** What a failover waits for, before anything is known of it. */
+/** The default wait state of a failover, before anything is known. */
 export const NO_WAIT = {
   have: 0,
   need: 2,
@@ -124,7 +125,7 @@ export const NO_WAIT = {
   denier: -1,
 } as const;
 
-/** The summary's measure of the same failover. */
+/** The summary's phase timings for the same failover. */
 export function recordedAnatomy(change: Partial<ClusterFailover> = {}): ClusterFailover {
   const at = (ms: number): number => KILLED_AT_US + ms * 1_000;
   return {
@@ -161,7 +162,7 @@ export function recordedAnatomy(change: Partial<ClusterFailover> = {}): ClusterF
   };
 }
 
-/** What a failover by Sentinels waits for, before anything is known of it. */
+/** The default wait state of a Sentinel failover, before anything is known. */
 export const NO_SENTINEL_WAIT = {
   block: 'none',
   sentinel: -1,
@@ -175,8 +176,8 @@ export const NO_SENTINEL_WAIT = {
 } as const;
 
 /**
- * A by A/1 at the hands of S1, with times recorded on Redis 7.0.15: SIGKILL of the master, three Sentinels, quorum 2,
- * down-after-milliseconds 5000, two replicas.
+ * A failover from A to A/1, led by S1. The times were recorded on Redis 7.0.15: SIGKILL of the
+ * master, three Sentinels, quorum 2, down-after-milliseconds 5000, two replicas.
  */
 export function recordedBySentinels(change: Partial<SentinelFailover> = {}): SentinelFailover {
   const at = (ms: number): number => KILLED_AT_US + ms * 1_000;
@@ -222,7 +223,9 @@ export function recordedBySentinels(change: Partial<SentinelFailover> = {}): Sen
   };
 }
 
-/** A long, busy trace: kills, suspicions and elections without end, `count` events, for speed. */
+/**
+ * A trace of `count` events with continual kills, PFAIL flags and elections, for performance tests.
+ */
 export function longTrace(count: number, nodes: number): TraceEvent[] {
   const trace = new TraceWriter();
   let atUs = 0;

@@ -1,4 +1,4 @@
-/** A run of the real engine with its trace kept, for tests of what observers make of it. */
+/** A run of the real engine that keeps its trace, for testing the observers. */
 import {
   createTraceSink,
   createWorld,
@@ -22,7 +22,7 @@ export interface WatchedOptions {
   readonly workload?: Partial<WorkloadSetup>;
 }
 
-/** Most tests look at clusters; failovers by Sentinels are read by `sentinelFailover`. */
+/** Most tests use clusters. Read Sentinel failovers through `sentinelFailover`. */
 export interface ClusterSummary extends RunSummary {
   readonly failovers: readonly ClusterFailover[];
 }
@@ -42,7 +42,7 @@ export class WatchedRun {
     this.world = createWorld(expandSetup(setup), this.sink);
   }
 
-  /** Runs to a moment, ms since the start. */
+  /** Runs until `ms` after the start. */
   to(ms: number): this {
     runEvents(this.world, ms * 1_000, Infinity);
     return this;
@@ -54,7 +54,7 @@ export class WatchedRun {
     return this;
   }
 
-  /** What somebody types at a node's console. */
+  /** Enters a command at a node's console. */
   type(node: number, line: string): this {
     const argv = line.split(' ');
     return this.give({ type: 'console.command', console: 0, node, argv, follow: false });
@@ -83,7 +83,7 @@ export class WatchedRun {
     return last;
   }
 
-  /** The last failover, if it was by Sentinels. */
+  /** The last failover, which must be a Sentinel failover. */
   get sentinelFailover(): SentinelFailover {
     const { failovers }: RunSummary = this.summary;
     const last = failovers.at(-1);

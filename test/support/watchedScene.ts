@@ -18,7 +18,10 @@ interface Watched {
   readonly nowUs?: number;
 }
 
-/** What the Stage knows of A, A/1 and A/2 (0 to 2) below S1, S2 and S3 (3 to 5). */
+/**
+ * The topology view's scene for A, A/1 and A/2 (nodes 0 to 2), monitored by S1, S2 and S3 (nodes 3
+ * to 5).
+ */
 export function watchedScene({ sentinels, killed = [], clients, nowUs = 0 }: Watched): Scene {
   const { nodes, shards } = fakeRun(1, 2);
   const watchers = [3, 4, 5].map((index) => ({

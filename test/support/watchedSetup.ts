@@ -8,7 +8,7 @@ export const WATCHED: RunSetup = expandSetup({
   topology: { ...OFFERED.topology, sentinels: { count: 1, quorum: 1, downAfterMs: 2_000 } },
 });
 
-/** What a run of the same takes, with as many Sentinels as the page offers. */
+/** Options for the same deployment with the page's default number of Sentinels. */
 export const GUARDED = {
   topology: OFFERED.topology,
   config: { 'cluster-enabled': 'no', ...OFFERED.config },

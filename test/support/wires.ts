@@ -1,6 +1,6 @@
 /**
- * Bare TCP: two machines with a process each that notes what its sockets do, without any server.
- * `wires().dial()` connects a to b; `write`, `close`, `kill` do what they say; `heard` tells the story.
+ * Bare TCP without a server: two machines, each with a process that logs its socket events.
+ * `wires().dial()` connects a to b, and `heard` holds the log.
  */
 import { handleEvents, runEvents } from '../../src/engine/kernel/dispatch.ts';
 import { EventKind } from '../../src/engine/kernel/EventKind.ts';
@@ -27,14 +27,14 @@ import {
 } from '../../src/engine/network/sockets.ts';
 import { canSend, send } from '../../src/engine/network/transmit.ts';
 
-/** A kind of its own, so that no other driver is displaced. */
+/** A separate process kind, so that no other driver is replaced. */
 const WIRE = 'wire' as 'clients';
 export const PORT = 22_001;
 
 export interface Heard {
   readonly at: 'a' | 'b';
   readonly what: 'connected' | 'refused' | 'accepted' | 'data' | 'end' | 'reset' | 'writable';
-  /** µs since the start of the test's watch. */
+  /** The time in µs since the test started measuring. */
   readonly atUs: number;
   readonly payload?: string | number;
 }
@@ -42,9 +42,9 @@ export interface Heard {
 export class Wires {
   readonly world: World;
   readonly heard: Heard[] = [];
-  /** Does this side read what arrives? */
+  /** Whether each side reads incoming data. */
   readonly reads = { a: true, b: true };
-  /** Bytes one read takes. */
+  /** The maximum number of bytes per read. */
   readBudget = 1e9;
   /** Sockets that b accepted, oldest first. */
   readonly accepted: number[] = [];
@@ -98,7 +98,7 @@ export class Wires {
     });
   }
 
-  /** Connects and waits until both sides know; returns a's socket. */
+  /** Connects, waits until both sides are established, and returns a's socket. */
   connect(noDelay = true): number {
     const socket = this.dial(noDelay);
     this.run(1);
@@ -116,7 +116,7 @@ export class Wires {
     closeSocket(this.world, socket);
   }
 
-  /** The process dies; `silent`: with its machine. */
+  /** Kills the process. With `silent`, its machine fails too. */
   kill(process: Process, silent = false): void {
     process.state = 'dead';
     process.incarnation++;
@@ -138,14 +138,14 @@ export class Wires {
     healFault(this.world, 'all');
   }
 
-  /** What one side heard, as words, with the payload of data. */
+  /** One side's socket events as text, including data payloads. */
   story(at: 'a' | 'b'): string[] {
     return this.heard
       .filter((each) => each.at === at)
       .map(({ what, payload }) => (payload === undefined ? what : `${what} ${String(payload)}`));
   }
 
-  /** Moment (µs) at which a side heard its `index`-th event of a sort. */
+  /** The time in µs of one side's `index`-th event of a kind. */
   momentOf(at: 'a' | 'b', what: Heard['what'], index = 0): number {
     return this.heard.filter((each) => each.at === at && each.what === what)[index]?.atUs ?? NaN;
   }
@@ -182,7 +182,7 @@ export class Wires {
     if ((bits & SocketBit.eof) !== 0 && !hasUnread(this.world.net, socket)) note('end');
   }
 
-  /** A side that did not read looks at its sockets again. */
+  /** Makes a side that had stopped reading poll its sockets again. */
   readAgain(at: 'a' | 'b', socket: number): void {
     this.reads[at] = true;
     const process = at === 'a' ? this.a : this.b;

@@ -1,4 +1,4 @@
-/** Lines of Chinese end between words. */
+/** Chinese lines must break between words. */
 import { expect, test } from 'vitest';
 import { phrasesOf } from '../../src/ui/phrasesOf.ts';
 

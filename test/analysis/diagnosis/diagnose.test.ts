@@ -36,7 +36,7 @@ test('nodes that give up before an answer comes: both figures, and a time-out th
   });
   const useless = known.trials.filter(({ helps }) => !helps).map(({ remedy }) => remedy.kind);
   expect(useless).toContain('wait');
-  // It is told while it is found out.
+  // The diagnosis reports its progress after each what-if run.
   const steps = told.map(({ trials, toTry }) => `${trials.length} of ${toTry}`);
   expect(steps.slice(0, 3)).toEqual(['0 of 0', `0 of ${known.toTry}`, `1 of ${known.toTry}`]);
 });
@@ -151,7 +151,8 @@ test('a hand-over that times out: why the replica never caught up, and the order
     ({ remedy }) => 'line' in remedy && remedy.line.endsWith('FORCE'),
   );
   expect(forced?.helps).toBe(true);
-  // The old master cannot sync from its successor across the cut, so it still holds them.
+  // The old master cannot sync from the new master across the partition, so it still holds those
+  // writes.
   expect(forced).toMatchObject({ costs: 0, endangers: 105 });
 });
 

@@ -1,11 +1,11 @@
-/** Diagnoses of incidents, as the page would get them. */
+/** Runs the diagnosis of an incident as the page would. */
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { diagnose } from '../../../src/analysis/diagnosis/diagnose.ts';
 import { finish } from '../../../src/analysis/Sandbox.ts';
 import type { Diagnosis, Remedy } from '../../../src/protocol/Diagnosis.ts';
 import type { Incident } from './incidents.ts';
 
-/** All that was told, the last of it whole. */
+/** Returns every progress report of the diagnosis. The last one is complete. */
 export function diagnosed({ setup, inputs, atUs }: Incident): readonly Diagnosis[] {
   const told: Diagnosis[] = [];
   finish(diagnose(engineApi, { setup, inputs }, atUs, (known) => told.push(known)));
@@ -18,7 +18,7 @@ export function last(one: Incident): Diagnosis {
   return known;
 }
 
-/** The best first. */
+/** The remedies that help, best first. */
 export function helpful({ trials }: Diagnosis): readonly Remedy[] {
   return trials.filter(({ helps }) => helps).map(({ remedy }) => remedy);
 }

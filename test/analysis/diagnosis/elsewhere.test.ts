@@ -1,4 +1,7 @@
-/** Each scenario of "what went wrong elsewhere", before its script mends it: cause and cure are found without being told. */
+/**
+ * Checks that the diagnosis finds the cause and the remedy in each incident scenario, before the
+ * scenario's script applies the fix.
+ */
 import { expect, test } from 'vitest';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { OFFERED } from '../../../src/scenarios/offered.ts';
@@ -15,7 +18,10 @@ const typed = (...words: readonly unknown[]) => ({
 const fault = (type: string, node: number) => ({ kind: 'deed', inputs: [{ type, node }] });
 const line = (text: RegExp) => ({ kind: 'command', line: expect.stringMatching(text) });
 
-/** The second at which it is looked at, the harm, the cause, and the best remedy; null = nothing brings back what is gone. */
+/**
+ * For each scenario: the time of the diagnosis in seconds, the symptom, the cause and the best
+ * remedy (null if the loss cannot be recovered).
+ */
 const FOUND = {
   sourceDies: [29, 'unserved', [typed('SETSLOT', 'IMPORTING')], line(/--cluster fix/)],
   targetDies: [25, 'open', [typed('SETSLOT', 'MIGRATING')], line(/--cluster fix [\d.:]+$/)],

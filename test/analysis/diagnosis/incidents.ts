@@ -1,4 +1,4 @@
-/** Incidents as operators tell them, each made of a setup and of what was done. */
+/** Typical operational incidents, each defined by a setup and a list of inputs. */
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';

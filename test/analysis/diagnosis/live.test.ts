@@ -1,4 +1,7 @@
-/** A live world is tried in copies of its own recent past, between the turns in which it serves real programs. */
+/**
+ * A live world is diagnosed in copies of its recent past, between the time slices in which it
+ * serves real clients.
+ */
 import { expect, test } from 'vitest';
 import { LiveViewer } from '../../../src/host/live/LiveViewer.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
@@ -29,7 +32,7 @@ function diagnosed(bench: LiveBench): Diagnosis {
   expect(waiting).toHaveLength(1);
   while (waiting.length > 0) waiting.shift()?.();
   expect(told.at(-1)).toMatchObject({ kind: 'answer', answer: { ok: true } });
-  // Nothing of the copies reaches the world, or a program.
+  // The what-if runs affect neither the live world nor its clients.
   expect(bench.world.engine.hashWorld(bench.world.world)).toBe(before);
   expect(bench.world.takeOutside()).toEqual([]);
   return (told.at(-2) as { readonly payload: Diagnosis }).payload;

@@ -33,7 +33,7 @@ function words() {
 
 const STOPPED = { ok: false, error: { code: 'stopped', text: '' } } as const;
 
-/** Several workers, which are stopped after so many plans. */
+/** A pool of workers that stops after the given number of plans. */
 function stoppedAfter(plans: number): Workers & { played: number } {
   const workers = {
     count: 3,
@@ -120,7 +120,7 @@ test('the worst is found, cut down to what it needs, and tried with cures', asyn
   const inquiry = await answered({ given, cases: [], worst: 2 });
   const { findings, cures = [], tried = 0 } = inquiry.search ?? {};
 
-  // Ten single faults, and rows of two; with none but A is anything lost.
+  // The search covers ten single faults and sequences of two. Only faults on A lose writes.
   expect(tried).toBeGreaterThan(40);
   expect(findings?.[0]).toMatchObject({ middle: { figures: { reason: 'emptyRestart' } } });
   expect(new Set(findings?.flatMap(({ row }) => row.map(({ who }) => who)))).toEqual(

@@ -1,4 +1,6 @@
-/** What an answer says of itself, and that its words can be typed again. */
+/**
+ * Tests how an experiment's answer is worded, and that the wording can be parsed as input again.
+ */
 import { expect, test } from 'vitest';
 import { assembleEngine } from '../../../src/engine/assemble.ts';
 import { readDirective } from '../../../src/engine/observers/readDirective.ts';

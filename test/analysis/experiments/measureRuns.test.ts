@@ -33,7 +33,7 @@ test.each([
 ])(
   'the opened run shows the same figures, also half a minute later: %s, %s',
   (settings, faults) => {
-    // The first of two scripts is played in a copy.
+    // The first of two scripts runs in a copy of the world.
     const { plan, whole } = planOf(settings, [faults, '0 kill A/1']);
     const [figures] = valueOf(measureRuns(engineApi, plan));
     const run = new Run(engineApi, whole.setup, whole.inputs);
@@ -82,7 +82,7 @@ test('refused writes are not written, while reads go on', () => {
     '0 kill A/1, 10 restart A/1',
   );
 
-  // 150 a second, for 10 s and the second or so of the new copy.
+  // 150 writes per second, for 10 s plus about one second of full sync.
   expect(unwritten).toBeGreaterThan(1_400);
   expect(unwritten).toBeLessThan(1_900);
   expect(lost).toBe(0);

@@ -1,4 +1,4 @@
-/** A question passes only if its experiment took place and every acknowledged write is safe. */
+/** A question passes only if its experiment ran and every acknowledged write is safe. */
 import { describe, expect, test } from 'vitest';
 import { conclusionOf } from '../../../src/analysis/experiments/Experiment.ts';
 import { inquiryRows } from '../../../src/analysis/experiments/runRows.ts';

@@ -1,4 +1,4 @@
-/** A program of operators, tried before it is run. */
+/** Tests the dry run of an operator's `redis-cli` job. */
 import { expect, test } from 'vitest';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';

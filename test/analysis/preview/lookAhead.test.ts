@@ -1,4 +1,7 @@
-/** Looking ahead, playing part by part, and beginning again: what lessons and slow motion are made of. */
+/**
+ * Tests looking ahead, playing in segments and restarting, on which lessons and slow motion are
+ * built.
+ */
 import { beforeEach, expect, test } from 'vitest';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { Claim } from '../../../src/protocol/claims/Claim.ts';
@@ -31,7 +34,7 @@ test('each claim is found after the one before, where the run itself then meets 
   expect(foundUs).toEqual(foundUs.toSorted((a, b) => a - b));
   expect(nowUs).toBe(foundUs[4]);
   expect(summary.failovers[0]).toMatchObject({ outcome: 'won', winner: 3 });
-  // The run has not moved, and the page was told nothing of its future.
+  // The run has not advanced, and the page has received no future events.
   expect(bench.get('run.hash', null)).toBe(hash);
   expect(transport()).toMatchObject({ nowUs: FAULT_US, headUs: FAULT_US });
   expect(
@@ -137,7 +140,8 @@ test('what a run has in store does not happen once it is free, on whichever bran
       .map(({ inputs }) =>
         inputs.flatMap(({ input }) => (input.type === 'node.kill' ? [input.node] : [])),
       );
-  // What was planned has happened on the third branch: there it stays, and the way on leaves it.
+  // The planned input has already been applied on the third branch. It stays there, and the new
+  // branch omits it.
   expect(kills()).toEqual([[], [0], [2], []]);
   expect(transport()).toMatchObject({ nowUs: 10 * S, branch: 3 });
   expect(bench.get('run.ahead', { waits: [], withinUs: 10 * S }).inputs).toEqual([]);

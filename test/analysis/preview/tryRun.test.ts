@@ -1,4 +1,4 @@
-/** A run beside the open one. */
+/** Tests a what-if run that executes alongside the open run. */
 import { expect, test } from 'vitest';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
@@ -7,7 +7,7 @@ import { HostBench } from '../../support/hostBench.ts';
 
 const S = 1_000_000;
 
-/** B is cut off from the others, but not from its clients. */
+/** B is partitioned from the other nodes, but not from its clients. */
 const inputs: readonly TimedInput[] = [
   {
     atUs: 6 * S,
@@ -32,7 +32,7 @@ test('comes to what it would come to if it were opened, and leaves the open one 
   const otherwise = bench.get('run.try', { setup: careful, inputs, untilUs: 30 * S });
   expect(bench.get('run.hash', null)).toBe(before);
 
-  // What keeps writes safe refuses others.
+  // The setting that protects writes does so by rejecting some of them.
   expect(asItWas.ledger.lost).toBeGreaterThan(50);
   expect(otherwise.ledger.lost).toBeLessThan(asItWas.ledger.lost * 0.8);
   expect(otherwise.clients.failedWrites).toBeGreaterThan(0);

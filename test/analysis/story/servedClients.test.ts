@@ -1,4 +1,7 @@
-/** All processes and links are up, and clients get nothing: the story tells what they get, and offers no further harm. */
+/**
+ * When all processes and links are up but clients are not served, the status line must report the
+ * clients' error and must not suggest another fault.
+ */
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { RunSummary, StandingCause } from '../../../src/protocol/Summary.ts';

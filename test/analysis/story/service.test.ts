@@ -1,4 +1,4 @@
-/** What a story claims of clients holds for those who cannot reach a node, too. */
+/** The status line's claims about clients must also hold for clients that cannot reach a node. */
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';

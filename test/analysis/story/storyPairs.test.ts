@@ -1,4 +1,7 @@
-/** Two things at once, with numbers that differ: what is told must be of the right one. */
+/**
+ * When two incidents with different numbers overlap, the status line must use the numbers of the
+ * one that it describes.
+ */
 import { describe, expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type {
@@ -31,7 +34,7 @@ const NEW_MASTER = { isMaster: true, master: -1, slots: 5_384 };
 
 type Changes = Readonly<Record<number, Partial<StoryNode>>>;
 
-/** Three masters with a replica each; D is another one without slots. */
+/** Three masters with a replica each. D is a fourth master, without slots. */
 function nodes(changes: Changes = {}, count = 6): readonly StoryNode[] {
   return Array.from({ length: count }, (_, node) => ({
     state: ProcessState.up,
@@ -61,7 +64,7 @@ function tell(
   });
 }
 
-/** B was replaced by B/1 unless told otherwise. */
+/** A completed failover, by default from B to B/1. */
 function won(change: Partial<ClusterFailover> = {}): ClusterFailover {
   return recordedAnatomy({ master: B, winner: B1, ...change });
 }

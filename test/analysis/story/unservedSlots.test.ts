@@ -41,7 +41,8 @@ test.each([
 ])('redirects by %s are reported as %s', (type, code) => {
   const run = recovered({ 'cluster-preferred-endpoint-type': type });
 
-  // Each node has a host of its own, so "the host that you asked" is the wrong one.
+  // Each node has its own host, so a client that reuses the host of its request connects to the
+  // wrong node.
   expect(sceneOf(run).story.code).toBe(code);
 });
 

@@ -1,14 +1,14 @@
 /**
- * Commands per second of ioredis-mock and redis-mock, 16 in flight, as JSON: [{ peer, command, perSecond }].
- * Run inside the folder where package.json was installed. Names come as data: nothing here is a dependency
- * of the project.
+ * Measures commands per second of ioredis-mock and redis-mock with 16 in flight, and prints JSON:
+ * [{ peer, command, perSecond }]. Run it in the folder where package.json was installed. The
+ * packages are imported by name at run time because they are not dependencies of the project.
  */
 const KEYS = 100_000;
 const BUDGET_MS = 1500;
 const IN_FLIGHT = 16;
 /**
- * Elements of one command that fills a collection: ioredis-mock copies the whole for each command, and more do
- * not fit its argument lists; redis-mock takes one.
+ * Elements per command when filling a collection. ioredis-mock copies the whole collection on each
+ * command, and more elements overflow its argument lists. redis-mock accepts only one.
  */
 const FILL = { 'ioredis-mock': 500, 'redis-mock': 1 };
 
@@ -18,7 +18,9 @@ const key = (pick) => `key:${String(pick % KEYS).padStart(12, '0')}`;
 /** @typedef {(name: string, words: readonly unknown[]) => Promise<unknown>} Call */
 
 /**
- * Command, its words for a draw, and which collection of `KEYS` elements is there before.
+ * Each row has a command, its arguments for a random number, and the collection of `KEYS` elements
+ * that it needs.
+ *
  * @type {readonly (readonly [string, (pick: number) => readonly [string, ...unknown[]], string?])[]}
  */
 const ROWS = [

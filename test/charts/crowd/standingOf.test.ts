@@ -15,7 +15,7 @@ function standingIn({ world, summary }: WatchedRun): Standing {
   return standingOf(groupCrowd(world.shared.setup, summary), fields, summary);
 }
 
-/** How many shards stand how. */
+/** Counts the shards in each status. */
 function tally({ shards }: Standing): Record<string, number> {
   const counts: Record<string, number> = {};
   for (const { standing, reason } of shards)

@@ -7,7 +7,7 @@ import type { Handover } from '../../../src/protocol/Summary.ts';
 const SECOND = 1_000_000;
 const BLOCKED = [{ name: 'agree', state: 'blocked', startUs: 12 * SECOND, endUs: -1 }] as const;
 
-/** It began at 10 s, goes on, and should take 4 s. */
+/** An ongoing failover that began at 10 s and is expected to take 4 s. */
 function episode(fields: Partial<Episode> = {}): Episode {
   const source = { kind: 'unmonitored', faultKind: 'fault.kill' } as const;
   const times = { startUs: 10 * SECOND, endUs: -1, expectedUs: 4 * SECOND };

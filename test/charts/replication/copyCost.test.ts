@@ -3,7 +3,10 @@ import { copyCost } from '../../../src/charts/replication/copyCost.ts';
 import type { ClientSecond } from '../../../src/protocol/messages.ts';
 
 const S = 1_000_000;
-/** Asked at 10 s, forked at once, there after 2 s, loaded after 3, joined at 13 s. */
+/**
+ * A full sync that is requested and forked at 10 s, received at 12 s, and loaded and online at 13
+ * s.
+ */
 const SYNC = {
   askedAtUs: 10 * S,
   forkedAtUs: 10 * S,

@@ -8,7 +8,7 @@ import {
 } from '../../../src/charts/slots/movePlan.ts';
 import { slotOwners } from '../../../src/charts/slots/slotRanges.ts';
 
-/** A has two ranges, nobody has 50. */
+/** A owns two ranges, and slot 50 is unassigned. */
 const RUNS = [
   { from: 0, to: 49, owner: 0 },
   { from: 50, to: 50, owner: -1 },

@@ -29,7 +29,7 @@ test.each([
   expect(outline.reduce((sum, corners) => sum + areaOf(corners), 0)).toBe(cells);
 });
 
-/** By the shoelace formula. */
+/** The area of a polygon, by the shoelace formula. */
 function areaOf(corners: readonly (readonly [number, number])[]): number {
   const doubled = corners.reduce((sum, [x, y], at) => {
     const [nextX, nextY] = corners[(at + 1) % corners.length] ?? [0, 0];

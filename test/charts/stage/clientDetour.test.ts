@@ -10,7 +10,7 @@ const SIZES = [
   [390, 330],
 ] as const;
 
-/** Nodes whose discs a way crosses. */
+/** The nodes whose discs a route crosses. */
 function crossed(places: readonly NodePlace[], route: ReturnType<typeof layoutRoute>) {
   const point = { x: 0, y: 0 };
   const touched = new Set<number>();

@@ -4,7 +4,7 @@ import { NodeField, NodeRole, ProcessState } from '../../../src/protocol/Frame.t
 
 const CANDIDATE = 0;
 
-/** A replica that stands for election among masters, each up or killed. */
+/** Node fields for a replica in an election and for the masters, each of which is up or killed. */
 function nodes(votes: number, needed: number, masters: readonly (keyof typeof ProcessState)[]) {
   const fields = new Float64Array((masters.length + 1) * NodeField.size);
   fields[NodeField.role] = NodeRole.replica;
@@ -25,7 +25,7 @@ test('a dead master counts among the voters of a cluster, and does not vote', ()
 });
 
 test('the ring has room for the majority that the candidate counts with', () => {
-  // It knows five masters, of which two have lost their slots since.
+  // The candidate counted five masters, two of which have since lost their slots.
   const { segments } = electionGauge(nodes(0, 3, ['killed', 'up', 'up']), CANDIDATE);
   expect(segments).toHaveLength(4);
   expect(electionGauge(nodes(1, 1, ['up']), CANDIDATE).segments).toEqual(['yes']);

@@ -16,7 +16,7 @@ test('in a room all nodes stand where they stood, with larger words', () => {
 });
 
 test('where nodes stand close their discs do not grow into each other', () => {
-  // Two masters on a strip: the replicas stand right beside them.
+  // With two masters on a strip, the replicas are placed directly beside them.
   const { places } = forRoom(layoutStage(SHARDS, 330, 300));
   const gaps = places.flatMap((one, at) =>
     places.slice(at + 1).map((two) => {

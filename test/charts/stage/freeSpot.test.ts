@@ -8,7 +8,7 @@ const layout = layoutStage(
   900,
   600,
 );
-/** Two lines below the disc, as wide as the longest words. */
+/** Two lines of text below the disc, as wide as the longest caption. */
 const captions: readonly Box[] = layout.places.map(({ x, y, radius }) => ({
   x,
   y: y + radius + ringWidth(radius) + 16,

@@ -8,7 +8,7 @@ import {
   sidesOfStroke,
 } from '../../../src/charts/stage/stagePick.ts';
 
-/** 0 1 / 2 3, a square of 100 px. */
+/** Nodes 0 and 1 above nodes 2 and 3, in a square of 100 px. */
 const SQUARE: readonly NodePlace[] = [0, 1, 2, 3].map((index) => ({
   index,
   shard: 0,

@@ -10,7 +10,7 @@ const layoutOf = (width: number, height: number) =>
     height,
   );
 const layout = layoutOf(900, 600);
-/** Of the Stage, in a lesson on usual screens and on a phone. */
+/** Sizes of the topology view in a lesson, on common screens and on a phone. */
 const SIZES = [
   [1440, 750],
   [1920, 930],

@@ -41,7 +41,7 @@ test('a run of days is judged as one that was judged at its end', () => {
   const bins = track.bins(headUs, 100);
 
   for (const [bin, severity] of bins.entries()) {
-    // What lies within a hair of the edge may count for either side.
+    // An event very close to the edge may be counted on either side.
     const within = (slack: number): number =>
       Math.max(
         0,

@@ -24,7 +24,7 @@ import {
 
 const WIDTH_PX = 1_000;
 
-/** All alike, and nothing is wrong. */
+/** Identical, healthy lanes. */
 function lanes(count: number): readonly LaneNeed[] {
   return Array.from({ length: count }, () => ({ isNamed: true, isWrong: false }));
 }

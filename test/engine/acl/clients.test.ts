@@ -26,7 +26,7 @@ test('[AC17] in a transaction nothing is answered behind the deletion of the own
   for (const line of ['MULTI', 'SET a 1', 'ACL DELUSER app', 'GET a', 'PING'])
     server.command(...line.split(' '));
 
-  // As a real server does.
+  // A real server replies the same way.
   expect(server.resp('EXEC')).toBe('*4\r\n+OK\r\n:1\r\n');
 });
 

@@ -50,7 +50,7 @@ describe('[AC19] user lines', () => {
     servers.ask(0, 'ACL SETUSER lost');
     restart(servers);
 
-    // A default user of the file was reset first.
+    // The default user is reset before its line in the file is applied.
     expect(before).toContain('user default on nopass ~* &* +@all');
     expect(servers.ask(0, 'ACL LIST')).toEqual([
       'user default on nopass sanitize-payload ~* &* +@all',

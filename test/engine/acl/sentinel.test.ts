@@ -20,7 +20,7 @@ test('[AC23] a Sentinel has users of its own, and knows its own commands only', 
   expect(ask('ACL SETUSER app +get')).toEqual({
     error: "ERR Error in ACL SETUSER modifier '+get': Unknown command or category name in ACL",
   });
-  // As a real redis-sentinel.
+  // A real redis-sentinel gives the same replies.
   expect(ask('ACL CAT fast')).toEqual(['auth', 'hello', 'ping', 'publish', 'role']);
   expect(ask('ACL CAT dangerous')).toContain('sentinel|monitor');
   expect(ask('ACL DRYRUN app GET x')).toEqual({ error: "ERR Command 'GET' not found" });

@@ -3,7 +3,7 @@ import { oneServer, type OneServer } from '../../support/oneServer.ts';
 
 const SECRET = '2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b';
 
-/** What stands behind the name in ACL LIST. */
+/** The rules that follow the user's name in ACL LIST. */
 function rulesOf(server: OneServer, name: string): string | undefined {
   const lines = server.command('ACL', 'LIST') as string[];
   const prefix = `user ${name} `;

@@ -1,4 +1,6 @@
-/** A checker is worth what it finds: a healthy world passes, and each kind of damage is noticed. */
+/**
+ * Tests the invariant checkers: a healthy world passes, and each kind of corruption is detected.
+ */
 import { describe, expect, test, vi } from 'vitest';
 import { judgeAlways, judgeAtRest } from '../../../src/engine/checkers/judge.ts';
 import { KeyField } from '../../../src/engine/ledger/LedgerKeys.ts';
@@ -10,12 +12,12 @@ import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { runWorld } from '../../support/engine/runWorld.ts';
 import { countLost } from '../../../src/engine/ledger/LossCounts.ts';
 
-// On a busy machine.
+// Allows for a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
 let settled: World | undefined;
 
-/** A copy for each test. */
+/** Returns a fresh copy of a healthy world. */
 function healthy(): World {
   if (settled === undefined) {
     const run = runWorld({ config: { 'cluster-node-timeout': '1000' } });
@@ -97,7 +99,8 @@ describe('damage is noticed', () => {
   test('a write that is gone without reason', () => {
     const run = runWorld({ workload: { keySpace: 30 } });
     run.run(6);
-    // A bug of ours, simulated: the value vanishes everywhere, and nobody was told.
+    // Simulates a bug in the engine: the value disappears from every node without the ledger being
+    // notified.
     for (const server of run.world.servers) server?.keyspace.databases[0]?.delete('key:3');
     run.quiet();
 
@@ -119,7 +122,7 @@ describe('damage is noticed', () => {
   });
 });
 
-/** Each says what it damages by the words of the finding. */
+/** Ways to corrupt a world, keyed by the text of the expected finding. */
 const DAMAGES: Record<string, (world: World) => void> = {
   'says fail, not ok': (world) => void (clusterAt(world, 2).state = 'fail'),
   'another master than it follows': (world) =>

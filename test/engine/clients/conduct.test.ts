@@ -1,6 +1,7 @@
 /**
- * How long an application goes without a write when its master fails, by client library: the figures beside each
- * were measured with the library itself on Redis 7.0.15, `cluster-node-timeout 2000`, three runs each.
+ * Checks how long each client library goes without a successful write when its master fails. The
+ * expected values were measured with the real libraries on Redis 7.0.15, with `cluster-node-timeout
+ * 2000` and three runs each.
  */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { keySlotOf } from '../../../src/engine/clients/keys.ts';
@@ -18,7 +19,7 @@ import { cleanWorkload } from '../../support/engine/workloads.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** Moments at which writes to the first shard were acknowledged, virtual s. */
+/** Returns the times at which writes to the first shard were acknowledged, in virtual seconds. */
 function ackedBy(workload: Partial<WorkloadSetup>, seed: number): [RunningWorld, number[]] {
   const moments: number[] = [];
   const run = runWorld({
@@ -41,14 +42,14 @@ function ackedBy(workload: Partial<WorkloadSetup>, seed: number): [RunningWorld,
 const KILL: Story = [{ type: 'node.kill', node: 0 }, 12];
 const FREEZE: Story = [{ type: 'node.pause', node: 0 }, 10, { type: 'node.resume', node: 0 }, 3];
 
-/** The longest time without an acknowledged write, s. */
+/** The longest interval without an acknowledged write, in seconds. */
 function gapOf(library: ClientLibrary | undefined, seed: number, story: Story): number {
   const config = { ...DEFAULT_SETUP.config, save: '', 'cluster-node-timeout': '2000' };
   const workload = { keySpace: 1000, ...(library !== undefined && { library }) };
   return outageOf({ ...DEFAULT_SETUP, seed, config }, workload, 5 + seed / 10, story).gapS;
 }
 
-/** Elections take between 3.4 and 4.6 s here, as they do there. */
+/** Elections take between 3.4 and 4.6 s, both in the simulation and on real servers. */
 const TOLERANCE_S = 0.4;
 
 describe('a master fails, and clients behave like', () => {
@@ -66,7 +67,8 @@ describe('a master fails, and clients behave like', () => {
     expect(Math.abs(frozen - frozenS)).toBeLessThan(0.2);
   });
 
-  // Not measured; by its code it learns the map anew 60 s after the last time, and waits 5 s for an answer.
+  // Not measured. According to its source, go-redis refreshes the slot map 60 s after the last
+  // refresh and waits 5 s for a reply.
   test('go-redis: killed up to 60 s, frozen for 10 s as long', () => {
     const killed = gapOf('go-redis', 1, [{ type: 'node.kill', node: 0 }, 65]);
 
@@ -114,7 +116,7 @@ test('one server is not left: a library dials it again until it is back', () => 
   const { ok } = summarizeClients(tiny.world);
   tiny.run(1500);
 
-  // Its attempts come after 0.2, 0.3, 0.6, 1.2, 2.1 and 3.7 s or so.
+  // The client retries after about 0.2, 0.3, 0.6, 1.2, 2.1 and 3.7 s.
   expect(summarizeClients(tiny.world).ok).toBeGreaterThan(ok);
   expect(summarizeClients(tiny.world).failedWrites).toBe(0);
 });

@@ -144,7 +144,7 @@ test('Ctrl-C ends what a console waits for, and what was typed behind it', () =>
   c.input({ type: 'console.interrupt', console: 1 });
   c.run(20);
 
-  // The server has forgotten the one who waited: what comes stays where it is.
+  // The server has dropped the blocked client, so the pushed element stays in the list.
   expect(say(2, 'RPUSH list a')).toBe('(integer) 1');
   expect(say(1, 'LRANGE list 0 -1')).toBe('1) "a"');
   expect(say(1, 'EXISTS never')).toBe('(integer) 0');

@@ -12,7 +12,10 @@ const SLOW_LOAD = {
   'cluster-node-timeout': '15000',
 };
 
-/** Failed writes and successful commands in the 20 s after the first master has been killed and started at once. */
+/**
+ * Counts failed writes and successful commands in the 20 s after the first master is killed and
+ * immediately restarted.
+ */
 function restartUnder(
   library: ClientLibrary,
   { topology, config }: WatchedOptions,

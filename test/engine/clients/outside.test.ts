@@ -233,7 +233,7 @@ describe('a slow reader', () => {
     const program = bench.connect();
     program.ask(command('DEBUG', 'POPULATE', '870', 'k'.repeat(100)));
     bench.run(300);
-    // 97 KB beyond the small reply buffer lie in five pieces of 20 KB.
+    // The 97 KB that do not fit in the static reply buffer occupy five blocks of 20 KB.
     program.ask(command('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 102521 0 0'));
     expect(program.ask(command('KEYS', '*')).length).toBeGreaterThan(97_000);
     program.ask(command('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 102520 0 0'));

@@ -11,7 +11,7 @@ const binary = fc.string({
   maxLength: 300,
 });
 
-/** Asks for synchronisation as a program that keeps what it is sent. */
+/** Requests a sync as an external client that records everything it receives. */
 function attach(s: Servers, ...commands: string[]): Talker {
   const replica = s.dial(0);
   for (const command of commands) {
@@ -25,7 +25,7 @@ function textOf(payload: unknown, talker: Talker): string {
   return outsideBytes(payload, talker).join('');
 }
 
-/** All that it was sent, each payload as long as it counted on the wire. */
+/** Everything the client received, with each payload at its length on the wire. */
 function received(talker: Talker): string {
   return talker.payloads
     .map(({ payload, bytes }) => {
@@ -38,7 +38,7 @@ function received(talker: Talker): string {
 
 const partOf = (payload: unknown): BulkPart | undefined => (payload as { bulk?: BulkPart }).bulk;
 
-/** Bytes that no compression shortens. */
+/** Incompressible bytes. */
 const NOISE = ((): string => {
   let state = 7;
   return Array.from({ length: 60_000 }, () => {
@@ -47,7 +47,7 @@ const NOISE = ((): string => {
   }).join('');
 })();
 
-/** What follows the dataset of announced length. */
+/** The replication stream that follows the length-prefixed RDB payload. */
 function streamOf(text: string): string {
   const [header = '', length = ''] = /\$(\d+)\r\n/.exec(text) ?? [];
   return text.slice(text.indexOf(header) + header.length + Number(length));

@@ -14,13 +14,13 @@ const start = (config: Record<string, string> = {}): LiveBench =>
   new LiveBench({ config: { ...CONFIG, ...config } });
 
 interface Synced {
-  /** Lines before the dataset. */
+  /** The lines that precede the RDB payload. */
   readonly head: string;
   readonly file: string;
   readonly stream: string;
 }
 
-/** Takes apart what a program was sent for PSYNC or SYNC; null while the dataset is not all there. */
+/** Parses the reply to PSYNC or SYNC. Returns null while the RDB payload is incomplete. */
 function takeApart(text: string): Synced | null {
   const streamed = /\$EOF:([0-9a-f]{40})\r\n/.exec(text);
   const sized = /\$(\d+)\r\n/.exec(text);
@@ -34,7 +34,7 @@ function takeApart(text: string): Synced | null {
   return { head, file: text.slice(from, end), stream: text.slice(end + mark.length) };
 }
 
-/** Sends the words and waits for the dataset. */
+/** Sends the commands and waits for the RDB payload. */
 function synchronise(bench: LiveBench, program: OutsideProgram, ...lines: string[][]): Synced {
   for (const words of lines) {
     program.send(resp(...words));
@@ -175,7 +175,7 @@ describe('a program that replicates a node', () => {
 
     expect(isWhole(file)).toBe(true);
     expect(file.slice(0, -9).endsWith('\x08aof-base\xc0\0')).toBe(true);
-    // Nothing of it went to the disk, where it would be taken for the whole.
+    // The payload was not written to disk, where it would be mistaken for the complete dataset.
     expect(writer.ask(resp('DBSIZE'))).toBe(':1\r\n');
     expect(writer.ask(resp('INFO', 'persistence'))).toContain('rdb_saves:0');
   });

@@ -46,11 +46,11 @@ test('setting another workload without it stops the replay', () => {
   tiny.run(2000);
 
   expect(before).toBeGreaterThan(10);
-  // One may have been under way.
+  // One command may have been in flight.
   expect(tiny.seen.length).toBeLessThanOrEqual(before + 1);
 });
 
-/** One key a slot range: every master is asked. */
+/** The keys are spread over the slot ranges, so every master receives commands. */
 const SPREAD = Array.from({ length: 40 }, (_, i) => at(i * 50, i % 4, `SET spread:${i} v`));
 
 test.each([1, 2, 3])(
@@ -128,7 +128,7 @@ test('where nobody owns a slot a replay waits', () => {
   expect(run.world.clients.metrics.errors).toBe(0);
 });
 
-/** Names of the keys in each database of a server that holds any, with their value. */
+/** The keys and values of each non-empty database of a server. */
 function keysOf(run: ReturnType<typeof runWorld>, node: number): Record<number, object> {
   const databases = run.world.servers[node]?.keyspace.databases ?? [];
   const held = databases.map((db) =>
@@ -139,7 +139,10 @@ function keysOf(run: ReturnType<typeof runWorld>, node: number): Record<number, 
   );
 }
 
-/** Databases as MONITOR tells them, a SELECT among the commands, and one that no server has. */
+/**
+ * Commands with database numbers as MONITOR reports them, including a SELECT and a database that
+ * does not exist.
+ */
 const DATABASES: readonly ReplayCommand[] = [
   at(0, 0, 'SET greeting shop'),
   { ...at(0, 1, 'SET greeting blog'), db: 3 },

@@ -1,4 +1,7 @@
-/** Clients of a run with Sentinels: whom they ask, whom they believe, and what they do when nobody answers. */
+/**
+ * Tests clients in a Sentinel deployment: which Sentinel they ask, which answer they trust, and
+ * what they do when none replies.
+ */
 import { describe, expect, test, vi } from 'vitest';
 import type { Database } from '../../../src/engine/keyspace/Database.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
@@ -24,7 +27,7 @@ function loadOf(wanted: Partial<WorkloadSetup>): WorkloadSetup {
   return cleanWorkload({ clients: 4, ratePerSecond: 200, keySpace: 1000, ...wanted });
 }
 
-/** Clients that begin when the run is 3 s old and this has happened. */
+/** A run whose clients start at 3 s, after `happen` has been applied. */
 function late(workload: Partial<WorkloadSetup>, happen: (run: WatchedRun) => void): WatchedRun {
   const run = watched({ clients: 0 }).to(3_000);
   happen(run);
@@ -81,7 +84,7 @@ describe('an address that is written down', () => {
     const { ledger, clients } = run.to(50_000).summary;
     expect(ledger.lost).toBeGreaterThan(500);
     expect(ledger.lostByReason).toEqual({ isolatedRestart: ledger.lost });
-    // It is a replica by now, and refuses.
+    // The node is a replica by now and rejects writes.
     expect(run.to(55_000).summary.clients.ok).toBe(clients.ok);
   });
 
@@ -142,7 +145,7 @@ describe('behind Sentinels that watch three masters', () => {
       const run = several({ readPercent: 0, ...(library !== undefined && { library }) }).to(8_000);
       const before = run.summary.clients.ok;
       const away = run.kill(1).to(9_500).summary.clients;
-      // Two thirds of 300 a second, and what the dead master answered last.
+      // Two thirds of 300 per second, plus the last replies of the killed master.
       expect(away.ok - before).toBeGreaterThan(295);
       expect(away.ok - before).toBeLessThan(320);
 
@@ -172,7 +175,7 @@ describe('behind Sentinels that watch three masters', () => {
     expect(run.summary.clients.masters.map(({ node }) => node)).toEqual([0, 1, 2]);
     run.give({ type: 'workload.set', workload: loadOf({ clients: 0 }) });
     run.give({ type: 'workload.set', workload: loadOf({ fixedAddress: true, clients: 3 }) });
-    // The first is still dead: the others do not wait for it.
+    // The first master is still down, and the clients of the others do not wait for it.
     expect(run.to(16_000).summary.clients.okPerSecond).toBeGreaterThan(100);
   });
 
@@ -203,7 +206,7 @@ describe('behind Sentinels that watch three masters', () => {
 
 test('reads go to the replicas that Sentinels name, and are stale where one lags behind', () => {
   const reading = { readPercent: 80, readFromReplicas: true, keySpace: 5 };
-  // Sentinels find out about replicas first, then clients do.
+  // Sentinels discover the replicas first, and then the clients do.
   const run = watched(reading).to(8_000);
   const reads = (node: number): number =>
     run.world.servers[node]?.stats.calls.find((each) => each?.name === 'get')?.calls ?? 0;
@@ -234,7 +237,7 @@ describe('new clients whose first Sentinel', () => {
     expect(Math.abs(run.summary.nowUs / 1_000_000 - 3 - firstS)).toBeLessThan(1);
   });
 
-  // Redis-py 8 took 59.5 s; the others waited as long as they were watched.
+  // Measured: redis-py 8 took 59.5 s, and the others were still waiting when the measurement ended.
   test.each(['ioredis', 'node-redis', 'redis-py-4', 'redis-py-8'] as const)(
     'is frozen: %s waits for it',
     (library) => {

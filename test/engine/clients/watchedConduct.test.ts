@@ -1,7 +1,8 @@
 /**
- * What an application with Sentinels goes through when its master fails, by client library. The figures were measured
- * with the libraries on Redis 7.0.15: a master, two replicas, three Sentinels, down-after-milliseconds 2000, three
- * runs each of one client that writes 200 times a second.
+ * Checks how each client library behaves in a Sentinel failover. The expected values were measured
+ * with the real libraries on Redis 7.0.15: a master, two replicas, three Sentinels and
+ * down-after-milliseconds 2000, with three runs each of one client that writes 200 times per
+ * second.
  */
 import { describe, expect, test, vi } from 'vitest';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
@@ -24,7 +25,7 @@ const FAILOVER: Story = [
   25,
 ];
 
-/** Three runs of one story. */
+/** Runs one fault with three seeds. */
 function tried(library: ClientLibrary, story: Story): readonly Outage[] {
   return [1, 3, 7].map((seed) => {
     const setup = { ...WATCHED, seed, config: { ...WATCHED.config, save: '' } };
@@ -36,7 +37,7 @@ function gapOf(outages: readonly Outage[]): number {
   return medianOf(outages.map(({ gapS }) => gapS));
 }
 
-/** Lost writes, as seconds of writing. */
+/** Lost writes, expressed in seconds of write traffic. */
 function lostS(outages: readonly Outage[]): number {
   return medianOf(outages.map(({ summary }) => summary.ledger.lost)) / PER_SECOND;
 }
@@ -45,7 +46,10 @@ function reasonsOf(outages: readonly Outage[]): readonly string[] {
   return [...new Set(outages.flatMap(({ summary }) => Object.keys(summary.ledger.lostByReason)))];
 }
 
-/** Three runs more would have had their median a little outside of these at times. */
+/**
+ * Tolerance for sampling error: the median of three other runs could fall slightly outside the
+ * measured range.
+ */
 const SPREAD_S = 0.4;
 
 describe('behind Sentinels, clients behave like', () => {
@@ -62,8 +66,8 @@ describe('behind Sentinels, clients behave like', () => {
     expect(reasonsOf(outages)).not.toContain('unexplained');
   });
 
-  // A thawed master was written to for 3 to 10 s. What ioredis sent meanwhile without waiting for answers was lost
-  // besides; clients here wait.
+  // A resumed master received writes for 3 to 10 s. The real ioredis also lost the writes that it
+  // pipelined meanwhile, whereas simulated clients wait for each reply.
   test.each([
     { library: 'ioredis', leastS: 10, mostS: 10, isLosing: true },
     { library: 'node-redis', leastS: 4.5, mostS: 6.5, isLosing: false },
@@ -91,13 +95,14 @@ describe('behind Sentinels, clients behave like', () => {
 
     expect(gapOf(outages)).toBeGreaterThan(gapS - 0.3);
     expect(gapOf(outages)).toBeLessThan(gapS + 0.3);
-    // What was on its way to the replica when that was promoted is lost, too.
+    // Writes that were in flight to the replica when it was promoted are also lost.
     const reasons = reasonsOf(outages).filter((reason) => reason !== 'asyncReplication');
     expect(reasons).toEqual(['replacedMaster']);
     expect(Math.abs(lostS(outages) - lost / PER_SECOND)).toBeLessThan(0.6);
   });
 
-  // Not measured. By its code it leaves the old master as soon as a Sentinel tells of another.
+  // Not measured. According to its source, go-redis leaves the old master as soon as a Sentinel
+  // reports a new one.
   test('go-redis: about as long as the failover takes, killed or frozen', () => {
     expect(gapOf(tried('go-redis', KILL))).toBeLessThan(4);
     const frozen = tried('go-redis', FREEZE);

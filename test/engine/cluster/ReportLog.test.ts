@@ -59,7 +59,7 @@ test('counts are those of a list of reports for each node', () => {
 test('140 nodes that lose a master live as with lists, and do not trace single reports', () => {
   const worlds = [false, true].map((hasLists) => {
     const world = settledWorld({ masters: 70, timeoutMs: 4_000 });
-    // Who holds reports in lists stays with them.
+    // A node that already stores failure reports in lists keeps using lists.
     for (const server of hasLists ? world.servers : [])
       server?.cluster?.failReports.set(NO_SUBJECT, new Map());
     give(world, { type: 'node.kill', node: 0 });

@@ -1,8 +1,8 @@
-/** Everything is done twice: what a first time leaves behind must not show in the second. */
+/** Runs each operation twice, to check that state left by the first does not affect the second. */
 import { describe, expect, test } from 'vitest';
 import { healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 
-/** Kills a master and waits for who replaces it. */
+/** Kills a master and waits until a replica is promoted. */
 function replaced(c: TestCluster, name: string): { winner: string; votes: number; ms: number } {
   const startMs = c.nowMs;
   c.node(name).kill();
@@ -29,7 +29,7 @@ describe('a second time', () => {
       expect(second.winner).not.toBe(first.winner);
       for (const { votes, ms } of [first, second]) {
         expect(votes).toBe(2);
-        // Silence of the node-timeout at least, then a delay of half a second at least.
+        // At least one node timeout, then an election delay of at least half a second.
         expect(ms).toBeGreaterThan(1_500);
         expect(ms).toBeLessThan(6_000);
       }
@@ -65,7 +65,7 @@ describe('a second time', () => {
     for (const name of ['A/1', 'A', 'A/1']) {
       c.node(name).ask('CLUSTER', 'FAILOVER');
       c.runUntil(() => c.node(name).isMaster, { withinMs: 500 });
-      // Until its last attempt is too old to count.
+      // Wait until the last election attempt has expired.
       c.run(10_000);
     }
 
@@ -88,7 +88,7 @@ describe('a second time', () => {
     replica.ask('CLUSTER', 'FAILOVER');
     c.runUntil(() => replica.isMaster, { withinMs: 500 });
     c.run(500);
-    // And back again.
+    // Fail back to the original master.
     master.ask('CLUSTER', 'FAILOVER');
     c.runUntil(() => master.isMaster, { withinMs: 500 });
     c.run(500);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 
-/** Where B believes A to be, as CLUSTER NODES prints it. */
+/** A's address in the CLUSTER NODES output of B. */
 function seenByB(c: TestCluster): string | undefined {
   return c.node('B').lineOf(c.node('A'))?.address;
 }

@@ -3,7 +3,7 @@ import { healthyCluster } from '../../support/cluster.ts';
 
 const MINUTE_US = 60_000_000;
 
-/** Uptimes at which narrower clocks than ours would wrap, µs. */
+/** Uptimes in µs at which a clock with fewer bits would wrap around. */
 const UPTIMES: [string, number][] = [
   ['35.8 minutes (32-bit µs, signed)', 2 ** 31],
   ['71.6 minutes (32-bit µs)', 2 ** 32],
@@ -13,7 +13,10 @@ const UPTIMES: [string, number][] = [
   ['a year', 365 * 24 * 60 * MINUTE_US],
 ];
 
-/** A few seconds before, and a whole second: the same moments then fall into the same seconds. */
+/**
+ * Starts a few seconds earlier, on a whole second, so that events fall into the same seconds in
+ * every run.
+ */
 const startBefore = (uptimeUs: number): number =>
   (Math.floor(uptimeUs / 1_000_000) - 8) * 1_000_000;
 

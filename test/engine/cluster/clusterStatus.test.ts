@@ -68,7 +68,7 @@ test('[ST3] masters without slots and replicas do not count', () => {
   expect(judge(c, 'A', 'B/1', NodeFlag.fail)).toBe('ok');
   expect(judge(c, 'A', 'C/1', NodeFlag.fail)).toBe('ok');
   expect(server.cluster?.size).toBe(3);
-  // Until the first full evaluation a new node says 1.
+  // A new node reports a size of 1 until it first evaluates the cluster state.
   const lone = strangers(1);
   expect(lone.node('A').info()['cluster_size']).toBe('1');
   lone.run(2_500);
@@ -85,7 +85,7 @@ describe.each([
     c.isolate('A');
     c.runUntil(() => c.node('A').state === 'fail', { withinMs: timeout * 2 });
     c.heal();
-    // The rule counts from the last moment at which the minority was noticed.
+    // The delay is measured from the last time that the node found itself in the minority.
     c.runUntil(() => c.node('A').cluster.pfailFlags < 2, { withinMs: 20_000 });
     const lastSeen = c.node('A').cluster.minorityMs;
     const state = (): string => c.node('A').state;

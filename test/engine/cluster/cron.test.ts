@@ -4,7 +4,7 @@ import { hashWorld } from '../../../src/engine/index.ts';
 import { cluster, healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 import { cellOf } from '../../support/clusterPackets.ts';
 
-/** Pings that all nodes together send in a second, per node, over a long while after a warm-up. */
+/** The mean number of pings per node and second, over a long interval after a warm-up. */
 function pingRate(c: TestCluster, warmUpMs: number, ms: number): number {
   c.run(warmUpMs);
   const count = (): number => c.nodes.reduce((sum, node) => sum + node.sent('ping'), 0);
@@ -60,7 +60,7 @@ test('[CR2] neither a pending ping nor a missing link is hit', () => {
 
   expect(c.node('A').sent('ping') - sent).toBeGreaterThan(5);
   expect(bus.near[b * NEAR + Near.pingSentMs]).toBe(1);
-  // C heard only D's pings: a third of one a second.
+  // C received only D's pings, about one every three seconds.
   expect(c.node('C').received('ping') - (received[1] ?? 0)).toBeLessThan(20);
 });
 
@@ -143,6 +143,6 @@ test.each(SEEDS)('[CR7] a new node-timeout rules from the next tick, seed %i', (
   expect(c.node('A').ask('CONFIG', 'SET', 'cluster-node-timeout', '60000')).toBe('OK');
   const before = c.node('A').sent('ping');
   c.run(10_000);
-  // One a second again.
+  // The rate is back to one ping per second.
   expect(c.node('A').sent('ping') - before).toBeLessThan(14);
 });

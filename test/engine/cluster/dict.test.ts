@@ -43,7 +43,7 @@ test.each([1, 3, 4, 5, 8, 9, 100])('[GO8] %i nodes stand in buckets, each once',
     next += chain >>> 16;
   }
   expect(next).toBe(nodes);
-  // As many buckets as the next power of two, of which some stay empty.
+  // The bucket count is the next power of two, and some buckets stay empty.
   expect(dict.chains.length).toBeLessThanOrEqual(2 ** Math.ceil(Math.log2(Math.max(nodes, 4))));
 });
 
@@ -89,7 +89,7 @@ test('[GO9] a table takes more identities than there are processes: a restart wi
   const { bus } = c.world;
   expect(bus.stride).toBe(2 * CHUNK);
   expect(bus.identities).toHaveLength(43);
-  // What the others believe has moved along to the wider rows.
+  // The existing nodes' views were copied into the widened rows.
   expect(c.node('A').flagsOf(c.node('B'))).toBe('master');
   expect(c.node('A').ownerOf(0)).toBe(c.id('A'));
   expect(c.node('B').lineOf(c.node('A'))?.link).toBe('connected');

@@ -11,7 +11,10 @@ import { processOf } from '../../../src/engine/cluster/BusTable.ts';
 import { healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 import { catchUp, cellOf, deliver, packet, queuedBy } from '../../support/clusterPackets.ts';
 
-/** Facts of a replica that scheduled an election at 10 000 and may act; a test changes what matters. */
+/**
+ * The state of an eligible replica that scheduled an election at 10 000 ms. Each test overrides the
+ * fields that it needs.
+ */
 function facts(change: Partial<ElectionFacts>): ElectionFacts {
   return {
     nowMs: 10_100,
@@ -36,7 +39,8 @@ describe('the decision', () => {
   test('[FO5] before its time it waits, and a late re-rank does not revive an expired attempt', () => {
     expect(decideElection(facts({ nowMs: 9_999, ageMs: -1 })).kind).toBe('waitDelay');
     expect(decideElection(facts({ nowMs: 15_000, ageMs: 5_000 })).kind).toBe('expired');
-    // Re-ranked at 14 900: the delay is over, the age is still that of the first plan.
+    // The replica was re-ranked at 14 900 ms. The delay has passed, but the age still counts from
+    // the first schedule.
     expect(decideElection(facts({ nowMs: 15_000, authTimeMs: 11_000, ageMs: 5_000 })).kind).toBe(
       'expired',
     );
@@ -68,7 +72,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
       });
       const [winner] = c.mastersOf('A');
       for (const name of ['B', 'C', 'B/1']) expect(c.node(name).ownerOf(0)).toBe(winner?.id);
-      // The others of the shard follow it.
+      // The rest of the shard replicates from the winner.
       c.runUntil(
         () =>
           c
@@ -118,7 +122,8 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(late).toBeLessThan(105);
     expect(started.facts['epoch']).toBe(before + 1);
     c.run(20);
-    // All five are asked: the dead one, too, for the same tick has begun to dial it.
+    // The request goes to all five nodes, including the dead one, because the same tick started
+    // reconnecting to it.
     expect(c.node('A/1').sent('auth-req')).toBe(5);
     expect(
       c.nodes.filter((node) => node.isRunning && node.sent('auth-ack') > 0).map(({ name }) => name),
@@ -147,7 +152,9 @@ describe.each(SEEDS)('seed %i', (seed) => {
   });
 });
 
-/** Lets the replicas of A announce these offsets, highest first, and freezes their streams. */
+/**
+ * Makes A's replicas announce these offsets, highest first, and freezes their replication streams.
+ */
 function spreadOffsets(c: TestCluster, offsets: readonly number[]): void {
   const names = offsets.map((_, at) => `A/${at + 1}`);
   names.forEach((name, at) => {
@@ -231,7 +238,7 @@ describe('votes', () => {
     deliver(c, 'A/1', packet(c, 'B', 'fail', { subject: c.node('A').cluster.myself }));
     const won = c.runUntilTrace('failover.won', 150);
     expect(won.facts['votes']).toBe(2);
-    // No new epoch, so A, alive, refutes it.
+    // The node has no new epoch, so A, which is still alive, overrides its claim.
     expect(node.cluster.currentEpoch).toBe(epoch);
     c.runUntil(() => !node.isMaster, { withinMs: 6_000 });
     expect(c.node('A').isMaster).toBe(true);
@@ -242,7 +249,7 @@ test.each(SEEDS)(
   '[FO11] a failed election is repeated after two auth timeouts, an epoch later each time, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
-    // FAIL gets about, but the votes of B and C never arrive: they are cut off from A/1 in time.
+    // FAIL propagates, but B and C are partitioned from A/1 before their votes can arrive.
     c.node('A').kill();
     c.runUntilTrace('failover.scheduled', 5_000);
     c.partition(['A/1'], ['B', 'C']);

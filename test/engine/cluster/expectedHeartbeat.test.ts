@@ -9,13 +9,16 @@ import { kit } from '../../../src/engine/server/kit.ts';
 import { machineNumber, machineProfile } from '../../../src/engine/server/MachineProfile.ts';
 import { cluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 
-/** Everything arrives the long way. */
+/** Disables the fast path for every arriving packet. */
 function alwaysLongWay(): void {
   handleEvents(EventKind.netArrive, onNetArrive);
   onTestFinished(() => handleEvents(EventKind.netArrive, onHeartbeatArrive));
 }
 
-/** States along a run with a kill, a return, a cut, a stop, a stranger and clients between them. */
+/**
+ * Returns the states of a run with a kill, a restart, a partition, a pause, a new node and client
+ * traffic.
+ */
 function eventful(seed: number): string[] {
   const c = cluster({
     seed,

@@ -9,7 +9,7 @@ import { healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.t
 import { catchUp, cellOf, deliver, entry, packet, queuedBy } from '../../support/clusterPackets.ts';
 
 const SUSPECT = NodeFlag.master | NodeFlag.pfail;
-/** One tick and what a loop may add to it. */
+/** One cron tick plus the delay that an event loop iteration can add. */
 const TICK_MS = 110;
 
 const silences: [string, (c: TestCluster) => void][] = [
@@ -68,7 +68,7 @@ test('[FD3] any packet is a sign of life: a node that talks is not suspected whi
   const c = healthyCluster({ nodeTimeoutMs: 1_000 });
   const cell = cellOf(c, 'A', 'B');
   for (let i = 0; i < 40; i++) {
-    // The answer to this ping never comes.
+    // This ping never gets a reply.
     c.world.bus.near[cell * NEAR + Near.pingSentMs] = 1;
     markPending(c.world.bus, cell);
     c.world.bus.dueMs.fill(0);
@@ -89,7 +89,7 @@ test('[FD4] a failure report counts for two node-timeouts after it was last hear
     catchUp(c, 'A');
     return failureReportsCount(c.world, server, subject);
   };
-  // Good news from B would withdraw the report.
+  // Gossip from B that shows the node as healthy would remove the failure report.
   c.node('B').pause();
   report();
   c.run(1_500);
@@ -111,10 +111,10 @@ test('[FD5] a suspect fails once more than half of the masters with slots, us in
     );
   report('B');
   report('C');
-  // Reports alone prove nothing: A reaches E.
+  // Failure reports alone are not enough while A can reach E.
   expect(c.node('A').flagsOf(c.node('E'))).toBe('master');
   suspect(c, 'A', 'E');
-  // What is known is judged when the next report comes, and three of five have spoken then.
+  // The quorum is checked when the next report arrives. By then three of five masters agree.
   expect(c.node('A').flagsOf(c.node('E'))).toBe('master,fail?');
   report('B');
   expect(c.node('A').flagsOf(c.node('E'))).toBe('master,fail');
@@ -154,7 +154,7 @@ test.each(SEEDS)('[FD6] after a kill each teller sends N - 2 FAIL messages, seed
   const left = c.nodes.slice(0, 3);
   c.runUntil(() => left.every((node) => node.flagsOf(id) === 'master,fail'), { withinMs: 5_000 });
 
-  // D's link may just be dialling: then it is a link that is told too, as in Redis.
+  // D's link may still be connecting. As in Redis, the message is then sent on that link too.
   const sent = left.map((node) => node.sent('fail')).filter((count) => count > 0);
   expect(sent.length).toBeGreaterThan(0);
   for (const count of sent) expect([2, 3]).toContain(count);
@@ -244,7 +244,7 @@ test.each(SEEDS)(
       },
     );
     expect(c.nowMs - failed).toBeGreaterThan(2_000);
-    // Tried again at every pong: one each half node-timeout at least.
+    // The condition is checked at every pong, which arrives at least once per half node timeout.
     expect(cleared).toBeLessThan(800);
   },
 );
@@ -276,7 +276,7 @@ test.each(SEEDS)(
   },
 );
 
-/** Makes an observer suspect a node, as its cron would. */
+/** Makes an observer mark a node PFAIL, as its cron would. */
 function suspect(c: TestCluster, observer: string, subject: string): void {
   const { server } = c.node(observer);
   catchUp(c, observer);
@@ -285,7 +285,7 @@ function suspect(c: TestCluster, observer: string, subject: string): void {
   server.cluster!.pfailFlags++;
 }
 
-/** Makes an observer believe in a node's failure. */
+/** Makes an observer mark a node FAIL. */
 function fail(c: TestCluster, observer: string, subject: string): void {
   const teller = observer === 'B' ? 'A' : 'B';
   deliver(c, observer, packet(c, teller, 'fail', { subject: c.node(subject).cluster.myself }));

@@ -11,7 +11,7 @@ import { GOSSIP_ENTRY_BYTES, HEADER_BYTES } from '../../../src/engine/cluster/me
 import { healthyCluster, SEEDS, strangers, type TestCluster } from '../../support/cluster.ts';
 import { cellOf, deliver, entry, gossipOf, packet } from '../../support/clusterPackets.ts';
 
-/** Entries of many heartbeats of one node. */
+/** The gossip entries of many heartbeats from one node. */
 function manyHeartbeats(c: TestCluster, sender: string, count: number): string[][] {
   return Array.from({ length: count }, () => gossipOf(c, sender).map(({ name }) => name));
 }
@@ -20,7 +20,10 @@ function pongMs(c: TestCluster, observer: string, subject: string): number {
   return pongMsOf(c.world.bus, cellOf(c, observer, subject));
 }
 
-/** Makes the observer's last pong of a subject old, and tells by how many whole seconds a rumour is younger. */
+/**
+ * Ages the observer's last pong from a subject, and returns how many whole seconds newer a gossiped
+ * timestamp is.
+ */
 function letPongAge(c: TestCluster, observer: string, subject: string): number {
   const cell = cellOf(c, observer, subject);
   const nowSec = Math.floor((c.world.startWallUs + c.world.nowUs) / 1_000_000);
@@ -48,7 +51,8 @@ test.each(SEEDS)(
     }
 
     expect(Math.max(...sizes)).toBe(3);
-    // Draws repeat: a real cluster of 6 fills about 96 of 100 packets, more or less by each node's dictionary.
+    // Random picks can repeat. A real cluster of 6 fills about 96 % of its packets, depending on
+    // each node's dictionary.
     const all = c.nodes.flatMap((node) => manyHeartbeats(c, node.name, 200));
     const full = all.filter((names) => names.length === 3).length / all.length;
     expect(full).toBeGreaterThan(0.88);
@@ -89,7 +93,7 @@ test('[GO3] the destination may be told of itself; its own pong time then moves 
 test('[GO4] suspects come last, beyond the wanted entries, from the tick after they were marked', () => {
   const c = healthyCluster({ masters: 6, nodeTimeoutMs: 5_000 });
   c.node('F').pause();
-  // A alone suspects F: the others' opinions do not matter here.
+  // Only A's PFAIL flag for F matters here, not the other nodes' views.
   const event = c.runUntilTrace('node.pfail', 20_000);
   const observer = c.nodes[event.node]?.name ?? '';
   expect(gossipOf(c, observer).map(({ name }) => name)).not.toContain('F');
@@ -106,7 +110,7 @@ test('[GO4] a suspect loaded from nodes.conf is told of too', () => {
   const id = c.id('C');
   c.node('C').kill();
   c.runUntilTrace('node.pfail', 20_000, (event) => event.node === 0);
-  // Nobody else's opinion reaches A, so that its suspicion stays one.
+  // A receives no failure reports, so its PFAIL cannot become FAIL.
   c.isolate('A');
   c.node('A').restart();
   c.run(250);

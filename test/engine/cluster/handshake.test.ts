@@ -150,7 +150,8 @@ test.each(SEEDS)(
     const [a, b, x] = c.nodes as [TestNode, TestNode, TestNode];
     expect(meet(a, b)).toBe('OK');
     c.run(400);
-    // X knows nobody and asks nobody: every ping it hears comes from those who were told of it.
+    // X knows no nodes and contacts none, so every ping it receives comes from a node that learned
+    // of it through gossip.
     const column = x.cluster.myself;
     const told = packet(c, 'B', 'ping', { entries: entry(c, 'C', NodeFlag.master) });
     deliver(c, 'A', told);
@@ -252,7 +253,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     }
     expect(c.trace('node.fail')).toEqual([]);
     expect(c.node('A').ask('GET', 'a')).toBe('MOVED 15495 :0');
-    // Its own address was learnt from the others' pings.
+    // The node learned its own address from the other nodes' pings.
     expect(fresh.lineOf(fresh)?.address).toBe(`${fresh.address}@${fresh.port + 10_000}`);
   });
 
@@ -270,7 +271,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
       expect(observer.flagsOf(former)).toBe('master,noaddr');
       expect(observer.lineOf(fresh)?.address).toBe(`${fresh.address}@${fresh.port + 10_000}`);
     }
-    // Nobody tells the new one of a node without address.
+    // Nodes without an address are not gossiped, so the new node never learns of the old ID.
     expect(fresh.flagsOf(former)).toBe('unknown');
     expect(fresh.state).toBe('fail');
 
@@ -322,7 +323,7 @@ test('[HS9] what a removed node said, and was said of, goes with it', () => {
   const { failReports, failTimeMs } = c.node('A').cluster;
   expect(failReports.size).toBe(0);
   expect(failTimeMs.size).toBe(0);
-  // Its replica is a replica of nobody now, until its next heartbeat names a master we know.
+  // The replica now has no known master, until its next heartbeat names one.
   expect(c.node('A').lineOf(c.node('B/1'))).toMatchObject({ flags: 'slave', master: '-' });
 });
 
@@ -349,7 +350,7 @@ test('[HS10] a node without address is neither dialled nor pinged nor told of', 
   const { connectionsReceived } = c.node('E').server.stats;
   const { bus } = c.world;
   const cell = a.index * bus.stride + column;
-  // One ping was under way; it is never answered, and it stays the last.
+  // One ping was in flight. It gets no reply, and no further ping is sent.
   const pingSentMs = bus.near[cell * NEAR + Near.pingSentMs];
   const told = new Set<number>();
   for (let look = 0; look < 60; look++) {

@@ -8,7 +8,7 @@ import type { World } from '../../../src/engine/kernel/World.ts';
 import { cluster, healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 import { cellOf, deliver, packet } from '../../support/clusterPackets.ts';
 
-/** Everything but the notes of what was heard. */
+/** The world's state without the cache of received headers. */
 function essence(c: TestCluster): string {
   const world = copyState(c.world);
   const { near } = world.bus;
@@ -17,7 +17,7 @@ function essence(c: TestCluster): string {
   return hashState(world);
 }
 
-/** Every header is compared anew from now on. */
+/** Clears the cache continually, so that every header is compared in full. */
 function alwaysForget(): void {
   const forget = (_world: World, server: ServerState): void => {
     if (server.cluster !== null) forgetKnownHeaders(server.cluster);
@@ -28,7 +28,7 @@ function alwaysForget(): void {
   onTestFinished(() => void Object.assign(kit.beforeSleep, { all, neverIdle }));
 }
 
-/** A failover, a return, a cut with a stale master, slots that change hands. */
+/** Runs a failover, a restart, a partition with a stale master, and a change of slot ownership. */
 function eventful(seed: number): string[] {
   const c = cluster({ seed, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
   const moments: string[] = [];

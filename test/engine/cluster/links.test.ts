@@ -67,7 +67,7 @@ test.each(SEEDS)(
   '[LK4] a silent link is made anew after half a node-timeout, its ping still counting, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, nodeTimeoutMs: 4_000 });
-    // Old enough that a link may be recycled.
+    // Wait until the link is old enough to be reconnected.
     c.run(5_000);
     const cell = cellOf(c, 'A', 'C');
     const { bus } = c.world;
@@ -80,7 +80,7 @@ test.each(SEEDS)(
     expect(recycled).toBeGreaterThan(1_900);
     expect(recycled).toBeLessThan(2_210);
     expect(bus.near[cell * NEAR + Near.pingSentMs]).toBe(pingSent);
-    // The new one is younger than a node-timeout: it is left alone.
+    // The new link is younger than the node timeout, so it is kept.
     c.run(200);
     const second = bus.outLink[cell];
     expect(second).not.toBe(NOBODY);
@@ -120,7 +120,7 @@ test('[LK6] a new link begins with a PING; a ping that was pending keeps its age
   c.runUntil(() => c.node('A').sent('ping') > sentBefore, { withinMs: 250 });
 
   expect([0, 1_234]).toContain(bus.near[cell * NEAR + Near.pingSentMs]);
-  // The answer settles it.
+  // The pong clears the pending ping.
   c.run(50);
   expect(bus.near[cell * NEAR + Near.pingSentMs]).toBe(0);
 });

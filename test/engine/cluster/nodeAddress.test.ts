@@ -8,12 +8,12 @@ import { healthyCluster, strangers, type TestCluster } from '../../support/clust
 import type { TestNode } from '../../support/clusterNode.ts';
 import { catchUp, columnOf, deliver, entry, packet } from '../../support/clusterPackets.ts';
 
-/** An address that no host of a test has. */
+/** An address that no simulated host uses. */
 const VOID_IP = '10.9.9.9';
 /** A key of shard C, and its slot. */
 const KEY = ['foo', 12_182] as const;
 
-/** From now on `observer` thinks `subject` to be elsewhere. */
+/** Changes the address that `observer` has stored for `subject`. */
 function believe(
   c: TestCluster,
   observer: string,
@@ -101,7 +101,7 @@ test('[AD2] the IP that a header states goes before the one that it comes from',
 test('[AD2] a node that had lost its address has one again when it speaks', () => {
   const c = healthyCluster();
   const [a, b] = [c.node('A'), c.node('B')];
-  // Our next link to B leads to C.
+  // A's next connection to B reaches C instead.
   believe(c, 'A', 'B', addressIn(c, 'A', 'C'));
   catchUp(c, 'A');
   freeOutLink(c.world, a.server, columnOf(b));
@@ -184,7 +184,7 @@ test('[AD4] a handshake with an address that nobody has ends unanswered', () => 
 test('[AD4] MEET of a known node by an address of its own corrects our record', () => {
   const c = healthyCluster();
   const [a, b] = [c.node('A'), c.node('B')];
-  // So that no PING of B's tells it first.
+  // Prevents a PING from B from correcting the address first.
   expect(b.ask('CLUSTER', 'FORGET', a.id)).toBe('OK');
   believe(c, 'A', 'B', { ip: VOID_IP });
   expect(a.ask('CLUSTER', 'MEET', b.ip, String(b.port))).toBe('OK');

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { healthyCluster, SEEDS, strangers } from '../../support/cluster.ts';
 
 describe('words that Redis refuses', () => {
-  // Answers of a real 7.0.15.
+  // Replies captured from Redis 7.0.15.
   test.each([
     ['MEET 1.2.3.4', "ERR wrong number of arguments for 'cluster|meet' command"],
     ['MEET 1.2.3.4 x', 'ERR Invalid TCP base port specified: x'],
@@ -179,7 +179,8 @@ describe('RESET', () => {
       },
     );
     expect(a.cluster.unlinked).toBe(0);
-    // Told of its own old ID in time, it tries it, finds itself, and takes the address away.
+    // If the node learns of its old ID in time, it connects to that address, reaches itself and
+    // marks the ID noaddr.
     c.run(300);
     expect(['unknown', 'master,noaddr']).toContain(a.flagsOf(former));
   });

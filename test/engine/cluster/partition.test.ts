@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 
-/** What a client saw that wrote to A every 10 ms: the moment of the last OK and of the first refusal. */
+/** Writes to A every 10 ms, and returns the times of the last OK and of the first rejection. */
 function writeTo(
   c: TestCluster,
   forMs: number,
@@ -78,7 +78,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(texts).toEqual(['CLUSTERDOWN', 'MOVED']);
     expect(c.nowMs - healed).toBeLessThan(7_000);
     expect(epoch).toBe(7);
-    // It had gone on alone: what it wrote is not in the new history, so everything is copied.
+    // A accepted writes that the new master does not have, so it needs a full sync.
     c.runUntil(() => c.node('A').server.replication.link === 'connected', { withinMs: 10_000 });
     expect(c.trace('repl.fullresync', 'A').length).toBeGreaterThan(0);
     expect(c.node('A').ask('DBSIZE')).toBe('(integer) 1');
@@ -104,7 +104,8 @@ test.each(SEEDS)(
     c.run(9_000);
     expect(c.node('B').flagsOf(c.node('A'))).toBe('master,fail');
     c.heal();
-    // At the latest when its dialling link is a node-timeout old, or with its next SYN.
+    // The link recovers with the next SYN, or at the latest when the connection attempt is one node
+    // timeout old.
     c.runUntil(
       () =>
         c.nodes.every((node) => c.nodes.every((other) => !node.flagsOf(other).includes('fail'))),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { outboxOf } from '../../support/clusterPackets.ts';
 
-/** What the console of a node printed since `from`, without the first lines of its subscribing. */
+/** The console output of a node since `from`, without the subscription confirmations. */
 function heard(c: TestCluster, name: string, from = 0): string[] {
   const { index } = c.node(name);
   const { replies } = c.sink;
@@ -12,7 +12,10 @@ function heard(c: TestCluster, name: string, from = 0): string[] {
     .map(({ reply }) => reply.text);
 }
 
-/** Subscribes at a node's console; returns how many lines all consoles had printed by then. */
+/**
+ * Subscribes at a node's console and returns the number of lines that all consoles have printed so
+ * far.
+ */
 function listen(c: TestCluster, name: string, ...argv: string[]): number {
   c.node(name).ask(...argv);
   c.run(20);
@@ -56,7 +59,7 @@ describe('pub/sub across the bus', () => {
     c.runUntil(() => c.node('A').state === 'fail', { withinMs: 20_000 });
 
     expect(c.node('A').ask('PUBLISH', 'ch', 'x')).toBe('(integer) 0');
-    // Behind a FAIL packet it waits for the acknowledgement of that.
+    // A message sent after a FAIL packet waits for that packet's TCP acknowledgement.
     c.run(60);
     expect(heard(c, 'C', from)).toEqual([message('message', 'ch', 'x')]);
   });
@@ -70,7 +73,7 @@ describe('pub/sub across the bus', () => {
 
   test('[PB2] SPUBLISH stays in the shard; its replicas serve shard channels without READONLY', () => {
     const c = healthyCluster({ replicasPerMaster: 2 });
-    // {b} is A's.
+    // {b} belongs to A.
     listen(c, 'A/1', 'SSUBSCRIBE', 'b');
     const from = listen(c, 'A', 'SSUBSCRIBE', 'b');
 

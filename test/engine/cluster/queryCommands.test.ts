@@ -181,7 +181,7 @@ test('[CQ5] CLUSTER LINKS: both links of every peer', () => {
   expect(ends).toHaveLength(4);
   expect(links[0]).toMatchObject({ events: 'r', 'send-buffer-used': 0 });
 
-  // What the last heartbeat took is kept until the next cron.
+  // The buffer of the last heartbeat stays allocated until the next cron tick.
   const seen = new Set<unknown>();
   for (let i = 0; i < 200; i++) {
     c.run(10);

@@ -11,12 +11,12 @@ function quietNodes(c: TestCluster): string[] {
     .map((node) => node.name);
 }
 
-/** What is noted is looked at anew before every event. */
+/** Clears the cached quiet flag, so that it is recomputed before every event. */
 function forgetQuiet(c: TestCluster): void {
   for (const server of c.world.servers) if (server !== null) server.idle &= ~QUIET;
 }
 
-/** States along a run with a kill, a return without files, a stop and a cut. */
+/** Returns the states of a run with a kill, a restart without files, a pause and a partition. */
 function eventful(seed: number, beforeEach: (c: TestCluster) => void): string[] {
   const c = cluster({ seed, masters: 4, replicasPerMaster: 1, nodeTimeoutMs: 500 });
   const states: string[] = [];

@@ -10,7 +10,7 @@ function linkOf(c: TestCluster, from: string, to: string): number {
   return c.world.bus.outLink[cellOf(c, from, to)] as number;
 }
 
-/** What a heartbeat from A to B touches: of the link, of A's belief about B and of B's about A. */
+/** The state that a heartbeat from A to B touches: the link, A's view of B and B's view of A. */
 const TOUCHED: Record<string, (c: TestCluster) => [NumberTable, number]> = {
   'our end of the link': (c) => [c.world.net.words, linkOf(c, 'A', 'B') * SOCKET_WORDS],
   'its other end': (c) => [c.world.net.words, (linkOf(c, 'A', 'B') ^ 1) * SOCKET_WORDS],

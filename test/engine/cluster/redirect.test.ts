@@ -8,7 +8,7 @@ const MOVED_TO_B = /^MOVED 7365 10\.0\.0\.2:7001$/;
 function setState(c: TestCluster, name: string, state: 'ok' | 'fail'): void {
   const { cluster } = c.node(name);
   cluster.state = state;
-  // A tick would set it right again.
+  // Prevents the next cron tick from restoring the state.
   if (state === 'fail') cluster.minorityMs = 1e15;
 }
 
@@ -89,7 +89,7 @@ describe('where a command may run', () => {
   test('[RD5] migrating: a key whose time is over is missing, but it stays and counts as no miss', () => {
     const c = healthyCluster({ config: { 'enable-debug-command': 'yes' } });
     const a = c.node('A');
-    // Only who asks for a key finds that its time is over.
+    // Keys now expire only when they are accessed.
     expect(a.ask('DEBUG', 'SET-ACTIVE-EXPIRE', '0')).toBe('OK');
     expect(a.ask('SET', '{b}old', '1', 'PX', '50')).toBe('OK');
     expect(a.ask('SET', '{b}here', '1')).toBe('OK');

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { healthyCluster, type ClusterOptions, type TestCluster } from '../../support/cluster.ts';
 
 const WAITER = 50;
-/** Of key b, A's. */
+/** The slot of key b, owned by A. */
 const SLOT = 3300;
 
-/** A cluster, and what a client printed that waits for `b` at A. */
+/** Returns a cluster and the output of a client that is blocked on `b` at A. */
 function waitingCluster(options: ClusterOptions = {}): {
   readonly c: TestCluster;
   readonly printed: () => string | undefined;

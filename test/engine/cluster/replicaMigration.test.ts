@@ -10,7 +10,7 @@ function orphaned(seed: number, config: Readonly<Record<string, string>> = {}): 
   return c;
 }
 
-/** Names of the replicas that follow a node. */
+/** The names of a node's replicas. */
 function followersOf(c: TestCluster, name: string): string[] {
   const { port } = c.node(name);
   return c.nodes

@@ -4,7 +4,10 @@ import { cellOf } from '../../support/clusterPackets.ts';
 
 const CHUNK = 'x'.repeat(131_072);
 
-/** A is patient, B is frozen, and A publishes until its socket to B is full and some messages more. */
+/**
+ * A has a long node timeout and B is frozen. A publishes until its socket to B is full, then sends
+ * a few more messages.
+ */
 function overwhelmed(limit: string): TestCluster {
   const c = healthyCluster({ masters: 3 });
   const node = c.node('A');

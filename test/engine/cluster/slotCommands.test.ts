@@ -103,7 +103,7 @@ describe('[CC2] SETSLOT NODE', () => {
     expect(a.epoch).toBe(6);
     expect(a.cluster.importingFrom.size).toBe(0);
     for (const node of c.nodes) expect(node.ownerOf(16_383)).toBe(a.id);
-    // The greatest epoch is ours now: a second slot needs no further one.
+    // A now has the greatest epoch, so a second slot does not need another bump.
     a.cluster.importingFrom.set(16_382, columnOf(c.node('E')));
     expect(a.ask('CLUSTER', 'SETSLOT', '16382', 'NODE', a.id)).toBe('OK');
     expect(a.epoch).toBe(6);

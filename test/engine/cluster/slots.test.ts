@@ -14,7 +14,7 @@ import { catchUp, cellOf, deliver, packet, queuedBy, slots } from '../../support
 
 const UPDATE = 7;
 
-/** Heartbeat of B that claims these slots with this epoch, as A hears it. */
+/** Delivers to A a heartbeat in which B claims these slots with this epoch. */
 function claim(c: TestCluster, epoch: number, ...ranges: [number, number][]): void {
   deliver(c, 'A', packet(c, 'B', 'ping', { configEpoch: epoch, slotSet: slots(c, ...ranges) }));
 }
@@ -88,7 +88,8 @@ describe('claims', () => {
     expect(c.node('A').ownerOf(10_922)).toBe(c.id('B'));
     expect(isNotClaiming(cluster, 10_922)).toBe(true);
 
-    // C, restarted, claims B's slots with an old epoch: the UPDATE about B leaves the doubtful slot out.
+    // C, after a restart, claims B's slots with an old epoch. The UPDATE about B omits the slot
+    // that B no longer claims.
     const old = { configEpoch: 1, slotSet: slots(c, [10_000, 10_922]) };
     deliver(c, 'A', packet(c, 'C', 'ping', old));
     const update = queuedBy(c, 'A').find(({ message }) => message.type === UPDATE)?.message;
@@ -96,7 +97,7 @@ describe('claims', () => {
     expect(update?.subject).toBe(c.node('B').cluster.myself);
     expect(hasSlot(sets, update?.subjectSet ?? 0, 10_921)).toBe(true);
     expect(hasSlot(sets, update?.subjectSet ?? 0, 10_922)).toBe(false);
-    // And C has it now, with the lower epoch.
+    // C now owns the slot despite its lower epoch.
     expect(c.node('A').ownerOf(10_922)).toBe(c.id('C'));
     expect(isNotClaiming(cluster, 10_922)).toBe(false);
   });
@@ -129,7 +130,7 @@ describe('claims', () => {
     '[SL5] a master that lost its last slot follows the new owner, its replicas too, seed %i',
     (seed) => {
       const c = healthyCluster({ seed, replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
-      // B takes A's slots: it says so itself, in every heartbeat.
+      // B takes over A's slots and claims them in every heartbeat.
       for (const slot of ['0', '5460']) expect(c.node('A').ownerOf(Number(slot))).toBe(c.id('A'));
       const b = c.node('B');
       expect(b.ask('CLUSTER', 'DELSLOTSRANGE', '0', '5460')).toBe('OK');
@@ -142,7 +143,7 @@ describe('claims', () => {
       expect(c.node('A').log()).toContain(
         `Configuration change detected. Reconfiguring myself as a replica of ${c.id('B')}`,
       );
-      // C hears of it in B's next heartbeat.
+      // C learns of the change from B's next heartbeat.
       c.runUntil(() => c.node('C').ownerOf(0) === c.id('B'), { withinMs: 2_000 });
     },
   );
@@ -164,7 +165,7 @@ describe('claims', () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 15_000 });
     const cell = cellOf(c, 'A/1', 'A');
     const { bus } = c.world;
-    // A/1 believes that A has become a replica of B, with nobody taking A's slots.
+    // A/1 learns that A has become a replica of B, while no node has claimed A's slots.
     deliver(c, 'A/1', packet(c, 'A', 'ping', { master: c.node('B').cluster.myself, slotSet: 0 }));
     expect(bus.slaveOf[cell]).toBe(c.node('B').cluster.myself);
     catchUp(c, 'A/1');

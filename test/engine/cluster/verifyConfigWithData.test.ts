@@ -4,7 +4,7 @@ import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 const SLOT_OF_B = 3300;
 const OPTIONS = { replicasPerMaster: 0, nodeTimeoutMs: 5_000 };
 
-/** A holds a key whose slot is not its own any more, on its disk as well. */
+/** A holds a key, in memory and on disk, in a slot that it no longer owns. */
 function orphanedKey(): TestCluster {
   const c = healthyCluster(OPTIONS);
   const a = c.node('A');

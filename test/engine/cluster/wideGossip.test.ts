@@ -20,7 +20,10 @@ function wideCluster(): TestCluster {
   return c;
 }
 
-/** Columns that one heartbeat of A tells of, to somebody who knows nobody or to a node. */
+/**
+ * The columns of the nodes that one heartbeat from A gossips about. By default the receiver is an
+ * unknown node.
+ */
 function toldBy(c: TestCluster, to = -1): number[] {
   const [{ entries, entriesEnd }] = buildHeartbeat(c.world, c.node('A').server, 0, to);
   const columns: number[] = [];

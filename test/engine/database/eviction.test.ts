@@ -11,7 +11,7 @@ function withEviction(options: OneServerOptions = {}): OneServer {
   return oneServer({ extensions: [evictionExtension], ...options });
 }
 
-/** Bounds memory to what is used now, and `more` bytes. */
+/** Sets maxmemory to the current usage plus `more` bytes. */
 function bound(server: OneServer, policy: string, more = 0): void {
   server.command('CONFIG', 'SET', 'maxmemory-policy', policy);
   server.command('CONFIG', 'SET', 'maxmemory', String(usedMemory(server.server) + more));

@@ -11,7 +11,10 @@ import { KeyRecord } from '../../../src/engine/keyspace/KeyRecord.ts';
 import { packRecords } from '../../../src/engine/keyspace/packRecords.ts';
 import { healthyCluster } from '../../support/cluster.ts';
 
-/** A cluster that is written to for some seconds, a copy of it at each, and the states that it went through. */
+/**
+ * Writes to a cluster for a few seconds. Returns a copy of the world for each second and the states
+ * that it went through.
+ */
 function written() {
   const c = healthyCluster({ masters: 2, replicasPerMaster: 1 });
   const ask = (...words: string[]): void => {

@@ -1,4 +1,4 @@
-/** What is counted of a keyspace, when it has been emptied, filled and short of room before. */
+/** Tests keyspace accounting after the keyspace has been emptied, refilled or out of memory. */
 import { expect, test } from 'vitest';
 import { evictionExtension } from '../../../src/engine/database/evictionExtension.ts';
 import { usedMemory } from '../../../src/engine/database/snapshot.ts';

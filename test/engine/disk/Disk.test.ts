@@ -166,7 +166,7 @@ test('[DK2] the second power cut leaves what was synced since the first', () => 
   expect(unsyncedBytes(world, 0, path)).toBe(12);
   losePower(world, 0);
   expect(fileSize(world, 0, path)).toBe(6);
-  // Written over, it is another file.
+  // Overwriting creates a new file.
   writeFile(world, 0, path, value('new'));
   expect(fileSize(world, 0, path)).toBe(3);
 });

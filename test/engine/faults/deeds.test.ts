@@ -9,7 +9,7 @@ const MISCONF =
 const HOUR_MS = 3_600_000;
 const SAVES = { config: { save: '3600 1' } };
 
-/** `INFO` of a node as it would answer now. */
+/** The current value of a node's `INFO` field. */
 function info(c: TestCluster, name: string, field: string): string {
   return new RegExp(`${field}:(.*?)\\r`).exec(c.node(name).ask('INFO', 'everything'))?.[1] ?? '';
 }

@@ -8,7 +8,7 @@ import { strangers, type TestCluster } from '../../support/cluster.ts';
 const alone = (config: Record<string, string> = {}): TestCluster =>
   strangers(1, { config: { 'cluster-enabled': 'no', save: '', ...config } });
 
-/** Null: the node has taken them and started again. */
+/** Returns null if the node accepted the files and restarted. */
 function give(c: TestCluster, files: readonly GivenFile[]): string | null {
   const given = giveInput(c.world, { type: 'files.give', node: 0, files });
   c.run(500);

@@ -32,7 +32,7 @@ function sorted(facts: unknown): unknown {
   return { slots: new Map([...slots].sort(([a], [b]) => a - b)), timed };
 }
 
-/** Memory of a database that was never overwritten, with the same content and as large tables. */
+/** The memory usage of a freshly built database with the same content and table sizes. */
 function weighedAnew(db: Database): number {
   const fresh = new Database(0, true);
   fresh.keyBuckets = db.keyBuckets;
@@ -55,7 +55,7 @@ test('counts by slot and of expiries, and memory, always agree with the records,
         else if (what === 'delete') db.delete(`k${key}`);
         else {
           const copy = db.copy();
-          // Either of the two goes on: what the other shows must not change.
+          // Continue with either the original or the copy. The other must not change.
           const [kept, goesOn] = value % 2 === 0 ? [db, copy] : [copy, db];
           copies.push({ db: kept, content: content(kept) });
           db = goesOn;

@@ -16,7 +16,10 @@ const steps = array(
   { maxLength: 120 },
 );
 
-/** Counted from nothing: the same content put into a new hash of the same encoding. */
+/**
+ * Builds a new hash with the same content and encoding, so that its sizes are computed from
+ * scratch.
+ */
 function recounted(hash: Hash): Hash {
   const limits = hash.encoding === 'listpack' ? LIMITS : { entries: 0, value: 0 };
   return Hash.of(hash.flat(), limits);
@@ -27,7 +30,7 @@ function judge(hash: Hash, model: ReadonlyMap<string, string>): void {
   const bytes = hash.listpack();
   const pairs = Array.from({ length: hash.size }, (_, i) => flat.slice(i * 2, i * 2 + 2));
   const again = recounted(hash);
-  // Only the order of a packed hash is told.
+  // Only a listpack hash has a defined order.
   const inOrder = bytes === null ? flat : [...model].flat();
 
   expect(flat).toEqual(inOrder);
@@ -81,7 +84,9 @@ test('a field too many or a text too long makes it a hash table for good', () =>
   expect(hash.listpack()).toBeNull();
 });
 
-/** Captured from 7.0.15: bytes of a DUMP less its frame, and what a copy adds to used_memory. */
+/**
+ * Captured from 7.0.15: the DUMP size without its framing, and the used_memory that a copy adds.
+ */
 const CAPTURED: readonly (readonly [flat: readonly string[], rdb: number, memory: number])[] = [
   [['a', '1'], 13, 32],
   [Array.from({ length: 512 }, (_, i) => [`field${i}`, String(i)]).flat(), 3414, 7184],

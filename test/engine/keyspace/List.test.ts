@@ -4,7 +4,7 @@ import { Database } from '../../../src/engine/keyspace/Database.ts';
 import { NO_EXPIRE } from '../../../src/engine/keyspace/Entry.ts';
 import { List } from '../../../src/engine/keyspace/List.ts';
 
-/** One change, as the list and as a plain array make it. */
+/** One mutation, applied to both the list and a plain array. */
 type Change = (list: List, model: string[], element: string, at: number, count: number) => void;
 
 const CHANGES: readonly Change[] = [
@@ -77,7 +77,7 @@ test('a list does what an array does, and its copies are not touched by later ch
       for (const { change, element, at, count, isCopied } of all) {
         (CHANGES[change] as Change)(list, model, element, at, count);
         if (!isCopied) continue;
-        // Either side may go on.
+        // Continue with either the original or the copy.
         const twin = list.copy();
         kept.push({ copy: count % 2 === 0 ? twin : list, model: model.slice() });
         if (count % 2 !== 0) list = twin;
@@ -120,7 +120,10 @@ test('a copy costs next to nothing and changing it clones little', () => {
   expect(twin.get(0)).toBe('more');
 });
 
-/** Changes of a list, then nodes, bytes of their listpacks and RDB bytes as DEBUG OBJECT of 7.0.15 shows. */
+/**
+ * Mutations of a list, with the node count, listpack bytes and RDB bytes that DEBUG OBJECT reports
+ * on 7.0.15.
+ */
 const numbered = Array.from({ length: 500 }, (_, i) => `element:${String(i + 1).padStart(6, '0')}`);
 const LARGE = 'x'.repeat(2000);
 const positionOf = (list: List, element: string): number => [...list.entries()].indexOf(element);

@@ -6,7 +6,7 @@ const keyOf = (n: number): string => String.fromCharCode(n >> 8, n & 0xff);
 const pairsOf = (model: Map<string, number>): [string, number][] =>
   [...model].toSorted(([a], [b]) => (a < b ? -1 : 1));
 
-/** Sets or deletes a run of keys, in the map of that number or in a new copy of it. */
+/** Sets or deletes a range of keys, in the map with that index or in a new copy of it. */
 const STEP = fc.record({
   from: fc.nat(900),
   count: fc.nat(300),
@@ -36,7 +36,7 @@ test('it and each of its copies hold what a sorted list would', () => {
   );
 });
 
-/** Everything that a map can be asked, about itself and around one key. */
+/** The results of every query on a map, both global and around one key. */
 function toldBy(map: OrderedMap<number>, probe: string): string {
   const listed = (from: string): unknown => map.list((value, key) => [key, value], Infinity, from);
   const down: string[] = [];

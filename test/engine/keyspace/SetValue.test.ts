@@ -27,7 +27,7 @@ function judge(set: SetValue, model: ReadonlySet<string>): void {
   expect(new Set(list)).toEqual(model);
   expect(list).toEqual(inOrder);
   expect([set.size, list.length]).toEqual([model.size, model.size]);
-  // An intset keeps the width of a member that is gone.
+  // An intset keeps its width after its widest member is removed.
   expect(set.memoryBytes).toBeGreaterThanOrEqual(again.memoryBytes);
   expect(set.rdbBytes).toBeGreaterThanOrEqual(isPacked ? 0 : again.rdbBytes);
 }
@@ -91,7 +91,9 @@ test('integers out of a file stay packed if they are few enough', () => {
   expect(table.list().sort()).toEqual(integers(5));
 });
 
-/** Captured from 7.0.15: bytes of a DUMP less its frame, and what a copy adds to used_memory. */
+/**
+ * Captured from 7.0.15: the DUMP size without its framing, and the used_memory that a copy adds.
+ */
 const CAPTURED: readonly (readonly [members: readonly string[], rdb: number, memory: number])[] = [
   [['1'], 11, 32],
   [Array.from({ length: 512 }, (_, i) => String(i * 1000)), 2058, 2576],

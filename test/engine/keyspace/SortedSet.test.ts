@@ -33,7 +33,10 @@ interface Step {
   readonly many: number;
 }
 
-/** Few members and scores, so that they meet; `many` members are added at once to fill chunks. */
+/**
+ * Uses few members and scores, so that they collide. `many` members are added at once to fill
+ * chunks.
+ */
 function steps(members: number): Arbitrary<Step[]> {
   return array(
     record({
@@ -46,7 +49,7 @@ function steps(members: number): Arbitrary<Step[]> {
   );
 }
 
-/** Runs steps on both sides; what either says of ranks and counts is collected. */
+/** Runs the steps on the set and on the model, and passes the ranks and counts of both to `ask`. */
 function run(
   list: readonly Step[],
   limits: PackedLimits,
@@ -138,7 +141,7 @@ test('made anew from pairs it takes the small encoding if it fits, and refuses a
   set.packIfSmall({ entries: 2, value: 64 });
   expect(set.encoding).toBe('skiplist');
   set.packIfSmall(LIMITS);
-  // A listpack holds whole numbers without their sign of zero.
+  // A listpack stores integral scores as integers, so -0 loses its sign.
   expect([set.encoding, Object.is(set.score('c'), 0)]).toEqual(['listpack', true]);
   expect(
     SortedSet.of([
@@ -177,7 +180,9 @@ test('a rank is found whether the chunks have just changed or not', () => {
   expect(wrong).toEqual([]);
 });
 
-/** Captured from 7.0.15: bytes of a DUMP less its frame, and what a copy adds to used_memory. */
+/**
+ * Captured from 7.0.15: the DUMP size without its framing, and the used_memory that a copy adds.
+ */
 const CAPTURED: readonly (readonly [
   what: string,
   make: () => SortedSet,

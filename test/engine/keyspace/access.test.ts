@@ -17,7 +17,8 @@ describe('the LRU clock', () => {
 
     expect(lruClock(before)).toBe(WRAP - 10);
     expect(lruClock(before + 20)).toBe(10);
-    // LRU_CLOCK_MAX is one less than the values there are: a second is lost at the wrap.
+    // LRU_CLOCK_MAX is one less than the number of clock values, so a second is lost at the
+    // wraparound.
     expect(idleSeconds(lruClock(before), before + 20)).toBe(19);
     expect(idleSeconds(lruClock(before), before + 5)).toBe(5);
   });

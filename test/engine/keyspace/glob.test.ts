@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { matchGlob, passesPattern } from '../../../src/engine/keyspace/glob.ts';
 
-/** Answers of the compiled `stringmatchlen` of 7.0.15. */
+/** Results of the compiled `stringmatchlen` of 7.0.15. */
 describe('a pattern', () => {
   test.each([
     ['h?llo', 'hello', true],
@@ -15,16 +15,17 @@ describe('a pattern', () => {
     ['[\\]]', ']', true],
     ['\\*', '*', true],
     ['\\*', 'a', false],
-    // No star takes nothing of nothing, but one may end a pattern where the text has ended.
+    // A star does not match the empty string, but trailing stars match once the text has been
+    // consumed.
     ['*', '', false],
     ['', '', true],
     ['a**', 'a', true],
-    // A class without an end ends with the pattern.
+    // An unterminated character class ends with the pattern.
     ['[ab', 'b', true],
     ['[^', 'b', true],
     ['[', 'b', false],
     ['a\\', 'a\\', true],
-    // Bytes from 0x80 are negative: the range goes round by zero.
+    // Bytes from 0x80 up are negative, so the range passes through zero.
     ['[\xe9-b]', 'a', true],
     ['[\xe9-b]', 'c', false],
   ])('%j and %j: %s', (pattern, text, isMatch) => {

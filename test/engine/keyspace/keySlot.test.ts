@@ -3,7 +3,7 @@ import { assert as check, property, string } from 'fast-check';
 import { expect, test } from 'vitest';
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
 
-/** What CLUSTER KEYSLOT of a real server answered. */
+/** CLUSTER KEYSLOT replies from a real server. */
 const VECTORS: readonly (readonly [string, number])[] = [
   ['123456789', 12739],
   ['foo', 12182],
@@ -28,7 +28,7 @@ test('agrees with the clients’ implementation on keys with at most one tag', (
   const word = string({ maxLength: 40 }).map((text) => text.replace(/[{}]/g, '.'));
   check(
     property(word, word, word, (a, b, c) => {
-      // The client library takes an empty tag for a tag; Redis does not.
+      // The client library treats empty braces as a hash tag, but Redis does not.
       const key = `${a}{.${b}}${c}`;
       expect([keySlot(key), keySlot(a)]).toEqual([calculateSlot(key), calculateSlot(a)]);
     }),

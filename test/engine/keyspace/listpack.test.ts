@@ -11,7 +11,8 @@ const hex = (text: string): string => Buffer.from(text, 'latin1').toString('hex'
 
 describe('a listpack', () => {
   test('has the bytes that DUMP of a real server shows', () => {
-    // HSET h a 1 b -5 c hello d 100000 e 12345678901 (redis 7.0.15): the payload behind its type and length.
+    // HSET h a 1 b -5 c hello d 100000 e 12345678901 (redis 7.0.15): the payload after its type and
+    // length.
     const fields = ['a', '1', 'b', '-5', 'c', 'hello', 'd', '100000', 'e', '12345678901'];
     expect(hex(encodeListpack(fields))).toBe(
       '31000000' +

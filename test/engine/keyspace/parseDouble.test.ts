@@ -2,7 +2,7 @@ import { assert as check, bigInt, double, integer, property } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseBound, parseDouble } from '../../../src/engine/keyspace/parseDouble.ts';
 
-/** Captured from 7.0.15: what ZADD refuses as a score. */
+/** Captured from 7.0.15: scores that ZADD rejects. */
 const REFUSED = [
   '0x1p-1075',
   '1e400',

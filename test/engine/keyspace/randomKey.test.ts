@@ -19,7 +19,7 @@ test.each([1, 30, 97, 1500])('each of %i keys is equally likely', (size) => {
     const key = randomKey(map, draw);
     hits.set(key, (hits.get(key) ?? 0) + 1);
   }
-  // Chi-square: its mean is size - 1, its deviation the root of twice that.
+  // The chi-square statistic has a mean of size - 1 and a variance of twice that.
   let chi = 0;
   for (const key of map.keys()) chi += ((hits.get(key) ?? 0) - each) ** 2 / each;
 

@@ -10,7 +10,7 @@ function written(value: ByteString, isCompressed = true): string {
   return out.takeAll().join('');
 }
 
-/** Bytes that no compression shortens. */
+/** Incompressible bytes. */
 function noise(length: number): string {
   let state = 1;
   return Array.from({ length }, () => {

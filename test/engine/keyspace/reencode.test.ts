@@ -57,7 +57,7 @@ describe('a collection that is loaded', () => {
     expect(loaded.encoding).toBe(encoding);
     expect(loaded.size).toBe(value.size);
     expect(value.encoding).toBe(before);
-    // What need not change stays shared with the copy it came from.
+    // A value that needs no conversion stays shared with its source.
     expect(loaded === value).toBe(encoding === before);
   });
 

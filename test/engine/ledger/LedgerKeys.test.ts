@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { KeyField, LedgerKeys } from '../../../src/engine/ledger/LedgerKeys.ts';
 
-/** Low and high numbers stand in different places; 65536 is the first of the high ones. */
+/** Low and high key numbers are stored separately. 65536 is the first high one. */
 const KEYS = [0, 31, 32, 1000, 65_535, 65_536, 65_567, 9_999_999];
 
 test.each(KEYS)('key %i keeps its numbers apart from its neighbours', (key) => {

@@ -1,4 +1,4 @@
-/** Slots that are moved as redis-cli does it: whoever wrote to them has lost nothing. */
+/** No writes count as lost when slots are migrated the way redis-cli does it. */
 import { expect, test, vi } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import type { World } from '../../../src/engine/index.ts';
@@ -19,7 +19,7 @@ test('writes of programs are kept when their slot goes to another master, and on
   const ledger = () => summarizeLedger(bench.world.world as World);
   for (const key of ['foo2', '{foo2}b', 'bar']) expect(say(0, `SET ${key} 1`)).toBe('+OK\r\n');
   bench.run(3_000);
-  // One that is not settled when the slot goes.
+  // This write is still pending when the slot migrates.
   say(0, 'SET foo2 2');
   const [a, b] = [0, 1].map((node) => say(node, 'CLUSTER MYID').split('\r\n')[1]);
   say(1, `CLUSTER SETSLOT ${SLOT} IMPORTING ${a}`);

@@ -1,4 +1,6 @@
-/** What a server reads from its files when it starts again is not lost, whoever wrote it. */
+/**
+ * Writes that a server reloads from its files on restart are not lost, whichever client made them.
+ */
 import { expect, test, vi } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import type { World } from '../../../src/engine/index.ts';
@@ -21,7 +23,7 @@ function write(bench: LiveBench, program: OutsideProgram, from: number, to: numb
   }
 }
 
-/** Keys that are there again. */
+/** The number of keys that were restored. */
 function keysLeft(bench: LiveBench): number {
   return Number(bench.connect().ask('DBSIZE\r\n').slice(1));
 }

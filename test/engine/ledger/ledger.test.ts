@@ -1,4 +1,6 @@
-/** The ledger against a brute-force comparison: every acknowledged write looked up in the surviving data. */
+/**
+ * Compares the ledger with a brute-force search for every acknowledged write in the surviving data.
+ */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { observeWrites, writeObserver } from '../../../src/engine/clients/writeObserver.ts';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
@@ -6,10 +8,10 @@ import { copyWorld, hashWorld, runEvents } from '../../../src/engine/index.ts';
 import { runWorld, type RunningWorld } from '../../support/engine/runWorld.ts';
 import { storedWrite } from '../../../src/engine/ledger/staleReads.ts';
 
-// On a busy machine.
+// Allows for a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
-/** Every acknowledgement, as clients saw it: write and key. */
+/** The write number and key of every acknowledgement that clients received. */
 let acked: [number, number][] = [];
 const ledger = { ...writeObserver.current };
 
@@ -27,7 +29,10 @@ beforeEach(() => {
 });
 afterEach(() => observeWrites(ledger));
 
-/** Keys are so many that no write overwrites another: each acknowledged one is there or lost. */
+/**
+ * The key space is so large that writes do not overwrite each other, so each acknowledged write is
+ * either present or lost.
+ */
 const UNIQUE = { keySpace: 10_000_000, valueBytes: 16 };
 
 function survivors({ world }: RunningWorld): number {
@@ -45,7 +50,7 @@ function expectSame(run: RunningWorld): void {
   run.quiet();
   const summary = summarizeLedger(run.world);
   const kept = survivors(run);
-  // A key may be drawn twice after all: those few are not comparable.
+  // A key can still be picked twice. Those few writes cannot be compared.
   const twice = acked.length - new Set(acked.map(([, key]) => key)).size;
   expect(summary.acked).toBe(acked.length);
   expect(summary.safe + summary.lost).toBe(summary.acked);
@@ -136,7 +141,7 @@ describe('what is no loss', () => {
     const reading = { readPercent: 50, readFromReplicas: true, keySpace: 20 };
     const run = runWorld({ seed: 10, workload: reading });
     run.give({ type: 'link.slow', from: [0, 1, 2], to: [3, 4, 5], addedUs: 50_000 });
-    // Replicas are listed once their master's first PING has shown them an offset.
+    // Replicas are listed once their master's first PING has given them a nonzero offset.
     run.run(20);
     expect(summarizeLedger(run.world).staleReads).toBeGreaterThan(50);
 

@@ -1,4 +1,4 @@
-/** What the checkers make of keys on their way from master to master. */
+/** Tests how the checkers treat keys that are migrating between masters. */
 import { expect, test } from 'vitest';
 import { judgeAtRest, summarizeLedger } from '../../../src/engine/index.ts';
 import { checkStrayKeys } from '../../../src/engine/checkers/strayKeys.ts';
@@ -27,7 +27,7 @@ test('writes to keys that move there and back are safe, every one', () => {
   c.input({ type: 'workload.set', workload: WORKLOAD });
   c.run(2_000);
   move(c, 0, 1);
-  // redis-cli begins only where all agree.
+  // redis-cli starts a migration only when all nodes agree on the configuration.
   c.run(5_000);
   move(c, 1, 0);
   c.input({ type: 'workload.set', workload: NO_WORKLOAD });

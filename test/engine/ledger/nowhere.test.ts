@@ -1,4 +1,7 @@
-/** Servers that come back one by one without their files, until there is no cluster: nobody serves what is lost. */
+/**
+ * Servers restart one by one without their files until no cluster remains, so no node serves the
+ * slots of the lost writes.
+ */
 import { expect, test, vi } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import type { World } from '../../../src/engine/index.ts';
@@ -28,7 +31,8 @@ test('writes of programs are lost with the last copy, though no slot has an owne
     return [whileDown, ledger().lost];
   });
 
-  // Each has a copy left at first. The last one is lost as soon as its node is killed.
+  // At first each write survives on another node. The last write is lost as soon as its node is
+  // killed.
   expect(lost).toEqual([
     [0, 0],
     [0, 0],
@@ -51,7 +55,7 @@ test('so are those of the workload', () => {
   const { acked, safe, lost, lostByReason } = summarizeLedger(run.world);
 
   expect(lost).toBeGreaterThan(500);
-  // What had been overwritten before was kept until then.
+  // Writes that had already been overwritten count as safe.
   expect(safe + lost).toBe(acked);
   expect(Object.keys(lostByReason)).toEqual(['emptyRestart']);
 });

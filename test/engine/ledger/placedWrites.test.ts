@@ -1,4 +1,4 @@
-/** Recorded traffic in the ledger, against a brute-force search of the surviving data. */
+/** Compares the ledger for recorded traffic with a brute-force search of the surviving data. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import { observeWrites, writeObserver } from '../../../src/engine/clients/writeObserver.ts';
@@ -15,7 +15,7 @@ vi.setConfig({ testTimeout: 120_000 });
 const CLIENTS = 12;
 const PER_SECOND = 600;
 
-/** Every command adds an element of its own somewhere: to a set, a list or a hash, or makes a key. */
+/** Every command adds a unique element to a set, list or hash, or creates a key. */
 function traffic(seconds: number): ReplayCommand[] {
   return Array.from({ length: seconds * PER_SECOND }, (_, i) => {
     const key = `k${i % 50}`;
@@ -29,7 +29,7 @@ function traffic(seconds: number): ReplayCommand[] {
   });
 }
 
-/** Places in the recording of the commands that were acknowledged. */
+/** The indexes in the recording of the acknowledged commands. */
 function listen(run: () => RunningWorld): number[] {
   const before = writeObserver.current;
   const acked: number[] = [];

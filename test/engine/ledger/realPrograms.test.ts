@@ -1,4 +1,4 @@
-/** Writes of programs outside and of consoles, whose values name nobody. */
+/** Tests writes from external clients and consoles, whose values do not identify the write. */
 import { describe, expect, test, vi } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import type { World } from '../../../src/engine/index.ts';
@@ -19,7 +19,7 @@ describe('writes of a real program', () => {
     program.ask('SET a 1\r\nGET a\r\nINCR a\r\nLPUSH a x\r\nSADD s x\r\nSADD s x\r\nPING\r\n');
     bench.run(2_000);
 
-    // LPUSH was refused: a is no list. The second SADD changed nothing.
+    // LPUSH failed because `a` is not a list. The second SADD changed nothing.
     expect(ledgerOf(bench)).toMatchObject({ acked: 3, safe: 3, lost: 0, atRisk: 0 });
   });
 
@@ -42,7 +42,7 @@ describe('writes of a real program', () => {
     const program = bench.connect();
     program.ask('PING\r\n');
     program.send('SET a 1\r\n');
-    // Executed, but its answer does not leave: the program is gone.
+    // The write is executed, but the client disconnects before the reply is sent.
     bench.run(0.02);
     program.close('gone');
     bench.run(100);
@@ -64,7 +64,7 @@ describe('writes of a real program', () => {
     expect(ledgerOf(bench)).toMatchObject({ acked: 6, safe: 1, lost: 0, atRisk: 5 });
 
     bench.give({ type: 'link.heal', fault: 'all' });
-    // It goes on holding them until it has copied its successor.
+    // The old master holds the writes until it has synced from the new master.
     bench.run(12_000);
     expect(ledgerOf(bench)).toMatchObject({ acked: 6, safe: 1, lost: 5, atRisk: 0 });
     expect(ledgerOf(bench).lostByReason).toEqual({ minorityMaster: 5 });
@@ -112,6 +112,6 @@ test('the workload of a master that is cut off is at risk until it is lost', () 
   const after = summarizeLedger(run.world);
   expect(after.atRisk).toBe(0);
   expect(after.lost).toBeGreaterThan(100);
-  // A few that were overwritten on the way are not told apart.
+  // The ledger cannot distinguish the few writes that were overwritten meanwhile.
   expect(Math.abs(after.lost - atRisk)).toBeLessThan(after.lost / 20);
 });

@@ -1,4 +1,4 @@
-/** Client libraries send again what was not answered: an older write can be executed after a newer one. */
+/** Client libraries resend unanswered commands, so an older write can execute after a newer one. */
 import { expect, test } from 'vitest';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';

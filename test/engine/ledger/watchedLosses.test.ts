@@ -1,4 +1,4 @@
-/** What Sentinels' masters accepted and nobody has: each loss by the name of what led to it. */
+/** Checks the reason recorded for each acknowledged write that a Sentinel deployment loses. */
 import { expect, test } from 'vitest';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { WATCHED } from '../../../src/scenarios/watched.ts';
@@ -16,7 +16,7 @@ const FAILOVER: WorldInput = {
   follow: false,
 };
 
-/** Inputs at their seconds, with clients that stay where they are connected. */
+/** Applies the inputs at their times, with clients that keep their existing connections. */
 function lossesOf(story: readonly (readonly [second: number, input: WorldInput])[]): object {
   const run = new WatchedRun({
     topology: WATCHED.topology,
@@ -56,7 +56,7 @@ test('one that was stopped long ago has not woken up replaced', () => {
   expect(lossesOf(story)).toEqual({ replacedMaster: true });
 });
 
-// Healed, it is still written to until Sentinels make it a replica.
+// After the partition heals, the old master accepts writes until the Sentinels demote it.
 test('a master is cut off from everybody but its clients', () => {
   const others = [...REPLICAS, ...SENTINELS];
 

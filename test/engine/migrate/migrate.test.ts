@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 
-/** Slot of `{b}…`: A's. */
+/** The slot of `{b}…`, owned by A. */
 const SLOT = '3300';
 const KEYS = ['{b}1', '{b}2', '{b}3'];
 
-/** Three keys of a slot that goes from A to B. */
+/** A cluster with three keys in a slot that is migrating from A to B. */
 function opened(): TestCluster {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [a, b] = [c.node('A'), c.node('B')];

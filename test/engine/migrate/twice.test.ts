@@ -1,4 +1,4 @@
-/** MIGRATE between two servers without Cluster, again and again over one connection. */
+/** Tests repeated MIGRATE calls between two standalone servers over one cached connection. */
 import { expect, test } from 'vitest';
 import { strangers, type TestCluster } from '../../support/cluster.ts';
 
@@ -52,7 +52,7 @@ test('[MG3] a database that was refused is refused again', () => {
   expect(movers.move('a', 2)).toBe('OK');
   for (const key of ['b', 'c']) expect(movers.move(key, 99)).toBe(BAD_DB);
   expect(movers.move('d', 2)).toBe('OK');
-  // The target restored in the database that was selected before.
+  // The target restored the key into the previously selected database.
   expect(movers.there.toSorted()).toEqual(['2:a', '2:b', '2:c', '2:d']);
 });
 

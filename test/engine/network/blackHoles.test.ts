@@ -19,7 +19,7 @@ test.each([
     w.heal();
     w.run(20_000);
     expect(w.story('b')).toEqual(['data one', 'data two']);
-    // Where the wheel stood at the start makes the difference.
+    // The error depends on the timer wheel's initial position.
     const lateMs = (w.momentOf('b', 'data') - start) / 1000 - atMs;
     expect(Math.abs(lateMs)).toBeLessThan(8 + atMs * 0.02);
   },

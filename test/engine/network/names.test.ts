@@ -9,7 +9,7 @@ function watched(): WatchedRun {
   return new WatchedRun(GUARDED).to(4_000);
 }
 
-/** Where a replica thinks its master to be, and how it stands with it. */
+/** A replica's configured master host and the state of its replication link. */
 function linkOf({ world }: WatchedRun, node: number): string {
   const { masterHost, link } = world.servers[node]?.replication ?? {};
   return `${masterHost} ${link}`;
@@ -36,7 +36,7 @@ describe('names of machines', () => {
     expect(linkOf(run, A1)).toBe('a connected');
 
     run.give({ type: 'name.lose', node: A, answerUs: 0 }).to(6_000);
-    // Who is connected asks for no name.
+    // A connected replica does not resolve the name again.
     expect(linkOf(run, A1)).toBe('a connected');
     run.type(A1, 'REPLICAOF no one').to(6_200).type(A1, 'REPLICAOF a 7000').to(8_000);
     expect(linkOf(run, A1)).toBe('a connect');

@@ -8,7 +8,7 @@ function dial(w: Wires, ip: string, port = PORT): void {
   connect(w.world, w.a, ip, port, { role: 1, ref: 0, noDelay: true, atUs: w.world.nowUs });
 }
 
-/** Host b has another IP from now on. */
+/** Changes the IP address of host b. */
 function moveB(w: Wires, ip: string): void {
   w.world.hosts = w.world.hosts.map((host) => (host.index === 1 ? { ...host, ip } : host));
 }

@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { SOCKET_BUFFER_BYTES } from '../../../src/engine/network/sockets.ts';
 import { wires, type Wires } from '../../support/wires.ts';
 
-/** A connection on which each side has answered the other at once, as on a bus link: acknowledgements wait. */
+/**
+ * A connection on which each side has replied immediately, as on a bus link, so ACKs are delayed.
+ */
 function conversation(w: Wires, noDelay: boolean): number {
   const socket = w.connect(noDelay);
   for (let i = 0; i < 3; i++) {

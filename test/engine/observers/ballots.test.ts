@@ -1,4 +1,4 @@
-/** Votes on their way between Sentinels are told from everything else that these ask each other. */
+/** Votes in flight between Sentinels must be distinguished from their other requests. */
 import { expect, test } from 'vitest';
 import { fillFrame, runEvents } from '../../../src/engine/index.ts';
 import { ballotKind } from '../../../src/engine/observers/ballots.ts';
@@ -7,7 +7,7 @@ import { WATCHED } from '../../../src/scenarios/watched.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 const MASTER = 0;
-/** Shorter than any flight. */
+/** Shorter than the latency of any packet. */
 const LOOK_US = 150;
 const WANTS = { beliefs: false, slots: false, packets: true, seenBy: -1 };
 const CLOCK = { headUs: 0, pace: 1, behind: false, playing: false };
@@ -27,7 +27,7 @@ function flights({ world }: WatchedRun): readonly Flight[] {
   });
 }
 
-/** Each flight of these kinds in the election, in the order in which they were first seen. */
+/** The packets of these kinds during the election, in the order in which they first appeared. */
 function ballotsAfterKill(kinds: readonly number[]): readonly string[] {
   const run = new WatchedRun({ topology: WATCHED.topology, config: WATCHED.config }).to(14_000);
   const seen = new Set<string>();

@@ -1,4 +1,4 @@
-/** Each reason of the table is made to happen; the page must name it, and nothing else, as the cause. */
+/** Provokes each cause in the table, and checks that the page names that cause and no other. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { sha256 } from '../../../src/base/sha256.ts';
 import { CAUSE_IDS, CAUSE_ROWS, type CauseId } from '../../../src/protocol/causes/causes.table.ts';
@@ -24,7 +24,7 @@ function addressOf(run: WatchedRun, node: number): string {
   return `${card?.ip} ${card?.port}`;
 }
 
-/** Its replicas come back, and are looked at anew. */
+/** Disconnects the replicas, which then reconnect and repeat the handshake. */
 function dropReplicas(run: WatchedRun): WatchedRun {
   return run.type(0, 'CLIENT KILL TYPE replica');
 }
@@ -35,7 +35,7 @@ const HASHED = { 'user default': `on #${sha256('pw')} ~* &* +@all`, masterauth: 
 const IDLE = { workload: { clients: 0 } };
 const BIG = { workload: { valueBytes: 4_096, ratePerSecond: 2_000, readPercent: 0 } };
 
-/** A with two replicas, 1 and 2, and three Sentinels that find it down after 2 s. */
+/** Master A with replicas 1 and 2, and three Sentinels that mark it down after 2 s. */
 function guarded(config: WatchedOptions['config'] = {}, sentinels = {}): WatchedRun {
   const { topology } = GUARDED;
   const counts = { count: 3, quorum: 2, downAfterMs: 2_000, ...sentinels };
@@ -53,20 +53,20 @@ function tellSentinels(run: WatchedRun, line: string): WatchedRun {
   return run;
 }
 
-/** Its replicas may never be promoted, and the Sentinels know that when it dies. */
+/** No replica is eligible for promotion, and the Sentinels know this before the master fails. */
 function withoutCandidates(): WatchedRun {
   const run = guarded().to(12_000);
   for (const node of REPLICAS) run.type(node, 'CONFIG SET replica-priority 0');
   return run.to(24_000).kill(0).to(28_000);
 }
 
-/** The same line at the same console, time and again: a program that learns nothing. */
+/** Repeats a command at one console, like a client that ignores errors. */
 function insist(run: WatchedRun, node: number, line: string): WatchedRun {
   for (let ms = 8_000; ms < 12_000; ms += 250) run.to(ms).type(node, line);
   return run.to(12_000);
 }
 
-/** A: node 0, its first replica A/1: node 1 outside Cluster, else node 3. */
+/** A is node 0. Its first replica, A/1, is node 3 in Cluster mode and node 1 otherwise. */
 const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
   followsItself: () => {
     const run = plain().to(3_000);
@@ -90,7 +90,7 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
     ),
   needlessMasterauth: () => plain({ masterauth: 'secret' }).to(5_000),
   masterLoading: () => {
-    // By parts, so that it answers in between.
+    // Load in chunks, so that the server replies in between.
     const parts = { 'loading-process-events-interval-bytes': '1024' };
     const run = plain({ ...parts, 'key-load-delay': '20000', save: '1 1' })
       .to(8_000)
@@ -287,7 +287,7 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
   },
 };
 
-/** The beginning of the row's own words, up to the first name. */
+/** The start of the cause's message, up to the first placeholder. */
 function wordsOf(id: CauseId): string {
   return ENGLISH_CAUSES[id].why.replace(/^\{\{\w+\}\} /, '').split(' {{')[0] ?? '';
 }
@@ -296,7 +296,8 @@ describe('the page names', () => {
   test.each(Object.entries(SITUATIONS))('%s', (id, happen) => {
     const told = toldByPage(happen());
 
-    // The master hangs up, and the replica is back within milliseconds: only the list can tell of it.
+    // The master closes the connection and the replica reconnects within milliseconds, so only the
+    // event list can show it.
     const said = id === 'outputOverflow' ? told.events : `${told.story}\n${told.panel}`;
     expect(said).toContain(wordsOf(id as CauseId));
     expect(`${told.story}${told.panel}${told.events}`).not.toMatch(/\{\{|undefined/);

@@ -1,4 +1,4 @@
-/** Two disks are full at once: the one that the copy goes by way of is to blame. */
+/** When two disks are full, the cause is the disk that the full sync uses. */
 import { expect, test } from 'vitest';
 import { WatchedRun } from '../../support/watchedRun.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Why a replica of a Cluster does not stand for election, and why a master refuses it a vote: each reason of the
- * table is made to happen, and the page must name it.
+ * Provokes each reason why a Cluster replica does not start an election or a master denies its
+ * vote, and checks that the page names it.
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
@@ -16,7 +16,7 @@ import { startWords } from '../../support/startWords.ts';
 
 beforeAll(startWords);
 
-/** Three masters and a replica of each: A and B vote about C/1. */
+/** Three masters with a replica each. A and B vote in the election of C/1. */
 const [A, B, C, A1, B1, C1] = [0, 1, 2, 3, 4, 5] as const;
 const OTHERS = [A, B, A1, B1];
 /** Joins later, without slots. */
@@ -34,18 +34,18 @@ function later(run: WatchedRun, ms: number): WatchedRun {
   return run.to(run.world.nowUs / 1_000 + ms);
 }
 
-/** C has died, and C/1 waits for its moment. */
+/** Kills C and runs until C/1 has scheduled its election. */
 function failed(run: WatchedRun): WatchedRun {
   run.kill(C);
   return run.until(() => run.sink.events.some(({ kind }) => kind === 'failover.scheduled'), 9_000);
 }
 
-/** Until somebody has refused a vote. */
+/** Runs until a master has denied a vote. */
 function refused(run: WatchedRun): WatchedRun {
   return run.until(() => run.sink.events.some(({ kind }) => kind === 'failover.denied'), 9_000);
 }
 
-/** With D, which everybody knows. */
+/** Adds D and waits until every node knows it. */
 function joined(run: WatchedRun): WatchedRun {
   const process = { kind: 'server', name: 'D', shard: 3, port: 7_009 } as const;
   run.give({ type: 'process.add', process, on: { ip: '10.0.0.9' } }).to(8_500);
@@ -153,7 +153,7 @@ const SITUATIONS: Record<ElectionCause | VoteDenial, () => WatchedRun> = {
   },
 };
 
-/** The beginning of the row's own words, up to the first name. */
+/** The start of the cause's message, up to the first placeholder. */
 function wordsOf(id: ElectionCause | VoteDenial): string {
   return ENGLISH_CAUSES[id].why.split(' {{')[0] ?? '';
 }

@@ -1,4 +1,7 @@
-/** Before anything fails the panel warns of masters that nobody could replace, and what it advises clears that. */
+/**
+ * Before any failure, the panel must warn about masters that cannot fail over, and following its
+ * advice must clear the warning.
+ */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ForeseenCause } from '../../../src/protocol/causes/causes.table.ts';
 import { toldByPage } from '../../support/toldByPage.ts';
@@ -35,7 +38,7 @@ interface Danger {
   readonly id: ForeseenCause;
   readonly says: string;
   readonly happen: () => WatchedRun;
-  /** As advised, and time for it to work. */
+  /** Follows the advice and waits for it to take effect. */
   readonly clear: (run: WatchedRun) => WatchedRun;
 }
 
@@ -117,7 +120,7 @@ const DANGERS: readonly Danger[] = [
       run.give({ type: 'link.cut', from: [0], to: [3], ways: 'both', clients: false });
       return run.to(50_000);
     },
-    // The replica hangs up after repl-timeout, a minute of silence, and connects anew.
+    // The replica disconnects after repl-timeout (one minute) and reconnects.
     clear: (run) => run.give(WHOLE).to(90_000),
   },
 ];
@@ -149,7 +152,7 @@ test('while a failover is under way it is the news, not that another one would b
     run.to(run.world.nowUs / 1_000 + 100);
   }
   expect([...told]).toEqual([]);
-  // The winner has nobody who could follow it.
+  // The promoted master has no replica.
   const [exposed] = run.to(run.world.nowUs / 1_000 + 500).summary.exposed;
   expect(exposed).toMatchObject({ id: 'noReplica', masters: [3] });
 });

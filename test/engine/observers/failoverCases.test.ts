@@ -1,4 +1,4 @@
-/** Cases told from what a run leaves: here from events that are written by hand. */
+/** Tests the classification of failovers with hand-written trace events. */
 import { expect, test } from 'vitest';
 import { FailoverCases } from '../../../src/engine/observers/failoverCases.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';

@@ -1,4 +1,7 @@
-/** What a failover began with, and when, where no fault of the page's tells it. */
+/**
+ * Tests how the cause and start time of a failover are found when no fault was injected from the
+ * page.
+ */
 import { describe, expect, test } from 'vitest';
 import { FailoverCases } from '../../../src/engine/observers/failoverCases.ts';
 import { sinceUs } from '../../../src/engine/observers/faultScene.ts';
@@ -8,7 +11,7 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 
 const SHAPE = { masters: 3, replicasPerMaster: 1 };
 
-/** As `redis-cli --cluster create` does it. */
+/** Creates the cluster with the same steps as `redis-cli --cluster create`. */
 function joinedByHand(run: WatchedRun): WatchedRun {
   run.to(1_000);
   for (const step of ['meet', 'slots', 'replicas'] as const) {

@@ -46,7 +46,7 @@ function beliefs(frame: FrameView, subject: number): number[] {
 
 test('the message that arrives next is known, and in flight until it does', () => {
   const run = new WatchedRun().to(6_500);
-  // What a server is still busy writing leaves, and arrives, later.
+  // Packets that a server is still writing are sent, and arrive, later.
   const aboutToArriveUs = nextArrivalUs(run.world) - 1;
   runEvents(run.world, aboutToArriveUs, Infinity);
   const { header, packets } = look(run);
@@ -62,7 +62,7 @@ test('bad news in flight names the node that it is about', () => {
   const run = new WatchedRun({ workload: { clients: 0 } }).to(4_000).kill(1);
   run.until(({ failovers }) => (failovers[0]?.firstPfailAtUs ?? -1) > 0, 4_000);
   const news = new Map<number, Set<number>>();
-  // Up to right before each arrival: nothing that flies is missed.
+  // Stop just before each arrival, so that no packet in flight is missed.
   while ((run.summary.failovers[0]?.scheduledAtUs ?? -1) < 0) {
     const soonUs = run.world.nowUs + 500;
     runEvents(run.world, Math.min(soonUs, nextArrivalUs(run.world) - 1), Infinity);

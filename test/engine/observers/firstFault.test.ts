@@ -1,4 +1,4 @@
-/** A failover begins with the fault that led to it, whatever else is in force. */
+/** A failover starts at the fault that caused it, regardless of other active faults. */
 import { beforeAll, expect, test } from 'vitest';
 import { startWords } from '../../support/startWords.ts';
 import { toldByPage } from '../../support/toldByPage.ts';

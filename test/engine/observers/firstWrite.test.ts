@@ -1,4 +1,4 @@
-/** The first write to a new master is told only where somebody writes to it. */
+/** The first write to a new master is reported only if a client writes to it. */
 import { beforeAll, expect, test } from 'vitest';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -8,7 +8,7 @@ import { GUARDED } from '../../support/watchedSetup.ts';
 
 beforeAll(startWords);
 
-/** A and one Sentinel are cut off for 12 s, and A is told what happened 25 s later. */
+/** A and one Sentinel are partitioned for 12 s, and A learns of the failover 25 s later. */
 function replacedBehindCut(workload: Partial<WorkloadSetup>): WatchedRun {
   const run = new WatchedRun({ ...GUARDED, workload }).to(12_000);
   run.give({ type: 'link.cut', from: [0, 3], to: [1, 2, 4, 5], ways: 'both', clients: false });

@@ -1,4 +1,6 @@
-/** A failover by hand is told with its phases, and its clients' lane shows how long they waited. */
+/**
+ * A manual failover is reported with its phases, and the clients' lane shows how long they waited.
+ */
 import { expect, test } from 'vitest';
 import { handoverPhases, waitedUs } from '../../../src/charts/anatomy/handoverPhases.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
@@ -11,7 +13,7 @@ function ordered(how = ''): WatchedRun {
   return new WatchedRun().to(8_000).type(A1, `CLUSTER FAILOVER${how}`);
 }
 
-/** Of the clients of A: since when, until when, µs. */
+/** The intervals in which A's clients waited, in µs. */
 function waits(run: WatchedRun): readonly (readonly [from: number, to: number])[] {
   const model = createTimelineModel(run.summary);
   appendTrace(model, run.sink.events);

@@ -64,7 +64,7 @@ describe('inspecting a node', () => {
   });
 });
 
-/** Times of pings and pongs differ from one moment to the next. */
+/** Removes the ping and pong timestamps, which change constantly. */
 function withoutTimes(line: string): string {
   const words = line.trim().split(' ');
   words.splice(4, 2);

@@ -1,4 +1,4 @@
-/** Real programs that take an error for an answer, and those that act on it. */
+/** Tests external clients that ignore error replies and clients that act on them. */
 import { expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
@@ -27,7 +27,7 @@ function set(program: OutsideProgram, key: string): string {
 test('who is sent elsewhere and stays is told, until it stops', () => {
   const bench = new LiveBench(CLUSTER);
   const program = bench.connect(0);
-  // Slots 7365 and 12182 are the others'.
+  // Slots 7365 and 12182 belong to the other masters.
   goOn(bench, () => expect([set(program, 'c'), set(program, 'foo')]).toEqual(['-MOVED', '-MOVED']));
   expect(troubles(bench)).toEqual([{ id: 'notFollowing', nodes: [0], error: 'MOVED' }]);
 

@@ -1,4 +1,7 @@
-/** What summaries remember of a run's past never shows: each equals one that reads the whole past anew. */
+/**
+ * The summary's cache of past events must be invisible: each summary equals one computed from the
+ * whole trace.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { copyWorld, summarize, type World } from '../../../src/engine/index.ts';
@@ -9,7 +12,7 @@ import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
-/** A branch whose oldest events are forgotten as it grows. */
+/** A branch that drops its oldest events as it grows. */
 class Log implements TracePast {
   readonly isLong = false;
   readonly kindOf = (seq: number) => this.bySeq(seq)?.kind;
@@ -33,7 +36,9 @@ interface Branch {
 
 const MOMENT_MS = 1_500;
 
-/** Goes through a list of deeds, one after the other, and keeps the world as it was after each and between them. */
+/**
+ * Applies the inputs in order, and saves a copy of the world after each input and between inputs.
+ */
 function play(run: WatchedRun, deeds: readonly WorldInput[], fromMs: number): Branch {
   const moments: World[] = [];
   let ms = fromMs;
@@ -99,7 +104,7 @@ test.each<[string, WatchedOptions, readonly WorldInput[]]>([
       const log = new Log(events);
       for (const { at, drops } of steps) {
         const world = moments[at] as World;
-        // Now and then a tenth is dropped, never what is still to come.
+        // Occasionally drops a tenth of the events, but never future ones.
         const cutAt = log.droppedBefore + Math.floor(events.length / 10);
         if (drops === 0 && cutAt < world.traceSeq) log.droppedBefore = cutAt;
         if (world.traceSeq <= log.droppedBefore) continue;

@@ -1,4 +1,4 @@
-/** From what was lost, or changed, cause links lead back to the fault. */
+/** Cause links must lead from a loss or a change back to the fault. */
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { TraceList } from '../../../src/store/trace.ts';
@@ -9,7 +9,7 @@ function namesOf(events: readonly TraceEvent[]): readonly (string | number)[] {
   return events.map(({ kind, facts }) => facts['event'] ?? kind);
 }
 
-/** From the last event of a kind. */
+/** The chain of causes of the last event of a kind. */
 function whyLast({ sink: { events } }: WatchedRun, kind: string): readonly (string | number)[] {
   const last = events.findLast((event) => (event.facts['event'] ?? event.kind) === kind);
   const list = new TraceList();

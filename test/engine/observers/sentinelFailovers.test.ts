@@ -1,10 +1,13 @@
-/** Failovers by Sentinels as the page is told of them, on runs in which something was broken. */
+/** Tests how Sentinel failovers are reported to the page, in runs with faults. */
 import { describe, expect, test } from 'vitest';
 import type { SentinelWait } from '../../../src/protocol/Summary.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-/** A: node 0, its replicas 1 and 2, Sentinels 3, 4 and 5; they know all of them by now. */
+/**
+ * A is node 0, its replicas are 1 and 2, and the Sentinels are 3, 4 and 5. Discovery is complete by
+ * 12 s.
+ */
 function guarded(): WatchedRun {
   return new WatchedRun(GUARDED).to(12_000);
 }
@@ -122,7 +125,7 @@ test('an abort is counted, and the next try has its time', () => {
 
   expect({ aborts, lastAbort }).toEqual({ aborts: 1, lastAbort: 'no-good-slave' });
   expect(waitingFor?.unfit.map(({ reason }) => reason)).toEqual(['priorityZero', 'priorityZero']);
-  // 2 × failover-timeout, and up to a second by chance.
+  // 2 × failover-timeout, plus a random delay of up to a second.
   expect((waitingFor?.untilUs ?? 0) - odownAtUs).toBeGreaterThan(360_000_000 - 1_000);
   expect((waitingFor?.untilUs ?? 0) - odownAtUs).toBeLessThan(361_000_000);
 });

@@ -1,4 +1,4 @@
-/** What the page is told of a Sentinel's beliefs. */
+/** Tests how a Sentinel's view of the deployment is reported to the page. */
 import { expect, test } from 'vitest';
 import type { SentinelView } from '../../../src/protocol/sentinel/SentinelView.ts';
 import { WATCHED } from '../../../src/scenarios/watched.ts';
@@ -17,7 +17,7 @@ test('a silence is told with its beginning until the master answers again', () =
 
   const [silent] = viewsAt(run.kill(MASTER), KILLED_MS + 1_500);
   expect(silent?.isSdown).toBe(false);
-  // The last answer came up to a second before the end: PINGs are a second apart.
+  // PINGs are a second apart, so the last reply came up to a second before the kill.
   expect(silent?.silentSinceUs).toBeGreaterThan((KILLED_MS - 1_000) * 1_000);
   expect(silent?.silentSinceUs).toBeLessThanOrEqual((KILLED_MS + 1_000) * 1_000);
 

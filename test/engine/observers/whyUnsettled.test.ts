@@ -1,4 +1,4 @@
-/** When a deployment is said to be at rest, a client that asks any node finds it so. */
+/** When a deployment is reported as settled, querying any node must confirm it. */
 import { expect, test } from 'vitest';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
@@ -15,7 +15,7 @@ const FAULTS: readonly (readonly [string, WorldInput, WorldInput])[] = [
   ],
 ];
 
-/** @returns the reasons on the way, each once */
+/** @returns the distinct reasons that were reported while it settled */
 function settle(bench: LiveBench, withinMs = 900_000): readonly string[] {
   const reasons = new Set<string>();
   for (let ms = 0; ms < withinMs; ms += 10) {
@@ -27,7 +27,7 @@ function settle(bench: LiveBench, withinMs = 900_000): readonly string[] {
   throw new Error(bench.world.whyUnsettled() ?? '');
 }
 
-/** What a node answers, without the marks of RESP. */
+/** Sends a command to a node and returns its reply. */
 function told(bench: LiveBench, node: number, line: string): string {
   return bench.connect(node).ask(`${line}\r\n`);
 }

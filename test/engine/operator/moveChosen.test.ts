@@ -29,7 +29,7 @@ test('moves the slots that are named, with their keys, from whoever owns them', 
     {
       state: 'ended',
       done: 11,
-      // 7000 was B's before.
+      // Slot 7000 already belonged to B.
       transfers: [
         { first: 5000, last: 5009, source: 0, target: 1 },
         { first: 12182, last: 12182, source: 2, target: 1 },

@@ -13,7 +13,7 @@ test.each(['yes', 'no'])(
     childEnds(s);
     for (const line of ['MULTI', 'INCR n', 'APPEND text b', 'EXEC']) s.ask(0, line);
     const [digest, size] = [s.ask(0, 'DEBUG DIGEST'), info(s, 'aof_current_size')];
-    // It is made past the file.
+    // DEBUG POPULATE bypasses the append-only file.
     s.ask(0, 'DEBUG POPULATE 3');
 
     expect(s.ask(0, 'DEBUG LOADAOF')).toEqual(OK);

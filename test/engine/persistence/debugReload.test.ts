@@ -50,7 +50,7 @@ describe('DEBUG RELOAD', () => {
     expect(s.ask(0, 'LRANGE list 0 -1')).toEqual(['a', 'b']);
     expect([s.ask(0, 'GET key'), s.ask(0, 'GET other')]).toEqual(['old', 'x']);
 
-    // What was loaded may be changed without changing the file.
+    // Modifying the loaded data must not change the file.
     s.ask(0, 'RPUSH list d');
     expect(s.ask(0, 'DEBUG RELOAD NOSAVE')).toEqual(OK);
     expect(s.ask(0, 'LRANGE list 0 -1')).toEqual(['a', 'b']);
@@ -79,7 +79,7 @@ describe('DEBUG RELOAD', () => {
     s.ask(0, 'SET key y');
     s.ask(0, 'DEBUG RELOAD');
 
-    // SET key y, and no more.
+    // Only SET key y was propagated.
     expect(s.server(0).replication.masterReplOffset - before).toBe(29);
   });
 });

@@ -29,7 +29,7 @@ const start = (config: Record<string, string> = {}): OneServer =>
 
 const fileOf = ({ shared }: RdbImage): string => [...rdbFilePieces(shared)].join('');
 
-/** What stands between the header and the end, as hexadecimal digits. */
+/** The bytes between the RDB header and trailer, in hex. */
 function keysOf(server: OneServer): string {
   const image = captureRdb(server.server);
   const file = fileOf(image);

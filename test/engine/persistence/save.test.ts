@@ -12,7 +12,7 @@ const restart = (s: Servers): void => {
   s.start(0);
   s.run(50);
 };
-/** Data that takes a child some milliseconds. */
+/** Adds enough data to keep the child process busy for a few milliseconds. */
 function fill(s: Servers, keys: number): void {
   for (let i = 0; i < keys; i++) s.ask(0, `SET key:${i} ${'x'.repeat(50)}${i}`);
 }

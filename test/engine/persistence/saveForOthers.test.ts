@@ -1,4 +1,4 @@
-/** Snapshots that a replica is the reason for, and those that fail. */
+/** Tests snapshots that are made for a replica, and snapshots that fail. */
 import { expect, test } from 'vitest';
 import { diskOf } from '../../../src/engine/disk/Disk.ts';
 import { persistenceLines } from '../../../src/engine/persistence/persistenceInfo.ts';
@@ -58,7 +58,7 @@ test('[PS20] a master that keeps no files removes the dump that it made for repl
       replica,
     );
   }
-  // One that was asked for stays.
+  // An explicitly requested snapshot is kept.
   s.ask(0, 'SAVE');
   s.run(2_500);
   expect(hasDump()).toBe(true);

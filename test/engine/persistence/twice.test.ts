@@ -1,4 +1,4 @@
-/** What a server does a second time, after it has lived: nothing of the first time is left. */
+/** Repeats each persistence operation, to check that the first leaves no state behind. */
 import { expect, test } from 'vitest';
 import { persistenceLines } from '../../../src/engine/persistence/persistenceInfo.ts';
 import {

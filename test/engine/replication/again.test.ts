@@ -1,4 +1,4 @@
-/** Replicas that have changed their master, or lost it, before. */
+/** Tests replicas that have already changed or lost their master once. */
 import { describe, expect, test } from 'vitest';
 import { SEEDS, Servers } from '../../support/replicationPair.ts';
 
@@ -47,7 +47,8 @@ describe('a second time', () => {
       s.run(1_100);
       s.ask(master, 'REPLICAOF NO ONE');
       s.follow(replica, master);
-      // Its stream has to name the database again, whatever it said last to others.
+      // The new replication stream must select the database again, regardless of the last SELECT
+      // sent to other replicas.
       s.ask(master, 'SELECT 3');
       s.ask(master, `SET by${master} ${s.world.nowUs}`);
       s.run(50);

@@ -9,7 +9,7 @@ function debugWorld(): RunningWorld {
   return running;
 }
 
-/** Types a line at a node's console and lets it be carried out. */
+/** Enters a command at a node's console and runs until it has executed. */
 function type({ give, run }: RunningWorld, node: number, line: string): void {
   give({ type: 'console.command', console: 1, node, argv: line.split(' '), follow: false });
   run(0.5);

@@ -4,7 +4,7 @@ import { SEEDS, Servers } from '../../support/replicationPair.ts';
 
 const TO = 'TO 10.0.0.2 22002';
 
-/** A master with as many replicas, and a write that all have acknowledged. */
+/** A master with its replicas, and one write that all of them have acknowledged. */
 function shard(count: number, seed = 1, config: Readonly<Record<string, string>> = {}): Servers {
   const s = new Servers({ seed, count: count + 1, config });
   for (let replica = 1; replica <= count; replica++) s.follow(replica, 0);
@@ -123,7 +123,7 @@ describe('a failover', () => {
     s.until(() => s.isLinked(0, 2));
     s.until(() => s.isLinked(1, 0));
 
-    // Nobody points the other replica to the new master: it follows the old one.
+    // The other replica is not reconfigured, so it keeps replicating from the old master.
     expect(s.info(1)).toMatchObject({ role: 'slave', master_port: '22001' });
     s.ask(2, 'SET after 4');
     s.run(5);
@@ -179,7 +179,7 @@ describe('a failover', () => {
     s.ask(0, 'SET lost 2');
     s.ask(0, `FAILOVER ${TO} FORCE TIMEOUT 300`);
     s.run(250);
-    // The new connection is there before the old one sends again what was cut off.
+    // The new connection is established before the old one retransmits what the partition dropped.
     healFault(s.world, fault);
     s.until(() => s.isLinked(0, 1));
 
@@ -220,7 +220,7 @@ describe('a failover', () => {
     s.pause(1);
     s.ask(0, `FAILOVER ${TO} FORCE TIMEOUT 100`);
     s.until(() => stateOf(s, 0) === 'failover-in-progress');
-    // Promoted by somebody else before the request comes.
+    // Another client promotes the replica before the request arrives.
     const other = s.dial(1);
     s.post(other, 'REPLICAOF NO ONE');
     s.run(5);

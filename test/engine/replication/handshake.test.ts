@@ -1,4 +1,4 @@
-/** What a replica meets on its way to its master's data, and what it does to those who follow it. */
+/** Tests errors during the replication handshake, and their effect on sub-replicas. */
 import { expect, test } from 'vitest';
 import { Servers } from '../../support/replicationPair.ts';
 

@@ -83,7 +83,7 @@ describe('the link of a replica', () => {
       expect(gap).toBeGreaterThan(1_000_000);
       expect(gap).toBeLessThan(1_009_000);
     }
-    // The trace tells of the first only.
+    // Only the first attempt is traced.
     expect(s.trace('repl.connecting').length).toBe(1);
     expect(s.log(1)).toContain('Error condition on socket for SYNC: Connection refused');
   });
@@ -143,7 +143,8 @@ describe('the link of a replica', () => {
     expect(tookMs).toBeGreaterThan(2_000);
     expect(tookMs).toBeLessThan(5_010);
     expect(s.log(1)).toContain('MASTER timeout: no data nor PING received...');
-    // Its kernel still accepts: the handshake hangs until it runs again.
+    // The frozen master's kernel still accepts connections, so the handshake hangs until the master
+    // resumes.
     s.run(1_000);
     expect(s.server(1).replication.link).toBe('receivePing');
     s.resume(0);

@@ -34,7 +34,7 @@ describe('restarts', () => {
     s.until(() => s.isLinked(1, 0));
     s.run(20);
 
-    // The dump says offset 0, and the master still has what came since.
+    // The RDB file has offset 0, and the master's backlog still holds everything since.
     expect(s.server(0).stats).toMatchObject({ syncFull: 1, syncPartialOk: 1 });
     expect(s.data(1)).toEqual(s.data(0));
   });

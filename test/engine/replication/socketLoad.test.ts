@@ -5,7 +5,7 @@ import { SEEDS, Servers, type ServersOptions } from '../../support/replicationPa
 
 const KEYS = 20_000;
 
-/** A master with a large dataset, and a replica that is to load as `mode` says. */
+/** A master with a large dataset, and a replica that loads it in the given mode. */
 function pair(mode: string, options: ServersOptions = {}): Servers {
   const s = new Servers({
     ...options,
@@ -60,7 +60,7 @@ describe('repl-diskless-load', () => {
     s.follow(1, 0);
     s.ask(0, 'SET here 1');
     s.run(20);
-    // A link that is lost under a pause is not continued.
+    // A link that is lost during a client pause cannot be continued by a partial resync.
     s.ask(1, 'CLIENT PAUSE 3000 WRITE');
     s.ask(0, 'SET meanwhile 2');
     s.run(20);

@@ -63,7 +63,7 @@ describe('the stream', () => {
     s.ask(0, 'SET a 3');
     s.ask(0, 'EXEC');
     s.run(20);
-    // One write alone goes bare.
+    // A single write is propagated without MULTI and EXEC.
     expect(Number(s.info(1)['slave_repl_offset']) - before).toBe(15 + 27 + 27 + 14 + 27);
     expect(s.data(1)).toEqual(s.data(0));
   });

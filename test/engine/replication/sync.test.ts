@@ -5,7 +5,7 @@ import { SEEDS, Servers } from '../../support/replicationPair.ts';
 
 const CAPABLE = 'REPLCONF capa eof capa psync2';
 
-/** Pretends to be a replica. */
+/** Connects a client that acts as a replica. */
 function pretend(s: Servers, server: number, psync: string, capa = CAPABLE): Talker {
   const talker = s.dial(server);
   s.post(talker, capa);
@@ -15,7 +15,7 @@ function pretend(s: Servers, server: number, psync: string, capa = CAPABLE): Tal
   return talker;
 }
 
-/** Text that does not compress away, made once. */
+/** Incompressible text, generated once. */
 const NOISE = Array.from({ length: 26_000 }, (_, i) =>
   ((Math.imul(i + 1, 2_654_435_761) >>> 9) & 0xffff).toString(16).padStart(4, '0'),
 ).join('');
@@ -265,7 +265,7 @@ describe('a transfer', () => {
     const s = loaded(1, mode, 100);
     expect(s.info(1)).toMatchObject({ master_sync_in_progress: '1', master_link_status: 'down' });
 
-    // What its kernel has taken still arrives: up to 4 MB.
+    // Up to 4 MB that the master's kernel has already buffered still arrives.
     s.kill(0);
     s.run(1_000);
 
@@ -273,7 +273,7 @@ describe('a transfer', () => {
     expect(s.server(1).replication.link).not.toBe('transfer');
     s.start(0);
     s.until(() => s.isLinked(1, 0), 30_000);
-    // The disk variant left a dump.rdb, from which the master came back.
+    // With a disk-based sync, the master restarted from the dump.rdb that the sync left.
     expect(s.data(1)).toEqual(s.data(0));
   });
 

@@ -12,7 +12,7 @@ const CONFIG = {
   'repl-backlog-size': '16384',
 };
 
-/** One random thing that happens to three servers: 0 is the master, 2 follows 1. */
+/** Applies one random action to three servers. Server 0 is the master, and 2 replicates from 1. */
 function stir(s: Servers, draw: (below: number) => number): void {
   const choice = draw(12);
   const victim = 1 + draw(2);

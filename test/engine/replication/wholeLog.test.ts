@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { SEEDS, Servers } from '../../support/replicationPair.ts';
 
 /**
- * What two redis-servers 7.0.15 logged while one became the other's replica, lost the link, was a master for
- * a moment, lost its master for good and found it again; without what names the machine.
+ * The logs of two real 7.0.15 servers, without machine-specific lines. One became the other's
+ * replica, lost the link, was briefly a master, lost its master entirely and then reconnected.
  */
 const MASTER = `
 # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo
@@ -82,7 +82,7 @@ const REPLICA = `
 
 const MARKS: Readonly<Record<string, string>> = { notice: '*', warning: '#' };
 
-/** The log as a file has it, without what differs from run to run. */
+/** The log in its file format, without the parts that differ between runs. */
 function logOf(s: Servers, index: number): string {
   const lines = s.server(index).log.map(([, level, text]) => `${MARKS[level]} ${text}\n`);
   return lines

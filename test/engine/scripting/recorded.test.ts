@@ -1,6 +1,7 @@
 /**
- * 412 scripts with what redis-server 7.0.15 answered, byte for byte. One server got them as `EVAL script 1 k1 a1`, all in
- * RESP2 and then all in RESP3, in this order: some change what later ones meet. A script's bytes above 127 are UTF-8.
+ * 412 scripts with the exact replies of redis-server 7.0.15. They ran on one server as `EVAL script
+ * 1 k1 a1`, first all in RESP2 and then all in RESP3. The order matters, because some scripts
+ * change data that later ones read. Script bytes above 127 are UTF-8.
  */
 import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';

@@ -12,7 +12,7 @@ const BUSY =
 const KILLED =
   /^-ERR Script killed by user with SCRIPT KILL\.\.\. script: \w+, on @user_\w+:\d\.\r\n/;
 
-/** Takes about so many ms. */
+/** A Lua loop that runs for about `ms` milliseconds. */
 const taking = (ms: number): string => `for i = 1, ${ms * 250_000} do end `;
 
 function twoCallers(): [ScriptCaller, ScriptCaller, LiveBench] {
@@ -135,7 +135,8 @@ test('[LU14] a master whose script outlasts the node timeout loses its place, an
   ]);
   expect(JSON.stringify(summarize(c.world, c.sink.events).failovers)).toContain('node.busy');
   c.run(5_000);
-  // Its sockets are served again: it has heard of its successor, in the middle of the script.
+  // The node processes its sockets again, so it learns of the failover while the script is still
+  // running.
   expect(c.node('A').isMaster).toBe(false);
   expect(c.node('A').ask('PING')).toMatch(/^BUSY /);
   c.node('A').kill();

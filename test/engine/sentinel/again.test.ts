@@ -1,11 +1,11 @@
-/** Sentinels that have lived through one failover, or one reset, do the next as the first. */
+/** After one failover or reset, Sentinels must handle the next exactly like the first. */
 import { describe, expect, test } from 'vitest';
 import { Deployment, MASTER } from '../../support/deployment.ts';
 import { SEEDS } from '../../support/replicationPair.ts';
 
 const S1 = 3;
 
-/** The place of whom the Sentinels take for the master. */
+/** The index of the server that the Sentinels consider the master. */
 function masterOf(d: Deployment): number {
   return d.master(S1).port - 22_001;
 }
@@ -16,7 +16,8 @@ describe('a second time', () => {
     d.kill(MASTER);
     d.untilTold('+switch-master');
     d.run(12_000);
-    // The new master has another run ID than the old one, and has not been started anew.
+    // The new master's run ID differs from the old master's, which must not be reported as a
+    // reboot.
     expect(d.told('+reboot')).toEqual([]);
     d.start(MASTER);
     d.run(25_000);
@@ -26,7 +27,7 @@ describe('a second time', () => {
     const { ms } = d.untilTold('+switch-master');
     d.run(2_000);
 
-    // Twice failover-timeout, six minutes, counts for the same master only.
+    // The six-minute wait (twice failover-timeout) applies only to the same master.
     expect(ms).toBeLessThan(4_000);
     expect(masterOf(d)).not.toBe(former);
     expect(d.told('+elected-leader')).toHaveLength(1);

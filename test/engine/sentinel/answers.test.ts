@@ -16,7 +16,8 @@ test('a dead master owes two answers: commands whose answer nobody wants end wit
   pair.kill(MASTER);
   pair.run(5_000);
 
-  // PING and PUBLISH of the latest attempt, not the names of its two connections.
+  // The count includes the PING and PUBLISH of the latest attempt, but not the commands that name
+  // the two connections.
   expect(pair.server(SENTINEL).sentinel?.masters[0]?.link.pendingCommands).toBe(2);
 });
 

@@ -3,7 +3,7 @@ import { Deployment, MASTER } from '../../support/deployment.ts';
 
 const [S1, S2, S3] = [3, 4, 5];
 
-/** `sentinel` lines of a Sentinel's file, without the word. */
+/** The `sentinel` lines of a Sentinel's config file, without that prefix. */
 function lines(d: Deployment, sentinel = S1): string[] {
   return [...d.server(sentinel).config]
     .filter(([name]) => name.startsWith('sentinel '))

@@ -5,7 +5,7 @@ import { Deployment, MASTER } from '../../support/deployment.ts';
 const [R1, S1, S2, S3] = [1, 3, 4, 5];
 const HELLO = '__sentinel__:hello';
 
-/** Messages that a listener at a node hears on the hello channel in so many ms. */
+/** The messages that a subscriber at a node receives on the hello channel within `ms`. */
 function heard(d: Deployment, node: number, ms: number): string[] {
   const listener = d.dial(node);
   d.post(listener, `SUBSCRIBE ${HELLO}`);
@@ -44,7 +44,7 @@ describe('saying hello', () => {
     const before = d.server(MASTER).stats.totalErrorReplies;
     d.run(1_000);
 
-    // 10 to 19 ticks a second
+    // There are 10 to 19 ticks per second.
     expect(d.server(MASTER).stats.totalErrorReplies - before).toBeGreaterThanOrEqual(10);
   });
 });
@@ -132,7 +132,7 @@ describe('a newer configuration', () => {
     const run = (d: Deployment, ms: number): void => {
       for (let at = 0; at < ms; at += 10) {
         d.run(10);
-        // Nobody remembers a message, so each is read anew.
+        // Clear the cache of hello messages, so that each one is parsed again.
         if (d === long) for (const sentinel of d.sentinels) d.state(sentinel).hellos.clear();
       }
     };

@@ -60,7 +60,7 @@ describe('a link', () => {
       if (second === 30) ({ lastPingMs } = link(d));
     }
 
-    // Those of one tick pass the limit together.
+    // Commands sent in the same tick can exceed the limit together.
     expect(most).toBeGreaterThanOrEqual(100);
     expect(most).toBeLessThanOrEqual(102);
     expect(link(d).lastPingMs).toBe(lastPingMs);
@@ -88,7 +88,7 @@ describe('a link', () => {
     const d = new Deployment({ sentinels: 1, quorum: 1, lines });
     d.run(1_000);
 
-    // What comes back is no INFO, so it is asked for with each tick.
+    // The reply is not valid INFO output, so the request is repeated on every tick.
     expect(calls(d, MASTER, 'role')).toBeGreaterThanOrEqual(10);
     expect(calls(d, MASTER, 'info')).toBe(0);
   });

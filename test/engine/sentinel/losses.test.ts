@@ -1,10 +1,10 @@
-/** What Sentinels can and cannot prevent: writes that were acknowledged and are gone. */
+/** Tests which losses of acknowledged writes Sentinel can and cannot prevent. */
 import { describe, expect, test } from 'vitest';
 import { Deployment, MASTER } from '../../support/deployment.ts';
 
 const [R1, R2] = [1, 2];
 
-/** The master and its clients alone, with one replica needed for a write. */
+/** Partitions the master and its clients from the rest, with the given min-replicas-to-write. */
 function isolated(minReplicas: number): Deployment {
   const config = {
     'min-replicas-to-write': String(minReplicas),

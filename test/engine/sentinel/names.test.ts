@@ -5,7 +5,7 @@ import { Deployment, MASTER } from '../../support/deployment.ts';
 const [R1, S1] = [1, 3];
 const [MASTER_PORT, FAR] = [22_001, '10.0.0.99'];
 
-/** Sentinels that know the master by its name. */
+/** A deployment whose Sentinels know the master by hostname. */
 function named(
   lines: Readonly<Record<string, string>> = {},
   options: { seed?: number; failoverTimeoutMs?: number } = {},
@@ -17,7 +17,7 @@ function named(
 
 const ANNOUNCE = { 'sentinel announce-hostnames': 'yes' };
 
-/** Nobody finds the master's name from now on; who asks is told so after `answerMs`. */
+/** Makes the master's hostname unresolvable. Each lookup fails after `answerMs`. */
 function loseName({ world }: Deployment, answerMs = 0): void {
   const amount = answerMs * 1_000;
   world.nodeFaults = [{ type: 'name.lose', node: MASTER, amount, sinceUs: world.nowUs }];
@@ -78,7 +78,7 @@ describe('names of hosts', () => {
   test('[SA2] a replica that announces a name is known by it, follows by it, and is promoted by it', () => {
     const d = named(ANNOUNCE);
     for (const replica of d.replicas) d.resp(replica, `CONFIG SET replica-announce-ip s${replica}`);
-    // The master hears of it when they connect anew.
+    // The master learns of the change when the replicas reconnect.
     for (const replica of d.replicas) d.resp(replica, 'REPLICAOF NO ONE');
     for (const replica of d.replicas) d.resp(replica, `REPLICAOF s0 ${MASTER_PORT}`);
     d.run(3_000);
@@ -137,7 +137,8 @@ describe('a name that vanishes with its machine', () => {
 
     findName(d);
     d.mark();
-    // The last TILT has to end; by then the replicas have been without their master for too long.
+    // The last TILT must end first. By then the replicas have been disconnected from their master
+    // for too long.
     const { ms } = d.untilTold('-failover-abort-no-good-slave', 45_000);
     expect(ms).toBeGreaterThan(25_000);
     d.start(MASTER);
@@ -147,7 +148,7 @@ describe('a name that vanishes with its machine', () => {
 
   test('[SA5] an address that led nowhere leaves a line without it, with which nobody starts', () => {
     const d = named();
-    // Its file had the IP that the name led to.
+    // The Sentinel's config file held the resolved IP address.
     d.resp(S1, 'SENTINEL REMOVE mymaster');
     d.resp(S1, `SENTINEL MONITOR mymaster s0 ${MASTER_PORT} 2`);
     d.until(() => d.master(S1).sentinels.length === 2);

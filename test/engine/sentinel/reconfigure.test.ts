@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Deployment, MASTER } from '../../support/deployment.ts';
 
-/** With a line that lets so many replicas resynchronise at a time. */
+/** A deployment after a failover, with the given parallel-syncs setting. */
 function afterFailover(parallelSyncs: number): Deployment {
   const lines = { 'sentinel parallel-syncs mymaster': String(parallelSyncs) };
   const d = new Deployment({ replicas: 4, lines }).settle();
@@ -47,7 +47,7 @@ describe('the remaining replicas', () => {
   });
 
   test('[SF8] one that has not obeyed after ten seconds counts as done', () => {
-    // With one at a time nobody looks at it again before failover-timeout.
+    // With parallel-syncs 1, the replica would not be checked again before failover-timeout.
     const lines = { 'sentinel parallel-syncs mymaster': '2' };
     const d = new Deployment({ downAfterMs: 60_000, lines }).settle();
     d.ask(d.sentinels[0] ?? 0, 'SENTINEL FAILOVER mymaster');

@@ -67,7 +67,7 @@ describe('putting masters right', () => {
 
   test('[SR4] roles that were changed behind their backs lead to one more failover', () => {
     const d = new Deployment().settle();
-    // What FAILOVER TO leaves behind.
+    // This is the state that FAILOVER TO leaves behind.
     d.ask(R1, 'REPLICAOF NO ONE');
     d.ask(MASTER, 'REPLICAOF 10.0.0.2 22002');
     const { ms } = d.untilTold('+try-failover', 35_000);

@@ -34,7 +34,7 @@ describe('SENTINEL RESET', () => {
 
 describe('a switch', () => {
   test('[SR2] keeps what the others said of the old master, and when it was dialled last', () => {
-    // Less than the second that must pass between two dials.
+    // Shorter than the one-second minimum between connection attempts.
     const d = new Deployment({ downAfterMs: 800 }).settle();
     const [other] = d.master(S1).sentinels;
     const { id } = d.state(S2);
@@ -48,7 +48,7 @@ describe('a switch', () => {
     const up = d.untilTold('-sdown', 1_000, S1);
 
     expect(d.master(S1).sentinels).toContain(other);
-    // The new master is healthy: it was only not asked yet.
+    // The new master is healthy. It just had not been pinged yet.
     expect(down.text).toBe('master mymaster 10.0.0.2 22002');
     expect(up.ms).toBeGreaterThanOrEqual(1_000);
     expect(d.process(MASTER).state).toBe('running');

@@ -78,7 +78,7 @@ test('[SS2] the lowest priority number wins, then the most data, then the lowest
 
   expect(byRunId).toBe((one.runId ?? '') < (other.runId ?? '') ? one.name : other.name);
   expect([byData, choice(d)]).toEqual([other.name, one.name]);
-  // Who has told no run ID comes last.
+  // A replica that has reported no run ID sorts last.
   one.slavePriority = other.slavePriority;
   one.slaveReplOffset = other.slaveReplOffset;
   one.runId = null;

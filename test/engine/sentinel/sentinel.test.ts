@@ -12,13 +12,13 @@ interface Options {
   readonly config?: Readonly<Record<string, string>>;
 }
 
-/** A master, and a Sentinel that takes it for down after two seconds. */
+/** A master, and a Sentinel that marks it down after two seconds. */
 function monitored({ seed = 1, config = {} }: Options = {}): Servers {
   return new Servers({
     seed,
     count: 2,
     sentinel: {
-      // Before the line that names the master: their order does not matter.
+      // This line precedes the monitor line, to show that their order does not matter.
       'sentinel down-after-milliseconds mymaster': '2000',
       'sentinel monitor mymaster': `${ADDRESS} 2`,
       ...config,
@@ -39,12 +39,14 @@ function fields(pair: Servers): Record<string, string> {
   );
 }
 
-/** Whether the Sentinel has told of this event of the master. */
+/** Whether the Sentinel has logged this event for the master. */
 function tells(pair: Servers, event: string): boolean {
   return pair.log(SENTINEL).includes(`${event} master mymaster ${ADDRESS}`);
 }
 
-/** Commands that the master has had from the Sentinel since its start, by name. */
+/**
+ * The number of calls of a command that the master has received from the Sentinel since it started.
+ */
 function calls(pair: Servers, name: string): number {
   return pair.server(MASTER).stats.calls.find((each) => each?.name === name)?.calls ?? 0;
 }

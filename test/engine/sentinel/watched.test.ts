@@ -1,4 +1,7 @@
-/** A Sentinel that a setup lists among its processes: what can be done to a node can be done to it. */
+/**
+ * A Sentinel that is listed among a setup's processes supports the same faults and inputs as a
+ * node.
+ */
 import { describe, expect, test } from 'vitest';
 import {
   createTraceSink,
@@ -48,7 +51,7 @@ class Watched {
     return this.sink.replies.at(-1)?.reply.text ?? '';
   }
 
-  /** What was traced of its opinion. */
+  /** The Sentinel's traced events, with their subjects. */
   get opinions(): readonly (readonly [event: unknown, subject: unknown])[] {
     return this.sink.events
       .map(({ facts }) => [facts['event'], facts['subject']] as const)
@@ -112,7 +115,7 @@ describe('a Sentinel of a setup', () => {
         ProcessState.up,
       ],
     );
-    // redis-cli notices first that its connection is gone.
+    // The first command only makes redis-cli notice that its connection is closed.
     run.ask('PING');
     expect(run.ask('SENTINEL MYID')).toBe(id);
     expect(id).toMatch(/^"[0-9a-f]{40}"$/);

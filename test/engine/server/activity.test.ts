@@ -18,7 +18,7 @@ const PLAIN: ReadonlySet<string> = new Set(
     .map(({ name }) => name),
 );
 
-/** What stands in others' way for a while, each from a connection of its own. */
+/** Commands that block other clients for a while. Each is sent on its own connection. */
 const TROUBLE = [
   'CLIENT PAUSE 150 WRITE',
   'CLIENT PAUSE 120 ALL',
@@ -35,7 +35,7 @@ const TROUBLE = [
 ].map((line) => line.split(' '));
 const LIMITS = ['maxmemory', 'maxmemory-clients', 'min-replicas-to-write'];
 const END = ['CONFIG', 'SET', ...LIMITS.flatMap((name) => [name, '0'])];
-/** A command without keys goes to any of the two nodes: often enough it reaches both. */
+/** A command without keys goes to either node, so it is repeated often enough to reach both. */
 const OFTEN = 6;
 
 const PERIOD_US = 600_000;
@@ -43,7 +43,10 @@ const CALM_US = 350_000;
 const PERIODS = 4;
 const END_US = PERIODS * PERIOD_US;
 
-/** Plain commands of eight connections; in each period some trouble, and its end before the calm. */
+/**
+ * Ordinary commands on eight connections. Each period has one disruption, which ends before the
+ * period's quiet phase.
+ */
 function mixture(seed: number): ReplayCommand[] {
   const draw = new Draw(seed);
   const commands: ReplayCommand[] = [];
@@ -52,7 +55,7 @@ function mixture(seed: number): ReplayCommand[] {
     commands.push({ atUs, client: draw.below(8), argv });
   }
   for (let atUs = 0; atUs < END_US; atUs += PERIOD_US) {
-    // All kinds have their turn in three runs.
+    // Three runs cover every kind of disruption.
     const kind = (seed * PERIODS + atUs / PERIOD_US) % TROUBLE.length;
     for (let time = 0; time < OFTEN; time++) {
       commands.push({ atUs, client: 8 + kind, argv: TROUBLE[kind] as Argv });
@@ -70,7 +73,9 @@ function plainCommand(draw: Draw): Argv {
   }
 }
 
-/** States along a run of a master and its replica under ordinary load and all sorts of other commands. */
+/**
+ * Returns the states of a master and its replica under normal load mixed with many other commands.
+ */
 function eventful(seed: number): string[] {
   const setup: CountedSetup = {
     ...DEFAULT_SETUP,

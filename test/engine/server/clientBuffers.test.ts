@@ -7,7 +7,10 @@ function command(...words: string[]): string {
 
 const FIELDS = ['qbuf', 'qbuf-free', 'argv-mem', 'multi-mem', 'rbs', 'rbp', 'tot-mem'];
 
-/** A watched program, and one that watches it. Figures are those of a real server in the same situation. */
+/**
+ * One client under test and one that inspects it. The expected values come from a real server in
+ * the same situation.
+ */
 class Watched {
   readonly bench = new LiveBench({ config: { 'enable-debug-command': 'yes' } });
   readonly program: OutsideProgram;

@@ -3,7 +3,10 @@ import { oneServer, type OneServer } from '../../support/oneServer.ts';
 
 const FIELDS = ['qbuf', 'qbuf-free', 'argv-mem', 'multi-mem', 'rbs', 'rbp', 'tot-mem'];
 
-/** Figures of the n-th client's line, as measured on a real server in the same situation. */
+/**
+ * The memory fields of the n-th client. The expected values were measured on a real server in the
+ * same situation.
+ */
 function figures(server: OneServer, client: number): number[] {
   const { id } = server.client(client);
   const asker = server.commandOf(9, 'CLIENT', 'LIST', 'ID', String(id)) as { text: string };

@@ -89,13 +89,13 @@ describe('gates', () => {
     expect(places.map((name) => GateOrder[name])).toEqual(
       places.map((name) => GateOrder[name]).toSorted((a, b) => a - b),
     );
-    // A write to a replica about another shard's key: MOVED comes before READONLY.
+    // A replica answers a write to another shard's key with MOVED rather than READONLY.
     const c = healthyCluster({ replicasPerMaster: 1 });
     const replica = c.node('A/1');
     expect(replica.ask('READONLY')).toBe('OK');
     expect(replica.ask('SET', 'c', '1')).toMatch(/^MOVED /);
     expect(replica.ask('FLUSHALL')).toMatch(/^READONLY /);
-    // And while down, before that.
+    // CLUSTERDOWN takes precedence over both.
     replica.cluster.state = 'fail';
     replica.cluster.minorityMs = 1e15;
     expect(replica.ask('SET', 'b', '1')).toBe('CLUSTERDOWN The cluster is down');
@@ -122,7 +122,7 @@ describe('gates', () => {
 });
 
 describe('propagation', () => {
-  /** What a replica's stream carries after these commands, without its pings. */
+  /** The replication stream that these commands produce, without pings. */
   function stream(...lines: string[]): string[] {
     const s = new Servers({ count: 2 });
     s.follow(1, 0);

@@ -18,7 +18,7 @@ test.each([
   [`CLUSTER SETSLOT 1 NODE x${END}`, 'ERR Unknown node x'],
   [`CLUSTER MEET x${END} 1`, 'ERR Invalid node address specified: x:1'],
 ])('an error shows a word up to its first zero byte: %j', (line, text) => {
-  // The words of END are not words of their own.
+  // Keep END as one argument although it contains spaces.
   const words = line.replace(END, '\0').split(' ');
   const argv = words.map((word) => word.replace('\0', END));
 

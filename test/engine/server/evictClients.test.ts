@@ -7,7 +7,7 @@ function command(...words: string[]): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** A program in the middle of a word of so many bytes. */
+/** A client that has sent part of an argument of `bytes` bytes. */
 function holding(bench: LiveBench, bytes: number): OutsideProgram {
   const program = bench.connect();
   program.send(`*2\r\n$${bytes}\r\n${'v'.repeat(bytes)}`);
@@ -15,7 +15,7 @@ function holding(bench: LiveBench, bytes: number): OutsideProgram {
   return program;
 }
 
-/** A program that may not be evicted. */
+/** A client that is exempt from eviction. */
 function keeper(bench: LiveBench): OutsideProgram {
   const program = bench.connect();
   expect(program.ask(command('CLIENT', 'NO-EVICT', 'ON'))).toBe('+OK\r\n');

@@ -7,7 +7,7 @@ const PLACES = 20;
 const call = {} as Call;
 const spec = {} as CommandSpec;
 
-/** Gates that note their numbers; the one at `stops` does not let the command pass. */
+/** Gates that record their index when called. The gate at `stops` rejects the command. */
 function noting(count: number, stops = -1): { gates: Gate[]; asked: number[] } {
   const asked: number[] = [];
   const gate = (at: number): Gate => {

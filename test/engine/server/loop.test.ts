@@ -11,7 +11,7 @@ import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { cluster, healthyCluster, strangers, type TestCluster } from '../../support/cluster.ts';
 import { Servers } from '../../support/replicationPair.ts';
 
-/** Moments (virtual ms) of a node's crons in a while, to a tenth of a ms. */
+/** The times of a node's cron ticks within `ms`, in virtual ms with a resolution of 0.1 ms. */
 function cronMoments(c: TestCluster, ms: number): number[] {
   const moments: number[] = [];
   const { server } = c.node('A');
@@ -61,7 +61,7 @@ describe('the timer', () => {
     const c = strangers(1, { machine: 'free' });
     const { server } = c.node('A');
     c.run(50.3);
-    // Something wakes the loop 700 µs before a whole ms of the deadline.
+    // Wake the event loop 700 µs off a whole number of ms before the deadline.
     const deadline = server.cronAtUs;
     c.run((deadline - c.world.nowUs) / 1000 - 20.3);
     expect(c.node('A').ask('PING')).toBe('PONG');
@@ -158,7 +158,7 @@ describe('an iteration', () => {
     server.loopStartUs = s.world.nowUs;
     const argv = ['SET', 'a', '1'];
     runCommand(s.world, server, asking, { argv, bytes: commandBytes(argv) });
-    // The last in this list is the first to be written to.
+    // The last client in this list is written to first.
     expect(server.pendingWrites.map(({ kind }) => kind)).toEqual(['normal', 'replica']);
   });
 
@@ -225,7 +225,9 @@ describe('an iteration', () => {
 });
 
 describe('an idle server', () => {
-  /** Everything but who rested, and samples of rates, which rest as well. */
+  /**
+   * The world's state without the idle flags and the rate samples, which are skipped while idle.
+   */
   function essence(c: TestCluster): string {
     const world = copyState(c.world);
     for (const server of world.servers) {

@@ -4,7 +4,9 @@ import { oneServer } from '../../support/oneServer.ts';
 
 const LIMIT = 'normal 0 100000 2';
 
-/** Whether a client is closed that has so many bytes of output at these whole seconds. */
+/**
+ * Whether a client is disconnected when its output buffer has these sizes at these whole seconds.
+ */
 function isClosedAfter(...course: readonly (readonly [second: number, bytes: number])[]): boolean {
   const { server, ...one } = prepared();
   const start = server.unixtime;

@@ -15,7 +15,7 @@ function encode(argv: readonly string[]): string {
   return `*${argv.length}\r\n${argv.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** Everything that a buffer yields once `pieces` have come, one after the other. */
+/** Everything that the parser yields when `pieces` arrive in order. */
 function parseAll(pieces: readonly string[], query: QueryBuffer = createQueryBuffer()): unknown[] {
   const found: unknown[] = [];
   for (const piece of pieces) {

@@ -20,7 +20,7 @@ test('a pause of everything postpones everybody, UNPAUSE ends it', () => {
   server.command('CLIENT', 'PAUSE', '100000');
   expect(server.commandOf(1, 'PING')).toBe(undefined);
 
-  // Even CLIENT UNPAUSE waits: in Redis too it only helps against a pause of writes.
+  // Even CLIENT UNPAUSE is blocked. As in Redis, it can only end a WRITE pause.
   expect(server.command('CLIENT', 'UNPAUSE')).toBe(undefined);
   server.advance(101_000);
   expect(server.taken(1)).toEqual([{ simple: 'PONG' }]);

@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { dumpExtension } from '../../../src/engine/commands/dump/dump.ts';
 import { oneServer } from '../../support/oneServer.ts';
 
-/** What replicas get for what clients sent; captured on the wire of a real server. */
+/**
+ * Client commands and what they propagate to replicas, captured from a real server's replication
+ * stream.
+ */
 const REWRITES: readonly (readonly [before: string, sent: string, stream: readonly string[]])[] = [
   ['', 'set k v', ['set k v']],
   ['', 'SET k v EX 10', ['SET k v PXAT <10000>']],

@@ -6,7 +6,7 @@ import { stepRow, takeSteps } from '../../../src/engine/server/stepRow.ts';
 
 const PLACES = 22;
 
-/** Steps that note their numbers. */
+/** Steps that record their index when called. */
 function noting(count: number): { steps: ServerStep[]; taken: number[] } {
   const taken: number[] = [];
   const steps = Array.from({ length: count }, (_, at) => () => void taken.push(at));

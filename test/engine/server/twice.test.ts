@@ -1,4 +1,4 @@
-/** Clients that were paused, watched keys or waited before. */
+/** Tests clients that have already been paused, watched keys or blocked once. */
 import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { oneServer } from '../../support/oneServer.ts';

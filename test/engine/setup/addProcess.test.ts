@@ -27,7 +27,7 @@ function ask(node: number, ...argv: string[]): WorldInput {
   return { type: 'console.command', console: 0, node, argv, follow: false };
 }
 
-/** It joins at 2 s, is met, and becomes a replica of A. */
+/** The node starts at 2 s, joins through CLUSTER MEET and becomes a replica of A. */
 function joined(): WatchedRun {
   const workload = { clients: 5, ratePerSecond: 200, readPercent: 0 };
   const run = new WatchedRun({ workload }).to(2_000).give(ADD).to(2_500);

@@ -26,7 +26,7 @@ test('a Sentinel that joins is found by the others, and its vote counts', () => 
     [5, 4],
     [NEWCOMER, 4],
   ]);
-  // Three of four are a majority: without the newcomer there would be none.
+  // Three of four are a majority, which would be impossible without the new Sentinel.
   run.kill(FIRST).kill(MASTER).to(30_000);
   expect(run.sentinelFailover.votes).toBe(3);
 });

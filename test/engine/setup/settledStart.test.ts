@@ -115,7 +115,7 @@ test.each([
     const later = mean(counts.slice(12));
 
     expect(Math.abs(mean(counts.slice(0, 6)) / later - 1)).toBeLessThan(0.1);
-    // No wave in which all news is too old at once.
+    // There must be no burst of pings caused by all pong timestamps ageing at once.
     expect(Math.max(...counts.slice(0, 6)) / later).toBeLessThan(1.25);
   },
 );

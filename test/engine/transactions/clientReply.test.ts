@@ -3,7 +3,7 @@ import { LiveBench } from '../../support/liveWorld.ts';
 
 const BULK = '$1\r\n1\r\n';
 
-/** Lines sent one by one and what each brought, as redis-server 7.0.15 answered them. */
+/** Commands sent one at a time, with the replies of redis-server 7.0.15. */
 const DIALOGUES: readonly (readonly (readonly [line: string, answer: string])[])[] = [
   [
     ['MULTI', '+OK\r\n'],

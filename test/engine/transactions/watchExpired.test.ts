@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { oneServer, type OneServer } from '../../support/oneServer.ts';
 
-/** A server that leaves expired keys where they are. */
+/** A server with active expiry turned off. */
 function server(): OneServer {
   const s = oneServer({ config: { 'enable-debug-command': 'yes' } });
   s.command('DEBUG', 'SET-ACTIVE-EXPIRE', '0');

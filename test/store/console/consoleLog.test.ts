@@ -10,7 +10,7 @@ import {
 
 beforeEach(() => consoleStore.setState(consoleStore.getInitialState(), true));
 
-/** What is under way after replies of these kinds. */
+/** The console's pending state after replies of these kinds. */
 function after(...kinds: readonly ConsoleReply['kind'][]): string {
   for (const kind of kinds) applyConsoleReply({ console: 0, node: 0, text: '', kind });
   return consoleStore.getState().underWay;

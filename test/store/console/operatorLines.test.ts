@@ -6,7 +6,7 @@ import {
 } from '../../../src/store/console/operatorLines.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-/** Slots of A, B and C after the line. */
+/** The slot counts of A, B and C after the command. */
 function slotsAfter(write: (cards: WatchedRun['summary']['nodes']) => readonly string[]): number[] {
   const run = new WatchedRun().to(4_000);
   run.type(0, write(run.summary.nodes).join(' '));

@@ -1,4 +1,6 @@
-/** Lessons on the page's one run: who has it, and what is left of them when they are left. */
+/**
+ * Tests how lessons take over the page's single run, and what remains after the user leaves them.
+ */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { TAKEOVER } from '../../../src/lessons/failover/takeover.ts';
@@ -29,7 +31,7 @@ const A = 0;
 const B = 1;
 let host: QuickHost;
 
-/** One in which a master comes back by itself. */
+/** A lesson whose script restarts a master. */
 const SCRIPTED: Lesson = {
   name: 'scripted',
   title: { en: 'Scripted', zh: '脚本' },
@@ -70,7 +72,7 @@ const eventsOf = (node: number): readonly string[] =>
     .list.events.filter((event) => event.node === node)
     .map(({ kind }) => kind);
 
-/** Opens a lesson as somebody who looks at it before pressing anything. */
+/** Opens a lesson like a user who reads it before pressing anything. */
 async function open(lesson: string | Lesson, at = 0): Promise<void> {
   await (typeof lesson === 'string'
     ? openAddress({ name: lesson, step: at, seed: null, language: null })
@@ -84,7 +86,7 @@ function turn(): Promise<void> {
   });
 }
 
-/** As a clicker does, however often it takes. */
+/** Presses Next, as a presentation remote would, until the lesson reaches step `at`. */
 async function pressUntil(at: number): Promise<void> {
   for (let presses = 0; presses < 1_000 && (stateOf()?.at ?? 0) < at; presses++) {
     await goOn();
@@ -92,7 +94,7 @@ async function pressUntil(at: number): Promise<void> {
   }
 }
 
-/** Resolves when the page's stores say so. */
+/** Resolves when the condition holds after a store update. */
 function until(isThere: () => boolean): Promise<void> {
   return new Promise((resolve) => {
     const stops = [lessonStore, runStore].map((store) =>
@@ -114,7 +116,7 @@ test('what a lesson had planned does not happen in the run that it leaves behind
   await askHost('transport.seek', { atUs: 40 * S });
 
   expect(eventsOf(A)).not.toContain('fault.restart');
-  // Neither where one comes by going back, nor on another branch.
+  // The scripted input is applied neither after seeking back nor on another branch.
   await askHost('transport.seek', { atUs: 9 * S });
   await askHost('transport.seek', { atUs: 40 * S });
   const branches = await askHost('branch.list', null);
@@ -151,7 +153,7 @@ test('another run takes the place of a lesson', async () => {
 
   expect(stateOf()).toBeNull();
   expect(lessonStore.getState().left?.state.at).toBe(2);
-  // What the lesson still wanted does not move the other run.
+  // The lesson's pending requests must not affect the other run.
   await askHost('transport.seek', { atUs: 5 * S });
   expect([nowUs(), runStore.getState().setup?.scenario]).toEqual([5 * S, WATCHED.scenario]);
 });

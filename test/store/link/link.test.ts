@@ -22,7 +22,7 @@ import { FakeHost } from '../../support/fakeHost.ts';
 
 let host: FakeHost;
 
-/** The canned host, without its timer: the test decides when time passes. */
+/** Uses the fake host without its timer, so that the test controls time. */
 beforeEach(async () => {
   runStore.setState(runStore.getInitialState(), true);
   host = new FakeHost();

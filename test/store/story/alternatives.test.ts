@@ -59,7 +59,7 @@ test('every alternative is the baseline with its own changes, also while another
   await ready;
   await openRun(DEFAULT_SETUP);
   const tried = async (): Promise<readonly unknown[]> => {
-    // Answers come in microtasks.
+    // Replies arrive in microtasks.
     for (let turn = 0; turn < 50; turn++) await Promise.resolve();
     const asked = host.asked.filter(({ name }) => name === 'run.try');
     return asked.map(({ payload }) => {
@@ -96,12 +96,12 @@ test('what was tried before more was done to the run answers nothing that is ask
   const outcomes = () =>
     comparisonStore.getState().comparison?.tried.map(({ outcome }) => outcome !== null);
 
-  // A generation of its own: the next test's run has no comparison yet.
+  // Use a new generation, so that the next test's run starts without a comparison.
   runStore.setState({ generation: 8 });
   compareWith({ config: { hz: '20' } });
   runStore.setState({ branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }] });
   compareWith({ config: { hz: '20' } });
-  // The second is asked for once the first has been answered.
+  // The second run is requested only after the first has been answered.
   while (tried().length < 3) await Promise.resolve();
   expect(outcomes()).toEqual([false, false]);
   for (let turn = 0; turn < 50; turn++) await Promise.resolve();
@@ -138,7 +138,7 @@ test('what clients no longer do is taken from those that were changed on the way
   await openRun({ ...DEFAULT_SETUP, workload: { ...workload, waitMs: 9, library: 'ioredis' } });
   const set = { ...workload, clients: 3, waitMs: 9, library: 'ioredis' as const };
   const inputs = [{ atUs: 5, input: { type: 'workload.set' as const, workload: set } }];
-  // A generation of its own: the comparison of another test is none of this run's.
+  // Use a new generation, so that another test's comparison does not apply to this run.
   runStore.setState({
     generation: 9,
     branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }],
@@ -176,7 +176,7 @@ test('Sentinels can be told otherwise, and clients to ask them', async () => {
 
   const { payload } = host.asked.findLast(({ name }) => name === 'run.try') ?? {};
   const { inputs, setup } = payload as Requests['run.try'][0];
-  // One that joined on the way is told the same.
+  // A Sentinel that was added during the run gets the same setting.
   expect(inputs).toMatchObject([
     { input: { process: { config: { 'sentinel monitor mymaster': '10.0.0.1 7000 3' } } } },
   ]);

@@ -31,7 +31,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   stop();
-  // The next test has a worker of its own.
+  // Fail the worker, so that the next test starts with a new one.
   port.onerror?.({ message: 'gone' } as ErrorEvent);
   lessonStore.setState(lessonStore.getInitialState(), true);
 });
@@ -115,7 +115,7 @@ test('what is found out holds until more is done, and what was known stands unti
   open([KILLED, { ...KILLED, atUs: 23_000_000 }]);
   passTo(23.5);
   expect(runStore.getState().diagnosis).toBeNull();
-  // An answer to the former question comes too late.
+  // A reply to the previous request arrives too late.
   tell({ toTry: 7, isComplete: true });
   expect(runStore.getState().diagnosis).toBeNull();
 });

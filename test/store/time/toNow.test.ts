@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { runStore } from '../../../src/store/run.ts';
 import { isPast } from '../../../src/store/time/toNow.ts';
 
-/** @param behindUs how far the shown moment lies behind the newest one */
+/** @param behindUs how far the displayed time is behind the latest simulated time */
 function standing(behindUs: number) {
   const { transport } = runStore.getState();
   return { transport: { ...transport, nowUs: 8_000_000 - behindUs, headUs: 8_000_000 } };

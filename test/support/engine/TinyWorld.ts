@@ -1,6 +1,7 @@
 /**
- * A world of servers that know GET, SET, CLUSTER SLOTS and what a test tells them, with real clients:
- * the smallest thing a client can talk to. Routing is the test's: `redirect` sees every keyed command.
+ * A minimal world for testing the simulated clients. Its servers support only GET, SET, CLUSTER
+ * SLOTS and whatever a test adds. The test controls routing through `redirect`, which sees every
+ * command with a key.
  */
 import { EventKind } from '../../../src/engine/kernel/EventKind.ts';
 import { handleEvents, runEvents } from '../../../src/engine/kernel/dispatch.ts';
@@ -29,11 +30,11 @@ export interface TinyWorld {
   readonly world: World;
   /** Each server's data. */
   readonly data: Map<string, string>[];
-  /** Answers a keyed command instead of executing it. */
+  /** Can return an error for a command with a key, which is then not executed. */
   redirect: (node: number, key: string, call: Call) => ErrorReply | null;
   /** Answer to CLUSTER SLOTS. */
   slots: (node: number) => Reply;
-  /** Every command executed or refused: [node, words]. */
+  /** Every command that was executed or rejected, as [node, arguments]. */
   readonly seen: [number, string][];
   run: (ms: number) => void;
 }
@@ -57,7 +58,7 @@ export function tinyWorld(nodes: number, seed = 1): TinyWorld {
     });
   }
   const indices = Array.from({ length: nodes }, (_, node) => node);
-  // Nobody judges these writes: their servers have no data sets that a ledger could read.
+  // These writes are not checked, because the servers have no datasets that a ledger could read.
   createLedger(tiny.world);
   observeWrites({
     acked: () => undefined,

@@ -1,4 +1,4 @@
-/** One client that writes all the time, something that happens to its master, and what came of it. */
+/** Measures the outage that one continuously writing client sees when its master fails. */
 import {
   createTraceSink,
   createWorld,
@@ -15,16 +15,19 @@ import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { cleanWorkload } from './workloads.ts';
 
-/** Inputs, and seconds between them. */
+/** A sequence of inputs and waits in seconds. */
 export type Story = readonly (WorldInput | number)[];
 
 export interface Outage {
-  /** The longest time without an acknowledged write to the first shard, s; up to the end if none followed. */
+  /**
+   * The longest interval without an acknowledged write to the first shard, in seconds. It extends
+   * to the end of the run if writes never resumed.
+   */
   readonly gapS: number;
   readonly summary: RunSummary;
 }
 
-/** @param warmS seconds before the story begins */
+/** @param warmS the seconds before the first input */
 export function outageOf(
   setup: CountedSetup,
   workload: Partial<WorkloadSetup>,

@@ -1,4 +1,7 @@
-/** A whole cluster for tests: a valid default setup, time by the second, inputs that must be accepted. */
+/**
+ * A complete test cluster with a valid default setup. It runs in seconds and fails if an input is
+ * rejected.
+ */
 import {
   createTraceSink,
   createWorld,
@@ -27,7 +30,7 @@ export interface RunningWorld {
   readonly setup: CountedSetup;
   run: (seconds: number) => void;
   give: (input: WorldInput) => void;
-  /** Stops the workload and waits until what is under way has arrived. */
+  /** Stops the workload and waits for the traffic in flight to arrive. */
   quiet: () => void;
 }
 

@@ -19,8 +19,8 @@ export function cleanWorkload(wanted: Partial<WorkloadSetup>): WorkloadSetup {
 }
 
 /**
- * Deals the slots to the first `masters` servers in even ranges, shifted by `shift` servers, and makes
- * the others answer MOVED. Returns who owns a slot.
+ * Assigns the slots in even ranges to `masters` servers, offset by `shift`, and makes the other
+ * servers reply MOVED. Returns a function that gives a slot's owner.
  */
 export function splitSlots(tiny: TinyWorld, masters: number, shift = 0): (slot: number) => number {
   const width = Math.ceil(16_384 / masters);

@@ -1,6 +1,6 @@
 /**
- * A canned stand-in for the engine, for developing and testing views alone: it imitates what the wall
- * carries (names, frames, trace) with invented timings. It simulates nothing and judges nothing.
+ * A fake engine for developing and testing views in isolation. It imitates the worker's messages
+ * (names, frames and trace) with invented timings, and neither simulates nor checks anything.
  */
 import { Belief, BELIEF_LINKED, ElectionPhase, ProcessState } from '../../../src/protocol/Frame.ts';
 import { topologyOf } from '../../../src/formats/setup/countSetup.ts';

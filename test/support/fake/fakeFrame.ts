@@ -1,4 +1,4 @@
-/** Frames and summaries of the canned world. */
+/** Frames and summaries of the fake world. */
 import {
   CLIENT_END,
   ElectionPhase,

@@ -1,4 +1,6 @@
-/** `npm run dev`, then /test/support/fake.html: the real page before a canned world. */
+/**
+ * Runs the real page against the fake world. Start `npm run dev` and open /test/support/fake.html.
+ */
 import { startPage } from '../../../src/app/startPage.tsx';
 import { FakeHost } from '../fakeHost.ts';
 

@@ -1,4 +1,6 @@
-/** A host that plays a fixed trace behind the real wall: what charts are looked at and tested with. */
+/**
+ * A host that replays a fixed trace over the real worker protocol, for viewing and testing charts.
+ */
 import {
   Belief,
   BELIEF_LINKED,

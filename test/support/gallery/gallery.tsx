@@ -1,4 +1,7 @@
-/** `npm run dev`, then /test/support/gallery/?view=timeline&theme=dark&lang=zh-CN&masters=3&replicas=1. */
+/**
+ * Start `npm run dev` and open
+ * /test/support/gallery/?view=timeline&theme=dark&lang=zh-CN&masters=3&replicas=1.
+ */
 import { Tooltip } from 'radix-ui';
 import { createRoot } from 'react-dom/client';
 import '../../../src/app/theme.css';
@@ -43,7 +46,7 @@ const setup: CountedSetup = {
   },
 };
 
-/** The recorded measure as it would have been told at a moment. */
+/** The recorded failover phases as they would have been reported at `nowUs`. */
 function anatomyAt(nowUs: number) {
   const whole = recordedAnatomy();
   if (nowUs < whole.faultAtUs) return [];

@@ -1,6 +1,6 @@
 /**
- * What a sentence of a lesson claims of the run that stands beside it, read from its words in either language. The
- * vocabulary is small on purpose: a lesson that tells something of a node by other words than these is asked to use them.
+ * Extracts the claims that a lesson's sentence makes about the run, in either language. The
+ * vocabulary is deliberately small: a lesson must use these words to describe a node's state.
  */
 import type { Said } from '../../../src/formats/lessons/Lesson.ts';
 import { ENDED, NodeField, NodeRole } from '../../../src/protocol/Frame.ts';
@@ -20,7 +20,7 @@ type Kind =
 
 interface Told {
   readonly is: Kind;
-  /** Names of nodes; of `replicates` the master last. */
+  /** Node names. For `replicates`, the master comes last. */
   readonly who: readonly string[];
   readonly count: number;
 }
@@ -29,7 +29,10 @@ interface Form {
   readonly is: Kind;
   readonly en: RegExp;
   readonly zh: RegExp;
-  /** The first node of the sentence is meant, too: "A is back, …, and replicates from A/1". */
+  /**
+   * The claim also applies to the first node in the sentence: "A is back, …, and replicates from
+   * A/1".
+   */
   readonly hasSubject?: true;
 }
 
@@ -74,14 +77,17 @@ const TELLING = {
   en: /\b(?:(?:is|are|been) down|dead|crashed|elected|partitioned|lost|rejects|is back)\b/,
   zh: /已宕机|宕机了|当选|被隔离|写入却?丢失|拒绝(?!了)|重启后/,
 } as const;
-/** What was, will be, may be or holds in general is not on the wall now. */
+/**
+ * Matches sentences about the past, the future, a condition or a general rule, which do not
+ * describe the current screen.
+ */
 const ELSEWHERE = {
   en: /\b(?:will|would|if|until|once)\b/i,
   zh: /将|如果|之前|等/,
 } as const;
 const NAMED = new RegExp(`(?<![\\w/])${NODE}`, 'u');
 
-/** @param text with its figures filled in */
+/** @param text the sentence with its placeholders filled in */
 export function claimsIn(text: string, language: keyof Said): readonly Told[] {
   return FORMS.flatMap(({ is, hasSubject, ...patterns }) =>
     [...text.matchAll(patterns[language])].map(({ index, groups = {} }) => {
@@ -94,13 +100,13 @@ export function claimsIn(text: string, language: keyof Said): readonly Told[] {
   );
 }
 
-/** Whether a sentence tells something of a node that none of the forms reads. */
+/** Whether a sentence describes a node's state in a way that none of the forms recognizes. */
 export function isUnread(text: string, language: keyof Said): boolean {
   const isTelling = TELLING[language].test(text) && NAMED.test(text);
   return isTelling && !ELSEWHERE[language].test(text) && claimsIn(text, language).length === 0;
 }
 
-/** @returns why the claim is not what the wall shows; null = it is */
+/** @returns why the claim contradicts the screen, or null if it holds */
 export function refute({ is, who, count }: Told, { frame, run }: Wall): string | null {
   const { nodes, ledger, faults, clients } = run.summary;
   const indexOf = (name: string | undefined): number => nodes.findIndex((one) => one.name === name);
@@ -111,7 +117,7 @@ export function refute({ is, who, count }: Told, { frame, run }: Wall): string |
     faults.some(({ kind, from }) => kind === 'cut' && from.includes(indexOf(name)));
   const isMaster = (name: string): boolean =>
     !isDead(name) && read(name, NodeField.role) === NodeRole.master;
-  // A replica refuses writes at any time.
+  // A replica always rejects writes.
   const isRefusing = (name: string): boolean =>
     !isDead(name) && (read(name, NodeField.clusterOk) === 0 || !isMaster(name));
   const isHeldForFailed = (name: string): boolean =>

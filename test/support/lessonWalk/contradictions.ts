@@ -1,4 +1,4 @@
-/** Holds what a lesson says at a stop against what the wall shows there. */
+/** Compares a lesson's text at each stop with what is on screen. */
 import type { Said } from '../../../src/formats/lessons/Lesson.ts';
 import { sayStep } from '../../../src/lessons/sayStep.ts';
 import { sayFigure } from '../../../src/views/useSaid.ts';
@@ -7,7 +7,7 @@ import type { Stop } from './walkLesson.ts';
 
 const LANGUAGES = ['en', 'zh'] as const;
 
-/** Where the sentence of a stop and its picture differ. */
+/** Lists the differences between a stop's sentence and the screen. */
 export function contradictions({ place, said, facts, wall }: Stop): readonly string[] {
   return LANGUAGES.flatMap((language) => {
     const text = sayStep(said, language, facts, sayFigure);

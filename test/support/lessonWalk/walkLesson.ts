@@ -1,4 +1,4 @@
-/** Goes through a lesson, and notes each moment at which time stands still: what is said there, and what the wall shows. */
+/** Plays a lesson and records the text and the screen at every pause. */
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { Act, Lesson, Said } from '../../../src/formats/lessons/Lesson.ts';
 import {
@@ -12,27 +12,32 @@ import { readFrame, type FrameView } from '../../../src/protocol/Frame.ts';
 import type { RunFacts } from '../../../src/protocol/claims/RunFacts.ts';
 import { LessonBench } from '../LessonBench.ts';
 
-/** What the page draws at one moment, and what has happened until then. */
+/** The page's frame at one time, and the history of the run up to that time. */
 export interface Wall {
   readonly frame: FrameView;
   readonly run: RunFacts;
 }
 
 export interface Stop {
-  /** As in its address: `takeover/5`. */
+  /** The lesson and step as in a link, such as `takeover/5`. */
   readonly place: string;
   readonly said: Said;
-  /** Of the moment at which the sentence was first said: its figures are read from them. */
+  /** The state when the sentence was first shown, which supplies its numbers. */
   readonly facts: RunFacts;
   readonly wall: Wall;
-  /** At its end: whether what was tried last has reached the goal; null = nothing was to be found out. */
+  /**
+   * At the end of a lesson, whether the last attempt reached the goal. Null if there was no task.
+   */
   readonly isSolved: boolean | null;
 }
 
 const TURNS_MAX = 200;
 const WANTS = { beliefs: true, slots: false, seenBy: -1, packets: true } as const;
 
-/** To its end, then once more from each choice, until every deed was done and each answer given. */
+/**
+ * Plays the lesson to its end, then again from each choice, until every action and every answer has
+ * been tried.
+ */
 export async function walkLesson(lesson: Lesson, seed = 42): Promise<readonly Stop[]> {
   const bench = new LessonBench();
   const { player } = bench;

@@ -1,6 +1,6 @@
 /**
- * Runs a mixed run twice, with fast paths and without them, and looks for the first moment at which the world,
- * what its clients were answered, or what those who watch it were shown is not the same.
+ * Runs a mixed run with and without fast paths, and finds the first time at which the state, the
+ * clients' replies or the trace differ.
  */
 import { hashState } from '../../../src/base/stateCopy.ts';
 import {
@@ -15,19 +15,19 @@ import { allPathsOn, bareState, switchOff, type FastPath } from './fastPaths.ts'
 import { drawMixedRun, type MixedRun } from './mixedRun.ts';
 
 const LOOK_US = 1_000_000;
-/** More in one look can only be a loop. */
+/** More events than this between two snapshots indicate an endless loop. */
 const EVENTS_MAX = 10_000_000;
 
 export interface Look {
   readonly atUs: number;
   readonly state: string;
-  /** Of everything that clients were sent so far. */
+  /** The hash of all replies to clients so far. */
   readonly replies: string;
-  /** Of every traced event and console answer so far. */
+  /** The hash of all trace events and console replies so far. */
   readonly shown: string;
 }
 
-/** What a run looks like along its way. */
+/** Takes snapshots of a run at regular intervals. */
 export function looksOf(run: MixedRun, off: ReadonlySet<FastPath>): Look[] {
   const looks: Look[] = [];
   let shown = '';
@@ -39,7 +39,7 @@ export function looksOf(run: MixedRun, off: ReadonlySet<FastPath>): Look[] {
   return looks;
 }
 
-/** Runs to a moment without these paths; `look` sees the world on the way. */
+/** Runs to `endUs` with the given paths disabled, and calls `look` at each snapshot. */
 export function travel(
   { setup, inputs, clocksUs }: MixedRun,
   off: ReadonlySet<FastPath>,
@@ -59,7 +59,7 @@ export function travel(
       for (; (inputs[next]?.atUs ?? Infinity) <= atUs; next++) {
         const { atUs: givenUs, input } = inputs[next] as MixedRun['inputs'][number];
         advance(world, givenUs);
-        // An input that is refused is refused on either way.
+        // A rejected input is rejected with or without fast paths.
         giveInput(world, input);
       }
       advance(world, atUs);
@@ -82,7 +82,10 @@ export interface Difference {
   readonly text: string;
 }
 
-/** The first difference that these paths make; null = none. @param straight looks with all paths on */
+/**
+ * Returns the first difference that disabling these paths makes, or null. `straight` holds the
+ * snapshots with all paths enabled.
+ */
 export function firstDifference(
   seed: number,
   off: readonly FastPath[],

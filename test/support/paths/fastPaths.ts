@@ -1,9 +1,10 @@
 /**
- * The engine's fast paths, each with a switch that exists only for tests: off, everything goes the long way.
+ * Test-only switches that disable each of the engine's fast paths.
  *
- * A path that is a function in a table is taken out of the table. A path that rests on what a node has noted
- * meets a doubt instead, before anything happens to that node: the note is gone, or a suspicion stands
- * there that nothing else minds. `bareState` leaves out what only the paths themselves remember.
+ * A path that is a function in a table is removed from the table. A path that depends on a node's
+ * cached state is defeated before each event at that node, by clearing the cache or by adding a
+ * dummy failure report that nothing else reads. `bareState` omits the state that only the fast
+ * paths use.
  */
 import { copyState } from '../../../src/base/stateCopy.ts';
 import { assembleEngine } from '../../../src/engine/assemble.ts';
@@ -28,15 +29,18 @@ export const FAST_PATHS = [
   'expectedHeartbeat',
   /** `clients/expectedReply.ts` */
   'expectedReply',
-  /** `server/requests.ts`, and what `canSkipGates` spares plain commands. */
+  /** `server/requests.ts`, and the checks that `canSkipGates` skips for simple commands. */
   'skippedGates',
-  /** Steps that are not called while `isIdle`, and ticks of which nothing else is left. */
+  /** Steps that are skipped while `isIdle`, and ticks that have no other work. */
   'idleSteps',
   /** `cluster/quietNode.ts` */
   'quietNode',
   /** `cluster/knownHeaders.ts` */
   'knownHeaders',
-  /** Times alone believed (`cluster/processGossipSection.ts`), and only news told (`cluster/wideGossip.ts`). */
+  /**
+   * Processing only gossiped timestamps (`cluster/processGossipSection.ts`), and gossiping only
+   * changes (`cluster/wideGossip.ts`).
+   */
   'gossipOfNews',
   /** Lower bounds of deadlines in `cluster/cron.ts`. */
   'deadlines',
@@ -44,10 +48,10 @@ export const FAST_PATHS = [
 
 export type FastPath = (typeof FAST_PATHS)[number];
 
-/** Hears of every segment that reaches the clients: replies, and when they came. */
+/** A listener for every segment that reaches the clients, with its replies and arrival time. */
 export type ReplyListener = (world: World, payload: unknown) => void;
 
-/** From now on every world of this thread runs without these paths. `allPathsOn` takes it back. */
+/** Disables these paths for every world in this thread, until `allPathsOn` is called. */
 export function switchOff(off: ReadonlySet<FastPath>, onReplies: ReplyListener): void {
   allPathsOn();
   if (off.has('skippedGates')) kit.skipTests = [() => false];
@@ -62,7 +66,7 @@ export function switchOff(off: ReadonlySet<FastPath>, onReplies: ReplyListener):
       doubtAll(doubts, world, receiver);
       return onHeartbeat(world, from, generation, seg);
     }
-    // Else the row has another tenant by now, who hears nothing of it.
+    // Otherwise the socket's row has been reused, and its new owner does not receive this segment.
     if (generationOf(world.net, from) === generation) onReplies(world, world.net.segPayload[seg]);
     onReply(world, from, generation, seg);
   });
@@ -79,7 +83,7 @@ export function allPathsOn(): void {
 
 type Doubt = (bus: BusTable, row: number, cluster: ClusterState) => void;
 
-/** A subject that is nobody, suspected by nobody. */
+/** The subject of the dummy failure report. It is not a node and has no reporters. */
 export const NO_SUBJECT = -1;
 
 const DOUBTS: Partial<Record<FastPath, Doubt>> = {
@@ -96,7 +100,7 @@ const DOUBTS: Partial<Record<FastPath, Doubt>> = {
     void dueMs.fill(0, (row * stride) / CHUNK, ((row + 1) * stride) / CHUNK),
 };
 
-/** Nodes that count a suspect more than they can find. */
+/** Nodes whose PFAIL count has been raised by one to defeat a fast path. */
 const doubted = new WeakSet<ClusterState>();
 
 function doubtAll(doubts: readonly Doubt[], world: World, row: number): void {
@@ -116,7 +120,9 @@ const RATES = [
   'replOutputBytes',
 ] as const;
 
-/** A copy without what the paths note for themselves: equal, whichever way led there. */
+/**
+ * A copy of the world without the fast paths' caches. It is the same whichever paths were enabled.
+ */
 export function bareState(world: World): World {
   const bare = copyState(world);
   world.servers.forEach((server, index) => {
@@ -124,13 +130,13 @@ export function bareState(world: World): World {
     if (!server || !twin) return;
     twin.canSkipGates = false;
     twin.idle = 0;
-    // Samples of skipped ticks are written when somebody looks.
+    // Samples for skipped ticks are written lazily, when they are read.
     const rates = RATES.map((name) => [name, rate(server, name)]);
     twin.metrics = Object.fromEntries(rates);
-    // Idle rounds of the expiry go unwalked: all that matters is where the next begins.
+    // Idle expiry cycles are skipped. Only the database at which the next cycle starts matters.
     const { expiry } = twin.keyspace;
     expiry.nextDatabase %= twin.keyspace.databases.length;
-    // A share that INFO shows as 0 is left as it is.
+    // A fraction that INFO shows as 0 is no longer updated.
     expiry.staleShare = Number(expiry.staleShare.toFixed(4));
     if (!server.cluster || !twin.cluster) return;
     twin.cluster.failReports.delete(NO_SUBJECT);
@@ -142,7 +148,10 @@ export function bareState(world: World): World {
   return bare;
 }
 
-/** What is told beside news depends on the way; what is believed of it does not. */
+/**
+ * Gossip entries that carry no change depend on the path taken, but the resulting node views do
+ * not.
+ */
 function withoutGossip(payload: unknown): unknown {
   if (!Array.isArray(payload)) return payload;
   return (payload as readonly BusMessage[]).map((message) => ({

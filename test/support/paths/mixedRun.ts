@@ -1,7 +1,7 @@
 /**
- * Random runs in which everything happens that a fast path could overlook: faults, slow replicas and small
- * backlogs, pipelines, large values, subscribers, monitors, paused and blocked clients, little memory,
- * strangers, restarts without files. Drawn from one number.
+ * Generates, from one seed, a random run with everything that a fast path could overlook: faults,
+ * slow replicas, small backlogs, pipelines, large values, subscribers, monitors, paused and blocked
+ * clients, low memory, new nodes and restarts without files.
  */
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
@@ -15,13 +15,15 @@ import { FAMILIES } from '../../conformance/families.ts';
 export interface MixedRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
-  /** How far the wall clocks of the hosts are off, µs. */
+  /** The offset of each host's wall clock, in µs. */
   readonly clocksUs: readonly number[];
   readonly endUs: number;
 }
 
 const S = 1_000_000;
-/** The swarm's storm begins then, and is over by `CALM_US` here, however long it was meant to be. */
+/**
+ * The random faults start at this time and are ended by `CALM_US`, whatever their planned duration.
+ */
 const STORM_US = 3 * S;
 const CALM_US = 9 * S;
 const END_US = 12 * S;
@@ -30,7 +32,7 @@ export function drawMixedRun(seed: number): MixedRun {
   const swarm = drawSwarm(seed);
   const draw = new Draw(seed);
   const mixed = expandSetup(mixSetup(draw, countSetup(swarm.setup)));
-  // By the seed itself: a further draw would change all runs that were ever repaired.
+  // Derived from the seed directly, because another random draw would change all regression runs.
   const config = seed % 11 === 10 ? { ...mixed.config, appendonly: 'yes' } : mixed.config;
   const setup = { ...mixed, config };
   const nodes = setup.processes.length;
@@ -45,7 +47,7 @@ export function drawMixedRun(seed: number): MixedRun {
     ...drawTyping(draw, nodes),
     ...drawQuiet(draw, setup.workload),
   ].toSorted((a, b) => a.atUs - b.atUs);
-  // Large clusters have even ones (see `cluster/wideGossip.ts`).
+  // Large clusters have synchronized clocks (see `cluster/wideGossip.ts`).
   const spreadUs = nodes > 20 ? 1 : draw.pick([1, 1, 10_000, 2 * S]);
   const clocksUs = Array.from({ length: nodes }, () => draw.below(spreadUs));
   return { setup, inputs, clocksUs, endUs: END_US };
@@ -54,7 +56,7 @@ export function drawMixedRun(seed: number): MixedRun {
 function mixSetup(draw: Draw, setup: CountedSetup): CountedSetup {
   const config = { ...setup.config, ...drawConfig(draw) };
   const workload = drawLoad(draw, setup.workload);
-  // Many nodes tell each other of news only (`cluster/wideGossip.ts`).
+  // Large clusters gossip only changes (`cluster/wideGossip.ts`).
   if (draw.chance(8)) {
     const topology = { ...setup.topology, masters: 24, replicasPerMaster: 0 };
     return { ...setup, topology, config, workload: { ...workload, replay: null } };
@@ -87,14 +89,14 @@ function drawConfig(draw: Draw): Record<string, string> {
   return Object.fromEntries(lines.filter(() => draw.chance(25)));
 }
 
-/** The swarm's workload, sometimes in large values or long pipelines; sometimes recorded commands. */
+/** The random workload, sometimes with large values, long pipelines or recorded commands. */
 function drawLoad(draw: Draw, workload: WorkloadSetup): WorkloadSetup {
   if (draw.chance(15)) return { ...workload, valueBytes: 100_000, ratePerSecond: 50, keySpace: 50 };
   if (draw.chance(15)) return { ...workload, pipeline: 100, ratePerSecond: 2_000 };
   return draw.chance(50) ? { ...workload, replay: drawCommands(draw) } : workload;
 }
 
-/** What stands in others' way for a while, each from a connection of its own. */
+/** Commands that block other clients for a while. Each is sent on its own connection. */
 const TROUBLE = [
   'CLIENT PAUSE 150 WRITE',
   'CLIENT PAUSE 120 ALL',
@@ -117,7 +119,10 @@ const TROUBLE = [
   'BGSAVE',
   'CLIENT KILL TYPE normal SKIPME yes',
 ].map((line) => line.split(' '));
-/** Connections of plain commands; those of trouble come after them. */
+/**
+ * The number of connections for ordinary commands. The disruptive connections are numbered after
+ * them.
+ */
 const PLAIN_CLIENTS = 8;
 
 function drawCommands(draw: Draw): ReplayCommand[] {
@@ -135,7 +140,10 @@ function drawCommands(draw: Draw): ReplayCommand[] {
   return commands;
 }
 
-/** Faults that a storm is too rough for: a replica that is slow, one that sleeps, files that are gone. */
+/**
+ * Milder faults that the random faults do not cover: a slow replica, a sleeping replica and lost
+ * files.
+ */
 function drawFaults(draw: Draw, nodes: number): TimedInput[] {
   const node = draw.below(nodes);
   const others = Array.from({ length: nodes }, (_, at) => at).filter((at) => at !== node);
@@ -160,7 +168,7 @@ function drawFaults(draw: Draw, nodes: number): TimedInput[] {
   ];
 }
 
-/** Clients often leave before the end: what they left behind goes on without them. */
+/** Often stops the clients before the end, so that the servers continue without traffic. */
 function drawQuiet(draw: Draw, workload: WorkloadSetup): TimedInput[] {
   if (draw.chance(40)) return [];
   const input = {
@@ -195,7 +203,7 @@ const TYPED = [
   'WAIT 1 100',
 ].map((line) => line.split(' '));
 
-/** A person at three consoles. */
+/** Commands that a user types at three consoles. */
 function drawTyping(draw: Draw, nodes: number): TimedInput[] {
   const typed: TimedInput[] = [];
   for (let atUs = S; atUs < END_US; atUs += draw.between(1, S)) {

@@ -1,4 +1,4 @@
-/** Where two states differ, as paths to fields: for people who look for the reason. */
+/** Lists the fields in which two states differ, for debugging. */
 
 /** @returns up to `most` lines `servers.3.stats.reads: 7 | 8` */
 export function stateDifferences(one: unknown, other: unknown, most: number): string[] {
@@ -29,7 +29,7 @@ function compare(
   }
 }
 
-/** Contents by name or place; null = a plain value. */
+/** A container's contents by key or index, or null for a primitive value. */
 function fieldsOf(value: unknown): Map<unknown, unknown> | null {
   if (typeof value !== 'object' || value === null) return null;
   if (value instanceof Map) return value;
@@ -40,7 +40,7 @@ function fieldsOf(value: unknown): Map<unknown, unknown> | null {
       : Symbol.iterator in value
         ? [...(value as Iterable<unknown>)]
         : null;
-  // Some containers of ours tell their entries without keys.
+  // Some of the engine's containers list their entries without keys.
   if (contents !== null) return new Map(contents.every(isPair) ? contents : contents.entries());
   return new Map(Object.entries(value));
 }

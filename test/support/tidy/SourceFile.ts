@@ -2,15 +2,15 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';
 
-/** A node of the syntax tree, as far as the rules look: a type, a place, and whatever hangs below. */
+/** A syntax tree node as the rules see it: a type, a position and arbitrary children. */
 export type SyntaxNode = { type: string; start: number; end: number; [field: string]: unknown };
 
 export type ImportFact = {
   /** As written, without a query such as `?url`. */
   specifier: string;
   /**
-   * Nothing but types, and constants with a capital: a table such as `ProcessState` is what this house
-   * has instead of an enum, a word of the vocabulary and not behaviour.
+   * Whether the import has only types and capitalized constants. Tables such as `ProcessState`
+   * replace enums in this project, so they count as vocabulary rather than behaviour.
    */
   isVocabulary: boolean;
   isNamespace: boolean;
@@ -28,7 +28,7 @@ export type SourceFile = {
 const ROOT = join(import.meta.dirname, '../../..');
 const CODE = /\.(ts|tsx|mts|mjs)$/;
 
-/** Every code file below the folders, in a stable order; a folder that does not exist has none. */
+/** Every code file under the folders, in a stable order. Missing folders are skipped. */
 export function readSources(folders: readonly string[]): SourceFile[] {
   return listFiles(folders)
     .filter((path) => CODE.test(path))
@@ -79,7 +79,10 @@ export function parseSource(path: string, text: string): SourceFile {
   return { path, text, lineCount: text.split('\n').length - 1, imports, program: tree };
 }
 
-/** Calls back for every node below and including `node`, with its parent and the field it hangs on. */
+/**
+ * Calls `onNode` for `node` and each descendant, with its parent and the parent's field that holds
+ * it.
+ */
 export function visit(
   node: SyntaxNode,
   onNode: (node: SyntaxNode, parent: SyntaxNode | undefined, field: string) => void,

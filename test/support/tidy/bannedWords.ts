@@ -1,6 +1,6 @@
 import { isNode, lineOf, visit, type SourceFile, type SyntaxNode } from './SourceFile.ts';
 
-/** Folders whose code must give the same bytes everywhere and always. */
+/** Folders whose code must be deterministic on every platform. */
 export const DETERMINISTIC = [
   'src/base',
   'src/engine',
@@ -12,8 +12,8 @@ export const DETERMINISTIC = [
 const BANNED_GLOBALS = new Set(['Date', 'Intl', 'performance', 'globalThis']);
 
 /**
- * Functions whose last bit is the JavaScript engine's choice, not the standard's. `sqrt` is not among
- * them: every engine rounds it correctly.
+ * Functions whose last bit depends on the JavaScript engine. `sqrt` is not listed, because every
+ * engine rounds it correctly.
  */
 const TRANSCENDENTAL = new Set(
   (
@@ -22,10 +22,10 @@ const TRANSCENDENTAL = new Set(
   ).split(' '),
 );
 
-/** They round before a result can steer anything. */
+/** These files round their results before the results can affect control flow. */
 const MAY_USE_TRANSCENDENTAL = /^src\/engine\/commands\/(geo|hyperloglog)/i;
 
-/** Uses of wall clock, dice, locale and asynchrony, each as `path:line word`. */
+/** Uses of the wall clock, randomness, locale and asynchrony, each as `path:line word`. */
 export function bannedWordsIn(file: SourceFile): string[] {
   const found: string[] = [];
   visit(file.program, (node, parent, field) => {
@@ -46,7 +46,7 @@ function bannedWord(
   return node.type === 'MemberExpression' ? bannedMember(path, node) : undefined;
 }
 
-/** A key or a property may be called anything; a variable or a type of that name may not. */
+/** A key or property may have a banned name, but a variable or type may not. */
 function bannedGlobal(
   node: SyntaxNode,
   parent: SyntaxNode | undefined,

@@ -2,8 +2,9 @@ import { posix } from 'node:path';
 import type { SourceFile } from './SourceFile.ts';
 
 /**
- * Files that import each other in a circle, types included: none of them can be read before the others. Each
- * circle as its files in the order of importing, by Tarjan's strongly connected components.
+ * Finds import cycles, including type imports, with Tarjan's algorithm for strongly connected
+ * components. No file in a cycle can be read before the others. Each cycle lists its files in
+ * import order.
  */
 export function circlesIn(sources: readonly SourceFile[]): string[] {
   const imports = new Map(sources.map((source) => [source.path, importedBy(source)]));
@@ -22,14 +23,14 @@ class Search {
   readonly circles: string[][] = [];
   private readonly imports: ReadonlyMap<string, readonly string[]>;
   private readonly order = new Map<string, number>();
-  /** Visited, and not yet known to stand in no circle or in which. */
+  /** Files that have been visited but not yet assigned to a component. */
   private readonly open: string[] = [];
 
   constructor(imports: ReadonlyMap<string, readonly string[]>) {
     this.imports = imports;
   }
 
-  /** @returns the earliest open file that this one leads to */
+  /** @returns the index of the earliest open file that is reachable from this one */
   visit(path: string): number {
     const known = this.order.get(path);
     if (known !== undefined) return this.open.includes(path) ? known : Infinity;

@@ -1,7 +1,10 @@
 import { posix } from 'node:path';
 import type { ImportFact } from './SourceFile.ts';
 
-/** What one folder of src may import; of `vocabulary` folders only types and constant tables. */
+/**
+ * The allowed imports of one folder of src. From `vocabulary` folders it may import only types and
+ * constant tables.
+ */
 type FolderRule = {
   folders: readonly string[];
   vocabulary?: readonly string[];
@@ -20,7 +23,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   scenarios: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
   formats: { folders: ['base', 'protocol', 'scenarios'], packages: ['yaml'] },
   analysis: { folders: ['base', 'protocol', 'engine', 'scenarios', 'formats'], packages: [] },
-  // Lessons are data, with what plays them: the page and the tests bring a host.
+  // This folder has the lesson data and the player. The page and the tests supply the host.
   lessons: { folders: ['base', 'protocol', 'scenarios', 'formats', 'analysis'], packages: [] },
   host: {
     folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis'],
@@ -110,15 +113,18 @@ const ENGINE_ORDER: readonly string[] = [
   'ledger',
   'checkers',
   'observers',
-  // What a world and its later processes start from; used by the root, which assembles them, and by restarts.
+  // The initial state of a world and of processes added later. It is used by the root, which
+  // assembles them, and by restarts.
   'setup',
   'faults',
 ];
-/** Two answers to one question, which must not lean on each other although one stands above. */
+/**
+ * Alternative subsystems that must not import each other, although the layer order would allow it.
+ */
 const ENGINE_STRANGERS: Readonly<Record<string, readonly string[]>> = { cluster: ['sentinel'] };
 /** Folders of src/views that have no panel of their own, and that the Overview puts together. */
 const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'faults', 'failover']);
-/** Questions that everybody asks of plain data: words of the vocabulary, although they are functions. */
+/** Widely used queries on plain data. They count as vocabulary although they are functions. */
 const QUESTIONS = 'src/protocol/deployment.ts';
 /** The engine's entry points. `lua.ts` exports nothing: loading it gives the engine Lua. */
 const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua)\.ts$/;
@@ -162,7 +168,10 @@ function judgeSibling(from: string, path: string, target: string): string | unde
   return from === 'engine' ? judgeInsideEngine(inner, targetInner) : undefined;
 }
 
-/** What all panels share lies directly in src/views or, for large runs, in its folder `crowd`, and knows none of them. */
+/**
+ * Code shared by all panels lives directly in src/views, or in `crowd` for large clusters, and must
+ * not import any panel.
+ */
 function judgeBetweenPanels(
   inner: string | undefined,
   target: string | undefined,

@@ -1,6 +1,6 @@
-/** What the rules about documents need to know of Markdown. */
+/** Minimal Markdown parsing for the documentation checks. */
 
-/** Targets of links and pictures within the repository, as written. */
+/** The targets of links and images within the repository, as written. */
 export function linksIn(text: string): string[] {
   const written = [...text.matchAll(/\]\(([^)\s]+)\)|(?:src|srcset)="([^"]+)"/g)];
   return written
@@ -8,7 +8,7 @@ export function linksIn(text: string): string[] {
     .filter((link) => !/^\w+:/.test(link));
 }
 
-/** Names by which a page's headings can be linked to, as GitHub makes them. */
+/** The anchors of a page's headings, as GitHub generates them. */
 export function anchorsIn(text: string): string[] {
   return [...text.matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
     heading
@@ -18,12 +18,12 @@ export function anchorsIn(text: string): string[] {
   );
 }
 
-/** Files of code that a text names with their folder. */
+/** The source files that a text mentions by path. */
 export function codeFilesIn(text: string): string[] {
   return [...text.matchAll(/`([\w.-]+\/[\w./-]+\.(?:tsx?|mjs))`/g)].map(([, file = '']) => file);
 }
 
-/** Rows of tables that name a function and, behind it, its file. */
+/** The table rows that name a function followed by its file. */
 export function functionsIn(text: string): { readonly name: string; readonly file: string }[] {
   return [...text.matchAll(/\| `(\w+)` \| `([\w./-]+)` \|/g)].map(([, name = '', file = '']) => ({
     name,

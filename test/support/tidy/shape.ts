@@ -8,7 +8,7 @@ const COMPONENT_LINES_MAX = 80;
 const FUNCTIONS = new Set(['FunctionDeclaration', 'FunctionExpression', 'ArrowFunctionExpression']);
 const BARRELS_ALLOWED = new Set(['src/engine/index.ts']);
 
-/** Data may be long: its file says so by its name. */
+/** Data tables may be long. They are marked by `.table` in the file name. */
 export function tooLongFile(file: SourceFile): string[] {
   const isTooLong = file.lineCount > FILE_LINES_MAX && !/\.table\.tsx?$/.test(file.path);
   return isTooLong ? [`${file.path} has ${file.lineCount} lines`] : [];
@@ -27,7 +27,10 @@ export function tooLongFunctions(file: SourceFile): string[] {
   return found;
 }
 
-/** Constructs the house does without: `any`, enums, default exports and files that only re-export. */
+/**
+ * Finds constructs that the project forbids: `any`, enums, default exports and files that only
+ * re-export.
+ */
 export function unwantedConstructs(file: SourceFile): string[] {
   const found: string[] = [];
   visit(file.program, (node) => {

@@ -1,13 +1,13 @@
 const RULE = /^\s*(?:[-*]|\d+\.)\s+\*\*([A-Z]+\d+[a-z]?)\*\*/gm;
-/** A title that begins with one or more `[id]`; a skipped or promised test proves nothing. */
+/** Matches a title that begins with one or more `[id]`. Skipped and todo tests do not count. */
 const TITLE = /(?<!\.(?:skip|todo)\(\s*)(['"`])((?:\[[A-Z]+\d+[a-z]?\]\s*)+)/g;
 
-/** The ids a SPEC.md gives its rules, in order: list items that start with a bold id. */
+/** The rule IDs in a SPEC.md, in order. A rule is a list item that starts with a bold ID. */
 export function ruleIdsIn(specification: string): string[] {
   return [...specification.matchAll(RULE)].map((match) => match[1] ?? '');
 }
 
-/** The rule ids that titles of tests in this text begin with. */
+/** The rule IDs at the start of the test titles in this text. */
 export function testedIdsIn(testText: string): string[] {
   return [...testText.matchAll(TITLE)].flatMap(
     (match) => (match[2] ?? '').match(/[A-Z]+\w+/g) ?? [],

@@ -6,7 +6,7 @@ import { tooLongFile, tooLongFunctions, unwantedConstructs } from './shape.ts';
 import { parseSource } from './SourceFile.ts';
 import { ruleIdsIn, testedIdsIn } from './specRules.ts';
 
-/** A rule that cannot fail is no rule: each is shown something it must refuse. */
+/** Checks that each tidy rule can fail, by giving it code that it must reject. */
 function judgeImports(path: string, code: string): (string | undefined)[] {
   return parseSource(path, code).imports.map((fact) => judgeImport(path, fact));
 }

@@ -14,7 +14,8 @@ const PICTURES = KEPT.trim()
   .map((line) => JSON.parse(line) as RunPicture);
 const pictureOf = (name: string) => PICTURES.find((one) => one.name === name)?.miniature;
 
-// One of each kind. If they differ: node scripts/runNode.mjs tools/build/pictures.ts src/scenarios/pictures.jsonl
+// One scenario of each kind. If this fails, run: node scripts/runNode.mjs tools/build/pictures.ts
+// src/scenarios/pictures.jsonl
 test.each(['minority', 'severalKeys', 'powerAndFsync', 'shortFreeze'])(
   'the kept picture of %s is what its run gives today',
   (name) => {

@@ -8,7 +8,7 @@ import {
 } from '../../../tools/fidelity/stats.ts';
 
 test('quantiles interpolate as the recorded files do', () => {
-  // The first fifteen runs of a recorded file and the figures it printed for them.
+  // The first fifteen runs of a recorded file, and the statistics that it printed for them.
   const values = [
     1020, 1034, 1048, 1082, 1088, 1101, 1134, 1146, 1150, 1165, 1173, 1209, 1225, 1239, 1250,
   ];

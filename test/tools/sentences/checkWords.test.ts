@@ -1,4 +1,7 @@
-/** What the page says of random runs is true, and who checks it notices when it is not. */
+/**
+ * Checks that the page's sentences about random runs are true, and that the checker detects false
+ * ones.
+ */
 import { expect, test } from 'vitest';
 import { checkWords, drawSpoken } from '../../../tools/sentences/checkWords.ts';
 import { judge } from '../../../tools/sentences/judges.ts';
@@ -12,14 +15,15 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
 
 test.each(SEEDS)('no sentence is false, seed %i', { timeout: 60_000 }, (seed) => {
-  // A run that strains replication writes 10 MB a second: playing it many times is left to `npm run sim`.
+  // A replication stress run writes 10 MB per second, so its repeated what-if runs are left to `npm
+  // run sim`.
   const diagnoses = drawSpoken(seed).setup.scenario !== 'strain';
   const { wrong, checked } = checkWords(seed, { halts: 4, diagnoses });
   expect(wrong).toEqual([]);
   expect(checked.length).toBeGreaterThan(0);
 });
 
-/** Seeds whose runs were once told wrongly, each with its story. */
+/** Seeds whose runs were once described incorrectly, each with a description of the bug. */
 const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
   [31, 'a master that was cut off had died since, and was said to take writes'],
   [105, 'a master that had just come back refused writes, and all was said to be well'],
@@ -49,7 +53,7 @@ test.each(SEEDS_TOLD_WRONGLY)('nor where one was: seed %i, %s', { timeout: 60_00
   expect(checkWords(seed, { diagnoses: false }).wrong).toEqual([]);
 });
 
-/** The judgement of a story that is told half a second after A has died, whom A/1 will replace. */
+/** Checks a status line shown half a second after A is killed, before A/1 is promoted. */
 function judged(story: Partial<Story>): string | null | undefined {
   const { world, sink } = new WatchedRun()
     .to(10_000)

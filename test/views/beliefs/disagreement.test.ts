@@ -45,7 +45,10 @@ function sentences(now: Disagreement): (string | number)[][] {
   ]);
 }
 
-/** Site 3 is partitioned and B, of site 2, is dead. @param knows whether an observer has found out about a subject */
+/**
+ * Site 3 is partitioned and B, in site 2, is down. `knows` says whether an observer has detected a
+ * subject's failure.
+ */
 function siteLost(knows: (observer: number, subject: number) => boolean): Disagreement {
   const made = new MadeCrowd({ masters: 60 }, 3);
   const [lost, dead] = [new Set(made.site(3)), made.node('B')];

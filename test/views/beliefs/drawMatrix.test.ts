@@ -5,7 +5,7 @@ import { DrawingLog } from '../../support/DrawingLog.ts';
 
 const NAMES = ['A', 'B'];
 
-/** A holds B for FAIL; B is in that state. */
+/** Draws a matrix in which A has marked B as FAIL, and B's process is in `state`. */
 function drawWith(state: number): DrawingLog {
   const nodes = new Float64Array(2 * NodeField.size);
   nodes[NodeField.size + NodeField.state] = state;

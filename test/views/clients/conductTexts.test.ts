@@ -8,7 +8,7 @@ import { emptySummary } from '../../support/emptySummary.ts';
 
 const WORDS: Readonly<Record<string, string>> = english;
 
-/** English, with parameters put in. */
+/** Returns the English text with its placeholders filled in. */
 const t = ((key: string, params: Readonly<Record<string, string>> = {}) =>
   (WORDS[key.slice('clients.'.length)] ?? `no ${key}`).replace(
     /\{\{(\w+)\}\}/g,

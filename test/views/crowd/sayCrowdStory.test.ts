@@ -12,7 +12,7 @@ addWords('zh', await loadChinese());
 const cluster = (sites = 3): MadeCrowd =>
   new MadeCrowd({ masters: 60, replicasPerMaster: 1 }, sites);
 
-/** The sentence, and its button in brackets. */
+/** The sentence, followed by its button's label in brackets. */
 function told({ crowd, standing, fields }: MadeCrowd, language = 'en'): string | null {
   const [story, t] = [tellCrowd(crowd, standing, fields), wordsIn(language)];
   if (story === null) return null;
@@ -20,7 +20,7 @@ function told({ crowd, standing, fields }: MadeCrowd, language = 'en'): string |
   return sayCrowdStory(t, crowd, story) + (deed ? ` [${sayCrowdDeed(t, crowd, deed)}]` : '');
 }
 
-/** The replicas of the first so many masters of a site take over. */
+/** Promotes the replicas of the first `count` masters of a site. */
 function replace(made: MadeCrowd, site: number, count: number): MadeCrowd {
   for (const master of made.site(site).slice(0, count)) made.elect(master + 60);
   return made;

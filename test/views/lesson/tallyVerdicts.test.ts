@@ -5,7 +5,10 @@ import type { LessonState } from '../../../src/lessons/LessonState.ts';
 import { claimsOf, withVerdict } from '../../../src/views/lesson/tallyVerdicts.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 
-/** Where it is decided whether nodes pass requests on, with what a console at A was answered. */
+/**
+ * The lesson state at the step that resolves whether nodes forward requests, given the reply at A's
+ * console.
+ */
 function decided(answer: string): LessonState {
   const nodes = [{ index: 0, name: 'A' }];
   const replies = [{ node: 0, text: answer }];

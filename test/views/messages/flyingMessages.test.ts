@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { FrameHeader, PacketField, PacketKind } from '../../../src/protocol/Frame.ts';
 import { readFlying } from '../../../src/views/messages/flyingMessages.ts';
 
-/** Packets of node 0 to nodes 1, 2, … that are this far. */
+/** Packets from node 0 to nodes 1, 2, … with the given progress. */
 function flying(progress: readonly number[], next = -1) {
   const header = new Float64Array(FrameHeader.size);
   header[FrameHeader.nextPacket] = next;

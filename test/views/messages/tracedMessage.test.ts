@@ -7,7 +7,7 @@ import { NODES, recordedFailover, TraceWriter } from '../../support/traceFixture
 
 const { A, A1, B, B1, C, C1 } = NODES;
 
-/** Sender, receiver and code of every message that the trace tells of. */
+/** The sender, receiver and code of every message in the trace. */
 function ends(events: readonly TraceEvent[]) {
   return events.flatMap((event) => {
     const message = tracedMessage(event);

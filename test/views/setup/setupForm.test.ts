@@ -20,7 +20,7 @@ import { withSentinels, withSettings } from '../../../src/views/setup/withTexts.
 import { findProblems, votesOf, warningsOf } from '../../../src/views/setup/setupProblems.ts';
 import type { NumberName } from '../../../src/views/setup/setupRows.ts';
 
-/** The form of the usual run, with other numbers. */
+/** The form with some numbers replaced. */
 function typed(form: SetupForm, numbers: Partial<Record<NumberName, string>>): SetupForm {
   return { ...form, numbers: { ...form.numbers, ...numbers } };
 }
@@ -129,7 +129,7 @@ test.each(CONFIG_ROWS.filter(({ kind }) => kind === 'number'))(
 
     expect([fallback, min, max].filter(isWrong)).toEqual([]);
     expect(isWrong(min - 1)).toBe(true);
-    // 64 bits hold more than a number here.
+    // A 64-bit limit exceeds the range of safe integers.
     expect(isWrong(max + 1)).toBe(max < Number.MAX_SAFE_INTEGER);
   },
 );
@@ -223,6 +223,6 @@ test.each([
   expect(rowsOf(form).map(({ name }) => name)).toEqual(asked);
   expect('processes' in run && run.processes.length).toBe(nodes);
   expect(warningsOf(form)).toContain('warnQuorumOne');
-  // Another choice leaves the file aside.
+  // Choosing another mode ignores the file.
   expect(runOf({ ...form, mode: 'replication' })).toHaveProperty('topology');
 });

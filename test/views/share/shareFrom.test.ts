@@ -19,12 +19,12 @@ test('a link opens a second before the first fault', () => {
   const events = [event('node.started', 0), event('fault.kill', 8_000_000)];
 
   expect(faultMoment(events, 9_000_000)).toBe(7_000_000);
-  // It has not happened yet where the page looks back.
+  // At the displayed time the fault has not happened yet.
   expect(faultMoment(events, 7_500_000)).toBeNull();
   expect(faultMoment([event('fault.cut', 400_000)], 500_000)).toBe(0);
 });
 
-/** Stands at a moment, which its links tell; every answer takes a while. */
+/** A host that is paused at a fixed time, which its links record. Every reply is delayed. */
 class StandingHost implements WallPort {
   onmessage: WallPort['onmessage'] = null;
   onerror: WallPort['onerror'] = null;
@@ -78,7 +78,7 @@ test('a run that was playing goes on when the last dialog closes, however quickl
   await standStill();
   expect(host.asked).not.toContain('transport.play');
   letGo();
-  // What is not wanted only waits for its turn.
+  // A request that is no longer wanted only waits for its turn in the queue.
   await shareFrom('now', 0, () => false);
   expect(host.asked.filter((name) => name === 'transport.play')).toHaveLength(1);
 });

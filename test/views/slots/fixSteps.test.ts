@@ -1,4 +1,4 @@
-/** What is said of a repair before it runs is held against the repair. */
+/** Compares the preview of a repair with what the repair then does. */
 import { expect, test } from 'vitest';
 import {
   copyWorld,
@@ -11,7 +11,7 @@ import { openSlots } from '../../../src/engine/observers/openSlots.ts';
 import { fixSteps } from '../../../src/views/slots/fixSteps.ts';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 
-/** Slot 3300 is A's; {b} lies in it. */
+/** Slot 3300 belongs to A, and {b} hashes to it. */
 const SLOT = '3300';
 
 function clusterWithKeys(): TestCluster {

@@ -6,7 +6,10 @@ import { watchedScene } from '../../support/watchedScene.ts';
 
 const COUNT = 6;
 
-/** A (0) is dead, A/1 (1) copies it; the others are masters. @param beliefs observer, subject, what it believes */
+/**
+ * A (0) is down, A/1 (1) is its replica, and the others are masters. Each entry of `beliefs` is
+ * [observer, subject, flag].
+ */
 function cluster(beliefs: readonly (readonly [number, number, number])[], slots = 5_461): Scene {
   const scene = watchedScene({ sentinels: [], killed: [0] });
   const cells = new Uint8Array(COUNT * COUNT).fill(Belief.fine | BELIEF_LINKED);

@@ -80,7 +80,8 @@ test('of the dots that are kept only those are painted again that have changed',
     [0, 1_000],
     [0, 0],
   ]);
-  // With the first fault the 998 nodes of healthy shards recede. Only the replica of the killed master stays as it was.
+  // The first fault dims the 998 nodes of healthy shards. Only the killed master's replica is
+  // unchanged.
   made.kill(0);
   expect(draw()).toEqual([999, 999]);
   made.elect(500);

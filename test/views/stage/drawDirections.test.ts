@@ -7,7 +7,7 @@ import { watchedScene } from '../../support/watchedScene.ts';
 
 const S1 = 3;
 
-/** Where lines lead, the main one first, when Sentinels answer these addresses. */
+/** The targets of the drawn lines, main line first, when the Sentinels return these addresses. */
 function ways(answers: readonly number[], master: MasterPath | null): readonly number[] {
   const sentinels = answers.map((address, at) => sentinelView({ node: S1 + at, address }));
   const all = waysOf(

@@ -12,7 +12,9 @@ const layout = layoutStage(
 );
 const wall = layoutWall(layout, [0], [1, 2]);
 
-/** How many ways are opened in the walls while these flows pass, each `[from, to, per second]`. */
+/**
+ * The number of gaps drawn in the partition lines for these flows, each `[from, to, per second]`.
+ */
 function gates(flows: readonly (readonly [number, number, number])[], isCut = true): number {
   let strokes = 0;
   const nothing = (): void => {};

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { layoutStage } from '../../../src/charts/stage/stageLayout.ts';
 import { lostBehindWall } from '../../../src/views/stage/drawWallPreview.ts';
 
-/** A stands above, B and C below. */
+/** A is at the top, with B and C below. */
 const layout = layoutStage(
   [0, 1, 2].map((shard) => ({ shard, nodes: [shard] })),
   900,

@@ -13,8 +13,10 @@ import { watchedScene } from '../../support/watchedScene.ts';
 
 afterEach(() => applyTrace([], true, 0));
 
-/** 0 is dead, 1 stands for election; 3 and 4 are masters, 2 and 5 are replicas. */
-/** @param belief what the candidate thinks of its master */
+/**
+ * Node 0 is down and node 1 is the candidate. Nodes 3 and 4 are masters, and 2 and 5 are replicas.
+ */
+/** @param belief the candidate's flag for its master */
 function election(killed = [0], belief: number = Belief.fail): Scene {
   const scene = watchedScene({ sentinels: [], killed });
   const { nodes } = scene.frame;

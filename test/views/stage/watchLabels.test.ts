@@ -17,7 +17,7 @@ test('a Sentinel that waits for an answer says for how long already', () => {
   expect(said(watchedScene({ sentinels, nowUs: 2_700_000 }), S1)).toEqual([
     'waiting for A: 1.7 of 2 s',
   ]);
-  // A PING that was just sent is no silence.
+  // A PING that was just sent does not count as unanswered.
   expect(said(watchedScene({ sentinels, nowUs: 1_000_400 }), S1)).toEqual(['A: healthy']);
 });
 

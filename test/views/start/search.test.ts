@@ -1,4 +1,4 @@
-/** What people type into the sheet, against the lessons and runs that the page has. */
+/** Tests typical search queries against the built-in lessons and scenarios. */
 import { expect, test } from 'vitest';
 import { isOffered, offeredRuns } from '../../../src/app/offeredRuns.ts';
 import { english } from '../../../src/app/words.ts';

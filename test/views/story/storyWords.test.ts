@@ -50,7 +50,7 @@ test.each(['en', 'zh-CN'])('every story has its sentence in %s', async (language
   speakIn(language);
   const failovers = [recordedAnatomy(), recordedBySentinels({ waitingFor })];
   const isOpen = (text: string): boolean => text === '' || /\{\{|undefined/.test(text);
-  // Some are told of clusters, some of Sentinels, and some of both.
+  // Some codes apply to clusters, some to Sentinel deployments and some to both.
   const untold = CODES.filter((code) =>
     failovers.every((failover) => {
       const about = code.startsWith('link') ? null : failover;

@@ -1,4 +1,7 @@
-/** Links without sockets against links with: every time, count, belief and traced event is the same. */
+/**
+ * Compares links without sockets to links with sockets: every time, count, node view and trace
+ * event must be equal.
+ */
 import { describe, expect, test } from 'vitest';
 import { censusOf, takeCensus } from '../../../../src/engine/cluster/census.ts';
 import { Beat, BEAT_WORDS, Stage } from '../../../../src/engine/cluster/resting/Beats.ts';
@@ -16,7 +19,10 @@ import {
   type SettledOptions,
 } from '../../../support/settledWorld.ts';
 
-/** Inputs are given when a heartbeat flies to or from node 0; a number lets so many ms pass. */
+/**
+ * An input is applied while a heartbeat is in flight to or from node 0. A number waits that many
+ * ms.
+ */
 type Step = WorldInput | number | ((world: World) => WorldInput);
 
 const range = (from: number, to: number): number[] =>
@@ -60,7 +66,7 @@ function expectSame(options: SettledOptions, steps: readonly Step[]): World {
   return bare;
 }
 
-/** Events of one µs at different nodes come in any order. */
+/** Events in the same µs at different nodes may occur in any order. */
 function told({ trace }: World): string[] {
   return trace.events
     .map(({ atUs, node, kind, facts }) => JSON.stringify([atUs, node, kind, facts]))
@@ -124,7 +130,10 @@ describe.each(SEEDS)('with every draw of latency, seed %i', (seed) => {
   });
 });
 
-/** No two ways to a node are equally long: what kernels send on one jiffy does not arrive in one µs, in any order. */
+/**
+ * Gives every path to a node a different latency. Otherwise segments sent on the same jiffy would
+ * arrive in the same µs, in arbitrary order.
+ */
 const UNEVEN = range(0, 24).map((node): WorldInput => ({
   type: 'link.slow',
   from: [node],
@@ -132,7 +141,7 @@ const UNEVEN = range(0, 24).map((node): WorldInput => ({
   addedUs: 37 * node + 1,
 }));
 
-// Attempts that are left out draw no latency: without spread there is nothing to draw.
+// Skipped connection attempts sample no latency, so these runs disable jitter.
 describe.each(SEEDS)('where links lead nowhere, seed %i', (seed) => {
   const third = range(0, 24).filter((node) => node % 3 === 0);
   const rest = range(0, 24).filter((node) => node % 3 !== 0);
@@ -166,7 +175,8 @@ describe.each(SEEDS)('where links lead nowhere, seed %i', (seed) => {
     ],
   };
   test.each(Object.entries(cases))('%s', (name, steps) => {
-    // The FINs of a process that ends leave in one µs, in any order: those of the bus are all alike.
+    // An exiting process sends its FINs in the same µs, in any order. Those of the cluster bus are
+    // interchangeable.
     const shape = name.includes('restart') ? { masters: 24, replicas: 0 } : {};
     expect(
       expectSame({ ...shape, seed, network: { jitterUs: 0 } }, [...UNEVEN, ...steps]).nowUs,

@@ -32,7 +32,7 @@ test('connects that are refused cost a node what they cost with sockets, and are
     return costs(c);
   });
 
-  // 14 nodes dial 10 in each of 100 ticks: a SYN and its refusal each.
+  // In each of 100 ticks, 14 nodes try to connect to 10. Each attempt costs a SYN and a reset.
   expect((many?.events ?? 0) - (few?.events ?? 0)).toBeGreaterThan(2 * 14 * 10 * 95);
   expect((few?.cpuUs ?? 0) / (many?.cpuUs ?? 1)).toBeCloseTo(1, 0.7);
   expect(bare.node('A').lineOf(id)).toEqual({

@@ -78,7 +78,7 @@ describe('BITFIELD', () => {
     expect(server.resp('BITFIELD f OVERFLOW SAT INCRBY u8 0 300')).toBe('*1\r\n:255\r\n');
     expect(server.resp('BITFIELD f OVERFLOW FAIL INCRBY u8 0 1')).toBe('*1\r\n$-1\r\n');
     expect(server.resp('BITFIELD f OVERFLOW SAT SET u8 0 -1')).toBe('*1\r\n:255\r\n');
-    // The distance to 127 leaves 64 bits; a step more is too small again.
+    // The distance to 127 overflows 64 bits. One step further it is too small again.
     const stored = (number: string): string => {
       server.command('BITFIELD', 'far', 'OVERFLOW', 'SAT', 'SET', 'i8', '0', number);
       return server.resp('BITFIELD far GET i8 0');

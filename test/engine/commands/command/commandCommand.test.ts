@@ -6,7 +6,7 @@ import { kit } from '../../../../src/engine/server/kit.ts';
 import { strangers } from '../../../support/cluster.ts';
 import { oneServer } from '../../../support/oneServer.ts';
 
-/** Maps as objects, sets as arrays, status words as strings. */
+/** Converts maps to objects, sets to arrays and simple strings to strings. */
 function plain(reply: Reply | undefined): unknown {
   if (typeof reply !== 'object' || reply === null) return reply;
   if (Array.isArray(reply)) return (reply as Reply[]).map(plain);

@@ -17,7 +17,7 @@ function refusal(name: string, reason: string): { error: string } {
   };
 }
 
-/** Sets and reads back; a refusal's reason when it was refused. */
+/** Sets a directive and reads it back. Returns the reason if the value is rejected. */
 function setTo(server: OneServer, name: string, value: string): string {
   const reply = server.command('CONFIG', 'SET', name, value) as { error?: string };
   if (reply.error !== undefined) return `! ${reply.error.replace(/^.*?'\) - /, '')}`;

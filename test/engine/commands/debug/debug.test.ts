@@ -41,7 +41,7 @@ describe('DEBUG DIGEST', () => {
     server.command('SET', 'a', 'hello');
     server.command('RPUSH', 'l', 'a', 'b', 'c', '1', '2', '3');
 
-    // Captured from 7.0.15 (the list held its elements once more there: pushed twice).
+    // Captured from 7.0.15, where the list's elements had been pushed twice.
     expect(server.resp('DEBUG DIGEST-VALUE a nokey')).toBe(
       `*2\r\n+36b23a1456b2dce2c3ed252c456761301dba8060\r\n+${'0'.repeat(40)}\r\n`,
     );

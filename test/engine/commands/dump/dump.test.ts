@@ -14,7 +14,7 @@ const withDump = (config: Record<string, string> = {}): OneServer =>
 
 const bytes = (hex: string): string => Buffer.from(hex, 'hex').toString('latin1');
 
-/** A value's bytes with type, version and checksum around them. */
+/** Wraps a value's bytes in a DUMP payload with type, version and checksum. */
 function payload(type: number, body: string, version = '\x0a'): string {
   const text = `${String.fromCharCode(type)}${body}${version}\0`;
   return text + crc64(text);
@@ -113,7 +113,7 @@ describe('RESTORE', () => {
     const server = withDump();
     server.command('RESTORE', 'k', '0', payload(0, '\x01v'), 'IDLETIME', '500');
     expect(server.command('OBJECT', 'IDLETIME', 'k')).toBe(500);
-    // A command that is refused for the type has used the key all the same.
+    // A command that fails with WRONGTYPE still counts as an access to the key.
     server.command('LPUSH', 'k', 'x');
     expect(server.command('OBJECT', 'IDLETIME', 'k')).toBe(0);
     server.command('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lfu');

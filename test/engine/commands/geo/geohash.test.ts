@@ -25,7 +25,7 @@ test.each([
   expect(geohashText(pointOf(Number(score)))).toBe(text);
 });
 
-/** Captured from 7.0.15: GEOPOS of scores that are no geohash. */
+/** Captured from 7.0.15: GEOPOS of scores that are not valid geohashes. */
 test.each([
   [-5, 180, 85.05112878],
   [Infinity, -180 + 360 / 2 ** 27, -LATITUDE_MAX + LATITUDE_MAX / 2 ** 26],
@@ -38,7 +38,7 @@ test.each([
   expect(point.latitude).toBeCloseTo(latitude, 8);
 });
 
-/** Off the lines of the grid, where rounding may choose either side. */
+/** Avoids the grid lines, where rounding could go either way. */
 const LONGITUDES = integer({ min: -179_000, max: 179_000 }).map((n) => n / 1000 + 1e-7);
 const LATITUDES = integer({ min: -85_000, max: 85_000 }).map((n) => n / 1000 + 1e-7);
 

@@ -17,7 +17,7 @@ const places = array(
   { minLength: 1, maxLength: 40 },
 );
 
-/** Positions as the server keeps them. */
+/** Positions as the server stores them. */
 function positions(server: OneServer, count: number): { longitude: number; latitude: number }[] {
   const names = Array.from({ length: count }, (_, i) => `p${i}`);
   const reply = server.command('GEOPOS', 'g', ...names) as { double: string }[][];

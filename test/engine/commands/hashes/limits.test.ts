@@ -11,7 +11,7 @@ function encodingAfter(...orders: readonly string[]): unknown {
   return server.command('OBJECT', 'ENCODING', 'h');
 }
 
-/** Asked of 7.0.15. */
+/** Captured from 7.0.15. */
 test.each([
   ['listpack', ['HSET h a 1']],
   ['hashtable', [`HSET h a ${LONG}`]],

@@ -57,7 +57,7 @@ describe('a HyperLogLog', () => {
     expect(server.command('PFADD', 'h', 'a')).toBe(0);
     expect(server.command('PFADD', 'h', 'b')).toBe(1);
 
-    // The first PFCOUNT stores what it counted.
+    // The first PFCOUNT caches its result.
     expect(server.stream).toEqual(['[0] PFADD h a', '[0] PFCOUNT h', '[0] PFADD h b']);
   });
 

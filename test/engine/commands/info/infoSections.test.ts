@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LiveBench, type OutsideProgram } from '../../../support/liveWorld.ts';
 import { cluster } from '../../../support/cluster.ts';
 
-/** The fields of INFO that are named. */
+/** The values of the named INFO fields. */
 function fieldsOf(text: string, ...names: string[]): string[] {
   return names.map((name) => new RegExp(`(?<=^${name}:)[^\\r]*`, 'm').exec(text)?.[0] ?? 'none');
 }

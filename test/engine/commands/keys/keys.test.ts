@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { setsExtension } from '../../../../src/engine/commands/sets/members.ts';
 import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 
-/** Virtual µs that a command of a full database takes. */
+/** The virtual µs that a command takes on a populated database. */
 function cost(server: OneServer, ...argv: string[]): number {
   server.command(...argv);
   return server.server.cpuUs;

@@ -6,7 +6,7 @@ import {
   walkTable,
 } from '../../../../src/engine/commands/keys/scanWords.ts';
 
-/** Each asked of 7.0.15 with HSCAN. */
+/** Captured from 7.0.15 with HSCAN. */
 const CURSORS: readonly (readonly [word: string, cursor: number | null])[] = [
   ['0', 0],
   ['5', 5],

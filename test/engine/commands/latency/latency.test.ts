@@ -8,7 +8,7 @@ import { Servers } from '../../../support/replicationPair.ts';
 
 const ON = { 'latency-monitor-threshold': '1', 'enable-debug-command': 'yes' };
 
-/** The longest of each event, ms. */
+/** The maximum latency of each event, in ms. */
 function worst(latest: Reply | undefined): Record<string, number> {
   const rows = latest as [string, number, number, number][];
   return Object.fromEntries(rows.map(([event, , , maxMs]) => [event, maxMs]));

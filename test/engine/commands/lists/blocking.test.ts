@@ -8,7 +8,7 @@ function listServer(): OneServer {
   return oneServer({ extensions: [listsExtension] });
 }
 
-/** Runs a line of the n-th client: undefined = it waits. */
+/** Runs a command as the n-th client. Returns undefined if the client blocks. */
 function send(server: OneServer, client: number, line: string): unknown {
   return server.commandOf(client, ...line.split(' '));
 }
@@ -30,7 +30,7 @@ describe('clients that wait are served', () => {
     send(server, 1, 'BRPOP a b a c 0');
     send(server, 0, 'RPUSH b 1 2');
     expect(server.taken(1)).toEqual([['b', '2']]);
-    // It waits for none of them any more.
+    // The client is no longer blocked on any of the keys.
     send(server, 0, 'RPUSH a 1');
     expect(server.taken(1)).toEqual([]);
     expect(server.server.waitingKeys.clients.size).toBe(0);

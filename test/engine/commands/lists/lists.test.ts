@@ -7,7 +7,7 @@ import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 
 const WRONG = '-WRONGTYPE Operation against a key holding the wrong kind of value\r\n';
 
-/** A server with lists, and what it announces. */
+/** Returns a server with lists, and the keyspace events that it emits. */
 function listServer(): { readonly server: OneServer; readonly events: string[] } {
   const events: string[] = [];
   const watcher: ServerExtension = {
@@ -21,7 +21,7 @@ function listServer(): { readonly server: OneServer; readonly events: string[] }
   return { server, events };
 }
 
-/** Replies of 7.0.15 that are easily got wrong: conformance has the rest. */
+/** Replies of 7.0.15 that are easy to get wrong. The conformance tests cover the rest. */
 const REPLIES: readonly (readonly [sent: string, reply: string])[] = [
   ['LPOP l -1', '-ERR value is out of range, must be positive\r\n'],
   ['LPOP l x', '-ERR value is out of range, must be positive\r\n'],
@@ -120,7 +120,7 @@ test('changes count by elements', () => {
   expect(changesOf('LREM m 0 9')).toBe(0);
 });
 
-/** What replicas get for what clients sent. */
+/** Client commands and what they propagate to replicas. */
 const STREAM: readonly (readonly [sent: string, stream: readonly string[]])[] = [
   ['lpush l x', ['lpush l x']],
   ['LPOP l', ['LPOP l']],

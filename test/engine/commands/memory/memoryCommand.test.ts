@@ -1,4 +1,7 @@
-/** Figures are those of redis-server 7.0.15; test/conformance/memory.test.ts asks one. */
+/**
+ * The expected values come from redis-server 7.0.15. test/conformance/memory.test.ts compares
+ * against a real server.
+ */
 import { expect, test } from 'vitest';
 import { bulkText, type MapReply } from '../../../../src/engine/server/Reply.ts';
 import { oneServer } from '../../../support/oneServer.ts';

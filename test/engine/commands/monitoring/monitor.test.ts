@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 import { Servers } from '../../../support/replicationPair.ts';
 
-/** What a monitor was shown, without times. */
+/** The lines that a MONITOR client received, without timestamps. */
 function shown(server: OneServer, client: number): unknown[] {
   return server
     .taken(client)

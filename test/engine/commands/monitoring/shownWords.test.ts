@@ -6,7 +6,7 @@ import { ScriptCaller } from '../../../support/scriptCaller.ts';
 
 const MIGRATE = 'MIGRATE 127.0.0.1 1 k 0 10';
 
-/** A word that begins with `secret` must be redacted, and no other. */
+/** Exactly the arguments that begin with `secret` must be redacted. */
 const COMMANDS = [
   'AUTH secretUser secret',
   'AUTH secretUser secret secretTail',

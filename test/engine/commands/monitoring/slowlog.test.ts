@@ -4,7 +4,7 @@ import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 
 const SLOW = { 'slowlog-log-slower-than': '0' };
 
-/** Words of the logged commands, newest first. */
+/** The arguments of the logged commands, newest first. */
 function logged(server: OneServer): string[] {
   const entries = server.command('SLOWLOG', 'GET', '-1') as [
     number,

@@ -39,7 +39,10 @@ test.each([
   ]);
 });
 
-/** Asked of 7.0.15: what stays is a new set when it is at most a fifth of what goes. */
+/**
+ * Checked on 7.0.15: the remaining members form a new set when they are at most a fifth of the
+ * removed ones.
+ */
 test('when nearly all integers of a hash table go, the few that stay are packed and keep the key as it was', () => {
   const server = serverWith([...integers(600)]);
   server.command('EXPIRE', 's', '1000');

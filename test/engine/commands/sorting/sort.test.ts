@@ -11,7 +11,7 @@ import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 const NOT_NUMBERS = { error: "ERR One or more scores can't be converted into double" };
 const SYNTAX = { error: 'ERR syntax error' };
 
-/** A server that sorts, and what it announces. */
+/** Returns a server that supports SORT, and the keyspace events that it emits. */
 function sortServer(): { readonly server: OneServer; readonly events: string[] } {
   const events: string[] = [];
   const watcher: ServerExtension = {
@@ -143,7 +143,10 @@ describe('weights and patterns', () => {
   });
 });
 
-/** What is equal comes out as Redis's own partial sort leaves it: captured from 7.0.15. */
+/**
+ * Elements with equal weights keep the order that Redis's partial sort produces. Captured from
+ * 7.0.15.
+ */
 describe('equal weights', () => {
   const fifty = Array.from({ length: 50 }, (_, i) => String(i + 1));
 

@@ -3,7 +3,7 @@ import { copyWorld, directClient, hashWorld } from '../../../../src/engine/index
 import { healthyCluster, type TestCluster } from '../../../support/cluster.ts';
 import { summarizeLedger } from '../../../../src/engine/ledger/countWrites.ts';
 
-/** Of key b, A's. */
+/** The slot of key b, owned by A. */
 const SLOT = '3300';
 const WAITER = 50;
 
@@ -12,7 +12,7 @@ const ask = (c: TestCluster, node: string, line: string): string =>
 const full = (c: TestCluster, node: string): unknown =>
   c.node(node).look('XINFO', 'STREAM', 'b', 'FULL');
 
-/** Three jobs in `b`: one done, one pending with ann, one that nobody has read. */
+/** Adds three jobs to `b`: one acknowledged, one pending for ann and one unread. */
 function withJobs(c: TestCluster): TestCluster {
   ask(c, 'A', 'XGROUP CREATE b g $ MKSTREAM');
   for (const job of [1, 2, 3]) ask(c, 'A', `XADD b ${job} job ${job}`);
@@ -22,7 +22,7 @@ function withJobs(c: TestCluster): TestCluster {
   return c;
 }
 
-/** Types lines at a console of their own. @returns what it has printed last */
+/** Runs commands at a separate console, and returns a function that reads its latest output. */
 function typeAside(c: TestCluster, name: string, ...lines: string[]): () => string | undefined {
   const node = c.node(name).index;
   for (const line of lines) {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NULL_ARRAY } from '../../../../src/engine/server/Reply.ts';
 import { entries, streamServer, type StreamServer } from '../../../support/streamServer.ts';
 
-/** A stream `s` with so many entries, which group `g` has yet to read. */
+/** A stream `s` with `count` entries that group `g` has not read yet. */
 function queue(count: number): StreamServer {
   const made = streamServer();
   made.fill(count);

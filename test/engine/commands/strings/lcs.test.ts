@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { oneServer } from '../../../support/oneServer.ts';
 
-/** Length of the longest common subsequence, by the whole table. */
+/** The length of the longest common subsequence, computed with the full table. */
 function lengthByTable(a: string, b: string): number {
   const rows: number[][] = [];
   const at = (i: number, j: number): number => rows[i]?.[j] ?? 0;

@@ -7,7 +7,7 @@ function zsetServer(): OneServer {
   return oneServer({ extensions: [zsetsExtension] });
 }
 
-/** Runs a line of the n-th client: undefined = it waits. */
+/** Runs a command as the n-th client. Returns undefined if the client blocks. */
 function send(server: OneServer, client: number, line: string): unknown {
   return server.commandOf(client, ...line.split(' '));
 }

@@ -10,7 +10,7 @@ function zsetServer(): OneServer {
   return oneServer({ extensions: [setsExtension, zsetsExtension] });
 }
 
-/** Runs lines; the last reply in RESP, its lines parted by spaces. */
+/** Runs commands and returns the last RESP reply, with its lines joined by spaces. */
 function run(server: OneServer, ...lines: string[]): string {
   let text = '';
   for (const line of lines) text = server.resp(line).trimEnd().replaceAll('\r\n', ' ');
@@ -86,7 +86,7 @@ describe('results that are stored', () => {
   });
 });
 
-/** Members of a reply that is a list of them. */
+/** The members in a list reply, sorted. */
 function members(reply: Reply | undefined): string[] {
   return (reply as string[]).toSorted();
 }

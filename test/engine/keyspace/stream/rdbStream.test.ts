@@ -10,7 +10,10 @@ import { streamServer, type StreamServer } from '../../../support/streamServer.t
 const streamAt = ({ server }: StreamServer, key: string): Stream =>
   server.server.keyspace.databases[0]?.get(key)?.value as Stream;
 
-/** Nodes of like and unlike entries, a deleted one, numbers of 64 bits, consumers with and without anything pending. */
+/**
+ * A stream with entries of equal and differing fields, a deleted entry, 64-bit IDs, and consumers
+ * with and without pending entries.
+ */
 function mixed(): Stream {
   const made = streamServer({ 'stream-node-max-entries': '3' });
   made.fill(4);

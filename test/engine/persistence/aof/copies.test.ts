@@ -13,7 +13,7 @@ import { DEFAULT_RUN } from '../../../support/defaultRun.ts';
 const SECOND = 1_000_000;
 const MOMENTS = [3.2, 5.05, 7.5, 9.01].map((seconds) => seconds * SECOND);
 
-/** Rewrites, a kill in the middle of one, and a power cut. */
+/** Continues the run with AOF rewrites, a kill during a rewrite, and a power failure. */
 function goOn(world: World): string {
   const rewrite = { type: 'console.command', console: 0, argv: ['BGREWRITEAOF'] } as const;
   const steps = [

@@ -10,7 +10,7 @@ const aofOf = (s: Servers) => s.server(0).aof;
 const restart = (s: Servers): void => {
   s.start(0);
   s.run(50);
-  // The old connection finds out.
+  // This command makes the old connection detect that it is closed.
   s.ask(0, 'PING');
 };
 
@@ -78,7 +78,8 @@ test('[AO5] everysec syncs once a second, also when nobody writes any more', () 
   s.ask(0, 'SET b 1');
   s.powerCut(0);
   restart(s);
-  // The first write of a second asked for an fsync, which may have ended or not; the second one came after it.
+  // The first write in a second requested an fsync, which may or may not have finished. The second
+  // write came after that request.
   expect(s.ask(0, 'GET b')).toBeNull();
 
   s.run(1_500);
@@ -100,7 +101,7 @@ test('[AO6] a write waits two seconds for an fsync, then the server waits for th
   expect(aofOf(s)?.buffer).toHaveLength(1);
   expect(aofOf(s)?.delayedFsyncs).toBe(0);
 
-  // What is in the process only is gone with it.
+  // Data that is only in the process's buffer is lost with the process.
   const client = s.dial(0);
   s.until(() => aofOf(s)?.delayedFsyncs === 1, 3_500);
   s.post(client, 'PING');

@@ -41,7 +41,7 @@ test('[AO12] base and increments are loaded in order, and clients are told to wa
   s.ask(0, 'SET a 1');
   s.ask(0, 'BGREWRITEAOF');
   s.until(() => s.server(0).persistence.child === null);
-  // Clients are looked after every 1024 commands.
+  // The loader serves clients after every 1024 commands.
   s.post(s.dial(0), ...Array.from({ length: 1_100 }, () => 'APPEND a 2'));
   s.run(50);
   s.kill(0);

@@ -15,11 +15,11 @@ import { Servers } from '../../../support/replicationPair.ts';
 
 const OLD = 'appendonly.aof';
 const HEAD = 'REDIS0009\xfa\x0caof-preamble\x011\xfe\0\0\x06before\xc0\x01\xff';
-/** As Redis 4 to 6 write it: a dataset, then commands. */
+/** The format of Redis 4 to 6: an RDB preamble followed by commands. */
 const PREAMBLE = HEAD + crc64(HEAD);
 const TAIL = commandText('SET', 'after', '2') + commandText('INCR', 'before');
 
-/** A server that finds these files, after its own were taken away. */
+/** Starts a server with these files in place of its own. */
 function startedWith(files: Record<string, string>, config: Record<string, string> = {}): Servers {
   const s = new Servers({ count: 1, config: { appendonly: 'yes' } });
   s.kill(0);

@@ -107,7 +107,7 @@ test('[AO10] after three failures it waits a minute, then two', () => {
   for (let i = 0; i < 20; i++) s.ask(0, 'SET a 1');
   const fails = (times: number, withinMs: number): number =>
     s.until(() => {
-      // Room for the increment, none for the base.
+      // The disk has space for the incremental file, but not for the base file.
       diskOf(s.world, 0).isFull = s.server(0).persistence.child !== null;
       return aofOf(s)?.rewriteFailures === times;
     }, withinMs);

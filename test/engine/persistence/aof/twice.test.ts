@@ -1,4 +1,6 @@
-/** The same with the append-only file: rewritten, switched, short of room again and again. */
+/**
+ * Tests repeated AOF rewrites, repeated switching on and off, and a disk that fills up repeatedly.
+ */
 import { expect, test } from 'vitest';
 import { diskOf } from '../../../../src/engine/disk/Disk.ts';
 import { aofWords } from '../../../support/aofFiles.ts';
@@ -54,7 +56,7 @@ test('[AO10] after a rewrite that succeeds the delay begins with a minute again'
   ]) {
     for (let i = 0; i < 20; i++) s.ask(0, 'SET a 1');
     s.until(() => {
-      // Room for the increment, none for the base.
+      // The disk has space for the incremental file, but not for the base file.
       setFull(s, s.server(0).persistence.child !== null);
       return failures() === 4;
     }, 90_000);
@@ -226,7 +228,7 @@ test('[AO11] what the first file could not take is in the next one once', () => 
   s.until(() => info(s, 'aof_last_bgrewrite_status') === 'err');
   setFull(s, false);
   s.until(() => info(s, 'aof_last_bgrewrite_status') === 'ok');
-  // Nothing has been written since the error, so it holds until the file is begun anew.
+  // Nothing has been written since the error, so the error persists until a new file is started.
   expect(s.ask(0, 'INCR a')).toHaveProperty('error');
   s.ask(0, 'CONFIG SET appendonly no');
   s.ask(0, 'CONFIG SET appendonly yes');
@@ -243,7 +245,7 @@ test('[AO11] what was left when it was switched off is in no later file', () => 
   s.ask(0, 'INCR a');
   s.ask(0, 'CONFIG SET appendonly no');
   setFull(s, false);
-  // Without the file a rewrite keeps nothing of what is written meanwhile.
+  // With AOF off, a rewrite does not keep the writes that arrive while it runs.
   s.ask(0, 'BGREWRITEAOF');
   expect(s.ask(0, 'INCR a')).toBe(3);
   childEnds(s);

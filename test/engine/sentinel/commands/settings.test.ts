@@ -3,7 +3,7 @@ import { Deployment } from '../../../support/deployment.ts';
 
 const S1 = 3;
 
-/** What a Sentinel that watches one master answers to each line, one after the other. */
+/** Sends the commands in order to a Sentinel that monitors one master, and returns the replies. */
 function answers(...commands: readonly string[]): string[] {
   const d = new Deployment({ sentinels: 1 });
   return commands.map((line) => d.resp(S1, `SENTINEL ${line}`).trimEnd());

@@ -14,7 +14,7 @@ const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
 const OPENING = recordOpening(engineApi, FIRST_RUN, WANTS, 1_000);
 const STEP_MS = 5;
 
-/** A worker that takes a while to load; it then has a real host. */
+/** A worker that takes time to load and then runs a real host. */
 class SlowWorker implements WallPort {
   onmessage: WallPort['onmessage'] = null;
   onerror: WallPort['onerror'] = null;
@@ -36,7 +36,7 @@ class SlowWorker implements WallPort {
     this.bench.returnsFrames = false;
   }
 
-  /** Lets wall time pass for it, and tells what came of it. */
+  /** Advances the worker's wall clock and delivers the resulting messages. */
   turn(): void {
     const { bench } = this;
     if (bench === null) return;
@@ -50,7 +50,7 @@ class SlowWorker implements WallPort {
 let worker: SlowWorker;
 let port: OpeningPort;
 let heard: ToPage[];
-/** Those of the frames that the page was shown. */
+/** The virtual times of the frames that the page received. */
 let moments: number[];
 let lastId: number;
 
@@ -69,7 +69,7 @@ async function open(opening: Opening | null): Promise<void> {
     heard.push(data);
     if (data.kind === 'answer' || data.name !== 'frame') return;
     moments.push(readFrame(data.payload.buffer).header[FrameHeader.nowUs] ?? 0);
-    // The page keeps the latest frame until the next one comes; here it gives it back at once.
+    // The real page holds each frame until the next arrives. This test returns it immediately.
     port.postMessage({ name: 'frame.return', buffer: data.payload.buffer }, []);
   };
   await Promise.resolve();
@@ -113,7 +113,7 @@ test('the run is seen before the worker is there, and goes on in the worker with
   expect(moments.at(-1)).toBeGreaterThan(5_700_000);
   expect(told('transport.state').every(({ playing }) => playing)).toBe(true);
 
-  // What the page knows of the past is the engine's own, whole.
+  // The page's trace must equal the engine's complete trace.
   const traces = told('trace');
   const known = traces.slice(traces.findLastIndex(({ reset }) => reset));
   const alone = new HostBench(engineApi);
@@ -131,7 +131,7 @@ function expectKilledAt(atUs: number): void {
     { atUs, input: { type: 'node.kill', node: 0 } },
   ]);
   expect(moments.at(-1)).toBeGreaterThan(atUs + 200_000);
-  // It never seems to be paused.
+  // The run never appears paused.
   expect(told('transport.state').every(({ playing }) => playing)).toBe(true);
 }
 

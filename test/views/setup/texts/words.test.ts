@@ -6,7 +6,7 @@ import { connectReadingHost } from '../../../support/readingHost.ts';
 import { listFiles, readText } from '../../../support/tidy/SourceFile.ts';
 import { engineChecks } from '../../../../src/files/engineChecks.ts';
 
-/** Readers name sentences by their keys, which are data there. */
+/** The parsers refer to messages by key, as plain strings. */
 test('each sentence that a reader names is written, and none is written for nobody', () => {
   const sources = listFiles(['src/formats/texts']).map(readText).join('\n');
   const named = sources.matchAll(/'((?:info|log|abort|slow)[A-Z]\w*)'/g);
