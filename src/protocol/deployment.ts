@@ -66,11 +66,11 @@ export function hasSlots({
   return config['cluster-enabled'] === 'yes';
 }
 
-/** Returns the name of the process at an index, or `nobody` if there is none. */
+/** Returns the name of the process at an index, or `fallback` if there is none. */
 export function nameAt(
   processes: readonly { readonly name: string }[] | undefined,
   number: number,
-  nobody = '–',
+  fallback = '–',
 ): string {
-  return processes?.[number]?.name ?? nobody;
+  return processes?.[number]?.name ?? fallback;
 }

@@ -135,7 +135,9 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   await expect(bar).toContainText('2 of 3 masters voted for it');
   await page.keyboard.press('a');
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText(/Same result: the other masters. This run took [\d.]+ s/, { timeout: 600 }),
+    expect(bar).toContainText(/Same result: the other masters. This run took [\d.]+ s/, {
+      timeout: 600,
+    }),
   );
   await expect(page).toHaveURL(/#takeover\/6$/);
   const others = page.getByRole('complementary', { name: 'Results with other seeds' });
@@ -146,7 +148,9 @@ test('by keys: the same vote with another seed, and the failover at real speed',
     'true',
   );
   await page.keyboard.press('PageUp');
-  await expect(bar).toContainText(/Result: the other masters. This run took [\d.]+ s; other runs took/);
+  await expect(bar).toContainText(
+    /Result: the other masters. This run took [\d.]+ s; other runs took/,
+  );
 
   await pressUntil(page, 'PageDown', () =>
     expect(bar).toContainText('Writes resumed after', { timeout: 600 }),

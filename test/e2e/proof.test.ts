@@ -46,7 +46,7 @@ test('a setting that keeps clients from writing is found, and taken back by the 
     'still failing',
   );
 
-  await expectAccessible(page, 'Why');
+  await expectAccessible(page, 'Diagnosis');
 
   await test.step('the timeline shows the copy of the row that arrows lead to', async () => {
     const drawn = await listenToCanvases(page);

@@ -214,7 +214,7 @@ export async function answers(port: number): Promise<void> {
       (error: Error) => error,
     );
     if ('stdout' in asked && asked.stdout === 'PONG\n') return;
-    if (performance.now() > endMs) throw new Error(`nobody answers on port ${port}`);
+    if (performance.now() > endMs) throw new Error(`no server answers on port ${port}`);
     await pause(100);
   }
 }

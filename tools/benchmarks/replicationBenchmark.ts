@@ -84,7 +84,7 @@ export function measureStream(replicas: number, seconds: number, nowMs: Clock): 
   runEvents(world, world.nowUs + seconds * 1_000_000, Infinity);
   const ms = nowMs() - startMs;
   const writes = summarizeLedger(world).acked - acked;
-  if (writes === 0) throw new Error(`nobody wrote to the master of ${replicas} replicas`);
+  if (writes === 0) throw new Error(`no client wrote to the master of ${replicas} replicas`);
   return {
     work: `${replicas} replicas of one master`,
     virtualSecondsPerSecond: (seconds * 1_000) / ms,

@@ -49,10 +49,10 @@ const isUnnoticed: FailoverJudge = (scene, { master }) => {
 };
 
 const isSuspected: FailoverJudge = (scene, { master }) =>
-  scene.doubters(master, 'pfail', 'fail').length > 0 ? null : 'nobody suspects it';
+  scene.doubters(master, 'pfail', 'fail').length > 0 ? null : 'no node suspects it';
 
 const hasFailed: FailoverJudge = (scene, { master }) =>
-  scene.doubters(master, 'fail').length > 0 ? null : 'nobody holds it for failed';
+  scene.doubters(master, 'fail').length > 0 ? null : 'no node has marked it FAIL';
 
 /** Uses the winner's own view, which is what clients experience. */
 const winnerServes: FailoverJudge = (scene, { winner, by }) => {

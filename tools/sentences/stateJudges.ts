@@ -53,7 +53,7 @@ function isMistrusted(scene: Scene): string | null {
     ) || at.summary.sentinels.some(({ isSdown }) => isSdown);
   let at = scene;
   for (let look = 0; look < 125 && !isAnybodyDoubted(at); look++) at = at.later(SOON_US);
-  return isAnybodyDoubted(at) ? null : 'nobody is doubted within 25 s';
+  return isAnybodyDoubted(at) ? null : 'no node is suspected within 25 s';
 }
 
 const slotsOwned = ({ nodes }: Scene): number => nodes.reduce((sum, { slots }) => sum + slots, 0);
@@ -82,7 +82,7 @@ export const STATE_JUDGES = {
     return keeper === undefined ? null : `${scene.nameOf(keeper)} has slots`;
   },
   unacquainted: (scene: Scene) => (scene.unserved() < ALL_SLOTS ? 'slots are served' : null),
-  homeless: (scene: Scene) => (slotsOwned(scene) > 0 ? 'somebody has slots' : null),
+  homeless: (scene: Scene) => (slotsOwned(scene) > 0 ? 'a node has slots' : null),
   uncopied: ({ nodes }: Scene) =>
     nodes.every(({ isMaster }) => isMaster) ? null : 'there is a replica',
 } as const;

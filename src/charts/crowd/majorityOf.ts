@@ -27,8 +27,8 @@ export function majorityOf(
     return own.map((_, side) => own.reduce((sum, n, to) => sum + (canTalk(side, to) ? n : 0), 0));
   };
   const running = heardOf(voters.filter((node) => !nodes.isOut(node)));
-  const everybody = heardOf(nodes.all);
-  const worth = running.map((have, side) => have * (nodes.all.length + 1) + (everybody[side] ?? 0));
+  const totals = heardOf(nodes.all);
+  const worth = running.map((have, side) => have * (nodes.all.length + 1) + (totals[side] ?? 0));
   const best = worth.indexOf(Math.max(...worth));
   const need = Math.floor(voters.length / 2) + 1;
   const isApart = running.map((have, side) => have < need && !canTalk(side, best));

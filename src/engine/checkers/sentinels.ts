@@ -58,7 +58,7 @@ function checkRoles(world: World, master: number, opinions: readonly Opinion[]):
     return follows === (node === master ? -1 : master) ? [] : [{ node, follows }];
   });
   return wrong.map(({ node, follows }) => {
-    const whom = follows < 0 ? 'nobody' : nameOf(world, follows);
+    const whom = follows < 0 ? 'no node' : nameOf(world, follows);
     const detail = `${nameOf(world, node)} follows ${whom}, not ${nameOf(world, master)}`;
     const isSeen = seen.has(node) || node === master;
     return isSeen ? broken('sentinels', detail) : excepted('sentinels', 'unseenReplica', detail);

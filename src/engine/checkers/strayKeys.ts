@@ -15,7 +15,7 @@ export function checkStrayKeys(world: World): Finding[] {
       if (owner === column || cluster.importingFrom.has(slot)) continue;
       if (countKeysInSlot(server, slot) === 0) continue;
       const [key] = keysInSlot(server, slot, 1);
-      const whose = owner < 0 ? 'nobody' : nameOf(world, owner);
+      const whose = owner < 0 ? 'no node' : nameOf(world, owner);
       const detail = `${nameOf(world, column)} has ${key} of slot ${slot}, which is ${whose}'s`;
       const { known, current } = world.ledger.terms;
       const wasReplica = known.get(current[server.process] as number)?.began === 'promoted';

@@ -44,7 +44,7 @@ function checkOwners(world: World, known: readonly Member[]): Finding[] {
     if (slot < 0) continue;
     const views = [first, other].map((member) => {
       const owner = member.cluster.owner[slot] as number;
-      return `${nameOf(world, member.column)} sees ${owner < 0 ? 'nobody' : nameOf(world, owner)}`;
+      return `${nameOf(world, member.column)} sees ${owner < 0 ? 'no node' : nameOf(world, owner)}`;
     });
     const detail = `slot ${slot}: ${views.join(', ')}`;
     findings.push(wrong < 0 ? excepted('views', 'unheardOwner', detail) : broken('views', detail));

@@ -91,7 +91,7 @@ export function clusterSetMaster(world: World, server: ServerState, master: numb
   const cluster = clusterOf(server);
   const { bus } = world;
   const me = cellOf(bus, server.process, cluster.myself);
-  assert(master !== cluster.myself, 'nobody replicates itself');
+  assert(master !== cluster.myself, 'a node never replicates from itself');
   assert(bus.numSlots[me] === 0, 'a replica owns no slot');
   if (isMaster(world, server, cluster.myself)) {
     bus.flags[me] =

@@ -141,7 +141,7 @@ const configs: readonly ConfigSpec[] = [
     initial: 'disabled',
     values: ['disabled', 'on-empty-db', 'swapdb'],
   },
-  { ...bool('repl-disable-tcp-nodelay', 'no'), remark: 'connections are simulated without it' },
+  { ...bool('repl-disable-tcp-nodelay', 'no'), remark: 'simulated connections do not use it' },
   bool('replica-serve-stale-data', 'yes', 'slave-serve-stale-data'),
   bool('replica-read-only', 'yes', 'slave-read-only'),
   bool('replica-announced', 'yes'),

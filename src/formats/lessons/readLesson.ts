@@ -115,7 +115,7 @@ function readWhole(given: Given): Lesson {
   const added: WorldInput[] = [];
   const script = readLines(given['script'] ?? [], 'script', { world, added }, 'timed');
   const known = [...new Set(worldsIn(steps, world).flatMap(namesOf))];
-  const everybody = (): Names => [
+  const allNames = (): Names => [
     ...known,
     ...added.flatMap((one) => (one.type === 'process.add' ? [one.process.name] : [])),
   ];
@@ -130,10 +130,10 @@ function readWhole(given: Given): Lesson {
       const place = `step ${at + 1}`;
       const own = record(step, place)['world'];
       if (own !== undefined) here = { ...world, ...readWorld(own, `${place}, world`) };
-      return readStep(step, place, { world: here, added }, everybody());
+      return readStep(step, place, { world: here, added }, allNames());
     }),
-    goal: claim(given['goal'], 'goal', everybody()),
-    idle: claim(given['idle'] ?? { all: [given['goal']] }, 'idle', everybody()),
+    goal: claim(given['goal'], 'goal', allNames()),
+    idle: claim(given['idle'] ?? { all: [given['goal']] }, 'idle', allNames()),
   };
 }
 
@@ -172,19 +172,17 @@ function readStep(
   value: unknown,
   place: string,
   here: Scope,
-  everybody: Names,
+  allNames: Names,
 ): Lesson['steps'][number] {
   const step = part(value, place, 'step');
   const waits =
-    step['waits'] === undefined
-      ? {}
-      : { waits: claim(step['waits'], `${place}, waits`, everybody) };
+    step['waits'] === undefined ? {} : { waits: claim(step['waits'], `${place}, waits`, allNames) };
   const { look, waitsS } = step;
   oneOf(look, `${place}, look`, 'panel', PANELS);
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
     throw new Objection(`${place}, waitsS must be a number of seconds`);
   if (step['again'] !== undefined) readLines(step['again'], `${place}, again`, here, 'timed');
-  const bet = step['bet'] === undefined ? undefined : readBet(step['bet'], place, everybody);
+  const bet = step['bet'] === undefined ? undefined : readBet(step['bet'], place, allNames);
   const acts = list(step['acts'] ?? [], `${place}, acts`).map((one, at) =>
     readAct(one, `${place}, act ${at + 1}`, here),
   );
@@ -208,12 +206,12 @@ function isTyped(acts: readonly Given[]): boolean {
   return acts.length === 1 && splitCommandLine(String(line)) !== null;
 }
 
-function readBet(value: unknown, place: string, everybody: Names) {
+function readBet(value: unknown, place: string, allNames: Names) {
   const bet = part(value, `${place}, prediction`, 'bet');
   const options = list(bet['options'], `${place}, options`).map((one, at) => {
     const name = `${place}, option ${at + 1}`;
     const option = part(one, name, 'option');
-    const isTrue = claim(option['isTrue'], `${name}, isTrue`, everybody);
+    const isTrue = claim(option['isTrue'], `${name}, isTrue`, allNames);
     return { says: said(option['says'], name), isTrue };
   });
   return { asks: said(bet['asks'], `${place}, asks`), options };
@@ -302,8 +300,8 @@ function told(value: unknown, place: string) {
   throw new Objection(`${place}: ${refuseWord('metric', `{${unknown}}`, known)}`);
 }
 
-function claim(value: unknown, place: string, everybody: Names) {
-  const read = readClaim(value, everybody);
+function claim(value: unknown, place: string, allNames: Names) {
+  const read = readClaim(value, allNames);
   if (typeof read === 'string') throw new Objection(`${place}: ${read}`);
   return read;
 }

@@ -2,7 +2,7 @@ import type { Advice, CauseWords } from '../../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { AdvisedCause, ForeseeableCause } from './english.table.ts';
 
-/** Whoever can be helped in one language can be in the other. */
+/** The type requires the same advice fields in both languages. */
 type Words = Readonly<Record<CauseId, CauseWords>> &
   Readonly<Record<AdvisedCause, { readonly advice: Advice }>> &
   Readonly<Record<ForeseeableCause, { readonly beforehand: string }>>;

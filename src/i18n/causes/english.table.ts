@@ -1,8 +1,8 @@
-/** Reasons in words, and what helps. A sentence may name `{{node}}`, `{{master}}` and what else `CauseFacts` has. */
+/** The text and advice for each cause. Placeholders are the fields of `CauseFacts`. */
 import type { Advice, CauseWords } from '../../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 
-/** Nobody else is asked, so nobody can object. */
+/** SENTINEL FAILOVER asks no other Sentinel, so it cannot detect that the master is only partitioned. */
 const BY_HAND = {
   do: 'Restart {{node}}. Alternatively, run SENTINEL FAILOVER {{name}} on {{sentinel}}, which needs no agreement from the other Sentinels.',
   loses:
@@ -386,11 +386,11 @@ export const ENGLISH_CAUSES = {
 } as const satisfies Readonly<Record<CauseId, CauseWords>>;
 
 type English = typeof ENGLISH_CAUSES;
-/** Causes that are cleared in another way before anything has failed. */
+/** Causes that have a separate fix while the master is still running. */
 export type ForeseeableCause = {
   [Id in CauseId]: English[Id] extends { readonly beforehand: string } ? Id : never;
 }[CauseId];
-/** Causes about which something can be done. */
+/** Causes that have advice. */
 export type AdvisedCause = {
   [Id in CauseId]: English[Id] extends { readonly advice: Advice } ? Id : never;
 }[CauseId];

@@ -1,4 +1,4 @@
-/** Faults in words; their rows have the English ones. */
+/** The Chinese texts of faults. The English ones are in the fault table. */
 import type { FaultWords } from './FaultWords.ts';
 
 export const CHINESE_FAULTS: FaultWords = {

@@ -1,4 +1,4 @@
-/** Words that several panels use of hundreds of nodes. */
+/** Strings that several panels share for large clusters. */
 export const english = {
   typeOn: '{{count}} more; keep typing to narrow the list',
   nameOrAddress: 'Name or address of a node',

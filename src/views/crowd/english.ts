@@ -1,4 +1,4 @@
-/** Runs of many nodes, shown by their sites and their exceptions. */
+/** Strings for the views of large clusters. */
 export const english = {
   site: 'Site {{site}}',
   all: 'All nodes',

@@ -1,4 +1,4 @@
-/** Words for a diagnosis: what is wrong, why, and what helps. A cause is the end of a sentence. */
+/** Strings for the diagnosis. Each cause is a clause that ends a sentence. */
 export const english = {
   tab: 'Diagnosis',
   close: 'Close',

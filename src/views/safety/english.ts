@@ -1,4 +1,4 @@
-/** Words for a survey: what would come of losing each node, machine and site. */
+/** Strings for the Resilience check. */
 export const english = {
   tab: 'Resilience check',
   ask: 'Resilience check',

@@ -1,4 +1,4 @@
-/** Words for the Sentinels' events; the list adds the name that Redis has for each. */
+/** Descriptions of Sentinel events. The event list adds the Redis name of each. */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 
 export const toldEnglish = {

@@ -134,7 +134,9 @@ test('what does not come is told', async () => {
   const { port } = await world.ownerOf('order');
   await world.kill(port);
 
-  await expect(world.settled()).rejects.toThrow(`master ${port} is gone and has not been replaced`);
+  await expect(world.settled()).rejects.toThrow(
+    `master ${port} is unreachable and has not been replaced`,
+  );
   await expect(world.until(() => null, brief)).rejects.toThrow(
     '300 ms of simulated time; the condition returned null',
   );

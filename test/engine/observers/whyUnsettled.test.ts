@@ -44,7 +44,7 @@ test.each(CASES)('a cluster after a %s, seed %i', (_name, seed, [, fault, undo])
   told(bench, 0, 'SET b 1');
 
   bench.give(fault);
-  expect(settle(bench)[0]).toBe('master 7000 is gone and has not been replaced');
+  expect(settle(bench)[0]).toBe('master 7000 is unreachable and has not been replaced');
   for (const node of others)
     expect(portsIn(told(bench, node, 'CLUSTER SLOTS'))).toEqual([7003, 7001, 7004, 7002, 7005]);
   expect(told(bench, 3, 'INCR b')).toBe(':2\r\n');
@@ -84,7 +84,7 @@ test('a replica that is behind is waited for; one that is dead, until it is miss
   expect(told(bench, 3, 'READONLY\r\nGET b')).toBe('+OK\r\n$1\r\n1\r\n');
 
   bench.give({ type: 'node.kill', node: 3 });
-  expect(settle(bench)[0]).toBe('7000 does not miss 7003 yet');
+  expect(settle(bench)[0]).toBe('7000 has not yet detected the failure of 7003');
   expect(portsIn(told(bench, 5, 'CLUSTER SLOTS'))).not.toContain(7003);
 });
 
@@ -100,5 +100,5 @@ test('empty nodes are at rest; nothing is where no node runs', () => {
   expect(settle(bench)).toEqual([]);
 
   bench.give({ type: 'node.kill', node: 0 });
-  expect(bench.world.whyUnsettled()).toBe('no node runs');
+  expect(bench.world.whyUnsettled()).toBe('no node is running');
 });

@@ -69,7 +69,7 @@ test.each<[string, Partial<Story>, string | null]>([
   ['all are up', { code: 'whole' }, 'A is not up'],
   ['nobody can replace it', { code: 'noMajority', failover: ofA }, 'A/1 replaces it within 30 s'],
   ['it was replaced', { code: 'won', failover: ofA }, 'A/1 is no master that runs'],
-  ['it was suspected', { code: 'suspected', failover: ofA }, 'nobody suspects it'],
+  ['it was suspected', { code: 'suspected', failover: ofA }, 'no node suspects it'],
   [
     'it takes no writes',
     { code: 'minority', failover: recordedAnatomy({ master: 0, winner: 1 }) },

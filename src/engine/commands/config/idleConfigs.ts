@@ -73,7 +73,7 @@ function checkFolder(value: string, current: string): Result<string> {
 }
 
 const process = remarked(
-  'it is about the process and its machine',
+  'the operating system process is not simulated',
   text('dir', '/var/lib/redis', { check: checkFolder, isProtected: true }),
   text('logfile', '', FIXED),
   text('pidfile', '', FIXED),
@@ -114,7 +114,7 @@ function checkSaving(value: string): Result<string> {
 }
 
 const loop = remarked(
-  'the loop is not modelled so finely: it frees at once and rehashes as it goes',
+  'the simulation frees memory and rehashes immediately',
   yesNo('activerehashing', 'yes'),
   yesNo('lazyfree-lazy-server-del', 'no'),
   yesNo('activedefrag', 'no', { refuse: refuseDefrag }),
@@ -145,7 +145,7 @@ function checkMode(value: string): Result<string> {
 }
 
 const network = remarked(
-  'connections are simulated without it',
+  'simulated connections do not use it',
   text('bind-source-addr', ''),
   int('tcp-backlog', 511, 0, 2_147_483_647, FIXED),
   int('tcp-keepalive', 300),
@@ -187,7 +187,7 @@ const tls = remarked(
 );
 
 const absent = remarked(
-  'what it is about is not simulated yet',
+  'this feature is not simulated',
   choice('propagation-error-behavior', 'ignore', ['ignore', 'panic', 'panic-on-replicas']),
   choice('sanitize-dump-payload', 'no', ['no', 'yes', 'clients']),
 );

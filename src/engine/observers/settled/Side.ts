@@ -30,7 +30,7 @@ export class Side {
 
   /** Names a node by its port, which is how users know it. */
   name(node: number): string {
-    return String(this.world.processes[node]?.port ?? 'nobody');
+    return String(this.world.processes[node]?.port ?? 'an unknown node');
   }
 }
 

@@ -37,16 +37,18 @@ function whyUnserved(side: Side, { cluster, process }: Member): string | null {
     const node = processOf(world, column);
     const hasSlots = (world.bus.numSlots[cellOf(world.bus, process, column)] as number) > 0;
     if (!hasSlots || (side.has(node) && isAlive(world, column))) return null;
-    return `master ${side.name(node)} is gone and has not been replaced`;
+    return `master ${side.name(node)} is unreachable and has not been replaced`;
   });
 }
 
 function whyAstray(side: Side, { cluster, process, master }: Member): string | null {
   const who = side.name(process);
-  if (cluster.handshakes.length > 0) return `${who} is meeting another node`;
-  if (cluster.state !== 'ok') return `${who} says that the cluster is down`;
+  if (cluster.handshakes.length > 0) return `${who} has a handshake in progress`;
+  if (cluster.state !== 'ok') return `${who} reports that the cluster is down`;
   const followed = master === NOBODY ? process : processOf(side.world, master);
-  return side.has(followed) ? null : `${who} still follows ${side.name(followed)}, which is gone`;
+  return side.has(followed)
+    ? null
+    : `${who} still replicates from ${side.name(followed)}, which is unreachable`;
 }
 
 const DOUBTS = NodeFlag.pfail | NodeFlag.fail | NodeFlag.handshake | NodeFlag.noaddr;
@@ -59,9 +61,9 @@ function whyMistaken(side: Side, one: Member, other: Member): string | null {
     `${side.name(one.process)} ${verb} ${side.name(other.process)}`;
   if ((flags & NodeFlag.known) === 0) return say('does not know');
   if ((flags & DOUBTS) !== 0) return say('still suspects');
-  if (world.bus.slaveOf[cell] !== other.master) return say('is mistaken about the role of');
+  if (world.bus.slaveOf[cell] !== other.master) return say('has an outdated role for');
   const isListed = other.master === NOBODY || announcedOffset(world, one.server, other.column) > 0;
-  return isListed ? null : say('leaves out of CLUSTER SLOTS its member');
+  return isListed ? null : say('has a CLUSTER SLOTS reply that omits');
 }
 
 /** Until a node is flagged FAIL, clients are still redirected to it. */
@@ -71,7 +73,9 @@ function whyUnnoticed(side: Side, { cluster, process }: Member): string | null {
     const node = processOf(world, column);
     const flags = world.bus.flags[cellOf(world.bus, process, column)] as number;
     if (side.has(node) || (flags & (NodeFlag.fail | NodeFlag.noaddr)) !== 0) return null;
-    return side.isGone(node) ? `${side.name(process)} does not miss ${side.name(node)} yet` : null;
+    return side.isGone(node)
+      ? `${side.name(process)} has not yet detected the failure of ${side.name(node)}`
+      : null;
   });
 }
 

@@ -19,19 +19,23 @@ function whyBusy(side: Side, view: SentinelView, all: readonly SentinelView[]): 
   const who = `Sentinel ${side.name(view.node)}`;
   if (view.tiltUntilUs >= 0) return `${who} is in TILT`;
   if (view.step !== 'none') return `${who} is failing ${name} over (${view.step})`;
-  if (!side.has(address)) return `master ${side.name(address)} is gone and has not been replaced`;
-  if (!isMasterNode(side.world, address)) return `${who} names a replica, ${side.name(address)}`;
-  if (view.isSdown) return `${who} still finds ${side.name(address)} down`;
+  if (!side.has(address))
+    return `master ${side.name(address)} is unreachable and has not been replaced`;
+  if (!isMasterNode(side.world, address))
+    return `${who} reports ${side.name(address)} as the master, but that node is a replica`;
+  if (view.isSdown) return `${who} still marks ${side.name(address)} as down`;
   const other = all.find((one) => one.name === name && one.address !== address);
   if (other !== undefined) return `${who} and ${side.name(other.node)} disagree on ${name}`;
-  return view.nextTryUs >= 0 ? `${who} may not begin another failover of ${name} yet` : null;
+  return view.nextTryUs >= 0 ? `${who} cannot start another failover of ${name} yet` : null;
 }
 
 function whyMistaken(side: Side, { node: sentinel, replicas, peers }: SentinelView): string | null {
   const who = `Sentinel ${side.name(sentinel)}`;
   const misjudged = firstReason([...replicas, ...peers], ({ node, isDown }) => {
-    if (side.has(node)) return isDown ? `${who} still finds ${side.name(node)} down` : null;
-    return !isDown && side.isGone(node) ? `${who} does not miss ${side.name(node)} yet` : null;
+    if (side.has(node)) return isDown ? `${who} still marks ${side.name(node)} as down` : null;
+    return !isDown && side.isGone(node)
+      ? `${who} has not yet detected the failure of ${side.name(node)}`
+      : null;
   });
   const unfit = replicas.find(
     (one) => side.has(one.node) && one.unfit !== null && one.unfit !== 'priorityZero',
@@ -59,6 +63,6 @@ function whyIncomplete(side: Side, view: SentinelView): string | null {
         : null;
     return follows || isSentinel(world.processes[node])
       ? null
-      : `${side.name(node)} does not follow ${side.name(view.address)} yet`;
+      : `${side.name(node)} does not replicate from ${side.name(view.address)} yet`;
   });
 }

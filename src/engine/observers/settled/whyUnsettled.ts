@@ -20,7 +20,7 @@ import { firstReason, Side } from './Side.ts';
  */
 export function whyUnsettled(world: World): string | null {
   const side = new Side(world);
-  if (side.nodes.length === 0) return 'no node runs';
+  if (side.nodes.length === 0) return 'no node is running';
   return (
     firstReason(side.nodes, (node) =>
       isStillLoading(world, node) ? `${side.name(node)} is loading its data` : null,
@@ -40,7 +40,9 @@ function whyBehind(side: Side, node: number): string | null {
   const master = masterNodeOf(world, node);
   const who = `replica ${side.name(node)} of ${side.name(master)}`;
   if (!side.has(master))
-    return isLinkUp(server) && side.isGone(master) ? `${who} does not miss its master yet` : null;
+    return isLinkUp(server) && side.isGone(master)
+      ? `${who} has not yet detected the failure of its master`
+      : null;
   if (!isLinkUp(server)) {
     const cause = syncCause(world, server);
     return `${who} is not in sync${cause === null ? '' : ` (${cause})`}`;

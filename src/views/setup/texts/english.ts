@@ -1,4 +1,4 @@
-/** The page's words about texts that tell of a deployment; their readers in `files/texts` name the sentences. */
+/** Feedback on pasted texts. The readers in `formats/texts` return these keys. */
 export const english = {
   is_unknown:
     'This text was not recognized. Paste CLUSTER NODES output, a redis.conf, a sentinel.conf, a Sentinel log or Redis commands.',

@@ -235,7 +235,7 @@ describe('CONFIG SET', () => {
   test('what has no effect is said where it is set, and at the start', () => {
     const remark = (name: string, why: string): string =>
       `${name} is kept and changes nothing here: ${why}`;
-    const why = 'connections are simulated without it';
+    const why = 'simulated connections do not use it';
     const c = strangers(1, { config: { 'tcp-backlog': '100' } });
     const node = c.node('A');
     const said = (): string[] => node.log().filter((line) => line.includes('changes nothing here'));
