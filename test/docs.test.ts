@@ -24,7 +24,7 @@ const DOCUMENTS = [
 const FOREIGN_CITATION = /\u00a7|\bclaims? \d/;
 const TEXT = /\.(md|ts|tsx|mjs)$/;
 
-test('links between documents lead somewhere', () => {
+test('links between documents have valid targets', () => {
   const broken = DOCUMENTS.flatMap((path) =>
     linksIn(readText(path)).flatMap((link) => {
       const [file = '', anchor] = link.split('#');
@@ -42,7 +42,7 @@ test('links between documents lead somewhere', () => {
 /** A short path in a document is relative to `src` or to the engine. */
 const CODE_ROOTS = ['', 'src', 'src/engine'];
 
-test('files and functions that documents name are there', () => {
+test('files and functions named in documents exist', () => {
   const texts = DOCUMENTS.map((path) => ({ path, text: readText(path) }));
   const lostFiles = texts.flatMap(({ path, text }) =>
     codeFilesIn(text)
@@ -58,7 +58,7 @@ test('files and functions that documents name are there', () => {
   expect([...lostFiles, ...lostFunctions]).toEqual([]);
 });
 
-describe('docs/bridge.md tells of', () => {
+describe('docs/bridge.md documents', () => {
   const page = readText('docs/bridge.md');
 
   test('every flag of the bridge', () => {
@@ -68,7 +68,7 @@ describe('docs/bridge.md tells of', () => {
     expect(flags.filter((flag) => !page.includes(`| \`${flag}`))).toEqual([]);
   });
 
-  test('every word of the control port', () => {
+  test('every command of the control port', () => {
     const listed = page.match(/^\| `[^|]*/gm)?.join() ?? '';
     const isListed = (name: string): boolean => new RegExp(`\`${name}[ \`]`).test(listed);
 
@@ -76,7 +76,7 @@ describe('docs/bridge.md tells of', () => {
   });
 });
 
-test('comments and rules cite what a reader can open', () => {
+test('comments and rules cite only sources that a reader can open', () => {
   const paths = listFiles(['src', 'test', 'scripts']).filter((path) => TEXT.test(path));
   const cited = [...DOCUMENTS, ...paths].flatMap((path) =>
     readText(path)

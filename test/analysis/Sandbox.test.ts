@@ -27,7 +27,7 @@ test('a sandbox has the same trace as the page’s run of the same inputs', () =
   );
 });
 
-test('a fork continues the history, and leaves its origin as it was', () => {
+test('a fork continues the history and does not change its origin', () => {
   const origin = sandboxAt(3);
   const fork = origin.fork();
   fork.schedule(script('4 kill A'));
@@ -45,7 +45,7 @@ test.each([
   [['3 A> BLPOP b 0', '4 A> BLPOP b 0'], /no reply/],
   [['3 A> PING', '3.5 kill A', '4 A> SHUTDOWN'], /closed the connection/],
   [['3 A> redis-cli --cluster check 127.0.0.1:1'], /./],
-])('the last of %j is reported as refused', (lines, cause) => {
+])('the last line of %j is reported as rejected', (lines, cause) => {
   expect(sandboxAt(6, ...lines).refusals()).toEqual([
     { input: lines.length - 1, text: expect.stringMatching(cause) },
   ]);

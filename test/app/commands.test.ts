@@ -17,7 +17,7 @@ afterEach(() => {
   clearSelection();
 });
 
-test('faults of the palette name what they act on, so that no two commands are called alike', () => {
+test('fault commands in the palette name their target, so all names are unique', () => {
   runStore.setState({ summary: { ...fakeRun(3, 1), faults: [], failovers: [] } as never });
   selectNode(2);
   expect(names()).toContain('Kill: B');
@@ -29,7 +29,7 @@ test('faults of the palette name what they act on, so that no two commands are c
   expect(new Set(names()).size).toBe(names().length);
 });
 
-test('a view of Sentinels, and one more, are offered in runs that have some', () => {
+test('the Sentinel view and adding a Sentinel are offered only in runs with Sentinels', () => {
   const { nodes, ...run } = fakeRun(1, 1);
   const summary = { ...run, nodes, faults: [], failovers: [] };
   runStore.setState({ summary: summary as never });

@@ -6,7 +6,7 @@ import { lessonStore } from '../../src/store/lesson/lesson.ts';
 
 afterEach(() => lessonStore.setState({ state: null }));
 
-test('?embed names the panels beside the Stage', () => {
+test('?embed selects the panels beside the topology view', () => {
   expect(readEmbedding('?lang=zh')).toBeNull();
   expect(readEmbedding('?embed')).toEqual({ panels: [] });
   expect(readEmbedding('?embed&panels=timeline,console,../x')).toEqual({
@@ -14,7 +14,7 @@ test('?embed names the panels beside the Stage', () => {
   });
 });
 
-test('only the page that embeds us is spoken to', () => {
+test('messages are sent only to the embedding page', () => {
   expect(parentOrigin('?embed', 'https://blog.example/post/1')).toBe('https://blog.example');
   expect(parentOrigin('?embed&origin=https://deck.example', 'https://x.example/')).toBe(
     'https://deck.example',
@@ -30,7 +30,7 @@ function deck(at: number) {
   return { keys, given, wait: (ms: number) => (nowMs += ms) };
 }
 
-test('before the first step and after the last one keys go back to the deck', () => {
+test('keys return to the slide deck before the first step and after the last', () => {
   const first = deck(0);
   first.keys.touch();
   expect([first.keys.handOver('PageDown'), first.keys.handOver('PageUp')]).toEqual([false, true]);
@@ -40,7 +40,7 @@ test('before the first step and after the last one keys go back to the deck', ()
   expect(last.given).toEqual([{ slotscope: 'key', key: 'PageDown' }]);
 });
 
-test('after three seconds without a touch the deck has its keys again', () => {
+test('keys return to the slide deck after three seconds without interaction', () => {
   const { keys, wait } = deck(3);
   keys.touch();
   wait(2_900);

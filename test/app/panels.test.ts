@@ -14,13 +14,13 @@ afterEach(() => {
 });
 
 // `stage` was renamed, and an unknown name opens the first view.
-test('what earlier versions kept as the chosen view names a panel of today', () => {
+test('a selected view saved by an earlier version maps to a current panel', () => {
   expect(CENTRE_PANELS[0]?.panel.name).toBe('overview');
   const kept = ['slots', 'replication', 'beliefs', 'clients'];
   expect(CENTRE_PANELS.map(({ panel }) => panel.name)).toEqual(expect.arrayContaining(kept));
 });
 
-test('a panel is called like its folder, and its tab as its strings say', () => {
+test('a panel is named after its folder, and its tab label comes from its strings', () => {
   const folders = listFiles(['src/views']).flatMap((path) => {
     const [, , folder = '', file] = path.split('/');
     return file === 'panel.tsx' ? [folder] : [];

@@ -28,7 +28,7 @@ function distance(a: string, b: string, eyes: Eyes): number {
   return colourDistance(seenBy(eyes, a), seenBy(eyes, b));
 }
 
-test('the distance is that of Sharma, Wu and Dalal’s table', () => {
+test('the colour distance matches the table of Sharma, Wu and Dalal', () => {
   expect(colourDistance([50, 2.6772, -79.7751], [50, 0, -82.7485])).toBeCloseTo(2.0425, 4);
   expect(colourDistance([50, 2.5, 0], [73, 25, -18])).toBeCloseTo(27.1492, 4);
   expect(colourDistance([2.0776, 0.0795, -1.135], [0.9033, -0.0636, -0.5514])).toBeCloseTo(
@@ -57,7 +57,7 @@ function tooNear(
 const withAll = (names: readonly string[]): readonly (readonly [string, string])[] =>
   HUES.flatMap((hue) => names.map((name) => [`shard-${hue}`, name] as const));
 
-test.each(THEMES)('in the %s theme no shard has a colour that means something', (theme) => {
+test.each(THEMES)('in the %s theme no shard colour resembles a status colour', (theme) => {
   expect(tooNear(withAll(ALARMS), theme, ['all'], 18)).toEqual([]);
   expect(tooNear(withAll(ALARMS), theme, BLIND, 7)).toEqual([]);
   expect(tooNear(withAll(OTHERS), theme, ['all'], 12)).toEqual([]);

@@ -34,7 +34,7 @@ describe('ChunkedMap', () => {
     );
   });
 
-  test('a packed copy holds what it held, may be written, and shares nothing with the present', () => {
+  test('a packed copy keeps its content, is writable and shares nothing with the original', () => {
     const pack = (values: readonly (number | undefined)[]) => {
       const held = values.join();
       return {
@@ -103,7 +103,7 @@ describe('ChunkedMap', () => {
     expect(lost).toEqual([]);
   });
 
-  test('a sum looks only at chunks that were written since, in copies too', () => {
+  test('a sum visits only the chunks written since the last sum, also in copies', () => {
     const map = new ChunkedMap<number>();
     let looks = 0;
     const measure = (_key: string, value: number): number => {

@@ -66,7 +66,7 @@ describe('EventWheel', () => {
     );
   });
 
-  test('a copy goes its own way and pops the same', () => {
+  test('a copy is independent and pops the same events', () => {
     const wheel = new EventWheel();
     for (let i = 0; i < 500; i++) wheel.push((i * 7_919) % 40_000_000, 2, i, 0, 0, { i });
     const twin = wheel.copy();
@@ -89,7 +89,7 @@ describe('EventWheel', () => {
     expect([wheel.kind, wheel.a, wheel.b, wheel.c, wheel.payload]).toEqual([3, 1, 2, 3, payload]);
   });
 
-  test('shows every pending event with its time, on whatever level it waits', () => {
+  test('lists every pending event with its time, on every level', () => {
     const wheel = new EventWheel();
     wheel.push(20_000_000, 1);
     wheel.pop(30_000_000);
@@ -105,7 +105,7 @@ describe('EventWheel', () => {
     );
   });
 
-  test('an event without a payload has none, also behind one that had', () => {
+  test("an event without a payload does not inherit an earlier event's payload", () => {
     const wheel = new EventWheel();
     wheel.push(1, 1, 0, 0, 0, 'first');
     wheel.pop(1);
@@ -114,7 +114,7 @@ describe('EventWheel', () => {
     expect([wheel.kind, wheel.payload]).toEqual([2, undefined]);
   });
 
-  test('refuses the past', () => {
+  test('rejects events in the past', () => {
     const wheel = new EventWheel();
     wheel.push(10, 1);
     wheel.pop(10);

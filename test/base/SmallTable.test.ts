@@ -15,7 +15,7 @@ function set(table: SmallTable<number>, name: string, value: number, hash: numbe
   else table.add(name, hash, value);
 }
 
-test('behaves as a Map, order included, and a copy goes its own way', () => {
+test('behaves as a Map, including order, and copies are independent', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       let table = new SmallTable<number>();

@@ -3,7 +3,7 @@ import { csvOf } from '../../src/base/csv.ts';
 
 const cell = (value: string | number | null): string => csvOf([[value]]).slice(1, -2);
 
-test('a file says that it is UTF-8, and its lines end as RFC 4180 wants', () => {
+test('a file has a UTF-8 byte order mark and RFC 4180 line endings', () => {
   expect(
     csvOf([
       ['节点', 'ms'],
@@ -12,7 +12,7 @@ test('a file says that it is UTF-8, and its lines end as RFC 4180 wants', () => 
   ).toBe('\uFEFF节点,ms\r\nA/1,1.5\r\n');
 });
 
-test('what would part cells or rows is quoted', () => {
+test('cells that contain separators are quoted', () => {
   expect(['a,b', 'a;b', 'a"b', 'a\nb'].map(cell)).toEqual(['"a,b"', '"a;b"', '"a""b"', '"a\nb"']);
 });
 
@@ -26,6 +26,6 @@ test('a text never becomes a formula, and a negative number stays a number', () 
   ]);
 });
 
-test('what is no figure leaves its cell empty', () => {
+test('null and non-finite numbers give empty cells', () => {
   expect([null, Number.NaN, Infinity].map(cell)).toEqual(['', '', '']);
 });

@@ -5,17 +5,17 @@ test.each(['A/1', 'user:1', 'a\tb\nc', 'Zürich 苏黎世 🙂', ''])('%j stays 
   expect(isolate(text)).toBe(text);
 });
 
-test('what turns the words after it is shown instead', () => {
+test('bidirectional override characters are made visible', () => {
   expect(isolate('Incident \u202eexe.pdf')).toBe('Incident \\u202eexe.pdf');
   expect(isolate('a\u0007b\u200bc')).toBe('a\\u0007b\\u200bc');
 });
 
-test('a right-to-left name keeps its own order and nobody else’s', () => {
+test('a right-to-left name does not reorder the surrounding text', () => {
   expect(isolate('שלום 1')).toBe('\u2068שלום 1\u2069');
   expect(isolate('x\u200f')).toBe('\u2068x\u200f\u2069');
 });
 
-test('nothing leaves its isolation, and what was isolated before stays as it is', () => {
+test('text cannot escape its isolate, and already isolated text is unchanged', () => {
   expect(isolate('a\u2069b')).toBe('ab');
   expect(isolate('a\u2068b')).toBe('a\u2068b\u2069');
   expect(isolate(`cut off \u2068שלום\u2069!`)).toBe('\u2068cut off \u2068שלום\u2069!\u2069');

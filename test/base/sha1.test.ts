@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { digestHex, digestText, sha1, sha1OfParts } from '../../src/base/sha1.ts';
 
-test('takes a text in parts', () => {
+test('hashes a text given in parts', () => {
   const text = 'x'.repeat(200);
   const parts = [text.slice(0, 64), text.slice(64, 192), text.slice(192)];
 

@@ -22,7 +22,7 @@ function sample() {
 }
 
 describe('state', () => {
-  test('parts that are moved are the copy’s, and all else is copied', () => {
+  test('moved parts belong to the copy, and everything else is copied', () => {
     const state = sample();
     const twin = copyState(state, [state.plane]);
 
@@ -44,7 +44,7 @@ describe('state', () => {
     expect(hashState(twin)).not.toBe(hashState(state));
   });
 
-  test('what is referred to twice counts as two that are equal', () => {
+  test('an object referenced twice hashes like two equal objects', () => {
     const command = { argv: ['PING'] };
 
     expect(hashState([command, command])).toBe(hashState([command, { argv: ['PING'] }]));

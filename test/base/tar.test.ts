@@ -28,7 +28,7 @@ test('tar unpacks what we write, and we read what tar packs', () => {
   ]);
 });
 
-test('other files are none', () => {
+test('other files are not read as tar archives', () => {
   expect(readTar('')).toBeNull();
   expect(readTar('REDIS0010'.repeat(100))).toBeNull();
   expect(readTar(writeTar(FILES).replace('ustar', 'xstar'))).toBeNull();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { byShard } from '../../src/charts/byShard.ts';
 
-test('replicas follow their masters, strangers stand at the end', () => {
+test('replicas come after their masters, and nodes without a shard come last', () => {
   const card = (index: number, name: string, shard: number) => {
     return { index, kind: 'server', name, shard, id: '', ip: '10.0.0.1', port: 7_000 } as const;
   };

@@ -31,8 +31,8 @@ export class PlayedScenario {
   readonly sink: TraceSink = createTraceSink();
 
   /**
-   * @param label the English label of the variant to run @param untilS the time after which
-   *   scripted inputs are omitted
+   * @param label the English label of the variant to run
+   * @param untilS the time after which scripted inputs are omitted
    */
   constructor({ name, choices }: Scenario, label: string, untilS: number) {
     const choice = choices.find((one) => one.label?.en === label);

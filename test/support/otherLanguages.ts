@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 
-/** Where Debian's packages of Go libraries lie. */
+/** Where Debian installs Go libraries. */
 const GOPATH = '/usr/share/gocode';
 
 /** Finds a Python with pytest and redis-py. Debian's Python may not be the first on the PATH. */

@@ -10,18 +10,18 @@ const kill = (node: number) => ({ type: 'node.kill', node }) as const;
 const back = (node: number, files: 'kept' | 'lost') =>
   ({ type: 'node.restart', node, files }) as const;
 
-test('a healthy cluster has no harm', () => {
+test('a healthy cluster has no symptom', () => {
   expect(last(incident(cluster(), 10))).toMatchObject({ harm: null, cause: null, trials: [] });
 });
 
-test('what a failover mends by itself is said to pass, and when', () => {
+test('an outage that a failover will end is reported as temporary, with its end time', () => {
   const known = last(incident(cluster(), 11, at(10, kill(0))));
   expect(known.harm).toMatchObject({ kind: 'unserved', amount: 5461, answer: '' });
   expect(known.passesAfterUs).toBe(3_000_000);
   expect(known.trials).toEqual([]);
 });
 
-test('nodes that give up before an answer comes: both figures, and a time-out that holds', () => {
+test('a node timeout below the latency is reported with both values and a timeout that works', () => {
   const slow = at(10, { type: 'network.latency', latencyUs: 300_000 });
   const told = diagnosed(incident(cluster({ 'cluster-node-timeout': '500' }), 20, slow));
   const known = told.at(-1) as Diagnosis;
@@ -41,7 +41,7 @@ test('nodes that give up before an answer comes: both figures, and a time-out th
   expect(steps.slice(0, 3)).toEqual(['0 of 0', `0 of ${known.toTry}`, `1 of ${known.toTry}`]);
 });
 
-test('nodes that all came back without files are strangers: only a new cluster serves, and the keys stay lost', () => {
+test('after all nodes restart without files, only a new cluster restores service and the keys stay lost', () => {
   const recreated = EVERY_NODE.map((node) => [
     ...at(10 + node * 5, kill(node)),
     ...at(10.5 + node * 5, back(node, 'lost')),
@@ -55,7 +55,7 @@ test('nodes that all came back without files are strangers: only a new cluster s
   expect(known.trials[0]).toMatchObject({ brings: 0, costs: 0 });
 });
 
-test('a password of one node: who typed it, and how to take it back', () => {
+test('a password set on one node is traced to its command, and the remedy reverts it', () => {
   const known = last(incident(cluster(), 20, at(10, typed(1, 'CONFIG SET requirepass secret'))));
   expect(known.harm).toMatchObject({ kind: 'unserved', amount: 5462, answer: 'NOAUTH' });
   expect(known.cause?.named).toMatchObject([
@@ -66,27 +66,27 @@ test('a password of one node: who typed it, and how to take it back', () => {
   expect(refused?.refusal).toContain('NOAUTH');
 });
 
-test('a password of several words is given as it was typed', () => {
+test('a password that contains spaces is preserved in the remedy', () => {
   const argv = ['CONFIG', 'SET', 'requirepass', 'two "quoted" words'];
   const lock = { type: 'console.command', console: 1, node: 1, argv, follow: false } as const;
   const [best] = last(incident(cluster(), 20, at(10, lock))).trials;
   expect(best).toMatchObject({ helps: true, remedy: { name: 'requirepass', value: '' } });
 });
 
-test('a master and its only replica are dead: both are named, and the master has to come back', () => {
+test('when a master and its only replica are down, both are named and the remedy restarts the master', () => {
   const known = last(incident(cluster(), 24, at(10, kill(1), kill(4))));
   const named = known.cause?.named.flatMap((one) => (one.kind === 'deed' ? one.inputs : []));
   expect(named).toEqual([kill(4), kill(1)]);
   expect(helpful(known)[0]).toEqual({ kind: 'restart', nodes: [1, 4] });
 });
 
-test('without a replica it is the replica that is missing', () => {
+test('when a master without replicas fails, the cause includes the missing replica', () => {
   const known = last(incident(cluster({}, 0), 20, at(10, kill(0))));
   expect(known.cause?.named).toEqual([{ kind: 'lacking', what: 'replica' }]);
   expect(helpful(known)).toEqual([{ kind: 'restart', nodes: [0] }]);
 });
 
-test('only an empty replica is back: promoting it would serve, and starting the master again brings the keys', () => {
+test('with only an empty replica back, promoting it restores service and restarting the master restores the keys', () => {
   const known = last(
     incident(
       watched(1, {}, { appendonly: 'yes' }),
@@ -104,7 +104,7 @@ test('only an empty replica is back: promoting it would serve, and starting the 
   expect(second?.atRisk).toBeGreaterThan(1_000);
 });
 
-test('a plain master without files is dead: promoting a replica keeps all, and the other one follows it', () => {
+test('when a standalone master without files fails, promoting a replica keeps all data and the other replica follows', () => {
   const known = last(incident(plain(2), 20, at(10, kill(0))));
   expect(known.trials[0]).toMatchObject({
     remedy: { kind: 'promote', node: 1 },
@@ -117,14 +117,14 @@ test('a plain master without files is dead: promoting a replica keeps all, and t
   ]);
 });
 
-test('nodes that all moved are told where the others are', () => {
+test("when all nodes change address, the remedy gives them each other's new addresses", () => {
   const moved = EVERY_NODE.map((node) => ({ ...back(node, 'kept'), address: 'new' }) as const);
   const known = last(incident(cluster(), 20, at(10, ...EVERY_NODE.map(kill)), at(11, ...moved)));
   expect(known.cause?.named).toMatchObject([{ kind: 'atNewAddress' }]);
   expect(helpful(known)[0]).toMatchObject({ kind: 'meet' });
 });
 
-test('hasty Sentinels replace one master after the other, until they wait longer', () => {
+test('Sentinels with too short a timeout fail over repeatedly until it is raised', () => {
   const slow = at(10, { type: 'network.latency', latencyUs: 200_000 });
   const known = last(
     incident(watched(2, { downAfterMs: 300, failoverTimeoutMs: 3_000 }), 40, slow),
@@ -135,7 +135,7 @@ test('hasty Sentinels replace one master after the other, until they wait longer
   expect(helpful(known)).not.toContainEqual({ kind: 'wait' });
 });
 
-test('a hand-over that times out: why the replica never caught up, and the order that does not wait', () => {
+test('a manual failover that times out is explained, and the remedy is the command that does not wait', () => {
   const cut = {
     type: 'link.cut',
     from: [0],
@@ -156,7 +156,7 @@ test('a hand-over that times out: why the replica never caught up, and the order
   expect(forced).toMatchObject({ costs: 0, endangers: 105 });
 });
 
-test('while nothing lasts, undoing a fault is tried, too: healing costs what the cut-off master took', () => {
+test("without a lasting symptom, undoing a fault is still tested: healing loses the partitioned master's writes", () => {
   const cut = {
     type: 'link.cut',
     from: [0],
@@ -173,7 +173,7 @@ test('while nothing lasts, undoing a fault is tried, too: healing costs what the
   expect(replica.repairs).toMatchObject([{ remedy: { kind: 'restart', nodes: [3] }, costs: 0 }]);
 });
 
-test('a program that does not follow: the same writes as it sends them, in cluster mode, and at other nodes', () => {
+test('for a client that ignores redirects, its writes are tested unchanged, in cluster mode and at other nodes', () => {
   const asking = Array.from({ length: 40 }, (_, n) => at(10 + n / 10, typed(0, `SET user:${n} x`)));
   const known = last(incident(cluster(), 14, ...asking));
   expect(known.cause?.named).toEqual([
@@ -188,13 +188,13 @@ test('a program that does not follow: the same writes as it sends them, in clust
   ]);
 });
 
-test('in a large cluster fewer remedies are tried, and it is told how many were not', () => {
+test('in a large cluster fewer remedies are tested, and the number skipped is reported', () => {
   const known = last(incident(cluster({}, 1, 21), 9, at(5, ...[0, 21, 24, 25].map(kill))));
   expect(known.trials).toHaveLength(8);
   expect(known.untried).toBeGreaterThan(0);
 });
 
-test('writes of many pipelines that overtake each other are no loss', () => {
+test('reordered writes from many pipelines do not count as lost', () => {
   const [choice] = ENDLESS_SYNC.choices;
   const setup =
     choice !== undefined && 'topology' in choice.setup ? expandSetup(choice.setup) : choice?.setup;

@@ -45,7 +45,7 @@ const resp = (line: string): string => {
 
 const CLUSTER = { mode: 'cluster', masters: 3, replicas: 1 } as const;
 
-test('a command of a real program is found as the cause, and taken back', () => {
+test("an external client's command is identified as the cause and reverted", () => {
   const bench = new LiveBench(CLUSTER, { hasHistory: true });
   bench.connect(1).ask(resp('CONFIG SET min-replicas-to-write 2'));
   bench.run(3_000);
@@ -57,7 +57,7 @@ test('a command of a real program is found as the cause, and taken back', () => 
   expect(helpful(known)[0]).toEqual({ kind: 'set', name: 'min-replicas-to-write', value: '0' });
 });
 
-test('a setting is found by changing it in the oldest copy, long after the start is forgotten', () => {
+test('a setting is identified by changing it in the oldest checkpoint, long after the start was dropped', () => {
   const bench = new LiveBench({ ...CLUSTER, nodeTimeoutMs: 500 }, { hasHistory: true });
   bench.world.history.forgetPast(bench.world.world);
   bench.run(1_000);
@@ -66,7 +66,7 @@ test('a setting is found by changing it in the oldest copy, long after the start
   expect(diagnosed(bench).cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 500 }]);
 });
 
-test('the keys of real programs are counted: promoting an empty replica leaves at risk what its dead master has', () => {
+test("external clients' keys are counted: promoting an empty replica leaves the failed master's keys at risk", () => {
   const bench = new LiveBench({ replicas: 1, config: { appendonly: 'yes' } }, { hasHistory: true });
   const program = bench.connect();
   for (const key of ['a', 'b', 'c', 'd', 'e']) program.ask(resp(`SET ${key} v`));
@@ -82,7 +82,7 @@ test('the keys of real programs are counted: promoting an empty replica leaves a
   ]);
 });
 
-test('the work ends with the page that asked for it', () => {
+test('the diagnosis stops when the page that requested it disconnects', () => {
   const bench = new LiveBench(CLUSTER, { hasHistory: true });
   const { viewer, told, waiting } = watch(bench);
   viewer.close();

@@ -28,7 +28,7 @@ function placed(setup: RunSetup, hosts: readonly number[]): RunSetup {
   };
 }
 
-test('a cluster that has just begun is first given time to fill its replicas; then it survives each single loss', () => {
+test('a new cluster first gets time to sync its replicas, and then survives every single failure', () => {
   const { risks, atUs, watchedUs, untried } = surveyed(cluster());
   expect(atUs).toBeGreaterThan(0);
   expect([watchedUs, untried]).toEqual([30_000_000, 0]);
@@ -38,7 +38,7 @@ test('a cluster that has just begun is first given time to fill its replicas; th
   expect(felt[0]?.events?.some(({ kind }) => kind === 'failover.won')).toBe(true);
 });
 
-test('two of three masters on one machine: lose it, and nobody writes', () => {
+test('losing a machine with two of three masters stops all writes', () => {
   const [worst, second] = surveyed(placed(cluster(), [0, 0, 2, 3, 4, 5])).risks;
   expect(worst).toMatchObject({
     place: { kind: 'machine', name: '10.0.0.1', nodes: [0, 1], masters: [0, 1] },
@@ -49,25 +49,25 @@ test('two of three masters on one machine: lose it, and nobody writes', () => {
   expect(second?.unserved).toBe(0);
 });
 
-test('a master beside its only replica takes its slots along, and no others where they need not all be covered', () => {
+test('losing a master with its only replica affects only its slots when full coverage is not required', () => {
   const setup = cluster({ 'cluster-require-full-coverage': 'no' });
   const [worst] = surveyed(placed(setup, [0, 1, 2, 0, 4, 5])).risks;
   expect(worst).toMatchObject({ place: { nodes: [0, 3], masters: [0] }, unserved: 5_461 });
 });
 
-test('long time-outs are waited out: a slow failover is not taken for none', () => {
+test('long timeouts are waited out, so a slow failover is not reported as no failover', () => {
   const { risks, watchedUs } = surveyed(watched(1, { downAfterMs: 40_000 }));
   expect(watchedUs).toBe(80_000_000);
   expect(risks[0]).toMatchObject({ place: { nodes: [0] }, unserved: 0 });
   expect(risks[0]?.servedAfterUs).toBeGreaterThan(40_000_000);
 });
 
-test('where writes fail as it is, nothing is tried', () => {
+test('no failure is tested when writes already fail', () => {
   const gone = at(10, { type: 'node.kill', node: 0 }, { type: 'node.kill', node: 3 });
   expect(surveyed(cluster(), 15, gone)).toMatchObject({ isServed: false, risks: [] });
 });
 
-test('of two sites the one with most masters must not be lost', () => {
+test('with two sites, the one with most masters is a single point of failure', () => {
   const { risks } = surveyed(overSites(cluster(), 2, 5_000));
   expect(risks.filter(({ place }) => place.kind === 'site')).toMatchObject([
     { place: { name: '1', masters: [0, 2] }, unserved: 16_384, inputs: { length: 3 } },
@@ -75,7 +75,7 @@ test('of two sites the one with most masters must not be lost', () => {
   ]);
 });
 
-test('a large cluster is watched until replicas that split the votes have stood again', () => {
+test('a large cluster is observed until replicas that split the vote have retried', () => {
   const made = new MadeCrowd({ masters: 31 }, 3).setup;
   const config = { ...made.config, 'cluster-node-timeout': '15000' };
   const run = { setup: { ...made, config, settled: true } as const, inputs: [] };

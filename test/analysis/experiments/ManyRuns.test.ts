@@ -47,7 +47,7 @@ function stoppedAfter(plans: number): Workers & { played: number } {
   return workers;
 }
 
-test('the time-out between two sites is decided, and each other value has its reason', async () => {
+test('the two-site timeout question picks a value and gives a reason against each other value', async () => {
   const question = builtInQuestion('timeout', USUAL_CLUSTER, []);
 
   const inquiry = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
@@ -68,13 +68,13 @@ test.each([
   ['safety', [3]],
   ['sentinels', [2]],
   ['fsync', [1]],
-] as const)('the usual question of %s has its answer', async (topic, holding) => {
+] as const)('the built-in question about %s has the expected answer', async (topic, holding) => {
   const { many } = await answered({ ...builtInQuestion(topic, USUAL_CLUSTER, []), seeds: 1 });
 
   expect(checkRequirements(many).holding).toEqual(holding);
 });
 
-test('runs that were stopped go on where they were, and give the same figures', async () => {
+test('a stopped experiment resumes where it was and gives the same metrics', async () => {
   const own = { seeds: 3, choices: ['', 'hz 20'] };
   const inquiry = valueOf(planExperiment(questionOf(own)));
   const rest = stoppedAfter(Infinity);
@@ -86,7 +86,7 @@ test('runs that were stopped go on where they were, and give the same figures', 
   expect(runRows(inquiry.many)).toEqual(runRows((await answered(own)).many));
 });
 
-test('a demand holds in exactly its share of the runs', async () => {
+test('a requirement is met when exactly its percentage of runs satisfies it', async () => {
   const { many } = await answered({ seeds: 4 });
   const third = many.values(0, 0, 'outage').toSorted((a, b) => a - b)[2] ?? 0;
   const must = [75, 76].map((percent) => ({
@@ -104,7 +104,7 @@ test('a demand holds in exactly its share of the runs', async () => {
   ]);
 });
 
-test('a loss in one run of 200 is outside the range, and said all the same', () => {
+test('a loss in one run of 200 is outside the percentile range but is still reported', () => {
   const spread = spreadOf(Array.from({ length: 200 }, (_, run) => (run === 7 ? 450 : 0)));
 
   expect(saySpread(words(), 'lost', spread)).toEqual(['0', 'up to 450 in 1 of 200']);
@@ -115,7 +115,7 @@ test('a loss in one run of 200 is outside the range, and said all the same', () 
   });
 });
 
-test('the worst is found, cut down to what it needs, and tried with cures', async () => {
+test('the worst fault sequence is found, minimized and tested with remedies', async () => {
   const given = 'mode replication; replicas 1; rate 40';
   const inquiry = await answered({ given, cases: [], worst: 2 });
   const { findings, cures = [], tried = 0 } = inquiry.search ?? {};
@@ -155,7 +155,7 @@ test.each([
   ['cluster-node-timeout 3000', '0 kill A', null],
   ['sites 2; site-latency 100', '0 kill A', null],
   ['min-replicas-to-write 1', '0 kill A', null],
-])('real runs stand beside "%s", %s only if they are of the same', (given, fault, file) => {
+])('real runs are shown beside "%s", %s only if their setup matches', (given, fault, file) => {
   const [choice] = valueOf(planExperiment(questionOf({ given, cases: [caseOf(fault)] }))).many
     .choices;
   const recorded = Object.values(RECORDED_OUTAGES).find((one) => one.file === file)?.ms ?? [];

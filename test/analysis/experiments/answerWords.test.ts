@@ -29,7 +29,7 @@ function words(language: 'en' | 'zh' = 'en') {
 
 const setupOf = (settings: string) => readSettings(USUAL_CLUSTER, settings).setup;
 
-test('the defaults that the page knows are those of the engine', () => {
+test("the page's defaults match the engine's", () => {
   assembleEngine();
   const initial = [...kit.configs.specs.values()]
     .filter(({ name, initial: value }) => value !== '' && readDirective(name, value).kind !== 'own')
@@ -43,12 +43,12 @@ test.each([
   ['requirepass hunter2', ['cluster-node-timeout 2000', 'requirepass ***']],
   ['mode sentinel', ['down-after-milliseconds 2000', 'quorum 2']],
   ['mode replication', []],
-])('of "%s" the time-out is named, and what differs from Redis', (settings, lines) => {
+])('for "%s" the timeout and the non-default settings are named', (settings, lines) => {
   expect(directivesOf(setupOf(`${settings}; repl-diskless-sync-delay 5`))).toEqual(lines);
 });
 
 test.each(['en', 'zh'] as const)(
-  'an answer and its pictures say what they are of: %s',
+  'an answer and its charts describe their experiment: %s',
   (language) => {
     const t = words(language);
     const question = questionOf({ setup: setupOf('cluster-node-timeout 8000') });
@@ -62,7 +62,7 @@ test.each(['en', 'zh'] as const)(
   },
 );
 
-test('writes not written are set beside those that are due, if all choices have the same', () => {
+test('failed writes are compared with expected writes if all choices expect the same number', () => {
   const noteOf = (...choices: string[]) =>
     sayUnwritten(words(), valueOf(planExperiment(questionOf({ choices }))).many);
 
@@ -70,7 +70,7 @@ test('writes not written are set beside those that are due, if all choices have 
   expect(noteOf('', 'rate 20')).not.toContain('a second');
 });
 
-test('a headline names its figure, unit and choices, also of one run that never recovers', async () => {
+test('a headline names its metric, unit and choices, even for one run that never recovers', async () => {
   const inquiry = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
 
   expect(sayAnswer(words(), inquiry)[0]).toMatch(
@@ -81,14 +81,14 @@ test('a headline names its figure, unit and choices, also of one run that never 
 test.each([
   ['safety', 'WAIT 1 500', /^Every requirement is met.* Failed or blocked writes when .*: [1-9]/],
   ['grow', 'keys 100', /^Slot migration time when .*: [\d.]+ s\.$/],
-] as const)('the headline of %s has its figure', async (topic, choice, headline) => {
+] as const)('the headline for %s includes its metric', async (topic, choice, headline) => {
   const question = { ...builtInQuestion(topic, USUAL_CLUSTER, []), choices: [choice], seeds: 1 };
 
   expect(sayAnswer(words(), await answered(question))[0]).toMatch(headline);
 });
 
 test.each(['en', 'zh'] as const)(
-  'every row that the search prints can be typed: %s',
+  'every fault sequence that the search prints is valid input: %s',
   (language) => {
     const setup = setupOf('sites 2');
     const read = (lines: readonly string[]) =>
@@ -103,7 +103,7 @@ test.each(['en', 'zh'] as const)(
   },
 );
 
-test('seeds that were typed stay when a usual question is taken; else it has its own', () => {
+test('choosing a built-in question keeps a seed count that the user typed, and otherwise sets its own', () => {
   runStore.setState({ setup: USUAL_CLUSTER });
   chooseTopic('grow');
   expect(manyRunsStore.getState().question?.seeds).toBe(5);

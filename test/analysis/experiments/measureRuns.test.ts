@@ -30,32 +30,29 @@ test.each([
   ['cluster-node-timeout 5000', '0 cut A from all, 12 heal'],
   ['appendonly yes', '0 pause A, 6 resume A'],
   ['mode sentinel', '0 cut A from all, 9 heal'],
-])(
-  'the opened run shows the same figures, also half a minute later: %s, %s',
-  (settings, faults) => {
-    // The first of two scripts runs in a copy of the world.
-    const { plan, whole } = planOf(settings, [faults, '0 kill A/1']);
-    const [figures] = valueOf(measureRuns(engineApi, plan));
-    const run = new Run(engineApi, whole.setup, whole.inputs);
-    while (!run.cursor.advance((figures?.endUs ?? 0) + 30_000_000, 100_000));
-    const { world } = run.cursor;
-    const summary = engineApi.look.summarize(world, run.branch.trace.between(0, world.traceSeq));
-    const { lost, atRisk, outage } = outcomeOf(summary, plan.faultUs);
+])('the opened run shows the same metrics, also 30 s later: %s, %s', (settings, faults) => {
+  // The first of two scripts runs in a copy of the world.
+  const { plan, whole } = planOf(settings, [faults, '0 kill A/1']);
+  const [figures] = valueOf(measureRuns(engineApi, plan));
+  const run = new Run(engineApi, whole.setup, whole.inputs);
+  while (!run.cursor.advance((figures?.endUs ?? 0) + 30_000_000, 100_000));
+  const { world } = run.cursor;
+  const summary = engineApi.look.summarize(world, run.branch.trace.between(0, world.traceSeq));
+  const { lost, atRisk, outage } = outcomeOf(summary, plan.faultUs);
 
-    expect(summary.failovers.filter(({ outcome }) => outcome === 'won')).toHaveLength(1);
-    // Behind Sentinels, clients reach the old master until they switch to the new one.
-    expect(lengthUs(outage) > 500_000).toBe(settings !== 'mode sentinel');
-    expect(figures).toMatchObject({
-      isBack: true,
-      lost,
-      atRisk,
-      outageUs: lengthUs(outage),
-      replaced: faults.includes('kill') ? 0 : 1,
-    });
-  },
-);
+  expect(summary.failovers.filter(({ outcome }) => outcome === 'won')).toHaveLength(1);
+  // Behind Sentinels, clients reach the old master until they switch to the new one.
+  expect(lengthUs(outage) > 500_000).toBe(settings !== 'mode sentinel');
+  expect(figures).toMatchObject({
+    isBack: true,
+    lost,
+    atRisk,
+    outageUs: lengthUs(outage),
+    replaced: faults.includes('kill') ? 0 : 1,
+  });
+});
 
-test('where nothing happens, no harm is counted', () => {
+test('a run without faults reports no client impact', () => {
   expect(measured('', '')).toMatchObject({
     outageUs: 0,
     isBack: true,
@@ -65,18 +62,18 @@ test('where nothing happens, no harm is counted', () => {
   });
 });
 
-test('a freeze that nobody takes for a failure is an outage from its first moment', () => {
+test('an undetected freeze counts as an outage from its start', () => {
   const { outageUs, replaced } = measured('cluster-node-timeout 15000', '0 pause A, 3 resume A');
 
   expect([Math.round(outageUs / 100_000), replaced]).toEqual([30, 0]);
 });
 
-test('writes that never come back are told so, also where clients wait without an error', () => {
+test('writes that never resume are reported, even if clients wait without an error', () => {
   expect(measured('replicas 0', '0 kill A').isBack).toBe(false);
   expect(measured('mode replication; library ioredis', '0 pause A').isBack).toBe(false);
 });
 
-test('refused writes are not written, while reads go on', () => {
+test('rejected writes count as failed while reads continue', () => {
   const { unwritten, lost } = measured(
     'mode replication; replicas 1; min-replicas-to-write 1',
     '0 kill A/1, 10 restart A/1',
@@ -131,7 +128,7 @@ test('a new master gets its slots, and the run lasts until it has them', () => {
   expect([errors, lost]).toEqual([0, 0]);
 });
 
-test('sites are as far apart as was said, for replicas and not for clients', () => {
+test('the latency between sites applies to replicas but not to clients', () => {
   const latencyMs = (settings: string): number => measured(settings, '').latencyUs / 1_000;
 
   expect(latencyMs('sites 2; site-latency 20')).toBeLessThan(1);
@@ -144,7 +141,7 @@ test('an action without effect is named', () => {
   expect(measured('', '0 resume A').refusals).toEqual([{ input: 0, text: 'node A is not paused' }]);
 });
 
-test('a plan is checked like any run', () => {
+test('a plan is validated like any run', () => {
   const { plan } = planOf('', ['0 kill A']);
   const codeOf = (other: object) => measureRuns(engineApi, { ...plan, ...other });
 

@@ -20,7 +20,7 @@ async function tried(given: string, faults: string, own: Partial<Question> = {})
   return { experiment, conclusion, json, metrics: json.choices[0].cases[0] };
 }
 
-describe('writes that are gone', () => {
+describe('missing writes', () => {
   test.each([
     ['replicas 0; save ""', '0 kill A'],
     ['save ""', '0 kill A, 0 kill A/1'],
@@ -81,7 +81,7 @@ test.each([
   },
 );
 
-describe('a line without effect', () => {
+describe('a fault line without effect', () => {
   test.each([
     ['0 A> CLUSTER FAILOVR', /unknown subcommand/i],
     ['0 A> CLUSTER FAILOVER', /replica/],
@@ -118,7 +118,7 @@ describe('a line without effect', () => {
     ]);
   });
 
-  test('under one choice rules out that choice alone', async () => {
+  test('under one choice rules out only that choice', async () => {
     const { experiment, json } = await tried('', '0 A/1> CLUSTER FAILOVER', {
       choices: ['mode replication', ''],
     });
@@ -131,14 +131,14 @@ describe('a line without effect', () => {
     expect(json.errors).toEqual([expect.stringMatching(/^With the choice “mode replication”: /)]);
   });
 
-  test('is not a rebalance that a fault interrupts', async () => {
+  test('is not reported for a rebalance that a fault interrupts', async () => {
     const { conclusion, json } = await tried('', '0 add master D, 5 rebalance, 8 kill D');
 
     expect(conclusion).toBe('notMet');
     expect(json.warnings).toEqual([expect.stringMatching(/^Part of “5 rebalance” had no effect/)]);
   });
 
-  test('is not one of two masters that join at once', async () => {
+  test('is not reported when two masters join at once', async () => {
     const { conclusion, json } = await tried('', '0 add master D, 0 add master E');
 
     expect([conclusion, json.warnings]).toEqual(['met', []]);
@@ -164,7 +164,7 @@ describe('a line without effect', () => {
   });
 
   test.each(['0 A/1> SHUTDOWN NOSAVE', '0 A> DEBUG SLEEP 0.5', '0 A> CLIENT KILL TYPE replica'])(
-    'is not a command that does its job: %s',
+    'is not reported for a command that succeeds: %s',
     async (faults) => {
       const { conclusion, json } = await tried('enable-debug-command yes', faults);
 
@@ -173,7 +173,7 @@ describe('a line without effect', () => {
   );
 });
 
-describe('a load that never ran', () => {
+describe('a workload that never ran', () => {
   test.each([
     ['user default on nopass -@all', NO_REPLACING, /^No command succeeded/],
     ['min-replicas-to-write 5; reads 0', NO_REPLACING, /^No command succeeded/],
@@ -186,7 +186,7 @@ describe('a load that never ran', () => {
     expect(json.errors).toEqual([expect.stringMatching(cause)]);
   });
 
-  test('is not one that only reads, unless a requirement is about writes', async () => {
+  test('is not reported for a read-only workload, unless a requirement concerns writes', async () => {
     const { conclusion } = await tried('reads 100', '0 kill A', { must: [NO_REPLACING] });
 
     expect(conclusion).toBe('met');
@@ -200,7 +200,7 @@ describe('a load that never ran', () => {
     expect(metrics.lost.least).toBeGreaterThan(50);
   });
 
-  test('gives the search for the worst nothing to find', async () => {
+  test('gives the worst-case search no findings', async () => {
     const given = 'mode replication; replicas 1; reads 100; rate 5';
     const experiment = await answered({ given, cases: [], worst: 1 });
 

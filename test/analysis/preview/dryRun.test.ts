@@ -19,7 +19,7 @@ function reshard(bench: HostBench, slots: number): string[] {
   return `${line} --cluster-slots ${slots} --cluster-yes`.split(' ');
 }
 
-test('what is foreseen is what happens, and the run does not hear of it', () => {
+test('a dry run predicts the real outcome and does not affect the run', () => {
   const bench = opened();
   const argv = reshard(bench, 500);
   const before = bench.get('run.hash', null);
@@ -37,7 +37,7 @@ test('what is foreseen is what happens, and the run does not hear of it', () => 
   expect(operators).toMatchObject([{ state: 'ended', answers: foreseen.answers }]);
 });
 
-test('fix is foreseen with who will have the open slots', () => {
+test('a dry run of fix predicts the owners of the open slots', () => {
   const bench = opened();
   const argv = reshard(bench, 500);
   bench.get('input.give', { type: 'console.command', console: 1, node: 0, argv, follow: false });
@@ -53,7 +53,7 @@ test('fix is foreseen with who will have the open slots', () => {
   expect(slots[0]?.sides.filter(({ isOwner }) => isOwner)).toHaveLength(1);
 });
 
-test('whoever asks again is answered at once, and only the last time in full', () => {
+test('a superseded request is answered immediately, and only the last gets a full result', () => {
   const bench = opened();
   bench.lookMs = 10;
   const ask = (slots: number) =>
@@ -71,7 +71,7 @@ test.each([
   [{ node: 0, argv: ['GET', 'x'] }, 'noProgram'],
   [{ node: 99, argv: ['redis-cli', '--cluster', 'check'] }, 'badNumber'],
   [{ node: 0, argv: 'redis-cli' }, 'badList'],
-])('what cannot be foreseen is refused: %j', (payload, code) => {
+])('a command that has no dry run is rejected: %j', (payload, code) => {
   const bench = opened();
   const answer = bench.ask('operator.foresee', payload as never);
   expect(answer).toMatchObject({ ok: false, error: { code } });

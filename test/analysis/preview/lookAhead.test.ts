@@ -19,7 +19,7 @@ beforeEach(() => {
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: FAULT_US });
 });
 
-test('each claim is found after the one before, where the run itself then meets it', () => {
+test('each claim is found after the previous one, at the time when the run later reaches it', () => {
   bench.get('input.give', { type: 'node.kill', node: 0 });
   const hash = bench.get('run.hash', null);
   const { foundUs, summary, nowUs } = look(
@@ -53,7 +53,7 @@ test('each claim is found after the one before, where the run itself then meets 
   ).toBe(true);
 });
 
-test('what never comes is looked for as long as it was said, and no longer', () => {
+test('the search for a claim that never holds stops at the given limit', () => {
   const { foundUs, nowUs } = bench.get('run.ahead', {
     waits: [{ event: 'node.pfail' }],
     withinUs: 3 * S,
@@ -63,7 +63,7 @@ test('what never comes is looked for as long as it was said, and no longer', () 
   expect(nowUs).toBe(FAULT_US + 3 * S);
 });
 
-test('a claim that is none is refused with its cause', () => {
+test('an invalid claim is rejected with the reason', () => {
   expect(
     bench.ask('run.ahead', { waits: [{ figure: 'mood' } as never], withinUs: 1 }),
   ).toMatchObject({
@@ -72,7 +72,7 @@ test('a claim that is none is refused with its cause', () => {
   });
 });
 
-test('parts of a span take the time on screen that they were given, then the run goes on as before', () => {
+test('each segment plays for its given screen time, and then the run continues as before', () => {
   const legs = [
     { untilUs: FAULT_US + 1_600, seconds: 8 },
     { untilUs: FAULT_US + 16 * S, seconds: 4 },
@@ -89,7 +89,7 @@ test('parts of a span take the time on screen that they were given, then the run
   expect(transport()).toMatchObject({ speed: 1, legsLeft: 0, playing: true });
 });
 
-test('a pause keeps the rest of the parts, a chosen speed ends them', () => {
+test('pausing keeps the remaining segments, and choosing a speed discards them', () => {
   const legs = [{ untilUs: FAULT_US + 1_000, seconds: 10 }];
   bench.get('transport.glide', { legs, stops: true });
   bench.wait(5_000);
@@ -108,7 +108,7 @@ test('a pause keeps the rest of the parts, a chosen speed ends them', () => {
   expect(transport()?.nowUs).toBeGreaterThan(FAULT_US + 9 * S);
 });
 
-test('begun again, the same moment has another future, and the first one is kept', () => {
+test('restarting from the same time creates a new branch and keeps the first', () => {
   const hash = bench.get('run.hash', null);
   bench.get('input.give', { type: 'node.kill', node: 0 });
   bench.get('transport.seek', { atUs: 12 * S });
@@ -124,7 +124,7 @@ test('begun again, the same moment has another future, and the first one is kept
   expect(branches.map(({ inputs }) => inputs.length)).toEqual([1, 1]);
 });
 
-test('what a run has in store does not happen once it is free, on whichever branch one goes on', () => {
+test('once a run is freed, its scripted inputs are not applied on any branch', () => {
   const plan = { atUs: 12 * S, input: { type: 'node.kill', node: 2 } } as const;
   bench.get('run.again', { atUs: FAULT_US, inputs: [plan] });
   bench.get('input.give', { type: 'node.kill', node: 0 });

@@ -16,7 +16,7 @@ const inputs: readonly TimedInput[] = [
   { atUs: 14 * S, input: { type: 'link.heal', fault: 'all' } },
 ];
 
-test('comes to what it would come to if it were opened, and leaves the open one alone', () => {
+test('a what-if run has the outcome it would have if opened, and does not affect the open run', () => {
   const bench = new HostBench(engineApi);
   bench.returnsFrames = false;
   bench.get('run.open', { setup: DEFAULT_RUN, inputs, atUs: 5 * S });
@@ -40,7 +40,7 @@ test('comes to what it would come to if it were opened, and leaves the open one 
   expect(opened.summary).toEqual(otherwise);
 });
 
-test('what cannot be tried is refused with its name', () => {
+test('an invalid what-if run is rejected with the name of the problem', () => {
   const bench = new HostBench(engineApi);
 
   expect(bench.ask('run.try', { setup: DEFAULT_RUN, inputs: [], untilUs: -1 })).toMatchObject({

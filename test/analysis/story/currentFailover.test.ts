@@ -4,7 +4,7 @@ import { NO_WAIT, recordedAnatomy } from '../../support/traceFixtures.ts';
 
 const waitingFor = { ...NO_WAIT, kind: 'noReplica' } as const;
 
-test('a failover that waits is spoken of before those that are over', () => {
+test('a pending failover takes precedence over finished ones', () => {
   const stuck = recordedAnatomy({ id: 1, outcome: 'noFailover', waitingFor });
   const won = recordedAnatomy({ id: 2 });
 
@@ -12,7 +12,7 @@ test('a failover that waits is spoken of before those that are over', () => {
   expect(currentFailover([])).toBeNull();
 });
 
-test('of those that are over the one that ended last is spoken of, not the one that began last', () => {
+test('among finished failovers, the last to end is reported rather than the last to start', () => {
   const won = recordedAnatomy({ id: 1, chain: [4, 90] });
   const returned = recordedAnatomy({ id: 2, outcome: 'returned', chain: [5, 40] });
 

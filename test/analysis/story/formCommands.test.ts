@@ -5,7 +5,7 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 
 const TOPOLOGY = { masters: 3, replicasPerMaster: 1, emptyNodes: 1, start: 'strangers' } as const;
 
-test('slots are shared out to the last, and evenly', () => {
+test('all slots are assigned evenly', () => {
   const cards = Array.from({ length: 3 }, () => ({ id: '', ip: '10.0.0.1', port: 7_000 }));
 
   expect(formCommands('slots', cards, TOPOLOGY).map(({ line }) => line)).toEqual([
@@ -15,7 +15,7 @@ test('slots are shared out to the last, and evenly', () => {
   ]);
 });
 
-test('the commands make a cluster of strangers that serves, with replicas', () => {
+test('the commands turn empty nodes into a working cluster with replicas', () => {
   const run = new WatchedRun({ topology: TOPOLOGY }).to(1_000);
   let ms = 1_000;
   for (const step of FORM_STEPS) {

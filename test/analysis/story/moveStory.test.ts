@@ -24,7 +24,7 @@ const OPEN = {
   ],
 } as unknown as OpenSlot;
 
-test('tells between whom the next slot moves', () => {
+test('reports the source and target of the next slot migration', () => {
   expect(tellMove([PROGRAM], [OPEN])).toEqual({
     code: 'moving',
     move: { source: 2, target: 4, slot: 6_000 },
@@ -32,7 +32,7 @@ test('tells between whom the next slot moves', () => {
   expect(tellMove([{ ...PROGRAM, done: 20 }], [])).toBeNull();
 });
 
-test('tells of a slot that a program left half-way, from where it came to where it went', () => {
+test('reports the source and target of a slot that redis-cli left open', () => {
   const ended = { ...PROGRAM, state: 'ended' } as const;
 
   expect(tellMove([ended], [OPEN])).toEqual({

@@ -20,7 +20,7 @@ const NOTE: SharedNote = {
 };
 const nameOf = (node: number): string => ['A', 'B', 'C', 'A/1'][node] ?? '?';
 
-test('only what came out otherwise is told', () => {
+test('only outcomes that changed are reported', () => {
   const found: RunOutcome = {
     masters: [
       [1, 5462],
@@ -38,18 +38,18 @@ test('only what came out otherwise is told', () => {
   expect(outcomeChanges(SEEN, SEEN, nameOf)).toEqual([]);
 });
 
-test('who has no master at all is told as such', () => {
+test('a run that ends without a master is reported as such', () => {
   const none: RunOutcome = { ...SEEN, masters: [] };
 
   expect(outcomeChanges(SEEN, none, nameOf)).toMatchObject([{ told: 'A, B, C', found: '–' }]);
 });
 
-test('another hash alone is no news, other facts are', () => {
+test('a different hash alone is not reported, but a different outcome is', () => {
   expect(newsOf(NOTE, 2)).toBe('none');
   expect(newsOf({ ...NOTE, found: { ...SEEN, lost: 1 } }, 1)).toBe('differs');
 });
 
-test('a run without facts may differ where the engine is another version, unless its state is the same', () => {
+test('a run without a recorded outcome may differ on another engine version, unless its state hash matches', () => {
   const old: SharedNote = { ...NOTE, told: null };
 
   expect(newsOf(old, 2)).toBe('mayDiffer');

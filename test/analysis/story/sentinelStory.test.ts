@@ -33,8 +33,8 @@ function waiting(wait: Partial<SentinelWait>): SentinelFailover {
 
 const DEAD = { state: ProcessState.killed };
 
-describe('the story of a master that Sentinels watch', () => {
-  test('tells each phase and suggests nothing meanwhile', () => {
+describe('the status line for a master monitored by Sentinels', () => {
+  test('reports each phase and suggests no action meanwhile', () => {
     const kinds = ['sdown', 'odown', 'votes', 'choice', 'promotion'] as const;
     const told = kinds.map((kind) => tell(nodes({ 0: DEAD }), [waiting({ kind })]));
 
@@ -48,7 +48,7 @@ describe('the story of a master that Sentinels watch', () => {
     expect(told.flatMap(({ offers }) => offers)).toEqual([]);
   });
 
-  test('says why nobody may act, and offers the cure before the old master', () => {
+  test('explains why the failover is blocked, and suggests the remedy before restarting the old master', () => {
     const few = waiting({ kind: 'blocked', block: 'tooFewAgree', missing: 4 });
     const unfit = [{ node: 1, reason: 'priorityZero' }] as const;
     const never = waiting({ kind: 'blocked', block: 'noGoodReplica', unfit });
@@ -71,7 +71,7 @@ describe('the story of a master that Sentinels watch', () => {
     });
   });
 
-  test('an order that would cost the keys is not offered', () => {
+  test('does not suggest a command that would lose the keys', () => {
     const empty = waiting({ kind: 'retry', block: 'emptyReplica', candidate: 1 });
 
     expect(tell(nodes({ 0: DEAD }), [empty])).toMatchObject({
@@ -80,13 +80,13 @@ describe('the story of a master that Sentinels watch', () => {
     });
   });
 
-  test('a Sentinel is not told to act alone while the master may live', () => {
+  test('does not suggest a forced failover while the master may be alive', () => {
     const later = waiting({ kind: 'retry', block: 'waitingRetry' });
 
     expect(tell(nodes(), [later]).offers).toEqual([]);
   });
 
-  test('an old master that is back takes writes until it is told', () => {
+  test('reports that a restarted old master accepts writes until it is reconfigured', () => {
     const won = recordedBySentinels();
     const promoted = { isMaster: true, master: -1 };
     const copy = { isMaster: false, master: 1 };
@@ -96,7 +96,7 @@ describe('the story of a master that Sentinels watch', () => {
     expect(tell(nodes({ 0: copy, 1: promoted }), [won]).code).toBe('rejoined');
   });
 
-  test('too few Sentinels are worth a warning before the master dies', () => {
+  test('warns of too few Sentinels before the master fails', () => {
     expect(tell(nodes({ 4: DEAD })).code).toBe('sentinelDown');
     expect(tell(nodes({ 4: DEAD, 5: DEAD })).code).toBe('sentinelsFew');
   });

@@ -44,7 +44,7 @@ function tell(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
 
 const hasty = cause({ id: 'timeoutTooShort', stops: 'trust', nodes: ALL, have: 600, need: 500 });
 
-test('a time-out below the latency explains the failovers that come of it, and nothing untried is offered', () => {
+test('a timeout below the latency explains the resulting failovers, and no untested action is suggested', () => {
   const failovers = [recordedAnatomy({ outcome: 'running', winner: -1 })];
   const { code, offers } = tell({ causes: [hasty], failovers });
 
@@ -52,11 +52,11 @@ test('a time-out below the latency explains the failovers that come of it, and n
   expect(offers).toEqual([]);
 });
 
-test('a program that does not follow is told, and nobody is to be killed or cut off meanwhile', () => {
+test('a client that ignores redirects is reported, and no further fault is suggested', () => {
   expect(tell({ causes: [cause({})] })).toMatchObject({ code: 'notServed', offers: [] });
 });
 
-test('where all came back without their files, nobody serves, whatever runs', () => {
+test('the cluster is reported as down when all nodes restarted without their files', () => {
   const gone = cause({ id: 'filesGone', stops: 'write', nodes: ALL });
   const strangers = nodes({ isMaster: true, master: -1, slots: 0, isClusterOk: false });
   const ledger = { ...emptySummary.ledger, lost: 9 };
@@ -66,7 +66,7 @@ test('where all came back without their files, nobody serves, whatever runs', ()
   expect(offers.map(({ deed }) => deed)).toEqual(['why']);
 });
 
-test('no replica without a copy is said to be an heir', () => {
+test('a replica that has not synced is not presented as a failover candidate', () => {
   const [master, replica] = nodes({ state: ProcessState.killed, isMaster: true, master: -1 });
   const heir = { state: ProcessState.up, isMaster: false, master: 0 };
   const tellOf = (hasCopy: boolean) =>

@@ -42,13 +42,13 @@ function codeOf(
 
 const dead = { state: ProcessState.killed };
 
-test('a master serves on without its replica only if it runs, is a master and has a cluster', () => {
+test('a master is said to serve without its replica only if it is running, is a master and its cluster is up', () => {
   expect(codeOf({ [A1]: dead })).toBe('replicaDown');
   expect(codeOf({ [A1]: dead, [A]: { isClusterOk: false } })).toBe('copyGone');
   expect(codeOf({ [A1]: dead, [A]: { isMaster: false, master: B } }, {}, false)).toBe('copyGone');
 });
 
-test('all is well only when nobody is refused', () => {
+test('the cluster is reported healthy only when no client is rejected', () => {
   const { clients } = emptySummary;
 
   expect(codeOf({})).toBe('whole');
@@ -61,7 +61,7 @@ test('all is well only when nobody is refused', () => {
   );
 });
 
-test('clients write to a master that is cut off, unless they are cut off from it or it has died since', () => {
+test('clients write to a partitioned master unless they cannot reach it or it has since failed', () => {
   const waitingFor = { ...NO_WAIT, kind: 'pfail' } as const;
   const failover = recordedAnatomy({
     master: A,

@@ -66,8 +66,8 @@ function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = 
   return recordedAnatomy({ outcome: 'running', winner: -1, wonAtUs: -1, ...change, waitingFor });
 }
 
-describe('the story of a run', () => {
-  test('begins with an offer to kill the chosen master, else the first one', () => {
+describe('the status line', () => {
+  test('first suggests killing the selected master, or else the first master', () => {
     expect(tell({ selected: B })).toMatchObject({
       code: null,
       offers: [{ deed: 'kill', node: B }],
@@ -75,7 +75,7 @@ describe('the story of a run', () => {
     expect(tell({ selected: B1 }).offers).toEqual([{ deed: 'kill', node: A }]);
   });
 
-  test('a server that joined owns no slots, and is not the one to kill', () => {
+  test('does not suggest killing a new server that owns no slots', () => {
     const joined = [...nodes(), { ...(nodes()[A] as StoryNode), slots: 0 }];
 
     expect(tell({ nodes: joined, selected: 6 })).toMatchObject({
@@ -85,7 +85,7 @@ describe('the story of a run', () => {
     });
   });
 
-  test('a master that takes no writes without its replica does not serve on', () => {
+  test('does not say that a master still serves if it rejects writes without its replica', () => {
     const cause = { id: 'tooFewReplicas', stops: 'write', nodes: [A], master: -1 };
     const causes = [cause] as unknown as StoryFacts['summary']['causes'];
     const without = nodes({ [A + 1]: { state: ProcessState.killed } });
@@ -94,22 +94,22 @@ describe('the story of a run', () => {
     expect(tell({ nodes: without, causes })).toMatchObject({ code: 'refusesWrites', cause });
   });
 
-  test('a master that was started without its files, before anybody missed it, leaves its slots', () => {
+  test('reports the abandoned slots of a master that restarted without files before it was flagged', () => {
     expect(tell({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
       code: 'forgetful',
       node: A,
     });
   });
 
-  test('nobody is to be killed before everybody has started', () => {
+  test('suggests no kill until every node has started', () => {
     expect(tell({ nodes: nodes({ [B1]: { state: ProcessState.starting } }) }).offers).toEqual([]);
   });
 
-  test('says that all is well again when what was broken has left no failover behind', () => {
+  test('reports recovery from a fault that caused no failover', () => {
     expect(tell({ wasBroken: true }).code).toBe('whole');
   });
 
-  test('tells each phase of a failover and suggests nothing meanwhile', () => {
+  test('reports each phase of a failover and suggests no action meanwhile', () => {
     const kinds = ['pfail', 'agreement', 'schedule', 'delay', 'votes'] as const;
     const told = kinds.map((kind) => tell({ failovers: [waiting(kind)] }));
 
@@ -123,7 +123,7 @@ describe('the story of a run', () => {
     expect(told.flatMap(({ offers }) => offers)).toEqual([]);
   });
 
-  test('says what keeps a master from being replaced, and offers the way out', () => {
+  test('explains what blocks a failover and suggests the remedy', () => {
     const out = nodes({ [B]: { state: ProcessState.killed } });
     const stuck = waiting('noMajority', { outcome: 'noFailover' });
     const apart = waiting('apart', { outcome: 'noFailover', faultKind: 'fault.cut' });
@@ -141,7 +141,7 @@ describe('the story of a run', () => {
     });
   });
 
-  test('after a failover the old master comes back, then another one is cut off', () => {
+  test('after a failover suggests restarting the old master, then partitioning another', () => {
     const won = recordedAnatomy();
     const out = nodes({
       [B]: { state: ProcessState.killed },
@@ -163,7 +163,7 @@ describe('the story of a run', () => {
     expect(tell({ failovers: [won], nodes: back, wasCut: true }).offers).toEqual([]);
   });
 
-  test('a master that was replaced behind a cut makes two, until it is healed', () => {
+  test('reports split brain after a failover behind a partition, until it heals', () => {
     const won = recordedAnatomy({ faultKind: 'fault.cut' });
     const split = nodes({ [B1]: { isMaster: true, master: -1 } });
 
@@ -173,7 +173,7 @@ describe('the story of a run', () => {
     });
   });
 
-  test('a replaced master without a majority refuses its clients: there are no two that serve', () => {
+  test('reports no split brain when the old master rejects clients for lack of a majority', () => {
     const won = recordedAnatomy({ faultKind: 'fault.cut' });
     const alone = nodes({
       [B]: { isClusterOk: false },
@@ -183,13 +183,13 @@ describe('the story of a run', () => {
     expect(tell({ failovers: [won], nodes: alone, faults: [CUT] }).code).toBe('minority');
   });
 
-  test('a replaced master without its files claims nothing: it is a new node', () => {
+  test('treats an old master without its files as a new node', () => {
     const back = nodes({ [B]: { slots: 0 }, [B1]: { isMaster: true, master: -1 } });
 
     expect(tell({ failovers: [recordedAnatomy()], nodes: back }).code).toBe('emptied');
   });
 
-  test('who waits for a failover hears when nobody serves at all, and when some do', () => {
+  test('during a failover distinguishes a full outage from a partial one', () => {
     const down = { isClusterOk: false };
     const dead = { [B]: { state: ProcessState.killed } };
     const failovers = [waiting('noReplica')];
@@ -200,7 +200,7 @@ describe('the story of a run', () => {
     expect(tell({ failovers: [recordedAnatomy()], nodes: all }).isNobodyServing).toBe(false);
   });
 
-  test('lost writes can be asked about, also while a failover runs or a script goes on', () => {
+  test('offers to explain lost writes, even during a failover or a script', () => {
     const ledger = { ...LEDGER, lost: 3 };
     const why = [{ deed: 'why', node: -1 }];
 
@@ -208,7 +208,7 @@ describe('the story of a run', () => {
     expect(tell({ ledger, isScripted: true }).offers).toEqual(why);
   });
 
-  test('what happened since a failover is told instead of it', () => {
+  test('reports later events instead of a finished failover', () => {
     const won = recordedAnatomy();
     const back = { [B]: { isMaster: false, master: B1 }, [B1]: { isMaster: true, master: -1 } };
     const copyOut = nodes({ ...back, [B]: { ...back[B], state: ProcessState.killed } });
@@ -220,7 +220,7 @@ describe('the story of a run', () => {
     ).toMatchObject({ code: 'replicaDown', node: B });
   });
 
-  test('strangers are led to a cluster step by step', () => {
+  test('guides the user from empty nodes to a cluster step by step', () => {
     const alone = Array.from({ length: 6 }, () => ({
       state: ProcessState.up,
       isMaster: true,
@@ -241,7 +241,7 @@ describe('the story of a run', () => {
     expect(deedOf({ strangers: { ...met, wantReplicas: false }, nodes: owners })).toEqual(['kill']);
   });
 
-  test('a dead replica and a server without Cluster have no failover, and are told of too', () => {
+  test('reports a failed replica and a failed standalone server, which have no failover', () => {
     const copy = nodes({ [B1]: { state: ProcessState.paused } });
     const server = nodes({ [A]: { state: ProcessState.powerCut } });
     const change = { wasBroken: true };
@@ -261,7 +261,7 @@ describe('the story of a run', () => {
     });
   });
 
-  test('a slot left half-way is looked at before anybody is killed', () => {
+  test('reports an open slot before suggesting a kill', () => {
     const side = { node: A, state: 'migrating', other: B, keyCount: 1, keys: [] };
     const openSlots = [{ slot: 7, sides: [side] }] as unknown as StoryFacts['summary']['openSlots'];
 
@@ -272,7 +272,7 @@ describe('the story of a run', () => {
     });
   });
 
-  test('who looks for the others at their old addresses is not to be harmed any further', () => {
+  test('suggests no further fault while nodes use outdated peer addresses', () => {
     const cause = { id: 'peersMoved', stops: 'write', nodes: [B, A], master: -1 };
     const causes = [cause] as unknown as StoryFacts['summary']['causes'];
 

@@ -82,18 +82,18 @@ function link(kind: LinkFault['kind'], sinceUs: number): LinkFault {
   return { kind, sinceUs, from: [A], to: [B] } as unknown as LinkFault;
 }
 
-describe('of two faults', () => {
-  test('the latest on a link is told', () => {
+describe('with two faults', () => {
+  test('the latest network fault is reported', () => {
     const faults = [link('cut', 700), link('slow', 900)];
     expect(tell(nodes(), { faults })).toMatchObject({ code: 'linkSlow', fault: faults[1] });
   });
 
-  test('a dead server without slots is told of though a master was replaced before', () => {
+  test('a failed server without slots is reported despite an earlier failover', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER, [D]: DEAD }, 7);
     expect(tell(all, { failovers: [won()] })).toMatchObject({ code: 'slotlessDown', node: D });
   });
 
-  test('a dead replica is told of unless it is its own master that refuses writes', () => {
+  test('a failed replica is reported unless its own master rejects writes', () => {
     const all = nodes({ [A1]: DEAD });
     const codeWith = (one: StandingCause) => tell(all, { causes: [one] }).code;
 
@@ -102,19 +102,19 @@ describe('of two faults', () => {
     expect(codeWith(cause('tooFewReplicas', 'write', C, A))).toBe('refusesWrites');
   });
 
-  test('a server without a copy is not helped by the replica of another', () => {
+  test("another master's replica does not count for a server without replicas", () => {
     const all = nodes({ [A]: DEAD, [A1]: { master: B } });
     expect(tell(all, {}, { isCluster: false }).code).toBe('serverDown');
   });
 
-  test('of two replicas the one that runs can be promoted', () => {
+  test('the running one of two replicas can be promoted', () => {
     const all = nodes({ [A]: DEAD, [A1]: DEAD, [B1]: { master: A } });
     const story = tell(all, {}, { isCluster: false });
 
     expect(story.code).toBe('copiedDown');
   });
 
-  test('the lost master comes back first; one that is back already gives way to the others', () => {
+  test('the failed master is suggested for restart first, and the other nodes once it is back', () => {
     const gone = nodes({ [A1]: DEAD, [B]: DEAD, [B1]: NEW_MASTER });
     const back = nodes({ [A1]: DEAD, [B]: { isMaster: false }, [B1]: NEW_MASTER, [C]: DEAD });
     const offersOf = (all: readonly StoryNode[]) => tell(all, { failovers: [won()] }).offers;
@@ -124,8 +124,8 @@ describe('of two faults', () => {
   });
 });
 
-describe('of two reasons', () => {
-  test('one that stops others than the replaced master is told', () => {
+describe('with two causes', () => {
+  test('a cause that affects nodes other than the old master is reported', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
     const causes = [cause('misconfigured', 'write', B), cause('outOfMemory', 'write', B, C)];
     const story = tell(all, { failovers: [won()], causes });
@@ -133,7 +133,7 @@ describe('of two reasons', () => {
     expect(story).toMatchObject({ code: 'refusesWrites', cause: causes[1] });
   });
 
-  test('news of a winner explain missing slots and majorities until all have heard, and nothing else', () => {
+  test('a failover that is still propagating explains missing slots and majorities, and nothing else', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
     const codeOf = (id: string, change: Partial<ClusterFailover>) =>
       tell(all, { failovers: [won(change)], causes: [cause(id, 'write', A)] }).code;
@@ -147,13 +147,13 @@ describe('of two reasons', () => {
   });
 });
 
-describe('of several masters', () => {
-  test('slots of the dead serve nobody: a master without its own was forgotten', () => {
+describe('with several masters', () => {
+  test('slots of failed nodes are not served, and a master without its slots counts as forgotten', () => {
     const all = nodes({ [A]: { slots: 0 }, [D]: { ...DEAD, slots: 5_000 } }, 7);
     expect(tell(all)).toMatchObject({ code: 'forgetful', node: A });
   });
 
-  test('only those with slots can say that nobody serves', () => {
+  test('only masters with slots determine whether the cluster is down', () => {
     const down = { isClusterOk: false };
     const failovers = [waiting('noReplica')];
     const told = (changes: Changes) => tell(nodes(changes, 7), { failovers }).isNobodyServing;
@@ -162,7 +162,7 @@ describe('of several masters', () => {
     expect(told({ [A]: down, [B]: DEAD })).toBe(false);
   });
 
-  test('two are too few to cut one off; a replica that still loads is no safety net', () => {
+  test('no partition is suggested for two masters, and a loading replica does not count as a standby', () => {
     const calm = { wasCut: false };
     const loading = { state: ProcessState.loading };
 
@@ -170,7 +170,7 @@ describe('of several masters', () => {
     expect(tell(nodes({ [A1]: loading }), {}, calm).offers).toEqual([{ deed: 'isolate', node: B }]);
   });
 
-  test('of two failovers that wait the later is spoken of', () => {
+  test('the later of two pending failovers is reported', () => {
     const [first, second] = [waiting('delay', { id: 1, master: A }), waiting('votes', { id: 2 })];
     expect(currentFailover([first, second])).toBe(second);
   });
@@ -182,13 +182,13 @@ describe('of several masters', () => {
     ['node.crashed', 'deadUnnoticed'],
     ['fault.pause', 'silentUnnoticed'],
     ['fault.cut', 'cutUnnoticed'],
-  ])('after %s it is told as %s, whatever else is broken', (faultKind, code) => {
+  ])('after %s the status is %s, whatever else is broken', (faultKind, code) => {
     const failovers = [waiting('pfail', { faultKind })];
     expect(tell(nodes({ [C1]: DEAD }), { failovers, faults: [link('cut', 1)] }).code).toBe(code);
   });
 });
 
-describe('of several Sentinels', () => {
+describe('with several Sentinels', () => {
   const [S1, S2, S3, S4] = [2, 3, 4, 5];
   const watched = (changes: Changes): readonly StoryNode[] =>
     nodes({}, 6).map((_, node) => ({
@@ -213,18 +213,18 @@ describe('of several Sentinels', () => {
       ...change,
     });
 
-  test('half are no majority, however many servers run', () => {
+  test('half of them are not a majority, however many servers are running', () => {
     expect(told(watched({ [S1]: DEAD })).code).toBe('sentinelDown');
     expect(told(watched({ [S1]: DEAD, [S4]: DEAD })).code).toBe('sentinelsFew');
   });
 
-  test('a master that lives is not replaced by force: who is missing comes back', () => {
+  test('restarting the missing node is suggested rather than a forced failover of a live master', () => {
     const failover = stuck({ block: 'waitingRetry', missing: S3 });
     const [first] = told(watched({ [S3]: DEAD }), [failover]).offers;
     expect(first).toEqual({ deed: 'restart', node: S3 });
   });
 
-  test('an old master is stale only while it runs, and promoted means that nobody wrote yet', () => {
+  test('an old master is stale only while it runs, and promoted means that no client has written yet', () => {
     const fresh = recordedBySentinels({ master: A, winner: A1, writeOkAtUs: -1 });
     const winner = { isMaster: true, master: -1 };
 
@@ -235,7 +235,7 @@ describe('of several Sentinels', () => {
   });
 });
 
-describe('of two moves', () => {
+describe('with two migrations', () => {
   const program = (source: number, done: number): OperatorView =>
     ({
       state: 'running',
@@ -246,7 +246,7 @@ describe('of two moves', () => {
       ],
     }) as unknown as OperatorView;
 
-  test('the later program is told, at the slot that it has come to', () => {
+  test('the later job is reported, at its current slot', () => {
     expect(tellMove([program(A, 2), program(B, 4)], [])?.move).toEqual({
       source: B,
       target: D,
@@ -255,7 +255,7 @@ describe('of two moves', () => {
     expect(tellMove([program(A, 13)], [])?.move).toEqual({ source: C, target: D, slot: 703 });
   });
 
-  test('the side that knows the other one tells where a slot goes', () => {
+  test("the side that knows its peer determines a slot's target", () => {
     const sides = [
       { node: A, state: 'migrating', other: -1 },
       { node: B, state: 'importing', other: A },

@@ -13,7 +13,7 @@ import { recoveryUs } from '../../../src/analysis/outcome.ts';
 const later = KILLED_AT_US + 20_000_000;
 
 describe('the phases of a failover', () => {
-  test('are the recorded ones, each within its promise', () => {
+  test('match the recording, each within its expected range', () => {
     const phases = anatomyPhases(recordedAnatomy(), later);
 
     expect(phases.map((one) => [one.name, Math.round((one.endUs - one.startUs) / 1_000)])).toEqual([
@@ -36,7 +36,7 @@ describe('the phases of a failover', () => {
     expect(recoveryUs(recordedAnatomy())).toBe(3_390_000);
   });
 
-  test.each([3_390_000, 3_390_499, 3_391_501])('add up to what is shown of the whole, %i', (us) => {
+  test.each([3_390_000, 3_390_499, 3_391_501])('add up to the displayed total, %i', (us) => {
     const failover = recordedAnatomy({
       writeOkAtUs: KILLED_AT_US + us,
       failAtUs: KILLED_AT_US + 2_333_499,
@@ -49,14 +49,14 @@ describe('the phases of a failover', () => {
     expect(wholeEndUs(phases)).toBe(KILLED_AT_US + us);
   });
 
-  test('end with the victory where nobody writes', () => {
+  test('end with the election when no client writes', () => {
     const phases = anatomyPhases(recordedAnatomy({ writeOkAtUs: -1 }), later, false);
 
     expect(phases.map(({ name }) => name)).not.toContain('write');
     expect(wholeEndUs(phases)).toBe(recordedAnatomy().wonAtUs);
   });
 
-  test('promise what the configuration and the rank say', () => {
+  test('have expected ranges that follow from the configuration and the rank', () => {
     const [detect, , delay] = anatomyPhases(
       recordedAnatomy({ rank: 2, nodeTimeoutMs: 5_000 }),
       later,
@@ -66,14 +66,14 @@ describe('the phases of a failover', () => {
     expect([delay?.promisedMinUs, delay?.promisedMaxUs]).toEqual([2_500_000, 3_199_000]);
   });
 
-  test('promise no time for the news to reach an old master that lives beyond a cut', () => {
+  test('have no expected propagation time for an old master behind a partition', () => {
     const cut = recordedAnatomy({ faultKind: 'fault.cut', spreadAtUs: later });
     const spread = anatomyPhases(cut, later).at(-1);
 
     expect([spread?.promisedMaxUs, spread?.verdict]).toEqual([Infinity, 'within']);
   });
 
-  test('nobody is late in noticing when nobody is left', () => {
+  test('do not show detection as late when no observer is left', () => {
     const unreached = { firstPfailAtUs: -1, failAtUs: -1, startedAtUs: -1, wonAtUs: -1 };
     const waitingFor = { kind: 'alone', have: 0, need: 1 } as never;
     const alone = recordedAnatomy({ outcome: 'noFailover', waitingFor, ...unreached });
@@ -84,23 +84,31 @@ describe('the phases of a failover', () => {
     });
   });
 
-  test.each(['noReplica', 'apart'])('have no delay while %s keeps all from waiting', (kind) => {
-    const waitingFor = { kind, have: 0, need: 1 } as never;
-    const change = { outcome: 'noFailover', startedAtUs: -1, wonAtUs: -1, spreadAtUs: -1 } as const;
-    const phases = anatomyPhases(recordedAnatomy({ ...change, waitingFor }), later);
+  test.each(['noReplica', 'apart'])(
+    'have no election delay while %s blocks every replica',
+    (kind) => {
+      const waitingFor = { kind, have: 0, need: 1 } as never;
+      const change = {
+        outcome: 'noFailover',
+        startedAtUs: -1,
+        wonAtUs: -1,
+        spreadAtUs: -1,
+      } as const;
+      const phases = anatomyPhases(recordedAnatomy({ ...change, waitingFor }), later);
 
-    expect(phases.map((one) => one.state)).toEqual([
-      'done',
-      'done',
-      'waiting',
-      'waiting',
-      'waiting',
-      'waiting',
-    ]);
-    expect(phases[2]?.verdict).toBe('unknown');
-  });
+      expect(phases.map((one) => one.state)).toEqual([
+        'done',
+        'done',
+        'waiting',
+        'waiting',
+        'waiting',
+        'waiting',
+      ]);
+      expect(phases[2]?.verdict).toBe('unknown');
+    },
+  );
 
-  test('write themselves while the failover runs', () => {
+  test('appear one by one while the failover runs', () => {
     const running = recordedAnatomy({
       outcome: 'running',
       startedAtUs: -1,
@@ -122,14 +130,14 @@ describe('the phases of a failover', () => {
     expect(recoveryUs(running)).toBeNull();
   });
 
-  test('a phase beyond its promise is late, also while it runs', () => {
+  test('a phase that exceeds its expected range is late, even while it runs', () => {
     const stuck = recordedAnatomy({ outcome: 'running', firstPfailAtUs: -1, failAtUs: -1 });
     const [detect] = anatomyPhases(stuck, KILLED_AT_US + 3_200_000);
 
     expect(detect?.verdict).toBe('late');
   });
 
-  test('what a returned master made needless is never reached', () => {
+  test('the remaining phases are never reached if the master returns', () => {
     const returned = recordedAnatomy({
       outcome: 'returned',
       startedAtUs: -1,
@@ -142,14 +150,14 @@ describe('the phases of a failover', () => {
     expect(states).toEqual(['done', 'done', 'never', 'never', 'never', 'never']);
   });
 
-  test('the whole is promised too', () => {
+  test('the total has an expected range too', () => {
     expect(promisedTotalUs(recordedAnatomy())).toEqual([2_500_000, 5_199_000]);
     expect(promisedTotalUs(recordedAnatomy({ rank: 1, nodeTimeoutMs: 5_000 }))).toEqual([
       6_500_000, 12_199_000,
     ]);
   });
 
-  test('what cannot happen now may still happen later', () => {
+  test('a blocked phase can still complete later', () => {
     const waitingFor = { ...NO_WAIT, kind: 'noMajority', have: 1 } as const;
     const unreached = { failAtUs: -1, startedAtUs: -1, wonAtUs: -1, spreadAtUs: -1 };
     const stuck = recordedAnatomy({ outcome: 'noFailover', waitingFor, ...unreached });
@@ -158,7 +166,7 @@ describe('the phases of a failover', () => {
     expect(states).toEqual(['done', 'running', 'waiting', 'waiting', 'waiting', 'waiting']);
   });
 
-  test('the bar is as wide as the worst promise at least', () => {
+  test('the bar is at least as wide as the longest expected time', () => {
     const phases = anatomyPhases(recordedAnatomy(), later);
 
     expect(anatomyScaleUs(phases, 5_199_000)).toBe(5_199_000);

@@ -22,7 +22,7 @@ const UNREACHED = {
 } as const;
 
 describe('the phases of a failover by Sentinels', () => {
-  test('are the recorded ones, each within its promise', () => {
+  test('match the recording, each within its expected range', () => {
     const phases = anatomyPhases(recordedBySentinels(), later);
 
     expect(phases.map((one) => [one.name, Math.round((one.endUs - one.startUs) / 1_000)])).toEqual([
@@ -40,14 +40,14 @@ describe('the phases of a failover by Sentinels', () => {
     );
   });
 
-  test('add up to the first write: the other replicas and the addresses follow meanwhile', () => {
+  test('add up to the first write, while reconfiguration and propagation run in parallel', () => {
     const phases = anatomyPhases(recordedBySentinels(), later);
 
     expect(summedPhases(phases).map(({ name }) => name)).not.toContain('reconfigure');
     expect(wholeEndUs(phases)).toBe(recordedBySentinels().writeOkAtUs);
   });
 
-  test('after a try that was given up the election is under way again', () => {
+  test('return to the election after an aborted attempt', () => {
     const waitingFor = { ...NO_SENTINEL_WAIT, kind: 'retry', block: 'waitingRetry' } as const;
     const given = { ...UNREACHED, startedAtUs: -1, electedAtUs: -1, chosenAtUs: -1, aborts: 1 };
     const phases = anatomyPhases(recordedBySentinels({ ...given, waitingFor }), later);
@@ -61,7 +61,7 @@ describe('the phases of a failover by Sentinels', () => {
     expect(phases[2]).toMatchObject({ verdict: 'late' });
   });
 
-  test('one that is ordered waits for nobody to notice or to agree', () => {
+  test('skip detection and agreement in a forced failover', () => {
     const unseen = { isForced: true, sdownAtUs: -1, odownAtUs: -1, startedAtUs: KILLED_AT_US };
     const phases = anatomyPhases(recordedBySentinels(unseen), later);
 
@@ -69,7 +69,7 @@ describe('the phases of a failover by Sentinels', () => {
     expect(promisedTotalUs(recordedBySentinels(unseen))[0]).toBe(0);
   });
 
-  test('the promise follows down-after-milliseconds', () => {
+  test('have an expected range that follows down-after-milliseconds', () => {
     const [leastUs, mostUs] = promisedTotalUs(recordedBySentinels());
 
     expect(leastUs).toBe(5_000_000);

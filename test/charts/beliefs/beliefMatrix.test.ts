@@ -16,8 +16,8 @@ function world() {
   return { beliefs, nodes };
 }
 
-describe('the belief matrix', () => {
-  test('a cell holds a belief and a link', () => {
+describe('the failure detection matrix', () => {
+  test('a cell holds a flag and a link state', () => {
     const { beliefs } = world();
     beliefs[1 * NODE_COUNT + 2] = Belief.pfail;
 
@@ -28,7 +28,7 @@ describe('the belief matrix', () => {
     expect(readBelief(beliefs, NODE_COUNT, 2, 1)).toEqual({ belief: Belief.fine, isLinked: true });
   });
 
-  test('counts observers that live, and none about itself', () => {
+  test('counts only running observers, excluding the subject itself', () => {
     const { beliefs, nodes } = world();
     beliefs[3] = Belief.fail;
     beliefs[NODE_COUNT + 3] = Belief.pfail;
@@ -42,7 +42,7 @@ describe('the belief matrix', () => {
     expect(isDisputed(counts)).toBe(true);
   });
 
-  test('those who never met are no disagreement', () => {
+  test('nodes that have never met do not count as disagreeing', () => {
     const { beliefs, nodes } = world();
     beliefs[3] = Belief.unknown;
     const counts = countBeliefs(beliefs, nodes, NODE_COUNT, {

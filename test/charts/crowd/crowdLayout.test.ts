@@ -42,7 +42,7 @@ describe.each([
   });
 });
 
-test('200 nodes keep the usual marks and their clients; 1000 are dots', () => {
+test('200 nodes keep the normal marks and their clients, and 1000 are drawn as dots', () => {
   const { crowd } = new MadeCrowd({ masters: 50, replicasPerMaster: 3 });
   const view = viewOf(layoutCrowd(crowd, 886, 382), WHOLE);
   expect([view.isNear, view.hasClients]).toEqual([true, true]);
@@ -50,7 +50,7 @@ test('200 nodes keep the usual marks and their clients; 1000 are dots', () => {
   expect(viewOf(layout, WHOLE).isNear).toBe(false);
 });
 
-test('coming nearer keeps what is pointed at in place, and ends at discs with words', () => {
+test('zooming in keeps the point under the pointer fixed, and ends at labelled discs', () => {
   const at = layout.places[250] ?? { x: 0, y: 0 };
   const camera = zoomAt(layout, WHOLE, at, 1_000);
   const view = viewOf(layout, camera);
@@ -62,7 +62,7 @@ test('coming nearer keeps what is pointed at in place, and ends at discs with wo
   expect(zoomAt(layout, camera, { x: 5, y: 5 }, 0.001)).toEqual(WHOLE);
 });
 
-test('the view stays on the crowd, and goes to a node that is out of it', () => {
+test('the view stays on the cluster and pans to a node that is out of view', () => {
   const corner = panBy(layout, zoomAt(layout, WHOLE, { x: 400, y: 100 }, 4), 1e6, 1e6);
   expect(corner).toEqual({ zoom: 4, x: 0, y: 0 });
   expect(bringIntoView(layout, corner, 0)).toBe(corner);
@@ -70,14 +70,14 @@ test('the view stays on the crowd, and goes to a node that is out of it', () => 
   expect(inView.map(({ index }) => index)).toContain(999);
 });
 
-describe('the wall of a cut', () => {
+describe('the line of a partition', () => {
   const view = viewOf(layout, WHOLE);
   const wallsOf = (from: readonly number[]) => {
     const to = view.places.map(({ index }) => index).filter((node) => !from.includes(node));
     return layoutCrowdWalls(thousand.crowd, view, { from, to });
   };
 
-  test('stands in each gutter beside a site', () => {
+  test('is drawn in each gutter beside a site', () => {
     const [, second, third] = view.columns.map(({ left }) => left);
     expect(wallsOf(thousand.site(3)).map(({ handle }) => handle.x)).toEqual([third]);
     expect(wallsOf(thousand.site(2)).map(({ handle, across }) => [handle.x, across.x])).toEqual([
@@ -93,14 +93,14 @@ describe('the wall of a cut', () => {
     expect(wall?.handle.y).toBeCloseTo(y);
   });
 
-  test.each([11, 50, 137, 333])('is found at any slant: %i px aside', (aside) => {
+  test.each([11, 50, 137, 333])('is found at any slant: %i px offset', (aside) => {
     const { left } = sidesOfLine(view.places, { x: 400, y: 0 }, { x: 400 + aside, y: 290 });
     const [a, b] = wallsOf(left)[0]?.points ?? [];
     const sides = a && b && sidesOfLine(view.places, a, b);
     expect([sides?.left, sides?.right]).toContainEqual(left);
   });
 
-  test('is left out where it would fence in strangers', () => {
+  test('is omitted if it would enclose unaffected nodes', () => {
     expect(wallsOf([100, 400, 700])).toEqual([]);
   });
 });

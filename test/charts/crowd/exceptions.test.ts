@@ -10,7 +10,7 @@ function troubled(): MadeCrowd {
   return made.kill(0, 4, made.node('E/1')).set(made.node('A/1'), { election: 2 });
 }
 
-test('arrows go round the exceptions, from who needs a person to who is merely down', () => {
+test('arrow keys cycle through problem nodes, from those needing manual action to those that are only down', () => {
   const exceptions = exceptionsOf(troubled().standing);
   expect(exceptions).toEqual([4, 150, 0, 154]);
   expect([77, 4, 154].map((from) => nextException(exceptions, from, 1))).toEqual([4, 150, 4]);
@@ -18,21 +18,21 @@ test('arrows go round the exceptions, from who needs a person to who is merely d
   expect([nextException([], 4, 1), nextException([4], 4, 1)]).toEqual([null, null]);
 });
 
-test('a tap beside an exception takes it, and one far from any the dot under it', () => {
+test('a tap near a problem node selects it, and any other tap selects the dot under it', () => {
   const { crowd, standing } = troubled();
   const { places } = layoutCrowd(crowd, 390, 180);
   const tap = (node: number) => tappedNode(places, standing, places[node] ?? { x: 0, y: 0 });
   expect([tap(7), tap(299)]).toEqual([4, 299]);
 });
 
-test('the lens has a shard as it is now: with a replica that came, without one that left', () => {
+test("the lens shows a shard's current members, including added replicas and excluding removed ones", () => {
   const made = new MadeCrowd({ masters: 40, replicasPerMaster: 2 });
   const { crowd, standing } = made.set(made.node('B/2'), { master: 0 });
   expect(membersOf(crowd, standing, made.node('B/2'))).toEqual([0, 40, 80, 81]);
   expect(membersOf(crowd, standing, 1)).toEqual([1, 41]);
 });
 
-test('a narrow lens keeps master and selection, and a cut between them is a wall', () => {
+test('a narrow lens keeps the master and the selection, and draws a partition between them', () => {
   const cast = { members: [0, 1, 2, 3, 4, 5], selected: 5, cutOff: [0] };
   const { places, wallX } = layoutLens(cast, 160, 76);
   expect(places.map(({ index, x }) => [index, x])).toEqual([

@@ -9,18 +9,18 @@ function find(text: string): readonly string[] {
   return findNodes(nodes, text, owners).map((node) => nodes[node]?.name ?? '');
 }
 
-test('a name finds its node, its shard, then names that begin alike', () => {
+test('a name matches its node, then its shard, then names with the same prefix', () => {
   expect(find(' b ').slice(0, 4)).toEqual(['B', 'B/1', 'BA', 'BA/1']);
   expect(find('ab/1')).toEqual(['AB/1']);
 });
 
-test('an address finds the nodes that have it, a part of one all that hold it', () => {
+test('a full address matches its nodes, and a partial one matches all that contain it', () => {
   expect(find('10.0.0.2')).toEqual(['B']);
   expect(find('0.0.2').length).toBeGreaterThan(10);
   expect(find('10.0.0.2:7001')).toEqual(['B']);
 });
 
-test('a list of names and addresses is read whole, and a word that names nobody is told', () => {
+test('a list of names and addresses is parsed, and an unknown entry is reported', () => {
   expect(nodesCalled(nodes, 'a, B/1 10.0.0.3')).toEqual({ nodes: [0, 61, 2], unknown: null });
   expect(nodesCalled(nodes, 'A ZZ/9').unknown).toBe('ZZ/9');
 });

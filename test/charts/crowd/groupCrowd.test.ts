@@ -7,7 +7,7 @@ test('up to 60 nodes are shown one by one', () => {
   expect([6, 60, 61, 1_000].map(isCrowd)).toEqual([false, false, true, true]);
 });
 
-test('a node stands in its site, and has the colour of the site in which its shard began', () => {
+test("a node is placed in its site and coloured by its shard's original site", () => {
   const made = new MadeCrowd({ masters: 60, replicasPerMaster: 1 }, 3);
   const { by, sites, siteOf, homeOf } = made.crowd;
   expect(by).toBe('site');
@@ -20,7 +20,7 @@ test('a node stands in its site, and has the colour of the site in which its sha
   expect(new Set(sites.map(({ mark }) => mark.hue)).size).toBe(3);
 });
 
-test('addresses that merely count up make one group', () => {
+test('consecutive addresses form one group', () => {
   const { by, sites } = new MadeCrowd({ masters: 300, replicasPerMaster: 1 }).crowd;
   expect([by, sites.length]).toEqual(['none', 1]);
 });

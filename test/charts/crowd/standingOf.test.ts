@@ -23,7 +23,7 @@ function tally({ shards }: Standing): Record<string, number> {
   return counts;
 }
 
-test('a dead master waits for its replica, and needs a person once that is dead too', () => {
+test('a failed master waits for its replica, and needs manual action once the replica fails too', () => {
   const made = cluster();
   expect(tally(made.standing)).toEqual({ served: 60 });
   expect(tally(made.kill(made.node('B')).standing)).toEqual({ served: 59, waits: 1 });
@@ -31,7 +31,7 @@ test('a dead master waits for its replica, and needs a person once that is dead 
   expect(made.standing.marks[made.node('B/1')]).toBe(NodeMark.out);
 });
 
-test('a replica stands for election until its votes are counted, and again when it plans the next', () => {
+test('a replica is a candidate until its votes are counted, and again when it schedules the next election', () => {
   const made = cluster().kill(0);
   const markAt = (nowUs: number, election: number): number | undefined => {
     made.summary = { ...made.summary, nowUs };
@@ -44,12 +44,12 @@ test('a replica stands for election until its votes are counted, and again when 
   expect(markAt(80_000_000, ElectionPhase.delay)).toBe(NodeMark.candidate);
 });
 
-test('a replica that may not stand replaces nobody, which is known as soon as its master dies', () => {
+test('a shard whose replica is ineligible is known to be stuck as soon as its master fails', () => {
   const run = new WatchedRun().to(3_000).type(3, 'CONFIG SET cluster-replica-no-failover yes');
   expect(tally(standingIn(run.to(3_100).kill(0)))).toEqual({ served: 2, unfit: 1 });
 });
 
-test('behind a cut masters wait, are replaced without knowing, and copies help nobody', () => {
+test('behind a partition, masters wait and are then replaced without knowing, and replicas cannot take over', () => {
   const made = cluster();
   made.cut(made.site(3)).kill(made.node('B')).elect(made.node('C/1'));
   const { standing } = made;
@@ -67,13 +67,13 @@ test('without a majority no master is replaced', () => {
   expect([standing.voters, standing.votersNeeded]).toEqual([20, 31]);
 });
 
-test('a master that is back without its files needs a person', () => {
+test('a master that restarted without its files needs manual action', () => {
   const made = cluster();
   made.set(made.node('B'), { slots: 0, currentEpoch: 0 });
   expect(tally(made.standing)).toEqual({ served: 59, forgotten: 1 });
 });
 
-test('without Cluster Sentinels replace a master, or nobody does', () => {
+test('a standalone master is replaced only if there are Sentinels', () => {
   const plain = { mode: 'standalone', masters: 40, replicasPerMaster: 1 } as const;
   expect(tally(new MadeCrowd(plain).kill(0).standing)).toEqual({ served: 39, unwatched: 1 });
   const made = new MadeCrowd({ ...plain, sentinels: { count: 3, quorum: 2, downAfterMs: 2_000 } });
@@ -82,7 +82,7 @@ test('without Cluster Sentinels replace a master, or nobody does', () => {
   expect(made.elect(made.node('A/1')).standing.replaced).toEqual([0]);
 });
 
-test('in the engine, who is said to wait is replaced, and who is said to be stuck is not', () => {
+test('in the engine, shards shown as waiting fail over and shards shown as stuck do not', () => {
   const run = new WatchedRun({ topology: { masters: 7, replicasPerMaster: 1 } }).to(8_000);
   const [from, to] = [
     [0, 8],

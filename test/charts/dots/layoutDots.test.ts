@@ -3,7 +3,7 @@ import { axisTop, dotsPath, layoutDots, nearestDot } from '../../../src/charts/d
 
 const FRAME = { widthPx: 300, heightPx: 40, top: 10, hasBeyond: true };
 
-test('the axis ends at a round number, whatever never ended', () => {
+test('the axis ends at a round number and ignores infinite values', () => {
   expect([axisTop([3.1, 22.6, Infinity]), axisTop([0, 0])]).toEqual([25, 1]);
 });
 
@@ -17,7 +17,7 @@ test('ten thousand dots fit their row, and are drawn as a few hundred', () => {
   expect(dotsPath(dots).split('M').length).toBeLessThan(800);
 });
 
-test('an outlier is found by a click near it, and what never ended stands behind the axis', () => {
+test('a click near an outlier finds it, and infinite values are drawn beyond the axis', () => {
   const dots = layoutDots([0, 0, 0, 7, 10, Infinity], FRAME);
 
   expect(nearestDot(dots, 170, 5)).toBe(3);

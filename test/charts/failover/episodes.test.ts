@@ -44,7 +44,7 @@ test('the frame of a blocked episode does not grow with the wait', () => {
   expect(secondsOf(episode({ phases: BLOCKED }), 600)).toEqual([9.6, 14.4]);
 });
 
-test('of the episodes of the latest fault a blocked one leads, then an open one, then the last to end', () => {
+test("among the latest fault's episodes, a blocked one is shown first, then an open one, then the last to end", () => {
   const earlier = episode({ startUs: SECOND, phases: BLOCKED });
   const [blocked, open] = [episode({ phases: BLOCKED }), episode()];
   const [slow, fast] = [episode({ endUs: 15 * SECOND }), episode({ endUs: 14 * SECOND })];

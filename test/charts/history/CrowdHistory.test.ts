@@ -11,13 +11,13 @@ import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { HostBench } from '../../support/hostBench.ts';
 import { S, TracedCrowd } from '../../support/TracedCrowd.ts';
 
-describe('a site is cut off, and a master dies whose copy is there', () => {
+describe('a site is partitioned, and a master whose replica is in it fails', () => {
   const run = TracedCrowd.cutAndKilled();
   const { history } = run;
   const served = (site: number, atUs: number): readonly number[] =>
     history.sites[site - 1]?.served.map((track) => countAt(track, atUs)) ?? [];
 
-  test('a takeover is a shard of one site that is served in another', () => {
+  test('a takeover is a shard of one site that is now served from another', () => {
     expect([1, 2, 3].map((site) => served(site, 9 * S))).toEqual([
       [10, 0, 0],
       [0, 10, 0],
@@ -29,7 +29,7 @@ describe('a site is cut off, and a master dies whose copy is there', () => {
     expect(history.waiting.map((track) => countAt(track, 20.5 * S))).toEqual([0, 0, 7]);
   });
 
-  test('masters behind the cut take writes until they notice', () => {
+  test('partitioned masters accept writes until they detect the partition', () => {
     const { unaware, minority } = history.sites[2] ?? {};
     const at = (atUs: number) => [unaware, minority].map((track) => track && countAt(track, atUs));
 
@@ -40,12 +40,12 @@ describe('a site is cut off, and a master dies whose copy is there', () => {
     ]);
   });
 
-  test('who cannot be replaced is known by name, with its slots', () => {
+  test('masters that cannot fail over are listed with their slots', () => {
     expect(stuckAt(history, 9 * S)).toBeNull();
     expect(stuckAt(history, 30 * S)).toEqual({ masters: [run.made.node('B')], slots: 546 });
   });
 
-  test('the wave is told as it stood at each moment', () => {
+  test('a wave of failovers reports its progress at each time', () => {
     const at = (atUs: number) => waveFigures(history.losses.waves, atUs);
 
     expect(at(9 * S)).toBeNull();
@@ -61,7 +61,7 @@ describe('a site is cut off, and a master dies whose copy is there', () => {
   });
 });
 
-test('a loss after the last election is a wave of its own, and a master that is back was not replaced', () => {
+test('a failure after the last election starts a new wave, and a master that returns does not count as replaced', () => {
   const run = TracedCrowd.cutAndKilled();
   run.add(50 * S, 'fault.pause', 'A').add(51 * S, 'fault.resume', 'A');
 
@@ -72,7 +72,7 @@ test('a loss after the last election is a wave of its own, and a master that is 
   });
 });
 
-test('an outage that is narrower than a pixel keeps one', () => {
+test('an outage narrower than a pixel is drawn one pixel wide', () => {
   const run = new TracedCrowd();
   run.add(500 * S, 'fault.pause', 'A').add(500.2 * S, 'fault.resume', 'A');
   const space = { view: { fromUs: 0, toUs: 1_000 * S }, widthPx: 100, headUs: 900 * S };
@@ -83,7 +83,7 @@ test('an outage that is narrower than a pixel keeps one', () => {
   expect(steps.at(-1)?.x1).toBe(90);
 });
 
-test('a run whose first events are forgotten goes on from what a frame tells', () => {
+test('a run whose first events were dropped continues from the state in a frame', () => {
   const { made, setup } = new TracedCrowd();
   made.kill(made.node('A'), made.node('D')).elect(made.node('D/1'));
   const history = new CrowdHistory(setup, made.crowd);
@@ -95,7 +95,7 @@ test('a run whose first events are forgotten goes on from what a frame tells', (
   expect(history.losses.waves).toEqual([]);
 });
 
-test('what the trace of a real run gives is what its frames showed', () => {
+test("the history built from a run's trace matches its frames", () => {
   const { made } = new TracedCrowd(15);
   const setup = { ...made.setup, config: { ...made.setup.config, ...QUICK } };
   const [from, to] = [made.site(3), [...made.site(1), ...made.site(2)]];

@@ -6,7 +6,7 @@ const asked = (node: number, verdict: Partial<SyncVerdict>) => ({ node, sentByte
 const stream = (...replicas: ReturnType<typeof asked>[]) =>
   ({ master: 0, firstByte: 500, newestByte: 900, replicas }) as unknown as StreamView;
 
-test('the ring goes back to what a replica asked for, and what the backlog held then', () => {
+test('the ring shows the offset that a replica requested and the backlog at that time', () => {
   const verdict = { atUs: 9e6, askedByte: 100, firstByte: 200, newestByte: 300 };
   const early = { ...verdict, atUs: 1e6, fullReason: null };
   const past = atLastPsync(
@@ -19,7 +19,7 @@ test('the ring goes back to what a replica asked for, and what the backlog held 
   });
 });
 
-test('who asked for no byte, or one of another history, had no place on it', () => {
+test('a replica that requested no offset, or one of another replication ID, is not placed on the ring', () => {
   expect(atLastPsync(stream(asked(1, { askedByte: -1, fullReason: 'noHistory' })))).toBe(null);
   expect(atLastPsync(stream(asked(1, { askedByte: 5, fullReason: 'otherId' })))).toBe(null);
 });

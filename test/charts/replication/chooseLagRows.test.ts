@@ -25,7 +25,7 @@ test('each of a few shards keeps its place, and shows its worst replica', () => 
   expect(chosen([0, 0, 1, 1, 2, 2], { 5: { state: 'linkDown' } })).toEqual([0, 2, 5]);
 });
 
-test('of many shards the worst come first', () => {
+test('with many shards the worst come first', () => {
   const changes = {
     1: { state: 'noReplica' },
     2: { lagUs: 600_000 },

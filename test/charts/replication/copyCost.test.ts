@@ -23,7 +23,7 @@ const seconds = Array.from({ length: 20 }, (_, at): ClientSecond => {
   return { second: at, ok, latencyP99Us, latencyP50Us: 500, errors: 0, redirects: 0 };
 });
 
-test('phases and seconds stand on one clock, from four seconds before to three after', () => {
+test('phases and per-second samples share one axis, from four seconds before to three after', () => {
   const { phases, answers, ticks } = copyCost(SYNC, 30 * S, seconds);
 
   expect(
@@ -39,7 +39,7 @@ test('phases and seconds stand on one clock, from four seconds before to three a
   expect(ticks.map(({ second }) => second)).toEqual([0, 1, 2, 3, 4, 5]);
 });
 
-test('the worst second of the copy stands beside those before it', () => {
+test('the worst second of the full sync is compared with the seconds before it', () => {
   const { answers, waits } = copyCost(SYNC, 30 * S, seconds);
 
   expect([answers?.before?.value, answers?.worst]).toEqual([100, 25]);

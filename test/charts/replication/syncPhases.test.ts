@@ -12,7 +12,7 @@ const SYNC = {
   receivedBytes: 10,
 };
 
-test('each phase begins where the one before ended, and none lasts less than nothing', () => {
+test('each phase begins where the previous one ended, and none has a negative length', () => {
   expect(syncPhases(SYNC, 50_000).map(({ name, lastsUs }) => [name, lastsUs])).toEqual([
     ['wait', 4_000],
     ['send', 4_000],

@@ -18,7 +18,7 @@ function ring(): RingSeries {
 }
 
 describe('a ring of samples', () => {
-  test('remembers the last stretch only', () => {
+  test('keeps only the latest interval', () => {
     const series = ring();
     for (let bucket = 0; bucket < 250; bucket++) series.sample(bucket * STEP_US, [bucket, 0]);
 
@@ -34,7 +34,7 @@ describe('a ring of samples', () => {
     expect([series.at(0, 0), series.at(0, 1)]).toEqual([9, -3]);
   });
 
-  test('forgets the future of a branch', () => {
+  test('drops samples after a branch point', () => {
     const series = ring();
     for (let bucket = 0; bucket < 50; bucket++) series.sample(bucket * STEP_US, [bucket, 0]);
     series.forgetAfter(20 * STEP_US);
@@ -100,7 +100,7 @@ describe('quantities as text', () => {
     ]);
   });
 
-  test('a share never rounds something to nothing or nearly all to all', () => {
+  test('a percentage never rounds a small value to 0 or a nearly full one to 100', () => {
     expect([0, 0.0001, 1 / 3, 0.9999, 1].map(formatShare)).toEqual([
       '0 %',
       '< 0.1 %',

@@ -23,7 +23,7 @@ test.each([
   expect(formerOwners(EVENTS, slot, untilUs).map(({ node }) => node)).toEqual(nodes);
 });
 
-test('each is told with the moment at which it ended', () => {
+test('each previous owner has the time at which its ownership ended', () => {
   expect(formerOwners(EVENTS, 0, 9_000)).toEqual([
     { node: 0, untilUs: 2_000 },
     { node: -1, untilUs: 1_000 },

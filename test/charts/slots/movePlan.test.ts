@@ -19,7 +19,7 @@ const RUNS = [
 const plan = (from: number, to: number, target: number) =>
   planTransfers(RUNS, [{ from, to }], target);
 
-test('chosen slots come from whoever has them; those of nobody and of the target stay', () => {
+test("selected slots move from their owners, except unassigned slots and the target's own", () => {
   expect(plan(40, 120, 1)).toEqual([
     { first: 40, last: 49, source: 0, target: 1 },
     { first: 100, last: 120, source: 0, target: 1 },
@@ -45,7 +45,7 @@ test.each([
   expect(areLowest(slotOwners(RUNS), plan(from, to, 2))).toBe(isSo);
 });
 
-test('a choice over two ranges of one owner is its lowest if nothing is left out', () => {
+test('a selection over two ranges of one owner counts as its lowest slots if it has no gaps', () => {
   const chosen = [
     { from: 0, to: 49 },
     { from: 100, to: 110 },
@@ -57,7 +57,7 @@ test('a choice over two ranges of one owner is its lowest if nothing is left out
   expect(areLowest(slotOwners(RUNS), [])).toBe(false);
 });
 
-test('what is left begins where the program has come to', () => {
+test("the remaining transfers start at the job's current position", () => {
   const transfers = plan(40, 120, 1);
 
   expect(countTransfers(transfers)).toBe(31);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { countSlots, joinSpans } from '../../../src/charts/slots/slotSpans.ts';
 import { spanOutline } from '../../../src/charts/slots/spanOutline.ts';
 
-test('spans that touch or overlap are one', () => {
+test('spans that touch or overlap are merged', () => {
   const joined = joinSpans([
     { from: 20, to: 30 },
     { from: 0, to: 9 },
@@ -22,7 +22,7 @@ test.each([
   ['in two rows that do not touch', 120, 130, 2, 11],
   ['over whole rows', 0, 383, 1, 384],
   ['over rows begun and not ended', 100, 300, 1, 201],
-])('the line around slots %s holds as many cells', (_, from, to, lines, cells) => {
+])('the outline of slots %s encloses the same number of cells', (_, from, to, lines, cells) => {
   const outline = spanOutline({ from, to });
 
   expect(outline).toHaveLength(lines);

@@ -39,7 +39,7 @@ describe('the slot of a key', () => {
     );
   });
 
-  test('gives the key back in three parts', () => {
+  test('splits the key into three parts', () => {
     const { before, hashed, after, hasTag } = keySlot('a{b}c');
 
     expect([before, hashed, after, hasTag]).toEqual(['a{', 'b', '}c', true]);
@@ -59,7 +59,7 @@ describe('the table of slots', () => {
     expect(slotRuns(new Int16Array(0))).toEqual([]);
   });
 
-  test('counts each owner, nobody last', () => {
+  test('counts slots per owner, with unassigned slots last', () => {
     expect(slotOwners(slotRuns(table)).map(({ owner, count }) => [owner, count])).toEqual([
       [0, 5_461],
       [2, 10_539],
@@ -110,7 +110,7 @@ describe('the map', () => {
     expect(slotAtPoint(-1, 0, 640)).toBe(-1);
   });
 
-  test('is walked by keys and stops at its edges', () => {
+  test('supports arrow keys and stops at its edges', () => {
     expect(moveSlot(0, 'ArrowLeft')).toBe(0);
     expect(moveSlot(0, 'ArrowDown')).toBe(128);
     expect(moveSlot(5, 'End')).toBe(16_383);

@@ -23,7 +23,7 @@ test('a tick for every other node, and the same angle for a subject on every rin
     for (const tick of ring) expect(tick.angle).toBe(angleOf(tick.subject, N));
 });
 
-test('beliefs and links are told apart', () => {
+test('flags and link states are drawn differently', () => {
   const [, suspect] = layoutBeliefRing(beliefs(), 0, N, false);
   expect(suspect).toMatchObject({ subject: 2, belief: Belief.pfail, isLinked: true });
   expect(layoutBeliefRing(beliefs(), 1, N, false)[1]).toMatchObject({
@@ -32,11 +32,11 @@ test('beliefs and links are told apart', () => {
   });
 });
 
-test('a merged ring keeps only what is not fine', () => {
+test('a merged ring keeps only unhealthy ticks', () => {
   expect(layoutBeliefRing(beliefs(), 0, N, true).map((tick) => tick.subject)).toEqual([2]);
   expect(layoutBeliefRing(beliefs(), 3, N, true)).toEqual([]);
 });
 
-test('without subscribed beliefs there are no ticks', () => {
+test('there are no ticks without a subscription to node views', () => {
   expect(layoutBeliefRing(new Uint8Array(0), 0, N, false)).toEqual([]);
 });

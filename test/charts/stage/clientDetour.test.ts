@@ -22,12 +22,15 @@ function crossed(places: readonly NodePlace[], route: ReturnType<typeof layoutRo
   return [...touched];
 }
 
-test.each(SIZES)('on %i × %i clients reach each replica past its master', (width, height) => {
-  const shards = [0, 1, 2].map((shard) => ({ shard, nodes: [shard, shard + 3] }));
-  const layout = layoutStage(shards, width, height);
+test.each(SIZES)(
+  "at %i × %i the clients' route to each replica avoids its master",
+  (width, height) => {
+    const shards = [0, 1, 2].map((shard) => ({ shard, nodes: [shard, shard + 3] }));
+    const layout = layoutStage(shards, width, height);
 
-  for (const { index } of layout.places) {
-    expect(crossed(layout.places, layoutRoute(layout, CLIENT_END, index))).toEqual([]);
-    expect(crossed(layout.places, layoutRoute(layout, index, CLIENT_END))).toEqual([]);
-  }
-});
+    for (const { index } of layout.places) {
+      expect(crossed(layout.places, layoutRoute(layout, CLIENT_END, index))).toEqual([]);
+      expect(crossed(layout.places, layoutRoute(layout, index, CLIENT_END))).toEqual([]);
+    }
+  },
+);

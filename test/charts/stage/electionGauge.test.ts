@@ -24,7 +24,7 @@ test('a dead master counts among the voters of a cluster, and does not vote', ()
   expect(needed).toBe(2);
 });
 
-test('the ring has room for the majority that the candidate counts with', () => {
+test('the ring has enough segments for the majority that the candidate needs', () => {
   // The candidate counted five masters, two of which have since lost their slots.
   const { segments } = electionGauge(nodes(0, 3, ['killed', 'up', 'up']), CANDIDATE);
   expect(segments).toHaveLength(4);

@@ -4,7 +4,7 @@ import { layoutStage, ringWidth } from '../../../src/charts/stage/stageLayout.ts
 
 const SHARDS = [0, 1, 2].map((shard) => ({ shard, nodes: [shard, shard + 3] }));
 
-test('in a room all nodes stand where they stood, with larger words', () => {
+test('presentation mode keeps node positions and enlarges the text', () => {
   const usual = layoutStage(SHARDS, 1280, 520);
   const room = forRoom(usual);
   const at = ({ x, y }: { readonly x: number; readonly y: number }) => [x, y];
@@ -15,7 +15,7 @@ test('in a room all nodes stand where they stood, with larger words', () => {
   expect(room.places[0]?.radius).toBeGreaterThan(usual.places[0]?.radius ?? Infinity);
 });
 
-test('where nodes stand close their discs do not grow into each other', () => {
+test('enlarged discs of adjacent nodes do not overlap', () => {
   // With two masters on a strip, the replicas are placed directly beside them.
   const { places } = forRoom(layoutStage(SHARDS, 330, 300));
   const gaps = places.flatMap((one, at) =>

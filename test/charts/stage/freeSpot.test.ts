@@ -30,7 +30,7 @@ function wordsOf(from: number, to: number, progress: number): Words {
 
 const SHARES = Array.from({ length: 101 }, (_, step) => step / 100);
 
-test('words of a message cover no disc and no words of a node, all the way between any two', () => {
+test('a message label covers no disc or node label anywhere on its route', () => {
   for (const { index: from } of layout.places)
     for (const { index: to } of layout.places) {
       if (from === to) continue;
@@ -45,7 +45,7 @@ test('words of a message cover no disc and no words of a node, all the way betwe
     }
 });
 
-test('words do not jump from one side of their message to the other', () => {
+test('a label does not jump from one side of its message to the other', () => {
   const spots = SHARES.map((progress) => freeSpot(layout, wordsOf(0, 2, progress), captions, []));
   const steps = spots.slice(1).map((spot, at) => {
     const before = spots[at];
@@ -54,7 +54,7 @@ test('words do not jump from one side of their message to the other', () => {
   expect(Math.max(...steps)).toBeLessThan(20);
 });
 
-test('words move aside for those of another message, and are left out where there is no room', () => {
+test('a label avoids other message labels, and is omitted if there is no space', () => {
   const words = wordsOf(0, 2, 0.5);
   const alone = freeSpot(layout, words, captions, []);
   const other = { x: alone?.x ?? 0, y: alone?.y ?? 0, halfX: 40, halfY: 9 };

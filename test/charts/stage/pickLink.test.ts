@@ -14,13 +14,13 @@ function middleOf(a: number, b: number, bend?: number) {
   return point;
 }
 
-test('a link is found on either of its curves, and on the straight tie of a replica', () => {
+test("a link can be picked on either curve and on a replica's straight line", () => {
   expect(pickLink(layout, middleOf(0, 1))).toEqual([0, 1]);
   expect(pickLink(layout, middleOf(1, 0))).toEqual([0, 1]);
   expect(pickLink(layout, middleOf(0, 1, 0))).toEqual([0, 1]);
 });
 
-test('empty ground has none, and among many nodes no line can be meant', () => {
+test('no link is picked on empty space or among many nodes', () => {
   const many = layoutStage(shards(20), 900, 560);
   const [a, b] = many.places;
 

@@ -15,7 +15,7 @@ const S1 = 3;
 const S2 = 4;
 const S3 = 5;
 
-test('around the master stands who finds it down, and a killed Sentinel keeps its place', () => {
+test("the master's gauge shows the Sentinels that mark it down, and a killed Sentinel keeps its segment", () => {
   const view = sentinelView({ isSdown: true, quorum: 1, peers: [peerView(S2), peerView(S3)] });
   expect(quorumGauge(view, (node) => node === S3)).toEqual({
     segments: ['yes', 'open', 'gone'],
@@ -23,7 +23,7 @@ test('around the master stands who finds it down, and a killed Sentinel keeps it
   });
 });
 
-test('around the Sentinel that wants to act stand the votes of this epoch only', () => {
+test("a candidate Sentinel's gauge shows only the votes of the current epoch", () => {
   const own = { epoch: 3, votedFor: S1, voteEpoch: 3 };
   const peers = [peerView(S2, { votedFor: S3 }), peerView(S3, { isDown: true })];
   const gauge = majorityGauge(sentinelView({ ...own, peers }), nobody);
@@ -33,7 +33,7 @@ test('around the Sentinel that wants to act stand the votes of this epoch only',
   expect(before.segments).toEqual(['open', 'open', 'open']);
 });
 
-test('of several counts the one that has heard of most stands around a master', () => {
+test("a master's gauge shows the highest count among the Sentinels", () => {
   const views = [
     sentinelView({ node: S1, isSdown: true, agreed: 1 }),
     sentinelView({ node: S2, isSdown: true, agreed: 2, isOdown: true }),
@@ -43,7 +43,7 @@ test('of several counts the one that has heard of most stands around a master', 
   expect(accusations(views).map(({ node }) => node)).toEqual([S2]);
 });
 
-test('a Sentinel of several masters wears the gauge of its latest failover, else of the worst off', () => {
+test('a Sentinel with several masters shows the gauge of its latest failover, or else of the least healthy master', () => {
   const well = sentinelView({ master: 0 });
   const down = sentinelView({ master: 1, isSdown: true });
   const first = sentinelView({ master: 2, step: 'wait_start', stepSinceUs: 10 });
@@ -53,7 +53,7 @@ test('a Sentinel of several masters wears the gauge of its latest failover, else
   expect(worriesOf([well], S2)).toBeUndefined();
 });
 
-test('where Sentinels disagree, what most of them say comes first', () => {
+test('when Sentinels disagree, the majority view comes first', () => {
   const views = [S1, S2, S3].map((node) => sentinelView({ node, address: node === S1 ? 0 : 1 }));
   expect(directionsOf(views)).toEqual([
     { name: 'mymaster', to: 1, sentinels: [S2, S3] },
@@ -61,7 +61,7 @@ test('where Sentinels disagree, what most of them say comes first', () => {
   ]);
 });
 
-test('a Sentinel’s ring says what it believes of master, replicas and other Sentinels', () => {
+test('a Sentinel’s ring shows its view of the master, the replicas and the other Sentinels', () => {
   const replicas = [
     { node: 1, isDown: true, unfit: 'down', priority: 100, offset: 0 },
     { node: 2, isDown: false, unfit: null, priority: 100, offset: 0 },

@@ -23,7 +23,7 @@ test('a slow link is slow both ways, and only between its two sides', () => {
   ]);
 });
 
-test('one way is one way, and what adds little or cuts is not slow', () => {
+test('a one-way delay applies in one direction, and small delays and partitions do not count as slow', () => {
   const oneWay = slowLinks([{ ...SLOW, ways: 'one' }], 20_000);
   expect([oneWay(0, 1), oneWay(1, 0)]).toEqual([true, false]);
   expect(slowLinks([{ ...SLOW, amount: 5_000 }], 20_000)(0, 1)).toBe(false);

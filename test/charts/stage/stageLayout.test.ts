@@ -27,7 +27,7 @@ const TOPOLOGIES = [
   [50, 3],
 ] as const;
 
-describe.each(SIZES)('on a Stage of %i × %i', (width, height) => {
+describe.each(SIZES)('in a topology view of %i × %i', (width, height) => {
   test.each(TOPOLOGIES)('%i masters with %i replicas', (masters, replicas) => {
     const layout = layoutStage(shards(masters, replicas), width, height);
     expect(layout.places.map((place) => place.index)).toEqual(
@@ -46,7 +46,7 @@ describe.each(SIZES)('on a Stage of %i × %i', (width, height) => {
     }
   });
 
-  test('labels have room of their own while they are shown', () => {
+  test('visible labels do not overlap', () => {
     for (const [masters, replicas] of TOPOLOGIES) {
       const { places, detail, labelLines } = layoutStage(shards(masters, replicas), width, height);
       if (detail !== 'full') continue;
@@ -62,7 +62,7 @@ describe.each(SIZES)('on a Stage of %i × %i', (width, height) => {
   });
 });
 
-test('few shards stand on an ellipse with the clients amid them, many in a grid', () => {
+test('a few shards form an ellipse around the clients, and many form a grid', () => {
   const few = layoutStage(shards(3, 1), 888, 560);
   expect(few.arrangement).toBe('ellipse');
   expect(few.detail).toBe('full');
@@ -74,13 +74,13 @@ test('the same shards give the same picture', () => {
   expect(layoutStage(shards(7, 2), 900, 600)).toEqual(layoutStage(shards(7, 2), 900, 600));
 });
 
-test('no cluster and no room are answered, not divided by', () => {
+test('an empty cluster and a zero-sized view cause no division by zero', () => {
   expect(layoutStage([], 800, 600).places).toEqual([]);
   expect(layoutStage(shards(3, 1), 0, 0).places).toEqual([]);
   expect(layoutStage(shards(50, 3), 60, 60).places).toHaveLength(200);
 });
 
-test('a large screen has larger discs than a laptop, and both have words of 15 px', () => {
+test('a large screen has larger discs than a laptop, and both have 15 px text', () => {
   const sizesOn = (width: number, height: number) => {
     const { places, labelPx } = layoutStage(shards(3, 1), width, height);
     return { disc: Math.max(...places.map((place) => place.radius)), words: labelPx };

@@ -44,7 +44,7 @@ test('a lasso holds what is inside, whatever its direction', () => {
   expect(insideLasso(SQUARE, stroke.slice(0, 2))).toEqual([]);
 });
 
-test('a line parts everybody', () => {
+test('a line assigns every node to one side', () => {
   const sides = sidesOfLine(SQUARE, { x: 50, y: -10 }, { x: 50, y: 200 });
   expect(sides.left).toEqual([1, 3]);
   expect(sides.right).toEqual([0, 2]);

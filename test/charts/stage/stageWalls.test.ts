@@ -18,14 +18,14 @@ const SIZES = [
   [390, 510],
 ] as const;
 
-test('a side that a line can part gets a straight wall that touches no node', () => {
+test('two sides that a line can separate get a straight partition line that touches no node', () => {
   const wall = layoutWall(layout, [0, 1], [2, 3, 4, 5]);
   expect(wall?.shape).toBe('line');
   for (const place of layout.places)
     expect(wall && distanceToWall(wall, place)).toBeGreaterThan(place.radius);
 });
 
-test('the wall parts the two sides, with `across` pointing from the first to the second', () => {
+test('the partition line separates the sides, with `across` pointing from the first to the second', () => {
   const wall = layoutWall(layout, [4, 5], [0, 1, 2, 3]);
   const along = (x: number, y: number) => x * (wall?.across.x ?? 0) + y * (wall?.across.y ?? 0);
   const foot = wall?.points[0];
@@ -33,7 +33,7 @@ test('the wall parts the two sides, with `across` pointing from the first to the
   for (const place of layout.places) expect(along(place.x, place.y) > at).toBe(place.index < 4);
 });
 
-test('a fault that concerns some nodes only has a wall no longer than they are', () => {
+test('a fault between only some nodes has a line no longer than their extent', () => {
   const length = (from: readonly number[], to: readonly number[]): number => {
     const [a, b] = layoutWall(layout, from, to)?.points ?? [];
     return Math.hypot((a?.x ?? 0) - (b?.x ?? 0), (a?.y ?? 0) - (b?.y ?? 0));
@@ -44,18 +44,18 @@ test('a fault that concerns some nodes only has a wall no longer than they are',
   expect(length([0, 1], [2, 3, 4, 5])).toBeGreaterThan(550);
 });
 
-test('groups that are mixed are fenced', () => {
+test('interleaved groups are enclosed by outlines', () => {
   const masters = layoutWall(layout, [0, 3, 4], [1, 2, 5]);
   expect(masters?.shape).toBe('fence');
   expect(masters?.points.length).toBeGreaterThan(3);
 });
 
-test('an empty or unknown side has no wall', () => {
+test('an empty or unknown side has no partition line', () => {
   expect(layoutWall(layout, [], [1])).toBeNull();
   expect(layoutWall(layout, [99], [1])).toBeNull();
 });
 
-test('the handle of every wall is seen whole, whatever it parts, on all sizes and in a room', () => {
+test('the handle of every partition line is fully visible at all sizes and in presentation mode', () => {
   for (const [width, height] of SIZES)
     for (const wide of [layoutOf(width, height), forRoom(layoutOf(width, height))])
       for (let group = 1; group < 63; group++) {

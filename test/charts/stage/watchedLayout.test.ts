@@ -46,7 +46,7 @@ function touching({ places }: StageLayout): readonly string[] {
   );
 }
 
-describe.each(SIZES)('on a Stage of %i × %i', (...size) => {
+describe.each(SIZES)('in a topology view of %i × %i', (...size) => {
   test.each(TOPOLOGIES)('%i masters with %i replicas below %i Sentinels', (...counts) => {
     const { layout, watchers } = watched(...counts, size);
     const isAbove = (place: NodePlace): boolean => watchers.includes(place.index);
@@ -66,14 +66,14 @@ describe.each(SIZES)('on a Stage of %i × %i', (...size) => {
   });
 });
 
-test('a single master stands between its clients and its replicas', () => {
+test('a single master is placed between its clients and its replicas', () => {
   const { layout } = watched(1, 2, 3, [886, 500]);
   const [master, replica] = layout.places;
   expect(layout.clients.x).toBeLessThan(master?.x ?? 0);
   expect(replica?.x).toBeGreaterThan(master?.x ?? 0);
 });
 
-test('without Sentinels the Stage is what it was', () => {
+test('the layout is unchanged without Sentinels', () => {
   const { shards, layout } = watched(3, 1, 0, [886, 500]);
   expect(layout).toEqual(layoutStage(shards, 886, 500));
 });

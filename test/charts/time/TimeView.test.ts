@@ -15,7 +15,7 @@ import {
 const bounds = { startUs: 0, headUs: 60_000_000 };
 const view = { fromUs: 10_000_000, toUs: 20_000_000 };
 
-describe('a view of time', () => {
+describe('a time view', () => {
   test('maps moments to pixels and back', () => {
     expect(timeToPx(view, 15_000_000, 1_000)).toBe(500);
     expect(pxToTime(view, 500, 1_000)).toBe(15_000_000);
@@ -42,13 +42,13 @@ describe('a view of time', () => {
     expect(spanUs(left)).toBe(spanUs(view));
   });
 
-  test('shows less time the slower it passes, and has a limit for the fastest', () => {
+  test('shows a shorter span at slower speeds, and limits the span at the fastest', () => {
     const spans = [0.001, 0.1, 1, 10, 1_000, 0].map((speed) => Math.round(spanAtSpeed(speed)));
 
     expect(spans).toEqual([379_473, 3_794_733, 12_000_000, 37_947_332, 120_000_000, 120_000_000]);
   });
 
-  test('follows now near its right edge, but starts at the start of a young run', () => {
+  test('keeps the current time near its right edge, but starts at zero in a short run', () => {
     expect(followView(view, 40_000_000, bounds).toUs).toBe(40_600_000);
     expect(followView(view, 1_000_000, bounds)).toEqual({ fromUs: 0, toUs: 10_000_000 });
   });
@@ -58,7 +58,7 @@ describe('a view of time', () => {
     expect(revealMoment(view, 25_000_000, bounds).toUs).toBe(26_000_000);
   });
 
-  test('fits a stretch with a margin on both sides', () => {
+  test('fits an interval with a margin on both sides', () => {
     const fitted = fitView(20_000_000, 30_000_000, bounds);
 
     expect(fitted).toEqual({ fromUs: 19_200_000, toUs: 30_800_000 });

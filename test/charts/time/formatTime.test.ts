@@ -9,7 +9,7 @@ import {
 } from '../../../src/charts/time/formatTime.ts';
 import { tickStepUs, timeTicks } from '../../../src/charts/time/timeTicks.ts';
 
-describe('moments as text', () => {
+describe('formatted times', () => {
   test.each([
     [12_480_000, 1_000, '00:12.480'],
     [12_480_123, 1, '00:12.480123'],
@@ -53,7 +53,7 @@ describe('moments as text', () => {
     ]);
   });
 
-  test('a range is told in ms, from 10 s on in seconds', () => {
+  test('a range is shown in ms, and in seconds from 10 s on', () => {
     expect(formatRange(500_000, 999_000)).toBe('500–999 ms');
     expect(formatRange(0, 4_000_000)).toBe('≤ 4000 ms');
     expect(formatRange(15_000_000, 22_500_000)).toBe('15–22.5 s');
@@ -71,7 +71,7 @@ describe('moments as text', () => {
 describe('ticks', () => {
   const view = { fromUs: 0, toUs: 10_000_000 };
 
-  test('stand on round steps with room for a label', () => {
+  test('are placed at round steps with space for a label', () => {
     expect(tickStepUs(view, 1_000, 90)).toBe(1_000_000);
     expect(tickStepUs({ fromUs: 0, toUs: 3_000 }, 1_000, 90)).toBe(500);
   });

@@ -9,7 +9,7 @@ function event(kind: TraceEvent['kind'], atUs: number): TraceEvent {
   return { seq: 0, cause: -1, node: 0, kind, atUs, facts: {} };
 }
 
-test('each part of the run shows its gravest event', () => {
+test('each part of the run shows its most severe event', () => {
   const track = new SeverityTrack();
   for (const one of [
     event('failover.won', 1_000_000),
@@ -31,7 +31,7 @@ test('each part of the run shows its gravest event', () => {
   ]);
 });
 
-test('a run of days is judged as one that was judged at its end', () => {
+test('a track built incrementally over days equals one built at the end', () => {
   const events = Array.from({ length: 5_000 }, (_, at) =>
     event(KINDS[(at * at) % KINDS.length] ?? 'node.fail', at * 77_000_003 + 1),
   );

@@ -46,7 +46,7 @@ describe('the lanes of a failover by Sentinels', () => {
     [80, S2, '+switch-master', A1],
   ]);
 
-  test('count who finds the master down, and who knows that enough do', () => {
+  test('count the Sentinels that report SDOWN and ODOWN', () => {
     expect(spans(model.lanes[A]?.sdown)).toEqual([
       [10, 20, 1],
       [20, 30, 2],
@@ -56,7 +56,7 @@ describe('the lanes of a failover by Sentinels', () => {
     expect(spans(model.lanes[A]?.odown)).toEqual([[30, 70, 1]]);
   });
 
-  test('show who asks for votes, who leads, and until when', () => {
+  test('show which Sentinel requests votes, which leads, and until when', () => {
     expect(spans(model.lanes[S2]?.election)).toEqual([
       [30, 40, ElectionSpan.votes],
       [40, 80, ElectionSpan.leads],
@@ -70,7 +70,7 @@ describe('the lanes of a failover by Sentinels', () => {
   });
 });
 
-test('what a Sentinel held against the new master and its replicas ends with the switch', () => {
+test("a Sentinel's down flags for the new master and its replicas end with the switch", () => {
   const model = createTimelineModel({ nodes, shards: [{ index: 0, letter: 'A', nodes: [A, A1] }] });
   const trace = new TraceWriter();
   trace.add(10_000, 'sentinel.event', S1, { event: '+sdown', subject: A1 });
@@ -83,7 +83,7 @@ test('what a Sentinel held against the new master and its replicas ends with the
   expect(spans(model.lanes[S2]?.sdown)).toEqual([[20, 40, 1]]);
 });
 
-test('a Sentinel that gives up leads no more, and one in TILT shows it', () => {
+test('a Sentinel that aborts is no longer the leader, and TILT mode is shown', () => {
   const model = modelOf([
     [10, S1, '+try-failover'],
     [20, S1, '-failover-abort-not-elected'],

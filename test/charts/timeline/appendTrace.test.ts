@@ -30,7 +30,7 @@ function recorded() {
   return model;
 }
 
-test('strangers boot as masters, whatever they are named', () => {
+test('nodes that have not joined a cluster start as masters, whatever their names', () => {
   const rolesOf = (areStrangers: boolean) =>
     createTimelineModel(fakeRun(1, 1), areStrangers).lanes.map(
       (lane) => readRole(lane.role.lastValue ?? 0).isMaster,
@@ -40,7 +40,7 @@ test('strangers boot as masters, whatever they are named', () => {
   expect(rolesOf(true)).toEqual([true, true]);
 });
 
-test('the lane of a node that joined begins when it began, and a restart changes that no more', () => {
+test('the lane of an added node begins at its first start, and a restart does not change that', () => {
   const model = createTimelineModel(fakeRun(1, 1));
   const event = (seq: number, atUs: number, kind: 'node.started' | 'fault.kill') =>
     ({ seq, atUs, node: 1, kind, cause: -1, facts: {} }) as const;
@@ -114,8 +114,8 @@ describe('the timeline of a recorded failover', () => {
   });
 });
 
-describe('what the timeline makes of faults', () => {
-  test('a killed observer believes nothing any more', () => {
+describe('faults on the timeline', () => {
+  test("a killed observer's flags no longer count", () => {
     const trace = new TraceWriter();
     trace.add(1, 'node.pfail', NODES.A, { subject: NODES.B });
     trace.add(2, 'node.pfail', NODES.C, { subject: NODES.B });
@@ -160,7 +160,7 @@ describe('what the timeline makes of faults', () => {
     expect(model.faultSpans.map((span) => span.endUs)).toEqual([20, 10, 20]);
   });
 
-  test('what is in force on a machine lasts until it is undone there', () => {
+  test('a fault on a machine lasts until it is undone on that machine', () => {
     const trace = new TraceWriter();
     trace.add(1, 'fault.diskFull', NODES.A);
     trace.add(2, 'fault.diskSlow', NODES.A, { addedUs: 5 });
@@ -198,7 +198,7 @@ describe('what the timeline makes of faults', () => {
   });
 });
 
-test('a promotion by hand is marked where it happened, one by a Sentinel is not', () => {
+test('a manual promotion is marked, and a promotion by a Sentinel is not', () => {
   const model = createTimelineModel(fakeRun(1, 1));
   const promoted = (seq: number, byHand: number) =>
     ({

@@ -15,7 +15,7 @@ test('is the last event up to a moment, itself included', () => {
   expect(events[at + 1]?.atUs).toBeGreaterThan(events[middle]?.atUs ?? 0);
 });
 
-test('is none before the first, and none of none', () => {
+test('finds nothing before the first event or in an empty list', () => {
   expect(eventAtMoment(events, (first?.atUs ?? 0) - 1)).toBe(-1);
   expect(eventAtMoment([], 5)).toBe(-1);
 });

@@ -66,7 +66,7 @@ describe('scrolling to a lane', () => {
     expect(scrollToLane(down, 2)).toBe(2 * 12);
   });
 
-  test('leaves alone what fits', () => {
+  test('does not scroll when all lanes fit', () => {
     const rows = layoutRows({ heightPx: 300, lanes: lanes(6), shards: 3, scrollPx: 0 });
     expect(scrollToLane(rows, 5)).toBe(0);
   });
@@ -97,7 +97,7 @@ describe('lanes that do not fit', () => {
   const needs = lanes(20).map((need, lane) => ({ ...need, isNamed: lane % 2 === 0 }));
   const size = { heightPx: 184, shards: 10, scrollPx: 0 };
 
-  test('are slim where they have no name, so that most masters show at once', () => {
+  test('are thin when unlabelled, so that most masters are visible at once', () => {
     const rows = layoutRows({ ...size, lanes: needs });
 
     expect(visibleLanes(rows).filter((lane) => lane % 2 === 0).length).toBeGreaterThanOrEqual(8);
@@ -115,7 +115,7 @@ describe('lanes that do not fit', () => {
     }
   });
 
-  test('begin with what is wrong, in its order; where all fit, none moves', () => {
+  test('list unhealthy lanes first in their order, and keep their order when all fit', () => {
     const wrong = needs.map((need, lane) => ({ ...need, isWrong: lane === 14 || lane === 15 }));
     const rows = layoutRows({ ...size, lanes: wrong });
     const byPlace = [...needs.keys()].toSorted(
@@ -128,7 +128,7 @@ describe('lanes that do not fit', () => {
   });
 });
 
-describe('what lanes ask for', () => {
+describe('lane requirements', () => {
   const model = createTimelineModel(fakeRun(3, 1));
   appendTrace(model, recordedFailover());
   const at = (ms: number, chosen: number | null = null) =>
@@ -136,12 +136,12 @@ describe('what lanes ask for', () => {
   const those = (needs: readonly LaneNeed[], what: keyof LaneNeed): readonly number[] =>
     model.lanes.flatMap(({ node }, lane) => (needs[lane]?.[what] === true ? [node] : []));
 
-  test('a shard is wrong while one of its nodes is down or suspected', () => {
+  test('a shard is unhealthy while one of its nodes is down or suspected', () => {
     expect(those(at(-1_000), 'isWrong')).toEqual([]);
     expect(those(at(1_000), 'isWrong')).toEqual([NODES.B, NODES.B1]);
   });
 
-  test('masters have names, whoever is one by then, and so has the chosen node', () => {
+  test('current masters and the selected node are labelled', () => {
     expect(those(at(-1_000), 'isNamed')).toEqual([NODES.A, NODES.B, NODES.C]);
     expect(those(at(11_000), 'isNamed')).toContain(NODES.B1);
     expect(those(at(-1_000, NODES.C1), 'isNamed')).toContain(NODES.C1);
@@ -149,7 +149,7 @@ describe('what lanes ask for', () => {
 });
 
 describe('shapes of a recorded failover', () => {
-  test('the election delay stands on the lane of the replica, at its times', () => {
+  test("the election delay is drawn on the replica's lane at the right times", () => {
     const [delay] = shapesOf(ShapeKind.electionDelay, layoutRecorded(2_000, 4_000));
 
     expect(delay?.row).toBe(NODES.B1);
@@ -166,7 +166,7 @@ describe('shapes of a recorded failover', () => {
     expect(pfail[0]?.x1).toBeCloseTo((pfail[0]?.x0 ?? 0) + 1);
   });
 
-  test('nothing is drawn for a stretch before the first event but roles and service', () => {
+  test('only roles and service are drawn before the first event', () => {
     const shapes = layoutRecorded(-5_000, -4_000);
     const kinds = new Set(shapes.kinds.subarray(0, shapes.count));
 
@@ -196,7 +196,7 @@ describe('the strips of clients', () => {
     return shapesOf(ShapeKind.served, shapes).map(({ row, x0 }) => [row, x0]);
   }
 
-  test('show nobody served before the first success, and from the start who never failed', () => {
+  test('show no service before the first success, and service from the start if nothing ever failed', () => {
     const trace = new TraceWriter();
     trace.add(2e6, 'client.recovered', -1, { shard: 0, outageMs: 2_000 });
     expect(servedOf(trace.events, [1, 1, 0])).toEqual([
@@ -205,7 +205,7 @@ describe('the strips of clients', () => {
     ]);
   });
 
-  test('show nobody served where no client runs', () => {
+  test('show no service when no client is running', () => {
     expect(servedOf([], [-1, -1, -1])).toEqual([]);
   });
 

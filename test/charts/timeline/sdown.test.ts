@@ -14,7 +14,7 @@ const card = (index: number, name: string, kind: NodeCard['kind']): NodeCard => 
   shard: kind === 'server' ? 0 : -1,
 });
 
-test('a Sentinel that finds a master down is counted apart from nodes that suspect it', () => {
+test('SDOWN from Sentinels is counted separately from PFAIL from nodes', () => {
   const nodes = [card(0, 'A', 'server'), card(1, 'S1', 'sentinel')];
   const model = createTimelineModel({ nodes, shards: [{ index: 0, letter: 'A', nodes: [0] }] });
   const say = (seq: number, event: string): TraceEvent => {

@@ -30,7 +30,7 @@ describe('cause links', () => {
     ]);
   });
 
-  test('lead forward to what the story goes on with', () => {
+  test('lead forward to the next event in the chain', () => {
     expect(nextOnPath(events, seqOf('failover.scheduled'))?.kind).toBe('failover.started');
     expect(effectsOf(events, seqOf('failover.started')).map((event) => event.kind)).toEqual([
       'failover.voted',

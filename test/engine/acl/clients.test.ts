@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { oneServer } from '../../support/oneServer.ts';
 
-test('[AC17] clients of a deleted user are closed, the one who asked after its answer', () => {
+test("[AC17] a deleted user's clients are closed, and the caller is closed after its reply", () => {
   const server = oneServer();
   server.command('ACL', 'SETUSER', 'app', 'on', 'nopass', '+@all', '~*');
   for (const index of [0, 1]) server.commandOf(index, 'AUTH', 'app', '');
@@ -19,7 +19,7 @@ test('[AC17] clients of a deleted user are closed, the one who asked after its a
   });
 });
 
-test('[AC17] in a transaction nothing is answered behind the deletion of the own user', () => {
+test('[AC17] a transaction gives no replies after it deletes its own user', () => {
   const server = oneServer();
   server.command('ACL', 'SETUSER', 'app', 'on', 'nopass', '+@all', '~*');
   server.command('AUTH', 'app', '');
@@ -30,7 +30,7 @@ test('[AC17] in a transaction nothing is answered behind the deletion of the own
   expect(server.resp('EXEC')).toBe('*4\r\n+OK\r\n:1\r\n');
 });
 
-test('[AC18] who listens to what its user may not hear any more is closed', () => {
+test('[AC18] a subscriber is closed when its user loses access to the channel', () => {
   const server = oneServer();
   server.command('ACL', 'SETUSER', 'app', 'on', 'nopass', '+@all', '&*');
   const listens = ['SUBSCRIBE news', 'SUBSCRIBE other', 'PSUBSCRIBE n*', 'SSUBSCRIBE news', 'PING'];

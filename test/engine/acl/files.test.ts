@@ -30,7 +30,7 @@ describe('[AC19] user lines', () => {
   test.each([
     ['on +nosuch', "'+nosuch' for the user named 'app': Unknown command or category name in ACL"],
     ['on +get (+set', "'(+set' for the user named 'app': Unmatched parenthesis"],
-  ])('with a mistake end the server: %s', (rules, problem) => {
+  ])('with an error stop the server: %s', (rules, problem) => {
     const servers = one({ 'user app': rules });
     const words = servers.world.logFiles[0]?.shared.map(([, , text]) => text) ?? [];
 
@@ -41,7 +41,7 @@ describe('[AC19] user lines', () => {
     ]);
   });
 
-  test('are written by CONFIG REWRITE: others are gone with the process', () => {
+  test('are written by CONFIG REWRITE, and unsaved users are lost on restart', () => {
     const servers = one({ 'user app': 'on nopass +get' });
     servers.ask(0, 'ACL DELUSER app');
     servers.ask(0, 'ACL SETUSER kept on >pw +@read ~*');
@@ -63,7 +63,7 @@ describe('[AC20] an ACL file', () => {
   const write = (servers: Servers, text: string): boolean =>
     writeFile(servers.world, 0, pathOf(0, 'users.acl'), { bytes: text.length, shared: text });
 
-  test('holds the users that were saved, over a restart', () => {
+  test('keeps saved users across a restart', () => {
     const servers = one({ aclfile: 'users.acl' });
     servers.ask(0, 'ACL SETUSER kept on >pw +@read ~*');
     expect(servers.ask(0, 'ACL SAVE')).toEqual(OK);
@@ -87,7 +87,7 @@ describe('[AC20] an ACL file', () => {
     expect(servers.ask(0, 'ACL USERS')).toEqual(['default', 'new']);
   });
 
-  test('with a mistake changes nothing, and tells all of them', () => {
+  test('with errors changes nothing and reports every error', () => {
     const servers = one({ aclfile: 'users.acl' });
     write(servers, 'user a +nosuch x y\nnobody\nuser a on\nuser b +nope (\n');
 
@@ -120,7 +120,7 @@ describe('[AC20] an ACL file', () => {
   });
 });
 
-test('[AC21] a server with an ACL file and user lines ends at once', () => {
+test('[AC21] a server with both an ACL file and user lines exits at startup', () => {
   const servers = one({ aclfile: 'users.acl', 'user app': 'on' });
 
   expect(servers.process(0).state).toBe('dead');

@@ -7,7 +7,7 @@ const WRONG = { error: 'WRONGPASS invalid username-password pair or user is disa
 const NO_AUTH = { error: 'NOAUTH Authentication required.' };
 
 describe('[AC8] a client', () => {
-  test('becomes a user that is on, by one of its passwords', () => {
+  test('authenticates as an enabled user with one of its passwords', () => {
     const server = oneServer();
     server.command('ACL', 'SETUSER', 'app', 'on', '>one', '>two', '+@all');
 
@@ -54,7 +54,7 @@ describe('[AC9] requirepass', () => {
     expect(server.commandOf(1, 'PING')).toEqual({ simple: 'PONG' });
   });
 
-  test('is not needed to keep newcomers out: the default user may be off', () => {
+  test('is not needed to reject new clients if the default user is off', () => {
     const server = oneServer();
     server.command('ACL', 'SETUSER', 'app', 'on', '>pw', '+ping');
     server.command('ACL', 'SETUSER', 'default', 'off');
@@ -83,7 +83,7 @@ describe('[AC10] a replica', () => {
     return pair;
   }
 
-  test('follows as masteruser', () => {
+  test('authenticates as masteruser', () => {
     const pair = followed();
     pair.follow(1, 0);
     pair.ask(0, 'SET a 1');
@@ -98,7 +98,7 @@ describe('[AC10] a replica', () => {
     });
   });
 
-  test('does not without the right to PSYNC', () => {
+  test('cannot sync without permission for PSYNC', () => {
     const pair = followed({ 'user repl': 'on >pw +replconf +ping' });
     pair.ask(1, 'REPLICAOF 10.0.0.1 22001');
     pair.run(3_000);

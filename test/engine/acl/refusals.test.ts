@@ -18,7 +18,7 @@ function entry(server: OneServer, at: number): Record<string, unknown> {
   return Object.fromEntries(map.flatMap((name, i) => (i % 2 === 0 ? [[name, map[i + 1]]] : [])));
 }
 
-test('[AC11] each kind of refusal has its words, and spoils a transaction', () => {
+test('[AC11] each kind of denial has its own error and aborts a transaction', () => {
   const server = withApp('+get', '+publish', '+@transaction', '~own:*', '&news');
 
   expect(server.commandOf(1, 'SET', 'own:1', 'x')).toEqual({
@@ -39,7 +39,7 @@ test('[AC11] each kind of refusal has its words, and spoils a transaction', () =
   });
 });
 
-test('[AC12] EXEC refuses what was allowed when it was queued', () => {
+test('[AC12] EXEC rejects a command whose permission was revoked after it was queued', () => {
   const server = withApp('+@all', '~*');
   for (const line of ['MULTI', 'GET a', 'SET b 1', 'PING']) server.commandOf(1, ...line.split(' '));
   server.command('ACL', 'SETUSER', 'app', '-get', 'resetkeys', '~a');
@@ -55,7 +55,7 @@ test('[AC12] EXEC refuses what was allowed when it was queued', () => {
   expect(entry(server, 0)).toMatchObject({ context: 'multi', reason: 'key', object: 'b' });
 });
 
-describe('[AC13] rights to keys and channels', () => {
+describe('[AC13] key and channel permissions', () => {
   test.each([
     ['%R~*', 'GET a', true],
     ['%R~*', 'SET a 1', false],
@@ -81,7 +81,7 @@ describe('[AC13] rights to keys and channels', () => {
   });
 });
 
-test('[AC14] SORT follows patterns only for those who may read every key', () => {
+test('[AC14] SORT accepts patterns only from users who may read every key', () => {
   const server = withApp('+sort', '~list');
 
   expect(server.commandOf(1, 'SORT', 'list')).toEqual([]);
@@ -97,7 +97,7 @@ test('[AC14] SORT follows patterns only for those who may read every key', () =>
 });
 
 describe('[AC15] the log', () => {
-  test('joins what is alike within a minute', () => {
+  test('groups similar entries within a minute', () => {
     const server = withApp('+get', '~own');
     server.commandOf(1, 'GET', 'a');
     server.commandOf(1, 'SET', 'a', '1');
@@ -152,7 +152,7 @@ test('[AC16] DRYRUN knows commands that are not simulated', () => {
   });
 });
 
-test('rights are asked for again as soon as they change', () => {
+test('permissions are checked again as soon as they change', () => {
   const c = healthyCluster({ masters: 1, config: { 'cluster-require-full-coverage': 'no' } });
   c.run(3_000);
   const node = c.node('A');
@@ -167,7 +167,7 @@ test('rights are asked for again as soon as they change', () => {
   expect(node.server.canSkipGates).toBe(true);
 });
 
-test('who may do everything is asked nothing more while others are restricted', () => {
+test('an unrestricted user skips the ACL check while other users are restricted', () => {
   const server = withApp('+get', '~own');
   server.advance(200);
   expect(server.server.canSkipGates).toBe(false);

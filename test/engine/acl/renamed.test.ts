@@ -5,7 +5,7 @@ import { oneServer } from '../../support/oneServer.ts';
 const config = { 'rename-command FLUSHALL': '""', 'rename-command config': 'CFG' };
 
 describe('[AC22] a renamed command', () => {
-  test('is called by its new name only, and one without a name by none', () => {
+  test('is available only under its new name, and an empty name disables it', () => {
     const server = oneServer({ config });
 
     expect(server.command('FLUSHALL')).toEqual({
@@ -23,7 +23,7 @@ describe('[AC22] a renamed command', () => {
     });
   });
 
-  test('keeps its old name in access rules, and in what COMMAND tells', () => {
+  test('keeps its old name in ACL rules and in COMMAND output', () => {
     const server = oneServer({ config });
     server.command('ACL', 'SETUSER', 'app', 'on', 'nopass', '+@all', '-config');
     server.command('AUTH', 'app', '');
@@ -37,7 +37,7 @@ describe('[AC22] a renamed command', () => {
     ]);
   });
 
-  test('answers in transactions, too, and is never skipped over', () => {
+  test('works in transactions and is never bypassed by a fast path', () => {
     const server = oneServer({ config: { 'rename-command GET': 'FETCH' } });
     server.command('SET', 'a', '1');
     server.advance(200);

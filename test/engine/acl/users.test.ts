@@ -15,7 +15,7 @@ function set(server: OneServer, ...rules: string[]): string {
   return 'error' in reply ? String(reply.error) : (rulesOf(server, 'app') ?? '');
 }
 
-test('[AC1] a server is born with one user, who may do everything without a password', () => {
+test('[AC1] a new server has one user, with all permissions and no password', () => {
   const server = oneServer();
 
   expect(server.command('ACL', 'LIST')).toEqual(['user default on nopass ~* &* +@all']);
@@ -23,7 +23,7 @@ test('[AC1] a server is born with one user, who may do everything without a pass
 });
 
 describe('[AC2] ACL SETUSER', () => {
-  test('makes a user who is off and has no right', () => {
+  test('creates a disabled user without permissions', () => {
     expect(set(oneServer())).toBe('off resetchannels -@all');
   });
 
@@ -40,7 +40,7 @@ describe('[AC2] ACL SETUSER', () => {
       '#abc',
       'The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters',
     ],
-  ])('changes nothing when it cannot take the rule %s', (rule, problem) => {
+  ])('changes nothing when the rule %s is invalid', (rule, problem) => {
     const server = oneServer();
     set(server, 'on', '~own:*');
 
@@ -50,7 +50,7 @@ describe('[AC2] ACL SETUSER', () => {
     expect(rulesOf(server, 'app')).toBe('on ~own:* resetchannels -@all');
   });
 
-  test('takes no pattern beside every key or channel', () => {
+  test('rejects a pattern after allkeys or allchannels', () => {
     const server = oneServer();
 
     expect(set(server, 'allkeys', '~a')).toContain("Try 'resetkeys' to start with an empty list");
@@ -65,7 +65,7 @@ describe('[AC2] ACL SETUSER', () => {
 });
 
 describe('[AC3] rules in parentheses', () => {
-  test('are a selector, in one word or in several', () => {
+  test('form a selector, in one argument or several', () => {
     const server = oneServer();
 
     expect(set(server, '+get', '~a', '(+set ~b)', '(+del', '%R~c)')).toBe(
@@ -77,7 +77,7 @@ describe('[AC3] rules in parentheses', () => {
     );
   });
 
-  test('do not help each other', () => {
+  test('do not combine their permissions', () => {
     const server = oneServer();
     set(server, '+get', '~a', '(+set ~b)');
     const tried = (...words: string[]): unknown => server.command('ACL', 'DRYRUN', 'app', ...words);
@@ -89,7 +89,7 @@ describe('[AC3] rules in parentheses', () => {
   });
 });
 
-test('[AC4] passwords are kept as hashes, and nopass and passwords end each other', () => {
+test('[AC4] passwords are stored as hashes, and nopass and passwords clear each other', () => {
   const server = oneServer();
 
   expect(set(server, '>secret', '>secret')).toBe(`off #${SECRET} resetchannels -@all`);
@@ -98,7 +98,7 @@ test('[AC4] passwords are kept as hashes, and nopass and passwords end each othe
   expect(set(server, '<secret')).toBe('off resetchannels -@all');
 });
 
-test('[AC5] reset gives back the first state, with the channels of new selectors', () => {
+test('[AC5] reset restores the initial state, with the default channels of new selectors', () => {
   const server = oneServer();
   set(server, 'on', '>secret', '~*', '+@all', '(+get)');
 
@@ -120,7 +120,7 @@ describe('[AC6] commands are described', () => {
     expect(set(oneServer(), ...rules.split(' '))).toBe(`off resetchannels ${described}`);
   });
 
-  test('by rules that make the same user again', () => {
+  test('by rules that recreate the same user', () => {
     const server = oneServer();
     const described = set(server, '+@read', '+@connection', '-@slow', '+set', '+select|0', '-ping');
 
@@ -131,7 +131,7 @@ describe('[AC6] commands are described', () => {
   });
 });
 
-test('[AC7] a command may be allowed by its first word only, of which the log warns', () => {
+test('[AC7] a command can be allowed for one first argument, which logs a warning', () => {
   const server = oneServer();
 
   expect(set(server, '+select|0')).toBe('off resetchannels -@all +select|0');
@@ -143,7 +143,7 @@ test('[AC7] a command may be allowed by its first word only, of which the log wa
   );
 });
 
-test('ACL GETUSER tells a user in fields, with further selectors apart', () => {
+test('ACL GETUSER describes a user in fields and lists extra selectors separately', () => {
   const server = oneServer();
   set(server, 'on', '>secret', '~a', '%R~b', '&c', '+get', '(+set)');
 
@@ -166,7 +166,7 @@ test('ACL GETUSER tells a user in fields, with further selectors apart', () => {
   expect(server.command('ACL', 'GETUSER', 'nobody')).toBe(null);
 });
 
-test('ACL USERS and LIST go by names, CAT by categories, GENPASS draws as many bits as asked', () => {
+test('ACL USERS and LIST sort by name, CAT lists by category, and GENPASS generates the requested bits', () => {
   const server = oneServer();
   for (const name of ['zoe', 'al', 'ale']) server.command('ACL', 'SETUSER', name);
   const drawn = [server.command('ACL', 'GENPASS'), server.command('ACL', 'GENPASS')];

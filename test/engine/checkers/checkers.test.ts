@@ -37,7 +37,7 @@ test('a healthy world passes', () => {
   expect(judgeAlways(world)).toEqual([]);
 });
 
-describe('damage is noticed', () => {
+describe('corruption is detected', () => {
   test.each([
     ['in the middle', 7, 7],
     ['at the start, the very first included', 0, 5460],
@@ -60,7 +60,7 @@ describe('damage is noticed', () => {
     expect(found(world)).toContain('views');
   });
 
-  test('a suspicion that does not pass', () => {
+  test('a PFAIL flag that never clears', () => {
     const world = healthy();
     const column = world.servers[1]?.cluster?.myself ?? 0;
     world.bus.flags[column] = (world.bus.flags[column] as number) | NodeFlag.fail;
@@ -107,7 +107,7 @@ describe('damage is noticed', () => {
     expect(judgeAtRest(run.world).map(({ checker }) => checker)).toContain('losses');
   });
 
-  test('a ledger that says something else than the data', () => {
+  test('a ledger that contradicts the data', () => {
     const world = healthy();
     world.ledger.keys.set(1, KeyField.acked, 123_456);
 
@@ -159,7 +159,7 @@ function replicaIn(world: World): ServerState {
   return world.servers.find((server) => server?.isReplica) as ServerState;
 }
 
-test.each(Object.entries(DAMAGES))('damage of which one says "%s"', (words, damage) => {
+test.each(Object.entries(DAMAGES))('corruption reported as "%s"', (words, damage) => {
   const world = healthy();
   damage(world);
 
@@ -168,8 +168,8 @@ test.each(Object.entries(DAMAGES))('damage of which one says "%s"', (words, dama
   );
 });
 
-describe('states that Redis cannot leave either are named', () => {
-  test('a node without its files, before it was found failed', () => {
+describe('states from which Redis cannot recover either are identified', () => {
+  test('a node that restarted without its files before it was marked FAIL', () => {
     const run = runWorld({ topology: { replicasPerMaster: 0 } });
     run.run(4);
     run.give({ type: 'node.restart', node: 1, files: 'lost' });

@@ -25,7 +25,7 @@ test('a leader with a majority is fine, also by votes of a later epoch', () => {
   );
 });
 
-test('one without is not, unless nobody was asked', () => {
+test('a leader without a majority fails the check, unless the failover was forced', () => {
   const alone = events([3, vote(3)], [3, elected()]);
 
   expect(checkElections(alone, 3, false)).toMatchObject([
@@ -38,7 +38,7 @@ test('one without is not, unless nobody was asked', () => {
   ]);
 });
 
-test('two leaders in one epoch are one too many', () => {
+test('two leaders in one epoch fail the check', () => {
   const votes = [3, 4].flatMap((leader) => [3, 4].map((node) => [node, vote(leader)] as const));
   const both = events(...votes, [3, elected()], [4, elected()]);
 
@@ -47,7 +47,7 @@ test('two leaders in one epoch are one too many', () => {
   ]);
 });
 
-test('one who counts votes of a later epoch leads in that one', () => {
+test('a leader that counts votes of a later epoch leads in that epoch', () => {
   const first = [
     [3, vote(3)],
     [4, vote(3)],

@@ -11,11 +11,11 @@ function watched(): World {
   return world;
 }
 
-test('Sentinels that agree on a master whom all others follow are at rest', () => {
+test('the check passes when Sentinels agree on a master that all replicas follow', () => {
   expect(checkSentinels(watched())).toEqual([]);
 });
 
-test('a replica that follows nobody is found', () => {
+test('a replica without a master is detected', () => {
   const world = watched();
   const replica = world.servers[1];
   if (replica) replica.replication.masterHost = null;
@@ -25,7 +25,7 @@ test('a replica that follows nobody is found', () => {
   ]);
 });
 
-test('Sentinels that send clients to different nodes are found', () => {
+test('Sentinels that send clients to different nodes are detected', () => {
   const world = watched();
   const master = world.servers[3]?.sentinel?.masters[0];
   if (master !== undefined) master.port = 7_001;

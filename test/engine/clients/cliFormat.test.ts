@@ -13,7 +13,7 @@ describe('scalars', () => {
     expect(text('')).toBe('""');
   });
 
-  test('numbers, nil, status and errors say what they are', () => {
+  test('integers, nil, simple strings and errors are labelled with their type', () => {
     expect(text(2)).toBe('(integer) 2');
     expect(text(null)).toBe('(nil)');
     expect(text({ nullArray: true })).toBe('(nil)');
@@ -48,7 +48,7 @@ describe('aggregates', () => {
     );
   });
 
-  test('what CLIENT REPLY left of a transaction is numbered as far as it came', () => {
+  test('a transaction reply truncated by CLIENT REPLY is numbered as far as it goes', () => {
     const several = [{ arrayHead: 3 }, { simple: 'OK' }, 'x'];
     expect(text({ several })).toBe('1) OK\n2) "x"');
   });

@@ -77,12 +77,12 @@ describe('a master fails, and clients behave like', () => {
     expect(gapOf('go-redis', 1, FREEZE)).toBeCloseTo(10, 0);
   });
 
-  test('none of them: a frozen master is given up after a second, and its successor found', () => {
+  test('the default client: it abandons a frozen master after a second and finds the new one', () => {
     expect(gapOf(undefined, 1, FREEZE)).toBeLessThan(6);
   });
 });
 
-test('a time-out of their own lets clients of any library leave a frozen master', () => {
+test('a command timeout lets clients of any library leave a frozen master', () => {
   const [run, moments] = ackedBy({ library: 'ioredis', timeoutMs: 1_000 }, 1);
   run.run(5);
   run.give({ type: 'node.pause', node: 0 });
@@ -91,7 +91,7 @@ test('a time-out of their own lets clients of any library leave a frozen master'
   expect(moments.at(-1)).toBeGreaterThan(12.5);
 });
 
-test('with WAIT a write counts once a replica has it: alone, a master gets none acknowledged', () => {
+test('with WAIT a write counts only once a replica has it, so an isolated master acknowledges none', () => {
   const [run, moments] = ackedBy({ waitMs: 100 }, 1);
   run.run(5);
   const before = moments.length;
@@ -104,7 +104,7 @@ test('with WAIT a write counts once a replica has it: alone, a master gets none 
   expect(summarizeClients(run.world).failedWrites).toBeGreaterThan(20);
 });
 
-test('one server is not left: a library dials it again until it is back', () => {
+test('a library keeps reconnecting to a single server until it is back', () => {
   const tiny = tinyWorld(1);
   const workload = { clients: 1, ratePerSecond: 200, readPercent: 0, library: 'ioredis' } as const;
   setWorkload(tiny.world, cleanWorkload(workload));

@@ -98,7 +98,7 @@ test('commands typed while one is unanswered wait for it', () => {
   expect(world.trace.replies.map(({ reply }) => reply.text)).toEqual(['OK', '"a"', 'OK', '"b"']);
 });
 
-test('bytes that are no UTF-8 stay what they are', () => {
+test('bytes that are not valid UTF-8 are preserved', () => {
   expect(decodeUtf8('caf\xc3\xa9 \xe4\xb8\xad \xf0\x9f\x98\x80')).toBe('café 中 😀');
   expect(decodeUtf8('\xff\xc3(\xe4\xb8')).toBe('\xff\xc3(\xe4\xb8');
 });
@@ -132,7 +132,7 @@ test('SUBSCRIBE and MONITOR print what comes until the next command, which a new
   ]);
 });
 
-test('Ctrl-C ends what a console waits for, and what was typed behind it', () => {
+test("Ctrl-C cancels a console's pending command and the commands queued after it", () => {
   const c = healthyCluster({ masters: 1, replicasPerMaster: 0 });
   const say = (console: number, line: string): string | undefined => {
     c.input({ type: 'console.command', console, node: 0, argv: line.split(' '), follow: false });
@@ -150,7 +150,7 @@ test('Ctrl-C ends what a console waits for, and what was typed behind it', () =>
   expect(say(1, 'EXISTS never')).toBe('(integer) 0');
 });
 
-test('a listening console is told at once that its node died', () => {
+test('a subscribed console is notified immediately when its node is killed', () => {
   const c = strangers(1);
   c.node('A').ask('SUBSCRIBE', 'a');
   c.run(20);

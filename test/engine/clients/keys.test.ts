@@ -10,7 +10,7 @@ import {
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
 import { commandBytes } from '../../../src/engine/server/Command.ts';
 
-test('a value has its length and names its write, however the lengths alternate', () => {
+test('a value has the requested length and identifies its write, even when lengths alternate', () => {
   for (const write of [0, 1, 46_655, 46_656, 1_234_567, 36 ** 6 - 1])
     for (const bytes of [6, 7, 16, 64, 16, 5000]) {
       const value = valueOf(write, bytes);
@@ -24,7 +24,7 @@ test('a short value keeps the end of the number', () => {
   expect(valueOf(1_234_567, 0)).toBe('');
 });
 
-test('a value found at a key names its write, whether it was made last for that key or not', () => {
+test('a stored value identifies its write, whether or not it was the last one generated for its key', () => {
   const texts = [1, 2, 36 ** 6 + 3].map((write) => setCommand(7, write, 64).argv[2] as string);
   expect(texts.map((text) => writeIn(7, text))).toEqual([1, 2, 3]);
   expect(texts.map((text) => writeIn(8, text))).toEqual([1, 2, 3]);
@@ -32,7 +32,7 @@ test('a value found at a key names its write, whether it was made last for that 
   expect(writeIn(7, '')).toBe(-1);
 });
 
-test('a command makes the same words each time it is asked, and knows their bytes without', () => {
+test('a command builds the same arguments every time, and knows their size without building them', () => {
   for (const key of [0, 9, 10, 99_999, 100_000, 131_072, 9_999_999])
     for (const bytes of [0, 3, 64, 5000]) {
       const command = setCommand(key, 77, bytes);

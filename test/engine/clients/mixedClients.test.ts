@@ -25,7 +25,7 @@ test('a key of a slot is in that slot', () => {
 test.each([
   ['slot', 50],
   ['all', 1],
-] as const)('whose map is wrong and renews %s meets %i MOVED', (refresh, moved) => {
+] as const)('a client with a stale slot map that refreshes %s gets %i MOVED', (refresh, moved) => {
   const made = healthyCluster();
   const wrong = Array.from({ length: 16_384 }, () => 1);
   startMixedClients(made.world, { ...OPTIONS, refresh }, wrong);

@@ -7,8 +7,8 @@ function command(...words: string[]): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-describe('bytes of a program outside', () => {
-  test('are answered in RESP, inline words too', () => {
+describe('bytes from an external client', () => {
+  test('are answered in RESP, including inline commands', () => {
     const program = new LiveBench().connect();
 
     expect(program.ask(PING)).toBe('+PONG\r\n');
@@ -46,14 +46,14 @@ describe('bytes of a program outside', () => {
     expect(program.received === `$8000000\r\n${value}\r\n`).toBe(true);
   });
 
-  test('each reply is in the version spoken when it was made', () => {
+  test('each reply uses the protocol version that was active when it was created', () => {
     const program = new LiveBench().connect();
     const answer = program.ask('HGETALL none\r\nHELLO 3\r\nHGETALL none\r\nGET none\r\n');
 
     expect(answer).toMatch(/^\*0\r\n%7\r\n\$6\r\nserver[^]*modules\r\n\*0\r\n%0\r\n_\r\n$/);
   });
 
-  test('are handled in the order in which programs sent them, whoever did', () => {
+  test('are processed in the order in which they were sent, across clients', () => {
     const bench = new LiveBench();
     const programs = Array.from({ length: 20 }, () => bench.connect());
     bench.run(1);
@@ -65,7 +65,7 @@ describe('bytes of a program outside', () => {
     expect(order.match(/(?<=\n)\d+/g)).toEqual(programs.map((_, index) => String(index)));
   });
 
-  test('that are no RESP get an error and the end; others are not disturbed', () => {
+  test('that are not RESP cause an error and a disconnect, without affecting other clients', () => {
     const bench = new LiveBench();
     const [bad, good] = [bench.connect(), bench.connect()];
 
@@ -76,7 +76,7 @@ describe('bytes of a program outside', () => {
     expect(good.ask(PING)).toBe('+PONG\r\n');
   });
 
-  test('behind a login are read as an authenticated client sends them', () => {
+  test('after AUTH are parsed with the limits of an authenticated client', () => {
     const bench = new LiveBench({ config: { requirepass: 'x' } });
     const eleven = command('DEL', ...'a b c d e f g h i j'.split(' '));
 
@@ -86,7 +86,7 @@ describe('bytes of a program outside', () => {
     expect(bench.connect().ask(command('AUTH', 'x') + eleven)).toBe('+OK\r\n:0\r\n');
   });
 
-  test('of a browser end the connection without an answer', () => {
+  test('that look like HTTP close the connection without a reply', () => {
     const bench = new LiveBench();
     const program = bench.connect();
 
@@ -105,7 +105,7 @@ describe('bytes of a program outside', () => {
   });
 });
 
-describe('the connection of a program outside', () => {
+describe('the connection of an external client', () => {
   test('is shown with the address it comes from, its unread bytes counted', () => {
     const bench = new LiveBench();
     const program = bench.connect();
@@ -117,7 +117,7 @@ describe('the connection of a program outside', () => {
     expect(list).toMatch(/addr=127.0.0.1:50002 .* qbuf=3 /);
   });
 
-  test('that has sent its last byte still gets its answers, then the end', () => {
+  test('that is half-closed still gets its replies before it closes', () => {
     const bench = new LiveBench();
     const program = bench.connect();
     program.send(PING).close('end');
@@ -127,7 +127,7 @@ describe('the connection of a program outside', () => {
     expect(program.ended).toBe('end');
   });
 
-  test('is forgotten when the program is gone', () => {
+  test('is freed when the client is gone', () => {
     const bench = new LiveBench();
     const [first, second] = [bench.connect(), bench.connect()];
     first.ask(PING);
@@ -137,7 +137,7 @@ describe('the connection of a program outside', () => {
     expect(second.ask('CLIENT LIST\r\n').match(/id=/g)).toHaveLength(1);
   });
 
-  test('to a dead node is refused, to a killed one ends', () => {
+  test('is refused by a stopped node, and closes when its node is killed', () => {
     const bench = new LiveBench();
     const program = bench.connect();
     program.ask(PING);
@@ -149,7 +149,7 @@ describe('the connection of a program outside', () => {
     expect(late.ended).toBe('refused');
   });
 
-  test('to a paused node is taken and waits', () => {
+  test('to a paused node is accepted and waits', () => {
     const bench = new LiveBench();
     bench.give({ type: 'node.pause', node: 0 });
     const program = bench.connect();
@@ -163,7 +163,7 @@ describe('the connection of a program outside', () => {
     expect(program.received).toBe('+PONG\r\n');
   });
 
-  test('over maxclients is told so and closed', () => {
+  test('over maxclients gets an error and is closed', () => {
     const bench = new LiveBench({ config: { maxclients: '1' } });
     bench.connect().ask(PING);
     const second = bench.connect();
@@ -173,7 +173,7 @@ describe('the connection of a program outside', () => {
     expect(second.ended).not.toBeNull();
   });
 
-  test('cut off with the clients hears nothing until the cut heals', () => {
+  test('receives nothing during a partition that includes clients, until it heals', () => {
     const bench = new LiveBench({ mode: 'cluster', masters: 3 });
     const program = bench.connect();
     program.ask(PING);
@@ -191,7 +191,7 @@ describe('the connection of a program outside', () => {
 describe('a slow reader', () => {
   const VALUE = 'x'.repeat(1_000_000);
 
-  test('leaves its answers in the socket, then with the server, and gets them all later', () => {
+  test('fills the socket buffer, then the output buffer, and later gets all replies', () => {
     const bench = new LiveBench();
     const program = bench.connect();
     program.send(command('SET', 'a', VALUE));
@@ -228,7 +228,7 @@ describe('a slow reader', () => {
     expect(bench.connect().ask(PING)).toBe('+PONG\r\n');
   });
 
-  test('counts as the memory that it takes, pieces and records', () => {
+  test('is accounted with the memory of its reply blocks and their overhead', () => {
     const bench = new LiveBench({ config: { 'enable-debug-command': 'yes' } });
     const program = bench.connect();
     program.ask(command('DEBUG', 'POPULATE', '870', 'k'.repeat(100)));
@@ -242,7 +242,7 @@ describe('a slow reader', () => {
   });
 });
 
-test('a server that does not read makes the program wait', () => {
+test('a server that does not read applies backpressure to the client', () => {
   const bench = new LiveBench();
   const program = bench.connect();
   program.ask(PING);
@@ -260,7 +260,7 @@ test('a server that does not read makes the program wait', () => {
   expect(program.received).toBe('+OK\r\n'.repeat(100));
 });
 
-test('what programs sent is recorded, redirections and their repetition once', () => {
+test('external commands are recorded, and a redirected command and its retry are recorded once', () => {
   const bench = new LiveBench({ mode: 'cluster', masters: 3 });
   bench.connect(0).ask(command('SET', 'foo', '1'));
   bench.connect(2).ask(command('SET', 'foo', '1'));

@@ -53,8 +53,8 @@ function streamOf(text: string): string {
   return text.slice(text.indexOf(header) + header.length + Number(length));
 }
 
-describe('what a program that replicates is sent', () => {
-  test('[RP47] is as long as it counts on the wire, whatever is written', () => {
+describe('the data sent to an external replica', () => {
+  test('[RP47] has the length that is accounted on the wire, whatever is written', () => {
     const words = fc.array(binary, { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(fc.array(words, { maxLength: 30 }), (values) => {
@@ -80,27 +80,30 @@ describe('what a program that replicates is sent', () => {
   test.each([
     ['to disk', 'SYNC', /^\$\d+\r\n/],
     ['to sockets', 'REPLCONF capa eof;SYNC', /^\+OK\r\n\$EOF:([0-9a-f]{40})\r\n/],
-  ])('a large dataset saved %s comes in parts, and is the file', (_how, commands, header) => {
-    const s = new Servers({ count: 1 });
-    for (let i = 0; i < 40; i++) s.ask(0, `SET key:${i} ${i}${NOISE}`);
-    const replica = attach(s, ...commands.split(';'));
-    const ended = (): boolean =>
-      replica.payloads.some(({ payload }) => {
-        const part = partOf(payload);
-        return part !== undefined && isLastPart(part);
-      });
-    s.until(ended, 5_000);
-    const parts = replica.payloads.flatMap(({ payload }) => partOf(payload) ?? []);
-    const text = received(replica).replaceAll(/^\n+/g, '');
-    const [found = '', mark = ''] = header.exec(text) ?? [];
-    const file = [...rdbFilePieces((parts[0] as BulkPart).shared.shared)].join('');
+  ])(
+    'a large dataset saved %s arrives in parts and equals the RDB file',
+    (_how, commands, header) => {
+      const s = new Servers({ count: 1 });
+      for (let i = 0; i < 40; i++) s.ask(0, `SET key:${i} ${i}${NOISE}`);
+      const replica = attach(s, ...commands.split(';'));
+      const ended = (): boolean =>
+        replica.payloads.some(({ payload }) => {
+          const part = partOf(payload);
+          return part !== undefined && isLastPart(part);
+        });
+      s.until(ended, 5_000);
+      const parts = replica.payloads.flatMap(({ payload }) => partOf(payload) ?? []);
+      const text = received(replica).replaceAll(/^\n+/g, '');
+      const [found = '', mark = ''] = header.exec(text) ?? [];
+      const file = [...rdbFilePieces((parts[0] as BulkPart).shared.shared)].join('');
 
-    expect(parts.length).toBeGreaterThan(20);
-    expect(found).not.toBe('');
-    expect(text.slice(found.length) === file + mark).toBe(true);
-  });
+      expect(parts.length).toBeGreaterThan(20);
+      expect(found).not.toBe('');
+      expect(text.slice(found.length) === file + mark).toBe(true);
+    },
+  );
 
-  test('a part is the same whoever reads it, also without those before it', () => {
+  test('a part is the same for every reader, even without the preceding parts', () => {
     const s = new Servers({ count: 1 });
     for (let i = 0; i < 40; i++) s.ask(0, `SET key:${i} ${i}${NOISE}`);
     const replica = attach(s, 'SYNC');
@@ -112,7 +115,7 @@ describe('what a program that replicates is sent', () => {
       expect(outsideBytes(payloads[at]?.payload, {}).join('') === inTurn[at]).toBe(true);
   });
 
-  test('who continues amid a command gets the rest of it', () => {
+  test('a partial resync in the middle of a command gets the rest of that command', () => {
     const s = new Servers({ count: 1 });
     const first = attach(s, 'PSYNC ? -1');
     s.until(() => s.server(0).replication.replicas[0]?.replica?.state === 'online', 5_000);

@@ -60,8 +60,8 @@ const info = (program: OutsideProgram): string => program.ask(resp('INFO', 'repl
 const isWhole = (file: string): boolean =>
   file.startsWith('REDIS0010') && crc64(file.slice(0, -8)) === file.slice(-8);
 
-describe('a program that replicates a node', () => {
-  test('gets +FULLRESYNC, the dataset up to a mark, and the stream after its acknowledgement', () => {
+describe('an external replica', () => {
+  test('gets +FULLRESYNC, the dataset up to the EOF mark, and the stream after its ACK', () => {
     const bench = start();
     const [writer, replica] = [bench.connect(), bench.connect()];
     writer.ask(resp('SET', 'a', 'before'));
@@ -93,7 +93,7 @@ describe('a program that replicates a node', () => {
     );
   });
 
-  test('hears a newline a second until its save is begun', () => {
+  test('receives a newline every second until the save starts', () => {
     const bench = start({ 'repl-diskless-sync-delay': '5' });
     const replica = bench.connect();
     const { head } = synchronise(bench, replica, CAPABLE, PSYNC);
@@ -101,7 +101,7 @@ describe('a program that replicates a node', () => {
     expect(head).toMatch(/^\+OK\r\n\n{4,6}\+FULLRESYNC /);
   });
 
-  test('[RP48] stands in INFO and ROLE with its address, state and offset; WAIT counts it', () => {
+  test('[RP48] appears in INFO and ROLE with its address, state and offset, and WAIT counts it', () => {
     const bench = start();
     const [writer, replica] = [bench.connect(), bench.connect()];
     synchronise(bench, replica, CAPABLE, PSYNC);
@@ -129,7 +129,7 @@ describe('a program that replicates a node', () => {
     );
   });
 
-  test('continues where it was cut off, by id and offset', () => {
+  test('resumes after a disconnect by replication ID and offset', () => {
     const bench = start();
     const [writer, replica] = [bench.connect(), bench.connect()];
     const { head } = synchronise(bench, replica, CAPABLE, PSYNC);
@@ -150,7 +150,7 @@ describe('a program that replicates a node', () => {
     expect(far.head).toContain('+FULLRESYNC');
   });
 
-  test('[RP49] that only wants the dataset is let go when it has it, and is no replica to INFO', () => {
+  test('[RP49] that wants only the RDB is disconnected after it, and is not listed in INFO', () => {
     const bench = start();
     const [writer, reader] = [bench.connect(), bench.connect()];
     writer.ask(resp('SET', 'a', 'x'));
@@ -180,7 +180,7 @@ describe('a program that replicates a node', () => {
     expect(writer.ask(resp('INFO', 'persistence'))).toContain('rdb_saves:0');
   });
 
-  test('[RP50] is sent away when it makes the node answer or touches keys', () => {
+  test('[RP50] is disconnected when its command produces a reply or accesses keys', () => {
     const bench = start();
     const unknown = "unknown command 'NONSENSE', with args beginning with: ";
     const answered = [
@@ -211,7 +211,7 @@ describe('a program that replicates a node', () => {
     }
   });
 
-  test('[RP50] that is answered nothing may stay, whatever it tries', () => {
+  test('[RP50] stays connected as long as its commands produce no reply', () => {
     const bench = start();
     const replica = bench.connect();
     synchronise(bench, replica, CAPABLE, PSYNC);
@@ -222,7 +222,7 @@ describe('a program that replicates a node', () => {
     expect(bench.connect().ask(resp('INFO', 'stats'))).toContain('unexpected_error_replies:1\r\n');
   });
 
-  test('[RP51] shows by empty lines that it lives', () => {
+  test('[RP51] stays alive by sending newlines', () => {
     const bench = start({ 'repl-timeout': '3', 'repl-diskless-sync': 'no' });
     const [quiet, alive] = [bench.connect(), bench.connect()];
     for (const replica of [quiet, alive]) synchronise(bench, replica, CAPABLE, PSYNC);
@@ -235,7 +235,7 @@ describe('a program that replicates a node', () => {
     expect(alive.ended).toBeNull();
   });
 
-  test('that does not read is dropped at its output limit; what it got before is whole', () => {
+  test('that does not read is dropped at its output limit, and the earlier data is intact', () => {
     const bench = start({
       'client-output-buffer-limit': 'slave 2000000 0 0',
       'repl-diskless-sync': 'no',
@@ -255,7 +255,7 @@ describe('a program that replicates a node', () => {
     expect(replica.ended).not.toBeNull();
   });
 
-  test('that is over its limit gets nothing of what brought it there', () => {
+  test('that exceeds its limit receives none of the data that exceeded it', () => {
     const bench = start({
       'client-output-buffer-limit': 'slave 32768 0 0',
       'repl-backlog-size': '16384',
@@ -277,7 +277,7 @@ describe('a program that replicates a node', () => {
     expect(again.ask(resp('PSYNC', id, String(Number(offset) + 1)))).toMatch(/FULLRESYNC/);
   });
 
-  test('that does not read takes memory, for which no key is evicted', () => {
+  test('that does not read uses memory without causing evictions', () => {
     const bench = start({ 'maxmemory-policy': 'allkeys-random' });
     const [writer, replica] = [bench.connect(), bench.connect()];
     synchronise(bench, replica, CAPABLE, PSYNC);
@@ -307,7 +307,7 @@ describe('a program that replicates a node', () => {
     expect(writer.ask(resp('INFO', 'stats'))).toContain('evicted_keys:0');
   });
 
-  test.each(['yes', 'no'])('that does not read holds its dataset up, diskless %s', (diskless) => {
+  test.each(['yes', 'no'])('that does not read stalls its full sync, diskless %s', (diskless) => {
     const bench = start({ rdbcompression: 'no', 'repl-diskless-sync': diskless });
     const [writer, replica] = [bench.connect(), bench.connect()];
     for (let i = 0; i < 12; i++) {
@@ -328,7 +328,7 @@ describe('a program that replicates a node', () => {
     expect(isWhole(file)).toBe(true);
   });
 
-  test('must log in where a password is asked for', () => {
+  test('must authenticate if a password is required', () => {
     const bench = start({ requirepass: 'secret' });
     const replica = bench.connect();
     for (const words of [CAPABLE, PSYNC, ['SYNC']])
@@ -339,7 +339,7 @@ describe('a program that replicates a node', () => {
   });
 });
 
-test('SYNC is refused while answers are still to be written', () => {
+test('SYNC is rejected while replies are pending', () => {
   const program = start().connect();
 
   expect(program.ask(resp('ECHO', 'a') + resp('SYNC'))).toBe(
@@ -347,7 +347,7 @@ test('SYNC is refused while answers are still to be written', () => {
   );
 });
 
-test('worlds that are given the same write the same bytes, marks included', () => {
+test('worlds with the same inputs write the same bytes, including EOF marks', () => {
   const [first, second] = [1, 2].map(() => {
     const bench = start();
     const [writer, replica] = [bench.connect(), bench.connect()];

@@ -80,7 +80,7 @@ test('servers outside cluster mode serve at once', () => {
   expect(run.world.clients.metrics.ok).toBeGreaterThan(1);
 });
 
-test.each([1, 2, 3])('who asked a replica first finds its master, seed %i', (seed) => {
+test.each([1, 2, 3])('a client that first reaches a replica finds its master, seed %i', (seed) => {
   const run = runWorld({
     seed,
     config: { 'cluster-enabled': 'no' },
@@ -92,7 +92,7 @@ test.each([1, 2, 3])('who asked a replica first finds its master, seed %i', (see
   expect(run.world.clients.metrics.ok).toBe(40);
 });
 
-test('where clients have been served before, a replay begins at once, whatever is broken now', () => {
+test('a replay starts immediately if clients have been served before, even during an outage', () => {
   const run = runWorld({ workload: { clients: 1 } });
   run.run(5);
   for (const node of [0, 3]) run.give({ type: 'node.kill', node });
@@ -119,7 +119,7 @@ test('a dead master does not keep the others from serving', () => {
   expect(run.world.clients.metrics.ok).toBeGreaterThan(15);
 });
 
-test('where nobody owns a slot a replay waits', () => {
+test('a replay waits while no slot is assigned', () => {
   const topology = { masters: 0, replicasPerMaster: 0, emptyNodes: 3, start: 'strangers' } as const;
   const run = runWorld({ topology, workload: { clients: 0, replay: SPREAD } });
   run.run(20);
@@ -186,7 +186,7 @@ test('after a restart of the server a connection goes back to its database', () 
   expect(keysOf(run, 0)[5]).toHaveProperty('k19');
 });
 
-test('a Cluster has database 0 alone: all keys go there, and nothing is refused', () => {
+test('in Cluster mode all keys go to database 0 and nothing is rejected', () => {
   const replay = DATABASES.filter(({ argv }) => argv[0] !== 'SELECT');
   const run = runWorld({ workload: { clients: 0, replay } });
   run.run(8);

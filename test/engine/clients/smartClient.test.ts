@@ -6,7 +6,7 @@ import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import { setWorkload } from '../../../src/engine/clients/Workload.ts';
 import { killServer, pauseServer } from '../../../src/engine/server/process.ts';
 
-test('a standalone server is found out and serves every key', () => {
+test('a standalone server is detected and serves every key', () => {
   const tiny = tinyWorld(1);
   setWorkload(tiny.world, cleanWorkload({ clients: 4, ratePerSecond: 1000, keySpace: 50 }));
   tiny.run(3000);
@@ -77,7 +77,7 @@ test('TRYAGAIN waits about 100 ms between tries and gives up after sixteen', () 
   expect(sent).toHaveLength(16);
 });
 
-test('two nodes that point at each other do not make a storm', () => {
+test('two nodes that redirect to each other do not cause a retry storm', () => {
   const tiny = tinyWorld(2);
   splitSlots(tiny, 1);
   tiny.redirect = (node) => ({ error: `MOVED 1 10.0.0.${node === 0 ? 2 : 1}:7000` });
@@ -102,7 +102,7 @@ test('a write in flight on a connection that broke is not sent again; a refused 
   expect(world.clients.metrics.errors).toBeGreaterThan(0);
 });
 
-test('a silent node costs a time-out of one second, and its clients go on', () => {
+test('an unresponsive node costs a one-second timeout, and then its clients continue', () => {
   const tiny = tinyWorld(2);
   splitSlots(tiny, 2);
   const { world } = tiny;
@@ -137,7 +137,7 @@ test('reads go to replicas on READONLY connections when asked to', () => {
   expect(tiny.seen.some(([node, words]) => node === 0 && words.startsWith('GET'))).toBe(false);
 });
 
-test('reads go to replicas as soon as that is wanted, and to those that come later', () => {
+test('reads move to replicas as soon as that is enabled, including replicas added later', () => {
   const tiny = tinyWorld(3);
   splitSlots(tiny, 1);
   const master = ['10.0.0.1', 7000, 'a', []];

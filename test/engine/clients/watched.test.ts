@@ -34,8 +34,8 @@ function late(workload: Partial<WorkloadSetup>, happen: (run: WatchedRun) => voi
   return run.give({ type: 'workload.set', workload: loadOf(workload) });
 }
 
-describe('the way to the master', () => {
-  test('a Sentinel tells it, and another one after a failover', () => {
+describe('master discovery', () => {
+  test('a Sentinel returns the master, and the new master after a failover', () => {
     const run = watched().to(8_000);
     expect(run.summary.clients.masters).toEqual([
       { name: 'mymaster', node: MASTER, toldBy: 3, isSearching: false },
@@ -46,19 +46,19 @@ describe('the way to the master', () => {
     expect(SENTINELS).toContain(master?.toldBy);
   });
 
-  test('while it is looked for, that is told', () => {
+  test('is reported while it is in progress', () => {
     const run = watched({ library: 'ioredis' }).to(8_000).kill(MASTER).to(9_500);
 
     expect(run.summary.clients.masters[0]?.isSearching).toBe(true);
   });
 
-  test('no Sentinels, no such way', () => {
+  test('is not reported without Sentinels', () => {
     const run = new WatchedRun({ workload: loadOf({}) }).to(3_000);
 
     expect(run.summary.clients.masters).toEqual([]);
   });
 
-  test('a recording that is played follows the master, too', () => {
+  test('also applies to replayed traffic', () => {
     const at = [6, 20].map((second) => second * 1_000_000);
     const replay = at.map((atUs) => ({ atUs, client: 0, argv: ['SET', 'k', String(atUs)] }));
     const run = watched({ clients: 1, ratePerSecond: 1, replay }).to(10_000).kill(MASTER);
@@ -70,8 +70,8 @@ describe('the way to the master', () => {
   });
 });
 
-describe('an address that is written down', () => {
-  test('is dialled for ever, and written to when the old master is back', () => {
+describe('a fixed address', () => {
+  test('is retried forever, and written to when the old master returns', () => {
     const run = watched({ fixedAddress: true }).to(8_000);
     const { ok } = run.kill(MASTER).to(20_000).summary.clients;
     run.give({ type: 'node.restart', node: MASTER, files: 'kept' }).to(24_000);
@@ -88,7 +88,7 @@ describe('an address that is written down', () => {
     expect(run.to(55_000).summary.clients.ok).toBe(clients.ok);
   });
 
-  test('can be given up on the way, and taken again', () => {
+  test('can be turned off and on again during a run', () => {
     const run = watched({ fixedAddress: true }).to(8_000).kill(MASTER).to(15_000);
     run.give({ type: 'workload.set', workload: loadOf({}) }).to(17_000);
     expect(run.summary.clients.masters[0]?.node).not.toBe(MASTER);
@@ -98,7 +98,7 @@ describe('an address that is written down', () => {
     expect(run.summary.clients).toMatchObject({ okPerSecond: 0, hasFixedAddress: true });
   });
 
-  test('in a cluster, is that of one node, whose redirections nobody follows', () => {
+  test('in a cluster reaches one node, whose redirects are not followed', () => {
     const run = new WatchedRun({ workload: loadOf({ fixedAddress: true }) }).to(4_000);
     const before = run.summary.clients;
     const { ok, moved, failedWrites } = run.to(9_000).summary.clients;
@@ -109,7 +109,7 @@ describe('an address that is written down', () => {
   });
 });
 
-describe('behind Sentinels that watch three masters', () => {
+describe('with Sentinels that monitor three masters', () => {
   const MASTERS = 3;
   const sentinels = { count: 3, quorum: 2, downAfterMs: 2_000, knowReplicas: true } as const;
 
@@ -124,7 +124,7 @@ describe('behind Sentinels that watch three masters', () => {
   const dataOf = (run: WatchedRun, node: number): Database =>
     run.world.servers[node]?.keyspace.databases[0] as Database;
 
-  test('each client names one of them, and all are written to alike', () => {
+  test('each client uses one master, and the writes are spread evenly', () => {
     const run = several().to(12_000);
     const { masters, okPerSecond, shardOk } = run.summary.clients;
     const sizes = [0, 1, 2].map((node) => dataOf(run, node).size);
@@ -140,7 +140,7 @@ describe('behind Sentinels that watch three masters', () => {
   });
 
   test.each([undefined, 'ioredis', 'node-redis', 'redis-py-4', 'redis-py-8', 'go-redis'] as const)(
-    'one dies: clients of the others notice nothing, %s',
+    'when one fails, clients of the others are unaffected, %s',
     (library) => {
       const run = several({ readPercent: 0, ...(library !== undefined && { library }) }).to(8_000);
       const before = run.summary.clients.ok;
@@ -157,7 +157,7 @@ describe('behind Sentinels that watch three masters', () => {
     },
   );
 
-  test('losses are those of the shard whose master was cut off', () => {
+  test('only the shard with the partitioned master loses writes', () => {
     const run = several({ readPercent: 0 }).to(8_000);
     const others = [0, 2, 3, 4, 5, 6, 7, 8];
     run.give({ type: 'link.cut', from: [1], to: others, ways: 'both', clients: false });
@@ -168,7 +168,7 @@ describe('behind Sentinels that watch three masters', () => {
     expect(new Set(lost.map(({ facts }) => facts.shard))).toEqual(new Set([1]));
   });
 
-  test('addresses that are written down are one for each client, too', () => {
+  test('each client has its own fixed address', () => {
     const run = several({ fixedAddress: true }).to(8_000).kill(0).to(12_000);
 
     expect(run.summary.clients.shardOk).toEqual([0, 1, 1]);
@@ -179,20 +179,20 @@ describe('behind Sentinels that watch three masters', () => {
     expect(run.to(16_000).summary.clients.okPerSecond).toBeGreaterThan(100);
   });
 
-  test('fewer clients than masters leave some without any', () => {
+  test('with fewer clients than masters, some masters get no traffic', () => {
     const run = several({ clients: 2 }).to(8_000);
 
     expect(run.summary.clients.masters).toHaveLength(2);
     expect(dataOf(run, 2).size).toBe(0);
   });
 
-  test('a key space too small to be shared out still gives each a key', () => {
+  test('a key space too small to divide still gives each master a key', () => {
     const run = several({ keySpace: 1, readPercent: 0 }).to(8_000);
 
     expect([0, 1, 2].map((node) => dataOf(run, node).size)).toEqual([1, 1, 1]);
   });
 
-  test('a recording stays with the first, whatever its keys', () => {
+  test('replayed traffic goes to the first master, whatever its keys', () => {
     const replay = ['a', 'b', 'c', 'd'].map((key, client) => ({
       atUs: 0,
       client,
@@ -251,9 +251,9 @@ describe('new clients whose first Sentinel', () => {
   );
 });
 
-describe('all Sentinels die, the master is well', () => {
+describe('all Sentinels fail while the master is healthy', () => {
   test.each(['ioredis', 'redis-py-4', 'redis-py-8', 'go-redis', undefined] as const)(
-    '%s goes on',
+    '%s continues',
     (library) => {
       const run = watched(library === undefined ? {} : { library }).to(8_000);
       const { ok } = run.summary.clients;
@@ -264,7 +264,7 @@ describe('all Sentinels die, the master is well', () => {
   );
 
   // Measured: 17.8 s.
-  test('node-redis stops for some 17 s, fails what waited, and goes on', () => {
+  test('node-redis stalls for about 17 s, fails its queued commands and continues', () => {
     const run = watched({ library: 'node-redis' }).to(8_000);
     for (const sentinel of SENTINELS) run.kill(sentinel);
     const { ok } = run.to(8_100).summary.clients;

@@ -56,7 +56,7 @@ test('counts are those of a list of reports for each node', () => {
   fc.assert(agree, { seed: 1, numRuns: 100 });
 });
 
-test('140 nodes that lose a master live as with lists, and do not trace single reports', () => {
+test('140 nodes that lose a master behave as with report lists, and do not trace single reports', () => {
   const worlds = [false, true].map((hasLists) => {
     const world = settledWorld({ masters: 70, timeoutMs: 4_000 });
     // A node that already stores failure reports in lists keeps using lists.

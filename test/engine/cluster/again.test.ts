@@ -41,7 +41,7 @@ describe('a second time', () => {
     },
   );
 
-  test('[FO5] who was elected once asks for votes the next time, too', () => {
+  test('[FO5] a replica that was elected once requests votes again the next time', () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
     c.run(2_000);
     const winners: string[] = [];
@@ -59,7 +59,7 @@ describe('a second time', () => {
     expect(c.trace('failover.voted')).toHaveLength(6);
   });
 
-  test('[FO5] who gave its place back without a restart asks anew, too', () => {
+  test('[FO5] a master that was demoted without a restart requests votes again', () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
     c.run(2_000);
     for (const name of ['A/1', 'A', 'A/1']) {
@@ -74,7 +74,7 @@ describe('a second time', () => {
     expect(c.trace('failover.won').map(({ facts }) => facts['votes'])).toEqual([2, 2, 2]);
   });
 
-  test('[MF4] ordered again after it was given up, a failover by hand succeeds, and leaves nobody waiting', () => {
+  test('[MF4] a manual failover that is retried after a timeout succeeds and leaves no client paused', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
     c.run(2_000);
     const [master, replica] = [c.node('A'), c.node('A/1')];
@@ -100,7 +100,7 @@ describe('a second time', () => {
     expect([master.cluster.manual.endMs, replica.cluster.manual.endMs]).toEqual([0, 0]);
   });
 
-  test('[CC10] reset HARD, a master has no vote behind it', () => {
+  test("[CC10] RESET HARD clears a master's last vote", () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
     c.run(2_000);
     replaced(c, 'A');
@@ -113,7 +113,7 @@ describe('a second time', () => {
     expect([cluster.currentEpoch, cluster.lastVoteEpoch]).toEqual([0, 0]);
   });
 
-  test('[HS7] forgotten, met, and forgotten again: gossip brings a node back after a minute each time', () => {
+  test('[HS7] gossip brings a forgotten node back after a minute, each time it is forgotten', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
     const [b, lost] = [c.node('B'), c.node('A/1')];
     const { id } = lost;

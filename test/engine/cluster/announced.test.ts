@@ -7,7 +7,7 @@ function seenByB(c: TestCluster): string | undefined {
 }
 
 describe('announced addresses', () => {
-  test('[AD7] others send clients where a node says that it is, and hear it all the same', () => {
+  test("[AD7] other nodes redirect clients to a node's announced address, and still receive its packets", () => {
     const c = healthyCluster();
     const [a, b] = [c.node('A'), c.node('B')];
     a.ask('CONFIG', 'SET', 'cluster-announce-ip', '203.0.113.9', 'cluster-announce-port', '7777');
@@ -28,7 +28,7 @@ describe('announced addresses', () => {
     expect(c.node('A').lineOf(c.node('A'))?.address).toMatch(/@9999$/);
   });
 
-  test('[AD8] a hostname is told with each heartbeat, which is longer by it', () => {
+  test('[AD8] every heartbeat carries the hostname and grows by its size', () => {
     const c = healthyCluster();
     const a = c.node('A');
     a.ask('CONFIG', 'SET', 'cluster-announce-hostname', 'a.example');

@@ -23,22 +23,25 @@ const startBefore = (uptimeUs: number): number =>
 describe.each(UPTIMES)('across %s of uptime', (_name, uptimeUs) => {
   const startUs = startBefore(uptimeUs);
 
-  test.each([1, 2])('[CR8] heartbeats, suspicion and failover go on as ever, seed %i', (seed) => {
-    const options = { seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 2_000 };
-    const late = healthyCluster({ ...options, startUs });
-    const early = healthyCluster(options);
-    for (const c of [late, early]) {
-      c.run(4_000);
-      expect(c.trace('node.pfail')).toEqual([]);
-      c.node('A').kill();
-      c.run(10_000);
-    }
-    const story = (c: typeof late, offsetUs: number): string[] =>
-      c.sink.events.map(({ atUs, node, kind }) => `${atUs - offsetUs} ${node} ${kind}`);
+  test.each([1, 2])(
+    '[CR8] heartbeats, failure detection and failover work normally, seed %i',
+    (seed) => {
+      const options = { seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 2_000 };
+      const late = healthyCluster({ ...options, startUs });
+      const early = healthyCluster(options);
+      for (const c of [late, early]) {
+        c.run(4_000);
+        expect(c.trace('node.pfail')).toEqual([]);
+        c.node('A').kill();
+        c.run(10_000);
+      }
+      const story = (c: typeof late, offsetUs: number): string[] =>
+        c.sink.events.map(({ atUs, node, kind }) => `${atUs - offsetUs} ${node} ${kind}`);
 
-    expect(story(late, startUs)).toEqual(story(early, 0));
-    expect(late.mastersOf('A').map(({ name }) => name)).toEqual(['A/1']);
-    expect(late.nodes.slice(1).every((node) => node.state === 'ok')).toBe(true);
-    expect(late.node('B').sent('ping')).toBe(early.node('B').sent('ping'));
-  });
+      expect(story(late, startUs)).toEqual(story(early, 0));
+      expect(late.mastersOf('A').map(({ name }) => name)).toEqual(['A/1']);
+      expect(late.nodes.slice(1).every((node) => node.state === 'ok')).toBe(true);
+      expect(late.node('B').sent('ping')).toBe(early.node('B').sent('ping'));
+    },
+  );
 });

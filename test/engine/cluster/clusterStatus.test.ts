@@ -34,7 +34,7 @@ test.each(SEEDS)(
   },
 );
 
-test('[ST2] with full coverage an unbound slot, or one of a FAIL owner, is too much; PFAIL is not', () => {
+test('[ST2] with full coverage, an unassigned slot or a FAIL owner takes the cluster down, but PFAIL does not', () => {
   const c = healthyCluster({ masters: 5 });
   expect(judge(c, 'A', 'E', NodeFlag.pfail)).toBe('ok');
   expect(judge(c, 'A', 'E', NodeFlag.fail)).toBe('fail');
@@ -98,7 +98,7 @@ describe.each([
   });
 });
 
-test('[ST5] a replica says ok as soon as it can', () => {
+test('[ST5] a replica reports ok without the rejoin delay', () => {
   const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 5_000 });
   c.node('A/1').cluster.state = 'fail';
   c.node('A/1').cluster.minorityMs = Math.floor((c.world.startWallUs + c.world.nowUs) / 1000);
@@ -112,7 +112,7 @@ test('[ST5] a replica says ok as soon as it can', () => {
 });
 
 test.each(SEEDS)(
-  '[ST6] a master alone refuses writes after one to one and a half node-timeouts, seed %i',
+  '[ST6] an isolated master rejects writes after one to one and a half node timeouts, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, masters: 3, nodeTimeoutMs: 2_000 });
     c.run(1_500 + seed * 211);
@@ -126,7 +126,7 @@ test.each(SEEDS)(
   },
 );
 
-test('[ST6] restarted alone it trusts its file for a while: ok from 2 s until it misses the others', () => {
+test('[ST6] a master restarted in isolation is ok from 2 s until it flags the others as failing', () => {
   const c = healthyCluster({ nodeTimeoutMs: 5_000 });
   c.node('A').kill();
   c.isolate('A');

@@ -13,7 +13,7 @@ function pingRate(c: TestCluster, warmUpMs: number, ms: number): number {
   return ((count() - before) / c.nodes.length / ms) * 1000;
 }
 
-test('[CR1] the cron runs ten times a second, a little less often by its own work', () => {
+test('[CR1] the cron runs ten times a second, slightly less because of its own work', () => {
   const c = healthyCluster({ masters: 6, machine: 'recorded', nodeTimeoutMs: 15_000 });
   const before = c.node('A').cluster.ticks;
   c.run(60_000);
@@ -32,7 +32,7 @@ test('[CR1] a higher hz does not make it run more often', () => {
   expect(c.node('A').cluster.ticks - before).toBeLessThanOrEqual(100);
 });
 
-test('[CR2] every tenth tick the longest unheard of five random peers is pinged', () => {
+test('[CR2] every tenth tick pings the one of five random peers with the oldest pong', () => {
   const c = healthyCluster({ masters: 6, nodeTimeoutMs: 60_000 });
   const node = c.node('A');
   const before = [node.sent('ping'), node.cluster.ticks] as const;
@@ -43,7 +43,7 @@ test('[CR2] every tenth tick the longest unheard of five random peers is pinged'
   expect(pings).toBe(seconds);
 });
 
-test('[CR2] neither a pending ping nor a missing link is hit', () => {
+test('[CR2] peers with a pending ping or without a link are skipped', () => {
   const c = healthyCluster({ masters: 4, nodeTimeoutMs: 600_000 });
   const { bus } = c.world;
   const [b, d] = [cellOf(c, 'A', 'B'), cellOf(c, 'A', 'C')];
@@ -65,7 +65,7 @@ test('[CR2] neither a pending ping nor a missing link is hit', () => {
 });
 
 test.each(SEEDS)(
-  '[CR3] nobody goes without a ping for longer than half a node-timeout, seed %i',
+  '[CR3] every peer is pinged at least once per half node timeout, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, masters: 8, nodeTimeoutMs: 2_000 });
     const { bus } = c.world;
@@ -87,7 +87,7 @@ test.each(SEEDS)(
   },
 );
 
-describe('[CR4] heartbeats a second and node, as measured on real clusters', () => {
+describe('[CR4] heartbeats per second and node, as measured on real clusters', () => {
   test.each([
     [6, 15_000, 1.0, 0.02],
     [10, 15_000, 1.09, 0.08],
@@ -110,25 +110,28 @@ test('[CR5] a node that starts as a replica follows its master from its first ti
   c.runUntil(() => c.node('A/1').server.replication.link === 'connected', { withinMs: 3_000 });
 });
 
-test.each(SEEDS)('[CR6] looking only at peers that are due leaves nothing out, seed %i', (seed) => {
-  const hash = (isLookingAtAll: boolean): string => {
-    const c = cluster({ seed, masters: 5, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
-    for (let step = 0; step < 400; step++) {
-      if (step === 200) c.node('A').pause();
-      if (step === 230) c.partition(['B', 'C'], ['D', 'E']);
-      if (step === 300) c.heal();
-      if (step === 320) c.node('A').resume();
-      if (isLookingAtAll) c.world.bus.dueMs.fill(0);
-      c.run(20);
-    }
-    c.world.bus.dueMs.fill(0);
-    return hashWorld(c.world);
-  };
+test.each(SEEDS)(
+  '[CR6] checking only the peers that are due gives the same result, seed %i',
+  (seed) => {
+    const hash = (isLookingAtAll: boolean): string => {
+      const c = cluster({ seed, masters: 5, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
+      for (let step = 0; step < 400; step++) {
+        if (step === 200) c.node('A').pause();
+        if (step === 230) c.partition(['B', 'C'], ['D', 'E']);
+        if (step === 300) c.heal();
+        if (step === 320) c.node('A').resume();
+        if (isLookingAtAll) c.world.bus.dueMs.fill(0);
+        c.run(20);
+      }
+      c.world.bus.dueMs.fill(0);
+      return hashWorld(c.world);
+    };
 
-  expect(hash(true)).toBe(hash(false));
-});
+    expect(hash(true)).toBe(hash(false));
+  },
+);
 
-test.each(SEEDS)('[CR7] a new node-timeout rules from the next tick, seed %i', (seed) => {
+test.each(SEEDS)('[CR7] a new node timeout applies from the next tick, seed %i', (seed) => {
   const c = healthyCluster({ seed, nodeTimeoutMs: 60_000 });
   c.run(5_000);
   c.node('C').pause();

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { healthyCluster, SEEDS } from '../../support/cluster.ts';
 
 describe.each(SEEDS)('seed %i', (seed) => {
-  test('[LK9] after the request for votes the news of the victory comes at once or about 40 ms later', () => {
+  test("[LK9] after the vote request, the winner's announcement arrives immediately or about 40 ms later", () => {
     const c = healthyCluster({
       seed,
       masters: 3,
@@ -23,7 +23,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(Math.max(...delays)).toBeGreaterThan(38);
   });
 
-  test('[LK9] over a slow network nothing is left of it', () => {
+  test('[LK9] the delayed ACK has no effect on a slow network', () => {
     const c = healthyCluster({
       seed,
       masters: 3,

@@ -33,7 +33,7 @@ function observer(
   return { world, cluster, stream: randomStream(world.random, 'draws') };
 }
 
-test.each([1, 3, 4, 5, 8, 9, 100])('[GO8] %i nodes stand in buckets, each once', (nodes) => {
+test.each([1, 3, 4, 5, 8, 9, 100])('[GO8] each of %i nodes is in exactly one bucket', (nodes) => {
   const { world, cluster } = observer(nodes, 99);
   const dict = freshDict(world, cluster);
   expect([...dict.order].toSorted((a, b) => a - b)).toEqual(cluster.known);
@@ -47,7 +47,7 @@ test.each([1, 3, 4, 5, 8, 9, 100])('[GO8] %i nodes stand in buckets, each once',
   expect(dict.chains.length).toBeLessThanOrEqual(2 ** Math.ceil(Math.log2(Math.max(nodes, 4))));
 });
 
-test('[GO8] a draw is a bucket first and then one of its chain, so that neighbours share a chance', () => {
+test('[GO8] a random pick chooses a bucket and then an entry, so nodes in one bucket share its probability', () => {
   const { world, cluster, stream } = observer(16, 5);
   const { order, chains } = freshDict(world, cluster);
   const hits = new Map<number, number>();
@@ -78,7 +78,7 @@ test('[GO8] every process has a layout of its own; those with one seed share it'
   expect(freshDict(c.world, b)).not.toBe(freshDict(c.world, a));
 });
 
-test('[GO9] a table takes more identities than there are processes: a restart without files makes one', () => {
+test('[GO9] a table holds more node IDs than processes, because a restart without files creates a new ID', () => {
   const c = healthyCluster({ masters: 3, nodeTimeoutMs: 1_000 });
   const { stride } = c.world.bus;
   expect(stride).toBe(CHUNK);
@@ -98,7 +98,7 @@ test('[GO9] a table takes more identities than there are processes: a restart wi
   expect(c.node('A').flagsOf(c.node('B'))).toBe('master');
 });
 
-test('[GO8] the table has room for all that were ever known at once, handshakes too', () => {
+test('[GO8] the table is sized for the most nodes ever known at once, including handshakes', () => {
   const c = strangers(4);
   const [a, ...others] = c.nodes as [TestNode, ...TestNode[]];
   expect(a.cluster.dict.buckets).toBe(4);

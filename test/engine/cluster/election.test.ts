@@ -29,14 +29,14 @@ function facts(change: Partial<ElectionFacts>): ElectionFacts {
 }
 
 describe('the decision', () => {
-  test('[FO4] never scheduled, or scheduled two auth timeouts ago: a new attempt', () => {
+  test('[FO4] a new attempt starts if none was scheduled or the last was two auth timeouts ago', () => {
     expect(decideElection(facts({ authTimeMs: 0, ageMs: 10_100 })).kind).toBe('schedule');
     expect(decideElection(facts({ ageMs: 8_001 })).kind).toBe('schedule');
     expect(decideElection(facts({ ageMs: 8_000 })).kind).toBe('expired');
     expect([1, 999, 1_000, 15_000].map(authTimeoutMs)).toEqual([2_000, 2_000, 2_000, 30_000]);
   });
 
-  test('[FO5] before its time it waits, and a late re-rank does not revive an expired attempt', () => {
+  test('[FO5] a replica waits for its start time, and a late re-rank does not revive an expired attempt', () => {
     expect(decideElection(facts({ nowMs: 9_999, ageMs: -1 })).kind).toBe('waitDelay');
     expect(decideElection(facts({ nowMs: 15_000, ageMs: 5_000 })).kind).toBe('expired');
     // The replica was re-ranked at 14 900 ms. The delay has passed, but the age still counts from
@@ -46,12 +46,12 @@ describe('the decision', () => {
     );
   });
 
-  test('[FO7] when its time has come it asks once', () => {
+  test('[FO7] a replica requests votes once at its start time', () => {
     expect(decideElection(facts({})).kind).toBe('askVotes');
     expect(decideElection(facts({ authSent: true })).kind).toBe('waitVotes');
   });
 
-  test('[FO8] more than half of the masters with slots make it win, as long as it has not expired', () => {
+  test('[FO8] a majority of the masters with slots wins the election unless it has expired', () => {
     expect(decideElection(facts({ authSent: true, votes: 1 })).kind).toBe('waitVotes');
     expect(decideElection(facts({ authSent: true, votes: 2 })).kind).toBe('won');
     expect(decideElection(facts({ authSent: true, votes: 2, ageMs: 4_001 })).kind).toBe('expired');
@@ -100,7 +100,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(first?.name).toBe('A/1');
   });
 
-  test('[FO4] when it schedules, a replica tells its siblings, and nobody else', () => {
+  test('[FO4] a replica that schedules an election notifies only its siblings', () => {
     const c = healthyCluster({ seed, replicasPerMaster: 2, nodeTimeoutMs: 15_000 });
     catchUp(c, 'A/1');
     deliver(c, 'A/1', packet(c, 'B', 'fail', { subject: c.node('A').cluster.myself }));
@@ -111,7 +111,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(queuedBy(c, 'A/1').map(({ to, message }) => [to, message.type])).toEqual([['A/2', 1]]);
   });
 
-  test('[FO7] the vote is asked at the first tick after the delay, of every linked node', () => {
+  test('[FO7] votes are requested from every linked node at the first tick after the delay', () => {
     const c = healthyCluster({ seed, replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
     const before = c.node('A/1').cluster.currentEpoch;
     c.node('A').kill();
@@ -130,7 +130,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     ).toEqual(['B', 'C']);
   });
 
-  test('[FO10] the winner takes the epoch of the election and every slot, and tells everybody', () => {
+  test("[FO10] the winner takes the election's epoch and all slots, and broadcasts the change", () => {
     const c = healthyCluster({ seed, masters: 4, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
     c.node('A').kill();
     const won = c.runUntilTrace('failover.won', 6_000);
@@ -177,7 +177,7 @@ test('[FO5] the rank is the number of siblings with a greater offset; equals sha
   expect(ranks()).toEqual([0, 0, 0]);
 });
 
-test('[FO5] a sibling that will not stand does not count', () => {
+test('[FO5] a sibling that cannot fail over does not count for the rank', () => {
   const c = healthyCluster({ replicasPerMaster: 2 });
   spreadOffsets(c, [100, 300]);
   expect(getReplicaRank(c.world, c.node('A/1').server)).toBe(1);
@@ -224,7 +224,7 @@ describe('votes', () => {
     expect(election.authCount).toBe(2);
   });
 
-  test('[FO9] old votes are not forgotten: who must stand again within the auth timeout wins at once, wrongly', () => {
+  test('[FO9] old votes are kept, so a second election within the auth timeout is wrongly won at once', () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 5_000 });
     const node = c.node('A/1');
     const nowMs = Math.floor((c.world.startWallUs + c.world.nowUs) / 1000);
@@ -266,7 +266,7 @@ test.each(SEEDS)(
 );
 
 describe('reasons', () => {
-  test('[FO12] why nothing happens is logged when the reason changes, or every five minutes, not at first', () => {
+  test('[FO12] the reason for not failing over is logged when it changes or every five minutes, but not at first', () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
     const node = c.node('A/1');
     const lines = (): string[] => node.log().filter((line) => line.startsWith('Currently unable'));

@@ -18,7 +18,7 @@ function setFlag(c: TestCluster, observer: string, subject: string, flag: number
   c.world.bus.flags[cell] = (c.world.bus.flags[cell] as number) | flag;
 }
 
-describe('who may stand', () => {
+describe('eligibility for election', () => {
   const block = (c: TestCluster, name = 'A/1'): string => {
     catchUp(c, name);
     return electionBlock(c.world, c.node(name).server);
@@ -37,14 +37,14 @@ describe('who may stand', () => {
     expect(block(c)).toBe('masterWithoutSlots');
   });
 
-  test('[FO2] not one that was told not to', () => {
+  test('[FO2] a replica with no-failover set is not eligible', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
     expect(c.node('A/1').ask('CONFIG', 'SET', 'cluster-replica-no-failover', 'yes')).toBe('OK');
     setFlag(c, 'A/1', 'A', NodeFlag.fail);
     expect(block(c)).toBe('noReplicaFailover');
   });
 
-  test('[FO3] its copy must be young: node-timeout, then ping period and factor node-timeouts', () => {
+  test('[FO3] the data must be recent: within the node timeout plus the ping period plus factor × node timeout', () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
     const { server } = c.node('A/1');
     setFlag(c, 'A/1', 'A', NodeFlag.fail);
@@ -62,7 +62,7 @@ describe('who may stand', () => {
   });
 
   test.each(SEEDS)(
-    '[FO13] a replica restarted after its master died is infinitely old: no failover, seed %i',
+    '[FO13] a replica restarted after its master failed has too old data to fail over, seed %i',
     (seed) => {
       const c = healthyCluster({ seed, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
       c.node('A').kill();
@@ -99,7 +99,7 @@ describe('who may stand', () => {
   );
 });
 
-describe('who gets a vote', () => {
+describe('granting votes', () => {
   /** A cluster in which A is FAIL for B, and A/1 asks B for its vote in the next epoch. */
   function asked(change: PacketChange = {}): { c: TestCluster; request: BusMessage } {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 5_000 });
@@ -111,7 +111,7 @@ describe('who gets a vote', () => {
   const refusal = (c: TestCluster, request: BusMessage): string | null =>
     voteRefusal(c.world, c.node('B').server, request)?.[1] ?? null;
 
-  test('[FO6] everything in order: a vote, remembered by epoch and master', () => {
+  test('[FO6] a valid request gets a vote, which is recorded by epoch and master', () => {
     const { c, request } = asked();
     deliver(c, 'B', request);
 
@@ -124,7 +124,7 @@ describe('who gets a vote', () => {
     );
   });
 
-  test('[FO6] replicas and masters without slots say nothing at all', () => {
+  test('[FO6] replicas and masters without slots ignore the request', () => {
     const { c, request } = asked();
     setFlag(c, 'C/1', 'A', NodeFlag.fail);
     deliver(c, 'C/1', request);
@@ -136,13 +136,13 @@ describe('who gets a vote', () => {
     expect(queuedBy(c, 'C/1')).toEqual([]);
   });
 
-  test('[FO6] an old epoch is refused first of all', () => {
+  test('[FO6] an old epoch is the first reason for denial', () => {
     const { c, request } = asked({ currentEpoch: 6 });
     c.node('B').cluster.lastVoteEpoch = 7;
     expect(refusal(c, request)).toBe('reqEpoch (6) < curEpoch(7)');
   });
 
-  test('[FO6] then a second vote in one epoch, a master, an unknown master, one that is up', () => {
+  test('[FO6] next come a second vote in one epoch, a request from a master, an unknown master and a healthy master', () => {
     const { c, request } = asked();
     const { bus } = c.world;
     const base = c.node('B').index * bus.stride;
@@ -157,7 +157,7 @@ describe('who gets a vote', () => {
     expect(refusal(c, request)).toBe('already voted for epoch 7');
   });
 
-  test('[FO6] about one master only every two node-timeouts', () => {
+  test('[FO6] a master votes on the same failed master at most once per two node timeouts', () => {
     const { c, request } = asked();
     const nowMs = Math.floor((c.world.startWallUs + c.world.nowUs) / 1000);
     const votedAt = (ms: number): void => {
@@ -169,7 +169,7 @@ describe('who gets a vote', () => {
     expect(refusal(c, request)).toBeNull();
   });
 
-  test('[FO6] last, no claimed slot may have an owner with a newer epoch; a doubtful one may', () => {
+  test('[FO6] finally, no claimed slot may have an owner with a newer epoch, unless that owner no longer claims it', () => {
     const { c, request } = asked({ configEpoch: 1 });
     const slotSet = slots(c, [0, 5_460], [6_000, 6_001]);
     const claiming = { ...request, heading: { ...request.heading, slotSet } };

@@ -47,13 +47,16 @@ function eventful(seed: number): string[] {
   return states;
 }
 
-test.each(SEEDS)('an expected heartbeat leaves what the long way leaves, seed %i', (seed) => {
-  const shortWay = eventful(seed);
-  alwaysLongWay();
-  expect(eventful(seed)).toEqual(shortWay);
-});
+test.each(SEEDS)(
+  'the heartbeat fast path gives the same state as the slow path, seed %i',
+  (seed) => {
+    const shortWay = eventful(seed);
+    alwaysLongWay();
+    expect(eventful(seed)).toEqual(shortWay);
+  },
+);
 
-test('no heartbeat takes as long as is kept free before a tick', () => {
+test('every heartbeat takes less time than the margin reserved before a tick', () => {
   const jitterMax = 1_065 / 256;
   for (const name of ['recorded', 'contended', 'typical', 'free'] as const) {
     const costs = machineProfile(machineNumber(name));
@@ -63,7 +66,7 @@ test('no heartbeat takes as long as is kept free before a tick', () => {
   }
 });
 
-test('most heartbeats of an idle cluster take it', () => {
+test('most heartbeats of an idle cluster take the fast path', () => {
   const c = cluster({ masters: 4 });
   c.run(4_000);
   let long = 0;

@@ -21,7 +21,7 @@ const silences: [string, (c: TestCluster) => void][] = [
 
 describe.each(SEEDS)('seed %i', (seed) => {
   test.each(silences)(
-    '[FD1] a %s node is suspected one to one and a half node-timeouts later, by each on its own',
+    '[FD1] each peer independently marks a %s node PFAIL after one to one and a half node timeouts',
     (_how, silence) => {
       const c = healthyCluster({ seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
       c.run(2_000 + seed * 137);
@@ -45,7 +45,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
   );
 });
 
-test('[FD2] a refused link is tried again every tick and makes nobody a suspect before its time', () => {
+test('[FD2] a refused connection is retried every tick and does not cause an early PFAIL', () => {
   const c = healthyCluster({ nodeTimeoutMs: 5_000 });
   c.node('C').kill();
   c.run(150);
@@ -64,7 +64,7 @@ test('[FD2] a refused link is tried again every tick and makes nobody a suspect 
   expect(c.trace('node.pfail')).toEqual([]);
 });
 
-test('[FD3] any packet is a sign of life: a node that talks is not suspected while its pong is out', () => {
+test('[FD3] any packet counts as activity, so a sending node is not marked PFAIL while its pong is pending', () => {
   const c = healthyCluster({ nodeTimeoutMs: 1_000 });
   const cell = cellOf(c, 'A', 'B');
   for (let i = 0; i < 40; i++) {
@@ -79,7 +79,7 @@ test('[FD3] any packet is a sign of life: a node that talks is not suspected whi
   expect(c.node('A').flagsOf(c.node('B'))).toBe('master');
 });
 
-test('[FD4] a failure report counts for two node-timeouts after it was last heard', () => {
+test('[FD4] a failure report is valid for two node timeouts after it was last received', () => {
   const c = healthyCluster({ masters: 5, nodeTimeoutMs: 1_000 });
   const { server } = c.node('A');
   const subject = c.node('E').cluster.myself;
@@ -100,7 +100,7 @@ test('[FD4] a failure report counts for two node-timeouts after it was last hear
   expect(count()).toBe(0);
 });
 
-test('[FD5] a suspect fails once more than half of the masters with slots, us included, agree', () => {
+test('[FD5] PFAIL becomes FAIL once a majority of the masters with slots, including this one, agree', () => {
   expect([1, 2, 3, 4, 5, 6, 7].map(quorum)).toEqual([1, 2, 2, 3, 3, 4, 4]);
   const c = healthyCluster({ masters: 5, nodeTimeoutMs: 15_000 });
   const report = (reporter: string): void =>
@@ -121,7 +121,7 @@ test('[FD5] a suspect fails once more than half of the masters with slots, us in
 });
 
 test.each(SEEDS)(
-  '[FD6] whoever first knows enough tells all linked nodes, a replica too, seed %i',
+  '[FD6] the first node to reach the quorum, even a replica, sends FAIL to all linked nodes, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, masters: 4, replicasPerMaster: 1, nodeTimeoutMs: 15_000 });
     suspect(c, 'B/1', 'D');
@@ -147,20 +147,23 @@ test.each(SEEDS)(
   },
 );
 
-test.each(SEEDS)('[FD6] after a kill each teller sends N - 2 FAIL messages, seed %i', (seed) => {
-  const c = healthyCluster({ seed, masters: 4, nodeTimeoutMs: 1_000 });
-  const id = c.id('D');
-  c.node('D').kill();
-  const left = c.nodes.slice(0, 3);
-  c.runUntil(() => left.every((node) => node.flagsOf(id) === 'master,fail'), { withinMs: 5_000 });
+test.each(SEEDS)(
+  '[FD6] after a kill each broadcasting node sends N - 2 FAIL messages, seed %i',
+  (seed) => {
+    const c = healthyCluster({ seed, masters: 4, nodeTimeoutMs: 1_000 });
+    const id = c.id('D');
+    c.node('D').kill();
+    const left = c.nodes.slice(0, 3);
+    c.runUntil(() => left.every((node) => node.flagsOf(id) === 'master,fail'), { withinMs: 5_000 });
 
-  // D's link may still be connecting. As in Redis, the message is then sent on that link too.
-  const sent = left.map((node) => node.sent('fail')).filter((count) => count > 0);
-  expect(sent.length).toBeGreaterThan(0);
-  for (const count of sent) expect([2, 3]).toContain(count);
-});
+    // D's link may still be connecting. As in Redis, the message is then sent on that link too.
+    const sent = left.map((node) => node.sent('fail')).filter((count) => count > 0);
+    expect(sent.length).toBeGreaterThan(0);
+    for (const count of sent) expect([2, 3]).toContain(count);
+  },
+);
 
-test('[FD7] FAIL is believed from any known node, about anybody known but oneself', () => {
+test('[FD7] FAIL is accepted from any known node about any known node except the receiver', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const subject = c.node('C').cluster.myself;
   deliver(c, 'A', packet(c, 'B/1', 'fail', { subject }));
@@ -170,7 +173,7 @@ test('[FD7] FAIL is believed from any known node, about anybody known but onesel
   expect(c.node('C').flagsOf(c.node('C'))).toBe('myself,master');
 });
 
-test('[FD7] FAIL replaces a suspicion', () => {
+test('[FD7] FAIL replaces PFAIL', () => {
   const c = healthyCluster();
   suspect(c, 'A', 'C');
   deliver(c, 'A', packet(c, 'B', 'fail', { subject: c.node('C').cluster.myself }));
@@ -179,7 +182,7 @@ test('[FD7] FAIL replaces a suspicion', () => {
   expect(c.node('A').cluster.pfailFlags).toBe(0);
 });
 
-test('[FD7] FAIL from a stranger is ignored', () => {
+test('[FD7] FAIL from an unknown node is ignored', () => {
   const c = healthyCluster();
   const stranger = c.node('B').cluster.myself;
   c.node('A').ask('CLUSTER', 'FORGET', c.id('B'));
@@ -193,7 +196,7 @@ test('[FD7] FAIL from a stranger is ignored', () => {
 });
 
 test.each(SEEDS)(
-  '[FD8] of two masters the survivor suspects for ever: no FAIL, no election, seed %i',
+  '[FD8] with two masters the survivor stays at PFAIL, without FAIL or an election, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, masters: 2, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
     const id = c.id('B');
@@ -207,7 +210,7 @@ test.each(SEEDS)(
   },
 );
 
-test('[FD9] a pong on our own link ends a suspicion', () => {
+test('[FD9] a pong on the outbound link clears PFAIL', () => {
   const c = healthyCluster({ nodeTimeoutMs: 15_000 });
   suspect(c, 'A', 'C');
   deliver(c, 'A', packet(c, 'C', 'pong'), 'theirs');
@@ -260,7 +263,7 @@ test('[FD10] FAIL of a slot owner that was away for long ends with its first pon
 });
 
 test.each(SEEDS)(
-  '[FD11] nobody tells the failed: a frozen master stays ok and serves, seed %i',
+  '[FD11] a node is not notified of its own FAIL, so a frozen master stays ok and serves, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, nodeTimeoutMs: 1_000 });
     c.node('C').pause();
@@ -291,7 +294,7 @@ function fail(c: TestCluster, observer: string, subject: string): void {
   deliver(c, observer, packet(c, teller, 'fail', { subject: c.node(subject).cluster.myself }));
 }
 
-test('[FD10] a failure is not undone by the passing of time alone', () => {
+test('[FD10] FAIL is not cleared by time alone', () => {
   const c = healthyCluster({ nodeTimeoutMs: 15_000 });
   fail(c, 'A', 'C');
   clearNodeFailureIfNeeded(c.world, c.node('A').server, c.node('C').cluster.myself);

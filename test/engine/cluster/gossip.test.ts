@@ -33,7 +33,7 @@ function letPongAge(c: TestCluster, observer: string, subject: string): number {
   return nowSec - c.world.bus.baseSec;
 }
 
-test('[GO1] a heartbeat tells of a tenth of the known nodes, at least 3, never of more than N - 2', () => {
+test('[GO1] a heartbeat gossips about a tenth of the known nodes, at least 3 and at most N - 2', () => {
   const wanted = [1, 2, 3, 4, 5, 39, 40, 60, 100, 1000].map(gossipEntriesWanted);
 
   expect(wanted).toEqual([0, 0, 1, 2, 3, 3, 4, 6, 10, 100]);
@@ -60,7 +60,7 @@ test.each(SEEDS)(
   },
 );
 
-test('[GO2] a node without link and slots is not told of, and uses up a chance', () => {
+test('[GO2] a node without a link and slots is not gossiped, but uses up an entry', () => {
   const c = strangers(5);
   c.join();
   c.run(1000);
@@ -79,7 +79,7 @@ test('[GO2] a node without link and slots is not told of, and uses up a chance',
   expect(told).not.toContain('B');
 });
 
-test('[GO3] the destination may be told of itself; its own pong time then moves in whole seconds', () => {
+test('[GO3] gossip may describe the receiver itself, whose own pong time then advances in whole seconds', () => {
   const c = healthyCluster({ masters: 4, nodeTimeoutMs: 2_000 });
   c.run(5_000);
 
@@ -90,7 +90,7 @@ test('[GO3] the destination may be told of itself; its own pong time then moves 
   }
 });
 
-test('[GO4] suspects come last, beyond the wanted entries, from the tick after they were marked', () => {
+test('[GO4] PFAIL nodes are appended after the regular entries, from the tick after they were marked', () => {
   const c = healthyCluster({ masters: 6, nodeTimeoutMs: 5_000 });
   c.node('F').pause();
   // Only A's PFAIL flag for F matters here, not the other nodes' views.
@@ -105,7 +105,7 @@ test('[GO4] suspects come last, beyond the wanted entries, from the tick after t
   expect(told.filter(({ name }) => name === 'F')).toHaveLength(1);
 });
 
-test('[GO4] a suspect loaded from nodes.conf is told of too', () => {
+test('[GO4] a PFAIL flag loaded from nodes.conf is gossiped too', () => {
   const c = healthyCluster({ nodeTimeoutMs: 5_000 });
   const id = c.id('C');
   c.node('C').kill();
@@ -119,7 +119,7 @@ test('[GO4] a suspect loaded from nodes.conf is told of too', () => {
   expect(gossipOf(c, 'A').at(-1)).toMatchObject({ name: 'C' });
 });
 
-test('[GO4] FAIL nodes are drawn like healthy ones, not appended', () => {
+test('[GO4] FAIL nodes are sampled like healthy ones rather than appended', () => {
   const c = healthyCluster({ masters: 6, nodeTimeoutMs: 1_000 });
   const id = c.id('F');
   c.node('F').kill();
@@ -143,7 +143,7 @@ test('[GO5] a heartbeat is 2256 bytes and 104 for each entry: 2568 with 6 nodes'
   expect(Math.max(...sizes)).toBe(2_568);
 });
 
-test('[GO6] a healthy node is believed to have answered when others say so, in whole seconds', () => {
+test("[GO6] a healthy node's pong time is updated from gossip, in whole seconds", () => {
   const c = healthyCluster();
   const sec = letPongAge(c, 'A', 'C');
   deliver(c, 'A', packet(c, 'B', 'ping', { entries: entry(c, 'C', NodeFlag.master, sec) }));
@@ -151,7 +151,7 @@ test('[GO6] a healthy node is believed to have answered when others say so, in w
   expect(pongMs(c, 'A', 'C')).toBe((sec + c.world.bus.baseSec) * 1000);
 });
 
-test('[GO6] a rumour from the future, an older one, or one while we wait for a pong changes nothing', () => {
+test('[GO6] a gossiped pong time is ignored if it is in the future, is older, or a ping is pending', () => {
   const c = healthyCluster();
   const sec = letPongAge(c, 'A', 'C');
   const before = pongMs(c, 'A', 'C');
@@ -169,7 +169,7 @@ test('[GO6] a rumour from the future, an older one, or one while we wait for a p
   expect(pongMs(c, 'A', 'C')).toBe(before);
 });
 
-test('while a ping waits for its answer, others are told of the pong before it', () => {
+test('while a ping is pending, gossip carries the previous pong time', () => {
   const c = healthyCluster();
   const sec = letPongAge(c, 'A', 'C') - 5;
   const cell = cellOf(c, 'A', 'C');
@@ -185,7 +185,7 @@ test('while a ping waits for its answer, others are told of the pong before it',
   }
 });
 
-test('[GO6] nothing is believed of a node with unexpired failure reports', () => {
+test('[GO6] gossiped pong times are ignored for a node with valid failure reports', () => {
   const c = healthyCluster({ masters: 4 });
   const sec = letPongAge(c, 'A', 'C');
   const before = pongMs(c, 'A', 'C');
@@ -196,7 +196,7 @@ test('[GO6] nothing is believed of a node with unexpired failure reports', () =>
   expect(pongMs(c, 'A', 'C')).toBe(before);
 });
 
-test('[GO7] masters report suspects, with or without slots; replicas do not; good news withdraws a report', () => {
+test('[GO7] only masters, with or without slots, add failure reports, and healthy gossip removes them', () => {
   const c = healthyCluster({ masters: 4, replicasPerMaster: 1 });
   const reports = (): string => c.node('A').ask('CLUSTER', 'COUNT-FAILURE-REPORTS', c.id('C'));
   const tell = (teller: string, flags: number): void =>
@@ -220,7 +220,7 @@ test('[GO7] masters report suspects, with or without slots; replicas do not; goo
   expect(reports()).toBe('(integer) 1');
 });
 
-test('[GO7] nobody keeps reports about itself', () => {
+test('[GO7] a node keeps no failure reports about itself', () => {
   const c = healthyCluster();
   const bad = entry(c, 'A', NodeFlag.master | NodeFlag.pfail);
   deliver(c, 'A', packet(c, 'B', 'ping', { entries: bad, flagged: true }));

@@ -21,7 +21,7 @@ test.each([
   [227, 30],
   [640, 100],
 ])(
-  '[GO8] a hand from %i buckets has %i nodes, and each its fair share of the hands',
+  '[GO8] a sample from %i buckets has %i nodes, and each node appears with the right frequency',
   (buckets, wanted) => {
     const layout = layoutOf(buckets);
     const sample = layOutSample(layout, wanted);
@@ -40,7 +40,7 @@ test.each([
   },
 );
 
-test('32 random bits lead to every hand', () => {
+test('32 random bits can produce every sample', () => {
   const sample = layOutSample(layoutOf(20), 4);
   const last = sample.length - 4;
   expect(firstOfSample(sample, 4, 0)).toBe(0);

@@ -22,7 +22,7 @@ function handshakeLines(node: TestNode): string[] {
     );
 }
 
-test('[HS1] MEET answers OK at once; the node is a handshake under a name of its own until it answers', () => {
+test('[HS1] MEET replies OK at once, and the node has a temporary name until the handshake completes', () => {
   const c = strangers(2, { nodeTimeoutMs: 5_000 });
   const [a, b] = pair(c);
   b.pause();
@@ -84,7 +84,7 @@ test('[HS3] FORGET of the temporary name and RESET end a handshake at once', () 
   expect(a.cluster.handshakes).toEqual([]);
 });
 
-test('[HS4] a handshake with somebody known, or with oneself, leaves no trace', () => {
+test('[HS4] a handshake with a known node or with the node itself leaves no record', () => {
   const c = strangers(2);
   const [a, b] = pair(c);
   expect(meet(a, b)).toBe('OK');
@@ -125,7 +125,7 @@ test.each(SEEDS)(
   },
 );
 
-test('[HS5] an ID told by a known node is taken at its word: address and flags, no handshake', () => {
+test('[HS5] a node gossiped by a known node is added with its address and flags, without a handshake', () => {
   const c = strangers(3);
   const [a, b, x] = c.nodes as [TestNode, TestNode, TestNode];
   expect(meet(a, b)).toBe('OK');
@@ -144,7 +144,7 @@ test('[HS5] an ID told by a known node is taken at its word: address and flags, 
 });
 
 test.each(SEEDS)(
-  '[HS5] the first link to a node known by hearsay carries two PINGs, seed %i',
+  '[HS5] the first link to a node learned through gossip carries two PINGs, seed %i',
   (seed) => {
     const c = strangers(3, { seed, nodeTimeoutMs: 15_000 });
     const [a, b, x] = c.nodes as [TestNode, TestNode, TestNode];
@@ -177,7 +177,7 @@ test('[HS5] a node without address, or one forgotten, is not taken from gossip',
   expect(a.flagsOf(x)).toBe('master');
 });
 
-test('[HS6] a stranger gets its PONG and nothing else: neither its epoch nor its gossip counts', () => {
+test('[HS6] an unknown sender gets a PONG, but its epoch and gossip are ignored', () => {
   const c = strangers(3);
   const [a, b, x] = c.nodes as [TestNode, TestNode, TestNode];
   expect(meet(a, b)).toBe('OK');
@@ -196,7 +196,7 @@ test('[HS6] a stranger gets its PONG and nothing else: neither its epoch nor its
   expect(b.flagsOf(a)).toBe('unknown');
 });
 
-test('[HS6] a stranger at the address of a known node raises the epoch', () => {
+test("[HS6] an unknown node at a known node's address raises the epoch", () => {
   const c = healthyCluster({ nodeTimeoutMs: 1_000 });
   const [a, , x] = c.nodes as [TestNode, TestNode, TestNode];
   const former = x.id;
@@ -228,7 +228,7 @@ test('[HS7] a node learns its own address from the first MEET or PING', () => {
 });
 
 describe.each(SEEDS)('seed %i', (seed) => {
-  test('[HS8] a node that answers under another ID loses its address, not its slots, and fails nobody', () => {
+  test('[HS8] a node that replies with another ID loses its address but keeps its slots, and is not marked failed', () => {
     const c = healthyCluster({ seed, nodeTimeoutMs: 1_000 });
     const former = c.id('C');
     c.node('C').kill();
@@ -257,7 +257,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(fresh.lineOf(fresh)?.address).toBe(`${fresh.address}@${fresh.port + 10_000}`);
   });
 
-  test('[HS8] after a MEET both identities stand side by side until the old one is forgotten', () => {
+  test('[HS8] after a MEET both IDs are listed until the old one is forgotten', () => {
     const c = healthyCluster({ seed, nodeTimeoutMs: 1_000 });
     const former = c.id('C');
     c.node('C').kill();
@@ -312,7 +312,7 @@ test('[HS9] MEET brings a forgotten node back at once', () => {
   expect(a.flagsOf(x)).toBe('master');
 });
 
-test('[HS9] what a removed node said, and was said of, goes with it', () => {
+test('[HS9] removing a node removes the failure reports by it and about it', () => {
   const c = healthyCluster({ masters: 4, replicasPerMaster: 1, nodeTimeoutMs: 15_000 });
   const suspect = entry(c, 'C', NodeFlag.master | NodeFlag.pfail);
   deliver(c, 'A', packet(c, 'B', 'ping', { entries: suspect, flagged: true }));
@@ -327,7 +327,7 @@ test('[HS9] what a removed node said, and was said of, goes with it', () => {
   expect(c.node('A').lineOf(c.node('B/1'))).toMatchObject({ flags: 'slave', master: '-' });
 });
 
-test('[HS9] when we voted about a removed node is forgotten, too', () => {
+test('[HS9] removing a node also clears the time of the last vote on it', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const { cluster } = c.node('B');
   cluster.votedTimeMs.set(c.node('A').cluster.myself, 5);
@@ -336,7 +336,7 @@ test('[HS9] when we voted about a removed node is forgotten, too', () => {
   expect(cluster.votedTimeMs.size).toBe(0);
 });
 
-test('[HS10] a node without address is neither dialled nor pinged nor told of', () => {
+test('[HS10] a node without an address is not connected to, pinged or gossiped', () => {
   const c = healthyCluster({ masters: 5, nodeTimeoutMs: 1_000 });
   const former = c.id('E');
   const column = c.node('E').cluster.myself;

@@ -8,7 +8,7 @@ function drain(): void {
   while (takeHeartbeat() !== undefined);
 }
 
-test('a heartbeat that has been read is written anew', () => {
+test('a heartbeat object is reused after it has been read', () => {
   const c = healthyCluster({ masters: 4 });
   drain();
   c.run(2_000);
@@ -17,7 +17,7 @@ test('a heartbeat that has been read is written anew', () => {
   expect(write?.[0].entries).toBeInstanceOf(Int32Array);
 });
 
-test('only a heartbeat alone is given back, with its entries', () => {
+test('only a heartbeat that was sent alone returns to the pool, with its entries', () => {
   const c = healthyCluster({ masters: 4 });
   drain();
   const entries = new Int32Array(6);
@@ -30,7 +30,7 @@ test('only a heartbeat alone is given back, with its entries', () => {
   expect(ping.entries).toBe(entries);
 });
 
-test('what is written anew changes nothing: a run among leftovers of others is the same', () => {
+test('reusing heartbeats from other runs does not change a run', () => {
   const run = (): string => {
     const c = healthyCluster({ masters: 5, nodeTimeoutMs: 1_000 });
     c.node('B').kill();
@@ -42,7 +42,7 @@ test('what is written anew changes nothing: a run among leftovers of others is t
   expect(run()).toBe(first);
 });
 
-test('rooms for entries overlap nowhere, and are zero, whatever slab they come from', () => {
+test('entry buffers never overlap and are zeroed, whichever slab they come from', () => {
   const sizes = [0, 6, 16, 17, 200, 60_000, 70_000, ...Array.from({ length: 200 }, () => 700)];
   const rooms = sizes.map(takeNumbers);
   expect(rooms.map((room) => room.length)).toEqual(sizes);

@@ -47,13 +47,16 @@ function eventful(seed: number): string[] {
   return moments;
 }
 
-test.each(SEEDS)('nothing is missed by not comparing what was heard before, seed %i', (seed) => {
-  const noting = eventful(seed);
-  alwaysForget();
-  expect(eventful(seed)).toEqual(noting);
-});
+test.each(SEEDS)(
+  'skipping the comparison of known headers gives the same result, seed %i',
+  (seed) => {
+    const noting = eventful(seed);
+    alwaysForget();
+    expect(eventful(seed)).toEqual(noting);
+  },
+);
 
-test('a header that left nothing to do is noted, until something changes here', () => {
+test('a header that changed nothing is cached until local state changes', () => {
   const c = healthyCluster();
   const heard = (): number => c.world.bus.near[cellOf(c, 'A', 'B') * NEAR + Near.heard] as number;
   const said = packet(c, 'B', 'ping');
@@ -66,7 +69,7 @@ test('a header that left nothing to do is noted, until something changes here', 
   expect(heard()).toBe(noted + 2 ** 32);
 });
 
-test('the offset moves from header to header, and does not make a new one of it', () => {
+test('a changed offset is applied without invalidating the cached header', () => {
   const c = healthyCluster();
   const [b, cell] = [c.node('B'), cellOf(c, 'A', 'B')];
   const said = packet(c, 'B', 'ping');
@@ -83,7 +86,7 @@ test('the offset moves from header to header, and does not make a new one of it'
   expect(c.world.bus.near[cell * NEAR + Near.heard]).toBe(noted);
 });
 
-test('a slot that this node forgot is learnt again from a header heard before', () => {
+test('a deleted slot is learned again from a previously cached header', () => {
   const c = healthyCluster();
   const slot = c.node('A').cluster.owner.indexOf(c.node('B').cluster.myself);
   c.run(3_000);

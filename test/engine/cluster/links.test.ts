@@ -24,7 +24,7 @@ function inLink(c: TestCluster, at: string, from: string): number {
   return c.world.bus.inLink[cellOf(c, at, from)] as number;
 }
 
-test('[LK1] every pair has two links: our own for what we say, the other for our answers', () => {
+test('[LK1] every pair of nodes has two links: outbound for requests and inbound for replies', () => {
   const c = healthyCluster({ masters: 4 });
   c.run(2_000);
   for (const a of c.nodes) {
@@ -55,7 +55,7 @@ test('[LK2] a second link from the same node replaces the first', () => {
   expect(isOpen(world.net, former)).toBe(false);
 });
 
-test('[LK3] only links that were accepted send small packets at once', () => {
+test("[LK3] only inbound links disable Nagle's algorithm", () => {
   const c = healthyCluster();
   const nagle = (socket: number): number =>
     (c.world.net.words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.nagle;
@@ -64,7 +64,7 @@ test('[LK3] only links that were accepted send small packets at once', () => {
 });
 
 test.each(SEEDS)(
-  '[LK4] a silent link is made anew after half a node-timeout, its ping still counting, seed %i',
+  '[LK4] a silent link reconnects after half a node timeout and keeps its pending ping, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, nodeTimeoutMs: 4_000 });
     // Wait until the link is old enough to be reconnected.
@@ -89,7 +89,7 @@ test.each(SEEDS)(
   },
 );
 
-test('[LK5] what an iteration says leaves at its end, one write for each link', () => {
+test("[LK5] an iteration's messages are sent at its end, in one write per link", () => {
   const c = healthyCluster();
   catchUp(c, 'A');
   const { words } = c.world.net;
@@ -125,7 +125,7 @@ test('[LK6] a new link begins with a PING; a ping that was pending keeps its age
   expect(bus.near[cell * NEAR + Near.pingSentMs]).toBe(0);
 });
 
-test('[LK7] a master that loads its data takes no bus connection; a replica does', () => {
+test('[LK7] a loading master accepts no bus connections, but a loading replica does', () => {
   const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 15_000 });
   for (const [name, count] of [
     ['C', 0],
@@ -142,7 +142,7 @@ test('[LK7] a master that loads its data takes no bus connection; a replica does
   }
 });
 
-test('[LK8] what waits on a link that is dropped is never sent', () => {
+test('[LK8] messages queued on a dropped link are never sent', () => {
   const c = healthyCluster();
   catchUp(c, 'A');
   const { server } = c.node('A');
@@ -153,7 +153,7 @@ test('[LK8] what waits on a link that is dropped is never sent', () => {
   expect(queuedBy(c, 'A').map(({ to }) => to)).toEqual(['B']);
 });
 
-test('[LK10] DEBUG CLUSTERLINK KILL closes links; their makers make them anew', () => {
+test('[LK10] DEBUG CLUSTERLINK KILL closes links, and their initiators reconnect', () => {
   const c = healthyCluster();
   const { net } = c.world;
   const kill = (direction: string): unknown =>
@@ -175,7 +175,7 @@ test('[LK10] DEBUG CLUSTERLINK KILL closes links; their makers make them anew', 
   expect(c.node('A').info()['cluster_state']).toBe('ok');
 });
 
-test('[LK10] of a link that is not there, and of what nobody knows', () => {
+test('[LK10] DEBUG CLUSTERLINK KILL handles missing links and unknown arguments', () => {
   const a = strangers(1).node('A');
   const ask = (...words: string[]): unknown => a.look('DEBUG', 'CLUSTERLINK', ...words);
 

@@ -38,7 +38,7 @@ describe('CLUSTER FAILOVER', () => {
     expect(master.server.stats.syncFull + replica.server.stats.syncFull).toBe(1);
   });
 
-  test('[MF3] FORCE needs votes and no master, TAKEOVER neither', () => {
+  test('[MF3] FORCE needs votes but not the master, and TAKEOVER needs neither', () => {
     const c = pair();
     const replica = c.node('A/1');
     for (const name of ['A', 'B', 'C']) c.node(name).kill();
@@ -51,7 +51,7 @@ describe('CLUSTER FAILOVER', () => {
     expect(replica.ownSlots).toBe(5_461);
   });
 
-  test('[MF4] where the replica hears nothing, both give up after five seconds', () => {
+  test('[MF4] both nodes give up after five seconds if the replica gets no reply', () => {
     const c = pair();
     const [master, replica] = [c.node('A'), c.node('A/1')];
     c.partition(['A'], ['A/1'], { ways: 'one' });

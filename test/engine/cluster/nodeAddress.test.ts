@@ -34,7 +34,7 @@ function addressIn(c: TestCluster, observer: string, subject: string): Address {
   return addressOf(bus, c.node(observer).index, columnOf(c.node(subject)));
 }
 
-test('[AD1] two nodes that believe different addresses of a third each tell their own', () => {
+test('[AD1] two nodes with different addresses for a third each report their own', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [a, b, x] = [c.node('A'), c.node('B'), c.node('C')];
   c.isolate('C');
@@ -52,7 +52,7 @@ test('[AD1] two nodes that believe different addresses of a third each tell thei
   }
 });
 
-test('[AD1] nodes.conf keeps what was believed, and who starts from it dials there', () => {
+test('[AD1] nodes.conf saves the known addresses, and a restarted node connects to them', () => {
   const c = healthyCluster({ nodeTimeoutMs: 15_000 });
   c.partition(['A'], ['C']);
   believe(c, 'A', 'C', { ip: VOID_IP });
@@ -68,7 +68,7 @@ test('[AD1] nodes.conf keeps what was believed, and who starts from it dials the
   c.runUntil(() => addressIn(c, 'A', 'C').ip === c.node('C').ip, { withinMs: 20_000 });
 });
 
-test('[AD2] a PING tells where its sender is; our link goes there, and our replication if it is our master', () => {
+test("[AD2] a PING updates its sender's address, the link to it, and replication if it is the master", () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [replica, master] = [c.node('A/1'), c.node('A')];
   const { bus } = c.world;
@@ -89,7 +89,7 @@ test('[AD2] a PING tells where its sender is; our link goes there, and our repli
   expect(replica.cluster.unlinked).toBe(0);
 });
 
-test('[AD2] the IP that a header states goes before the one that it comes from', () => {
+test('[AD2] the IP in a header takes precedence over the source IP', () => {
   const c = healthyCluster();
   const stated = { ...addressIn(c, 'A', 'B'), ip: VOID_IP };
   const address = internAddress(c.world.bus.addresses, stated);
@@ -98,7 +98,7 @@ test('[AD2] the IP that a header states goes before the one that it comes from',
   expect(addressIn(c, 'A', 'B')).toEqual(stated);
 });
 
-test('[AD2] a node that had lost its address has one again when it speaks', () => {
+test('[AD2] a node that lost its address regains it with its next packet', () => {
   const c = healthyCluster();
   const [a, b] = [c.node('A'), c.node('B')];
   // A's next connection to B reaches C instead.
@@ -117,7 +117,7 @@ test('[AD2] a node that had lost its address has one again when it speaks', () =
   expect(a.cluster.unlinked).toBe(0);
 });
 
-test('[AD3] a node told of by gossip is where the teller believes it to be', () => {
+test('[AD3] a node learned through gossip gets the gossiped address', () => {
   const c = strangers(3);
   const [a, b, x] = c.nodes as [TestNode, TestNode, TestNode];
   expect(a.ask('CLUSTER', 'MEET', b.ip, String(b.port))).toBe('OK');
@@ -130,7 +130,7 @@ test('[AD3] a node told of by gossip is where the teller believes it to be', () 
   expect(a.lineOf(x)?.address).toBe(`${VOID_IP}:7777@17777`);
 });
 
-test('[AD3] of a node that fails here another address is believed, if the teller finds it well', () => {
+test("[AD3] a failing node's address is updated from gossip if the sender considers it healthy", () => {
   const c = healthyCluster({ nodeTimeoutMs: 15_000 });
   const moved = { ip: VOID_IP, port: 7_777, busPort: 17_777, hostname: '' };
   const addresses = [internAddress(c.world.bus.addresses, moved)];
@@ -148,7 +148,7 @@ test('[AD3] of a node that fails here another address is believed, if the teller
 });
 
 test.each([6, 24])(
-  '[AD3] of %i nodes a heartbeat tells addresses that are not as ever',
+  '[AD3] with %i nodes a heartbeat carries the addresses that have changed',
   (masters) => {
     const c = healthyCluster({ masters, nodeTimeoutMs: 15_000 });
     const { world } = c;
@@ -170,7 +170,7 @@ test.each([6, 24])(
   },
 );
 
-test('[AD4] a handshake with an address that nobody has ends unanswered', () => {
+test('[AD4] a handshake with an unused address times out', () => {
   const c = strangers(2);
   const a = c.node('A');
   expect(a.ask('CLUSTER', 'MEET', VOID_IP, '7000')).toBe('OK');
@@ -181,7 +181,7 @@ test('[AD4] a handshake with an address that nobody has ends unanswered', () => 
   expect(a.lines().size).toBe(1);
 });
 
-test('[AD4] MEET of a known node by an address of its own corrects our record', () => {
+test("[AD4] MEET with a known node's real address corrects the stored address", () => {
   const c = healthyCluster();
   const [a, b] = [c.node('A'), c.node('B')];
   // Prevents a PING from B from correcting the address first.
@@ -195,7 +195,7 @@ test('[AD4] MEET of a known node by an address of its own corrects our record', 
   expect(a.lines().size).toBe(3);
 });
 
-test('[AD5] a hostname comes with heartbeats, is shown beside the address, and goes with them', () => {
+test('[AD5] a hostname is set and cleared by heartbeats, and is shown beside the address', () => {
   const c = healthyCluster();
   const [a, b] = [c.node('A'), c.node('B')];
   const named = { ...addressIn(c, 'A', 'B'), ip: '', hostname: 'b.example' };
@@ -212,7 +212,7 @@ test('[AD5] a hostname comes with heartbeats, is shown beside the address, and g
   expect(a.lineOf(b)?.address).toBe(`${b.address}@${b.port + 10_000}`);
 });
 
-test('[AD6] a replica whose master is believed to be elsewhere follows whoever is there', () => {
+test('[AD6] a replica with a wrong address for its master replicates from the node at that address', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [replica, foreign] = [c.node('A/1'), c.node('B')];
   expect(foreign.ask('SET', 'user:1', 'x')).toBe('OK');
@@ -227,7 +227,7 @@ test('[AD6] a replica whose master is believed to be elsewhere follows whoever i
   expect(replica.ask('DBSIZE')).toBe('(integer) 1');
 });
 
-test('[AD6] a client that is sent into the void waits for its kernel to give up', () => {
+test('[AD6] a client redirected to an unused address waits for the TCP connect timeout', () => {
   const c = healthyCluster({
     replicasPerMaster: 0,
     config: { 'cluster-require-full-coverage': 'no' },
@@ -248,7 +248,7 @@ test('[AD6] a client that is sent into the void waits for its kernel to give up'
   );
 });
 
-test('[AD9] who comes back elsewhere is found by its own PINGs, and takes its old address for its own', () => {
+test('[AD9] a node that restarts at a new address is found through its PINGs, but still reports its old address', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [a, copy] = [c.node('A'), c.node('A/1')];
   const former = a.ip;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { healthyCluster, SEEDS, strangers } from '../../support/cluster.ts';
 
-describe('words that Redis refuses', () => {
+describe('arguments that Redis rejects', () => {
   // Replies captured from Redis 7.0.15.
   test.each([
     ['MEET 1.2.3.4', "ERR wrong number of arguments for 'cluster|meet' command"],
@@ -52,7 +52,7 @@ describe('words that Redis refuses', () => {
   });
 });
 
-test('[CC7] FORGET spares oneself and the own master', () => {
+test('[CC7] FORGET rejects the node itself and its own master', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const replica = c.node('A/1');
   expect(replica.ask('CLUSTER', 'FORGET', replica.id)).toBe(
@@ -62,7 +62,7 @@ test('[CC7] FORGET spares oneself and the own master', () => {
   expect(replica.ask('CLUSTER', 'FORGET', c.id('B'))).toBe('OK');
 });
 
-test('[CC8] REPLICATE wants a master, not us, and an empty node; replicas may change freely', () => {
+test('[CC8] REPLICATE requires another master as target and an empty node, but replicas may switch freely', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const a = c.node('A');
   expect(a.ask('CLUSTER', 'REPLICATE', a.id)).toBe("ERR Can't replicate myself");
@@ -78,7 +78,7 @@ test('[CC8] REPLICATE wants a master, not us, and an empty node; replicas may ch
   c.runUntil(() => replica.server.replication.link === 'connected', { withinMs: 5_000 });
 });
 
-test('[CC9] SET-CONFIG-EPOCH only while alone and at 0; it raises currentEpoch', () => {
+test('[CC9] SET-CONFIG-EPOCH works only on a lone node with epoch 0, and raises currentEpoch', () => {
   const c = strangers(2);
   const a = c.node('A');
   expect(a.ask('CLUSTER', 'SET-CONFIG-EPOCH', '05')).toBe(
@@ -166,7 +166,7 @@ describe('RESET', () => {
     },
   );
 
-  test('[CC10] after HARD the node joins again like a new one, also by hearsay', () => {
+  test('[CC10] after HARD the node rejoins like a new one, including through gossip', () => {
     const c = healthyCluster({ nodeTimeoutMs: 1_000 });
     const a = c.node('A');
     const former = a.id;

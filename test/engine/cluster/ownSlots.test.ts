@@ -5,14 +5,14 @@ function toldBy(c: TestCluster, name: string): unknown[] {
   return c.trace('slots.owned', name).map(({ facts }) => facts);
 }
 
-test('slots bound by hand were nobody’s; ranges are in order, however they were named', () => {
+test('manually added slots have no previous owner, and their ranges are sorted', () => {
   const c = strangers(1);
   const a = c.node('A');
   expect(a.ask('CLUSTER', 'ADDSLOTS', '9', '1', '3', '2')).toBe('OK');
   expect(toldBy(c, 'A')).toEqual([{ from: -1, slots: 4, ranges: '1-3,9' }]);
 });
 
-test('the new owner of a slot tells whose it was, and nobody else does', () => {
+test("only a slot's new owner traces its previous owner", () => {
   const c = healthyCluster();
   const [a, b, d] = [c.node('A'), c.node('B'), c.node('C')];
   for (const node of [b, a, d, b])

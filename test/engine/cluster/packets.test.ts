@@ -48,7 +48,7 @@ test('[PK3] PING and MEET are answered with PONG, other packets with nothing', (
   ]);
 });
 
-test('[PK3] a MEET from somebody known makes no second record', () => {
+test('[PK3] a MEET from a known node creates no second record', () => {
   const c = healthyCluster();
   deliver(c, 'A', packet(c, 'B', 'meet'));
   c.run(300);
@@ -57,7 +57,7 @@ test('[PK3] a MEET from somebody known makes no second record', () => {
   expect(c.node('A').cluster.known).toHaveLength(3);
 });
 
-test("[PK4] a heartbeat's word on standing for election is the latest, both ways", () => {
+test('[PK4] the latest heartbeat sets or clears the nofailover flag', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const flags = NodeFlag.slave | NodeFlag.noFailover;
   deliver(c, 'A', packet(c, 'A/1', 'pong', { flags }));
@@ -92,7 +92,7 @@ test('[PK6] the order of one heartbeat: role before slots, so that a demoted mas
   expect(c.node('A').ownerOf(6_000)).toBe('');
 });
 
-test('[PK6] a header tells the cluster state, the type is as Redis numbers it', () => {
+test("[PK6] a header carries the cluster state and Redis's message type number", () => {
   const c = healthyCluster();
   expect(buildMessage(c.world, c.node('A').server, 0, 0, {}).stateOk).toBe(true);
   expect(MESSAGE_NAMES.map((_, type) => type)).toEqual(Object.values(MessageType));

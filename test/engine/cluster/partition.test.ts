@@ -20,7 +20,7 @@ function writeTo(
 }
 
 describe.each(SEEDS)('seed %i', (seed) => {
-  test('[PT1] alone with a client a master takes writes for one to one and a half node-timeouts', () => {
+  test('[PT1] a master isolated with a client accepts writes for one to one and a half node timeouts', () => {
     const c = healthyCluster({ seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
     c.run(500 * seed);
     c.isolate('A');
@@ -33,7 +33,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(c.node('A/1').ask('GET', 'b')).toBe('(nil)');
   });
 
-  test('[PT2] healed before the node-timeout nothing happened', () => {
+  test('[PT2] a partition that heals before the node timeout has no effect', () => {
     const c = healthyCluster({ seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
     c.run(700 * seed);
     c.isolate('A');
@@ -45,7 +45,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(c.node('A/1').ask('DBSIZE')).toBe('(integer) 1');
   });
 
-  test('[PT3] healed after FAIL the election is held all the same', () => {
+  test('[PT3] the election still takes place if the partition heals after FAIL', () => {
     const c = healthyCluster({ seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
     c.run(700 * seed);
     c.isolate('A');
@@ -57,7 +57,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(c.node('A').masterOf(c.node('A'))).toBe(c.id('A/1'));
   });
 
-  test('[PT4] after a long partition the old master never serves again: down, then elsewhere', () => {
+  test('[PT4] after a long partition the old master replies CLUSTERDOWN, then MOVED, and never serves again', () => {
     const c = healthyCluster({ seed, masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 2_000 });
     expect(c.node('A').ask('SET', 'b', '0')).toBe('OK');
     c.run(2_000);
@@ -85,7 +85,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
   });
 });
 
-test('[PT5] a side without the majority of masters elects nobody', () => {
+test('[PT5] a side without a majority of masters elects no replica', () => {
   const c = healthyCluster({ masters: 3, replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
   c.partition(['A', 'A/1', 'B/1', 'C/1'], ['B', 'C']);
   c.run(15_000);
@@ -97,7 +97,7 @@ test('[PT5] a side without the majority of masters elects nobody', () => {
 });
 
 test.each(SEEDS)(
-  '[PT6] a link into a black hole is dialled again, and answers again after it heals, seed %i',
+  '[PT6] a link across a partition is retried and recovers after it heals, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, masters: 3, nodeTimeoutMs: 2_000 });
     c.isolate('A');
@@ -117,7 +117,7 @@ test.each(SEEDS)(
   },
 );
 
-test('[PT7] a one-way cut: who is not heard is suspected, and suspects too, for its answers are lost', () => {
+test('[PT7] in a one-way partition both sides mark each other PFAIL, because replies are lost', () => {
   const c = healthyCluster({ masters: 3, nodeTimeoutMs: 1_000 });
   c.partition(['A'], ['B', 'C'], { ways: 'one' });
   c.run(4_000);

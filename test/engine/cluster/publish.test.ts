@@ -27,7 +27,7 @@ function message(...words: string[]): string {
 }
 
 describe('pub/sub across the bus', () => {
-  test('[PB1] PUBLISH reaches listeners of every node and costs a packet each', () => {
+  test('[PB1] PUBLISH reaches subscribers on every node, with one packet per node', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
     listen(c, 'B', 'SUBSCRIBE', 'ch');
     const from = listen(c, 'C/1', 'PSUBSCRIBE', 'c*');
@@ -52,7 +52,7 @@ describe('pub/sub across the bus', () => {
     expect(waiting?.messages.map(({ bytes }) => bytes)).toEqual([2271]);
   });
 
-  test('[PB1] in state fail too', () => {
+  test('[PB1] PUBLISH also works while the cluster is down', () => {
     const c = healthyCluster({ masters: 3 });
     const from = listen(c, 'C', 'SUBSCRIBE', 'ch');
     c.node('B').kill();
@@ -97,7 +97,7 @@ describe('pub/sub across the bus', () => {
     expect(c.sink.replies.at(-1)?.reply.text).toMatch(/CROSSSLOT/);
   });
 
-  test('[PB2] a slot on the move serves its shard channels as before', () => {
+  test('[PB2] a migrating slot still serves its shard channels', () => {
     const c = healthyCluster();
     const { cluster } = c.node('A');
     cluster.migratingTo.set(3300, c.node('B').cluster.myself);
@@ -124,7 +124,7 @@ describe('pub/sub across the bus', () => {
     expect(replica.ask('EXEC')).toMatch(/^MOVED 3300 /);
   });
 
-  test('[PB3] listeners of a lost slot are told to go, on the master and on its replicas', () => {
+  test('[PB3] subscribers of a lost slot are unsubscribed on the master and its replicas', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
     listen(c, 'A/1', 'SSUBSCRIBE', 'b');
     const from = listen(c, 'A', 'SSUBSCRIBE', 'b', '{b}2');

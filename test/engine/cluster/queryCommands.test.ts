@@ -13,7 +13,7 @@ function record(reply: unknown): Record<string, Reply> {
   return Object.fromEntries(found);
 }
 
-test('[CQ1] CLUSTER INFO: state, slots, nodes, size, epochs, messages by type that were any', () => {
+test('[CQ1] CLUSTER INFO reports state, slots, nodes, size, epochs and the nonzero message counts', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const info = c.node('A').info();
   expect(Object.keys(info).slice(0, 9)).toEqual([
@@ -41,7 +41,7 @@ test('[CQ1] CLUSTER INFO: state, slots, nodes, size, epochs, messages by type th
   expect(c.node('B/1').info()['cluster_my_epoch']).toBe('2');
 });
 
-test('[CQ1] slots of suspects and of the failed are counted apart', () => {
+test('[CQ1] slots of PFAIL and FAIL nodes are counted separately', () => {
   const c = healthyCluster();
   const { flags } = c.world.bus;
   for (const [name, flag] of [
@@ -84,7 +84,7 @@ test('[CQ2] a line of CLUSTER NODES: id, address, flags in order, master, times,
   expect(representNodeFlags(0)).toBe('noflags');
 });
 
-test('[CQ2] open slots stand on our own line only, in order', () => {
+test("[CQ2] open slots appear only on the node's own line, in order", () => {
   const c = healthyCluster();
   const a = c.node('A');
   a.cluster.importingFrom.set(9_000, columnOf(c.node('B')));
@@ -249,7 +249,7 @@ test('[CQ9] READONLY and READWRITE answer OK, CLUSTER HELP lists the subcommands
   expect(a.ask('CLUSTER')).toBe("ERR wrong number of arguments for 'cluster' command");
 });
 
-test('INFO tells of the bus: two connections for every other node, and what its links take', () => {
+test('INFO reports two bus connections per peer and the memory of the links', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   expect(c.node('A').ask('INFO', 'clients')).toMatch(/cluster_connections:10\r/);
   expect(c.node('A').ask('INFO', 'memory')).toMatch(/mem_cluster_links:10880\r/);

@@ -41,12 +41,15 @@ function eventful(seed: number, beforeEach: (c: TestCluster) => void): string[] 
   return states;
 }
 
-test.each(SEEDS)('what is noted as quiet holds until it is taken back, seed %i', (seed) => {
-  const noting = eventful(seed, () => undefined);
-  expect(eventful(seed, forgetQuiet)).toEqual(noting);
-});
+test.each(SEEDS)(
+  'caching the quiet flag gives the same result as recomputing it, seed %i',
+  (seed) => {
+    const noting = eventful(seed, () => undefined);
+    expect(eventful(seed, forgetQuiet)).toEqual(noting);
+  },
+);
 
-test('a healthy cluster is quiet; who suspects somebody, or follows a failed master, is not', () => {
+test('a healthy node is quiet, but not one with a PFAIL peer or a failed master', () => {
   const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
   c.run(3_000);
   expect(quietNodes(c)).toEqual(c.nodes.map((node) => node.name));
@@ -56,7 +59,7 @@ test('a healthy cluster is quiet; who suspects somebody, or follows a failed mas
   c.runUntil(() => c.mastersOf('B').length > 0, { withinMs: 5_000 });
 });
 
-test('an identity that is new to the world ends the quiet of all', () => {
+test('a new node ID clears the quiet flag of every node', () => {
   const c = healthyCluster({ masters: 4, nodeTimeoutMs: 1_000 });
   c.run(3_000);
   expect(quietNodes(c)).toHaveLength(4);

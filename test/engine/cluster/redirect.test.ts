@@ -13,7 +13,7 @@ function setState(c: TestCluster, name: string, state: 'ok' | 'fail'): void {
 }
 
 describe('where a command may run', () => {
-  test('[RD1] a slot without owner is refused as such, even while the cluster is down', () => {
+  test('[RD1] an unassigned slot has its own error, even while the cluster is down', () => {
     const c = healthyCluster();
     expect(c.node('A').ask('CLUSTER', 'DELSLOTS', '7365')).toBe('OK');
     c.run(5);
@@ -45,7 +45,7 @@ describe('where a command may run', () => {
     expect(c.node('A').ask('PING')).toBe('PONG');
   });
 
-  test('[RD3] reads may be allowed while down; writes are told so', () => {
+  test('[RD3] reads can be allowed while the cluster is down, and the error for writes says so', () => {
     const c = healthyCluster({ config: { 'cluster-allow-reads-when-down': 'yes' } });
     setState(c, 'A', 'fail');
     expect(c.node('A').ask('GET', 'b')).toBe('(nil)');
@@ -55,7 +55,7 @@ describe('where a command may run', () => {
     );
   });
 
-  test('[RD4] what is served elsewhere is MOVED there, by the endpoint type of who answers', () => {
+  test("[RD4] another node's slot gets MOVED, with the endpoint type of the replying node", () => {
     const c = healthyCluster();
     expect(c.node('A').ask('SET', 'b', '1')).toBe('OK');
     expect(c.node('A').ask('SET', 'c', '1')).toMatch(MOVED_TO_B);
@@ -67,7 +67,7 @@ describe('where a command may run', () => {
     expect(ask('hostname')).toBe('MOVED 7365 ?:7001');
   });
 
-  test('[RD5] migrating: present keys are served, missing ones are asked for elsewhere, mixed ones wait', () => {
+  test('[RD5] migrating: present keys are served, missing keys get ASK, and a mix gets TRYAGAIN', () => {
     const c = healthyCluster();
     const a = c.node('A');
     expect(a.ask('SET', '{b}here', '1')).toBe('OK');
@@ -86,7 +86,7 @@ describe('where a command may run', () => {
     expect(a.ask('GET', '{b}gone')).toBe('CLUSTERDOWN The cluster is down');
   });
 
-  test('[RD5] migrating: a key whose time is over is missing, but it stays and counts as no miss', () => {
+  test('[RD5] migrating: an expired key counts as missing, but is not deleted or counted as a miss', () => {
     const c = healthyCluster({ config: { 'enable-debug-command': 'yes' } });
     const a = c.node('A');
     // Keys now expire only when they are accessed.
@@ -107,7 +107,7 @@ describe('where a command may run', () => {
     expect(a.server.stats.keyspaceMisses).toBe(keyspaceMisses);
   });
 
-  test('[RD6] importing: only who says ASKING is served, and several keys must all be there', () => {
+  test('[RD6] importing: only clients that sent ASKING are served, and multiple keys must all exist', () => {
     const c = healthyCluster();
     const a = c.node('A');
     a.cluster.importingFrom.set(7_365, columnOf(c.node('B')));
@@ -164,7 +164,7 @@ describe('where a command may run', () => {
     expect(replica.ask('GET', 'b')).toBe(moved);
   });
 
-  test('[RD9] a redirection while queueing spoils the transaction; at EXEC it is answered bare and ends it', () => {
+  test('[RD9] a redirect while queueing aborts the transaction, and one at EXEC is returned as is and discards it', () => {
     const c = healthyCluster();
     const a = c.node('A');
     expect(a.ask('MULTI')).toBe('OK');
@@ -188,7 +188,7 @@ describe('where a command may run', () => {
     expect(a.ask('EXEC')).toBe("CROSSSLOT Keys in request don't hash to the same slot");
   });
 
-  test('[RD10] without full coverage the keys of a dead shard are MOVED to the dead', () => {
+  test('[RD10] without full coverage, keys of a failed shard are redirected to the failed node', () => {
     const c = healthyCluster({
       nodeTimeoutMs: 1_000,
       config: { 'cluster-require-full-coverage': 'no' },

@@ -21,7 +21,7 @@ function waitingCluster(options: ClusterOptions = {}): {
   return { c, printed };
 }
 
-test('[RD11] a client that waits hears that the cluster is down', () => {
+test('[RD11] a blocked client gets CLUSTERDOWN when the cluster goes down', () => {
   const { c, printed } = waitingCluster();
   c.node('A').cluster.state = 'fail';
   c.node('A').cluster.minorityMs = 1e15;
@@ -29,7 +29,7 @@ test('[RD11] a client that waits hears that the cluster is down', () => {
   expect(printed()).toBe('(error) CLUSTERDOWN The cluster is down');
 });
 
-test('[RD11] a client that waits is sent after its slot, its connection stays', () => {
+test('[RD11] a blocked client is redirected when its slot moves, and stays connected', () => {
   const { c, printed } = waitingCluster();
   expect(c.node('A').ask('CLUSTER', 'SETSLOT', String(SLOT), 'NODE', c.id('B'))).toBe('OK');
   c.run(300);
@@ -40,7 +40,7 @@ test('[RD11] a client that waits is sent after its slot, its connection stays', 
   );
 });
 
-test('[RD11] a slot that is being imported is waited for here', () => {
+test('[RD11] a client stays blocked on a slot that is being imported', () => {
   const { c, printed } = waitingCluster();
   const { cluster } = c.node('A');
   cluster.importingFrom.set(SLOT, cluster.owner[SLOT] as number);
@@ -49,7 +49,7 @@ test('[RD11] a slot that is being imported is waited for here', () => {
   expect(printed()).toBe(undefined);
 });
 
-test('[RD11] a slot that nobody serves any more is not waited for', () => {
+test('[RD11] a client is unblocked when its slot becomes unassigned', () => {
   const { c, printed } = waitingCluster({ config: { 'cluster-require-full-coverage': 'no' } });
   expect(c.node('A').ask('CLUSTER', 'DELSLOTS', String(SLOT))).toBe('OK');
   c.run(300);

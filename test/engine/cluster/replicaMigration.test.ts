@@ -20,7 +20,7 @@ function followersOf(c: TestCluster, name: string): string[] {
 
 describe('replica migration', () => {
   test.each(SEEDS)(
-    '[MI1] five seconds after the last replica is FAIL another comes, seed %i',
+    "[MI1] a replica migrates five seconds after a master's last replica is marked FAIL, seed %i",
     (seed) => {
       const c = orphaned(seed);
       const fails = () => c.trace('node.fail').filter(({ node }) => node === c.node('B/1').index);
@@ -32,7 +32,7 @@ describe('replica migration', () => {
     },
   );
 
-  test('[MI2] of all that could go the one with the smallest ID does, alone', () => {
+  test('[MI2] only the eligible replica with the smallest ID migrates', () => {
     const c = orphaned(1);
     const able = ['B/1', 'B/2', 'C/1', 'C/2'];
     const [first] = able.toSorted((a, b) => (c.id(a) < c.id(b) ? -1 : 1));
@@ -42,7 +42,7 @@ describe('replica migration', () => {
   });
 
   test.each([{ 'cluster-allow-replica-migration': 'no' }, { 'cluster-migration-barrier': '2' }])(
-    '[MI3] nobody goes with %o',
+    '[MI3] no replica migrates with %o',
     (config) => {
       const c = orphaned(1, config);
       c.run(20_000);
@@ -55,7 +55,7 @@ describe('replica migration', () => {
     { seed: 1, goes: ['C'] },
     { seed: 4, goes: [] },
   ])(
-    '[MI4] a dead master keeps its replicas, and nobody else goes while one of them has the smallest ID, seed $seed',
+    '[MI4] a failed master keeps its replicas, and no other migrates while one of them has the smallest ID, seed $seed',
     ({ seed, goes }) => {
       const c = orphaned(seed, {
         'cluster-replica-no-failover': 'yes',
@@ -73,7 +73,7 @@ describe('replica migration', () => {
   );
 
   test.each(SEEDS)(
-    '[MI5] who becomes an orphan a second time gets a replica at once, seed %i',
+    '[MI5] a master that is orphaned a second time gets a replica at once, seed %i',
     (seed) => {
       const c = orphaned(seed);
       c.runUntil(() => followersOf(c, 'A').length > 0, { withinMs: 20_000 });
@@ -96,7 +96,7 @@ describe('replica migration', () => {
     },
   );
 
-  test('[MI5] a master that was forgotten and met again is looked at with new eyes', () => {
+  test("[MI5] a master's orphan timer is reset when it is forgotten and met again", () => {
     const c = orphaned(1);
     const watcher = c.node('C/1');
     c.runUntil(() => watcher.cluster.orphanedMs.size > 0, { withinMs: 10_000 });

@@ -48,7 +48,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(c.node('A/1').ask('GET', 'b')).toBe('(nil)');
   });
 
-  test('[FO15] back within the node-timeout, even without data, nobody is replaced; the replica is emptied', () => {
+  test('[FO15] a master that restarts empty within the node timeout is not replaced, and empties its replica', () => {
     const c = healthyCluster({ seed, replicasPerMaster: 1, nodeTimeoutMs: 5_000 });
     const [a, replica] = [c.node('A'), c.node('A/1')];
     expect(a.ask('SET', 'b', '1')).toBe('OK');

@@ -29,7 +29,7 @@ test('[RO1] a header without a master makes its sender a master', () => {
   expect(c.node('A').lineOf(c.node('B/1'))).toMatchObject({ flags: 'master', master: '-' });
 });
 
-test('[RO1] the first word of a replica about a master we do not know changes no master', () => {
+test("[RO1] a replica's first header about an unknown master does not set its master", () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   expect(c.node('A').ask('CLUSTER', 'FORGET', c.id('C'))).toBe('OK');
   deliver(c, 'A', packet(c, 'B/1', 'pong', { master: c.node('C').cluster.myself }));
@@ -37,7 +37,7 @@ test('[RO1] the first word of a replica about a master we do not know changes no
   expect(c.node('A').lineOf(c.node('B/1'))?.master).toBe(c.id('B'));
 });
 
-test('[RO2] who becomes a replica owns nothing, closes its open slots and starts replication', () => {
+test('[RO2] a node that becomes a replica owns no slots, closes its open slots and starts replication', () => {
   const c = strangers(2);
   c.join();
   const [a, b] = c.nodes as [(typeof c.nodes)[0], (typeof c.nodes)[0]];
@@ -51,7 +51,7 @@ test('[RO2] who becomes a replica owns nothing, closes its open slots and starts
   c.runUntil(() => a.server.replication.link === 'connected', { withinMs: 3_000 });
 });
 
-test('[RO2] nobody hears of it but by the next heartbeats', () => {
+test('[RO2] other nodes learn of the role change only from the next heartbeats', () => {
   const c = strangers(3);
   c.join();
   c.run(1_000);
@@ -70,7 +70,7 @@ test('[RO3] a master with a replica is a target of replica migration until the l
   expect(isTarget(c, 'A', 'B')).toBe(false);
 });
 
-test('[RO3] a promoted replica is a target, we ourselves are not; a replica is none', () => {
+test('[RO3] a promoted replica is a migration target for other nodes but not for itself, and a replica never is', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   deliver(c, 'A', packet(c, 'B/1', 'pong', { master: NOBODY, slotSet: 0 }));
   expect(isTarget(c, 'A', 'B/1')).toBe(true);
@@ -95,7 +95,7 @@ test('[RO3] the first slot makes a master a target if there are replicas anywher
   expect(isTarget(c, 'A', 'D')).toBe(true);
 });
 
-test("[RO4] a replica speaks with its master's epoch and slots, and is listed with that epoch", () => {
+test("[RO4] a replica advertises its master's epoch and slots, and is listed with that epoch", () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const { server, cluster } = c.node('B/1');
   const message = buildMessage(c.world, server, 0, 2_256, {});

@@ -38,7 +38,7 @@ test("[NC1] in the file a replica's line has its master's epoch", () => {
 });
 
 test.each(SEEDS)(
-  '[NC2] PFAIL and FAIL survive a restart; FAIL is as old as the start, pongs are of now, seed %i',
+  '[NC2] PFAIL and FAIL survive a restart, with fail and pong times reset to the start, seed %i',
   (seed) => {
     const c = healthyCluster({ seed, masters: 5, nodeTimeoutMs: 15_000 });
     deliver(c, 'A', packet(c, 'B', 'fail', { subject: c.node('C').cluster.myself }));
@@ -99,7 +99,7 @@ test('[NC4] handshakes are not saved; known nodes are, dead or not', () => {
   expect(captureConfig(c.world, c.node('A').server).nodes).toHaveLength(1);
 });
 
-test('[NC5] with its files a node keeps its ID and its acquaintances, without them it is somebody new', () => {
+test('[NC5] a node keeps its ID and peers when restarted with its files, and is a new node without them', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const { id } = c.node('B');
   c.node('B').kill();

@@ -33,7 +33,7 @@ test('messages for one link are one write, whatever is queued between them', () 
   expect(writes(c)).toEqual([1]);
 });
 
-test('a link that is closed takes its write with it', () => {
+test('closing a link discards its queued write', () => {
   const c = healthyCluster({ masters: 4 });
   const link = queueFor(c, 'B');
   queueFor(c, 'C');

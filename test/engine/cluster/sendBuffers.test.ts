@@ -24,7 +24,7 @@ const link = (c: TestCluster): number => c.world.bus.outLink[cellOf(c, 'A', 'B')
 const exceeded = (c: TestCluster): string | undefined =>
   /limit_exceeded:(\d+)/.exec(c.node('A').ask('CLUSTER', 'INFO'))?.[1];
 
-test('[LK11] what a frozen peer has no room for waits, and arrives when it wakes', () => {
+test('[LK11] messages for a frozen peer are buffered and arrive when it resumes', () => {
   const c = overwhelmed('0');
   const [buffer] = c.node('A').cluster.sendBuffers;
   expect(buffer?.socket).toBe(link(c));
@@ -38,7 +38,7 @@ test('[LK11] what a frozen peer has no room for waits, and arrives when it wakes
   expect(exceeded(c)).toBe('0');
 });
 
-test('[LK11] a link for which too much waits is dropped and made anew', () => {
+test('[LK11] a link that exceeds its send buffer limit is dropped and reconnected', () => {
   const c = overwhelmed('262144');
   expect(exceeded(c)).toBe('1');
   const { log } = c.node('A').server;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { healthyCluster, strangers } from '../../support/cluster.ts';
 import { columnOf } from '../../support/clusterPackets.ts';
 
-test('[CC1] ADDSLOTS binds unbound slots to us, all or none', () => {
+test('[CC1] ADDSLOTS assigns unassigned slots to the node, all or none', () => {
   const c = strangers(1);
   const a = c.node('A');
   expect(a.ask('CLUSTER', 'ADDSLOTS', '1', '2')).toBe('OK');
@@ -35,7 +35,7 @@ test('[CC1] ADDSLOTSRANGE and DELSLOTSRANGE take pairs, both ends included', () 
 });
 
 test.each(['007', '-0', '+7', ' 7', '7 ', '1e1'])(
-  '[CC1] %j is no slot, as no number of Redis is written so',
+  '[CC1] %j is not a valid slot, because Redis does not parse it as an integer',
   (word) => {
     const a = strangers(1).node('A');
     for (const line of [
@@ -55,7 +55,7 @@ test('[CC1] of several ranges the first that is wrong is named', () => {
   expect(a.lineOf(a)?.slots).toBe('1');
 });
 
-test("[CC1] DELSLOTS unbinds here alone, others' slots too; FLUSHSLOTS drops ours if we hold no keys", () => {
+test("[CC1] DELSLOTS unassigns any slot locally, and FLUSHSLOTS drops the node's own slots if it has no keys", () => {
   const c = healthyCluster();
   const a = c.node('A');
   expect(a.ask('CLUSTER', 'DELSLOTS', '16383')).toBe('OK');
@@ -94,7 +94,7 @@ describe('[CC2] SETSLOT NODE', () => {
     );
   });
 
-  test('[CC2] the importer takes a new epoch and tells everybody at once', () => {
+  test('[CC2] the importer bumps its epoch and broadcasts it at once', () => {
     const c = healthyCluster({ masters: 5 });
     const a = c.node('A');
     a.cluster.importingFrom.set(16_383, columnOf(c.node('E')));
@@ -109,7 +109,7 @@ describe('[CC2] SETSLOT NODE', () => {
     expect(a.epoch).toBe(6);
   });
 
-  test('[CC2] who gives its last slot away follows the taker', () => {
+  test('[CC2] a master that gives away its last slot replicates from the new owner', () => {
     const c = healthyCluster();
     const a = c.node('A');
     expect(a.ask('CLUSTER', 'DELSLOTSRANGE', '0', '5459')).toBe('OK');
@@ -122,7 +122,7 @@ describe('[CC2] SETSLOT NODE', () => {
   });
 });
 
-test('[CC3] SETSLOT STABLE closes a slot; other words are refused', () => {
+test('[CC3] SETSLOT STABLE closes a slot, and unknown actions are rejected', () => {
   const c = healthyCluster();
   const a = c.node('A');
   const bad = 'ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP';

@@ -50,7 +50,7 @@ describe('sets of slots', () => {
 });
 
 describe('claims', () => {
-  test('[SL2] a slot goes to whoever claims it with a greater epoch, not with an equal or lower one', () => {
+  test('[SL2] a slot goes to a node that claims it with a greater epoch, not an equal or lower one', () => {
     const c = healthyCluster();
     // Epochs are 1, 2, 3: A's slots are claimed by B with 0, 1 and 2.
     claim(c, 0, [100, 100], [5_461, 10_922]);
@@ -64,7 +64,7 @@ describe('claims', () => {
     expect(c.node('A').ownerOf(16_000)).toBe(c.id('C'));
   });
 
-  test('[SL2] an unbound slot goes to anybody who claims it', () => {
+  test('[SL2] an unassigned slot goes to any node that claims it', () => {
     const c = healthyCluster();
     expect(c.node('A').ask('CLUSTER', 'DELSLOTS', '16000')).toBe('OK');
     claim(c, 0, [5_461, 10_922], [16_000, 16_000]);
@@ -81,7 +81,7 @@ describe('claims', () => {
     expect(c.node('A').ownerOf(16_001)).toBe(c.id('B'));
   });
 
-  test('[SL4] a slot its owner no longer claims stays bound, but counts as free and is told to nobody', () => {
+  test('[SL4] a slot that its owner no longer claims stays assigned, but counts as free and is left out of UPDATE', () => {
     const c = healthyCluster();
     const { cluster } = c.node('A');
     claim(c, 2, [5_461, 10_921]);
@@ -102,7 +102,7 @@ describe('claims', () => {
     expect(isNotClaiming(cluster, 10_922)).toBe(false);
   });
 
-  test('[SL4] the doubt ends when a heartbeat with news claims the slot again, not when nothing else differs', () => {
+  test('[SL4] the unclaimed mark clears when a changed heartbeat claims the slot again, but not on an unchanged one', () => {
     const c = healthyCluster();
     const isDoubted = (): boolean => isNotClaiming(c.node('A').cluster, 10_922);
     claim(c, 2, [5_461, 10_921]);
@@ -112,7 +112,7 @@ describe('claims', () => {
     expect(isDoubted()).toBe(false);
   });
 
-  test('[SL4] the doubt outlives what is bound by hand: a lower epoch takes such a slot', () => {
+  test('[SL4] the unclaimed mark survives a manual assignment, so a lower epoch can take the slot', () => {
     const c = healthyCluster();
     const a = c.node('A');
     claim(c, 2, [5_461, 10_921]);
@@ -148,7 +148,7 @@ describe('claims', () => {
     },
   );
 
-  test('[SL5] with replica migration off only a taker of nothing else is followed', () => {
+  test('[SL5] with replica migration off, a node follows the new owner only if that owner has no other slots', () => {
     const off = { config: { 'cluster-allow-replica-migration': 'no' } };
     const c = healthyCluster(off);
     claim(c, 9, [0, 10_922]);
@@ -161,7 +161,7 @@ describe('claims', () => {
     expect(d.node('A').isMaster).toBe(false);
   });
 
-  test('[SL6] the replica of a replica follows the grandmaster', () => {
+  test("[SL6] a sub-replica switches to its master's master", () => {
     const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 15_000 });
     const cell = cellOf(c, 'A/1', 'A');
     const { bus } = c.world;
@@ -179,7 +179,7 @@ describe('claims', () => {
     );
   });
 
-  test('[SL7] keys in lost slots are deleted here alone; the replica keeps them', () => {
+  test('[SL7] keys in lost slots are deleted locally, and the replica keeps them', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
     // Slot of {b} is 3300, of {f} 3168: both A's.
     for (const key of ['{b}1', '{b}2', '{f}1']) expect(c.node('A').ask('SET', key, 'x')).toBe('OK');
@@ -195,7 +195,7 @@ describe('claims', () => {
 });
 
 describe('UPDATE', () => {
-  test('[SL8] who claims a slot of a newer epoch is told once, about the first such slot', () => {
+  test('[SL8] a node that claims slots with a stale epoch gets one UPDATE, about the first such slot', () => {
     const c = healthyCluster();
     const old = { configEpoch: 0, slotSet: slots(c, [5_000, 16_383]) };
     deliver(c, 'B', packet(c, 'C', 'ping', { ...old, slotSet: slots(c, [5_000, 6_000]) }));
@@ -206,14 +206,14 @@ describe('UPDATE', () => {
     ).toEqual([['C', c.id('A'), 1]]);
   });
 
-  test('[SL8] nobody is told about slots of the same or an older epoch', () => {
+  test('[SL8] no UPDATE is sent for slots whose owner has the same or an older epoch', () => {
     const c = healthyCluster();
     deliver(c, 'B', packet(c, 'C', 'ping', { configEpoch: 3, slotSet: slots(c, [0, 16_383]) }));
 
     expect(queuedBy(c, 'B').filter(({ message }) => message.type === UPDATE)).toEqual([]);
   });
 
-  test('[SL8] an UPDATE counts when its epoch is newer than ours for the node it is about', () => {
+  test('[SL8] an UPDATE applies only if its epoch is newer than the stored epoch of its subject', () => {
     const c = healthyCluster();
     const update = (epoch: number): void =>
       deliver(
@@ -232,7 +232,7 @@ describe('UPDATE', () => {
     expect(c.node('A').lineOf(c.node('B'))?.epoch).toBe(4);
   });
 
-  test('[SL8] an UPDATE makes a replica a master in our eyes', () => {
+  test('[SL8] an UPDATE about a replica marks it as a master', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
     const subject = c.node('B/1').cluster.myself;
     const subjectSet = slots(c, [5_461, 10_922]);

@@ -27,7 +27,7 @@ test('[NC7] a master takes the unassigned slots of the keys it starts with', () 
   expect(a.ask('GET', 'b')).toBe('"1"');
 });
 
-test('[NC7] of keys in a slot of another node it says that it is importing them', () => {
+test("[NC7] a master marks another node's slot as importing if it starts with keys in it", () => {
   const c = orphanedKey();
   const [a, b] = [c.node('A'), c.node('B')];
   for (const word of ['DELSLOTS', 'ADDSLOTS'])

@@ -33,7 +33,7 @@ function toldBy(c: TestCluster, to = -1): number[] {
 }
 
 describe('gossip of a cluster of 40', () => {
-  test('[GO1] it tells of a tenth of the nodes, and its size says so whatever is kept of it', () => {
+  test('[GO1] covers a tenth of the nodes, and its size counts omitted entries too', () => {
     const c = wideCluster();
     const wanted = gossipEntriesWanted(MASTERS);
     const [message] = buildHeartbeat(c.world, c.node('A').server, 0, columnOf(c.node('B')));
@@ -42,7 +42,7 @@ describe('gossip of a cluster of 40', () => {
     expect(toldBy(c).length).toBeGreaterThanOrEqual(wanted - 1);
   });
 
-  test('[GO8] each node is told of as often as its bucket and chain let it, never twice, never the sender', () => {
+  test("[GO8] includes each node with its bucket's probability, never twice and never the sender", () => {
     const c = wideCluster();
     const rounds = 20_000;
     const told = new Map<number, number>();
@@ -65,7 +65,7 @@ describe('gossip of a cluster of 40', () => {
     }
   });
 
-  test('[GO6] what is left out would not have been believed: the receiver knows the same without it', () => {
+  test("[GO6] omits only entries that would not change the receiver's view", () => {
     const c = wideCluster();
     const { bus, random } = c.world;
     const b = c.node('B');
@@ -90,7 +90,7 @@ describe('gossip of a cluster of 40', () => {
     expect(kept).toBeLessThan(400 * gossipEntriesWanted(MASTERS) * 0.6);
   });
 
-  test('[GO2] of a failed node it tells like of any other, and whatever the receiver knows', () => {
+  test('[GO2] samples a failed node like any other, whatever the receiver knows', () => {
     const c = wideCluster();
     const cell = cellOf(c, 'A', 'B');
     c.world.bus.flags[cell] = (c.world.bus.flags[cell] as number) | NodeFlag.fail;

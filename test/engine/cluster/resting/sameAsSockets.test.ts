@@ -75,7 +75,7 @@ function told({ trace }: World): string[] {
 
 const SEEDS = [1, 2];
 
-describe.each(SEEDS)('with every draw of latency, seed %i', (seed) => {
+describe.each(SEEDS)('with latency jitter, seed %i', (seed) => {
   const cases: Record<string, readonly Step[]> = {
     idle: [8_000],
     'a pause that ends before anybody minds': [
@@ -142,7 +142,7 @@ const UNEVEN = range(0, 24).map((node): WorldInput => ({
 }));
 
 // Skipped connection attempts sample no latency, so these runs disable jitter.
-describe.each(SEEDS)('where links lead nowhere, seed %i', (seed) => {
+describe.each(SEEDS)('with unreachable peers, seed %i', (seed) => {
   const third = range(0, 24).filter((node) => node % 3 === 0);
   const rest = range(0, 24).filter((node) => node % 3 !== 0);
   const cases: Record<string, readonly Step[]> = {
@@ -184,7 +184,7 @@ describe.each(SEEDS)('where links lead nowhere, seed %i', (seed) => {
   });
 });
 
-test('a copy taken while heartbeats fly and others are lost goes on as its original', () => {
+test('a copy taken with heartbeats in flight or lost continues like its original', () => {
   const world = settledWorld();
   give(world, cut([1, 2, 3], range(4, 24)));
   runFor(world, 2_500);
@@ -197,7 +197,7 @@ test('a copy taken while heartbeats fly and others are lost goes on as its origi
   expect(hashWorld(copy)).toBe(hashWorld(world));
 });
 
-test('among 150 nodes, whose reports are kept by heartbeat, a third is cut off and comes back', () => {
+test('a third of 150 nodes, which store failure reports per heartbeat, is partitioned and returns', () => {
   const third = range(0, 150).filter((node) => node % 3 === 0);
   const rest = range(0, 150).filter((node) => node % 3 !== 0);
   const slow = { type: 'link.slow', from: third, to: rest, addedUs: 8e6 } as const;

@@ -22,7 +22,7 @@ function costs(c: TestCluster): { events: number; cpuUs: number } {
   return { events, cpuUs: c.node('A').server.stats.cpuUs - before };
 }
 
-test('connects that are refused cost a node what they cost with sockets, and are no events', () => {
+test('refused connections cost the same CPU time as with sockets, and create no events', () => {
   const [bare, twin] = [settled(), settled()] as const;
   keepSockets(twin.world);
   const { id } = bare.node('L/1');
@@ -42,7 +42,7 @@ test('connects that are refused cost a node what they cost with sockets, and are
   });
 });
 
-test('a node that refused is linked again by the first tick after its start', () => {
+test('a restarted node is reconnected by the first tick after its start', () => {
   const c = settled();
   c.node('B/1').kill();
   c.run(6_000);
@@ -55,7 +55,7 @@ test('a node that refused is linked again by the first tick after its start', ()
   expect(flags).toEqual(new Set(['slave', 'myself,slave']));
 });
 
-test('behind a cut nothing waits but rows, and afterwards only replication has sockets', () => {
+test('a partition queues only table rows, and afterwards only replication has sockets', () => {
   const c = settled();
   const third = c.nodes.filter(({ index }) => index % 3 === 0).map(({ index }) => index);
   const rest = c.nodes.filter(({ index }) => index % 3 !== 0).map(({ index }) => index);
@@ -72,7 +72,7 @@ test('behind a cut nothing waits but rows, and afterwards only replication has s
   expect(c.nodes.every((node) => node.state === 'ok')).toBe(true);
 });
 
-test('a node that joins is met, and its links come to rest', () => {
+test('a joining node completes its handshakes, and its links then release their sockets', () => {
   const c = cluster({ settled: true, masters: 24, emptyNodes: 1 });
   c.run(300);
   const newcomer = c.node('Y');

@@ -18,7 +18,7 @@ test('a bit far out makes a long string of zeros; reading beyond it gives zeros'
   expect(server.resp('OBJECT ENCODING b')).toBe('$3\r\nraw\r\n');
 });
 
-test('the largest offset works, and the string is then 512 MB without taking them', () => {
+test('the largest offset works, and the 512 MB string is not really allocated', () => {
   const server = withBits();
 
   expect(server.resp('SETBIT b 4294967295 1')).toBe(':0\r\n');

@@ -20,7 +20,7 @@ function plain(reply: Reply | undefined): unknown {
 }
 
 describe('COMMAND DOCS', () => {
-  test('tells all that 7.0.15 tells, arguments as trees', () => {
+  test('returns everything that 7.0.15 does, with arguments as trees', () => {
     const server = oneServer();
     expect(plain(server.command('COMMAND', 'DOCS', 'getset', 'nosuch', 'GETEX'))).toEqual({
       getset: {
@@ -85,7 +85,7 @@ describe('COMMAND LIST', () => {
   });
 });
 
-describe('what comes later', () => {
+describe('commands of later versions', () => {
   test.each(['EVAL', 'FCALL', 'FUNCTION', 'SCRIPT'])('%s is an unknown command', (name) => {
     const server = oneServer();
     expect(server.command(name, 'x')).toEqual({
@@ -109,7 +109,7 @@ describe('COMMAND GETKEYS', () => {
   const flags = (...words: string[]): unknown =>
     plain(oneServer().command('COMMAND', 'GETKEYSANDFLAGS', ...words));
 
-  test('refuses what has no keys, or too few words', () => {
+  test('rejects commands without keys or with too few arguments', () => {
     expect(keys('nosuch', 'a')).toEqual({ error: 'ERR Invalid command specified' });
     expect(keys('PING', 'a')).toEqual({ error: 'ERR The command has no key arguments' });
     expect(keys('SSUBSCRIBE', 'a')).toEqual({ error: 'ERR The command has no key arguments' });
@@ -119,7 +119,7 @@ describe('COMMAND GETKEYS', () => {
     expect(keys('MSET', 'a', 'b', 'c', 'd')).toEqual(['a', 'c']);
   });
 
-  test('tells what would be done with them, by the words if need be', () => {
+  test("reports each key's access flags, which can depend on the arguments", () => {
     expect(flags('GET', 'a')).toEqual([['a', ['RO', 'access']]]);
     expect(flags('SET', 'a', 'b')).toEqual([['a', ['OW', 'update']]]);
     expect(flags('SET', 'a', 'b', 'GET')).toEqual([['a', ['RW', 'access', 'update']]]);

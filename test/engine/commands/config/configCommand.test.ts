@@ -50,7 +50,7 @@ describe('CONFIG GET', () => {
     expect(configNames(kit.configs)).toHaveLength(192);
   });
 
-  test('hidden directives are shown to who knows their names', () => {
+  test('hidden directives are shown only when requested by exact name', () => {
     const server = oneServer();
     const got = (pattern: string): unknown => server.command('CONFIG', 'GET', pattern);
 
@@ -62,7 +62,7 @@ describe('CONFIG GET', () => {
     );
   });
 
-  test('who is replicated is told', () => {
+  test('replicaof shows the current master', () => {
     const c = cluster({ masters: 1, replicasPerMaster: 1 });
     c.runUntil(() => c.nodes.every(({ isRunning }) => isRunning), { withinMs: 1_000 });
     c.run(3_000);
@@ -73,7 +73,7 @@ describe('CONFIG GET', () => {
 });
 
 describe('CONFIG SET', () => {
-  test('is refused whole by its first wrong argument', () => {
+  test('is rejected entirely at its first invalid argument', () => {
     const server = oneServer();
     const set = (...words: string[]): unknown => server.command('CONFIG', 'SET', ...words);
 
@@ -92,7 +92,7 @@ describe('CONFIG SET', () => {
     expect(server.command('CONFIG', 'GET', 'hz')).toEqual({ map: ['hz', '10'] });
   });
 
-  test('a text ends at a zero byte, but for a password', () => {
+  test('a value ends at a zero byte, except for a password', () => {
     const server = oneServer();
     expect(setTo(server, 'proc-title-template', '1\0z')).toBe('1');
     expect(setTo(server, 'requirepass', 'a\0b')).toBe('a\0b');
@@ -118,7 +118,7 @@ describe('CONFIG SET', () => {
     );
   });
 
-  test('values are read before the server is asked whether it can be run with them', () => {
+  test('values are parsed before they are applied', () => {
     const server = oneServer();
     const text =
       'The operating system is not able to handle the specified number of clients, try with 19968';
@@ -227,12 +227,12 @@ describe('CONFIG SET', () => {
     expect(parseConfig(spec, value)).toEqual(expected);
   });
 
-  test('what has no effect here says why', () => {
+  test('every directive without effect has a reason', () => {
     const all = [...idleConfigs, ...lastIdleConfigs];
     expect(all.filter(({ remark }) => remark === undefined)).toEqual([]);
   });
 
-  test('what has no effect is said where it is set, and at the start', () => {
+  test('a directive without effect is reported when it is set and at startup', () => {
     const remark = (name: string, why: string): string =>
       `${name} is kept and changes nothing here: ${why}`;
     const why = 'simulated connections do not use it';
@@ -295,7 +295,7 @@ describe('CONFIG REWRITE', () => {
     expect(node.ask('CONFIG', 'GET', 'timeout')).toBe('1) "timeout"\n2) "30"');
   });
 
-  test('a failing disk is told of', () => {
+  test('a disk error is reported', () => {
     const c = strangers(1);
     const [disk] = c.world.disks;
     if (disk !== undefined) disk.isFull = true;

@@ -115,7 +115,7 @@ test('INFO has Redis’s sections in order, and every line `name:value`', () => 
   expect(lines.filter((line) => !/^[a-z0-9_]+:[^:]*/i.test(line))).toEqual([]);
 });
 
-test('DEBUG is refused unless enabled; DEBUG SLEEP makes the whole server stand still', () => {
+test('DEBUG is rejected unless enabled, and DEBUG SLEEP blocks the whole server', () => {
   const refused = oneServer();
   expect(refused.command('DEBUG', 'SLEEP', '1')).toMatchObject({
     error: expect.stringMatching(/^ERR DEBUG command not allowed/),

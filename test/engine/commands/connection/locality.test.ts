@@ -4,7 +4,7 @@ import { Servers } from '../../../support/replicationPair.ts';
 const DENIED =
   /^DENIED Redis is running in protected mode because protected mode is enabled and no password/;
 
-test('in protected mode, without a password, a connection from elsewhere is turned away', () => {
+test('protected mode without a password rejects remote connections', () => {
   const s = new Servers({ count: 1, config: { 'protected-mode': 'yes' } });
   const stranger = s.dial(0);
   s.run(5);
@@ -15,13 +15,13 @@ test('in protected mode, without a password, a connection from elsewhere is turn
   expect(s.server(0).clients.size).toBe(0);
 });
 
-test('a password opens it to everybody who knows it', () => {
+test('with a password, protected mode accepts remote clients that authenticate', () => {
   const s = new Servers({ count: 1, config: { 'protected-mode': 'yes', requirepass: 'secret' } });
   expect(s.ask(0, 'PING')).toEqual({ error: 'NOAUTH Authentication required.' });
   expect(s.ask(0, 'AUTH secret')).toEqual({ simple: 'OK' });
 });
 
-test('a replica on a machine of its own is a stranger too', () => {
+test('protected mode also rejects a replica on another machine', () => {
   const s = new Servers({ config: { 'protected-mode': 'yes' } });
   s.kill(1);
   s.start(1, { replicaof: `${s.world.hosts[0]?.ip ?? ''} ${s.process(0).port}` });
@@ -58,7 +58,7 @@ test('`local` lets only local connections use protected commands', () => {
   expect(s.ask(0, 'DEBUG SLEEP 0')).toEqual({ simple: 'OK' });
 });
 
-test('too many clients: in a cluster the text speaks of its connections', () => {
+test('in a cluster the maxclients error mentions cluster connections', () => {
   const s = new Servers({ count: 1, config: { maxclients: '1' } });
   s.dial(0);
   const second = s.dial(0);

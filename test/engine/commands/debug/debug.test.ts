@@ -9,7 +9,7 @@ function debugServer(): OneServer {
   return oneServer({ ...DEBUG, extensions: [listsExtension] });
 }
 
-test('is refused by default, with the way out', () => {
+test('is rejected by default, with instructions for enabling it', () => {
   expect(oneServer().resp('DEBUG DIGEST')).toBe(
     '-ERR DEBUG command not allowed. If the enable-debug-command option is set to "local", you can run ' +
       'it from a local connection, otherwise you need to set this option in the configuration file, and ' +
@@ -17,7 +17,7 @@ test('is refused by default, with the way out', () => {
   );
 });
 
-test('an unknown subcommand, or one with too many words, is named', () => {
+test('the error names an unknown subcommand or one with too many arguments', () => {
   const server = debugServer();
 
   expect(server.resp('DEBUG DIGEST x')).toBe(
@@ -25,7 +25,7 @@ test('an unknown subcommand, or one with too many words, is named', () => {
   );
 });
 
-test('SLEEP reads the number in front of a word, as C does: 2s are two seconds', () => {
+test('SLEEP parses a leading number as C does, so 2s means two seconds', () => {
   const server = debugServer();
   server.command('DEBUG', 'SLEEP', 'long');
   server.command('DEBUG', 'SLEEP', '2s');
@@ -51,7 +51,7 @@ describe('DEBUG DIGEST', () => {
     );
   });
 
-  test('knows databases apart, and whether a key will end', () => {
+  test('depends on the database and on whether a key has a TTL', () => {
     const server = debugServer();
     server.command('SET', 'a', '1');
     const before = server.resp('DEBUG DIGEST');
@@ -101,7 +101,7 @@ describe('DEBUG PROTOCOL', () => {
   });
 });
 
-test('OBJECT tells encoding and length in a file; a list’s nodes too', () => {
+test('OBJECT reports the encoding and serialized length, and a list’s nodes', () => {
   const server = debugServer();
   server.command('SET', 'a', 'hello');
   server.command('RPUSH', 'l', 'a', 'b', 'c', '1', '2', '3');
@@ -117,7 +117,7 @@ test('OBJECT tells encoding and length in a file; a list’s nodes too', () => {
   );
 });
 
-test('what a single server has no part of answers as there', () => {
+test('subcommands that do not apply to a single server reply as in Redis', () => {
   const server = oneServer({ ...DEBUG, extensions: [clusterExtension] });
 
   expect(server.resp('DEBUG CLUSTERLINK KILL to x')).toBe(
@@ -148,7 +148,7 @@ test.each([
   expect(debugServer().resp(`DEBUG MALLCTL-STR ${words}`)).toBe(`${reply}\r\n`);
 });
 
-test('POPULATE makes keys that are not there, and replicas hear nothing of it', () => {
+test('POPULATE creates missing keys and is not propagated', () => {
   const server = debugServer();
   server.command('SET', 'key:1', 'mine');
 

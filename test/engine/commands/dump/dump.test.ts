@@ -58,7 +58,7 @@ describe('DUMP', () => {
 });
 
 describe('RESTORE', () => {
-  test('refuses what is there, what is damaged and what it does not know', () => {
+  test('rejects existing keys, corrupt payloads and unknown formats', () => {
     const server = withDump();
     server.command('SET', 'k', 'v');
     const good = server.command('DUMP', 'k') as string;
@@ -93,7 +93,7 @@ describe('RESTORE', () => {
     expect(server.command('LRANGE', 'l', '0', '-1')).toEqual(['a', '3']);
   });
 
-  test('is propagated with an absolute time; one that has passed deletes what was there', () => {
+  test('is propagated with an absolute TTL, and a past TTL deletes the existing key', () => {
     const server = withDump();
     const good = payload(0, '\x01v');
     server.command('SET', 'k', 'old');

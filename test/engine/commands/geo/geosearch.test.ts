@@ -27,7 +27,7 @@ function positions(server: OneServer, count: number): { longitude: number; latit
   }));
 }
 
-test('a search finds what a look at every place finds, nearest first', () => {
+test('a search finds the same members as a full scan, nearest first', () => {
   const radii = constantFrom(1, 50, 400, 900, 2500);
   check(
     property(places, radii, (list, radiusKm) => {
@@ -51,8 +51,8 @@ test('a search finds what a look at every place finds, nearest first', () => {
   );
 });
 
-describe('an answer without an order', () => {
-  test('goes from cell to cell: the own one, then south, west and the corner between', () => {
+describe('an unsorted result', () => {
+  test('is ordered by cell: the centre, then south, west and south-west', () => {
     const server = geoServer();
     const around = [
       ['own', 0.1, 0.1],
@@ -67,7 +67,7 @@ describe('an answer without an order', () => {
     expect(reply).toEqual(around.map(([name]) => name));
   });
 
-  test('and with ANY ends when there are enough; without it the nearest come', () => {
+  test('stops at COUNT with ANY, and otherwise has the nearest members', () => {
     const server = geoServer();
     for (let i = 0; i < 20; i++) server.command('GEOADD', 'g', '1', String(i / 100), `p${19 - i}`);
     const near = (options: string): unknown =>

@@ -64,14 +64,14 @@ test.each(NEAREST)('%d: the nearest double', (x, sin, cos, y, asin) => {
 });
 
 describe('at the edges', () => {
-  test('exact where the result is', () => {
+  test('exact results are exact', () => {
     expect([sine(0), cosine(0), arcSine(0)]).toEqual([0, 1, 0]);
     expect([arcSine(1), sine(Math.PI / 2)]).toEqual([Math.PI / 2, 1]);
     expect(Math.abs(sine(Math.PI))).toBeLessThan(2e-16);
     expect(sine(1e-9)).toBe(1e-9);
   });
 
-  test('odd and even, on all sides of a turn', () => {
+  test('sine is odd and cosine is even in every quadrant', () => {
     for (const x of [0.3, 1.2, 2.9, 4.4, 5.9]) {
       expect(sine(-x)).toBe(-sine(x));
       expect(cosine(-x)).toBe(cosine(x));
@@ -80,7 +80,7 @@ describe('at the edges', () => {
     }
   });
 
-  test('not a number beyond what they are of', () => {
+  test('arguments outside the domain give NaN', () => {
     expect([sine(Infinity), cosine(-Infinity), arcSine(1.0000000000000002)]).toEqual([
       NaN,
       NaN,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { hashesExtension } from '../../../../src/engine/commands/hashes/hashRead.ts';
 import { WatchedServer } from '../../../support/effects.ts';
 
-test('a session with hashes replies, counts, tells and propagates as it was recorded', () => {
+test('a hash session matches the recorded replies, counters, events and propagation', () => {
   const session = readFileSync(new URL('captured.txt', import.meta.url), 'utf8');
 
   expect(new WatchedServer(hashesExtension).deviations(session)).toEqual([]);

@@ -18,7 +18,7 @@ test.each([
   ['listpack', 40, 39],
   ['hashtable', 600, 7],
   ['hashtable', 600, 599],
-])('of a %s of %i fields, %i different ones are chosen, each as often', (encoding, size, count) => {
+])('from a %s of %i fields, %i distinct fields are chosen uniformly', (encoding, size, count) => {
   const server = serverWith(size);
   expect(server.command('OBJECT', 'ENCODING', 'h')).toBe(encoding);
   const hits = new Map<string, number>();

@@ -68,7 +68,7 @@ test('a copy of the database keeps its hash while the original changes', () => {
   expect(db?.memoryBytes).toBe(tableBytes(1));
 });
 
-test('a change of a hash fails the transaction that watches its key; a vain one does not', () => {
+test('changing a watched hash fails the transaction, but a no-op does not', () => {
   const server = filled(3);
   const exec = (order: string): unknown => {
     server.command('WATCH', 'h');

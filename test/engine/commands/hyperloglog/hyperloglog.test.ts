@@ -61,7 +61,7 @@ describe('a HyperLogLog', () => {
     expect(server.stream).toEqual(['[0] PFADD h a', '[0] PFCOUNT h', '[0] PFADD h b']);
   });
 
-  test('a PFDEBUG that makes it dense is propagated, and no change to who watches', () => {
+  test('is propagated when PFDEBUG makes it dense, without affecting WATCH', () => {
     const server = withPf();
     server.command('PFADD', 'h', 'a');
     server.command('WATCH', 'h');
@@ -77,7 +77,7 @@ describe('a HyperLogLog', () => {
     expect(withPf().resp('PFSELFTEST')).toBe('+OK\r\n');
   });
 
-  test('is told from other strings', () => {
+  test('is distinguished from other strings', () => {
     const server = withPf();
     const wrong = '-WRONGTYPE Key is not a valid HyperLogLog string value.\r\n';
     server.command('SET', 's', 'abc');

@@ -36,7 +36,7 @@ test('calls, refusals and failures are counted by command, inside EXEC too', () 
   expect(lines(server, 'errorstats')).toEqual(['errorstat_ERR:count=3']);
 });
 
-test('durations are told by percentile, as long as the longest of their bucket', () => {
+test('latency percentiles report the upper bound of their bucket', () => {
   const server = oneServer({ config: { 'enable-debug-command': 'yes' } });
   server.command('DEBUG', 'SLEEP', '0.000001');
   server.command('DEBUG', 'SLEEP', '0.000003');
@@ -63,7 +63,7 @@ test('CONFIG RESETSTAT forgets them', () => {
   expect(lines(server, 'errorstats')).toEqual([]);
 });
 
-test('a command that waits is called once; its answer adds its time, and a failure if it is forced', () => {
+test('a blocking command counts as one call, adds its serving time, and fails if it is forcibly unblocked', () => {
   const server = oneServer({ machine: 'typical', extensions: [listsExtension] });
   const stats = (): string | undefined =>
     lines(server, 'commandstats').find((line) => line.startsWith('cmdstat_blpop'));

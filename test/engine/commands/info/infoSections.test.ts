@@ -13,7 +13,7 @@ function infoOf(program: OutsideProgram, ...names: string[]): string[] {
 
 const READS = ['total_commands_processed', 'total_reads_processed', 'total_writes_processed'];
 
-test('INFO counts reads and writes of sockets, not commands; the end is a read too', () => {
+test('INFO counts socket reads and writes rather than commands, and EOF counts as a read', () => {
   const bench = new LiveBench();
   const [program, other] = [bench.connect(), bench.connect()];
   program.ask('CONFIG RESETSTAT\r\n');
@@ -51,7 +51,7 @@ test('reply buffers that the cron resizes are counted', () => {
   expect(infoOf(program, ...RESIZED)).toEqual(['0', '0']);
 });
 
-test('OBJECT looks keys up as readers do, and announces no missing one', () => {
+test('OBJECT counts as a read lookup but emits no keymiss event', () => {
   const program = new LiveBench().connect();
   program.ask('SET a b\r\nCONFIG SET notify-keyspace-events KEmg\r\nHELLO 3\r\nPSUBSCRIBE *\r\n');
   for (const word of ['ENCODING', 'REFCOUNT', 'IDLETIME'])
@@ -60,7 +60,7 @@ test('OBJECT looks keys up as readers do, and announces no missing one', () => {
   expect(infoOf(program, 'keyspace_hits', 'keyspace_misses')).toEqual(['3', '3']);
 });
 
-test('values of many parts that are freed in the background are counted, and flushed keys', () => {
+test('large values and flushed keys that are freed in the background are counted', () => {
   const program = new LiveBench({ cpu: 'free' }).connect();
   const many = Array.from({ length: 65 }, (_, i) => `m${i} m${i}`).join(' ');
   const freed = (lines: string): string | undefined => {

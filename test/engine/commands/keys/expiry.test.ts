@@ -51,7 +51,7 @@ test('a thousand keys of one moment are gone at the next tick', () => {
   expect(server.command('DBSIZE')).toBe(0);
 });
 
-test('a hundred thousand take about six tenths of a second and run out of time often', () => {
+test('a hundred thousand keys take about 0.6 s to expire and often hit the time limit', () => {
   const server = oneServer({ machine: 'recorded' });
   fill(server, 'k', 100_000, 1000);
   const due = server.server.commandMs;
@@ -65,7 +65,7 @@ test('a hundred thousand take about six tenths of a second and run out of time o
   expect(server.server.keyspace.expiry.ranOutCount).toBeGreaterThan(10);
 });
 
-test('few expired among many linger: about ten a second go', () => {
+test('a few expired keys among many are removed at about ten per second', () => {
   const server = oneServer({ machine: 'recorded' });
   fill(server, 'live', 19_000, 10_000_000);
   fill(server, 'dead', 1000, 100);
@@ -88,7 +88,7 @@ test('nothing expires while clients are paused', () => {
   expect(server.command('DBSIZE')).toBe(0);
 });
 
-test('looking at a server from outside deletes and counts nothing', () => {
+test('inspecting a server deletes no keys and changes no counters', () => {
   const server = oneServer();
   server.server.keyspace.expiry.isOn = false;
   server.command('SET', 'k', 'v', 'PX', '10');
@@ -102,7 +102,7 @@ test('looking at a server from outside deletes and counts nothing', () => {
   expect([stats.expiredKeys, stats.keyspaceHits, stats.keyspaceMisses]).toEqual(before);
 });
 
-test('the last moment of 64 bits, which means never, is told to the ms', () => {
+test('the largest 64-bit expiry time is reported to the millisecond', () => {
   const server = oneServer();
   server.command('SET', 'k', 'v');
   server.command('PEXPIREAT', 'k', '9223372036854775807');

@@ -26,7 +26,7 @@ test('KEYS and FLUSHALL stop a server in proportion to its keys, ASYNC does not'
   expect(cost(large, 'FLUSHALL', 'ASYNC')).toBeLessThan(3 * one);
 });
 
-test('DEL gives back a large set in the foreground, UNLINK in the background', () => {
+test('DEL frees a large set in the foreground, and UNLINK in the background', () => {
   const server = filled(0);
   const members = Array.from({ length: 10_000 }, (_, at) => `m${at}`);
   server.command('SADD', 'a', ...members);

@@ -50,7 +50,7 @@ test('options without their value or with a count below 1 are refused', () => {
   expect(refusal('match')).toEqual({ error: 'ERR syntax error' });
 });
 
-test('a walk stops at the bucket that brings enough, and ends with cursor 0', () => {
+test('a scan stops at the bucket that reaches COUNT, and ends with cursor 0', () => {
   const map = new ChunkedMap<number>();
   for (let i = 0; i < 1000; i++) map.set(`key:${i}`, i);
   const seen = new Set<string>();

@@ -14,7 +14,7 @@ function worst(latest: Reply | undefined): Record<string, number> {
   return Object.fromEntries(rows.map(([event, , , maxMs]) => [event, maxMs]));
 }
 
-test('only what takes the threshold is a sample, the longest of its second', () => {
+test('only events that reach the threshold are sampled, with the maximum of each second', () => {
   const server = oneServer({ config: { 'enable-debug-command': 'yes' } });
   server.resp('DEBUG SLEEP 0.009');
   server.resp('CONFIG SET latency-monitor-threshold 5');
@@ -67,7 +67,7 @@ test('a fast command that is slow has an event of its own', () => {
   expect(Object.keys(worst(server.command('LATENCY', 'LATEST')))).toEqual(['fast-command']);
 });
 
-test('many keys that expire at once, or must go at once, are events', () => {
+test('mass expiry and mass eviction are latency events', () => {
   const server = oneServer({ config: ON, machine: 'typical', extensions: [evictionExtension] });
   for (let key = 0; key < 5000; key++) server.resp(`SET k${key} 1 PX 10`);
   server.advance(300);

@@ -13,7 +13,7 @@ function send(server: OneServer, client: number, line: string): unknown {
   return server.commandOf(client, ...line.split(' '));
 }
 
-describe('clients that wait are served', () => {
+describe('blocked clients are served', () => {
   test('in the order in which they came, one element each', () => {
     const server = listServer();
     for (const client of [3, 1, 2]) expect(send(server, client, 'BLPOP l 0')).toBe(undefined);
@@ -25,7 +25,7 @@ describe('clients that wait are served', () => {
     expect(send(server, 0, 'EXISTS l')).toBe(0);
   });
 
-  test('by the key that appears, whatever its place among theirs', () => {
+  test('by whichever of their keys appears', () => {
     const server = listServer();
     send(server, 1, 'BRPOP a b a c 0');
     send(server, 0, 'RPUSH b 1 2');
@@ -45,7 +45,7 @@ describe('clients that wait are served', () => {
     expect(server.taken(1)).toEqual([['l', 'b']]);
   });
 
-  test('when a list comes by another name or database', () => {
+  test('when a list arrives by a rename or from another database', () => {
     const server = listServer();
     const comes = (...lines: string[]): unknown => {
       send(server, 0, 'FLUSHALL');
@@ -70,7 +70,7 @@ describe('clients that wait are served', () => {
     expect(server.taken(1)).toEqual([['l', 'a']]);
   });
 
-  test('in a chain: what one moves on, another waits for', () => {
+  test('in a chain, when one client moves an element to a key that another waits for', () => {
     const server = listServer();
     send(server, 3, 'BLPOP c 0');
     send(server, 2, 'BLMOVE b c RIGHT LEFT 0');
@@ -124,8 +124,8 @@ describe('clients that wait are served', () => {
   });
 });
 
-describe('a wait ends', () => {
-  test('after its time, with a null array, at the next look of a loop', () => {
+describe('blocking ends', () => {
+  test('after the timeout, with a null array, in the next event loop iteration', () => {
     const server = listServer();
     send(server, 1, 'BLPOP l 0.25');
     send(server, 2, 'BLMOVE l m LEFT LEFT 0.25');
@@ -137,7 +137,7 @@ describe('a wait ends', () => {
     expect(server.server.waitingKeys.clients.size).toBe(0);
   });
 
-  test('a duration ends when the clock has passed it, not when it shows it', () => {
+  test('only after the clock has passed the deadline', () => {
     const server = listServer();
     server.advance(10);
     send(server, 1, 'BLPOP l 0.1');
@@ -162,7 +162,7 @@ describe('a wait ends', () => {
     expect((deadline(1) - deadline(2)) / 1000).toBe(1_000_000 - ms);
   });
 
-  test.each(['0', '-0', '-0.0001', '+0'])('%s is for ever', (word) => {
+  test.each(['0', '-0', '-0.0001', '+0'])('%s blocks forever', (word) => {
     const server = listServer();
     send(server, 1, `BLPOP l ${word}`);
     expect(server.client(1).blocked?.deadlineUs).toBe(Infinity);
@@ -204,14 +204,14 @@ describe('a wait ends', () => {
   });
 });
 
-test('in a transaction commands answer as if their time were up', () => {
+test('in a transaction blocking commands reply as if they had timed out', () => {
   const server = listServer();
   for (const line of ['MULTI', 'BLPOP l 0', 'BLMOVE l m LEFT LEFT 0', 'BLMPOP 0 1 l LEFT'])
     send(server, 0, line);
   expect(send(server, 0, 'EXEC')).toEqual([NULL_ARRAY, null, NULL_ARRAY]);
 });
 
-test('a key that has expired when its turn comes serves nobody', () => {
+test('a key that has expired before it is processed serves no client', () => {
   const server = listServer();
   server.server.keyspace.expiry.isOn = false;
   send(server, 1, 'BLPOP l 0');
@@ -220,7 +220,7 @@ test('a key that has expired when its turn comes serves nobody', () => {
   expect(server.client(1).blocked?.kind).toBe('list');
 });
 
-test('INFO counts who waits, and who of them for a time', () => {
+test('INFO counts blocked clients and those with a timeout', () => {
   const server = listServer();
   send(server, 1, 'BLPOP l 0');
   send(server, 2, 'BLPOP l 100');

@@ -155,7 +155,7 @@ test('an element moves within one list, also when it is the only one', () => {
   expect(server.command('LRANGE', 'one', '0', '-1')).toEqual(['x']);
 });
 
-test('a copied, renamed or moved list goes its own way', () => {
+test('a copied, renamed or moved list is independent of its source', () => {
   const { server } = listServer();
   const all = (key: string): unknown => server.command('LRANGE', key, '0', '-1');
   server.command('RPUSH', 'l', 'a', 'b');
@@ -191,7 +191,7 @@ test('memory is accounted for: only the table of keys is left when all is gone',
   expect(db?.memoryBytes).toBe(tableBytes(1));
 });
 
-test('a watched list that is pushed to spoils the transaction', () => {
+test('a push to a watched list fails the transaction', () => {
   const { server } = listServer();
   server.command('RPUSH', 'l', 'a');
   server.command('WATCH', 'l');
@@ -201,7 +201,7 @@ test('a watched list that is pushed to spoils the transaction', () => {
   expect(server.command('EXEC')).toEqual({ nullArray: true });
 });
 
-test('a checkpoint keeps its lists and who waits, whatever happens to the world afterwards', () => {
+test('a checkpoint keeps its lists and blocked clients when the world changes afterwards', () => {
   const { server } = listServer();
   for (let i = 0; i < 2000; i++) server.command('RPUSH', 'l', `element:${i}`);
   server.commandOf(1, 'BLPOP', 'none', '0');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Servers } from '../../../support/replicationPair.ts';
 
-test('a replica follows what clients that waited were given', () => {
+test('pops that serve blocked clients are replicated', () => {
   const pair = new Servers({ count: 2 });
   pair.follow(1, 0);
   const waiting = pair.dial(0);
@@ -15,7 +15,7 @@ test('a replica follows what clients that waited were given', () => {
   expect(pair.ask(1, 'LRANGE m 0 -1')).toEqual(['a']);
 });
 
-test('a full synchronisation carries lists; both sides change their own', () => {
+test('a full sync transfers lists, and each side then has its own copy', () => {
   const pair = new Servers({ count: 2 });
   pair.ask(0, 'RPUSH l a b c');
   pair.follow(1, 0);
@@ -30,7 +30,7 @@ test('a full synchronisation carries lists; both sides change their own', () => 
   expect(pair.ask(1, 'LRANGE l 0 -1')).toEqual(['b', 'c', 'replica']);
 });
 
-test('a server that becomes a replica turns away who waits for keys', () => {
+test('a server that becomes a replica disconnects clients blocked on keys', () => {
   const pair = new Servers({ count: 2 });
   const waiting = pair.dial(0);
   pair.post(waiting, 'BLPOP l 0');
@@ -48,7 +48,7 @@ test('a server that becomes a replica turns away who waits for keys', () => {
   expect(pair.server(0).waitingKeys.clients.size).toBe(0);
 });
 
-test('a client that hangs up waits no longer', () => {
+test('a client that disconnects is no longer blocked', () => {
   const pair = new Servers({ count: 1 });
   const waiting = pair.dial(0);
   pair.post(waiting, 'BLPOP l 0');

@@ -19,7 +19,7 @@ test('a key takes its entry, its name and its value; in a cluster two pointers m
   ]);
 });
 
-test('MEMORY STATS tells what INFO tells', () => {
+test('MEMORY STATS agrees with INFO', () => {
   const server = oneServer();
   server.resp('SET a 1 EX 100');
   const { map } = server.command('MEMORY', 'STATS') as MapReply;

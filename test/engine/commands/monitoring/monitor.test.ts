@@ -10,7 +10,7 @@ function shown(server: OneServer, client: number): unknown[] {
     .map((line) => line.replace(/^\d{10}\.\d{6} \[(\d+) 127\.0\.0\.1:\d+\]/, '[$1]'));
 }
 
-test('every executed command is shown with time, database and caller, its words quoted', () => {
+test('every executed command is shown with time, database, client and quoted arguments', () => {
   const server = oneServer();
   expect(server.commandOf(1, 'MONITOR')).toEqual({ simple: 'OK' });
   server.command('SELECT', '2');
@@ -26,7 +26,7 @@ test('every executed command is shown with time, database and caller, its words 
   expect(shown(server, 1)).toEqual([String.raw`[2] "set" "a" "x\"\\\n\r\t\a\b\x01\xffy"`]);
 });
 
-test('a transaction is shown when it runs; commands of the administrator are not', () => {
+test('a transaction is shown when it runs, and admin commands are not shown', () => {
   const server = oneServer();
   server.commandOf(1, 'MONITOR');
   for (const line of ['MULTI', 'SET a 1', 'CONFIG GET hz', 'EXEC', 'CONFIG GET hz', 'CLIENT ID'])
@@ -71,7 +71,7 @@ test('a monitor may not touch keys, sees its own commands behind their answers, 
   expect(server.commandOf(1, 'GET', 'a')).toBe(null);
 });
 
-test('MONITOR has no place in a transaction; one that is closed is forgotten', () => {
+test('MONITOR is rejected in a transaction, and a closed monitor is removed', () => {
   const server = oneServer();
   server.command('MULTI');
   server.command('MONITOR');

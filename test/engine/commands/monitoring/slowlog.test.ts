@@ -48,7 +48,7 @@ test('what runs inside EXEC is logged, EXEC itself is not; passwords never are',
   ]);
 });
 
-test('an entry keeps 32 words of 128 bytes', () => {
+test('an entry keeps at most 32 arguments of 128 bytes', () => {
   const server = oneServer({ config: SLOW });
   server.command('DEL', ...Array.from({ length: 33 }, (_, i) => String(i)));
   server.command('GET', 'x'.repeat(130));
@@ -83,7 +83,7 @@ test('SLOWLOG GET shows ten entries unless told otherwise', () => {
   });
 });
 
-test('a command that waited is logged as it was sent when it is served or unblocked, not in between', () => {
+test('a blocked command is logged with its original arguments only when it is served or unblocked', () => {
   const server = oneServer({ config: SLOW, extensions: [listsExtension] });
   server.commandOf(1, 'BLPOP', 'a', 'b', '0');
   server.commandOf(2, 'BLPOP', 'c', '0.1');

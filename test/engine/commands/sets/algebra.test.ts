@@ -21,7 +21,7 @@ const MODELS: Readonly<
     new Set([...first].filter((each) => !others.some((set) => set.has(each)))),
 };
 
-test('intersections, unions and differences are what they are of Sets', () => {
+test('intersections, unions and differences match those of JavaScript Sets', () => {
   const server = oneServer({ extensions: [setsExtension] });
   check(
     property(sets, constantFrom(...Object.keys(MODELS)), (lists, order) => {
@@ -38,7 +38,7 @@ test('intersections, unions and differences are what they are of Sets', () => {
   );
 });
 
-test('a result that was stored shares nothing with what it was made of', () => {
+test('a stored result shares nothing with its sources', () => {
   const server = oneServer({ extensions: [setsExtension] });
   server.command('SADD', 'a', '1', '2', '3');
   server.command('SUNIONSTORE', 'b', 'a');
@@ -49,7 +49,7 @@ test('a result that was stored shares nothing with what it was made of', () => {
   expect(server.command('SMEMBERS', 'b')).toEqual({ set: ['1', '2', '3', '4'] });
 });
 
-test('a source that has expired is no set, and its end is told first', () => {
+test('an expired source counts as missing, and its expiry is propagated first', () => {
   const server = oneServer({ extensions: [setsExtension] });
   server.command('SADD', 'a', '1');
   server.command('SADD', 'b', '1');

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { setsExtension } from '../../../../src/engine/commands/sets/members.ts';
 import { WatchedServer } from '../../../support/effects.ts';
 
-test('a session with sets replies, counts, tells and propagates as it was recorded', () => {
+test('a set session matches the recorded replies, counters, events and propagation', () => {
   const session = readFileSync(new URL('captured.txt', import.meta.url), 'utf8');
 
   expect(new WatchedServer(setsExtension).deviations(session)).toEqual([]);

@@ -25,7 +25,7 @@ function membersOf(reply: Reply | undefined): string[] {
 test.each([
   ['few of many', 100, 3],
   ['nearly all', 100, 95],
-])('SPOP of %s takes different members out and tells replicas which', (_what, size, count) => {
+])('SPOP of %s removes distinct members and propagates them', (_what, size, count) => {
   const server = serverWith(texts(size));
   const popped = membersOf(server.command('SPOP', 's', String(count)));
   const left = membersOf(server.command('SMEMBERS', 's'));
@@ -43,7 +43,7 @@ test.each([
  * Checked on 7.0.15: the remaining members form a new set when they are at most a fifth of the
  * removed ones.
  */
-test('when nearly all integers of a hash table go, the few that stay are packed and keep the key as it was', () => {
+test('when nearly all integers of a hash table are popped, the rest become an intset under the same key', () => {
   const server = serverWith([...integers(600)]);
   server.command('EXPIRE', 's', '1000');
   server.command('SPOP', 's', '400');
@@ -72,7 +72,7 @@ test.each([
   ['an intset', integers(40), 39],
   ['a hash table', texts(600), 7],
   ['a hash table', texts(600), 599],
-])('SRANDMEMBER of %s chooses different members, each as often', (_what, members, count) => {
+])('SRANDMEMBER of %s chooses distinct members uniformly', (_what, members, count) => {
   const server = serverWith(members);
   const hits = new Map<string, number>();
   const rounds = Math.ceil((members.length * 60) / count);

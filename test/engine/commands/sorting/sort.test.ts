@@ -56,7 +56,7 @@ describe('numbers', () => {
       expect(send(given(`RPUSH l 1 ${element}`), 'SORT l')).toEqual(NOT_NUMBERS);
   });
 
-  test('nothing is 0, spaces before a number and all after a zero byte are not seen', () => {
+  test('an empty string is 0, and leading spaces and anything after a zero byte are ignored', () => {
     const { server } = sortServer();
     server.command('RPUSH', 'l', '', '5', '-1', ' 3', '2\0x');
     expect(send(server, 'SORT l')).toEqual(['-1', '', '2\0x', ' 3', '5']);
@@ -83,7 +83,7 @@ describe('a score out of range, read when a small sorted set is unpacked', () =>
     expect(send(set(score), line)).toEqual(reply);
   });
 
-  test('spoils one command: then it is unpacked', () => {
+  test('fails only the command that converts the set', () => {
     const server = set('5e-324');
     send(server, 'SORT z');
     expect(send(server, 'SORT z')).toEqual(['-4']);
@@ -172,7 +172,7 @@ describe('sets and sorted sets', () => {
     expect(send(server, 'SORT z')).toEqual(['10', '20', '30']);
   });
 
-  test('a sorted set keeps its order when nothing is sorted; looking at it unpacks it for good', () => {
+  test('a sorted set keeps its order without sorting, and SORT converts it permanently', () => {
     const server = given('ZADD z 3 c 1 a 2 b');
     expect(send(server, 'OBJECT ENCODING z')).toBe('listpack');
     expect(send(server, 'SORT_RO z BY nosort')).toEqual(['a', 'b', 'c']);
@@ -217,7 +217,7 @@ describe('a stored result', () => {
     expect([nodes('l'), nodes('m')]).toEqual([3, 1]);
   });
 
-  test('of nothing deletes the key', () => {
+  test('that is empty deletes the key', () => {
     const { server, events } = sortServer();
     send(server, 'SET m x');
     events.length = 0;
@@ -227,7 +227,7 @@ describe('a stored result', () => {
     expect(events).toEqual(['del m']);
   });
 
-  test('over another value serves nobody, nor when that one was new and of a type nobody waits for', () => {
+  test('that overwrites a value serves no blocked client, even if that value was new and of another type', () => {
     const server = given('RPUSH l 2 1', 'SET m x');
     server.commandOf(1, 'BLPOP', 'm', 'n', '0');
     send(server, 'DEL m');

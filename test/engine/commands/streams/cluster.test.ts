@@ -38,7 +38,7 @@ function typeAside(c: TestCluster, name: string, ...lines: string[]): () => stri
   return () => c.sink.replies.findLast(({ reply }) => reply.console === WAITER)?.reply.text;
 }
 
-test('[XS14] after a failover the same job is pending with the same consumer, since the same moment', () => {
+test('[XS14] after a failover the same job is pending for the same consumer with the same delivery time', () => {
   const c = withJobs(healthyCluster({ replicasPerMaster: 1 }));
   c.node('A').kill();
   c.runUntil(() => !c.node('A/1').server.isReplica, { withinMs: 30_000 });
@@ -49,7 +49,7 @@ test('[XS14] after a failover the same job is pending with the same consumer, si
   expect(ask(c, 'A/1', 'XREADGROUP GROUP g bob STREAMS b >')).toContain('"3-0"');
 });
 
-test('[XS14] what a consumer gets after waiting reaches the replica too', () => {
+test('[XS14] a delivery to a blocked consumer is replicated', () => {
   const c = withJobs(healthyCluster({ replicasPerMaster: 1 }));
   typeAside(c, 'A', ...Array<string>(2).fill('XREADGROUP GROUP g bob BLOCK 0 STREAMS b >'));
   ask(c, 'A', 'XADD b 4 job 4');
@@ -77,7 +77,7 @@ test('[RD11] XREAD may wait at a replica in READONLY mode, and is woken by its m
   expect(printed()).toContain('"4-0"');
 });
 
-test('[XS11] MIGRATE takes a stream along whole, and sends its waiting consumers away', () => {
+test('[XS11] MIGRATE moves a whole stream and unblocks its consumers', () => {
   const c = withJobs(healthyCluster());
   ask(c, 'A', 'XGROUP CREATE b idle $');
   const printed = typeAside(c, 'A', 'XREADGROUP GROUP idle eve BLOCK 0 STREAMS b >');
@@ -115,7 +115,7 @@ test.each([
   expect(ask(c, 'A', 'XINFO CONSUMERS b g')).toContain('"idle"\n   3) "pending"');
 });
 
-test('a copy of the world goes its own way, and the same way when it is told the same', () => {
+test('a copy of the world is independent, and equal given the same inputs', () => {
   const c = withJobs(healthyCluster());
   const { index } = c.node('A');
   const [kept, twin] = [copyWorld(c.world), copyWorld(c.world)];
@@ -131,7 +131,7 @@ test('a copy of the world goes its own way, and the same way when it is told the
   expect(hashWorld(twin)).not.toBe(before);
 });
 
-test('the ledger counts entries that a master cut off from the others has taken as lost', () => {
+test('the ledger counts entries accepted by a partitioned master as lost', () => {
   const c = withJobs(healthyCluster({ replicasPerMaster: 1 }));
   c.isolate('A');
   for (const job of [4, 5]) expect(ask(c, 'A', `XADD b ${job} job ${job}`)).toBe(`"${job}-0"`);

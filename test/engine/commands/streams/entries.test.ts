@@ -49,7 +49,7 @@ test('[XS3] a node is full by its entries, deleted ones too, or by its bytes', (
   expect(fact('radix-tree-keys')).toBe(2);
 });
 
-test('[XS4] a node goes with its last entry, the stream does not', () => {
+test('[XS4] deleting the last entry removes its node but not the stream', () => {
   const { send, fill, fact } = streamServer({ 'stream-node-max-entries': '2' });
   fill(3);
   send('XDEL s 1');
@@ -77,7 +77,7 @@ test.each([
   expect(fact('radix-tree-nodes')).toBe(nodes);
 });
 
-test('[XS6] ~ trims by whole nodes, and so many at a time', () => {
+test('[XS6] ~ trims whole nodes, up to a limit per call', () => {
   const { send, fill } = streamServer({ 'stream-node-max-entries': '2' });
   fill(300);
 

@@ -21,7 +21,7 @@ test('[XS8] each entry goes to one consumer, and is pending until it is acknowle
   expect(send('XPENDING s g')).toEqual([1, '2-0', '2-0', [['ann', '1']]]);
 });
 
-test('[XS9] a consumer that starts anew reads its own history, which replicas do not hear of', () => {
+test('[XS9] a restarted consumer reads its own pending entries, which is not propagated', () => {
   const { server, send } = queue(3);
   send(
     'XREADGROUP GROUP g ann COUNT 2 STREAMS s >',
@@ -57,7 +57,7 @@ test('[XS10] an entry wakes all plain readers, and one consumer of each group', 
   expect(answered()).toEqual([2, 5]);
 });
 
-test('[XS10] who has waited gets a thousand entries, or nothing when its time is up', () => {
+test('[XS10] a blocked reader gets up to a thousand entries, or nothing on timeout', () => {
   const { server, send, sendOf, fill } = queue(0);
   sendOf(1, 'XREAD BLOCK 0 STREAMS s $');
   sendOf(2, 'XREAD BLOCK 300 STREAMS other $');
@@ -89,19 +89,22 @@ test.each([
   ['CONFIG SET maxmemory-policy allkeys-lru maxmemory 1; PING', KEY_GONE],
   ['XGROUP DESTROY s g', GROUP_GONE],
   ['MULTI; DEL s; XGROUP CREATE s h $ MKSTREAM; EXEC', GROUP_GONE],
-])('[XS11] after %s a consumer is told, and a plain reader waits on', (lines, error) => {
-  const { server, send, sendOf } = queue(0);
-  sendOf(1, 'XREADGROUP GROUP g a BLOCK 0 STREAMS s >');
-  sendOf(2, 'XREAD BLOCK 0 STREAMS s $');
-  send(...lines.split('; '));
-  server.advance(300);
+])(
+  '[XS11] after %s a blocked consumer gets an error and a plain reader stays blocked',
+  (lines, error) => {
+    const { server, send, sendOf } = queue(0);
+    sendOf(1, 'XREADGROUP GROUP g a BLOCK 0 STREAMS s >');
+    sendOf(2, 'XREAD BLOCK 0 STREAMS s $');
+    send(...lines.split('; '));
+    server.advance(300);
 
-  expect(server.server.stats.errors.get(error.split(' ')[0] as string)).toBe(1);
-  expect(server.client(1).blocked).toBeNull();
-  expect(server.client(2).blocked).not.toBeNull();
-});
+    expect(server.server.stats.errors.get(error.split(' ')[0] as string)).toBe(1);
+    expect(server.client(1).blocked).toBeNull();
+    expect(server.client(2).blocked).not.toBeNull();
+  },
+);
 
-test('[XS12] only what has been pending long enough changes hands', () => {
+test('[XS12] only entries that have been idle long enough are claimed', () => {
   const { server, send } = queue(3);
   send('XREADGROUP GROUP g ann COUNT 2 STREAMS s >');
   server.advance(1000);
@@ -115,7 +118,7 @@ test('[XS12] only what has been pending long enough changes hands', () => {
   ]);
 });
 
-test('[XS12] XAUTOCLAIM gives up after ten times its count, and says where', () => {
+test('[XS12] XAUTOCLAIM stops after ten times its count and returns a cursor', () => {
   const { send } = queue(30);
   send('XREADGROUP GROUP g ann STREAMS s >');
 

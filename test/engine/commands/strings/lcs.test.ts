@@ -38,7 +38,7 @@ describe('LCS', () => {
     );
   });
 
-  test('tells where the parts are, as the documentation’s example', () => {
+  test('reports match positions as in the documentation’s example', () => {
     const server = oneServer();
     server.command('MSET', 'key1', 'ohmytext', 'key2', 'mynewtext');
 

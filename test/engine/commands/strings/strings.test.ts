@@ -54,8 +54,8 @@ test('a long string is patched in place, and a copy of it is not', () => {
   expect(server.command('STRLEN', 'copy')).toBe(100_003);
 });
 
-describe('what was there before', () => {
-  test('is answered by the command that writes over it, every time', () => {
+describe('the previous value', () => {
+  test('is always returned by the command that overwrites it', () => {
     const server = oneServer();
     server.command('SET', 'k', 'one');
     expect(server.command('GETSET', 'k', 'two')).toBe('one');
