@@ -23,11 +23,11 @@ describe('tidy', () => {
     expect(broken).toEqual([]);
   });
 
-  test('no files import each other in a circle', () => {
+  test('there are no import cycles', () => {
     expect(circlesIn(product)).toEqual([]);
   });
 
-  test('deterministic folders know no wall clock, dice, locale or asynchrony', () => {
+  test('deterministic folders use no wall clock, randomness, locale or asynchrony', () => {
     const pure = product.filter((file) =>
       DETERMINISTIC.some((at) => file.path.startsWith(`${at}/`)),
     );
@@ -35,7 +35,7 @@ describe('tidy', () => {
     expect(pure.flatMap(bannedWordsIn)).toEqual([]);
   });
 
-  test('what a process is, deployment.ts alone tells by its kind', () => {
+  test("only deployment.ts inspects a process's kind", () => {
     // The engine's tables of process kinds have a fast path for the most common kind.
     const tables = ['src/engine/server/kit.ts', 'src/engine/kernel/Process.ts'];
     const asked = /\bkind [!=]== '(server|sentinel|outside)'/;
@@ -50,7 +50,7 @@ describe('tidy', () => {
     ]);
   });
 
-  test('files are short enough to read at a sitting', () => {
+  test('files stay within the line limit', () => {
     expect(sources.flatMap(tooLongFile)).toEqual([]);
   });
 
@@ -68,7 +68,7 @@ describe('tidy', () => {
     expect(judged.flatMap(unwantedConstructs)).toEqual([]);
   });
 
-  test('a folder is named after a part of the machine', () => {
+  test('no folder has a vague name such as utils', () => {
     const vague = /\/(utils?|helpers?|common|misc|types)\//;
 
     expect(listFiles(['src', 'test', 'tools']).filter((path) => vague.test(path))).toEqual([]);

@@ -14,7 +14,7 @@ const haveSameMap = runInThisContext(
 /** State that is accessed at most once per second, or that lives for only microseconds. */
 const COLD = /^\.(disks|ledger\.(terms|log)|clients\.cache\.groups|net\.segPayload)\b/;
 
-test('what a run works with has the same layout in a world and in its copy', () => {
+test('hot objects have the same V8 layout in a world and its copy', () => {
   const workload = { ...DEFAULT_RUN.workload, ratePerSecond: 2_000 };
   const world = createWorld({ ...DEFAULT_RUN, workload }, createTraceSink(false));
   runEvents(world, 5e6, Infinity);

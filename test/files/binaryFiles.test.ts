@@ -27,7 +27,7 @@ test.each([
   ['UTF-16', Buffer.from('SET a 1', 'utf16le'), null],
   ['UTF-16 of Chinese', Buffer.from('\uFEFF谁会', 'utf16le'), null],
   ['nothing', '', null],
-])('%s is told by its first bytes', async (_, bytes, kind) => {
+])('%s is recognized by its first bytes', async (_, bytes, kind) => {
   expect(await binaryKind(fileOf(bytes))).toBe(kind);
 });
 
@@ -42,7 +42,7 @@ async function noticesOf(act: () => Promise<void>): Promise<readonly Partial<Not
   return said;
 }
 
-test('of several files of a kind it is said once why they are not opened', async () => {
+test('several unsupported files of one kind get a single notice', async () => {
   const packed = ['1', '2', '3', '4'].map((name) => fileOf(gzipSync('x'), `${name}.gz`));
   const said = await noticesOf(() => dropFiles([...packed, fileOf('%PDF-1.7', 'a.pdf')]));
 
@@ -63,7 +63,7 @@ test('a folder, which no page can read, is named', async () => {
   ]);
 });
 
-test('commands beyond the limit are told their size, and are not read', async () => {
+test('a command file over the limit is rejected with its size and is not read', async () => {
   const long = fileOf(`GET a\n${' '.repeat(9 * 2 ** 20)}`, 'monitor.txt');
   long.arrayBuffer = () => Promise.reject(new Error('it was read'));
 

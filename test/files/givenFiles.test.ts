@@ -7,7 +7,7 @@ import { readGiven } from '../../src/files/givenFiles.ts';
 const DUMP = 'REDIS0010\xFA\xFF\0';
 const bytes = (text: string) => Buffer.from(text, 'latin1');
 
-test('a dump is the same alone and packed', async () => {
+test('an RDB file reads the same plain and compressed', async () => {
   const expected = [{ name: 'dump.rdb', text: DUMP }];
 
   expect(await readGiven(new File([bytes(DUMP)], 'dump.rdb'))).toEqual(expected);
@@ -25,7 +25,7 @@ test('a packed folder holds its files, without those that macOS adds', async () 
   ]);
 });
 
-test('what is damaged stays as it is, and what is too long is not read to its end', async () => {
+test('a corrupt archive is left as it is, and an oversized one is not read to its end', async () => {
   const [damaged] = await readGiven(new File([gzipSync(bytes(DUMP)).subarray(0, 15)], 'a.gz'));
   const [long] = await readGiven(new File([gzipSync(Buffer.alloc(100_000_000))], 'b.gz'));
 

@@ -27,7 +27,7 @@ test.each([
     [fileOf(Buffer.from('PK\x03\x04'), 'dump.zip')],
     { code: 'file_zip', params: { names: 'dump.zip' } },
   ],
-])('%s that no node takes is refused before anybody is asked', async (_, files, notice) => {
+])('%s that no node would accept is rejected before any request', async (_, files, notice) => {
   expect(await giveFiles(0, files)).toBe(false);
   expect(noticeStore.getState().latest).toMatchObject(notice);
 });

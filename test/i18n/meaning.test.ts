@@ -47,7 +47,7 @@ test.each([
   ['{lost} writes are gone', '{acked} 次写入没了', ['parameter {lost}', 'parameter {acked}']],
   ['three of five masters', '五个主节点中的两个', ['number 3', 'number 2']],
   ['ask WAIT', '询问 CONFIG', ['word CONFIG']],
-])('told apart: %s, %s', (en, zh, found) => {
+])('a difference is detected: %s, %s', (en, zh, found) => {
   expect(differences({ place: '', en, zh })).toEqual(found);
 });
 

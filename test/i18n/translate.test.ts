@@ -14,18 +14,18 @@ addWords('fr', {
 });
 const say = (key: string, params = {}): string | null => translate('fr', `test.${key}`, params);
 
-test('names are filled in as they are, and what is not known leaves no trace', () => {
+test('values are inserted literally, and unknown placeholders become empty', () => {
   expect(say('named', { node: '$&', master: '{{node}}' })).toBe('$& suit {{node}}, et $& le sait');
   expect(say('named', { node: 'A/1', master: null })).toBe('A/1 suit , et A/1 le sait');
 });
 
-test('what is filled in cannot turn the sentence round', () => {
+test("an inserted value cannot reverse the sentence's direction", () => {
   expect(say('named', { node: 'A\u202e', master: 'שלום' })).toBe(
     'A\\u202e suit \u2068שלום\u2069, et A\\u202e le sait',
   );
 });
 
-test('a count asks for the form of its language', () => {
+test("a count selects its language's plural form", () => {
   // In French, zero takes the singular.
   expect([0, 1, 2].map((count) => say('nodes', { count }))).toEqual([
     '0 nœud',
@@ -35,12 +35,12 @@ test('a count asks for the form of its language', () => {
   expect([0, 2].map((count) => say('votes', { count }))).toEqual(['aucun', '2 voix']);
 });
 
-test('English speaks for what a language lacks, and nobody for the rest', () => {
+test('missing strings fall back to English only', () => {
   expect(say('only', { here: 1 })).toBe('only 1');
   expect(say('nothing')).toBeNull();
 });
 
-test('parts that come later leave the others', () => {
+test('adding strings later keeps the existing ones', () => {
   addWords('fr', { later: { word: 'mot' } });
   expect(translate('fr', 'later.word', {})).toBe('mot');
   expect(say('nodes', { count: 2 })).toBe('2 nœuds');

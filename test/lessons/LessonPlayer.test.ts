@@ -8,7 +8,7 @@ import { LessonBench } from '../support/LessonBench.ts';
 
 const ELECTION = 4;
 
-test('a step that is opened by its address finds the world as those before it left it', async () => {
+test('a step opened by link has the state that the earlier steps produce', async () => {
   const [walked, opened] = [new LessonBench(), new LessonBench()];
   await walked.solve(TAKEOVER);
   await opened.player.open(TAKEOVER, ELECTION, 42);
@@ -31,7 +31,7 @@ test('going back shows the world of that step, and keeps what came after as a br
   expect(player.state?.at).toBe(ELECTION);
 });
 
-test('who does something else is told that the path is left, and finds back to it', async () => {
+test('a user who deviates from the script is notified and can return to it', async () => {
   const { player, bench } = new LessonBench();
   await player.open(TAKEOVER, 0, 42);
   await player.bet(0);
@@ -47,7 +47,7 @@ test('who does something else is told that the path is left, and finds back to i
   expect(player.state).toMatchObject({ at: ELECTION, phase: 'there' });
 });
 
-test('tries stay beside each other, with what came of them', async () => {
+test('all attempts are listed with their outcomes', async () => {
   const { player } = new LessonBench();
   const choice = 2;
   await player.open(PATIENCE, choice, 42);
@@ -73,7 +73,7 @@ async function openCommand(): Promise<LessonBench> {
   return bench;
 }
 
-test('who let time go on before acting acts at the moment of the question all the same', async () => {
+test('an action applies at the time of the question, even if the user let time run first', async () => {
   const { player, bench } = await openCommand();
   const atUs = bench.host.session?.run.nowUs ?? 0;
   bench.get('transport.seek', { atUs: atUs + 20_000_000 });
@@ -84,7 +84,7 @@ test('who let time go on before acting acts at the moment of the question all th
   expect(player.state?.tries.map(({ isSolved }) => isSolved)).toEqual([true]);
 });
 
-test('what somebody typed is judged under its own name, not under that of a button', async () => {
+test("a typed command is evaluated under its own text, not a button's label", async () => {
   const { player, bench } = await openCommand();
   const { state } = player;
   if (state === null) throw new Error('no lesson is open');
@@ -101,14 +101,14 @@ test('what somebody typed is judged under its own name, not under that of a butt
   ]);
 });
 
-test('what is asked of the learner is not passed by going on', async () => {
+test('Continue does not skip a task', async () => {
   const { player } = new LessonBench();
   await player.open(TAKEOVER, 0, 42);
   await player.next();
   expect(player.state).toMatchObject({ at: 0, phase: 'told' });
 });
 
-test('what somebody did before the opening moment is no part of the lesson that one comes back to', async () => {
+test("inputs before the lesson's opening time are dropped on returning to it", async () => {
   const { player, bench } = new LessonBench();
   await player.open(TAKEOVER, 0, 42);
   bench.get('transport.seek', { atUs: 3_000_000 });

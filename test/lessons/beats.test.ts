@@ -30,7 +30,7 @@ function failoverOf(setup: CountedSetup) {
 test.each([
   ['a cluster', DEFAULT_SETUP, ['detect', 'agree', 'delay', 'vote', 'spread', 'write']],
   ['Sentinels', WATCHED, ['detect', 'agree', 'elect', 'choose', 'promote', 'switch', 'write']],
-])('the failover of %s has its beats in order, each long enough to be seen', (_, setup, names) => {
+])('the failover of %s has its segments in order, each long enough to see', (_, setup, names) => {
   const { beats, untilUs } = failoverOf(setup);
 
   expect([...new Set(beats.map(({ name }) => name))]).toEqual(names);

@@ -50,7 +50,7 @@ async function play(lesson: Lesson) {
 }
 
 test(
-  'a third of the timeout multiplies the heartbeats, and a FAIL is everywhere at once',
+  'a third of the timeout multiplies the heartbeats, and FAIL reaches all nodes at once',
   { timeout: TIMEOUT_MS },
   async () => {
     const { figure, truths, refusingAt } = await play(GOSSIP);
@@ -67,7 +67,7 @@ test(
 );
 
 test(
-  'of forty elections some spoil each other, and everybody waits for their second try',
+  'some of forty elections collide, and all clients wait for their retry',
   { timeout: TIMEOUT_MS },
   async () => {
     const { factsAt, figure, truths, refusingAt } = await play(RACK);

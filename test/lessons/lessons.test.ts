@@ -103,7 +103,7 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
 describe.each(LESSONS.map((lesson) => [lesson.name, lesson] as const))(
   '%s',
   (_, lesson: Lesson) => {
-    test('ends as told if nobody does anything', async () => {
+    test('ends as described without user input', async () => {
       const { bench, player } = new LessonBench();
       await player.open(lesson, 0, 42);
       const { summary, events, replies } = bench.get('run.ahead', {

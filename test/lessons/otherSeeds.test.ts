@@ -13,7 +13,7 @@ import { HERE, USUAL_CLUSTER, valueOf } from '../support/manyRuns.ts';
 const ELECTED = 5;
 const CLOSED = { code: 'stopped', text: '' };
 
-test('a dot is the very run that a click on it shows; a host that is closed gives no more dots', async () => {
+test('clicking a dot opens exactly that run, and a closed host produces no more dots', async () => {
   const { player } = new LessonBench();
   await player.open(TAKEOVER, ELECTED, 42);
   const runs: OtherRun[] = [];

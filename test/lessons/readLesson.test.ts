@@ -26,7 +26,7 @@ const SMALL = {
 };
 
 test.each(LESSONS.map((lesson) => [lesson.name, lesson]))(
-  '%s is what its file says',
+  '%s round-trips through its file',
   (_, lesson) => {
     expect(readLesson(JSON.stringify(lesson))).toMatchObject(JSON.parse(JSON.stringify(lesson)));
   },
@@ -52,13 +52,13 @@ function waiting(claim: unknown): object {
   return { ...SMALL, steps: [SMALL.steps[0], { waits: claim, says: 'Now.' }] };
 }
 
-test('what a claim is refused for has its place', () => {
+test('an invalid claim is reported with its location', () => {
   expect(readLesson(JSON.stringify(waiting({ event: 'node.pfial' })))).toBe(
     'step 2, waits: there is no event node.pfial, did you mean node.pfail?',
   );
 });
 
-test('claims speak of nodes that only another world of the lesson has; authors make notes', () => {
+test('claims may name nodes of a later world of the lesson, and authors may add notes', () => {
   const five = { says: 'Again, with five.', again: [], world: { masters: 5 } };
   const steps = [...SMALL.steps, five, { waits: { event: 'node.fail', node: 'E' }, says: 'So.' }];
   expect(readLesson(JSON.stringify({ ...SMALL, _note: 'for Monday', steps }))).toMatchObject({
@@ -66,7 +66,7 @@ test('claims speak of nodes that only another world of the lesson has; authors m
   });
 });
 
-test('every fact that a run tells of can be asked for', async () => {
+test('a claim can use every field that a run reports', async () => {
   for (const lesson of [TAKEOVER, WITNESS, PLAIN, RETURNER]) {
     const { bench, player } = new LessonBench();
     await player.open(lesson, lesson.steps.length - 1, 42);

@@ -22,7 +22,7 @@ function stateOf({ player }: LessonBench) {
   return player.state;
 }
 
-test('a bet is decided once more by a run of another seed, and one comes back to the first', async () => {
+test('a prediction can be rerun with another seed, and the user can return to the first run', async () => {
   const bench = await openAt(ELECTED);
   const own = stateOf(bench);
   const ownUs = own.facts.summary.nowUs;
@@ -48,7 +48,7 @@ test('a bet is decided once more by a run of another seed, and one comes back to
   expect(stateOf(bench)).toMatchObject({ at: WRITTEN, others: [] });
 });
 
-test('it is given the deeds that were chosen, and others each time', async () => {
+test('a rerun gets the chosen actions and differs each time', async () => {
   const { player } = new LessonBench();
   await player.open(PATIENCE, 0, 42);
   await player.bet(0);
@@ -62,7 +62,7 @@ test('it is given the deeds that were chosen, and others each time', async () =>
   }
 });
 
-test('whoever went a way of their own is not told that it was repeated', async () => {
+test('no rerun is reported after the user deviated from the script', async () => {
   const bench = new LessonBench();
   const { player } = bench;
   await player.open(TAKEOVER, 0, 42);

@@ -45,7 +45,7 @@ async function answer({ player }: LessonBench, answers: readonly number[]): Prom
   return asked;
 }
 
-test('only bets that were wrong are asked again, until none is', async () => {
+test('only incorrect predictions are asked again, until none is left', async () => {
   const bench = new LessonBench();
   const { player } = bench;
   await player.open(LESSON, 0, 42);
@@ -59,7 +59,7 @@ test('only bets that were wrong are asked again, until none is', async () => {
   expect(player.state && canAskAgain(player.state)).toBe(false);
 });
 
-test('who raised hands was not wrong', async () => {
+test('a show of hands does not count as incorrect', async () => {
   const bench = new LessonBench();
   await bench.player.open(LESSON, 0, 42);
   await answer(bench, [-1, -1, -1]);

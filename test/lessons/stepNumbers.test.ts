@@ -33,7 +33,7 @@ const RELEASED: Readonly<Record<string, number>> = {
   myths: 26,
 };
 
-test('no number that a lesson ever had is gone', () => {
+test('every released step number still exists', () => {
   for (const [name, count] of Object.entries(RELEASED)) {
     const lesson = named(name);
     const numbers = lesson.steps.map((_, at) => numberOfStep(lesson, at));
@@ -46,12 +46,12 @@ test.each<[string, number, Partial<Step>]>([
   ['payment', 2, { waits: { event: 'role.replica', node: 'A' } }],
   ['payment', 4, { waits: { reply: 'A/1', like: '(integer) 1' } }],
   ['cut-off', 7, { waits: { figure: 'lost', atLeast: 1 }, waitsS: 22 }],
-])('%s has at number %i what it had before it got another step', (name, number, step) => {
+])('%s keeps its content at number %i after a step was added', (name, number, step) => {
   const lesson = named(name);
   expect(lesson.steps[placeOfStep(lesson, number)]).toMatchObject(step);
 });
 
-test('a step that joins another one has its number, which leads to the first of both', () => {
+test('a merged step shares its number, which leads to the first of the two', () => {
   const lesson = named('payment');
   expect(lesson.steps.map((_, at) => numberOfStep(lesson, at))).toEqual([0, 1, 1, 2, 3, 4]);
   expect([0, 1, 2, 4, 99].map((number) => placeOfStep(lesson, number))).toEqual([0, 1, 3, 5, 5]);

@@ -6,7 +6,7 @@ import { ONE_SERVER } from '../../src/lessons/failover/oneServer.ts';
 import { lookBack } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
-test('only a line that reaches the goal leads on, whatever its words', async () => {
+test('any command that reaches the goal advances the lesson, and no other', async () => {
   const { bench, player } = new LessonBench();
   const type = async (line: string): Promise<number | undefined> => {
     const argv = line.split(' ');
@@ -23,7 +23,7 @@ test('only a line that reaches the goal leads on, whatever its words', async () 
   expect(player.state?.facts.replies.at(-1)?.text).toContain('Oslo');
 });
 
-test('at the end each answer stands beside what came true in its own run', async () => {
+test('the recap shows each answer beside the outcome of its own run', async () => {
   const end = await new LessonBench().solve(ANYBODY);
 
   expect(
@@ -40,6 +40,6 @@ test('at the end each answer stands beside what came true in its own run', async
   expect(lookBack({ ...end, bets: { 0: -1 } })).toEqual([]);
 });
 
-test('every lesson has a sentence to take home', () => {
+test('every lesson has a takeaway', () => {
   expect(LESSONS.filter(({ knows }) => knows === undefined).map(({ name }) => name)).toEqual([]);
 });

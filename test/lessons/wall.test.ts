@@ -10,7 +10,7 @@ import { walkLesson } from '../support/lessonWalk/walkLesson.ts';
 import { SMALL_LESSONS } from '../support/smallLessons.ts';
 
 test.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
-  '%s tells what the wall shows, whatever is chosen',
+  '%s describes what is on screen, whatever the user chooses',
   async (_, lesson) => {
     const stops = await walkLesson(lesson);
     expect([...new Set(stops.flatMap(contradictions))]).toEqual([]);
@@ -35,7 +35,7 @@ test('a sentence about the wrong node is found, in either language', async () =>
   ]);
 });
 
-test('a word that tells of a node, but is not understood, is found', () => {
+test('an unrecognized statement about a node is detected', () => {
   expect(isUnread('They say that A was elected.', 'en')).toBe(true);
   expect(isUnread('If A was elected, we would know.', 'en')).toBe(false);
 });

@@ -8,13 +8,13 @@ import {
   PROCESS_KINDS,
 } from '../../src/protocol/deployment.ts';
 
-describe('a deployment says', () => {
+describe('a deployment reports', () => {
   test('which of its processes are nodes', () => {
     expect(PROCESS_KINDS).toEqual(['server', 'sentinel', 'clients', 'outside']);
     expect(NODE_KINDS).toEqual(['server', 'sentinel']);
   });
 
-  test('who holds data, and who watches', () => {
+  test('which processes hold data and which monitor', () => {
     const kinds = (asked: (process: { kind: (typeof PROCESS_KINDS)[number] }) => boolean) =>
       PROCESS_KINDS.filter((kind) => asked({ kind }));
 
@@ -26,7 +26,7 @@ describe('a deployment says', () => {
     ]);
   });
 
-  test('which programs are real', () => {
+  test('which processes are external clients', () => {
     expect(PROCESS_KINDS.filter((kind) => isOutside({ kind }))).toEqual(['outside']);
   });
 

@@ -15,7 +15,7 @@ const ADDRESSES = JSON.parse(readKept('52e80f5d/lessonAddresses.json')) as reado
   readonly read: LessonAddress;
 }[];
 
-test.each(FILES)('a lesson file opens whole: $name', (lesson) => {
+test.each(FILES)('a lesson file opens completely: $name', (lesson) => {
   const text = JSON.stringify(lesson);
   const migrated = JSON.parse(text.replaceAll('"atRisk"', '"unreplicated"')) as Lesson;
 

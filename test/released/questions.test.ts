@@ -8,16 +8,19 @@ import {
 } from '../../src/formats/questions/questionFile.ts';
 import { KEPT_QUESTIONS } from './keptRuns.ts';
 
-test.each(KEPT_QUESTIONS)('a question file and its link open whole: $name', ({ file, link }) => {
-  const question = readQuestionFile(file);
-  if (!question.ok) throw new Error(question.error.text);
+test.each(KEPT_QUESTIONS)(
+  'a question file and its link open completely: $name',
+  ({ file, link }) => {
+    const question = readQuestionFile(file);
+    if (!question.ok) throw new Error(question.error.text);
 
-  expect(JSON.parse(writeQuestionFile(question.value))).toMatchObject({
-    ...JSON.parse(file),
-    question: expect.any(Number),
-  });
-  expect(readQuestionLink(link)).toEqual(question);
-});
+    expect(JSON.parse(writeQuestionFile(question.value))).toMatchObject({
+      ...JSON.parse(file),
+      question: expect.any(Number),
+    });
+    expect(readQuestionLink(link)).toEqual(question);
+  },
+);
 
 test.each(KEPT_QUESTIONS)('every choice and fault list can be planned: $name', ({ file }) => {
   const question = readQuestionFile(file);

@@ -58,7 +58,7 @@ function inputsIn(link: string): readonly { atUs: number; input: unknown }[] {
 }
 
 describe('a run that was shared from a released page', () => {
-  test.each(KEPT_RUNS)('opens whole: $name', ({ link, facts }) => {
+  test.each(KEPT_RUNS)('opens completely: $name', ({ link, facts }) => {
     const bench = new HostBench(engineApi);
     bench.returnsFrames = false;
 

@@ -30,7 +30,7 @@ const CORRECTED: Readonly<Record<string, { acked?: number; lost?: number }>> = {
   orphan: { lost: 889 },
 };
 
-test.each(RUNS)('a link opens whole: $name', ({ name, link }) => {
+test.each(RUNS)('a link opens completely: $name', ({ name, link }) => {
   const bench = new HostBench(engineApi);
   bench.returnsFrames = false;
   const { shared, setup } = bench.get('run.openLink', { link });

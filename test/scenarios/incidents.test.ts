@@ -12,7 +12,7 @@ import {
 } from '../../src/scenarios/incidents/incidents.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
-test('the last of two Sentinels may not promote anybody, whatever the quorum', () => {
+test('the last of two Sentinels cannot promote a replica, whatever the quorum', () => {
   const two = new PlayedScenario(TWO_SENTINELS, '2', 40);
   const three = new PlayedScenario(TWO_SENTINELS, '3', 40);
 
@@ -33,7 +33,7 @@ test('replicas of priority 0 are never promoted, and the repair takes effect wit
   expect(usual.first('+switch-master')).toBeLessThan(13);
 });
 
-test('a master that is back empty before anybody missed it empties its replicas', () => {
+test('a master that restarts empty before it is marked down empties its replicas', () => {
   const soon = new PlayedScenario(RESTARTS_EMPTY, '0.5 s', 40);
   const late = new PlayedScenario(RESTARTS_EMPTY, '5 s', 40);
 
@@ -52,7 +52,7 @@ test('a busy master is replaced after 700 ms of silence, and not before 5 s', ()
   expect(long.masters).toEqual(['A']);
 });
 
-test('Sentinels that were frozen for more than 2 s judge nobody for 30 s', () => {
+test('Sentinels that were frozen for more than 2 s stay in TILT for 30 s', () => {
   const long = new PlayedScenario(FROZEN_SENTINELS, '3 s', 45);
   const short = new PlayedScenario(FROZEN_SENTINELS, '1 s', 45);
 
@@ -62,7 +62,7 @@ test('Sentinels that were frozen for more than 2 s judge nobody for 30 s', () =>
   expect(short.first('+switch-master')).toBeLessThan(16);
 });
 
-test('an old master says OK for ten seconds to clients that never ask, and keeps none of it', () => {
+test('an old master acknowledges writes from fixed-address clients for ten seconds and loses them all', () => {
   const old = new PlayedScenario(OLD_MASTER, 'keep the old address', 40);
   const asking = new PlayedScenario(OLD_MASTER, 'ask a Sentinel', 40);
 

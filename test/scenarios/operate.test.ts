@@ -38,7 +38,7 @@ test('scenarios know the IDs that their nodes have', () => {
   expect(summary.nodes.map(({ id }) => id)).toEqual([0, 1, 2, 3, 4, 5].map(idOf));
 });
 
-describe('slots on their way', () => {
+describe('slot migration', () => {
   test('new masters stay empty until rebalance is told to use them', () => {
     const plain = new PlayedScenario(GROW, 'rebalance', 20);
     const using = new PlayedScenario(GROW, 'rebalance --cluster-use-empty-masters', 70);
@@ -101,7 +101,7 @@ describe('slots on their way', () => {
 });
 
 describe('members', () => {
-  test('a master that hands over before its restart is hardly missed', () => {
+  test('a manual failover before a restart causes almost no failed writes', () => {
     const failed = (label: string): number => {
       const [early, late] = [7, 24].map((untilS) => new PlayedScenario(HAND_OVER, label, untilS));
       expect(late?.masters).toEqual(['B', 'C', 'A/1']);
@@ -113,7 +113,7 @@ describe('members', () => {
     expect(failed('CLUSTER FAILOVER')).toBe(0);
   });
 
-  test('a replica that has moved over takes the place of its new master', () => {
+  test('a migrated replica can replace its new master', () => {
     const stays = new PlayedScenario(ORPHAN, 'no', 30);
     const moves = new PlayedScenario(ORPHAN, 'yes', 30);
 
@@ -131,7 +131,7 @@ describe('members', () => {
     expect(one.masters.filter((name) => name.startsWith('A'))).toHaveLength(1);
   });
 
-  test('whoever still knows a forgotten node tells the others after a minute', () => {
+  test('a node that still knows a forgotten node gossips it back after a minute', () => {
     const views = (by: string): readonly number[] =>
       new PlayedScenario(FORGOTTEN, by, 82).replies
         .slice(-2)
@@ -171,13 +171,13 @@ test.each([
   expect(ledger.lost).toBe(0);
 });
 
-test('[AD10] a replica that heard of its master by gossip looks for it where it was', () => {
+test('[AD10] a replica that learned its master through gossip connects to the old address', () => {
   const { causes } = new PlayedScenario(NEW_PODS, 'all at once, then MEET', 100).summary;
 
   expect(causes).toEqual([expect.objectContaining({ id: 'nobodyThere', nodes: [5], master: C })]);
 });
 
-describe('what went wrong elsewhere', () => {
+describe('real-world incidents', () => {
   test.each([
     ['yes', 'fail'],
     ['no', 'ok'],
@@ -191,7 +191,7 @@ describe('what went wrong elsewhere', () => {
     expect(played.summary.openSlots).toEqual([]);
   });
 
-  test('the target dies: clients go in circles until the slot is closed', () => {
+  test('the target fails: clients are redirected in a loop until the slot is closed', () => {
     const left = new PlayedScenario(TARGET_DIES, 'left open', 36);
     const closed = new PlayedScenario(TARGET_DIES, 'closed by fix', 36);
     const circle =
@@ -203,7 +203,7 @@ describe('what went wrong elsewhere', () => {
     expect(closed.printed(VISITOR)).toContain('"v40"');
   });
 
-  test('a slow key ends on both sides, or costs its master the job', () => {
+  test('a slow key ends up on both nodes, or causes its master to be replaced', () => {
     const short = new PlayedScenario(SLOW_MIGRATE, '300 ms', 32);
     const long = new PlayedScenario(SLOW_MIGRATE, '60000 ms', 20);
 

@@ -30,13 +30,13 @@ function copyTook(played: PlayedScenario): number {
   return (eventsOf(played, 'repl.loaded', 1, 9)[0]?.atUs ?? Infinity) / 1_000_000 - 9;
 }
 
-describe('full copies', () => {
+describe('full syncs', () => {
   test('ten megabytes take seconds on a slow link', () => {
     expect(copyTook(new PlayedScenario(SLOW_LINK, '20 Mbit/s', 25))).toBeGreaterThan(3.5);
     expect(copyTook(new PlayedScenario(SLOW_LINK, '1 Gbit/s', 25))).toBeLessThan(1.5);
   });
 
-  test('a cut is continued while the backlog reaches back', () => {
+  test('a partition ends in a partial resync while the backlog covers it', () => {
     const long = new PlayedScenario(CUT_AND_BACKLOG, 'outlasts the backlog', 36);
     const short = new PlayedScenario(CUT_AND_BACKLOG, 'fits in the backlog', 20);
 
@@ -46,7 +46,7 @@ describe('full copies', () => {
     expect(eventsOf(short, 'repl.fullresync', 1)).toEqual([]);
   });
 
-  test('a larger backlog, as the page suggests it, spares the same cut the full copy', () => {
+  test('the larger backlog that the page suggests avoids the full sync', () => {
     const long = new PlayedScenario(CUT_AND_BACKLOG, 'outlasts the backlog', 36);
     const verdict = comparedOutcome(long.summary).verdicts[1];
     const bytes = verdict === undefined ? null : enoughBacklog(verdict);
@@ -61,12 +61,12 @@ describe('full copies', () => {
     expect(comparedOutcome(again.summary).verdicts[1]?.fullReason).toBe(null);
   });
 
-  test('without the disk a copy does not wait for it', () => {
+  test('a diskless sync does not wait for the disk', () => {
     expect(copyTook(new PlayedScenario(DISKLESS, 'no', 25))).toBeGreaterThan(6);
     expect(copyTook(new PlayedScenario(DISKLESS, 'yes', 25))).toBeLessThan(1.5);
   });
 
-  test('a small output buffer lets a copy begin anew for ever', () => {
+  test('a small output buffer restarts the full sync forever', () => {
     const small = new PlayedScenario(ENDLESS_SYNC, '300 kB', 30);
     const large = new PlayedScenario(ENDLESS_SYNC, '256 MB (default)', 20);
 
@@ -92,7 +92,7 @@ describe('masters', () => {
     }
   });
 
-  test('who asks the copies loses nothing, and who is refused loses little', () => {
+  test('WAIT loses no writes, and rejecting writes loses few', () => {
     const lost = ASK_THE_COPIES.choices.map(
       ({ label }) => new PlayedScenario(ASK_THE_COPIES, label?.en ?? '', 25).ledger.lost,
     );
@@ -103,7 +103,7 @@ describe('masters', () => {
     expect(lost[2]).toBe(0);
   });
 
-  test('an empty master empties everybody, one with its file nobody', () => {
+  test('a master that restarts empty wipes its replicas, but one with its file does not', () => {
     const empty = new PlayedScenario(WATCHDOG_WIPE, 'none', 20);
     const kept = new PlayedScenario(WATCHDOG_WIPE, 'append-only file', 20);
 
@@ -112,7 +112,7 @@ describe('masters', () => {
     expect(kept.ledger.lost).toBe(0);
   });
 
-  test('a power cut takes what the policy of fsync had not brought to the disk', () => {
+  test('a power failure loses the writes that the fsync policy had not synced', () => {
     const lost = ['no', 'everysec', 'always'].map(
       (policy) => new PlayedScenario(POWER_AND_FSYNC, policy, 22).ledger,
     );
@@ -124,7 +124,7 @@ describe('masters', () => {
     expect(lost[0]?.lostByReason).toEqual({ notOnDisk: lost[0]?.lost });
   });
 
-  test('who follows a replica has no master when that one dies', () => {
+  test('a sub-replica has no master when its upstream replica fails', () => {
     expect(new PlayedScenario(CHAIN, 'A/1', 15).unsynced).toEqual(['A/2']);
     expect(new PlayedScenario(CHAIN, 'A', 15).unsynced).toEqual([]);
   });

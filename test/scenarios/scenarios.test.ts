@@ -22,7 +22,7 @@ describe('scenarios', () => {
       expect(names.filter((name) => !(`scenario_${name}` in words))).toEqual([]);
   });
 
-  test('who has a choice has a switch, and each run knows where it stands', () => {
+  test('a scenario with variants has a switch, and each run records its variant', () => {
     for (const { name, about, setting, choices } of scenarios) {
       const ids = choices.map(({ setup }) => setup.scenario);
       const isSwitched = choices.length > 1;
@@ -34,7 +34,7 @@ describe('scenarios', () => {
 
   test.each(
     scenarios.flatMap(({ choices }) => choices.map((one) => [one.setup.scenario, one] as const)),
-  )('%s passes the checks of strangers', (_, { setup, inputs }) => {
+  )('%s passes the validation of untrusted input', (_, { setup, inputs }) => {
     const run = 'topology' in setup ? expandSetup(setup) : setup;
 
     expect(checkSetup(run, refuse)).toEqual({ ok: true, value: run });

@@ -32,7 +32,7 @@ describe('a master that is gone', () => {
     expect(late.ledger.lost).toBeGreaterThan(400);
   });
 
-  test('SENTINEL FAILOVER answers OK before it knows whether there is anybody', () => {
+  test('SENTINEL FAILOVER replies OK before it knows whether a replica is eligible', () => {
     const ready = new PlayedScenario(BY_HAND, 'can be promoted', 15);
     const forbidden = new PlayedScenario(BY_HAND, 'were just made ineligible', 15);
 
@@ -43,7 +43,7 @@ describe('a master that is gone', () => {
   });
 });
 
-describe('who must agree, and who must live', () => {
+describe('quorum and majority', () => {
   test.each([
     ['1/3', true, true],
     ['2/3', false, true],
@@ -61,7 +61,7 @@ describe('who must agree, and who must live', () => {
     },
   );
 
-  test('one witness says that the master is down; two of three must live to replace it', () => {
+  test('one Sentinel can mark the master down, but two of three must be running to replace it', () => {
     const one = new PlayedScenario(SENTINELS_GONE, 'one Sentinel', 40);
     const two = new PlayedScenario(SENTINELS_GONE, 'two Sentinels', 40);
     const apart = new PlayedScenario(SENTINELS_GONE, 'two, on A’s side', 40);
@@ -76,7 +76,7 @@ describe('who must agree, and who must live', () => {
     expect(apart.masters).toEqual(['A']);
   });
 
-  test('a clock that jumps keeps its Sentinel from judging for 30 s', () => {
+  test('a clock jump puts its Sentinel in TILT for 30 s', () => {
     const one = new PlayedScenario(CLOCK_JUMP, 'one Sentinel', 45);
     const all = new PlayedScenario(CLOCK_JUMP, 'all Sentinels', 45);
 
@@ -119,7 +119,7 @@ describe('replicas', () => {
     expect(together).toBeLessThan(0.1);
   });
 
-  test('a cut-off master sells what its successor sells, too, unless it needs a replica', () => {
+  test('a partitioned master sells the same item as the new master, unless it requires a replica', () => {
     const alone = new PlayedScenario(SPLIT_WRITERS, '0', 40);
     const bound = new PlayedScenario(SPLIT_WRITERS, '1', 40);
 

@@ -98,7 +98,7 @@ describe('the state at a moment', () => {
     expect(hashAt(bench, END_US)).toBe(straight);
   });
 
-  test('is the same when everything is looked at all the time', () => {
+  test('is the same with every view subscribed', () => {
     const bench = open();
     bench.send('view.subscribe', { beliefs: true, slots: true, packets: true, seenBy: 1 });
     const topics = ['overview', 'clusterNodes', 'info', 'config', 'log', 'replication', 'keys'];

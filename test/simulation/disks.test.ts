@@ -9,13 +9,13 @@ import { promisedAgeMs, runDisks } from '../../tools/simulation/runDisks.ts';
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 16 }, (_, i) => 7_000 + i);
 
-test.each(SEEDS)('what was promised is there, seed %i', { timeout: TIMEOUT_MS }, (seed) => {
+test.each(SEEDS)('guaranteed writes survive, seed %i', { timeout: TIMEOUT_MS }, (seed) => {
   const { broken, ledger } = runDisks(seed);
   expect(broken).toEqual([]);
   expect(Object.keys(ledger.lostByReason).filter((reason) => reason !== 'notOnDisk')).toEqual([]);
 });
 
-test('always promises everything, the others all that is old enough', () => {
+test('always guarantees every write, and the other policies guarantee writes that are old enough', () => {
   expect(promisedAgeMs('always', 'host.powerCut', 1_500)).toBe(0);
   expect(promisedAgeMs('no', 'node.kill', 0)).toBe(0);
   expect(promisedAgeMs('everysec', 'node.kill', 0)).toBeLessThan(300);

@@ -13,7 +13,7 @@ const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 8 }, (_, i) => 9_000 + i);
 
 test.each(OPERATED_SEEDS_THAT_FAILED)(
-  'seed %i stays repaired: %s',
+  'regression seed %i passes: %s',
   { timeout: TIMEOUT_MS },
   (seed) => {
     expect(runDrawn(drawOperated(seed)).broken).toEqual([]);
@@ -46,7 +46,7 @@ test('nodes that come back at other addresses are found again', () => {
   expect(results.flatMap(({ broken }) => broken)).toEqual([]);
 }, 600_000);
 
-test('what a seed draws never changes: seeds are cited', () => {
+test("a seed's run never changes, because seeds are cited", () => {
   const drawn = Array.from({ length: 200 }, (_, at) => drawOperated(at + 1).inputs);
 
   expect(fnv1a(JSON.stringify(drawn))).toBe(2886045074);

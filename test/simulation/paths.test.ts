@@ -21,7 +21,7 @@ const REPAIRED: readonly (readonly [number, string])[] = [
   [90, 'a pong by a slower clock than hearsay’s left the next ping late'],
 ];
 
-test.each(REPAIRED)('seed %i stays repaired: %s', (seed) => {
+test.each(REPAIRED)('regression seed %i passes: %s', (seed) => {
   expect(firstDifference(seed, FAST_PATHS, looks(seed))).toBeNull();
 });
 

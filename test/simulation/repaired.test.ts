@@ -9,6 +9,6 @@ import { SEEDS_THAT_FAILED } from './seeds.ts';
 /** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
 
-test.each(SEEDS_THAT_FAILED)('seed %i stays repaired: %s', { timeout: TIMEOUT_MS }, (seed) => {
+test.each(SEEDS_THAT_FAILED)('regression seed %i passes: %s', { timeout: TIMEOUT_MS }, (seed) => {
   expect(runSwarm(seed).broken).toEqual([]);
 });

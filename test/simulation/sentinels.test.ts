@@ -13,6 +13,6 @@ test.each(SEEDS)('no invariant breaks, seed %i', { timeout: TIMEOUT_MS }, (seed)
 
 // Seed 12: a replica joined between two INFO polls of its master, which then failed over. Seed 369:
 // an election was won with votes from a later epoch, which another master's election had raised.
-test.each([12, 369])('nor does it where it once seemed to, seed %i', (seed) => {
+test.each([12, 369])('no invariant breaks in a former false positive, seed %i', (seed) => {
   expect(runDrawn(drawSentinels(seed)).broken).toEqual([]);
 });

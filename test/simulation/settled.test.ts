@@ -19,7 +19,7 @@ test.each([
   expect(runDrawn(drawSettled(seed, size)).broken).toEqual([]);
 });
 
-test('all sizes are drawn, with storms from the first millisecond on, and could be opened from a link', () => {
+test('all sizes are generated, with faults from the first millisecond, and are valid as links', () => {
   const swarms = Array.from({ length: 60 }, (_, seed) => drawSettled(seed));
   const large = swarms.filter(({ setup }) => setup.processes.length >= 100);
 

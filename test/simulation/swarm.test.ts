@@ -15,7 +15,7 @@ test.each(SEEDS)('no invariant breaks, seed %i', { timeout: TIMEOUT_MS }, (seed)
 });
 
 test.each(SEEDS.slice(0, 8))(
-  'nor does one with full and slow disks and clocks that jump, seed %i',
+  'no invariant breaks with full and slow disks and clock jumps, seed %i',
   { timeout: TIMEOUT_MS },
   (seed) => {
     expect(runSwarm(seed, true).broken).toEqual([]);
@@ -23,7 +23,7 @@ test.each(SEEDS.slice(0, 8))(
 );
 
 test.each(SEEDS.slice(0, 4))(
-  'nor does one with slow replicas and small backlogs, seed %i',
+  'no invariant breaks with slow replicas and small backlogs, seed %i',
   { timeout: TIMEOUT_MS },
   (seed) => {
     expect(runDrawn(drawStrain(seed)).broken).toEqual([]);

@@ -16,7 +16,7 @@ test.each(SEEDS)(
 );
 
 // Seed 1245: a sub-replica had not yet learned that its master restarted from an older offset.
-test('nor does a link that has ended count, seed 1245', () => {
+test('a closed replication link is ignored by the checks, seed 1245', () => {
   const told: string[] = [];
   expect(runDrawn(drawTrees(1245), (line) => told.push(line)).broken).toEqual([]);
   expect(told.some((line) => line.includes(' failover.'))).toBe(true);

@@ -39,8 +39,12 @@ test.each([1, 2, 3])(
   },
 );
 
-test.each([1, 2, 3])('nor one of plain replication, seed %i', { timeout: TIMEOUT_MS }, (seed) => {
-  const setup = { ...WATCHED, seed, config: { ...WATCHED.config, 'repl-timeout': '12' } };
+test.each([1, 2, 3])(
+  'no invariant of standalone replication breaks, seed %i',
+  { timeout: TIMEOUT_MS },
+  (seed) => {
+    const setup = { ...WATCHED, seed, config: { ...WATCHED.config, 'repl-timeout': '12' } };
 
-  expect(runDrawn(storm(seed, setup, 2_000)).broken).toEqual([]);
-});
+    expect(runDrawn(storm(seed, setup, 2_000)).broken).toEqual([]);
+  },
+);

@@ -33,7 +33,7 @@ function browser() {
   return { state, tab, runs, told, storage };
 }
 
-test('a run that goes on replaces its former state; another branch stands beside it', async () => {
+test('a continued run replaces its saved state, and another branch is saved separately', async () => {
   const { tab, told } = browser();
   const { keep } = tab();
   await keep('1/0', 'k');
@@ -44,7 +44,7 @@ test('a run that goes on replaces its former state; another branch stands beside
   expect(told()).toEqual(['kr@9', 'kx@2']);
 });
 
-test('looking back undoes nothing, and a page that is loaded again goes on with the same entry', async () => {
+test('rewinding does not overwrite progress, and a reloaded page keeps the same entry', async () => {
   const { tab, told } = browser();
   await tab().keep('1/0', 'k', 9);
   const again = tab();
@@ -55,7 +55,7 @@ test('looking back undoes nothing, and a page that is loaded again goes on with 
   expect(told()).toEqual(['kr@10']);
 });
 
-test('two tabs that go on differently keep both ways', async () => {
+test('two tabs that diverge keep both runs', async () => {
   const { tab, told } = browser();
   const [one, other] = [tab(), tab()];
   await one.keep('1/0', 'k');
@@ -66,7 +66,7 @@ test('two tabs that go on differently keep both ways', async () => {
   expect(told()).toEqual(['ka@2', 'kb@2']);
 });
 
-test('a name goes on with the open run; opened again, the named run stays as it was', async () => {
+test('a name follows the open run, and reopening a named run leaves it unchanged', async () => {
   const { tab, told } = browser();
   const { keep } = tab();
   await keep('1/0', 'k', 1, 'Checkout');
@@ -77,7 +77,7 @@ test('a name goes on with the open run; opened again, the named run stays as it 
   expect(told()).toEqual(['kr@2 Checkout', 'krx@60']);
 });
 
-test('the oldest runs make room, unless they have a name', async () => {
+test('the oldest unnamed runs are evicted first', async () => {
   const { tab, told } = browser();
   const { keep } = tab();
   await keep('named', 'n', 1, 'Mine');
@@ -87,7 +87,7 @@ test('the oldest runs make room, unless they have a name', async () => {
   expect(told().slice(0, 2)).toEqual(['n@1 Mine', 'r1@1']);
 });
 
-test('a deleted run stays away though it is open, until more is done; it can be brought back whole', async () => {
+test('a deleted open run is not saved again until it changes, and can be restored', async () => {
   const { tab, told, runs, storage } = browser();
   const { keep, keeper } = tab();
   await keep('1/0', 'k');
@@ -103,7 +103,7 @@ test('a deleted run stays away though it is open, until more is done; it can be 
   expect(await storage.textOf(run.key)).toBe(text);
 });
 
-test('a full storage leaves the former state, which the next one replaces when there is room', async () => {
+test('full storage keeps the previous state, which is replaced once there is space', async () => {
   const { tab, told, state } = browser();
   const { keep } = tab();
   await keep('1/0', 'k');

@@ -39,7 +39,7 @@ test('without Cluster they replicate the master', () => {
   expect(look(4).text).toContain('master_link_status:up');
 });
 
-test('a Sentinel that joins after a failover is told where the master is now', () => {
+test('a Sentinel that joins after a failover is given the current master', () => {
   const setup = expandSetup({ ...OFFERED, seed: 3 });
   const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
   const summary = () => engineApi.look.summarize(world, []);

@@ -13,7 +13,7 @@ function secondsFrom(first: number, count: number): readonly ClientSecond[] {
   }));
 }
 
-test('a run that goes on for days is remembered for its last hour', () => {
+test('a run of several days keeps its last hour of samples', () => {
   applyClientSeconds({ seconds: secondsFrom(1, 1_000), reset: true });
   for (let first = 1_001; first < 200_000; first += 500)
     applyClientSeconds({ seconds: secondsFrom(first, 500), reset: false });

@@ -17,14 +17,14 @@ function at(nowUs: number, ...inputs: TimedInput[]) {
   return { branches: [branch], transport: { ...transport, nowUs } };
 }
 
-test('a crash is told from its moment on', () => {
+test('a crash is reported from the time at which it happened', () => {
   const inputs = [{ atUs: 10, input: crash(2) }];
 
   expect(latestCrash(at(9, ...inputs))).toBeNull();
   expect(latestCrash(at(10, ...inputs))).toMatchObject({ process: 2 });
 });
 
-test('a node that was started again, or killed later, did not end by it', () => {
+test('a crash is not reported for a node that was restarted or killed afterwards', () => {
   const restart: WorldInput = { type: 'node.restart', node: 2, files: 'kept' };
   const inputs = [
     { atUs: 10, input: crash(2) },

@@ -20,7 +20,7 @@ describe('decideFault', () => {
     expect(plan).toEqual({ canAct: true, inputs: [{ type: 'node.kill', node: 1 }] });
   });
 
-  test('what has not been started yet can be started, as what is down', () => {
+  test('a node that has not started yet can be started, like one that is down', () => {
     const plan = decideFault('restart', context({ states: [starting] }));
     expect(plan).toEqual({
       canAct: true,
@@ -28,7 +28,7 @@ describe('decideFault', () => {
     });
   });
 
-  test('isolating cuts the group from all others, and nobody when the group is everybody', () => {
+  test('isolating partitions the group from all others, and does nothing if the group is every node', () => {
     expect(decideFault('isolate', context({ group: [2] }))).toEqual({
       canAct: true,
       inputs: [{ type: 'link.cut', from: [2], to: [0, 1], ways: 'both', clients: false }],
@@ -64,7 +64,7 @@ describe('decideFault', () => {
     }
   });
 
-  test('what is in force on a machine is not given twice, and can only be undone there', () => {
+  test('an active machine fault is not applied twice, and can be undone only on that machine', () => {
     const full = { type: 'disk.fill', node: 0, amount: 0, sinceUs: 5 } as const;
     const both = context({ group: [0, 1], nodeFaults: [full] });
 
@@ -89,7 +89,7 @@ describe('decideFault', () => {
   });
 });
 
-test('a key undoes what it did, as soon as there is something to undo', () => {
+test('a shortcut toggles its fault once there is something to undo', () => {
   const ahead = { type: 'clock.jump', node: 0, amount: 1, sinceUs: 5 } as const;
 
   expect(actionOfKey('P', context())).toBe('pause');
@@ -98,7 +98,7 @@ test('a key undoes what it did, as soon as there is something to undo', () => {
   expect(actionOfKey('J', context({ nodeFaults: [ahead] }))).toBe('clockRight');
 });
 
-test('menus offer one half of a pair, and a start without files only to who is down', () => {
+test('menus offer one action of each pair, and a start without files only for stopped nodes', () => {
   const shown = (states: readonly number[]): readonly string[] =>
     FAULT_ACTIONS.filter((action) => isWorthShowing(action, context({ states })));
 

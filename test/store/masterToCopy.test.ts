@@ -31,7 +31,7 @@ function linkOf({ world }: WatchedRun, node: number): string {
   return `${link} ${masterHost}`;
 }
 
-test('after a failover by Sentinels a new server copies the master of now, whichever node is chosen', () => {
+test('after a Sentinel failover a new server replicates from the current master, whichever node is selected', () => {
   const run = new WatchedRun({ topology: WATCHED.topology, config: QUICK }).to(5_000).kill(0);
   run.to(40_000);
   const address = run.summary.sentinels[0]?.address ?? -1;
@@ -72,7 +72,7 @@ test('without Sentinels it is the server that was promoted, also when the former
   expect(sourceIn(run, 0)).toBe(0);
 });
 
-test('of several masters it copies that of the chosen shard, else the one with the fewest replicas', () => {
+test("with several masters it replicates from the selected shard's, or else the one with the fewest replicas", () => {
   const topology = { ...PLAIN.topology, masters: 3, replicasPerMaster: 1 };
   const run = new WatchedRun({ topology, config: QUICK }).to(5_000);
   expect(sourceIn(run, null)).toBe(0);

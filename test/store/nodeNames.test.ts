@@ -4,7 +4,7 @@ import { nameOf } from '../../src/store/nodeNames.ts';
 import { runStore } from '../../src/store/run.ts';
 import { emptySummary } from '../support/emptySummary.ts';
 
-test('names are those of the run that is open, and nobody is a dash', () => {
+test('names come from the open run, and no node is shown as a dash', () => {
   const open = (...names: readonly string[]): readonly string[] => {
     const nodes = names.map((name) => ({ name }) as NodeCard);
     runStore.setState({ summary: { ...emptySummary, nodes } });

@@ -19,7 +19,7 @@ function standing(): readonly string[] {
   return Object.values(noticeStore.getState().standing).map(({ code }) => code);
 }
 
-test('what was said of a topic is replaced by what is said next of it, and other topics stay', () => {
+test('a notice replaces the previous one on its topic, and other topics stay', () => {
   notify('copyFailed', 'bad');
   notify('branched');
   notify('copied');
@@ -27,7 +27,7 @@ test('what was said of a topic is replaced by what is said next of it, and other
   expect(standing().toSorted()).toEqual(['branched', 'copied']);
 });
 
-test('the same said again is the same notice', () => {
+test('a repeated message reuses its notice', () => {
   notify('whyNot_isRunning');
   const first = noticeStore.getState().latest?.id;
   notify('whyNot_isRunning');
@@ -36,7 +36,7 @@ test('the same said again is the same notice', () => {
   expect(noticeStore.getState().latest?.id).not.toBe(first);
 });
 
-test('why something could not be done ends when somebody else is chosen', () => {
+test('a notice about an unavailable action clears when the selection changes', () => {
   notify('whyNot_nothingSelected');
   notify('copied');
   selectNode(3);
@@ -44,7 +44,7 @@ test('why something could not be done ends when somebody else is chosen', () => 
   expect(standing()).toEqual(['copied']);
 });
 
-test('and when the next thing is done', async () => {
+test('an error notice clears on the next action', async () => {
   notify('error.input.impossible', 'bad');
   togglePlaying();
   await Promise.resolve();
@@ -53,7 +53,7 @@ test('and when the next thing is done', async () => {
   await expect.poll(standing).toEqual([]);
 });
 
-test('that a branch is new ends with the choice of another, not with the next deed', async () => {
+test('the new-branch notice clears when another branch is chosen, not on the next action', async () => {
   notify('branched');
   selectNode(2);
   expect(standing()).toEqual(['branched']);
@@ -61,7 +61,7 @@ test('that a branch is new ends with the choice of another, not with the next de
   expect(standing()).toEqual([]);
 });
 
-test('all end with their run', async () => {
+test('all notices clear with their run', async () => {
   for (const code of ['branched', 'linkTooLong', 'fileOther', 'copied', 'untilNone']) notify(code);
   expect(standing()).toHaveLength(5);
   await openRun(DEFAULT_SETUP);

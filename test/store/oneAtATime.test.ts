@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { oneAtATime } from '../../src/store/oneAtATime.ts';
 
-test('one that fails keeps nobody else from their turn', async () => {
+test('a failed task does not block later tasks', async () => {
   const inTurn = oneAtATime();
   const done: string[] = [];
   const failed = inTurn(async () => {

@@ -12,7 +12,7 @@ const notice = (): string | undefined => noticeStore.getState().standing.deed?.c
 let host: QuickHost;
 afterEach(() => host.terminate());
 
-test('a crowd says that it starts, and has its own setup on the way to its moment', async () => {
+test('a large cluster reports that it is starting, and shows its own setup while seeking', async () => {
   host = await QuickHost.connect();
   await openRun(DEFAULT_SETUP);
   let knownAtUs = NaN;

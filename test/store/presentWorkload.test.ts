@@ -3,7 +3,7 @@ import { runStore } from '../../src/store/run.ts';
 import { workloadWith } from '../../src/store/presentWorkload.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
-test('what was set on the way is kept but for the address', () => {
+test('workload changes during the run are kept, except the address', () => {
   const before = runStore.getState();
   onTestFinished(() => runStore.setState(before, true));
   expect(workloadWith(true)).toBeNull();

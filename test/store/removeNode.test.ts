@@ -12,7 +12,7 @@ function facts(change: Partial<NodeFacts>): NodeFacts {
 
 const MASTERS = [{ slots: 5_461 }, { slots: 5_462 }, { slots: 5_461 }].map(facts);
 
-test('a master leaves in two steps, and then nobody knows it', () => {
+test('a master is removed in two steps, after which no node knows it', () => {
   const run = new WatchedRun({ topology: { replicasPerMaster: 0 } }).to(4_000);
   const cards = run.summary.nodes;
   const carryOut = (step: string, owned: readonly NodeFacts[]): void => {

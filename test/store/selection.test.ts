@@ -9,7 +9,7 @@ import {
 
 beforeEach(clearSelection);
 
-test('who goes back to before a node joined has it no longer selected', () => {
+test('rewinding to before a node joined deselects it', () => {
   selectNode(6);
   keepSelected(7);
   expect(selectionStore.getState().node).toBe(6);
@@ -17,7 +17,7 @@ test('who goes back to before a node joined has it no longer selected', () => {
   expect(selectionStore.getState()).toMatchObject({ node: null, group: [] });
 });
 
-test('of a group those stay who are there', () => {
+test('a group selection keeps the nodes that still exist', () => {
   selectGroup([1, 6, 2]);
   keepSelected(6);
   expect(selectionStore.getState()).toMatchObject({ node: 1, group: [1, 2] });

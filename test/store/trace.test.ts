@@ -36,7 +36,7 @@ test('causes are followed to the oldest known event and never in a circle', () =
   expect(list.causesOf(99)).toEqual([]);
 });
 
-test('what the host has forgotten is forgotten here, and the rest is still found', () => {
+test('events that the host dropped are dropped here too, and the rest are still found', () => {
   applyTrace([event(0), event(1), event(2), event(3, 1)], false, 0);
   applyTrace([event(4, 3)], false, 2);
   const { list } = traceStore.getState();

@@ -11,7 +11,7 @@ const find = (typed: string, max = 9) => {
   return [best.map(({ name }) => name.split(' ')[0]), more];
 };
 
-test('a whole name or address comes before those that merely hold it', () => {
+test('an exact name or address ranks before partial matches', () => {
   expect(find('a')).toEqual([['A', 'AB', 'BA/1', 'A/1'], 0]);
   expect(find(' a/1 ')).toEqual([['A/1', 'BA/1'], 0]);
   expect(find('10.0.0.1')).toEqual([['BA/1', 'AB', 'A/1'], 0]);

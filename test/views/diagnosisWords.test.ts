@@ -27,7 +27,7 @@ const kill = (node: number): Element => ({
   inputs: [{ type: 'node.kill', node }],
 });
 
-test('harm and cause make one sentence', () => {
+test('symptom and cause form one sentence', () => {
   expect(sayDiagnosis(KNOWN, nameOf, t)).toBe('Writes fail.');
   const named = [kill(0), kill(1)];
   expect(sayDiagnosis({ ...KNOWN, cause: { named, chain: named } }, nameOf, t)).toBe(
@@ -78,7 +78,7 @@ test.each<readonly [Remedy, string]>([
   expect(sayRemedy(remedy, nameOf, t)).toBe(said);
 });
 
-test('what comes of it names every write that it costs, brings back or leaves lost', () => {
+test("a remedy's result lists every write that it loses, restores or leaves lost", () => {
   const trial: Trial = {
     remedy: { kind: 'wait' },
     inputs: [],

@@ -26,7 +26,7 @@ function left(server: OneServer, prefix: string): number {
 }
 
 describe('when maxmemory is reached', () => {
-  test('without a policy, what would take more is refused and the rest answered', () => {
+  test('without a policy, commands that need memory are rejected and others are served', () => {
     const server = withEviction();
     fill(server, 'k');
     bound(server, 'noeviction', -1);
@@ -38,7 +38,7 @@ describe('when maxmemory is reached', () => {
     expect(server.resp('SET new v')).toBe('+OK\r\n');
   });
 
-  test('a table that would not fit does not grow, and nothing has to go for it', () => {
+  test('a table does not grow if it would not fit, and no key is evicted for it', () => {
     const server = withEviction();
     for (let i = 0; i < 4096; i++) server.command('SET', `k${i}`, '1');
     bound(server, 'allkeys-random', 10_240);
@@ -75,7 +75,7 @@ describe('when maxmemory is reached', () => {
     }
   });
 
-  test('keys leave until there is room, and replicas are told which', () => {
+  test('keys are evicted until memory fits, and the evictions are propagated', () => {
     const server = withEviction();
     fill(server, 'k');
     bound(server, 'allkeys-random', -2000);
@@ -98,7 +98,7 @@ describe('when maxmemory is reached', () => {
   });
 
   test.each(['volatile-lru', 'volatile-lfu', 'volatile-random', 'volatile-ttl'])(
-    '%s takes keys with a time to live only, then refuses',
+    '%s evicts only keys with a TTL, then rejects writes',
     (policy) => {
       const server = withEviction();
       fill(server, 'stay');
@@ -147,7 +147,7 @@ describe('when maxmemory is reached', () => {
     expect(left(server, 'k')).toBeLessThan(KEYS - 60);
   });
 
-  test('volatile-ttl takes what ends first', () => {
+  test('volatile-ttl evicts the keys that expire first', () => {
     const server = withEviction();
     server.command('CONFIG', 'SET', 'maxmemory-samples', '10');
     for (let i = 0; i < KEYS; i++) server.command('SET', `k${i}`, VALUE, 'EX', String(1000 + i));
@@ -191,7 +191,7 @@ describe('when maxmemory is reached', () => {
     expect(left(server, 'k')).toBeLessThan(KEYS);
   });
 
-  test('what takes too long is finished in the iterations that follow', () => {
+  test('eviction that takes too long continues in later iterations', () => {
     const server = withEviction({ machine: 'recorded' });
     for (let i = 0; i < 5000; i++) server.command('SET', `k${i}`, VALUE);
     server.command('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-random');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Servers } from '../../support/replicationPair.ts';
 
-test('a writable replica expires what its own clients gave a time to live, and nothing else', () => {
+test('a writable replica expires only keys whose TTL its own clients set', () => {
   const s = new Servers({ count: 2, config: { 'replica-read-only': 'no' } });
   s.follow(1, 0);
   s.ask(0, 'SET of:master x PX 200');

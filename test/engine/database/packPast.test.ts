@@ -37,7 +37,7 @@ function written() {
   return { copies, hashes };
 }
 
-test('packed copies are the worlds that they were, and run on as they did', () => {
+test('packed copies equal their original worlds and continue identically', () => {
   const { copies, hashes } = written();
   const ahead = (world: World): string => {
     const copy = copyWorld(world);

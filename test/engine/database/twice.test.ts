@@ -13,7 +13,7 @@ test.each([
   ['FLUSHDB', 0],
   // Two tables of four buckets.
   ['DEL a b c', 64],
-])('after %s memory is counted anew', (line, left) => {
+])('memory is accounted correctly after %s', (line, left) => {
   const server = start();
   server.command('PING');
   const empty = usedMemory(server.server);
@@ -31,7 +31,7 @@ test.each([
   expect(usedMemory(server.server) - empty).toBe(left);
 });
 
-test('the mean time to live is that of the keys that are there', () => {
+test('the average TTL covers only existing keys', () => {
   const server = start();
   for (const seconds of [1_000, 50]) {
     for (let i = 0; i < 30; i++) server.command('SET', `k${i}`, 'v', 'EX', String(seconds));
@@ -43,7 +43,7 @@ test('the mean time to live is that of the keys that are there', () => {
   }
 });
 
-test('each time that memory is short begins by itself', () => {
+test('each period over maxmemory is measured separately', () => {
   const server = start();
   const room = usedMemory(server.server) + 40_000;
   server.command('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru');
@@ -59,7 +59,7 @@ test('each time that memory is short begins by itself', () => {
   }
 });
 
-test('what comes after FLUSHALL has neither the time to live nor the place of what was there', () => {
+test('a key created after FLUSHALL inherits neither the TTL nor the position of the old key', () => {
   const server = oneServer({ config: { 'cluster-enabled': 'yes' } });
   const slot = keySlot('{a}');
   for (const keys of [['{a}1', '{a}2'], ['{a}2']]) {
@@ -75,7 +75,7 @@ test('what comes after FLUSHALL has neither the time to live nor the place of wh
   expect(server.command('GET', '{a}1')).toBe('v');
 });
 
-test('a cycle that ran out of time is over when nothing is left to expire', () => {
+test('an expiry cycle that timed out ends when nothing is left to expire', () => {
   const server = oneServer({ machine: 'recorded' });
   const { expiry } = server.server.keyspace;
   for (let round = 1; round <= 2; round++) {
@@ -88,7 +88,7 @@ test('a cycle that ran out of time is over when nothing is left to expire', () =
   }
 });
 
-test('CONFIG RESETSTAT begins the time over the limit anew', () => {
+test('CONFIG RESETSTAT resets the time spent over maxmemory', () => {
   const server = start();
   const told = (): string | undefined =>
     /total_eviction_exceeded_time:\d/.exec(server.resp('INFO stats'))?.[0];

@@ -32,7 +32,7 @@ function oneHost(): World {
 const value = (text: string) => ({ bytes: text.length, shared: text });
 const path = pathOf(0, 'dump.rdb');
 
-test('[DK1] what was written is there after the process is gone', () => {
+test('[DK1] written data survives the process', () => {
   const world = oneHost();
 
   writeFile(world, 0, path, value('new'));
@@ -40,7 +40,7 @@ test('[DK1] what was written is there after the process is gone', () => {
   expect(readFile(world, 0, path)).toEqual(value('new'));
 });
 
-test('[DK2] a power cut forgets content and names that were not synced', () => {
+test('[DK2] a power failure loses content and file names that were not synced', () => {
   const world = oneHost();
   writeFile(world, 0, path, value('old'));
   syncFile(world, 0, path);
@@ -102,7 +102,7 @@ test('[DK3] a background fsync is durable at its end', () => {
   expect(readFile(world, 0, path)).toEqual(value('first'));
 });
 
-test('[DK3] not when power was lost before', () => {
+test('[DK3] a background fsync is not durable if power fails first', () => {
   const world = oneHost();
   writeFile(world, 0, path, value('first'));
   syncDirectory(world, 0);
@@ -127,7 +127,7 @@ test('[DK4] wiping one process leaves the others alone', () => {
   expect(readFile(world, 0, pathOf(1, 'a'))).toEqual(value('y'));
 });
 
-test('[DK2] a failing disk takes nothing', () => {
+test('[DK2] a failing disk rejects all writes', () => {
   const world = oneHost();
   const [disk] = world.disks;
   if (disk !== undefined) disk.isFull = true;
@@ -171,7 +171,7 @@ test('[DK2] the second power cut leaves what was synced since the first', () => 
   expect(fileSize(world, 0, path)).toBe(3);
 });
 
-test('[DK2] half a minute is counted from the last write and the last change of names', () => {
+test('[DK2] the 30 s writeback delay counts from the last write and the last rename', () => {
   const world = oneHost();
   writeFile(world, 0, path, value('old'));
   world.nowUs = 31_000_000;
@@ -186,7 +186,7 @@ test('[DK2] half a minute is counted from the last write and the last change of 
   expect(readFile(world, 0, path)).toEqual(value('again'));
 });
 
-test('[DK2] what was written over lately is not counted as old, nor what an earlier power cut took', () => {
+test('[DK2] recently overwritten data does not count as written back, nor does data lost in an earlier power failure', () => {
   const world = oneHost();
   writeFile(world, 0, path, value('old'));
   syncFile(world, 0, path);

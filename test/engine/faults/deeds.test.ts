@@ -27,7 +27,7 @@ function jump(c: TestCluster, name: string, ms: number): void {
 }
 
 describe('a full disk', () => {
-  test('[PS7] snapshots fail as in Redis, writes are refused, and only the next good save heals', () => {
+  test('[PS7] snapshots fail as in Redis, and writes are rejected until a save succeeds', () => {
     const c = healthyCluster(SAVES);
     const a = c.node('A');
     fill(c, 'A');
@@ -54,7 +54,7 @@ describe('a full disk', () => {
     expect(info(c, 'A', 'rdb_last_bgsave_status')).toBe('ok');
   });
 
-  test('[PS16] a replica that could not save dies of the next write, unless it is told to go on', () => {
+  test('[PS16] a replica that could not save exits on the next write, unless configured to ignore disk errors', () => {
     const c = healthyCluster({ ...SAVES, replicasPerMaster: 1, masters: 3 });
     for (const name of ['A/1', 'B/1']) {
       fill(c, name);
@@ -73,7 +73,7 @@ describe('a full disk', () => {
     );
   });
 
-  test('[PS17] a replica cannot take its master’s data, tries again and again, and has it once there is room', () => {
+  test("[PS17] a replica's full sync fails and is retried until there is space", () => {
     const c = healthyCluster({
       replicasPerMaster: 1,
       config: { 'enable-debug-command': 'yes' },
@@ -92,7 +92,7 @@ describe('a full disk', () => {
     c.runUntil(() => c.node('A/1').server.replication.link === 'connected', { withinMs: 10_000 });
   });
 
-  test('[NC6] nodes.conf is written in place: a node dies when it outgrows its blocks, a new one at once', () => {
+  test('[NC6] nodes.conf is written in place: a node exits when the file outgrows its blocks, and a new node at once', () => {
     const c = strangers(2);
     const [a, b] = c.nodes;
     if (a === undefined || b === undefined) return;
@@ -137,7 +137,7 @@ test('a slow disk makes a node wait for its nodes.conf, and a save take longer',
 });
 
 describe('a wall clock that jumps', () => {
-  test('keys expire, TIME, LASTSAVE, the uptime and the log follow; set right, all is as before', () => {
+  test('affects expiry, TIME, LASTSAVE, uptime and the log until it is corrected', () => {
     const c = healthyCluster();
     const a = c.node('A');
     const seconds = (): number =>
@@ -165,7 +165,7 @@ describe('a wall clock that jumps', () => {
     expect(seconds() - before.seconds).toBeLessThan(10);
   });
 
-  test('whoever waits for a key waits until its clock has passed the time', () => {
+  test("a blocked client waits until the server's clock passes its deadline", () => {
     const c = healthyCluster();
     const a = c.node('A');
     const waitsMs = (jumpMs: number): number => {
@@ -183,7 +183,7 @@ describe('a wall clock that jumps', () => {
     expect(waitsMs(-2_000)).toBeGreaterThan(5_900);
   });
 
-  test('[CR9] back, it does not notice who dies until it is set right', () => {
+  test('[CR9] after a jump backwards the node detects no failures until the clock is corrected', () => {
     const c = healthyCluster({ masters: 3, nodeTimeoutMs: 1_000 });
     jump(c, 'A', -HOUR_MS);
     c.node('B').kill();
@@ -196,7 +196,7 @@ describe('a wall clock that jumps', () => {
   });
 });
 
-test('a machine that somebody shares keeps its address, and so does one that is reached from outside', () => {
+test('a shared or externally reachable machine keeps its address', () => {
   const c = healthyCluster({});
   const [a, b] = [c.node('A'), c.node('B')];
   const other = { kind: 'server', name: 'X', shard: 3, port: 7_100 } as const;

@@ -20,7 +20,7 @@ function dumpOf(c: TestCluster): string {
   return savedFiles(c.world, 0).find(([path]) => path === 'dump.rdb')?.[1] ?? '';
 }
 
-test('a node starts with a dump that it is given, whatever it is called', () => {
+test('a node starts from an uploaded RDB file, whatever its name', () => {
   const from = alone();
   from.node('A').ask('SET', 'a', '1');
   const to = alone();
@@ -32,7 +32,7 @@ test('a node starts with a dump that it is given, whatever it is called', () => 
   expect(to.trace('node.filesGiven')).toHaveLength(1);
 });
 
-test('an append-only file of an old server becomes the base of the new ones, for good', () => {
+test('an old-format AOF permanently becomes the base file', () => {
   const c = alone();
   const text = '*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n';
   expect(give(c, [{ name: 'appendonly.aof', text }])).toBeNull();
@@ -62,7 +62,7 @@ const GROWN = [
 test.each<[string, readonly GivenFile[], string]>([
   ['the file of Redis 4 to 6', [{ name: 'redis6.aof', text: OLD }], '(nil)'],
   ['the folder that 7.0 made of it', GROWN, '"3"'],
-])('%s is loaded whole: a dataset and commands behind it', (_what, files, third) => {
+])('%s is loaded completely: the RDB preamble and the commands after it', (_what, files, third) => {
   const c = alone();
   expect(give(c, files)).toBeNull();
   expect(c.node('A').ask('GET', 'before')).toBe('"2"');
@@ -71,7 +71,7 @@ test.each<[string, readonly GivenFile[], string]>([
   expect(c.node('A').ask('CONFIG', 'GET', 'appendonly')).toContain('yes');
 });
 
-test('what would not be loaded is refused', () => {
+test('files that would not load are rejected', () => {
   const c = alone({ 'aof-load-truncated': 'no' });
   const open = '*1\r\n$5\r\nMULTI\r\n';
   for (const text of [`${OLD}*1`, OLD + open])

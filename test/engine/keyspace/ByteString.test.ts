@@ -13,7 +13,7 @@ function patched(text: string, { at, text: patch }: { at: number; text: string }
   return padded.slice(0, at) + patch + padded.slice(at + patch.length);
 }
 
-test('is the string that the same changes make of a plain one', () => {
+test('matches a plain string under the same changes', () => {
   fc.assert(
     fc.property(fc.array(change, { maxLength: 8 }), (changes) => {
       const bytes = new ByteString(0);

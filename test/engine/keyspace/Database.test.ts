@@ -113,7 +113,7 @@ test('a record that was deleted is not written any more', () => {
   expect(db.get('k')?.value).toBe('two');
 });
 
-test('databases that change places take their own records along', () => {
+test('swapped databases keep their own records', () => {
   const [one, other] = [new Database(0, false), new Database(1, false)];
   one.set('k', 'one', NO_EXPIRE, 0);
   const record = one.get('k');

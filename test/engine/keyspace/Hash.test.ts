@@ -65,7 +65,7 @@ test('behaves as a Map, fields in the order of arrival while packed; copies see 
   );
 });
 
-test('a field too many or a text too long makes it a hash table for good', () => {
+test('too many fields or too long a value converts it to a hash table permanently', () => {
   const fields = (count: number): string[] =>
     Array.from({ length: count }, (_, i) => [`f${i}`, 'v']).flat();
   const long = 'x'.repeat(65);
@@ -94,7 +94,7 @@ const CAPTURED: readonly (readonly [flat: readonly string[], rdb: number, memory
   [Array.from({ length: 1000 }, (_, i) => [`field${i}`, `value${i}`]).flat(), 17_782, 72_112],
 ];
 
-test('it takes what it takes in Redis, in a file and in memory', () => {
+test('its RDB size and memory usage match Redis', () => {
   const measured = CAPTURED.map(([flat]) => {
     const hash = Hash.of(flat, LIMITS);
     return [flat, hash.rdbBytes, hash.memoryBytes];
@@ -103,7 +103,7 @@ test('it takes what it takes in Redis, in a file and in memory', () => {
   expect(measured).toEqual(CAPTURED);
 });
 
-test('the state of a hash is its content and its encoding, not who shares what', () => {
+test('the state of a hash depends on its content and encoding, not on sharing', () => {
   const flat = ['a', '1', 'b', '2'];
   const packed = Hash.of(flat, LIMITS);
   const table = Hash.of(flat, { entries: 1, value: 64 });

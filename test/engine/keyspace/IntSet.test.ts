@@ -69,6 +69,6 @@ test.each([
   ['of another length', '\x02\0\0\0\x02\0\0\0\x01\0'],
   ['out of order', '\x02\0\0\0\x02\0\0\0\x02\0\x01\0'],
   ['with an integer twice', '\x02\0\0\0\x02\0\0\0\x01\0\x01\0'],
-])('bytes %s are no set', (_what, bytes) => {
+])('bytes %s are not a valid intset', (_what, bytes) => {
   expect(IntSet.decode(bytes)).toBeNull();
 });

@@ -5,7 +5,7 @@ import { PrefixSums } from '../../../src/engine/keyspace/PrefixSums.ts';
 const sizes = array(nat(9), { minLength: 1, maxLength: 70 });
 const changes = array(record({ at: nat(200), by: nat(5) }), { maxLength: 20 });
 
-test('sums and places are those of a plain walk, also after changes', () => {
+test('sums and positions match a linear scan, also after changes', () => {
   check(
     property(sizes, changes, (given, list) => {
       const model = [...given];

@@ -69,7 +69,7 @@ function integers(count: number): string[] {
   return Array.from({ length: count }, (_, i) => String(i));
 }
 
-test('a member that is no integer, or one integer too many, makes it a hash table for good', () => {
+test('a non-integer or too many integers convert it to a hash table permanently', () => {
   const set = SetValue.of(integers(512), INTSET_MAX);
   expect(set.encoding).toBe('intset');
   set.add('512', INTSET_MAX);
@@ -81,7 +81,7 @@ test('a member that is no integer, or one integer too many, makes it a hash tabl
   expect(SetValue.of(['1'], 0).encoding).toBe('hashtable');
 });
 
-test('integers out of a file stay packed if they are few enough', () => {
+test('a loaded set of integers stays an intset if it is small enough', () => {
   const bytes = SetValue.of(integers(5), INTSET_MAX).packed() ?? '';
   const decoded = (): IntSet => IntSet.decode(bytes) as IntSet;
 
@@ -103,7 +103,7 @@ const CAPTURED: readonly (readonly [members: readonly string[], rdb: number, mem
   [integers(513), 1413, 28_792],
 ];
 
-test('it takes what it takes in Redis, in a file and in memory', () => {
+test('its RDB size and memory usage match Redis', () => {
   const measured = CAPTURED.map(([members]) => {
     const set = SetValue.of(members, INTSET_MAX);
     return [members, set.rdbBytes, set.memoryBytes];
@@ -112,7 +112,7 @@ test('it takes what it takes in Redis, in a file and in memory', () => {
   expect(measured).toEqual(CAPTURED);
 });
 
-test('the state of a set is its content and its encoding, not who shares what', () => {
+test('the state of a set depends on its content and encoding, not on sharing', () => {
   const members = ['1', '9223372036854775807', '-5'];
   const packed = SetValue.of(members, INTSET_MAX);
   const table = SetValue.of(members, 1);

@@ -114,7 +114,7 @@ function filled(count: number, scoreOf: (i: number) => number): SortedSet {
   return set;
 }
 
-test('a member too many or too long unpacks it, for good', () => {
+test('too many members or too long a member converts it permanently', () => {
   const set = filled(128, (i) => i);
   expect(set.encoding).toBe('listpack');
   set.add('one more', 1, LIMITS);
@@ -129,7 +129,7 @@ test('a member too many or too long unpacks it, for good', () => {
   expect(long.encoding).toBe('skiplist');
 });
 
-test('made anew from pairs it takes the small encoding if it fits, and refuses a member twice', () => {
+test('a set built from pairs uses the compact encoding if it fits, and rejects duplicates', () => {
   const set = SortedSet.of([
     ['b', 2],
     ['a', 2],
@@ -208,7 +208,7 @@ function SortedSetOf(pairs: readonly Pair[]): SortedSet {
 }
 
 test.each(CAPTURED)(
-  '%s takes what it takes in Redis, in a file and in memory',
+  '%s has the RDB size and memory usage that it has in Redis',
   (_what, make, rdb, memory) => {
     const set = make();
 

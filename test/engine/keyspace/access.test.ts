@@ -12,7 +12,7 @@ import {
 const WRAP = 2 ** 24;
 
 describe('the LRU clock', () => {
-  test('wraps after 194 days, and idleness is counted across', () => {
+  test('wraps after 194 days, and idle time is correct across the wrap', () => {
     const before = WRAP * 100 - 10;
 
     expect(lruClock(before)).toBe(WRAP - 10);
@@ -23,7 +23,7 @@ describe('the LRU clock', () => {
     expect(idleSeconds(lruClock(before), before + 5)).toBe(5);
   });
 
-  test('can be set back by any idleness', () => {
+  test('can be backdated by any idle time', () => {
     const now = WRAP * 100 + 50;
     expect(idleSeconds(idleSince(30, now), now)).toBe(30);
     expect(idleSeconds(idleSince(500, now), now)).toBe(500);

@@ -8,7 +8,7 @@ import {
   walkBuckets,
 } from '../../../src/engine/keyspace/buckets.ts';
 
-test('a walk sees every key that was there from start to end, whatever is added or removed meanwhile', () => {
+test('a scan sees every key that exists throughout, whatever is added or removed meanwhile', () => {
   check(
     property(nat(1500), nat(6), nat(60), (size, added, removed) => {
       const map = new ChunkedMap<number>();
@@ -34,12 +34,12 @@ test('a walk sees every key that was there from start to end, whatever is added 
   );
 });
 
-test('a walk over nothing ends at once', () => {
+test('a scan of an empty map ends at once', () => {
   const map = new ChunkedMap<number>();
   expect(walkBuckets(map, bucketCount(map), 0, 10, 1, () => {})).toBe(0);
 });
 
-test('a walk over many buckets at once visits what one after the other does', () => {
+test('scanning many buckets at once visits the same keys as scanning them one by one', () => {
   check(
     property(integer({ min: 1, max: 2000 }), nat(400), nat(60), (size, wanted, bucketsMax) => {
       const map = new ChunkedMap<number>();

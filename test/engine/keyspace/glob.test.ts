@@ -32,14 +32,14 @@ describe('a pattern', () => {
     expect(matchGlob(pattern, text)).toBe(isMatch);
   });
 
-  test('folds case where it is told to, but not of what is quoted in a class', () => {
+  test('ignores case on request, except for escaped characters in a class', () => {
     expect(matchGlob('P[O]RT', 'port', true)).toBe(true);
     expect(matchGlob('[A-Q]ort', 'port', true)).toBe(true);
     expect(matchGlob('[\\P]ort', 'port', true)).toBe(false);
     expect(matchGlob('[Z-a]ort', 'aort', true)).toBe(false);
   });
 
-  test('of KEYS and SCAN lets an empty name pass if it is a star alone', () => {
+  test('of KEYS and SCAN matches an empty name only if it is a single star', () => {
     expect(passesPattern('*', '')).toBe(true);
     expect(passesPattern('**', '')).toBe(false);
   });
@@ -54,7 +54,7 @@ describe('however many stars there are', () => {
     expect(matchGlob('*?'.repeat(1_001), text)).toBe(false);
   });
 
-  test('a long text is answered', () => {
+  test('matching a long text terminates', () => {
     const text = 'a'.repeat(COUNT);
     expect(matchGlob('*?'.repeat(COUNT), text)).toBe(false);
     expect(matchGlob(`${'*a'.repeat(COUNT / 2)}*b`, text)).toBe(false);

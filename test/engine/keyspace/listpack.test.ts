@@ -38,7 +38,7 @@ describe('a listpack', () => {
     fc.integer({ min: 60, max: 20_000 }).map((length) => 'x'.repeat(length)),
   );
 
-  test('gives back its elements, and says beforehand how long it will be', () => {
+  test('round-trips its elements and predicts its encoded length', () => {
     fc.assert(
       fc.property(fc.array(element, { maxLength: 20 }), (elements) => {
         const bytes = encodeListpack(elements);
@@ -49,7 +49,7 @@ describe('a listpack', () => {
     );
   });
 
-  test('is refused when a byte is missing, too many or beyond its end', () => {
+  test('is rejected when it is truncated, too long or has trailing bytes', () => {
     const bytes = encodeListpack(['abc', '12', '-700']);
     expect(decodeListpack(bytes.slice(0, -1))).toBeNull();
     expect(decodeListpack(`${bytes}x`)).toBeNull();

@@ -35,13 +35,13 @@ test.each(SUMS)('%s + %s = %s', (a, b, sum) => {
 });
 
 test.each(['', ' 1', '1 ', 'nan', '1e', '.', '0x', '0x.', '0x1p', '1..2', '--1', '1\0', '1,5'])(
-  '%j is no number',
+  '%j is not a number',
   (text) => {
     expect(readLongDouble(text)).toBeNull();
   },
 );
 
-test('what is too great, or not 0 but too small, is out of range', () => {
+test('values that overflow or underflow are out of range', () => {
   const texts = [
     '1e4933',
     '-1.2e4932',
@@ -59,7 +59,7 @@ test('what is too great, or not 0 but too small, is out of range', () => {
   expect(readLongDouble('1'.repeat(5120))).toBeNull();
 });
 
-test('where only finite numbers count, infinity is none', () => {
+test('infinity is rejected where only finite numbers are allowed', () => {
   expect(parseLongDouble('inf')).toBeNull();
   expect(parseLongDouble('1.5')).not.toBeNull();
 });

@@ -18,7 +18,7 @@ describe('LZF', () => {
     );
   });
 
-  test('gives back the text, and says beforehand how long it will be', () => {
+  test('round-trips the text and predicts its compressed length', () => {
     fc.assert(
       fc.property(repetitive, (text) => {
         const packed = lzfCompress(text);
@@ -29,7 +29,7 @@ describe('LZF', () => {
     );
   });
 
-  test('refuses bytes that are no compressed text', () => {
+  test('rejects invalid compressed data', () => {
     expect(lzfDecompress('', 1)).toBe(null);
     expect(lzfDecompress('\x05abc', 6)).toBe(null);
     expect(lzfDecompress('\x00a\x20\x05', 4)).toBe(null);

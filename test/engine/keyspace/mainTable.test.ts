@@ -12,14 +12,14 @@ function fill(db: Database, from: number, to: number): void {
   for (let i = from; i < to; i++) db.set(`k${i}`, i, NO_EXPIRE, 0);
 }
 
-test('a table doubles when a key more than its buckets comes', () => {
+test('a table doubles when it has more keys than buckets', () => {
   const db = filled(4);
   expect(db.keyBuckets).toBe(4);
   fill(db, 4, 5);
   expect(db.keyBuckets).toBe(8);
 });
 
-test('a key that has a time to live already makes room for another, as in Redis', () => {
+test('setting a TTL on a key that already has one can grow the table, as in Redis', () => {
   const db = new Database(0, false);
   for (let i = 0; i < 4; i++) db.set(`k${i}`, i, 1_000, 0);
   expect(db.expireBuckets).toBe(4);
@@ -27,7 +27,7 @@ test('a key that has a time to live already makes room for another, as in Redis'
   expect(db.expireBuckets).toBe(8);
 });
 
-test('under a child a table waits until six keys share a bucket', () => {
+test('while a child process runs, a table grows only at six keys per bucket', () => {
   const db = filled(64);
   db.hasChild = true;
   fill(db, 64, 384);
@@ -50,7 +50,7 @@ test('without memory for a larger table chains may grow to 1.618 keys', () => {
   expect(roomy.keyBuckets).toBe(2048);
 });
 
-test('deleted keys leave the table as it is; the cron makes it smaller, but not under a child', () => {
+test('deleting keys does not shrink the table, but the cron does unless a child process runs', () => {
   const db = filled(1000);
   for (let i = 0; i < 898; i++) db.delete(`k${i}`);
   expect(db.isSparse).toBe(true);

@@ -27,7 +27,7 @@ const REFUSED = [
   '1e5\0',
 ];
 
-test.each(REFUSED)('%j is no score', (text) => {
+test.each(REFUSED)('%j is not a valid score', (text) => {
   expect(parseDouble(text)).toBeNull();
 });
 
@@ -82,7 +82,7 @@ describe('numbers read as they were written', () => {
     );
   });
 
-  test('in hexadecimal, down to where doubles end and up to where they end', () => {
+  test('in hexadecimal, at the smallest and largest doubles', () => {
     const read = ['0x3p-1075', '0x5p-1075', '0x7p-1076', '0x1p1023', '0x1p1024', '0x1p99999999999']
       .map(parseDouble)
       .map((value) => (value === null || value > 1 ? value : value / 2 ** -1074));

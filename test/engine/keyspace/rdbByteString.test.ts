@@ -44,7 +44,7 @@ describe.each(VALUES)('a %s string that is changed in place', (_name, value) => 
   });
 });
 
-test('its bytes are counted anew when it changes', () => {
+test('its size is recomputed when it changes', () => {
   const value = ByteString.of('x'.repeat(1000));
   const twin = value.copy();
   const before = value.rdbBytes;

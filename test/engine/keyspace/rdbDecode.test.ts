@@ -69,7 +69,7 @@ describe('a value read back from its RDB bytes', () => {
     );
   });
 
-  test('takes the encoding that the limits ask for', () => {
+  test('gets the encoding that the limits require', () => {
     const hash = Hash.of(['a', '1', 'b', '2', 'c', '3'], hashLimits);
     const set = SetValue.of(['1', '2', '3'], 512);
     const zset = zsetOf(['a', 'b', 'c'], [1, 2, 3], LIMITS);
@@ -116,7 +116,7 @@ describe('a value read back from its RDB bytes', () => {
   });
 });
 
-test('a collection without elements is told from bytes that are no value', () => {
+test('an empty collection is distinguished from invalid bytes', () => {
   const found = [RdbType.list, RdbType.set, RdbType.zset2, RdbType.hash].map((type) => [
     decodeRdbValue(type, new RdbReader('\0'), LIMITS),
     decodeRdbValue(type, new RdbReader('\x01'), LIMITS),

@@ -38,7 +38,7 @@ const CAPTURED: readonly (readonly [value: string, rdbBytes: number, memoryBytes
   ['x'.repeat(20_000), 252, 20_568],
 ];
 
-test('a value takes what it takes in Redis, in a file and in memory', () => {
+test('a value has the RDB size and memory usage that it has in Redis', () => {
   const measured = CAPTURED.map(([value]) => {
     const db = new Database(0, false);
     db.set('key', storedValue(value), NO_EXPIRE, 0);

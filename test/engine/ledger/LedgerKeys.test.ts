@@ -15,7 +15,7 @@ test.each(KEYS)('key %i keeps its numbers apart from its neighbours', (key) => {
   expect(keys.get(key + 1, KeyField.ackedSerial)).toBe(0);
 });
 
-test.each(KEYS)('a copy and its original go their own ways, key %i', (key) => {
+test.each(KEYS)('a copy and its original are independent, key %i', (key) => {
   const keys = new LedgerKeys();
   keys.set(key, KeyField.acked, 1);
   const twin = keys.copy();

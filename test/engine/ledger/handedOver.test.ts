@@ -9,7 +9,7 @@ vi.setConfig({ testTimeout: 120_000 });
 /** Slot 1044, with {foo2}b in it. */
 const SLOT = 1_044;
 
-test('writes of programs are kept when their slot goes to another master, and one elsewhere dies', () => {
+test('external writes stay safe when their slot migrates and an unrelated master fails', () => {
   const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
   const say = (node: number, line: string): string => {
     const program = bench.connect(node).send(`${line}\r\n`);

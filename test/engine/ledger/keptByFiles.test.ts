@@ -42,7 +42,7 @@ function cutPower(bench: LiveBench): void {
   bench.run(4_000);
 }
 
-test('an append-only file keeps all that was answered when its server is killed, time and again', () => {
+test('an AOF keeps every acknowledged write across repeated kills', () => {
   const bench = new LiveBench({ config: AOF });
   write(bench, bench.connect(), 0, 30);
   killAndStart(bench);
@@ -54,7 +54,7 @@ test('an append-only file keeps all that was answered when its server is killed,
   expect(keysLeft(bench)).toBe(40);
 });
 
-test('when power fails, what was not synced is lost, and nothing else', () => {
+test('a power failure loses exactly the writes that were not synced', () => {
   const bench = new LiveBench({ config: AOF });
   write(bench, bench.connect(), 0, 45);
   cutPower(bench);
@@ -67,7 +67,7 @@ test('when power fails, what was not synced is lost, and nothing else', () => {
   expect({ safe, lost, atRisk }).toEqual({ safe: left, lost: 45 - left, atRisk: 0 });
 });
 
-test('a dump keeps what was written before it, though its master never had a replica', () => {
+test('an RDB file keeps earlier writes even if the master never had a replica', () => {
   const bench = new LiveBench({ config: { save: '' } });
   const program = bench.connect();
   write(bench, program, 0, 20);

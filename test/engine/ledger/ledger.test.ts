@@ -84,7 +84,7 @@ describe('safe and lost equal what the data sets show', () => {
     expect(summarizeLedger(run.world).lostByReason['minorityMaster']).toBeGreaterThan(100);
   });
 
-  test('a master that wakes up already failed over', () => {
+  test('a master that resumes after it was replaced', () => {
     const run = runWorld({ seed: 6, workload: { ...UNIQUE, clients: 40, ratePerSecond: 1500 } });
     run.run(4);
     run.give({ type: 'node.pause', node: 2 });
@@ -98,7 +98,7 @@ describe('safe and lost equal what the data sets show', () => {
     expect(run.world.servers[2]?.isReplica).toBe(true);
   });
 
-  test('an empty master that its replica copies', () => {
+  test('an empty master from which its replica syncs', () => {
     const run = runWorld({ seed: 7, workload: UNIQUE });
     run.run(5);
     run.give({ type: 'node.restart', node: 0, files: 'kept' });
@@ -108,7 +108,7 @@ describe('safe and lost equal what the data sets show', () => {
     expect(lostByReason['emptyRestart']).toBeGreaterThan(100);
   });
 
-  test('nothing is lost where nothing happens, whatever the pipeline and the number of clients', () => {
+  test('no writes are lost without faults, whatever the pipeline depth and client count', () => {
     const workload = { clients: 40, ratePerSecond: 20_000, pipeline: 8, keySpace: 50 };
     const run = runWorld({ seed: 8, workload });
     run.run(3.5);
@@ -123,7 +123,7 @@ describe('safe and lost equal what the data sets show', () => {
   });
 });
 
-describe('what is no loss', () => {
+describe('cases that are not a loss', () => {
   test('a key that another client deleted', () => {
     const run = runWorld({ seed: 9, workload: { keySpace: 10 } });
     run.run(4);

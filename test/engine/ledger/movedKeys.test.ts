@@ -22,7 +22,7 @@ function move(c: TestCluster, from: number, to: number): void {
   expect(text).toContain('Moving slot');
 }
 
-test('writes to keys that move there and back are safe, every one', () => {
+test('all writes to keys that migrate and migrate back are safe', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   c.input({ type: 'workload.set', workload: WORKLOAD });
   c.run(2_000);
@@ -41,7 +41,7 @@ test('writes to keys that move there and back are safe, every one', () => {
   expect(atRisk).toBe(0);
 });
 
-test('a key that was left where its slot is not is found, once the slot is closed', () => {
+test('a key left on a node that does not own its slot is detected once the slot is closed', () => {
   const c = healthyCluster();
   const a = c.node('A');
   // Slot 12182 belongs to C.

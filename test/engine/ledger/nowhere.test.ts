@@ -14,7 +14,7 @@ const ALL = [0, 1, 2, 3, 4, 5];
 /** Long enough for a replica to take over. */
 const FAILOVER_MS = 8_000;
 
-test('writes of programs are lost with the last copy, though no slot has an owner any more', () => {
+test('external writes are lost with their last copy, even when no slot has an owner', () => {
   const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
   const ledger = () => summarizeLedger(bench.world.world as World);
   // Slots 1044, 7365 and 12182: one of each master.
@@ -44,7 +44,7 @@ test('writes of programs are lost with the last copy, though no slot has an owne
   expect(ledger()).toMatchObject({ safe: 0, lostByReason: { emptyRestart: 3 } });
 });
 
-test('so are those of the workload', () => {
+test('workload writes are lost with their last copy too', () => {
   const run = runWorld({ config: { 'cluster-node-timeout': '2000' } });
   run.run(6);
   for (const node of ALL) {

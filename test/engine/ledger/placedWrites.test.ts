@@ -114,7 +114,7 @@ describe('replayed writes', () => {
     expect(summary.lostByReason).toEqual({ minorityMaster: lost });
   });
 
-  test('kept ones are lost when their master starts again without its data, and its replica copies that', () => {
+  test('are lost after replication if the master restarts empty and its replica syncs from it', () => {
     const { lost, missing, summary } = replayThrough(5, [
       8,
       { type: 'node.kill', node: 2 },
@@ -126,7 +126,7 @@ describe('replayed writes', () => {
     expect(summary.lostByReason).toEqual({ emptyRestart: lost });
   });
 
-  test('in fair weather nothing is lost', () => {
+  test('are not lost without faults', () => {
     const { lost, missing } = replayThrough(6, [14]);
     expect([lost, missing]).toEqual([0, 0]);
   });

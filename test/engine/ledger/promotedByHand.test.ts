@@ -6,7 +6,7 @@ const PLAIN = {
   config: { 'cluster-enabled': 'no', 'repl-diskless-sync-delay': '0' },
 } as const;
 
-test('a promotion by hand is told, and so is what the old master took after it', () => {
+test('a manual promotion is reported, and so are the writes that the old master accepted afterwards', () => {
   const run = new WatchedRun(PLAIN).to(8_000).type(1, 'REPLICAOF NO ONE').to(9_000);
   const successor = run.summary.nodes[1];
   for (const node of [0, 2]) run.type(node, `REPLICAOF ${successor?.ip} ${successor?.port}`);
@@ -19,7 +19,7 @@ test('a promotion by hand is told, and so is what the old master took after it',
   expect(ledger.lostByReason).toEqual({ promotedByHand: ledger.lost });
 });
 
-test('what a copy lacked when it was promoted was lost on no losing side', () => {
+test('writes that a replica lacked at its promotion are not attributed to a partition', () => {
   const run = new WatchedRun(PLAIN).to(8_000);
   run.give({ type: 'link.cut', from: [0], to: [1], ways: 'both', clients: false }).to(9_000);
   run.type(1, 'REPLICAOF NO ONE').give({ type: 'link.heal', fault: 'all' });
@@ -31,7 +31,7 @@ test('what a copy lacked when it was promoted was lost on no losing side', () =>
   expect(Object.keys(lostByReason)).not.toContain('minorityMaster');
 });
 
-test('a copy that was down meanwhile lacks what all others had agreed on', () => {
+test('promoting a replica that was down loses writes that all other nodes had', () => {
   const run = new WatchedRun(PLAIN).to(8_000).kill(2).to(12_000).kill(0).kill(1);
   run.give({ type: 'node.restart', node: 2, files: 'kept' }).to(13_000);
   const { ledger } = run.type(2, 'REPLICAOF NO ONE').to(20_000).summary;
@@ -40,7 +40,7 @@ test('a copy that was down meanwhile lacks what all others had agreed on', () =>
   expect(Object.keys(ledger.lostByReason)).not.toContain('unexplained');
 });
 
-test('what a copy that was behind did not have died with the master, and on no losing side', () => {
+test('writes that a lagging replica lacked are lost with the master, not attributed to a partition', () => {
   const run = new WatchedRun({ topology: { replicasPerMaster: 2 } }).to(8_000);
   run.give({ type: 'link.cut', from: [0], to: [6], ways: 'both', clients: false }).to(9_500);
   run.type(3, 'CONFIG SET cluster-replica-no-failover yes').kill(0).to(19_000);

@@ -12,7 +12,7 @@ function ledgerOf(bench: LiveBench): LedgerSummary {
   return summarizeLedger(bench.world.world as World);
 }
 
-describe('writes of a real program', () => {
+describe('writes from an external client', () => {
   test('count when they are answered, and nothing else does', () => {
     const bench = new LiveBench();
     const program = bench.connect();
@@ -50,7 +50,7 @@ describe('writes of a real program', () => {
     expect(ledgerOf(bench)).toMatchObject({ acked: 0, lost: 0, atRisk: 0 });
   });
 
-  test('are at risk while their master is cut off, and lost when it is back', () => {
+  test('are at risk while their master is partitioned, and lost when it rejoins', () => {
     const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
     const program = bench.connect();
     // Slot 1044 is the first master's.
@@ -70,7 +70,7 @@ describe('writes of a real program', () => {
     expect(ledgerOf(bench).lostByReason).toEqual({ minorityMaster: 5 });
   });
 
-  test('that were kept are lost when everybody starts anew without files', () => {
+  test('that were safe are lost when all nodes restart without files', () => {
     const bench = new LiveBench();
     const program = bench.connect();
     program.ask('SET a 1\r\nSET b 1\r\n');
@@ -83,7 +83,7 @@ describe('writes of a real program', () => {
   });
 });
 
-test('a command typed at a console counts, also when another follows one that was given up', () => {
+test('a console write counts, even if it follows an abandoned command', () => {
   const run = runWorld({ workload: { clients: 0 } });
   run.run(3);
   const type = (line: string): void =>

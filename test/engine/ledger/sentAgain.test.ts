@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-test('a write that is done twice takes none along', () => {
+test('a write that executes twice causes no other write to count as lost', () => {
   const run = new WatchedRun({
     topology: { mode: 'standalone', masters: 1, replicasPerMaster: 1 },
     config: { 'cluster-enabled': 'no' },
@@ -21,7 +21,7 @@ test('a write that is done twice takes none along', () => {
   expect([safe, lost]).toEqual([acked, 0]);
 });
 
-test('masters that stand beside each other keep what their own replicas have', () => {
+test('independent masters each keep the writes that their own replicas have', () => {
   const run = new WatchedRun({
     topology: { mode: 'standalone', masters: 2, replicasPerMaster: 1 },
     config: { 'cluster-enabled': 'no' },

@@ -36,17 +36,17 @@ function lossesOf(story: readonly (readonly [second: number, input: WorldInput])
   );
 }
 
-test('a healthy master is replaced, and its clients are not told', () => {
+test('a healthy master is replaced without its clients knowing', () => {
   expect(lossesOf([[15, FAILOVER]])).toEqual({ replacedMaster: true });
 });
 
-test('its successor is replaced as well before it is made a replica', () => {
+test('the new master is replaced too before the old one is demoted', () => {
   const again: readonly [number, WorldInput] = [19, FAILOVER];
 
   expect(lossesOf([[15, FAILOVER], again])).toEqual({ replacedMaster: true });
 });
 
-test('one that was stopped long ago has not woken up replaced', () => {
+test('a pause long ago is not blamed for a later loss', () => {
   const story = [
     [8, { type: 'node.pause', node: MASTER }],
     [9, { type: 'node.resume', node: MASTER }],
@@ -57,7 +57,7 @@ test('one that was stopped long ago has not woken up replaced', () => {
 });
 
 // After the partition heals, the old master accepts writes until the Sentinels demote it.
-test('a master is cut off from everybody but its clients', () => {
+test('a master is partitioned from everything but its clients', () => {
   const others = [...REPLICAS, ...SENTINELS];
 
   expect(
@@ -68,7 +68,7 @@ test('a master is cut off from everybody but its clients', () => {
   ).toEqual({ minorityMaster: true, replacedMaster: true });
 });
 
-test('a machine dies while the network keeps its stream from the replicas', () => {
+test('a machine fails while a partition blocks its replication stream', () => {
   expect(
     lossesOf([
       [15, { ...CUT, from: [MASTER], to: REPLICAS }],
@@ -78,7 +78,7 @@ test('a machine dies while the network keeps its stream from the replicas', () =
   ).toEqual({ asyncReplication: true });
 });
 
-test('a master is back without its data before anybody missed it', () => {
+test('a master restarts empty before it is marked down', () => {
   expect(
     lossesOf([
       [15, { type: 'node.kill', node: MASTER }],

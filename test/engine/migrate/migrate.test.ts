@@ -22,7 +22,7 @@ function migrate(c: TestCluster, ...words: string[]): string {
 }
 
 describe('MIGRATE', () => {
-  test('[MG1] wrong words, and keys that are not there', () => {
+  test('[MG1] invalid arguments and missing keys', () => {
     const c = opened();
 
     expect(migrate(c, 'b', '0', '5000', 'KEYS', 'b')).toBe(
@@ -32,7 +32,7 @@ describe('MIGRATE', () => {
     expect(migrate(c, '{b}9', '0', '5000')).toBe('NOKEY');
   });
 
-  test('[MG2] the source does nothing else until the target answers, or the time is up', () => {
+  test('[MG2] the source blocks until the target replies or the timeout expires', () => {
     const c = opened();
     const [a, b] = [c.node('A'), c.node('B')];
     b.pause();
@@ -45,7 +45,7 @@ describe('MIGRATE', () => {
     expect(a.ask('GET', '{b}1')).toBe('"value of {b}1"');
   });
 
-  test('[MG2] those that a pause has put off wait for each other, too', () => {
+  test('[MG2] calls that a pause postponed also wait for each other', () => {
     const c = opened();
     const [a, b] = [c.node('A'), c.node('B')];
     a.ask('CLIENT', 'PAUSE', '300', 'WRITE');
@@ -59,7 +59,7 @@ describe('MIGRATE', () => {
     expect(a.ask('CLUSTER', 'COUNTKEYSINSLOT', SLOT)).toBe('(integer) 0');
   });
 
-  test('[MG2] a name that nobody has fails at once, and localhost is this host', () => {
+  test("[MG2] an unknown hostname fails at once, and localhost is the source's host", () => {
     const c = opened();
     const a = c.node('A');
     const startMs = c.nowMs;
@@ -74,7 +74,7 @@ describe('MIGRATE', () => {
     expect(a.ask('GET', '{b}1')).toBe('"value of {b}1"');
   });
 
-  test('[MG2] a negative port leads nowhere, and one too large to what its lower bits name', () => {
+  test('[MG2] a negative port is unreachable, and too large a port is truncated to its low bits', () => {
     const c = opened();
     const { ip, port } = c.node('B');
     const to = (word: string): string => c.node('A').ask('MIGRATE', ip, word, '{b}1', '0', '300');
@@ -85,7 +85,7 @@ describe('MIGRATE', () => {
     expect(to(String(port + 65_536))).toBe('OK');
   });
 
-  test('[MG3] a connection serves again, and one that was closed is opened anew', () => {
+  test('[MG3] a connection is reused, and reopened if it was closed', () => {
     const c = opened();
     const [a, b] = [c.node('A'), c.node('B')];
     migrate(c, '{b}1', '0', '5000');
@@ -100,7 +100,7 @@ describe('MIGRATE', () => {
     expect(a.server.migrate.targets).toEqual([]);
   });
 
-  test('[MG4] who was moved is at the target, and gone from the source and its replica', () => {
+  test('[MG4] migrated keys exist on the target and are gone from the source and its replica', () => {
     const c = opened();
     const [a, b, replica] = [c.node('A'), c.node('B'), c.node('A/1')];
 

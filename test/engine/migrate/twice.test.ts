@@ -80,7 +80,7 @@ test('[MG3] a new connection selects anew', () => {
   }
 });
 
-test('[MG5] after an error the next keys go as if there had been none', () => {
+test('[MG5] an error does not affect the next migration', () => {
   const movers = new Movers();
   for (let round = 0; round < 2; round++) {
     expect(movers.move('a', 1, 'COPY', 'REPLACE')).toBe('OK');

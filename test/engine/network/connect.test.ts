@@ -80,7 +80,7 @@ test('[NT5] a one-way cut keeps connections from forming in either direction', (
   }
 });
 
-test('[NT6] a connect given up leaves nothing behind, and its row is used again', () => {
+test('[NT6] an abandoned connect leaves no state, and its row is reused', () => {
   const w = wires();
   const first = w.dial();
   abandon(w.world.net, first);

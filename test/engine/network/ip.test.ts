@@ -7,6 +7,6 @@ test.each(['0.0.0.0', '127.0.0.1', '::', '::1', 'fe80::1:2', '::ffff:10.0.0.1', 
 );
 
 test.each(['127.0.0.01', '127.0.0.256', '127.1', 'localhost', '1::2::3', '::10.0.0.01', ':1', ''])(
-  '%j is none',
+  '%j is not an address',
   (text) => expect(isIp(text)).toBe(false),
 );

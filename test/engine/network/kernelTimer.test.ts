@@ -9,7 +9,7 @@ test.each([
   [400, 400, 432],
   [1_000, 1_000, 1_032],
   [4_000, 4_000, 4_256],
-])('[NT20] a timer of %i ms rings after %i to %i ms', (waitMs, fromMs, toMs) => {
+])('[NT20] a timer of %i ms fires after %i to %i ms', (waitMs, fromMs, toMs) => {
   for (let at = 0; at < 3_000 * MS; at += 1_237) {
     const waited = kernelTimerUs(at, waitMs * MS) - at;
     expect(waited).toBeGreaterThan(fromMs * MS);
@@ -17,7 +17,7 @@ test.each([
   }
 });
 
-test('[NT20] seconds in a row are 1.024 s each, as measured between SYNs', () => {
+test('[NT20] consecutive one-second timers take 1.024 s each, as measured between SYNs', () => {
   const first = kernelTimerUs(123_456, 1_000 * MS);
   const second = kernelTimerUs(first, 1_000 * MS);
   const third = kernelTimerUs(second, 1_000 * MS);

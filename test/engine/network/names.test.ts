@@ -15,8 +15,8 @@ function linkOf({ world }: WatchedRun, node: number): string {
   return `${masterHost} ${link}`;
 }
 
-describe('names of machines', () => {
-  test('[NT22] a machine is found by the name of its node, wherever it is', () => {
+describe('hostnames', () => {
+  test("[NT22] a node's name resolves to its machine's current address", () => {
     const { world } = watched();
     const ipOf = (name: string): string => resolveName(world, name).ip;
 
@@ -31,7 +31,7 @@ describe('names of machines', () => {
     expect(addressNamed(world, 'b')).toBe('b');
   });
 
-  test('[NT22] a replica follows a name; once that is lost it finds nobody, until it is back', () => {
+  test('[NT22] a replica that uses a hostname cannot connect while the name does not resolve', () => {
     const run = watched().type(A1, 'REPLICAOF a 7000').to(5_000);
     expect(linkOf(run, A1)).toBe('a connected');
 
@@ -46,7 +46,7 @@ describe('names of machines', () => {
     expect(run.world.nodeFaults).toEqual([]);
   });
 
-  test('[NT22] who waits for the answer does nothing else', () => {
+  test('[NT22] a process blocks while it waits for a lookup', () => {
     const run = watched().give({ type: 'name.lose', node: A, answerUs: 3_000_000 });
     run.type(A1, 'REPLICAOF a 7000').to(4_500);
 
@@ -56,7 +56,7 @@ describe('names of machines', () => {
     ]);
   });
 
-  test('[NT22] clients that are told a name by Sentinels find their master by it', () => {
+  test('[NT22] clients resolve a hostname that the Sentinels return', () => {
     const run = watched();
     run.type(S1, 'SENTINEL CONFIG SET resolve-hostnames yes');
     run.type(S1, 'SENTINEL CONFIG SET announce-hostnames yes').to(4_500);

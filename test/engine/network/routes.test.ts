@@ -13,7 +13,7 @@ function moveB(w: Wires, ip: string): void {
   w.world.hosts = w.world.hosts.map((host) => (host.index === 1 ? { ...host, ip } : host));
 }
 
-test('[NT21] an address that nobody has swallows every SYN, until somebody has it', () => {
+test('[NT21] an unused address drops every SYN until a host takes it', () => {
   const w = wires();
   dial(w, '10.0.0.77');
   w.run(3_500);
@@ -25,7 +25,7 @@ test('[NT21] an address that nobody has swallows every SYN, until somebody has i
   expect(w.story('b')).toEqual(['accepted']);
 });
 
-test('[NT21] whoever has the address now is reached, whoever was meant', () => {
+test('[NT21] a connection reaches the current owner of the address', () => {
   const w = wires();
   moveB(w, '10.0.0.78');
   dial(w, '10.0.0.2');
@@ -36,7 +36,7 @@ test('[NT21] whoever has the address now is reached, whoever was meant', () => {
   expect(w.story('a')).toEqual(['connected']);
 });
 
-test('[NT21] the loopback network is the own machine', () => {
+test('[NT21] the loopback network is the local machine', () => {
   const w = wires();
   listen(w.world, w.a, PORT + 1);
   dial(w, '127.0.0.1', PORT + 1);
@@ -45,7 +45,7 @@ test('[NT21] the loopback network is the own machine', () => {
   expect(hostAt(w.world, 1, '127.0.0.1', PORT + 1)).toBe(1);
 });
 
-test('[NT21] of machines behind one IP the one that listens at the port is meant, or did so last', () => {
+test('[NT21] among machines that share an IP, the one that listens or last listened on the port is reached', () => {
   const w = wires();
   moveB(w, '10.0.0.1');
   listen(w.world, w.a, PORT + 1);

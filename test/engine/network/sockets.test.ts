@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { wires } from '../../support/wires.ts';
 
-test('[NT15] a close is an end of file behind everything sent', () => {
+test('[NT15] a close delivers EOF after all sent data', () => {
   const w = wires();
   const socket = w.connect();
   w.write(socket, 'last');
@@ -10,7 +10,7 @@ test('[NT15] a close is an end of file behind everything sent', () => {
   expect(w.story('b')).toEqual(['data last', 'end']);
 });
 
-test('[NT15] also behind what Nagle or a black hole still holds back', () => {
+test("[NT15] EOF also follows data delayed by Nagle's algorithm or a partition", () => {
   const w = wires();
   const socket = w.connect(false);
   w.write(socket, 'one');
@@ -72,7 +72,7 @@ test('[NT16] half-open connections to a killed listener are reset', () => {
   expect(w.story('a').at(-1)).toBe('reset');
 });
 
-test('[NT17] a power cut is silence, and the machine knows nothing of the connection when it is back', () => {
+test('[NT17] a power failure sends nothing, and the rebooted machine does not know the connection', () => {
   const w = wires();
   const socket = w.connect();
   w.kill(w.b, true);
@@ -87,7 +87,7 @@ test('[NT17] a power cut is silence, and the machine knows nothing of the connec
   expect(w.story('a')).toEqual(['reset']);
 });
 
-test('[NT18] a frozen process is silent, but its kernel takes what comes; it reads all of it when it wakes', () => {
+test("[NT18] a frozen process's kernel buffers incoming data, which the process reads when it resumes", () => {
   const w = wires();
   const socket = w.connect();
   w.b.state = 'paused';
@@ -101,7 +101,7 @@ test('[NT18] a frozen process is silent, but its kernel takes what comes; it rea
   expect(w.story('b')).toEqual(['data one', 'data two']);
 });
 
-test('[NT19] a reused row never hears what was meant for its former tenant', () => {
+test('[NT19] a reused socket row never receives segments meant for its previous socket', () => {
   const w = wires({ latencyUs: 50_000 });
   const first = w.dial();
   w.run(200);

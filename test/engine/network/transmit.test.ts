@@ -34,7 +34,7 @@ describe('Nagle and the delayed acknowledgement', () => {
     expect(held).toBeLessThan(45_000);
   });
 
-  test('[NT3] with it nothing waits', () => {
+  test('[NT3] with TCP_NODELAY no write waits', () => {
     const w = wires();
     const socket = conversation(w, true);
     const start = w.world.nowUs;
@@ -58,7 +58,7 @@ describe('Nagle and the delayed acknowledgement', () => {
     expect(w.momentOf('b', 'data', 1) - start).toBe(10_000 + 100 + 100);
   });
 
-  test('[NT4] who has not been answering acknowledges at once', () => {
+  test('[NT4] a side that has not been replying acknowledges at once', () => {
     const w = wires();
     const socket = w.connect(false);
     const start = w.world.nowUs;
@@ -68,7 +68,7 @@ describe('Nagle and the delayed acknowledgement', () => {
     expect(w.momentOf('b', 'data', 1) - start).toBe(300);
   });
 
-  test('[NT4] a delayed acknowledgement that had to go alone ends the delaying', () => {
+  test('[NT4] a delayed ACK that times out turns delaying off', () => {
     const w = wires();
     const socket = conversation(w, false);
     for (const word of ['one', 'two', 'three', 'four']) {
@@ -84,7 +84,7 @@ describe('Nagle and the delayed acknowledgement', () => {
     expect(w.momentOf('b', 'data', 1) - start).toBeLessThan(2_000);
   });
 
-  test('[NT4] what was held leaves together, in order', () => {
+  test('[NT4] held writes are sent together, in order', () => {
     const w = wires();
     const socket = conversation(w, false);
     for (const word of ['one', 'two', 'three', 'four']) w.write(socket, word);
@@ -151,7 +151,7 @@ describe('order and time', () => {
     expect(w.momentOf('b', 'data') - start).toBe(35_100);
   });
 
-  test('[NT9] a lost segment comes a retransmission later, never not at all; the others wait behind it', () => {
+  test('[NT9] a lost segment always arrives by retransmission, and later segments wait for it', () => {
     const w = wires({ lossPermille: 300 });
     const socket = w.connect();
     w.run(20_000);
@@ -185,7 +185,7 @@ describe('order and time', () => {
 });
 
 describe('buffers', () => {
-  test('[NT11] who does not read makes the writer wait once the buffers are full', () => {
+  test('[NT11] a reader that stalls blocks the writer once the buffers are full', () => {
     const w = wires();
     const socket = w.connect();
     w.reads.b = false;

@@ -5,7 +5,7 @@ import { addFault, isReachable } from '../../../src/engine/network/faults.ts';
 import { Roll } from '../../../src/engine/observers/Roll.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-test('counting by sides gives what asking each pair does, under any cuts', () => {
+test('counting by partition sides equals checking each pair, for any partitions', () => {
   const whole = new WatchedRun({ topology: { masters: 5 } }).to(1_000).kill(1).world;
   const group = fc.uniqueArray(fc.nat(9), { minLength: 1 });
   const cut = fc.record({ from: group, to: group, ways: fc.constantFrom('both', 'one') });

@@ -40,7 +40,7 @@ function ballotsAfterKill(kinds: readonly number[]): readonly string[] {
   return [...seen];
 }
 
-test('who wants to lead asks the other two, and a yes comes back where one was given', () => {
+test('a candidate asks the other two Sentinels, and each granted vote is shown', () => {
   const { sentinelRequest, sentinelVote } = PacketKind;
   const ballots = ballotsAfterKill([sentinelRequest, sentinelVote]);
   const leader = Number(/ (\d)-/.exec(ballots[0] ?? '')?.[1]);
@@ -54,7 +54,7 @@ test('who wants to lead asks the other two, and a yes comes back where one was g
   }
 });
 
-test('an answer that repeats a vote of an earlier epoch is none', () => {
+test('a reply that repeats a vote from an earlier epoch is not a vote', () => {
   const { world } = new WatchedRun({ topology: WATCHED.topology, config: WATCHED.config }).to(
     4_000,
   );

@@ -45,7 +45,7 @@ function wholeMatrix(world: World): Uint8Array {
   return cells;
 }
 
-test('what no list holds is fine and linked', () => {
+test('a pair that is in no list is healthy and connected', () => {
   expect(TRUSTED).toBe(Belief.fine | BELIEF_LINKED);
 });
 
@@ -62,7 +62,7 @@ test('lists that lie beyond the first 65,536 words are found', () => {
   expect(differencesOf(packed, nodes, 399)).toEqual(differencesIn(matrix.slice(-nodes), 399));
 });
 
-test('a large frame tells every pair, in a size that grows with the disagreement', () => {
+test('a large frame encodes every pair, in a size that grows with the disagreement', () => {
   const run = new WatchedRun({ topology: { masters: 33 }, workload: { clients: 0 } }).to(4_000);
   const nodes = 66;
   expect(beliefsOf(run.world)).toHaveLength(nodes * 3);
@@ -76,7 +76,7 @@ test('a large frame tells every pair, in a size that grows with the disagreement
   expect(agreed.length).toBeLessThan(nodes * 3 + 10);
 });
 
-test('while a run plays, suspicions and ends show in the next frame, and data within a few', () => {
+test('during playback, PFAIL flags and exits appear in the next frame, and data within a few', () => {
   const world = createWorld(crowdSetup(100), createTraceSink(false));
   runEvents(world, 100_000, Infinity);
   frameOf(world, true);

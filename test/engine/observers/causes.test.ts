@@ -304,7 +304,7 @@ describe('the page names', () => {
   });
 });
 
-test('every reason why a copy, a write or a failover by Sentinels fails has its situation', () => {
+test('every cause of a failed sync, write or Sentinel failover has a test case', () => {
   const expected = CAUSE_IDS.filter((id) => {
     const row = CAUSE_ROWS[id];
     return row.stops !== 'election' && row.stops !== 'vote' && !('isKnown' in row);

@@ -19,7 +19,7 @@ function copyWithFullDisk(diskless: 'yes' | 'no', isTargetFull: boolean): readon
   return run.to(9_000).summary.causes.map(({ id }) => id);
 }
 
-test('a master’s full disk is to blame only for copies that go by way of it', () => {
+test('a master’s full disk is the cause only for disk-based syncs', () => {
   expect(copyWithFullDisk('no', true)).toEqual(['sourceDiskFull']);
   expect(copyWithFullDisk('yes', true)).toEqual(['targetDiskFull']);
   expect(copyWithFullDisk('yes', false)).toEqual([]);

@@ -169,7 +169,7 @@ describe('the page names', () => {
   });
 });
 
-test('every reason why a replica does not stand, or gets no vote, has its situation', () => {
+test('every cause of a blocked election or denied vote has a test case', () => {
   const expected = CAUSE_IDS.filter((id) => /^(election|vote)$/.test(CAUSE_ROWS[id].stops));
 
   expect(Object.keys(SITUATIONS).toSorted()).toEqual(expected.toSorted());

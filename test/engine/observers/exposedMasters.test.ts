@@ -125,7 +125,7 @@ const DANGERS: readonly Danger[] = [
   },
 ];
 
-describe('the panel warns while a master runs, and what it advises clears that:', () => {
+describe('the panel warns while the master is running, and its advice clears the warning:', () => {
   test.each(DANGERS)('$id', ({ id, says, happen, clear }) => {
     const run = happen();
     const { exposed } = run.summary;
@@ -139,12 +139,12 @@ describe('the panel warns while a master runs, and what it advises clears that:'
   });
 });
 
-test('nobody is warned of what is well, from the first picture on', () => {
+test('a healthy deployment has no warnings, from the first frame on', () => {
   for (const run of [new WatchedRun().to(4_000), guarded()])
     expect(run.summary.exposed).toEqual([]);
 });
 
-test('while a failover is under way it is the news, not that another one would be too much', () => {
+test('during a failover the panel reports it instead of warning about a further failure', () => {
   const run = cluster().kill(0);
   const told = new Set<string>();
   while (run.summary.failovers.at(-1)?.outcome !== 'won') {
@@ -157,7 +157,7 @@ test('while a failover is under way it is the news, not that another one would b
   expect(exposed).toMatchObject({ id: 'noReplica', masters: [3] });
 });
 
-test('masters with the same trouble share a sentence', () => {
+test('masters with the same problem share a sentence', () => {
   const run = cluster({ topology: { replicasPerMaster: 0 } });
 
   expect(toldByPage(run).warnings).toEqual([

@@ -6,7 +6,7 @@ import { GUARDED } from '../../support/watchedSetup.ts';
 test.each([
   ['in a cluster', {}],
   ['watched by Sentinels', GUARDED],
-])('a master that is told to shut down is lost from then on, %s', (_, options) => {
+])("a master's failure starts at its SHUTDOWN command, %s", (_, options) => {
   const run = new WatchedRun(options).to(12_000).type(0, 'SHUTDOWN NOSAVE').to(20_000);
   const [failover] = run.summary.failovers;
 
@@ -66,7 +66,7 @@ describe('a failover that succeeds', () => {
   });
 });
 
-test('while it runs it waits for one thing after the other', () => {
+test('a running failover reports each thing that it waits for in turn', () => {
   const run = new WatchedRun().to(4_000).kill(0);
   const seen: FailoverWait['kind'][] = [];
   run.until(({ failovers }) => {
@@ -83,7 +83,7 @@ test('while it runs it waits for one thing after the other', () => {
   ]);
 });
 
-test('what it waits for has the moment at which it can come', () => {
+test('each wait reports the earliest time at which it can end', () => {
   const run = new WatchedRun().to(4_000).kill(0);
   run.until(({ failovers }) => (failovers[0]?.waitingFor?.untilUs ?? -1) > 0, 3_000);
   const { waitingFor } = run.failover;
@@ -95,7 +95,7 @@ test('what it waits for has the moment at which it can come', () => {
 });
 
 describe('a failover that cannot happen names its blocker', () => {
-  test('nobody to promote', () => {
+  test('there is no replica to promote', () => {
     const run = new WatchedRun({ topology: { replicasPerMaster: 0 } }).to(4_000).kill(0).to(12_000);
 
     expect(run.failover).toMatchObject({
@@ -105,7 +105,7 @@ describe('a failover that cannot happen names its blocker', () => {
     });
   });
 
-  test('of two masters one is no majority', () => {
+  test('one of two masters is not a majority', () => {
     const run = new WatchedRun({ topology: { masters: 2 } }).to(4_000).kill(0).to(12_000);
 
     expect(run.failover).toMatchObject({
@@ -115,7 +115,7 @@ describe('a failover that cannot happen names its blocker', () => {
     });
   });
 
-  test('the replica refuses to stand', () => {
+  test('the replica has no-failover set', () => {
     const config = { 'cluster-replica-no-failover': 'yes' };
     const run = new WatchedRun({ config }).to(4_000).kill(0).to(12_000);
 
@@ -134,7 +134,7 @@ describe('a failover that cannot happen names its blocker', () => {
     expect(run.failover).toMatchObject({ waitingFor: { kind: 'blocked', block: 'dataTooOld' } });
   });
 
-  test('the replica was down when FAIL was told, and has to find out itself', () => {
+  test('the replica missed the FAIL message and must detect the failure itself', () => {
     const run = new WatchedRun().to(4_000).kill(0).kill(3).to(10_000);
     run.give({ type: 'node.restart', node: 3, files: 'kept' }).to(11_000);
 
@@ -160,7 +160,7 @@ describe('a failover that cannot happen names its blocker', () => {
     expect(run.to(10_000).failover).toMatchObject({ master: 0, waitingFor: { kind: 'apart' } });
   });
 
-  test('nobody is there to notice', () => {
+  test('no node is left to detect the failure', () => {
     const run = new WatchedRun({ topology: { masters: 1, replicasPerMaster: 0 } })
       .to(4_000)
       .kill(0);
@@ -193,7 +193,7 @@ test('a master that comes back in time is said to have returned', () => {
   });
 });
 
-test('clients that the lost master still serves now and then wait for its successor all the same', () => {
+test('clients that the failed master still serves occasionally count as waiting for the new master', () => {
   const config = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' };
   const run = new WatchedRun({ config }).to(8_000);
   run.give({ type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false });
@@ -205,7 +205,7 @@ test('clients that the lost master still serves now and then wait for its succes
   expect(run.failover.writeOkAtUs).toBe(-1);
 });
 
-test('a master that was back before anybody suspected it has returned as well', () => {
+test('a master that is back before any PFAIL also counts as returned', () => {
   const killed = new WatchedRun().to(4_000).kill(1).to(4_500);
   killed.give({ type: 'node.restart', node: 1, files: 'kept' });
   const cut = new WatchedRun().to(4_000);
@@ -216,7 +216,7 @@ test('a master that was back before anybody suspected it has returned as well', 
   expect(cut.to(9_000).failover).toMatchObject({ master: 0, outcome: 'returned' });
 });
 
-test('a master cut off from the majority is lost from that moment, not from the first suspicion', () => {
+test("a partitioned master's failure starts at the partition, not at the first PFAIL", () => {
   const run = new WatchedRun().to(4_000);
   run.give({ type: 'link.cut', from: [1, 2, 3, 4, 5], to: [0], ways: 'both', clients: false });
 
@@ -225,7 +225,7 @@ test('a master cut off from the majority is lost from that moment, not from the 
   ]);
 });
 
-test('until its next cron tick a replica whose delay is over has asked nobody', () => {
+test('a replica whose delay has passed requests no votes until its next cron tick', () => {
   const run = new WatchedRun().to(4_000).kill(0);
   const isOver = ({ waitingFor, startedAtUs }: ClusterFailover): boolean =>
     startedAtUs < 0 && waitingFor?.kind === 'delay' && waitingFor.untilUs <= run.world.nowUs;
@@ -267,7 +267,7 @@ test('nodes that serve nothing have no failover', () => {
   expect(withEmpty.to(8_000).summary.failovers).toEqual([]);
 });
 
-test('a server that is added later does not keep the news of a winner from having spread', () => {
+test('a server added later does not reopen the propagation phase', () => {
   const run = new WatchedRun().to(4_000).kill(0).to(15_000);
   const { spreadAtUs } = run.failover;
   run.give({

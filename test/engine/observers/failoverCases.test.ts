@@ -11,7 +11,7 @@ function events(...rows: readonly (readonly [TraceEvent['kind'], number, TraceEv
   });
 }
 
-test('who has stood for another master before gets its votes for the one that it stands for now', () => {
+test("a replica's votes count for its current master, not for one whose election it ran earlier", () => {
   const cases = new FailoverCases([0, 1, 2, 1], [0, 1, 2], (seq) => trace[seq]);
   const trace = events(
     ['fault.kill', B, {}],

@@ -34,12 +34,12 @@ describe('nodes that were joined by hand', () => {
   });
 });
 
-describe('a master that is busy for longer than the others wait', () => {
+describe('a master that is busy for longer than the node timeout', () => {
   const config = { 'enable-debug-command': 'yes' };
   const run = new WatchedRun({ config }).to(8_000).type(0, 'DEBUG SLEEP 7').to(14_000);
   const { failover } = run;
 
-  test('is lost from the moment at which the command began, by that command', () => {
+  test('fails from the start of the command, which is the cause', () => {
     expect(failover).toMatchObject({ master: 0, outcome: 'won', faultKind: 'node.busy' });
     expect(failover.command).toBe('DEBUG SLEEP 7');
     expect(failover.faultAtUs / 1_000_000).toBeCloseTo(8, 1);
@@ -54,7 +54,7 @@ describe('a master that is busy for longer than the others wait', () => {
   });
 });
 
-test('what nobody explains begins with the last answer, not with the FAIL', () => {
+test('an unexplained failover starts at the last reply, not at the FAIL', () => {
   const cases = new FailoverCases([0, 1, 2], [0, 1, 2], (seq) => trace.events[seq]);
   const doubt = { subject: 0, silentMs: 2_010, timeoutMs: 2_000 };
   const trace = new TraceWriter();
@@ -69,7 +69,7 @@ test('what nobody explains begins with the last answer, not with the FAIL', () =
   expect([...(one?.suspecting ?? [])]).toEqual([1, 2]);
 });
 
-test('the promises are those of the nodes that have to agree, as they were then', () => {
+test('expected ranges use the settings that the agreeing nodes had at the time', () => {
   const run = new WatchedRun().to(4_000);
   for (const node of [1, 2, 3, 4, 5]) run.type(node, 'CONFIG SET cluster-node-timeout 1000');
   run.to(8_000).kill(0);

@@ -58,7 +58,7 @@ test('the message that arrives next is known, and in flight until it does', () =
   expect(packets[next + PacketField.progress]).toBeLessThan(1);
 });
 
-test('bad news in flight names the node that it is about', () => {
+test('a failure message in flight names its subject', () => {
   const run = new WatchedRun({ workload: { clients: 0 } }).to(4_000).kill(1);
   run.until(({ failovers }) => (failovers[0]?.firstPfailAtUs ?? -1) > 0, 4_000);
   const news = new Map<number, Set<number>>();
@@ -84,7 +84,7 @@ describe('a healthy cluster', () => {
   const before = hashWorld(run.world);
   const frame = look(run);
 
-  test('is unchanged by the look', () => {
+  test('is not changed by filling a frame', () => {
     look(run, { seenBy: 3 });
     expect(hashWorld(run.world)).toBe(before);
   });
@@ -123,7 +123,7 @@ describe('a healthy cluster', () => {
     expect(field(frame, 0, 'cpu')).toBeLessThan(0.05);
   });
 
-  test('believes well of everybody and is linked', () => {
+  test('shows every pair as healthy and connected', () => {
     for (let row = 0; row < 6; row++)
       for (let column = 0; column < 6; column++)
         expect(frame.beliefs[row * 6 + column]).toBe(
@@ -160,7 +160,7 @@ describe('a healthy cluster', () => {
     expect(header[FrameHeader.messagesPerSecond]).toBe(total);
   });
 
-  test('leaves out what nobody wants', () => {
+  test('omits sections that no view subscribed to', () => {
     const bare = look(run, { beliefs: false, slots: false, packets: false });
 
     expect(bare.beliefs).toHaveLength(0);
@@ -205,7 +205,7 @@ test('packets move from end to end while they are in flight', () => {
 describe('a killed master', () => {
   const run = new WatchedRun().to(4_000).kill(0);
 
-  test('is down at once, keeps its slots in the god view, and is believed fine', () => {
+  test('is down at once and keeps its slots, while its peers still consider it healthy', () => {
     run.to(4_001);
     const frame = look(run);
 
@@ -245,7 +245,7 @@ describe('a killed master', () => {
   });
 });
 
-test('a replica behind a slow link lags by what is under way, and by its age', () => {
+test('a replica behind a slow link lags by the bytes in flight and their age', () => {
   const run = new WatchedRun().to(4_000);
   run.give({ type: 'link.slow', from: [0], to: [3], addedUs: 300_000 }).to(6_000);
   const frame = look(run);
@@ -270,7 +270,7 @@ test('the states of a process and of its host are told apart', () => {
   ]);
 });
 
-test('an observer that knows two identities of one process is shown the present one', () => {
+test('an observer that knows two IDs of one process is shown with the current one', () => {
   const run = new WatchedRun().to(3_000).kill(0).to(10_000);
   run.give({ type: 'node.restart', node: 0, files: 'lost' }).to(12_000);
   expect(beliefs(look(run), 0).slice(1)).toEqual(Array.from({ length: 5 }, () => Belief.fail));

@@ -9,7 +9,7 @@ beforeAll(startWords);
 
 const OTHERS = [1, 2, 3, 4, 5];
 
-test('a cut that was healed too late explains a FAIL better than a link that is a little slow', () => {
+test('a partition that healed too late explains a FAIL better than a slightly slow link', () => {
   const run = new WatchedRun({ seed: 1 }).to(10_000);
   run.give({ type: 'link.slow', from: [0], to: OTHERS, addedUs: 200_000 }).to(20_500);
   run.give({ type: 'link.cut', from: [0], to: OTHERS, ways: 'both', clients: false }).to(23_100);
@@ -21,7 +21,7 @@ test('a cut that was healed too late explains a FAIL better than a link that is 
   expect(run.summary.failovers).toHaveLength(1);
 });
 
-test('Sentinels replace a master whose disk is full because of that, and it takes no writes', () => {
+test('a full disk is the cause when Sentinels replace a master that rejects writes', () => {
   const { topology, config } = GUARDED;
   const run = new WatchedRun({
     config: { ...config, appendonly: 'yes', save: '' },

@@ -21,7 +21,7 @@ function waits(run: WatchedRun): readonly (readonly [from: number, to: number])[
   return Array.from({ length: count }, (_, at) => [starts[at] ?? -1, ends[at] ?? -1]);
 }
 
-test('its phases follow each other, and together they are a moment', () => {
+test('the phases of a manual failover are consecutive and brief', () => {
   const run = ordered().to(10_000);
   const [handover] = run.summary.handovers;
   if (handover === undefined) throw new Error('there is none');
@@ -36,7 +36,7 @@ test('its phases follow each other, and together they are a moment', () => {
   expect(waits(run)).toEqual([[handover.pausedAtUs, handover.pausedAtUs + waitedUs(handover)]]);
 });
 
-test('a replica that cannot get a majority lets the clients go on after its time', () => {
+test('clients resume after the timeout if the replica cannot get a majority', () => {
   const run = new WatchedRun().to(8_000);
   run.give({ type: 'link.cut', from: [A1], to: [1, 2], ways: 'both', clients: false });
   run.type(A1, 'CLUSTER FAILOVER').to(10_000);
@@ -48,7 +48,7 @@ test('a replica that cannot get a majority lets the clients go on after its time
   expect(run.summary.handovers[0]?.wonAtUs).toBe(-1);
 });
 
-test('nobody waits for a master that dies, or one that is not asked', () => {
+test('clients do not wait for a master that fails or that is not asked to pause', () => {
   const dead = ordered();
   dead.until(() => waits(dead).length > 0, 1_000).kill(A);
   expect(waits(dead)[0]?.[1]).toBeLessThan(Infinity);
@@ -60,7 +60,7 @@ test('nobody waits for a master that dies, or one that is not asked', () => {
   expect(waits(forced)).toEqual([]);
 });
 
-test('without Cluster a master hands over by FAILOVER: nobody votes', () => {
+test('without Cluster, FAILOVER switches masters without a vote', () => {
   const topology = { masters: 1, replicasPerMaster: 1, mode: 'standalone' } as const;
   const config = { 'cluster-enabled': 'no' };
   const run = new WatchedRun({ topology, config }).to(8_000).type(A, 'FAILOVER').to(10_000);
@@ -74,7 +74,7 @@ test('without Cluster a master hands over by FAILOVER: nobody votes', () => {
   expect(waitedUs(handover)).toBeGreaterThan(0);
 });
 
-test('ordered a second time, the master waits from then on', () => {
+test("a second manual failover restarts the master's pause", () => {
   const run = new WatchedRun().to(8_000);
   run.give({ type: 'link.cut', from: [A1], to: [1, 2], ways: 'both', clients: false });
   run.type(A1, 'CLUSTER FAILOVER').to(10_000).type(A1, 'CLUSTER FAILOVER').to(11_000);

@@ -80,7 +80,7 @@ describe('inspecting a slot', () => {
     expect(inspectSlot(run.world, key, -1)).toMatchObject({ slot, hashedPart });
   });
 
-  test('the owner is whom the viewer believes it to be', () => {
+  test("the owner is the one in the selected node's view", () => {
     expect(inspectSlot(run.world, 'user:1000', -1).owner).toBe(3);
     expect(inspectSlot(run.world, 'user:1000', 2).owner).toBe(3);
     expect(inspectSlot(run.world, 'user:1000', 0).owner).toBe(-1);

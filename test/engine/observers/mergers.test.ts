@@ -39,7 +39,7 @@ function summaryOf(bench: LiveBench) {
   return summarize(bench.world.world as World, bench.world.history.trace.past());
 }
 
-test('the page tells who lost to whom, and why the writes are gone', () => {
+test('the page reports which cluster lost its slots to which, and why the writes are gone', () => {
   const bench = twoClusters();
   expect(summaryOf(bench).mergers).toEqual([]);
   bench.connect(0).ask('CLUSTER MEET 127.0.0.1 7003\r\n');
@@ -63,7 +63,7 @@ test('the page tells who lost to whom, and why the writes are gone', () => {
   );
 });
 
-test('a failover, and a master that is back from one, are no meeting', () => {
+test("a failover and the old master's return do not count as a cluster merge", () => {
   const run = new WatchedRun({ config: { 'cluster-node-timeout': '2000' } }).to(8_000).kill(0);
   run.to(16_000).give({ type: 'node.restart', node: 0, files: 'kept' }).to(24_000);
   expect(run.failover.outcome).toBe('won');

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openSlots, slotSides } from '../../../src/engine/observers/openSlots.ts';
 import { healthyCluster } from '../../support/cluster.ts';
 
-test('an open slot is told with what both sides have of it', () => {
+test("an open slot is reported with each side's state and keys", () => {
   const made = healthyCluster();
   const [a, b] = [made.node('A'), made.node('B')];
   // Slot 3300 is A's.

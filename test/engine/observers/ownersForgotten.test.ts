@@ -10,7 +10,7 @@ function causesOf({ summary }: WatchedRun): string[] {
   return summary.causes.map(({ id }) => id);
 }
 
-test('what is advised brings the forgotten master back at once', () => {
+test('the suggested command restores the forgotten master at once', () => {
   const run = forgetful();
   expect(causesOf(run)).toEqual(['ownersForgotten']);
   const { ip, port } = run.summary.nodes[1] ?? {};
@@ -18,7 +18,7 @@ test('what is advised brings the forgotten master back at once', () => {
   expect(causesOf(run.type(0, `CLUSTER MEET ${ip} ${port}`).to(14_000))).toEqual([]);
 });
 
-test('without it the others tell of it after a minute', () => {
+test('otherwise gossip restores it after a minute', () => {
   const run = forgetful();
 
   expect(causesOf(run.to(60_000))).toEqual(['ownersForgotten']);

@@ -24,7 +24,7 @@ function set(program: OutsideProgram, key: string): string {
   return program.ask(`SET ${key} 1\r\n`).slice(0, 6);
 }
 
-test('who is sent elsewhere and stays is told, until it stops', () => {
+test('a client that ignores redirects is reported until it stops', () => {
   const bench = new LiveBench(CLUSTER);
   const program = bench.connect(0);
   // Slots 7365 and 12182 belong to the other masters.
@@ -35,7 +35,7 @@ test('who is sent elsewhere and stays is told, until it stops', () => {
   expect(troubles(bench)).toEqual([]);
 });
 
-test('one connection for each of many keys is no better', () => {
+test('a client that opens one connection per key is reported too', () => {
   const bench = new LiveBench(CLUSTER);
   goOn(bench, (round) => {
     const program = bench.connect(0);
@@ -45,7 +45,7 @@ test('one connection for each of many keys is no better', () => {
   expect(troubles(bench)).toEqual([{ id: 'notFollowing', nodes: [0], error: 'MOVED' }]);
 });
 
-test('who goes where it is sent, as redis-cli -c does, is well served', () => {
+test('a client that follows redirects, like redis-cli -c, is not reported', () => {
   const bench = new LiveBench(CLUSTER);
   goOn(bench, () => {
     expect(set(bench.connect(0), 'c')).toBe('-MOVED');
@@ -54,7 +54,7 @@ test('who goes where it is sent, as redis-cli -c does, is well served', () => {
   expect(troubles(bench)).toEqual([]);
 });
 
-test('an error that its server has a reason for is told as that', () => {
+test('an error with a known server-side cause is reported as that cause', () => {
   const bench = new LiveBench({ config: { appendonly: 'yes', save: '' } });
   const program = bench.connect();
   set(program, 'a');

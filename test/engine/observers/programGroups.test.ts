@@ -16,7 +16,7 @@ test('clients that are served, replicas and Sentinels are not listed', () => {
   expect(programsOf(new LiveBench({ mode: 'sentinel', replicas: 2, sentinels }))).toEqual([]);
 });
 
-test('who listens and who waits is told by name or address, those alike together', () => {
+test('subscribed and blocked clients are listed by name or address, with similar ones grouped', () => {
   const bench = new LiveBench();
   bench.connect().ask('SUBSCRIBE news "\\xff<b>"\r\n');
   for (const name of ['w1', 'w2', 'w3', 'w4'])
@@ -51,7 +51,7 @@ test('a slow command is named with its sender for some seconds, with how many ot
   expect(programsOf(bench)).toEqual([]);
 });
 
-test('who still talks to a master that was replaced behind a cut', () => {
+test('clients that still use a master replaced behind a partition', () => {
   const cut = {
     type: 'link.cut',
     from: [0],
@@ -66,7 +66,7 @@ test('who still talks to a master that was replaced behind a cut', () => {
   expect(replaced.map(({ node }) => node)).toEqual([0]);
 });
 
-test('a program that is refused over and over', () => {
+test('a client that is rejected repeatedly', () => {
   const bench = new LiveBench({ replicas: 1 });
   const program = bench.connect(1);
   for (let turn = 0; turn < 6; turn++) {

@@ -3,7 +3,7 @@ import { hashState } from '../../../src/base/stateCopy.ts';
 import { queueViews } from '../../../src/engine/observers/queueViews.ts';
 import { streamServer } from '../../support/streamServer.ts';
 
-test('a group is shown with who holds what since when, and looking changes nothing', () => {
+test("a group lists each consumer's pending entries and their age, without changing state", () => {
   const { server, send, sendOf, fill } = streamServer();
   fill(2);
   send(
@@ -32,7 +32,7 @@ test('a group is shown with who holds what since when, and looking changes nothi
   ]);
 });
 
-test('of much only a little is sent, streams with groups first, and it is said how much there is', () => {
+test('large results are truncated, list streams with groups first, and report the total', () => {
   const { server, send, fill } = streamServer();
   fill(500);
   send(`XADD s * ${'field '.repeat(99)}${'x'.repeat(9000)}`, 'XGROUP CREATE s g 0');

@@ -85,7 +85,7 @@ const SENTINELS = [kill(0), start(0), cut([1], [0, 2, 3, 4, 5]), HEAL, kill(3), 
 test.each<[string, WatchedOptions, readonly WorldInput[]]>([
   ['a cluster', {}, CLUSTER],
   ['Sentinels', GUARDED, SENTINELS],
-])('of %s, however somebody moves through it', (_whose, options, deeds) => {
+])('cached summaries of %s are correct for any order of seeks', (_whose, options, deeds) => {
   const { events, moments } = play(new WatchedRun(options), deeds, 6_000);
   const anew = new Map<string, unknown>();
   const expected = (at: number, dropped: number): unknown => {
@@ -116,7 +116,7 @@ test.each<[string, WatchedOptions, readonly WorldInput[]]>([
   expect(moments.some((world) => summarize(world, events).failovers.length > 1)).toBe(true);
 });
 
-test('an event is read once as long as time goes on, and again only after a look back', () => {
+test('an event is read once while time advances, and again only after a rewind', () => {
   const events = Array.from(
     { length: 1_000 },
     (_, seq) => ({ seq, kind: 'node.met' }) as TraceEvent,

@@ -45,7 +45,7 @@ test('a switch, a promotion and a demotion each have a cause', () => {
   expect(whyLast(run, 'role.replica').at(-2)).toBe('+convert-to-slave');
 });
 
-test('what a master still takes when it was replaced by an order is lost until it is told', () => {
+test('writes to a master replaced by SENTINEL FAILOVER are lost until it is reconfigured', () => {
   const run = new WatchedRun(GUARDED).to(12_000).type(3, 'SENTINEL FAILOVER mymaster').to(40_000);
 
   expect(run.summary.ledger.lost).toBeGreaterThan(0);

@@ -61,14 +61,14 @@ test('a frozen master is lost from the moment at which it froze', () => {
   });
 });
 
-test('a master that is back before any Sentinel minds has returned', () => {
+test('a master that is back before any SDOWN counts as returned', () => {
   const run = guarded().give({ type: 'node.pause', node: 0 }).to(13_000);
   run.give({ type: 'node.resume', node: 0 }).to(20_000);
 
   expect(run.sentinelFailover).toMatchObject({ outcome: 'returned', waitingFor: null });
 });
 
-test('a master has returned, too, when the only Sentinel that had found it down is no more', () => {
+test('a master also counts as returned if the only Sentinel that marked it down has failed', () => {
   const run = guarded().kill(4).kill(5).kill(0).to(15_000);
   expect(run.sentinelFailover.sdownAtUs).toBeGreaterThan(0);
   run.kill(3).to(16_000);
@@ -77,7 +77,7 @@ test('a master has returned, too, when the only Sentinel that had found it down 
   expect(run.to(17_000).sentinelFailover).toMatchObject({ outcome: 'returned', waitingFor: null });
 });
 
-test('cut off with a minority of the Sentinels it is replaced; that Sentinel hears of it afterwards', () => {
+test('a master partitioned with a minority of Sentinels is replaced, and that Sentinel learns of it later', () => {
   const run = guarded()
     .give({ ...CUT, from: [0, 3], to: [1, 2, 4, 5] })
     .to(20_000);
@@ -99,7 +99,7 @@ test('clients whom the old master served behind a cut write to the new one once 
   expect(run.sentinelFailover.writeOkAtUs).toBeGreaterThan(20_000_000);
 });
 
-test('a Sentinel that alone is cut off finds the master down, and that is no failover', () => {
+test('an isolated Sentinel marks the master down, which is not a failover', () => {
   const run = guarded()
     .give({ ...CUT, from: [3], to: [0, 1, 2, 4, 5] })
     .to(20_000);
@@ -117,7 +117,7 @@ test('with two of three Sentinels dead nothing happens until one is back', () =>
   expect(run.sentinelFailover).toMatchObject({ outcome: 'won', votes: 2 });
 });
 
-test('an abort is counted, and the next try has its time', () => {
+test('an abort is counted, and the time of the next attempt is reported', () => {
   const run = guarded();
   for (const node of [1, 2]) run.type(node, 'CONFIG SET replica-priority 0');
   run.kill(0).to(16_000);
@@ -130,7 +130,7 @@ test('an abort is counted, and the next try has its time', () => {
   expect((waitingFor?.untilUs ?? 0) - odownAtUs).toBeLessThan(361_000_000);
 });
 
-test('SENTINEL FAILOVER replaces a healthy master without asking anybody', () => {
+test('SENTINEL FAILOVER replaces a healthy master without agreement', () => {
   const run = guarded().type(3, 'SENTINEL FAILOVER mymaster').to(17_000);
 
   expect(run.sentinelFailover).toMatchObject({

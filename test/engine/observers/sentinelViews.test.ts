@@ -11,7 +11,7 @@ function viewsAt(run: WatchedRun, ms: number): readonly SentinelView[] {
   return run.to(ms).summary.sentinels;
 }
 
-test('a silence is told with its beginning until the master answers again', () => {
+test('an unresponsive master is reported with the start time until it replies again', () => {
   const run = new WatchedRun({ topology: WATCHED.topology, config: WATCHED.config }).to(KILLED_MS);
   expect(run.summary.sentinels.map(({ silentSinceUs }) => silentSinceUs)).toEqual([-1, -1, -1]);
 

@@ -32,7 +32,7 @@ test('a short cut and one that outlasts the backlog, with the numbers that were 
   expect(sync?.receivedBytes).toBe(sync?.bytes);
 });
 
-test('of two masters that copy at once each tells its own way', () => {
+test('two masters that sync replicas at once each report their own sync', () => {
   const run = new WatchedRun().to(8_000).type(0, 'CONFIG SET repl-diskless-sync no').to(8_100);
   for (const node of [3, 4]) run.kill(node);
   run.to(8_200);
@@ -57,7 +57,7 @@ function idOf(run: WatchedRun, node: number): string {
   return run.summary.nodes[node]?.id ?? '';
 }
 
-test('of many streams the first forty are told, and that of a shard that is asked for', () => {
+test('with many streams, the first forty and that of a requested shard are reported', () => {
   const topology = { mode: 'standalone', masters: 43 } as const;
   const { world } = new WatchedRun({ ...PLAIN, topology, workload: { clients: 0 } }).to(2_000);
   const lastOf = (shard?: number): readonly number[] =>

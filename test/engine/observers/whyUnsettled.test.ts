@@ -76,7 +76,7 @@ test.each(CASES)('Sentinels after a %s, seed %i', (_name, seed, [, fault, undo])
   expect(told(bench, 3, 'SENTINEL REPLICAS mymaster')).not.toContain('s_down');
 });
 
-test('a replica that is behind is waited for; one that is dead, until it is missed', () => {
+test('a lagging replica is waited for, and a failed one until its failure is detected', () => {
   const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
   bench.give({ type: 'link.slow', from: [0], to: [3], addedUs: 200_000 });
   told(bench, 0, 'SET b 1');
@@ -95,7 +95,7 @@ test('a cut between a master and its replica alone is no reason for a failover',
   expect(settle(bench)).toEqual([]);
 });
 
-test('empty nodes are at rest; nothing is where no node runs', () => {
+test('empty nodes count as settled, but a deployment with no running node does not', () => {
   const bench = new LiveBench({ mode: 'cluster', masters: 0, empty: 1 });
   expect(settle(bench)).toEqual([]);
 

@@ -5,7 +5,7 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 
 beforeAll(startWords);
 
-test('a master that comes back at once without its files leaves its slots to nobody', () => {
+test('a master that restarts at once without its files leaves its slots unserved', () => {
   const run = new WatchedRun().to(8_000).kill(0).to(8_050);
   run.give({ type: 'node.restart', node: 0, files: 'lost' });
 

@@ -14,7 +14,7 @@ function depthOf(c: TestCluster, index = 0): Record<(typeof DEPTH_FIELDS)[number
   return Object.fromEntries(DEPTH_FIELDS.map((field, at) => [field, row[at] ?? NaN])) as never;
 }
 
-test('everysec: a power cut takes what came after the last fsync, a kill nothing', () => {
+test('everysec: a power failure loses writes since the last fsync, and a kill loses none', () => {
   const c = alone({ appendonly: 'yes' });
   c.node('A').ask('SET', 'a', '1');
   c.run(2_500);
@@ -29,7 +29,7 @@ test('everysec: a power cut takes what came after the last fsync, a kill nothing
   expect(before.durableUs).toBeLessThan(c.world.nowUs);
 });
 
-test('a write that waits for the disk lies in the process only', () => {
+test('a write that waits for the disk exists only in the process', () => {
   const c = alone({ appendonly: 'yes' });
   diskOf(c.world, c.node('A').process.host).addedSyncUs = 5 * SECOND;
   c.run(1_500);

@@ -14,7 +14,7 @@ function run(made: TestCluster, line: string): string {
   return world.trace.replies.map(({ reply }) => reply.text).join('');
 }
 
-test('moves the slots that are named, with their keys, from whoever owns them', () => {
+test('moves the named slots and their keys from their current owners', () => {
   const made = healthyCluster();
   const { world } = made;
   // Slot 12182 is C's.

@@ -35,7 +35,7 @@ function run(world: World, line: string): string {
   return finish(world);
 }
 
-test('create makes a cluster of strangers, replicas on other machines than their masters', () => {
+test('create joins empty nodes into a cluster, with replicas on other machines than their masters', () => {
   const { world } = strangers(6);
   const nodes = world.processes.slice(0, 6).map(({ port }, at) => `10.0.0.${at + 1}:${port}`);
   start(world, `create ${nodes.join(' ')} --cluster-replicas 1`);
@@ -50,7 +50,7 @@ test('create makes a cluster of strangers, replicas on other machines than their
   expect(text).toMatch(/\[OK\] All 16384 slots covered\.\n$/);
 });
 
-test('a copy of the world goes on with the program where the original stood', () => {
+test('a copy of the world continues the job from the same point', () => {
   const made = healthyCluster();
   const { world } = made;
   start(world, `${MOVE} --cluster-to ${made.id('A')} --cluster-yes`);
@@ -83,7 +83,7 @@ test('interrupted, it leaves a slot open, which fix closes', () => {
   expect(run(world, `check ${FIRST}`)).not.toContain('WARNING');
 });
 
-test('told to stop it stands still where it is, and goes on from there', () => {
+test('a stopped job resumes where it was', () => {
   const made = healthyCluster();
   const { world } = made;
   start(world, `${MOVE} --cluster-to ${made.id('A')} --cluster-yes`);
@@ -114,7 +114,7 @@ test('a line typed while it is stopped is read when it goes on', () => {
   expect(printed(world)).toMatch(/receiving node ID\? .*Source node #1: $/s);
 });
 
-test('what is asked for is read from the lines typed next, also ahead', () => {
+test('prompts are answered by the next typed lines, including typed-ahead ones', () => {
   const made = healthyCluster();
   const { world } = made;
   start(world, `reshard ${FIRST}`);
@@ -126,7 +126,7 @@ test('what is asked for is read from the lines typed next, also ahead', () => {
   expect(text).toMatch(/reshard plan \(yes\/no\)\? $/);
 });
 
-test('set-timeout tells every node', () => {
+test('set-timeout configures every node', () => {
   const { world } = healthyCluster();
 
   expect(run(world, `set-timeout ${FIRST} 7000`)).toMatch(
@@ -137,7 +137,7 @@ test('set-timeout tells every node', () => {
   ).toHaveLength(3);
 });
 
-test('it says so when nobody answers, and what cannot be done here', () => {
+test('unreachable nodes and unsupported operations are reported', () => {
   const made = healthyCluster();
   made.input({ type: 'node.kill', node: 2 });
 

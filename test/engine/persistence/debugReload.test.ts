@@ -57,7 +57,7 @@ describe('DEBUG RELOAD', () => {
     expect(s.ask(0, 'EXISTS other')).toBe(0);
   });
 
-  test('answers what it does not know, and when there is no file', () => {
+  test('reports unknown options and a missing file', () => {
     const s = start();
     s.ask(0, 'SET key x');
 
@@ -70,7 +70,7 @@ describe('DEBUG RELOAD', () => {
     expect(s.ask(0, 'DBSIZE')).toBe(0);
   });
 
-  test('is no write: replicas hear nothing of it, nor of SAVE', () => {
+  test('is not a write: neither it nor SAVE is propagated', () => {
     const s = new Servers({ count: 2, config: CONFIG });
     s.follow(1, 0);
     s.ask(0, 'SET key x');

@@ -34,7 +34,7 @@ describe('snapshots', () => {
     expect(s.log(0)).toContain('Background saving terminated with success');
   });
 
-  test('[PS15] tables of keys do not grow under a child, to spare the memory that it shares', () => {
+  test('[PS15] key tables do not grow while a child process runs, to limit copy-on-write', () => {
     const s = alone({ 'rdb-key-save-delay': '100000' });
     const buckets = (): number | undefined => s.server(0).keyspace.databases[0]?.keyBuckets;
     fill(s, 16);
@@ -81,7 +81,7 @@ describe('snapshots', () => {
     expect(again).toBeLessThan(3_200);
   });
 
-  test('[PS3] what is written meanwhile stays counted', () => {
+  test('[PS3] writes during a save still count as unsaved changes', () => {
     const s = alone();
     fill(s, 100);
     s.ask(0, 'BGSAVE');
@@ -277,7 +277,7 @@ describe('loading', () => {
     expect(s.log(0)).toContain('Done loading RDB, keys loaded: 160, keys expired: 0.');
   });
 
-  test('EXEC waits for it too when a queued command has to', () => {
+  test('EXEC is rejected during loading if a queued command would be', () => {
     const s = alone();
     const [reader, asker] = [s.dial(0), s.dial(0)];
     s.post(reader, 'MULTI', 'GET a');
@@ -325,7 +325,7 @@ test('[PS11] the file has its exact size', () => {
   expect(bytes - 51_000).toBeLessThanOrEqual(100);
 });
 
-test('[PS12] a diskless sync counts as the last save for its time alone', () => {
+test('[PS12] a diskless sync updates only the duration of the last save', () => {
   const s = new Servers();
   const line = (name: string): string | undefined =>
     persistenceLines(s.world, s.server(0)).find((text) => text.startsWith(`${name}:`));

@@ -30,7 +30,7 @@ test('[PS19] after a failed save the rules wait more than five seconds', () => {
   expect(againMs).toBeLessThan(7_200);
 });
 
-test('[PS20] with rdb-del-sync-files a replica that keeps no files removes its master’s', () => {
+test('[PS20] with rdb-del-sync-files a replica without persistence deletes the RDB file from its master', () => {
   const restarted = (config: Record<string, string>): unknown => {
     const s = new Servers({ config });
     s.ask(0, 'SET a old');
@@ -64,7 +64,7 @@ test('[PS20] a master that keeps no files removes the dump that it made for repl
   expect(hasDump()).toBe(true);
 });
 
-test('[PS20] it keeps it with save rules, an append-only file, or for who still waits', () => {
+test('[PS20] the file is kept with save rules, with AOF, or while a replica still needs it', () => {
   const keeps = (config: Record<string, string>): boolean => {
     const s = new Servers({ config: { 'repl-diskless-sync': 'no', ...config } });
     s.follow(1, 0);
@@ -79,7 +79,7 @@ test('[PS20] it keeps it with save rules, an append-only file, or for who still 
 });
 
 test.each(['yes', 'no'])(
-  '[PS20] once the directive was off a dump of before stays, made while it was %s',
+  '[PS20] after the directive was off, an earlier RDB file made while it was %s is kept',
   (before) => {
     const config = { 'repl-diskless-sync': 'no', 'rdb-del-sync-files': before, appendonly: 'yes' };
     const s = new Servers({ config });
@@ -125,7 +125,7 @@ test('[PS21] a failed save for a replica counts, too', () => {
   expect(s.until(() => s.server(0).stats.saves > saves)).toBeGreaterThan(4_500);
 });
 
-test('[PS22] a turn of the cron that notices a child’s end begins nothing', () => {
+test('[PS22] a cron tick that reaps a child starts no new one', () => {
   const s = new Servers({
     count: 1,
     config: { 'auto-aof-rewrite-min-size': '100', appendonly: 'yes' },

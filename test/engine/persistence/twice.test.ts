@@ -56,7 +56,7 @@ test('[PS1] what was scheduled is done once', () => {
   }
 });
 
-test('[PS9] a child that FLUSHALL killed takes no other with it', () => {
+test('[PS9] killing a child by FLUSHALL does not affect the next child', () => {
   const s = alone({ 'rdb-key-save-delay': '300000' });
   s.ask(0, 'SET a 1');
   s.ask(0, 'BGSAVE');
@@ -70,7 +70,7 @@ test('[PS9] a child that FLUSHALL killed takes no other with it', () => {
   expect(s.data(0)).toEqual({ '0:b': 1, '0:c': 1 });
 });
 
-test('[PS12] a load begins its counts anew', () => {
+test('[PS12] each load resets the loading counters', () => {
   const s = new Servers({ config: { save: '3600 1' } });
   s.ask(1, 'SET gone 1 PX 20');
   s.ask(1, 'SAVE');
@@ -86,7 +86,7 @@ test('[PS12] a load begins its counts anew', () => {
   expect(told()).toEqual(['rdb_last_load_keys_expired:0', 'rdb_last_load_keys_loaded:2']);
 });
 
-test('[PS2] SAVE begins the seconds of the rules anew', () => {
+test('[PS2] SAVE restarts the timer of the save rules', () => {
   const s = alone({ save: '3 1' });
   for (let round = 0; round < 2; round++) {
     s.run(2_500);
@@ -97,7 +97,7 @@ test('[PS2] SAVE begins the seconds of the rules anew', () => {
   }
 });
 
-test('[PS16] who goes on without a disk says so every ten seconds', () => {
+test('[PS16] a replica that ignores disk errors logs that every ten seconds', () => {
   const s = new Servers({
     config: { 'replica-ignore-disk-write-errors': 'yes', save: '3600 100' },
   });
@@ -118,7 +118,7 @@ test('[PS16] who goes on without a disk says so every ten seconds', () => {
   }
 });
 
-test('[PS22] a rewrite’s end puts a save by rule off, too', () => {
+test('[PS22] the end of a rewrite also postpones a save by rule', () => {
   const s = alone({ ...SLOW_CHILD, save: '1 1' });
   s.ask(0, 'SET a 1');
   s.ask(0, 'BGREWRITEAOF');

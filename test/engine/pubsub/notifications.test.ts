@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { oneServer } from '../../support/oneServer.ts';
 
-test('the event on the key’s channel, then the key on the event’s, with the database in both', () => {
+test('the keyspace notification precedes the keyevent notification, and both name the database', () => {
   const server = oneServer({ config: { 'notify-keyspace-events': 'KEA' } });
   server.run(1, 'PSUBSCRIBE', '__key*__:*');
   server.taken(1);
@@ -26,7 +26,7 @@ test('only the kinds of channel and the classes of events that are asked for', (
   expect(server.heard(1)).toEqual([['pmessage', '*', '__keyevent@0__:del', 'k']]);
 });
 
-test('an expired key is told of when it is deleted', () => {
+test('an expired key is notified when it is deleted', () => {
   const server = oneServer({ config: { 'notify-keyspace-events': 'Kx' } });
   server.run(1, 'SUBSCRIBE', '__keyspace@0__:k');
   server.taken(1);

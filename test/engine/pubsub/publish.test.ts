@@ -22,7 +22,7 @@ test('a message goes to the channel’s listeners, then to those of each pattern
   expect(server.heard(3)).toEqual([['smessage', 'ch', 'hello']]);
 });
 
-test('replicas get both kinds in their stream, whether or not anybody listens', () => {
+test('both kinds of message are propagated to replicas, even without subscribers', () => {
   const server = oneServer();
   server.command('PUBLISH', 'a', 'b');
   server.command('SPUBLISH', 'a', 'b');
@@ -64,7 +64,7 @@ test('a subscriber that reads too slowly is closed, by the limits of its class',
   expect(server.command('PUBSUB', 'NUMSUB', 'a')).toEqual(['a', 0]);
 });
 
-test('over the soft limit a subscriber has some seconds', () => {
+test('a subscriber may exceed the soft limit for the configured seconds', () => {
   const server = oneServer({
     config: { 'client-output-buffer-limit': 'pubsub 0 1000 2' },
   });
@@ -77,7 +77,7 @@ test('over the soft limit a subscriber has some seconds', () => {
   expect(server.client(1).closeAsap).toBe(true);
 });
 
-test('ordinary clients have a limit of their own, none unless told', () => {
+test('normal clients have their own limit, which is off by default', () => {
   const server = oneServer({ config: { 'client-output-buffer-limit': 'normal 30000 0 0' } });
   server.command('SET', 'k', 'x'.repeat(30_000));
   server.run(1, 'GET', 'k');

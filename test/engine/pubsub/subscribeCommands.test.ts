@@ -8,7 +8,7 @@ function heard(server: OneServer, client: number, ...argv: string[]): unknown[] 
   return server.heard(client);
 }
 
-test('every name is answered apart, with the count that it leaves', () => {
+test('each channel gets its own reply, with the resulting subscription count', () => {
   const server = oneServer();
 
   expect(heard(server, 0, 'SUBSCRIBE', 'a', 'b', 'a')).toEqual([
@@ -24,7 +24,7 @@ test('every name is answered apart, with the count that it leaves', () => {
   ]);
 });
 
-test('leaving without names leaves all, and says null when there is none', () => {
+test('unsubscribing without names leaves all channels, and replies null if there are none', () => {
   const server = oneServer();
   server.run(0, 'SUBSCRIBE', 'a', 'b');
   server.taken(0);
@@ -59,7 +59,7 @@ test('in RESP2 a subscriber may do little else; in RESP3 everything', () => {
   expect(server.command('GET', 'k')).toBe(null);
 });
 
-test('inside EXEC the messages stand in the place of the answer, as many as there are', () => {
+test('inside EXEC the confirmations take the place of the reply, one per channel', () => {
   const server = oneServer();
   for (const words of ['MULTI', 'SUBSCRIBE a b', 'PUBLISH a x', 'EXEC'])
     server.run(0, ...words.split(' '));
@@ -75,7 +75,7 @@ test('inside EXEC the messages stand in the place of the answer, as many as ther
   );
 });
 
-test('a client that goes, or starts anew, listens to nothing', () => {
+test('disconnecting or resetting removes all subscriptions', () => {
   const server = oneServer();
   server.run(1, 'SUBSCRIBE', 'a');
   server.run(1, 'PSUBSCRIBE', '*');

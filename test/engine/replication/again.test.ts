@@ -5,7 +5,7 @@ import { SEEDS, Servers } from '../../support/replicationPair.ts';
 const [A, B, C] = [0, 1, 2];
 
 describe('a second time', () => {
-  test.each(SEEDS)('[RP11] each lost connection is continued, seed %i', (seed) => {
+  test.each(SEEDS)('[RP11] each lost connection resumes with a partial resync, seed %i', (seed) => {
     const s = new Servers({ seed, count: 2 });
     s.follow(B, A);
     for (let time = 1; time <= 3; time++) {
@@ -19,7 +19,7 @@ describe('a second time', () => {
     }
   });
 
-  test('[RP13] to its master’s replica and back, twice, nothing is copied again', () => {
+  test('[RP13] switching twice to a sibling replica and back needs no full sync', () => {
     const s = new Servers({ count: 3 });
     s.follow(B, A);
     s.follow(C, A);
@@ -36,7 +36,7 @@ describe('a second time', () => {
     expect(copies()).toBe(before);
   });
 
-  test('[RP16] promoted and made a replica twice, both keep one history', () => {
+  test('[RP16] two nodes that swap roles twice keep one replication history', () => {
     const s = new Servers({ count: 2 });
     s.follow(B, A);
     for (const [master, replica] of [
@@ -68,7 +68,7 @@ describe('a second time', () => {
     expect(s.server(B).stats).toMatchObject({ syncFull: 0, syncPartialOk: 1 });
   });
 
-  test('who has been a master since does not count from when it lost its former one', () => {
+  test('a former replica that has since been a master does not keep its old link-down time', () => {
     const s = new Servers({ count: 2 });
     s.follow(B, A);
     s.kill(A);

@@ -15,7 +15,7 @@ function type({ give, run }: RunningWorld, node: number, line: string): void {
   run(0.5);
 }
 
-test('CHANGE-REPL-ID gives a new history without a past', () => {
+test('CHANGE-REPL-ID sets a new replication ID and clears the second one', () => {
   const running = debugWorld();
   const { replication } = running.world.servers[0] ?? {};
   const before = replication?.replId;

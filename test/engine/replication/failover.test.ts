@@ -16,7 +16,7 @@ function shard(count: number, seed = 1, config: Readonly<Record<string, string>>
 const stateOf = (s: Servers, index: number) => s.info(index)['master_failover_state'];
 
 describe('refusals', () => {
-  test('[FV1] in the order and with the words of Redis', () => {
+  test('[FV1] have the order and wording of Redis', () => {
     const s = new Servers({ count: 3 });
     const say = (index: number, words: string) => s.ask(index, `FAILOVER ${words}`.trim());
     const FORCE = 'ERR FAILOVER with force option requires both a timeout and target HOST and IP.';
@@ -53,7 +53,7 @@ describe('refusals', () => {
     });
   });
 
-  test('[FV2] while one is under way there is no other, no REPLICAOF and no PSYNC', () => {
+  test('[FV2] during a failover, FAILOVER, REPLICAOF and PSYNC are rejected', () => {
     const s = shard(1);
     s.pause(1);
     s.ask(0, 'SET later 2');
@@ -100,7 +100,7 @@ describe('a failover', () => {
     expect(s.data(1)).toEqual(s.data(0));
   });
 
-  test('[FV3] writes wait, and are refused by whom they waited for', () => {
+  test('[FV3] pauses writes, which the demoted master then rejects', () => {
     const s = shard(1);
     s.ask(0, 'SET now 2');
     s.ask(0, 'FAILOVER');
@@ -117,7 +117,7 @@ describe('a failover', () => {
     ]);
   });
 
-  test('[FV3] names its target: an absent one is waited for, another is passed over', () => {
+  test('[FV3] with a named target waits for that replica and ignores others', () => {
     const s = shard(2);
     s.ask(0, 'FAILOVER TO 10.0.0.3 22003');
     s.until(() => s.isLinked(0, 2));
@@ -147,7 +147,7 @@ describe('a failover', () => {
     expect(growth()).toBe(0);
   });
 
-  test.each(SEEDS)('[FV6] its time is over: the master stays one, seed %i', (seed) => {
+  test.each(SEEDS)('[FV6] that times out leaves the master in place, seed %i', (seed) => {
     const s = shard(1, seed);
     s.pause(1);
     s.ask(0, 'SET now 2');
@@ -188,7 +188,7 @@ describe('a failover', () => {
     expect(Object.keys(s.data(0))).toEqual(['0:before']);
   });
 
-  test('[FV8] aborted while it waits for a dead successor, the master has a new history', () => {
+  test('[FV8] that is aborted while it waits for a dead target gives the master a new replication ID', () => {
     const s = shard(1);
     s.pause(1);
     s.ask(0, `FAILOVER ${TO} FORCE TIMEOUT 100`);
@@ -215,7 +215,7 @@ describe('a failover', () => {
     expect(s.info(1)['role']).toBe('slave');
   });
 
-  test('[FV9] a successor that refuses leaves the master in office', () => {
+  test('[FV9] that the target rejects leaves the master in place', () => {
     const s = shard(1);
     s.pause(1);
     s.ask(0, `FAILOVER ${TO} FORCE TIMEOUT 100`);

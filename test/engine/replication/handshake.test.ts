@@ -17,7 +17,7 @@ test('[RP57] a master that is loading is asked again by the next cron', () => {
   expect(s.trace('repl.continue')).toHaveLength(1);
 });
 
-test('[RP58] a master that is stopped accepts and says nothing; woken, it goes on with the same stream', () => {
+test('[RP58] a frozen master accepts connections without replying, and continues the same stream when resumed', () => {
   const s = new Servers({ config: { 'repl-timeout': '3', 'repl-ping-replica-period': '1' } });
   s.follow(1, 0);
   s.ask(0, 'SET a 1');
@@ -34,7 +34,7 @@ test('[RP58] a master that is stopped accepts and says nothing; woken, it goes o
   expect(s.trace('repl.fullresync')).toHaveLength(1);
 });
 
-test('[RP59] a replica that gets everything anew lets its own replicas go, who get everything too', () => {
+test('[RP59] a replica that does a full sync disconnects its sub-replicas, which also do a full sync', () => {
   const s = new Servers({ count: 4 });
   s.ask(0, 'SET a old');
   s.ask(3, 'SET a new');

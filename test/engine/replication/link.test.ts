@@ -88,7 +88,7 @@ describe('the link of a replica', () => {
     expect(s.log(1)).toContain('Error condition on socket for SYNC: Connection refused');
   });
 
-  test('[RP10] a connect to an address that nobody has is given up after repl-timeout', () => {
+  test('[RP10] a connect to an unused address is abandoned after repl-timeout', () => {
     const s = new Servers({ seed: 1 });
     s.ask(1, 'REPLICAOF 10.9.9.9 22001');
     s.run(59_000);
@@ -100,34 +100,37 @@ describe('the link of a replica', () => {
     expect(s.server(1).replication.link).toBe('connecting');
   });
 
-  test.each(SEEDS)('[RP11] a lost connection is continued at once, seed %i', (seed) => {
-    const s = new Servers({ seed });
-    s.follow(1, 0);
-    s.ask(0, 'SET a 1');
-    s.run(20);
+  test.each(SEEDS)(
+    '[RP11] a lost connection resumes at once with a partial resync, seed %i',
+    (seed) => {
+      const s = new Servers({ seed });
+      s.follow(1, 0);
+      s.ask(0, 'SET a 1');
+      s.run(20);
 
-    // The master closes the connection, as CLIENT KILL TYPE replica does.
-    const [replica] = s.server(0).replication.replicas;
-    if (replica !== undefined) replica.closeAsap = true;
-    s.until(() => !s.isLinked(1, 0), 200);
-    s.ask(0, 'SET a 2');
-    const tookMs = s.until(() => s.isLinked(1, 0), 200);
+      // The master closes the connection, as CLIENT KILL TYPE replica does.
+      const [replica] = s.server(0).replication.replicas;
+      if (replica !== undefined) replica.closeAsap = true;
+      s.until(() => !s.isLinked(1, 0), 200);
+      s.ask(0, 'SET a 2');
+      const tookMs = s.until(() => s.isLinked(1, 0), 200);
 
-    expect(tookMs).toBeLessThan(10);
-    s.run(20);
-    expect(s.data(1)).toEqual({ '0:a': s.data(0)['0:a'] });
-    expect(s.server(0).stats).toMatchObject({ syncFull: 1, syncPartialOk: 1 });
-    const texts = s.log(1);
-    for (const text of [
-      'Connection with master lost.',
-      'Caching the disconnected master state.',
-      'Reconnecting to MASTER 10.0.0.1:22001',
-      'MASTER <-> REPLICA sync started',
-      'Successful partial resynchronization with master.',
-      'MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.',
-    ])
-      expect(texts).toContain(text);
-  });
+      expect(tookMs).toBeLessThan(10);
+      s.run(20);
+      expect(s.data(1)).toEqual({ '0:a': s.data(0)['0:a'] });
+      expect(s.server(0).stats).toMatchObject({ syncFull: 1, syncPartialOk: 1 });
+      const texts = s.log(1);
+      for (const text of [
+        'Connection with master lost.',
+        'Caching the disconnected master state.',
+        'Reconnecting to MASTER 10.0.0.1:22001',
+        'MASTER <-> REPLICA sync started',
+        'Successful partial resynchronization with master.',
+        'MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.',
+      ])
+        expect(texts).toContain(text);
+    },
+  );
 
   test.each(SEEDS)('[RP12] a silent master is given up after its time-out, seed %i', (seed) => {
     const s = new Servers({
@@ -235,7 +238,7 @@ describe('the link of a replica', () => {
     expect(s.log(1).filter((line) => line === text).length).toBeGreaterThanOrEqual(2);
   });
 
-  test('[RP15] a blocked client is told and closed when its server becomes a replica', () => {
+  test('[RP15] a blocked client gets an error and is closed when its server becomes a replica', () => {
     const s = new Servers();
     const waiter = s.dial(1);
     s.post(waiter, 'WAIT 3 0');
@@ -275,7 +278,7 @@ describe('the link of a replica', () => {
     expect(s.server(1).stats).toMatchObject({ syncFull: 1, syncPartialOk: 1 });
   });
 
-  test('[RP17] detached and back is a full sync', () => {
+  test('[RP17] detaching and reattaching causes a full sync', () => {
     const s = new Servers();
     s.follow(1, 0);
     s.ask(1, 'REPLICAOF NO ONE');

@@ -23,7 +23,7 @@ test('[RP52] a paused replica neither executes nor acknowledges what its master 
   expect(s.info(1)['slave_repl_offset']).toBe(s.info(0)['master_repl_offset']);
 });
 
-test('[RP52] a link that is lost under a pause is not continued', () => {
+test('[RP52] a link lost during a pause cannot partially resync', () => {
   const s = pausedPair();
   s.run(20);
   const full = s.server(0).stats.syncFull;

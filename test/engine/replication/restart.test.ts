@@ -56,7 +56,7 @@ describe('restarts', () => {
     ]);
   });
 
-  test('[RP38] without a file it starts anew', () => {
+  test('[RP38] a replica without an RDB file does a full sync', () => {
     const s = new Servers();
     s.follow(1, 0);
     s.ask(0, 'SET a 1');
@@ -96,7 +96,7 @@ describe('restarts', () => {
     expect(s.data(1)).toEqual(s.data(0));
   });
 
-  test('[RP39] so does one whose history has no byte yet', () => {
+  test('[RP39] a master restarted at offset 0 also continues', () => {
     const s = new Servers({ config: SAVING });
     s.follow(1, 0);
     s.run(1_500);

@@ -81,7 +81,7 @@ describe('repl-diskless-load', () => {
     expect([...answers]).toEqual(['1']);
   });
 
-  test('[RP54] of another history it keeps the old data, but refuses to answer', () => {
+  test('[RP54] with another replication ID, swapdb keeps the old data but does not serve it', () => {
     const s = pair('swapdb');
     s.ask(1, 'SET old 1');
     s.ask(1, 'REPLICAOF 10.0.0.1 22001');
@@ -96,7 +96,7 @@ describe('repl-diskless-load', () => {
   });
 
   test.each(['swapdb', 'on-empty-db'])(
-    '[RP55] a transfer that breaks leaves what %s promises',
+    '[RP55] a broken transfer leaves the data that %s guarantees',
     (mode) => {
       const s = pair(mode, { count: 2 });
       if (mode === 'swapdb') s.ask(1, 'SET old 1');

@@ -30,7 +30,7 @@ describe('the stream', () => {
     expect(entries[2]).toEqual(entries[0]);
   });
 
-  test('[RP3] the database is said anew after a full sync: who came late knows none', () => {
+  test('[RP3] SELECT is sent again after a full sync, because the new replica has no selected database', () => {
     const s = new Servers({ count: 3, config: QUIET });
     s.follow(1, 0);
     s.ask(0, 'SELECT 3');
@@ -265,7 +265,7 @@ describe('refusals', () => {
     expect(s.ask(1, 'ROLE')).toEqual(['slave', '10.0.0.1', 22_001, 'connect', -1]);
   });
 
-  test('EXEC is judged by what was queued', () => {
+  test('EXEC is checked against its queued commands', () => {
     const s = new Servers({ config: { 'replica-serve-stale-data': 'no' } });
     s.follow(1, 0);
     const [reader, asker] = [s.dial(1), s.dial(1)];

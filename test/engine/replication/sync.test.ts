@@ -62,7 +62,7 @@ describe('partial resynchronisation', () => {
     expect(s.server(0).stats.syncPartialErr - refusals).toBe(3);
   });
 
-  test('[RP18] an old replica is not told the id', () => {
+  test('[RP18] does not send the replication ID to a replica without psync2', () => {
     const s = new Servers({ count: 1, config: { 'repl-diskless-sync': 'no' } });
     pretend(s, 0, 'PSYNC ? -1');
     s.run(300);
@@ -72,7 +72,7 @@ describe('partial resynchronisation', () => {
     expect(lineOf(talker)).toBe('CONTINUE');
   });
 
-  test('[RP61] who asks before it has read its answers is refused; who is a replica is not heard', () => {
+  test('[RP61] PSYNC is rejected while replies are pending, and ignored from a replica', () => {
     const s = new Servers({ count: 1, config: { 'repl-diskless-sync': 'no' } });
     const hasty = s.dial(0);
     s.post(hasty, 'PING', 'PSYNC ? -1');
@@ -136,7 +136,7 @@ describe('diskless full synchronisation', () => {
     expect(s.until(() => lineOf(second).startsWith('FULLRESYNC'))).toBeLessThan(1_100);
   });
 
-  test('[RP21] who comes during the transfer waits for the next fork', () => {
+  test('[RP21] a replica that arrives during the transfer waits for the next fork', () => {
     const s = new Servers();
     for (let i = 0; i < 300; i++) s.ask(0, `SET key:${i} ${'x'.repeat(10)}${i}`);
     s.ask(1, 'REPLICAOF 10.0.0.1 22001');
@@ -196,7 +196,7 @@ describe('full synchronisation by a file', () => {
     expect(s.log(0)).toContain('Waiting for end of BGSAVE for SYNC');
   });
 
-  test('[RP20] one that can do less waits for the next save', () => {
+  test('[RP20] a replica with fewer capabilities waits for the next save', () => {
     const s = new Servers({ count: 1, config });
     pretend(s, 0, 'PSYNC ? -1');
     const plain = pretend(s, 0, 'PSYNC ? -1', 'REPLCONF capa eof');
@@ -218,7 +218,7 @@ describe('full synchronisation by a file', () => {
     s.until(() => s.isLinked(1, 0));
   });
 
-  test('[RP25] a save that nobody wants is stopped and does not count as failed', () => {
+  test('[RP25] a save that no replica needs is stopped and does not count as failed', () => {
     const s = new Servers({ count: 1, config });
     for (let i = 0; i < 40; i++) s.ask(0, `SET key:${i} ${bulky(i)}`);
     const talker = pretend(s, 0, 'PSYNC ? -1');
@@ -230,7 +230,7 @@ describe('full synchronisation by a file', () => {
     expect(s.server(0).persistence).toMatchObject({ lastBgsaveOk: true, saves: 0 });
   });
 
-  test('[RP26] a replica that does not take the stream is closed and starts anew', () => {
+  test('[RP26] a replica that does not read the stream is disconnected and syncs again', () => {
     const limit = { 'client-output-buffer-limit': 'replica 2mb 0 0' };
     const s = new Servers({ config: { ...config, ...limit, 'repl-timeout': '3600' } });
     s.follow(1, 0);
@@ -277,16 +277,19 @@ describe('a transfer', () => {
     expect(s.data(1)).toEqual(s.data(0));
   });
 
-  test.each([1, 2, 3])('[RP46] takes what the link takes, and writes go on, seed %i', (seed) => {
-    const s = loaded(seed, 'no', 30);
+  test.each([1, 2, 3])(
+    '[RP46] takes the time that the bandwidth requires, while writes continue, seed %i',
+    (seed) => {
+      const s = loaded(seed, 'no', 30);
 
-    for (let i = 0; i < 50; i++) s.ask(0, `SET during:${i} x`);
-    s.until(() => s.isLinked(1, 0), 20_000);
-    s.run(1_500);
+      for (let i = 0; i < 50; i++) s.ask(0, `SET during:${i} x`);
+      s.until(() => s.isLinked(1, 0), 20_000);
+      s.run(1_500);
 
-    expect(s.data(1)).toEqual(s.data(0));
-    expect(s.info(1)['master_repl_offset']).toBe(s.info(0)['master_repl_offset']);
-  });
+      expect(s.data(1)).toEqual(s.data(0));
+      expect(s.info(1)['master_repl_offset']).toBe(s.info(0)['master_repl_offset']);
+    },
+  );
 
   test('a diskless transfer is logged in the words of Redis, at its levels', () => {
     const s = new Servers();

@@ -18,8 +18,8 @@ function alone(config: Readonly<Record<string, string>> = {}): [ScriptCaller, Li
   return [new ScriptCaller(bench), bench];
 }
 
-describe('what is passed on', () => {
-  test('[LU4] one effect goes bare, several as a transaction, also those before an error', () => {
+describe('propagation', () => {
+  test('[LU4] one effect is propagated alone and several as a transaction, including those before an error', () => {
     const [caller, bench] = alone();
     const written = followWrites(bench);
 
@@ -64,7 +64,7 @@ test('[LU5] a key does not expire in the middle of a script', () => {
 });
 
 describe('flags', () => {
-  test('[LU6] short of memory, a script may go on once it has written; one with flags does not begin', () => {
+  test('[LU6] out of memory, a script may continue once it has written, but one with flags does not start', () => {
     const [caller] = alone({ maxmemory: '1' });
 
     expect(caller.run(SET)).toMatch(/^-OOM command not allowed .* script: /);
@@ -76,7 +76,7 @@ describe('flags', () => {
     expect(caller.run('#!lua flags=no-writes\nreturn 1')).toBe(':1\r\n');
   });
 
-  test('[LU6] a replica runs what does not write, and without its master what may be stale', () => {
+  test('[LU6] a replica runs read-only scripts, and without its master only those that allow stale data', () => {
     const replica = new ScriptCaller(new LiveBench({ mode: 'standalone', replicas: 1 }), 1);
 
     expect(replica.run('return 1')).toBe(':1\r\n');
@@ -94,7 +94,7 @@ describe('flags', () => {
     );
   });
 
-  test('[LU6] a pause of writes holds back all scripts but those that promise none', () => {
+  test('[LU6] a write pause blocks all scripts except those declared no-writes', () => {
     const [caller, bench] = alone();
     new ScriptCaller(bench).ask('CLIENT', 'PAUSE', '500', 'WRITE');
 
@@ -104,7 +104,7 @@ describe('flags', () => {
   });
 });
 
-test('[LU7] a script has the rights of who runs it', () => {
+test("[LU7] a script has its caller's permissions", () => {
   const [admin, bench] = alone();
   const caller = new ScriptCaller(bench);
   admin.ask('ACL', 'SETUSER', 'ann', 'on', '>x', '+eval', '+get', '~a*');
@@ -185,7 +185,7 @@ test('[LU3] SCRIPT FLUSH forgets texts and settings, but not the random numbers'
   ]);
 });
 
-test('the inspector is shown what the latest scripts did, without end to its length', () => {
+test("the inspector lists the latest scripts' commands, up to a limit", () => {
   const c = healthyCluster({ masters: 1 });
   const many = "for i = 1, 100 do redis.call('set', 'k', string.rep('x', 999)) end error('no')";
   c.node('A').ask('FUNCTION', 'LOAD', counter('l', 'f'));

@@ -53,7 +53,7 @@ test.each([
   "for i = 1, 1e9 do redis.call('setrange', i, 1e7, 'x') end",
   "return string.find(string.rep('a', 50), string.rep('a*', 50) .. 'b')",
   'error({})',
-])('[LU18] %s ends its own server', (script) => {
+])('[LU18] %s stops only its own server', (script) => {
   const bench = new LiveBench({ mode: 'standalone', replicas: 1 });
   const caller = new ScriptCaller(bench);
 

@@ -20,8 +20,8 @@ function twoCallers(): [ScriptCaller, ScriptCaller, LiveBench] {
   return [new ScriptCaller(bench), new ScriptCaller(bench), bench];
 }
 
-describe('others', () => {
-  test('[LU11] wait until the threshold, then hear BUSY; a dead key stays, for no cron runs', () => {
+describe('other clients', () => {
+  test('[LU11] wait until the threshold and then get BUSY, and expired keys stay because no cron runs', () => {
     const [caller, other, bench] = twoCallers();
     other.ask('SET', 'k', 'v', 'PX', '10');
     caller.send('EVAL', ENDLESS, '0');
@@ -37,7 +37,7 @@ describe('others', () => {
     expect(bench.world.nodes()[0]?.keys).toBe(0);
   });
 
-  test('[LU11] are served after one that ends in time, as is what its own client sent behind it', () => {
+  test("[LU11] are served after a script that ends in time, as are its caller's pipelined commands", () => {
     const [caller, other] = twoCallers();
     caller.send('EVAL', `${taking(10)}return redis.call('incr', 'n')`, '0').send('INCR', 'n');
 
@@ -84,7 +84,7 @@ describe('killing', () => {
     expect(caller.answer()).toMatch(KILLED);
   });
 
-  test('[LU12] after a write only SHUTDOWN NOSAVE helps, and no replica hears of the write', () => {
+  test('[LU12] after a write only SHUTDOWN NOSAVE stops the script, and the write is not propagated', () => {
     const [caller, other, bench] = twoCallers();
     const written = followWrites(bench);
     caller.send('EVAL', `redis.call('set', 'k', 'v') ${ENDLESS}`, '0');
@@ -97,7 +97,7 @@ describe('killing', () => {
   });
 });
 
-test('[LU13] a transaction goes on after its slow scripts, and is passed on whole', () => {
+test('[LU13] a transaction continues after its slow scripts and is propagated as a whole', () => {
   const [caller, other, bench] = twoCallers();
   const written = followWrites(bench);
   const pushing = `redis.call('rpush', 'q', ARGV[1]) ${taking(15)}return redis.call('llen', 'q')`;
@@ -123,7 +123,7 @@ function type(c: TestCluster, ...argv: string[]): void {
   c.input({ type: 'console.command', console: 9, node: 0, argv, follow: false });
 }
 
-test('[LU14] a master whose script outlasts the node timeout loses its place, and the page can tell why', () => {
+test('[LU14] a master whose script outlasts the node timeout is replaced, and the page shows why', () => {
   const c = healthyCluster({ replicasPerMaster: 1, nodeTimeoutMs: 1_000 });
   type(c, 'EVAL', `redis.call('set', 'b', 'v') ${ENDLESS}`, '0');
 

@@ -34,7 +34,7 @@ describe('a second time', () => {
     for (const { flags } of d.master(S1).replicas) expect(flags & ~1).toBe(0);
   });
 
-  test('[SR1] reset twice, a Sentinel finds everybody twice, and forgets a failover by hand that failed', () => {
+  test('[SR1] each of two resets rediscovers all instances and clears a failed manual failover', () => {
     const d = new Deployment().settle();
     for (let time = 0; time < 2; time++) {
       expect(d.resp(S1, 'SENTINEL RESET mymaster')).toBe(':1\r\n');
@@ -52,7 +52,7 @@ describe('a second time', () => {
     expect(d.untilTold('+switch-master').ms).toBeLessThan(4_000);
   });
 
-  test('[SF10] a failover by hand that was given up leaves nothing to the next, which needs votes', () => {
+  test('[SF10] an aborted manual failover does not affect the next failover, which needs votes', () => {
     const d = new Deployment({ failoverTimeoutMs: 3_000 }).settle();
     for (const replica of d.replicas) d.pause(replica);
     d.run(100);

@@ -10,7 +10,7 @@ function monitored(): Servers {
   return new Servers({ count: 2, sentinel: { 'sentinel monitor mymaster': '10.0.0.1 22001 1' } });
 }
 
-test('a dead master owes two answers: commands whose answer nobody wants end with the connection', () => {
+test('a dead master has two pending commands, because fire-and-forget commands end with the connection', () => {
   const pair = monitored();
   pair.run(3_000);
   pair.kill(MASTER);
@@ -27,7 +27,7 @@ test('INFO is a plain string in RESP3, too', () => {
   );
 });
 
-test('EXEC is as unknown as any other command that a Sentinel has not', () => {
+test('EXEC is unknown, like any other command that a Sentinel lacks', () => {
   expect(monitored().ask(SENTINEL, 'EXEC')).toEqual({
     error: "ERR unknown command 'EXEC', with args beginning with: ",
   });
@@ -39,14 +39,14 @@ test('COMMAND INFO tells the categories of SENTINEL', () => {
   expect(told).toContain('+@admin\r\n+@slow\r\n+@dangerous\r\n');
 });
 
-test('a line of the old form, without an ID, is passed over, whatever it names', () => {
+test('an old-format line without an ID is ignored', () => {
   expect(directiveRefusal('sentinel known-sentinel nosuch 127.0.0.1', '5', {})).toBe(null);
   expect(directiveRefusal('sentinel known-sentinel nosuch 127.0.0.1 5', 'x', {})).toBe(
     'No such master with specified name.',
   );
 });
 
-test('SHUTDOWN is refused if its words make no sense, and ends nothing then', () => {
+test('SHUTDOWN with invalid arguments is rejected and stops nothing', () => {
   const pair = monitored();
   for (const words of ['foo', 'ABORT NOW', 'SAVE NOSAVE'])
     expect(pair.ask(SENTINEL, `SHUTDOWN ${words}`)).toEqual({ error: 'ERR syntax error' });

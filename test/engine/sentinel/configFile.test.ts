@@ -11,7 +11,7 @@ function lines(d: Deployment, sentinel = S1): string[] {
 }
 
 describe('the file', () => {
-  test('[SP1] holds whom it knows, in Redis’s order, without what is as usual', () => {
+  test('[SP1] lists the known instances in Redis’s order and omits defaults', () => {
     const d = new Deployment({ lines: { 'sentinel parallel-syncs mymaster': '1' } }).settle();
     const known = d.master(S1);
 
@@ -39,7 +39,7 @@ describe('the file', () => {
     expect(lines(d, by)).toContain('known-replica mymaster 10.0.0.1 22001');
   });
 
-  test('[SP2] is all that a restart needs: nobody is met again', () => {
+  test('[SP2] is all that a restart needs: no instance is rediscovered', () => {
     const d = new Deployment().settle();
     const before = lines(d);
     d.kill(S1);

@@ -33,7 +33,7 @@ describe('subjectively down', () => {
     d.untilTold('+try-failover', 1_500);
   });
 
-  test('[SD5] one that is busy with a script is told once to end it', () => {
+  test('[SD5] a master that is busy with a script gets one SCRIPT KILL', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
     const asked: string[] = [];
     takePlaceOf(d, MASTER, (argv) => {
@@ -48,7 +48,7 @@ describe('subjectively down', () => {
     expect(asked.filter((line) => line === 'SCRIPT KILL')).toHaveLength(1);
   });
 
-  test('[SD5] busy a second time, it is told a second time', () => {
+  test('[SD5] a master that is busy again gets a second SCRIPT KILL', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
     const asked: string[] = [];
     let isBusy = true;
@@ -94,7 +94,7 @@ describe('subjectively down', () => {
 });
 
 describe('objectively down', () => {
-  test('[SO1] with quorum 1 it is so in the same tick', () => {
+  test('[SO1] with quorum 1, ODOWN follows SDOWN in the same tick', () => {
     const d = new Deployment({ quorum: 1 }).settle();
     d.kill(MASTER);
     const down = d.untilTold('+sdown');
@@ -107,17 +107,20 @@ describe('objectively down', () => {
   test.each([
     [2, [S2, S3]],
     [3, [S3]],
-  ])('[SO1] never while fewer than the quorum of %i live', (quorum, dead) => {
-    const d = new Deployment({ quorum }).settle();
-    for (const sentinel of dead) d.kill(sentinel);
-    d.kill(MASTER);
-    d.run(30_000);
+  ])(
+    '[SO1] is never reached while fewer Sentinels than the quorum of %i are running',
+    (quorum, dead) => {
+      const d = new Deployment({ quorum }).settle();
+      for (const sentinel of dead) d.kill(sentinel);
+      d.kill(MASTER);
+      d.run(30_000);
 
-    expect(d.told('+sdown', S1)).not.toEqual([]);
-    expect(d.told('+odown')).toEqual([]);
-  });
+      expect(d.told('+sdown', S1)).not.toEqual([]);
+      expect(d.told('+odown')).toEqual([]);
+    },
+  );
 
-  test('[SO2] others are told 1 while we find the master down', () => {
+  test('[SO2] a Sentinel replies 1 to the others while it considers the master down', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
     const question = 'SENTINEL is-master-down-by-addr 10.0.0.1 22001 0 *';
     const before = d.ask(S1, question);
@@ -134,7 +137,7 @@ describe('objectively down', () => {
   });
 
   test.each([...SEEDS, 6, 7, 8, 9, 10])(
-    '[SO3] the first to miss the master asks too early, and again a second later: another one leads, seed %i',
+    '[SO3] the first Sentinel to detect the failure asks too early and retries a second later, so another leads, seed %i',
     (seed) => {
       const d = new Deployment({ seed, downAfterMs: 3_000 }).settle(seed * 190);
       d.kill(MASTER);
@@ -147,7 +150,7 @@ describe('objectively down', () => {
     },
   );
 
-  test('[SO4] what another one said is forgotten when nothing has come from it for 5 s', () => {
+  test("[SO4] another Sentinel's report expires after 5 s without a reply", () => {
     const d = new Deployment({ sentinels: 2, replicas: 0 }).settle();
     d.kill(MASTER);
     d.untilTold('+odown', 3_000, 1);

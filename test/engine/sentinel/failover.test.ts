@@ -28,7 +28,7 @@ describe('the start', () => {
     },
   );
 
-  test('[SF2] what is drawn for it puts nothing off: others vote at once', () => {
+  test('[SF2] the random start offset delays nothing: the others vote at once', () => {
     const d = new Deployment().settle();
     d.kill(MASTER);
     const { ms } = d.untilTold('+try-failover');
@@ -39,24 +39,27 @@ describe('the start', () => {
 });
 
 describe('the steps', () => {
-  test.each(SEEDS)('[SF3] [SM3] one step in each tick until the order is sent, seed %i', (seed) => {
-    const d = new Deployment({ seed, downAfterMs: 5_000 }).settle(seed * 170);
-    d.kill(MASTER);
-    d.untilTold('+failover-state-wait-promotion');
-    const steps = (
-      [
-        '+try-failover',
-        '+elected-leader',
-        '+selected-slave',
-        '+failover-state-wait-promotion',
-      ] as const
-    ).map((event) => d.told(event)[0]?.ms ?? 0);
+  test.each(SEEDS)(
+    '[SF3] [SM3] one step runs per tick until the promotion is sent, seed %i',
+    (seed) => {
+      const d = new Deployment({ seed, downAfterMs: 5_000 }).settle(seed * 170);
+      d.kill(MASTER);
+      d.untilTold('+failover-state-wait-promotion');
+      const steps = (
+        [
+          '+try-failover',
+          '+elected-leader',
+          '+selected-slave',
+          '+failover-state-wait-promotion',
+        ] as const
+      ).map((event) => d.told(event)[0]?.ms ?? 0);
 
-    expect(steps).toHaveLength(4);
-    steps.slice(1).forEach((ms, at) => expectBetween(ms - (steps[at] ?? 0), 52, 105));
-  });
+      expect(steps).toHaveLength(4);
+      steps.slice(1).forEach((ms, at) => expectBetween(ms - (steps[at] ?? 0), 52, 105));
+    },
+  );
 
-  test('[SF3] without a replica that will do it ends one tick after the election', () => {
+  test('[SF3] without an eligible replica the failover aborts one tick after the election', () => {
     const d = new Deployment().settle();
     for (const replica of d.replicas) d.ask(replica, 'CONFIG SET replica-priority 0');
     d.run(11_000);
@@ -71,7 +74,7 @@ describe('the steps', () => {
     expect(d.master(aborted.by).failoverState).toBe('none');
   });
 
-  test('[SF4] the order is one transaction, kept in the file, and ends the connections of clients', () => {
+  test('[SF4] the promotion is one transaction that rewrites the config and disconnects clients', () => {
     const d = new Deployment().settle();
     const talkers = d.replicas.map((replica) => {
       const [plain, listener] = [d.dial(replica), d.dial(replica)];
@@ -138,7 +141,7 @@ describe('the steps', () => {
 });
 
 describe('the end', () => {
-  test('[SF10] a replica that does not obey ends it after failover-timeout', () => {
+  test('[SF10] a replica that ignores the promotion aborts the failover after failover-timeout', () => {
     const lines = { 'sentinel rename-command mymaster SLAVEOF': 'NOWHERE' };
     const d = new Deployment({ lines, failoverTimeoutMs: 3_000 }).settle();
     d.kill(MASTER);
@@ -149,7 +152,7 @@ describe('the end', () => {
     expect(d.master(aborted.by).promoted).toBeNull();
   });
 
-  test('[SF10] so does one that is gone before the order could be sent', () => {
+  test('[SF10] a replica that fails before the promotion is sent aborts it too', () => {
     const d = new Deployment({ replicas: 1, failoverTimeoutMs: 3_000 }).settle();
     d.kill(MASTER);
     const chosen = d.untilTold('+selected-slave');
@@ -160,7 +163,7 @@ describe('the end', () => {
     expect(d.told('+failover-state-wait-promotion')).toEqual([]);
   });
 
-  test('[SF11] the leader puts the promoted one in the old master’s place, and watches that as a replica', () => {
+  test('[SF11] the leader switches to the promoted replica and monitors the old master as a replica', () => {
     const d = new Deployment().settle();
     d.kill(MASTER);
     const { by } = d.untilTold('+failover-end');
@@ -178,8 +181,8 @@ describe('the end', () => {
   });
 });
 
-describe('by hand', () => {
-  test('[SF12] SENTINEL FAILOVER asks nobody, and leaves the old master a master for a while', () => {
+describe('manual failover', () => {
+  test('[SF12] SENTINEL FAILOVER needs no agreement, and the old master stays a master for a while', () => {
     const d = new Deployment({ failoverTimeoutMs: 3_000 }).settle();
 
     expect(d.resp(S1, 'SENTINEL FAILOVER mymaster')).toBe('+OK\r\n');

@@ -18,8 +18,8 @@ function hello(d: Deployment, to: number, from: string, config = '10.0.0.1,22001
   expect(d.resp(to, `PUBLISH ${HELLO} ${from},0,mymaster,${config}`)).toBe(':1\r\n');
 }
 
-describe('saying hello', () => {
-  test('[SH1] everybody gets a message of eight fields every two seconds', () => {
+describe('hello messages', () => {
+  test('[SH1] every instance gets a message of eight fields every two seconds', () => {
     const d = new Deployment().settle();
     const messages = heard(d, MASTER, 20_000);
     const { id } = d.state(S1);
@@ -49,7 +49,7 @@ describe('saying hello', () => {
   });
 });
 
-describe('meeting', () => {
+describe('discovery', () => {
   test.each(SEEDS)(
     '[SH3] started together, Sentinels know each other 2.0 to 2.8 s later, seed %i',
     (seed) => {
@@ -64,7 +64,7 @@ describe('meeting', () => {
     },
   );
 
-  test('[SH4] one that is somewhere else now is moved, for all masters', () => {
+  test("[SH4] a Sentinel's new address is applied for all masters", () => {
     const lines = { 'sentinel monitor other': '10.0.0.2 22002 2' };
     const d = new Deployment({ lines }).settle(3_000);
     const { id } = d.state(S2);
@@ -79,7 +79,7 @@ describe('meeting', () => {
     expect(d.master(S1, 'other').sentinels.find((peer) => peer.runId === id)?.ip).toBe('10.0.0.9');
   });
 
-  test('[SH5] one with another ID at a known address takes the place of the old one', () => {
+  test('[SH5] a Sentinel with a new ID at a known address replaces the old one', () => {
     const d = new Deployment().settle();
     const [old, id] = [d.state(S2).id, 'f'.repeat(40)];
     d.isolate([S2]);
@@ -96,26 +96,23 @@ describe('meeting', () => {
 });
 
 describe('a newer configuration', () => {
-  test.each([false, true])(
-    '[SH6] is taken over with all that follows, in TILT too: %s',
-    (isTilt) => {
-      const d = new Deployment().settle();
-      if (isTilt) d.state(S1).isTilt = true;
-      if (isTilt) d.state(S1).tiltStartMs = d.state(S1).previousMs;
-      const { id } = d.state(S2);
-      hello(d, S1, `10.0.0.5,22005,${id}`, '10.0.0.2,22002,1');
+  test.each([false, true])('[SH6] is adopted with all its effects, also in TILT: %s', (isTilt) => {
+    const d = new Deployment().settle();
+    if (isTilt) d.state(S1).isTilt = true;
+    if (isTilt) d.state(S1).tiltStartMs = d.state(S1).previousMs;
+    const { id } = d.state(S2);
+    hello(d, S1, `10.0.0.5,22005,${id}`, '10.0.0.2,22002,1');
 
-      expect(d.told(undefined, S1).map(({ event, text }) => `${event} ${text}`)).toEqual([
-        `+config-update-from sentinel ${id} 10.0.0.5 22005 @ mymaster 10.0.0.1 22001`,
-        '+switch-master mymaster 10.0.0.1 22001 10.0.0.2 22002',
-        ...d.told('+slave', S1).map(({ text }) => `+slave ${text}`),
-      ]);
-      expect(d.told('+slave', S1).map(({ text }) => text)).toEqual([
-        'slave 10.0.0.3:22003 10.0.0.3 22003 @ mymaster 10.0.0.2 22002',
-        'slave 10.0.0.1:22001 10.0.0.1 22001 @ mymaster 10.0.0.2 22002',
-      ]);
-    },
-  );
+    expect(d.told(undefined, S1).map(({ event, text }) => `${event} ${text}`)).toEqual([
+      `+config-update-from sentinel ${id} 10.0.0.5 22005 @ mymaster 10.0.0.1 22001`,
+      '+switch-master mymaster 10.0.0.1 22001 10.0.0.2 22002',
+      ...d.told('+slave', S1).map(({ text }) => `+slave ${text}`),
+    ]);
+    expect(d.told('+slave', S1).map(({ text }) => text)).toEqual([
+      'slave 10.0.0.3:22003 10.0.0.3 22003 @ mymaster 10.0.0.2 22002',
+      'slave 10.0.0.1:22001 10.0.0.1 22001 @ mymaster 10.0.0.2 22002',
+    ]);
+  });
 
   test('[SH6] an older one, or one of an unknown master, changes nothing', () => {
     const d = new Deployment().settle();
@@ -127,7 +124,7 @@ describe('a newer configuration', () => {
     expect(d.told(undefined, S1)).toEqual([]);
   });
 
-  test('[SH6] a message that was heard before has the short way, and the same effect', () => {
+  test('[SH6] a repeated message takes the fast path, with the same effect', () => {
     const [usual, long] = [new Deployment({ seed: 7 }), new Deployment({ seed: 7 })];
     const run = (d: Deployment, ms: number): void => {
       for (let at = 0; at < ms; at += 10) {

@@ -3,8 +3,8 @@ import { Deployment, MASTER } from '../../support/deployment.ts';
 
 const [R1, R2, S1] = [1, 2, 3];
 
-describe('what INFO tells', () => {
-  test('[SI2] the master names its replicas; one that leaves it is still known', () => {
+describe('INFO replies', () => {
+  test('[SI2] replicas are discovered from the master, and stay known after they leave it', () => {
     const d = new Deployment({ sentinels: 1 });
     d.run(500);
     expect(
@@ -23,7 +23,7 @@ describe('what INFO tells', () => {
     expect(d.master(S1).replicas).toHaveLength(2);
   });
 
-  test('[SI3] a role that we do not expect has a minus, the expected one a plus', () => {
+  test('[SI3] an unexpected role emits -role-change, and the expected one +role-change', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
     d.ask(R1, 'REPLICAOF NO ONE');
     const away = d.untilTold('-role-change', 11_000);

@@ -38,7 +38,7 @@ describe('a link', () => {
     expect(d.resp(S1, 'SENTINEL SENTINELS other')).toContain('link-refcount\r\n$1\r\n2\r\n');
   });
 
-  test('[SN7] without the password a node that answers is down; with it, it is not', () => {
+  test('[SN7] a responsive node is marked down if the Sentinel lacks its password', () => {
     const d = new Deployment().settle();
     d.ask(MASTER, 'CONFIG SET requirepass secret');
     d.post(d.dial(MASTER), 'AUTH secret', 'CLIENT KILL TYPE normal');
@@ -49,7 +49,7 @@ describe('a link', () => {
     expect(d.untilTold('-sdown', 1_300, S1).text).toBe('master mymaster 10.0.0.1 22001');
   });
 
-  test('[SN8] who does not answer is asked no more when 100 commands wait', () => {
+  test('[SN8] no more commands are sent to an instance with 100 pending', () => {
     const d = new Deployment({ downAfterMs: 600_000 }).settle();
     d.pause(MASTER);
     let most = 0;
@@ -66,7 +66,7 @@ describe('a link', () => {
     expect(link(d).lastPingMs).toBe(lastPingMs);
   });
 
-  test('[SN9] a replica tells its INFO each second while its master is objectively down', () => {
+  test('[SN9] replicas are polled for INFO every second while their master is objectively down', () => {
     const d = new Deployment({ sentinels: 1, quorum: 1 }).settle();
     d.ask(R1, 'CONFIG SET replica-priority 0');
     d.ask(2, 'CONFIG SET replica-priority 0');
@@ -83,7 +83,7 @@ describe('a link', () => {
     expect(calls(d, R1, 'info') - down).toBeLessThanOrEqual(10);
   });
 
-  test('[SN10] a command has the name that it is said to have there', () => {
+  test('[SN10] commands are sent under their configured renamed names', () => {
     const lines = { 'sentinel rename-command mymaster INFO': 'ROLE' };
     const d = new Deployment({ sentinels: 1, quorum: 1, lines });
     d.run(1_000);

@@ -38,7 +38,7 @@ describe('a master that is cut off', () => {
   });
 });
 
-test('[SD1] a master that comes back empty in time empties its replicas, and nobody says a word', () => {
+test('[SD1] a master that restarts empty in time empties its replicas without any Sentinel reacting', () => {
   const d = new Deployment({ downAfterMs: 2_000 }).settle();
   d.ask(MASTER, 'SET a 1');
   d.run(100);

@@ -41,7 +41,7 @@ describe('names of hosts', () => {
     d.until(() => d.master(S1, 'other').info !== null);
   });
 
-  test('[SA1] a file with a name that leads nowhere is taken, and the name looked up again', () => {
+  test('[SA1] a config file with an unresolvable name is accepted, and the lookup is retried', () => {
     const d = new Deployment({
       lines: {
         'sentinel monitor other': `nowhere ${MASTER_PORT} 2`,
@@ -59,7 +59,7 @@ describe('names of hosts', () => {
   test.each([
     { lines: {}, told: '10.0.0.1' },
     { lines: ANNOUNCE, told: 's0' },
-  ])('[SA2] others hear of the master as $told with $lines', ({ lines, told }) => {
+  ])('[SA2] the master is announced as $told with $lines', ({ lines, told }) => {
     const d = named(lines);
     const listener = d.dial(MASTER);
     d.post(listener, 'SUBSCRIBE __sentinel__:hello');
@@ -92,18 +92,21 @@ describe('names of hosts', () => {
 });
 
 describe('a name that vanishes with its machine', () => {
-  test.each(SEEDS)('[SA3] told so at once, the failover goes on as ever, seed %i', (seed) => {
-    const d = named(ANNOUNCE, { seed });
-    d.kill(MASTER);
-    loseName(d);
-    d.mark();
-    const { ms } = d.untilTold('+switch-master');
-    d.run(2_000);
+  test.each(SEEDS)(
+    '[SA3] the failover proceeds normally if lookups fail at once, seed %i',
+    (seed) => {
+      const d = named(ANNOUNCE, { seed });
+      d.kill(MASTER);
+      loseName(d);
+      d.mark();
+      const { ms } = d.untilTold('+switch-master');
+      d.run(2_000);
 
-    expect(ms).toBeLessThan(4_000);
-    const old = d.master(S1).replicas.find(({ port }) => port === MASTER_PORT);
-    expect(old).toMatchObject({ name: 's0:22001', hostname: 's0', ip: '' });
-  });
+      expect(ms).toBeLessThan(4_000);
+      const old = d.master(S1).replicas.find(({ port }) => port === MASTER_PORT);
+      expect(old).toMatchObject({ name: 's0:22001', hostname: 's0', ip: '' });
+    },
+  );
 
   test('[SA3] it comes back elsewhere, is found by its name, and made a replica', () => {
     const d = named(ANNOUNCE);
@@ -126,7 +129,7 @@ describe('a name that vanishes with its machine', () => {
     expect(old?.ip).toBe(FAR);
   });
 
-  test('[SA4] who waits long for the answer is in TILT, again and again, and replaces nobody', () => {
+  test('[SA4] slow lookups keep a Sentinel in TILT, so no failover happens', () => {
     const d = named(ANNOUNCE);
     d.kill(MASTER);
     loseName(d, 5_000);
@@ -146,7 +149,7 @@ describe('a name that vanishes with its machine', () => {
     expect(d.told('+switch-master')).toEqual([]);
   });
 
-  test('[SA5] an address that led nowhere leaves a line without it, with which nobody starts', () => {
+  test('[SA5] an unresolved address is saved as an incomplete line, which prevents a restart', () => {
     const d = named();
     // The Sentinel's config file held the resolved IP address.
     d.resp(S1, 'SENTINEL REMOVE mymaster');

@@ -11,7 +11,7 @@ function afterFailover(parallelSyncs: number): Deployment {
 }
 
 describe('the remaining replicas', () => {
-  test('[SF6] tell by INFO that they follow the new master, and that they have caught up', () => {
+  test('[SF6] report through INFO that they follow the new master and are in sync', () => {
     const d = afterFailover(1);
     const events = d.told().map(({ event, text }) => `${event} ${text.split(' ')[1]}`);
 
@@ -46,7 +46,7 @@ describe('the remaining replicas', () => {
     expect((sent[2]?.ms ?? 0) - (sent[0]?.ms ?? 0)).toBeLessThan(1);
   });
 
-  test('[SF8] one that has not obeyed after ten seconds counts as done', () => {
+  test('[SF8] one that has not switched after ten seconds counts as done', () => {
     // With parallel-syncs 1, the replica would not be checked again before failover-timeout.
     const lines = { 'sentinel parallel-syncs mymaster': '2' };
     const d = new Deployment({ downAfterMs: 60_000, lines }).settle();
@@ -61,7 +61,7 @@ describe('the remaining replicas', () => {
     expect(d.told('+failover-end').map(({ ms }) => ms)).toEqual([given.ms]);
   });
 
-  test('[SF9] after failover-timeout it ends anyway, and whoever was not told is told now', () => {
+  test('[SF9] after failover-timeout the failover ends, and all remaining replicas are reconfigured at once', () => {
     const lines = { 'sentinel parallel-syncs mymaster': '1' };
     const d = new Deployment({ replicas: 4, lines, failoverTimeoutMs: 1_500 }).settle();
     d.kill(MASTER);

@@ -4,7 +4,7 @@ import { SEEDS } from '../../support/replicationPair.ts';
 
 const [R1, R2, S1] = [1, 2, 3];
 
-describe('putting roles right', () => {
+describe('correcting roles', () => {
   test.each(SEEDS)(
     '[SR3] an old master that returns is a replica 10 to 11.2 s later, seed %i',
     (seed) => {
@@ -28,7 +28,7 @@ describe('putting roles right', () => {
     },
   );
 
-  test('[SR3] it is told in its file, too', () => {
+  test("[SR3] the demotion is also written to the old master's config file", () => {
     const d = new Deployment().settle();
     d.kill(MASTER);
     d.until(() => d.told('+switch-master').length === 3);
@@ -41,7 +41,7 @@ describe('putting roles right', () => {
     expect(d.info(MASTER)['role']).toBe('slave');
   });
 
-  test('[SR3] nobody is told while the master itself is not sane', () => {
+  test('[SR3] no node is reconfigured while the master itself looks unhealthy', () => {
     const d = new Deployment({ replicas: 1 }).settle();
     d.ask(R1, 'CONFIG SET replica-priority 0');
     d.run(11_000);
@@ -53,8 +53,8 @@ describe('putting roles right', () => {
   });
 });
 
-describe('putting masters right', () => {
-  test('[SR4] a replica of somebody else is told within failover-timeout and two INFOs', () => {
+describe('correcting master addresses', () => {
+  test('[SR4] a replica of the wrong master is corrected within failover-timeout and two INFO polls', () => {
     const d = new Deployment({ failoverTimeoutMs: 3_000 }).settle();
     d.ask(R2, 'REPLICAOF 10.0.0.2 22002');
     const { text, ms } = d.untilTold('+fix-slave-config', 23_300);
@@ -65,7 +65,7 @@ describe('putting masters right', () => {
     expect(d.info(R2)['master_host']).toBe('10.0.0.1');
   });
 
-  test('[SR4] roles that were changed behind their backs lead to one more failover', () => {
+  test('[SR4] roles changed outside Sentinel cause another failover', () => {
     const d = new Deployment().settle();
     // This is the state that FAILOVER TO leaves behind.
     d.ask(R1, 'REPLICAOF NO ONE');

@@ -4,7 +4,7 @@ import { Deployment, MASTER } from '../../support/deployment.ts';
 const [S1, S2, S3] = [3, 4, 5];
 
 describe('SENTINEL RESET', () => {
-  test('[SR1] forgets everybody: who lives is found again, who is dead is not', () => {
+  test('[SR1] forgets all instances, and rediscovers only the running ones', () => {
     const d = new Deployment().settle();
     d.kill(S3);
     d.run(2_000);
@@ -22,7 +22,7 @@ describe('SENTINEL RESET', () => {
     expect(d.master(S1).replicas).toHaveLength(2);
   });
 
-  test('[SR1] keeps epochs and votes: nobody votes twice', () => {
+  test('[SR1] keeps epochs and votes, so no Sentinel votes twice', () => {
     const d = new Deployment().settle();
     const question = `SENTINEL is-master-down-by-addr 10.0.0.1 22001 5`;
     d.ask(S1, `${question} ${'a'.repeat(40)}`);
@@ -33,7 +33,7 @@ describe('SENTINEL RESET', () => {
 });
 
 describe('a switch', () => {
-  test('[SR2] keeps what the others said of the old master, and when it was dialled last', () => {
+  test("[SR2] keeps the other Sentinels' reports on the old master, and the last connection time", () => {
     // Shorter than the one-second minimum between connection attempts.
     const d = new Deployment({ downAfterMs: 800 }).settle();
     const [other] = d.master(S1).sentinels;

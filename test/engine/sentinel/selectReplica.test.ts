@@ -15,7 +15,7 @@ function choice(d: Deployment): string | undefined {
   return selectReplica(sentinelAt(d.world, d.server(S1)), d.master(S1))?.name;
 }
 
-describe('who may be promoted', () => {
+describe('eligibility for promotion', () => {
   test.each([
     ['down', (one: Replica): unknown => (one.flags |= Flag.sDown)],
     ['disconnected', (one: Replica): unknown => (one.link.isDisconnected = true)],
@@ -23,7 +23,7 @@ describe('who may be promoted', () => {
     ['priorityZero', (one: Replica): unknown => (one.slavePriority = 0)],
     ['oldInfo', (one: Replica): unknown => (one.infoRefreshMs -= 30_001)],
     ['longWithoutMaster', (one: Replica): unknown => (one.masterLinkDownMs = 10_001)],
-  ] as const)('[SS1] nobody who is %s', (reason, spoil) => {
+  ] as const)('[SS1] a replica is not eligible if it is %s', (reason, spoil) => {
     const d = new Deployment().settle();
     const me = sentinelAt(d.world, d.server(S1));
     expect(unfitness(me, d.master(S1), replica(d, R1))).toBeNull();
@@ -33,7 +33,7 @@ describe('who may be promoted', () => {
     expect(choice(d)).toBe('10.0.0.3:22003');
   });
 
-  test('[SS1] with the master down INFO may be 5 s old, and the time without it counts from then', () => {
+  test('[SS1] with the master down, INFO may be 5 s old and the link-down limit counts from the failure', () => {
     const d = new Deployment().settle();
     const master = d.master(S1);
     const me = sentinelAt(d.world, d.server(S1));

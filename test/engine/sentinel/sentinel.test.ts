@@ -115,7 +115,7 @@ describe('the link', () => {
     }
   });
 
-  test('[SN4] a connection through which nothing comes is given up when it is 15 s old', () => {
+  test('[SN4] a silent connection is closed when it is 15 s old', () => {
     const pair = monitored();
     pair.run(1_000);
     pair.pause(MASTER);
@@ -129,7 +129,7 @@ describe('the link', () => {
 });
 
 describe('the timer', () => {
-  test('[SM1] ticks come 1000/hz ms apart, hz drawn anew from 10 to 19', () => {
+  test('[SM1] ticks are 1000/hz ms apart, with hz chosen at random from 10 to 19', () => {
     const pair = monitored();
     const seen = new Set<number>();
     for (let tick = 0; tick < 300; tick++) {
@@ -140,7 +140,7 @@ describe('the timer', () => {
     expect([...seen].toSorted((a, b) => a - b)).toEqual([52, 55, 58, 62, 66, 71, 76, 83, 90, 100]);
   });
 
-  test('[SM2] a Sentinel that was stopped for more than 2 s judges nobody for 30 s', () => {
+  test('[SM2] a Sentinel that was frozen for more than 2 s stays in TILT for 30 s', () => {
     const pair = monitored();
     pair.run(1_000);
     pair.pause(SENTINEL);
@@ -244,7 +244,7 @@ describe('events', () => {
     expect(pair.log(SENTINEL).some((line) => line.includes('role-change'))).toBe(false);
   });
 
-  test('[SI1] the next INFO tells of a new life of the master', () => {
+  test('[SI1] the next INFO reveals that the master restarted', () => {
     const pair = monitored();
     pair.run(1_000);
     pair.kill(MASTER);

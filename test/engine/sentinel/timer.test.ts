@@ -30,7 +30,7 @@ describe('TILT', () => {
     expect(d.resp(S1, 'INFO sentinel')).toContain('sentinel_tilt:0\r\n');
   });
 
-  test('[SM4] meanwhile it watches, finds nobody down, and votes', () => {
+  test('[SM4] in TILT a Sentinel monitors and votes, but marks nothing down', () => {
     const d = new Deployment().settle();
     d.pause(S1);
     d.run(3_000);
@@ -52,7 +52,7 @@ describe('TILT', () => {
   });
 });
 
-test('[SM3] who lost its connection is dialled before it is judged', () => {
+test('[SM3] a disconnected instance is reconnected before it is checked', () => {
   const d = new Deployment({ sentinels: 1, downAfterMs: 5_000 }).settle();
   d.post(d.dial(MASTER), 'CLIENT KILL TYPE normal', 'CLIENT KILL TYPE pubsub');
   d.run(10_000);

@@ -10,7 +10,7 @@ function ask(d: Deployment, epoch: number, candidate: string, port = 22_001): un
 }
 
 describe('the epoch', () => {
-  test('[SV1] a greater one is taken over from a question and from a hello', () => {
+  test('[SV1] a greater epoch is adopted from a vote request and from a hello', () => {
     const d = new Deployment().settle();
     ask(d, 7, A);
     d.until(() => d.state(S3).currentEpoch === 7);
@@ -32,7 +32,7 @@ describe('the epoch', () => {
 });
 
 describe('voting', () => {
-  test('[SV2] the first of an epoch gets the vote, and it is told to all others', () => {
+  test('[SV2] the first requester in an epoch gets the vote, and later ones are told who has it', () => {
     const d = new Deployment().settle();
 
     expect(ask(d, 5, A)).toEqual([0, A, 5]);
@@ -75,7 +75,7 @@ describe('voting', () => {
     expect(later.replies).toEqual([[0, '*', 5]]);
   });
 
-  test('[SV3] it takes more than half of all that are known, the dead ones too', () => {
+  test('[SV3] a leader needs a majority of all known Sentinels, including failed ones', () => {
     const d = new Deployment({ quorum: 1, failoverTimeoutMs: 3_000 }).settle();
     d.kill(S2);
     d.kill(S3);
@@ -92,7 +92,7 @@ describe('voting', () => {
     expect(again - tried.ms).toBeLessThanOrEqual(7_100);
   });
 
-  test('[SV3] and as many as the quorum', () => {
+  test('[SV3] a leader also needs at least the quorum', () => {
     const d = new Deployment({ quorum: 2, failoverTimeoutMs: 3_000 }).settle();
     d.kill(MASTER);
     const { by } = d.untilTold('+try-failover');
@@ -103,7 +103,7 @@ describe('voting', () => {
     expect(d.told('+elected-leader')).toEqual([]);
   });
 
-  test('[SV4] who voted for another starts no failover for twice failover-timeout', () => {
+  test('[SV4] a Sentinel that voted for another starts no failover for twice failover-timeout', () => {
     const d = new Deployment({ quorum: 1, failoverTimeoutMs: 3_000 }).settle();
     ask(d, 1, A);
     d.kill(S2);
@@ -122,7 +122,7 @@ describe('voting', () => {
     expect(ms).toBeLessThanOrEqual(7_100);
   });
 
-  test('[SV5] who is not elected gives up after failover-timeout, or ten seconds if that is less', () => {
+  test('[SV5] an unelected candidate gives up after failover-timeout, or ten seconds if that is less', () => {
     const d = new Deployment({ quorum: 1 }).settle();
     d.kill(S2);
     d.kill(S3);

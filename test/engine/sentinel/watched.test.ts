@@ -78,7 +78,7 @@ describe('a Sentinel of a setup', () => {
     ]);
   });
 
-  test('a cut between the two, and nothing else, is enough for it', () => {
+  test('marks the master down when only the link between them is partitioned', () => {
     const run = new Watched().run(5);
     run.give({
       type: 'link.cut',
@@ -128,7 +128,7 @@ describe('a Sentinel of a setup', () => {
     expect(run.sink.replies.at(-1)?.reply.node).toBe(SENTINEL);
   });
 
-  test('clients that lose their server do not take it for one', () => {
+  test('is not mistaken for a server by clients that lose theirs', () => {
     const run = new Watched().run(5);
     run.ask('PING');
     run.give({ type: 'node.kill', node: MASTER }).run(5);
@@ -137,7 +137,7 @@ describe('a Sentinel of a setup', () => {
     expect(run.fields(SENTINEL)(NodeField.opsPerSecond)).toBeLessThan(5);
   });
 
-  test('is no master, no replica, in no shard, and serves nobody', () => {
+  test('is neither master nor replica, is in no shard and serves no clients', () => {
     const run = new Watched().run(5);
     const { nodes, shards, failovers } = summarize(run.world, run.sink.events);
 

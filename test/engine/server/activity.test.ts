@@ -106,7 +106,7 @@ function nobodySkipsGates(): void {
 }
 
 test.each(SEEDS)(
-  'a server that skips gates does what one that never does so does, seed %i',
+  'skipping dispatch checks gives the same result as running them, seed %i',
   (seed) => {
     const skipping = eventful(seed);
     nobodySkipsGates();
@@ -114,7 +114,7 @@ test.each(SEEDS)(
   },
 );
 
-test('a server skips gates under ordinary load, until a command is more than plain', () => {
+test('a server skips dispatch checks under normal load, until a command needs them', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   c.run(3_000);
   const { server } = c.node('A');
@@ -126,7 +126,7 @@ test('a server skips gates under ordinary load, until a command is more than pla
   expect(canSkipGates()).toBe(true);
 });
 
-test('plain commands are those that have to do with keys alone', () => {
+test('simple commands are those that only access keys', () => {
   for (const name of ['get', 'set', 'incr', 'hset', 'zadd', 'expire'])
     expect(PLAIN).toContain(name);
   for (const name of ['blpop', 'config|set', 'exec', 'flushall', 'publish', 'select', 'wait'])

@@ -39,7 +39,7 @@ class Watched {
 }
 
 describe('the query buffer', () => {
-  test('grows for a long word, gives it away, and is cut to what was needed since', () => {
+  test('grows for a long argument, hands it over, and shrinks to its recent peak', () => {
     const w = new Watched();
     expect(w.figures()).toEqual([0, 20_474, 0, 0, 1_024, 0, 22_272]);
     w.program.ask(command('SET', 'k', 'v'.repeat(400_000)));
@@ -54,7 +54,7 @@ describe('the query buffer', () => {
     expect(w.figures().slice(0, 2)).toEqual([0, 0]);
   });
 
-  test('is not cut below the word that is on its way', () => {
+  test('does not shrink below the argument being received', () => {
     const w = new Watched();
     w.program.send(`*3\r\n$3\r\nSET\r\n$1\r\nx\r\n$100000\r\n${'y'.repeat(50_000)}`);
     w.bench.run(350);
@@ -66,7 +66,7 @@ describe('the query buffer', () => {
     expect(w.figures().slice(0, 3)).toEqual([3, 114_675, 4]);
   });
 
-  test('of a client that waits keeps the words of its command', () => {
+  test("of a blocked client keeps its command's arguments", () => {
     const w = new Watched();
     w.program.ask(command('BLPOP', 'nokey', '0'));
     expect(w.figures()).toEqual([0, 20_474, 11, 0, 1_024, 0, 22_307]);
@@ -99,7 +99,7 @@ describe('the reply buffer', () => {
     expect(w.figures().slice(4, 6)).toEqual([1_024, 0]);
   });
 
-  test('DEBUG REPLYBUFFER says how', () => {
+  test('is configured by DEBUG REPLYBUFFER', () => {
     const w = new Watched();
     w.program.ask(command('SET', 'k', 'w'.repeat(30_000)));
     w.program.ask(command('GET', 'k'));

@@ -29,7 +29,7 @@ test('a new client has a large reply buffer, an idle one no query buffer', () =>
   expect(figures(server, 0)).toEqual([0, 0, 0, 0, 1_024, 0, 1_800]);
 });
 
-test('who asks is shown with the words of its question', () => {
+test("the calling client's memory includes its command's arguments", () => {
   const server = oneServer();
   server.command('PING');
   server.advance(1_000);
@@ -40,7 +40,7 @@ test('who asks is shown with the words of its question', () => {
   );
 });
 
-test('queued commands, watched keys and subscriptions take their room', () => {
+test('queued commands, watched keys and subscriptions use memory', () => {
   const server = oneServer();
   server.run(0, 'MULTI');
   server.run(0, 'SET', 'foo', 'bar');
@@ -76,7 +76,7 @@ test('RESET keeps CLIENT NO-EVICT', () => {
   expect((server.command('CLIENT', 'INFO') as { text: string }).text).toMatch(/ flags=e /);
 });
 
-test('a command that a pause keeps waiting still takes its room', () => {
+test('a paused command still uses memory', () => {
   const server = oneServer();
   server.commandOf(1, 'CLIENT', 'PAUSE', '5000', 'WRITE');
   server.run(0, 'SET', '{bar}k', 'abcdefgh'.repeat(10));
@@ -84,13 +84,13 @@ test('a command that a pause keeps waiting still takes its room', () => {
   expect(figures(server, 0)).toEqual([0, 20_474, 89, 0, 16_384, 16_384, 37_745]);
 });
 
-test('a pause that overflows 64 bits is none', () => {
+test('a pause that overflows 64 bits has no effect', () => {
   const server = oneServer();
   server.command('CLIENT', 'PAUSE', '9223372036854775807');
   expect(server.command('PING')).toEqual({ simple: 'PONG' });
 });
 
-test('who tracks no keys is told so', () => {
+test('a client without tracking reports that it is off', () => {
   const server = oneServer();
   expect(server.command('CLIENT', 'GETREDIR')).toBe(-1);
   expect(server.command('CLIENT', 'TRACKINGINFO')).toEqual({

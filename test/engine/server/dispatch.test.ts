@@ -22,8 +22,8 @@ function spec(...argv: string[]): CommandSpec {
   return found;
 }
 
-describe('from words to a row', () => {
-  test('[DI1] names in any case; a container gives way to its subcommand', () => {
+describe('command lookup', () => {
+  test('[DI1] names are case-insensitive, and a container resolves to its subcommand', () => {
     strangers(1);
     expect(spec('gEt', 'a').name).toBe('get');
     expect(spec('Cluster', 'nOdEs').name).toBe('cluster|nodes');
@@ -38,7 +38,7 @@ describe('from words to a row', () => {
     });
   });
 
-  test('[DI1] two words that share a place in the memory of lookups do not markActive each other', () => {
+  test('[DI1] two names that share a slot in the lookup cache are not confused', () => {
     strangers(1);
     const names = [...kit.commands.keys()].filter((name) => !name.includes('|'));
     const spellings = names.flatMap((name) => [name, name.toUpperCase()]);
@@ -49,7 +49,7 @@ describe('from words to a row', () => {
     for (let i = 0; i < 512; i++) expect(findCommand([`unknown${i}`])).toHaveProperty('error');
   });
 
-  test('[DI1] the number of words fits exactly, or at least if negative', () => {
+  test('[DI1] arity is exact, or a minimum if negative', () => {
     const row = { arity: 2 } as CommandSpec;
     expect([1, 2, 3].map((words) => arityFits(row, words))).toEqual([false, true, false]);
     const open = { arity: -2 } as CommandSpec;
@@ -71,7 +71,7 @@ describe('from words to a row', () => {
 });
 
 describe('gates', () => {
-  test('[DI2] refusals come in the order of processCommand; a lower one is not asked any more', () => {
+  test('[DI2] checks run in the order of processCommand and stop at the first rejection', () => {
     const order = Object.values(GateOrder);
     expect(order).toEqual([...order].toSorted((a, b) => a - b));
     const places: (keyof typeof GateOrder)[] = [
@@ -101,7 +101,7 @@ describe('gates', () => {
     expect(replica.ask('SET', 'b', '1')).toBe('CLUSTERDOWN The cluster is down');
   });
 
-  test('[DI3] a refused command spoils the transaction it would have joined; a refused EXEC ends it', () => {
+  test('[DI3] a rejected command aborts its transaction, and a rejected EXEC discards it', () => {
     const c = strangers(1, { config: { 'cluster-enabled': 'no' } });
     const a = c.node('A');
     expect(a.ask('MULTI')).toBe('OK');
@@ -138,7 +138,7 @@ describe('propagation', () => {
     ];
   }
 
-  test('[DI4] a unit of one effect goes bare, of several between MULTI and EXEC, of none not at all', () => {
+  test('[DI4] one effect is propagated alone, several between MULTI and EXEC, and none not at all', () => {
     const set = commandBytes(['SET', 'a', '1']);
     expect(stream('SET a 1')).toEqual([String(set), '1']);
     expect(stream('GET a')).toEqual(['0', '0']);
@@ -201,7 +201,7 @@ describe('directives', () => {
   });
 });
 
-test('commands a second are those of the second before, not of a busy one long ago', () => {
+test('ops per second reflect the last second, not an earlier busy one', () => {
   const server = oneServer();
   const { stats } = server.server;
   for (let i = 0; i < 100; i++) server.command('PING');

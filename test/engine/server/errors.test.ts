@@ -17,7 +17,7 @@ test.each([
   [`CLUSTER COUNT-FAILURE-REPORTS x${END}`, 'ERR Unknown node x'],
   [`CLUSTER SETSLOT 1 NODE x${END}`, 'ERR Unknown node x'],
   [`CLUSTER MEET x${END} 1`, 'ERR Invalid node address specified: x:1'],
-])('an error shows a word up to its first zero byte: %j', (line, text) => {
+])('an error shows an argument up to its first zero byte: %j', (line, text) => {
   // Keep END as one argument although it contains spaces.
   const words = line.replace(END, '\0').split(' ');
   const argv = words.map((word) => word.replace('\0', END));
@@ -29,7 +29,7 @@ test.each([
   ).toEqual({ error: text });
 });
 
-test('an unknown PFDEBUG subcommand, too', () => {
+test('an unknown PFDEBUG subcommand is also shown up to its first zero byte', () => {
   const a = strangers(1).node('A');
   a.look('PFADD', 'k', '1');
 

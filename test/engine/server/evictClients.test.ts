@@ -41,7 +41,7 @@ describe('a client is evicted for', () => {
     expect(evicted(small)).toBe('0');
   });
 
-  test('words and queued commands', () => {
+  test('arguments and queued commands', () => {
     const bench = new LiveBench({ config: CONFIG });
     const program = bench.connect();
     const word = 'v'.repeat(750_000);
@@ -77,7 +77,7 @@ describe('a client is evicted for', () => {
   });
 });
 
-test('the largest go first, of equal ones the first, and no more than needed', () => {
+test('the largest clients are evicted first, ties in order, and no more than needed', () => {
   const bench = new LiveBench({ config: { ...CONFIG, 'maxmemory-clients': '0' } });
   const control = keeper(bench);
   const all = [131_072, 1_048_576, 131_072, 1_048_576, 4_000_000].map((bytes) =>

@@ -19,14 +19,14 @@ function noting(count: number, stops = -1): { gates: Gate[]; asked: number[] } {
   return { gates: Array.from({ length: count }, (_, at) => gate(at)), asked };
 }
 
-describe('gates in a row', () => {
-  test('[DI2] all are asked, in order', () => {
+describe('a chain of dispatch checks', () => {
+  test('[DI2] all checks run in order', () => {
     const { gates, asked } = noting(PLACES);
     expect(passGates(gateRow(gates), call, spec)).toBeNull();
     expect(asked).toEqual(gates.map((_, at) => at));
   });
 
-  test('[DI2] none is asked behind one that answers', () => {
+  test('[DI2] no check runs after one that rejects', () => {
     for (let stops = 0; stops < PLACES; stops++) {
       const { gates, asked } = noting(PLACES, stops);
       expect(passGates(gateRow(gates), call, spec)).toBe(HELD);
@@ -34,7 +34,7 @@ describe('gates in a row', () => {
     }
   });
 
-  test('fewer leave the rest of the row open; more are an error', () => {
+  test('fewer checks than positions are allowed, and more are an error', () => {
     const { gates, asked } = noting(3);
     expect(passGates(gateRow(gates), call, spec)).toBeNull();
     expect(asked).toEqual([0, 1, 2]);

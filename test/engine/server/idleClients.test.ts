@@ -7,7 +7,7 @@ const idleOf = (s: Servers, id: number): string | undefined => {
   return new RegExp(`^id=${id} .* idle=(\\d+) `, 'm').exec(text)?.[1];
 };
 
-test('[DI7] a client is idle since its answer, not since its question', () => {
+test("[DI7] a client's idle time counts from its last reply, not its last request", () => {
   const s = alone();
   const waiting = s.dial(0);
   s.post(waiting, 'CLIENT ID', 'BLPOP list 0');

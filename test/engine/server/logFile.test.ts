@@ -15,7 +15,7 @@ test('a power cut takes the last 30 s of the log, which were not on the disk yet
   expect(s.log(0).filter((line) => line === STARTING)).toHaveLength(2);
 });
 
-test('loglevel says what is worth a line', () => {
+test('loglevel filters log lines', () => {
   const s = new Servers({ count: 1 });
   s.ask(0, 'CONFIG SET loglevel warning');
   s.ask(0, 'SAVE');

@@ -29,7 +29,7 @@ function gaps(moments: readonly number[]): number[] {
 }
 
 describe('the timer', () => {
-  test('[TB1] the cron is armed anew when it ends: its period is 100 ms and what it takes', () => {
+  test('[TB1] the cron is rearmed when it ends, so its period is 100 ms plus its run time', () => {
     const c = strangers(1, { machine: 'recorded' });
     const periods = gaps(cronMoments(c, 3_000));
     for (const period of periods) {
@@ -43,7 +43,7 @@ describe('the timer', () => {
     }
   });
 
-  test('[TB2] what runs every so often counts crons, it does not read the clock', () => {
+  test('[TB2] periodic tasks count cron ticks rather than read the clock', () => {
     const c = strangers(1);
     const { server } = c.node('A');
     const hits = (periodMs: number): number[] =>
@@ -74,7 +74,7 @@ describe('the timer', () => {
     expect(due - deadline).toBeLessThan(1_000);
   });
 
-  test('[TB8] a restart is a new life: another run id, and no timer of the old one', () => {
+  test('[TB8] a restart gets a new run ID and none of the old timers', () => {
     const c = strangers(1);
     const former = c.node('A').server.runId;
     for (let i = 0; i < 5; i++) {
@@ -149,7 +149,7 @@ describe('an iteration', () => {
     expect(new Set(moments).size).toBe(3);
   });
 
-  test('[TB6] a replica is written to before the client whose command it hears of', () => {
+  test('[TB6] a write reaches replicas before its reply reaches the client', () => {
     const s = new Servers({ count: 2 });
     s.follow(1, 0);
     s.ask(0, 'PING');
@@ -263,13 +263,13 @@ describe('an idle server', () => {
     return moments;
   }
 
-  test('does what one that is never idle does', () => {
+  test('behaves like one that never idles', () => {
     const idle = eventful();
     nobodyIsIdle();
     expect(eventful()).toEqual(idle);
   });
 
-  test('is called by nobody but the bus, until a client comes', () => {
+  test('is woken only by the bus until a client connects', () => {
     const c = healthyCluster({ masters: 3 });
     c.run(3_000);
     const { server } = c.node('A');
@@ -281,7 +281,7 @@ describe('an idle server', () => {
     expect(idleBits()).toBe(3);
   });
 
-  test('goes on resting while what works once a second has its turn', () => {
+  test('stays idle while its once-a-second tasks run', () => {
     const c = healthyCluster({ masters: 3 });
     c.run(3_000);
     const { metrics, replication } = c.node('A').server;
@@ -292,7 +292,7 @@ describe('an idle server', () => {
     expect(replication.cronLoops).toBe(cronLoops + 3);
   });
 
-  test('is not looked at whole each second while it has no client and no master', () => {
+  test('skips the full once-a-second check while it has no client and no master', () => {
     const c = healthyCluster({ masters: 3, replicasPerMaster: 0 });
     c.run(3_000);
     let looks = 0;
@@ -304,7 +304,7 @@ describe('an idle server', () => {
     expect(looks).toBe(0);
   });
 
-  test('notices within a second that it shall tick more often', () => {
+  test('applies a higher hz within a second', () => {
     const c = healthyCluster({ masters: 3 });
     c.run(3_000);
     const { server } = c.node('A');

@@ -40,7 +40,7 @@ function bytesOnly(word: string): string {
   return word.replace(/[^\0-\xff]/g, '?');
 }
 
-test('commands are read back from their bytes, however these are cut', () => {
+test('commands are parsed correctly however their bytes are split', () => {
   const commands = array(array(string({ unit: 'binary' }), { minLength: 1 }), { minLength: 1 });
   check(
     property(commands, integer({ min: 1, max: 40 }), (drawn, cut) => {
@@ -68,7 +68,7 @@ test('a command knows its size on the wire', () => {
   expect(unparsedBytes(query)).toBe(0);
 });
 
-test('a long word that comes byte by byte is put together once', () => {
+test('a long argument that arrives byte by byte is assembled once', () => {
   const value = 'abcdefghij'.repeat(400);
 
   expect(parseAll([...encode(['set', 'k', value]).split(''), 'PING\r\n'])).toEqual([
@@ -77,7 +77,7 @@ test('a long word that comes byte by byte is put together once', () => {
   ]);
 });
 
-test('the two bytes behind a word are passed over, whatever they are', () => {
+test('the two bytes after an argument are skipped, whatever they are', () => {
   expect(parseAll(['*1\r\n$4\r\nPINGxx*1\r\n$4\r\nPING\r\n'])).toEqual([['PING'], ['PING']]);
 });
 
@@ -93,7 +93,7 @@ test.each([
   ['*0\r\n', []],
   ['*-1\r\n', []],
   ['*-99999999999999999\r\n', []],
-])('%j is a line of words', (bytes, argv) => {
+])('%j is an inline command', (bytes, argv) => {
   expect(parseOne(bytes)).toEqual(argv);
 });
 

@@ -15,7 +15,7 @@ test('a pause of writes lets reads through and answers writes when a cron sees i
   expect(server.taken(1)).toEqual([{ simple: 'OK' }, '1']);
 });
 
-test('a pause of everything postpones everybody, UNPAUSE ends it', () => {
+test('a pause of all commands blocks every client, and UNPAUSE ends it', () => {
   const server = oneServer();
   server.command('CLIENT', 'PAUSE', '100000');
   expect(server.commandOf(1, 'PING')).toBe(undefined);

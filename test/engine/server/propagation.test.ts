@@ -54,7 +54,7 @@ test.each(REWRITES)('after %j, %j', (before, sent, stream) => {
   expect(server.stream).toEqual(expected.map((line) => `[0] ${line}`));
 });
 
-test('what is deleted lazily is told as UNLINK, but for what RESTORE takes away', () => {
+test('lazy deletions are propagated as UNLINK, except those by RESTORE', () => {
   const lazily = ['user-del', 'expire', 'server-del'].map((name) => [
     `lazyfree-lazy-${name}`,
     'yes',
@@ -77,7 +77,7 @@ test('what is deleted lazily is told as UNLINK, but for what RESTORE takes away'
   expect(told('RESTORE', 'k', '1', payload, 'REPLACE', 'ABSTTL')).toBe('[0] DEL k');
 });
 
-test('a transaction of one write goes bare, of several between MULTI and EXEC, of none not at all', () => {
+test('a transaction with one write is propagated alone, with several between MULTI and EXEC, and with none not at all', () => {
   const server = oneServer();
   const transaction = (...lines: string[]): string[] => {
     server.stream.length = 0;

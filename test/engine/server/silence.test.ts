@@ -9,13 +9,13 @@ test('SKIP is about the next command only, and means nothing to a client that is
   expect(changedSilence('off', 'skip')).toBe('off');
 });
 
-test('ON ends what holds now, not what was asked for the next command', () => {
+test('ON ends the current silence, but not a SKIP requested for the next command', () => {
   expect(changedSilence('off', 'on')).toBe('on');
   expect(changedSilence('skip', 'on')).toBe('on');
   expect(changedSilence('off skip armed', 'on')).toBe('armed');
 });
 
-test('what holds together ends one after the other', () => {
+test('combined silences end one at a time', () => {
   const all = changedSilence(changedSilence('skip', 'skip'), 'off');
   expect(all).toBe('off skip armed');
   expect(nextSilence(all)).toBe('off skip');

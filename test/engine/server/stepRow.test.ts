@@ -13,7 +13,7 @@ function noting(count: number): { steps: ServerStep[]; taken: number[] } {
   return { steps, taken };
 }
 
-test('[TB4] every step of a row is taken, in order, however many there are', () => {
+test('[TB4] every step in a chain runs in order, however many there are', () => {
   for (let count = 0; count <= PLACES; count++) {
     const { steps, taken } = noting(count);
     takeSteps(stepRow(steps), {} as World, {} as ServerState);

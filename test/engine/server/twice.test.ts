@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { oneServer } from '../../support/oneServer.ts';
 
-test('a pause that was ended or is over leaves nothing to the next one', () => {
+test('an ended or expired pause does not affect the next one', () => {
   const server = oneServer();
   server.command('CLIENT', 'PAUSE', '100000', 'WRITE');
   server.command('CLIENT', 'UNPAUSE');

@@ -6,7 +6,7 @@ function memoryOf(server: OneServer): string | undefined {
   return /tot-mem=(\d+)/.exec(text)?.[1];
 }
 
-test.each(['a', 'b'])('RENAME a b spoils a transaction that watches %s', (key) => {
+test.each(['a', 'b'])('RENAME a b fails a transaction that watches %s', (key) => {
   const server = oneServer();
   server.command('SET', 'a', '1');
   server.command('WATCH', key);

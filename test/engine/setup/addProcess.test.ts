@@ -60,7 +60,7 @@ describe('a process that joins a running world', () => {
     expect(hashWorld(before)).toBe(hash);
   });
 
-  test('may share a machine, and its fate when the link of that machine is cut', () => {
+  test('may share a machine, and is partitioned together with it', () => {
     const beside = { ...ADD, on: { node: 1 } };
     const run = new WatchedRun().to(5_000).give(beside).to(6_000);
     const meet = ask(6, 'CLUSTER', 'MEET', '10.0.0.1', '7000');
@@ -93,7 +93,7 @@ describe('a process that joins a running world', () => {
     ['badShard', { process: { ...ADD.process, shard: 4 } }],
     ['noMachine', { on: { node: 6 } }],
     ['badConfig', { process: { ...ADD.process, config: { 'repl-timeout': 'soon' } } }],
-  ])('is refused whole, %s', (code, change) => {
+  ])('is rejected without side effects, %s', (code, change) => {
     const { world } = new WatchedRun().to(1_000);
     expect(giveInput(world, { ...ADD, ...change })).toMatchObject({
       error: { code: `input.${code}` },

@@ -31,14 +31,14 @@ test('a Sentinel that joins is found by the others, and its vote counts', () => 
   expect(run.sentinelFailover.votes).toBe(3);
 });
 
-test('one that watches nobody in its configuration knows nobody', () => {
+test('a Sentinel that is configured to monitor nothing discovers nothing', () => {
   const run = guarded().give(addSentinel({})).to(8_000);
 
   expect(run.summary.sentinels.map(({ known }) => known)).toEqual([3, 3, 3]);
   expect(run.summary.nodes[NEWCOMER]).toMatchObject({ name: 'S4', kind: 'sentinel' });
 });
 
-test('a line that Sentinel does not take is refused whole', () => {
+test('an invalid Sentinel directive rejects the whole input', () => {
   const run = guarded();
 
   expect(() => run.give(addSentinel({ 'sentinel monitor a': '10.0.0.1 7000 0' }))).toThrow(
@@ -47,7 +47,7 @@ test('a line that Sentinel does not take is refused whole', () => {
   expect(run.world.processes).toHaveLength(6);
 });
 
-test('one that joins after a failover changes nothing of what is told of it', () => {
+test('a Sentinel that joins after a failover does not change its report', () => {
   const run = guarded().kill(MASTER).to(40_000);
   const before = run.sentinelFailover;
   const { config = {} } = run.world.shared.processes[FIRST] ?? {};

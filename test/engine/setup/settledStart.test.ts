@@ -19,7 +19,7 @@ function info(world: World, node: number, section: string): string {
 describe.each([3, 12])('%i masters with a replica each', (masters) => {
   const options = { masters, replicasPerMaster: 1, settled: true } as const;
 
-  test('are ok, linked and in step before any time has passed, and nothing happens afterwards', () => {
+  test('are ok, connected and in sync from the start, and stay that way', () => {
     const c = cluster(options);
     const atStart = c.sink.events.length;
 
@@ -30,7 +30,7 @@ describe.each([3, 12])('%i masters with a replica each', (masters) => {
     expect(c.sink.events.slice(atStart)).toEqual([]);
   });
 
-  test('tell the same of each other as after a cold start', () => {
+  test('report the same about each other as after a cold start', () => {
     const config = {
       'cluster-announce-hostname': 'redis.example',
       'cluster-replica-no-failover': 'yes',
@@ -52,7 +52,7 @@ describe.each([3, 12])('%i masters with a replica each', (masters) => {
     expect(now).toEqual(then);
   });
 
-  test('replace a master that stops at once with all that it had, and it goes on where it was', () => {
+  test('replace a master that freezes at once without losing data, and it resumes from its offset', () => {
     const c = cluster(options);
     // Slot 0.
     expect(c.node('A').ask('SET', '06S', 'kept')).toBe('OK');
@@ -101,7 +101,7 @@ test.each([
   [100, 15_000],
   [200, 30_000],
 ])(
-  '%i nodes at a time-out of %i ms ping from the first as they will later',
+  '%i nodes with a timeout of %i ms ping at their steady rate from the start',
   (masters, timeoutMs) => {
     const world = settledWorld({ masters, replicas: 0, timeoutMs });
     const pings = (): number =>
@@ -120,7 +120,7 @@ test.each([
   },
 );
 
-test('nodes that are no members start as ever, and without Cluster nothing is settled', () => {
+test('non-members start normally, and nothing starts settled without Cluster', () => {
   const c = cluster({ settled: true, masters: 3, emptyNodes: 1 });
   expect(c.nodes.map((node) => node.isRunning)).toEqual([true, true, true, false]);
   c.run(200);

@@ -106,7 +106,7 @@ test.each(DIALOGUES.map((lines) => [lines.map(([line]) => line).join('; '), line
   },
 );
 
-test('messages to a client that is silent stand among the answers that it is given', () => {
+test('messages to a silenced client appear among the replies that it does get', () => {
   const program = new LiveBench({ cpu: 'free' }).connect();
   const words = ['MULTI', 'CLIENT REPLY OFF', 'PUBLISH y 1', 'CLIENT REPLY ON', 'PUBLISH y 2'];
   for (const line of ['HELLO 3', 'SUBSCRIBE y', ...words]) program.ask(`${line}\r\n`);

@@ -44,7 +44,7 @@ test.each([
   expect(transact(s)).toEqual(expected);
 });
 
-test('SWAPDB that brings a live key spoils the transaction', () => {
+test('a SWAPDB that brings a live key fails the transaction', () => {
   const s = server();
   setStale(s, '0', 'x');
   s.command('WATCH', 'x');

@@ -41,7 +41,7 @@ afterEach(() => {
   consoleStore.setState(consoleStore.getInitialState(), true);
 });
 
-test('a job starts beside the console, and no second one with it', async () => {
+test('a job starts in the background, and only one at a time', async () => {
   expect(await startJob(0, ['redis-cli', '--cluster', 'fix'])).toBe(true);
   runStore.setState({ summary: { ...emptySummary, operators: [JOB] } });
 
@@ -51,7 +51,7 @@ test('a job starts beside the console, and no second one with it', async () => {
   expect(jobOf([{ ...JOB, state: 'ended' }])).toBeUndefined();
 });
 
-test('it is stopped, goes on, is answered and killed at its own console', async () => {
+test('a job is stopped, resumed, answered and killed at its own console', async () => {
   await stopProgram(JOB);
   await continueProgram(JOB);
   await answerProgram(JOB, 'yes');
@@ -65,7 +65,7 @@ test('it is stopped, goes on, is answered and killed at its own console', async 
   ]);
 });
 
-test('one that was typed ends as by Ctrl-C, and the console is free again', async () => {
+test('a typed job ends as with Ctrl-C and frees the console', async () => {
   setUnderWay('program');
   await killProgram({ ...JOB, console: 0 });
 

@@ -22,7 +22,7 @@ test('a command waits until something is answered, also where it was redirected 
   expect(after('reply')).toBe('nothing');
 });
 
-test('who listens goes on until an error comes or the connection ends', () => {
+test('a subscription continues until an error or a disconnect', () => {
   setUnderWay('messages');
   expect(after('reply', 'reply')).toBe('messages');
   expect(after('connection')).toBe('nothing');
@@ -30,7 +30,7 @@ test('who listens goes on until an error comes or the connection ends', () => {
   expect(after('error')).toBe('nothing');
 });
 
-test('an emptied console still waits; that of a new run does not', () => {
+test("a cleared console keeps waiting, but a new run's console does not", () => {
   setUnderWay('answer');
   clearConsole();
   expect(after()).toBe('answer');
@@ -38,7 +38,7 @@ test('an emptied console still waits; that of a new run does not', () => {
   expect(after()).toBe('nothing');
 });
 
-test('a program in the background prints here and leaves what is under way alone', () => {
+test('a background job prints to the console without changing its pending state', () => {
   setUnderWay('answer');
   applyConsoleReply({ console: 1, node: -1, text: 'Moving slot 5\n', kind: 'output' });
   applyConsoleReply({ console: 1, node: -1, text: '', kind: 'ended' });

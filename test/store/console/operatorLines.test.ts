@@ -20,7 +20,7 @@ function slotsAfter(write: (cards: WatchedRun['summary']['nodes']) => readonly s
   return moved;
 }
 
-test('the lines do what they are written for', () => {
+test('the generated commands have their intended effect', () => {
   expect(slotsAfter(([a, b]) => reshardLine(a as never, b as never, 20))).toEqual([-20, 20, 0]);
   const transfers = [
     { first: 5, last: 9, source: 0, target: 2 },

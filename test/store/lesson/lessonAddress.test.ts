@@ -13,7 +13,7 @@ test.each([
 });
 
 test.each(['.', ')', ',', '%20', '%A3%AC', '%', '。', '&fbclid=x', '."', '…'])(
-  'what a sentence left at the end is not part of it: %s',
+  'trailing punctuation is not part of the address: %s',
   (rest) => {
     const lesson = { name: 'takeover', step: 4, seed: null, language: null };
     expect(readLessonAddress(`takeover/5${rest}`)).toEqual(lesson);
@@ -23,7 +23,7 @@ test.each(['.', ')', ',', '%20', '%A3%AC', '%', '。', '&fbclid=x', '."', '…']
 );
 
 test.each(['s2.1d6hdss.hdLNjoIwEA', 's1.a', '', 'Takeover', 'takeover/x'])(
-  '%s is none',
+  '%s is not a lesson address',
   (address) => {
     expect(readLessonAddress(address)).toBeNull();
   },

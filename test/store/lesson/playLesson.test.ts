@@ -108,7 +108,7 @@ function until(isThere: () => boolean): Promise<void> {
   });
 }
 
-test('what a lesson had planned does not happen in the run that it leaves behind', async () => {
+test("a lesson's scripted inputs do not apply after the user leaves it", async () => {
   await open(SCRIPTED, 1);
   expect(inputsOfBranch().map(({ input }) => input.type)).toContain('node.restart');
   leaveLesson();
@@ -124,7 +124,7 @@ test('what a lesson had planned does not happen in the run that it leaves behind
   expect(planned.map(({ input }) => input.type)).not.toContain('node.restart');
 });
 
-test('who opens a later step is told on the way which one is coming', async () => {
+test('opening a later step shows which step is loading', async () => {
   const opened = open('myths', 25);
   expect(lessonStore.getState()).toMatchObject({
     state: null,
@@ -136,7 +136,7 @@ test('who opens a later step is told on the way which one is coming', async () =
   expect(stateOf()).toMatchObject({ lesson: { name: 'myths' }, at: 25 });
 });
 
-test('a lesson stands over its own world, whatever was opened since it was left', async () => {
+test('a lesson returns to its own world, whatever was opened since', async () => {
   await open('takeover');
   const { setup } = runStore.getState();
   leaveLesson();
@@ -158,7 +158,7 @@ test('another run takes the place of a lesson', async () => {
   expect([nowUs(), runStore.getState().setup?.scenario]).toEqual([5 * S, WATCHED.scenario]);
 });
 
-test('who comes back finds the step as it was, with what was said and done', async () => {
+test('returning to a lesson restores the step with its answers and actions', async () => {
   await open('takeover');
   await chooseOption(1);
   await goOn();
@@ -188,7 +188,7 @@ test('"what if two die?" is answered by the run alone, and the lesson waits at i
   );
 });
 
-test('what the button would do can be done by a key: the lesson goes on', async () => {
+test("a shortcut that performs the button's action advances the lesson", async () => {
   await open(SCRIPTED);
   await giveInput({ type: 'node.kill', node: A });
   await until(() => stateOf()?.phase === 'moving');
@@ -198,7 +198,7 @@ test('what the button would do can be done by a key: the lesson goes on', async 
   expect(inputs.map(({ input }) => input.type)).toEqual(['node.kill', 'node.restart']);
 });
 
-test('hands are up until the deed, and may still become an answer', async () => {
+test('a show of hands lasts until the action, and can still become an answer', async () => {
   setPresenting(true);
   await open('takeover');
   await goOn();
@@ -207,7 +207,7 @@ test('hands are up until the deed, and may still become an answer', async () => 
   expect(stateOf()?.bets).toEqual({ 0: 2 });
 });
 
-test('where nothing but a question stands, hands rise before anything happens', async () => {
+test('a step with only a question starts a show of hands before anything happens', async () => {
   const [{ says } = { says: { en: '', zh: '' } }, ...steps] = SCRIPTED.steps;
   const bet = { asks: says, options: [{ says, isTrue: { event: 'node.pfail' } as const }] };
   const lesson = { ...SCRIPTED, script: ['8.5 kill A'], steps: [{ says, bet }, ...steps] };
@@ -246,7 +246,7 @@ test('a lesson goes on after a request that could not even be sent', async () =>
   expect(stateOf()?.at).toBe(3);
 });
 
-test('a lesson that somebody brought is refused for a setting that Redis does not know', async () => {
+test("a user's lesson is rejected for a setting that Redis does not know", async () => {
   const config = { 'cluster-node-timeuot': '2000' };
   const lesson = { ...TAKEOVER, world: { config } };
   expect(await openWritten(JSON.stringify(lesson))).toBe(false);
@@ -257,7 +257,7 @@ test('a lesson that somebody brought is refused for a setting that Redis does no
   expect(lessonStore.getState().isBrought).toBe(true);
 });
 
-test('it is known for how long a lesson works on an order, and takes no other', async () => {
+test('a lesson reports while it is busy with a request, and accepts no other', async () => {
   const isWorking = (): boolean => workingStore.getState().isWorking;
   await playLesson(SCRIPTED);
   await expect.poll(isWorking).toBe(false);

@@ -60,7 +60,7 @@ test('text is a message, bytes are a frame; a returned frame goes nowhere', () =
   expect(socket.sent).toEqual([]);
 });
 
-test('a lost connection is the death of the host, a connection let go is not', () => {
+test('a lost connection counts as a host failure, but a deliberate close does not', () => {
   const socket = new Socket();
   const port = new SocketPort(socket);
   const deaths: unknown[] = [];

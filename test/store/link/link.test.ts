@@ -41,7 +41,7 @@ test('an opened run is in motion, with its first master selected', () => {
   expect(host.asked.map((one) => one.name)).toContain('transport.play');
 });
 
-test('who says otherwise while a run is being opened is not overruled', async () => {
+test("a user's request while a run is opening is not overridden", async () => {
   host.asked.length = 0;
   const opened = openRun(DEFAULT_SETUP);
   void runUntilNext('write.lost');
@@ -98,7 +98,7 @@ test('that a link is damaged is said until another run is open', async () => {
   expect(runStore.getState().linkError).toBeNull();
 });
 
-test('whoever is selected falls by one request', async () => {
+test('all selected nodes are killed by one request', async () => {
   selectGroup([1, 4]);
   await runFault('kill');
   expect(host.asked.at(-1)).toEqual({
@@ -113,7 +113,7 @@ test('before the first frame has come the selected node can be killed', async ()
   expect(host.asked.at(-1)).toMatchObject({ payload: { type: 'node.kill', node: 0 } });
 });
 
-test('while nothing is selected a key does what the button says that shows it', async () => {
+test('without a selection, a shortcut acts like the button that displays it', async () => {
   selectNode(null);
   offerOn(3, 'K');
   expect(planFault('pause')).toEqual({ canAct: false, whyNot: 'nothingSelected' });

@@ -84,7 +84,7 @@ test('every alternative is the baseline with its own changes, also while another
   ]);
 });
 
-test('what was tried before more was done to the run answers nothing that is asked afterwards', async () => {
+test('what-if results from before a new input are not reused afterwards', async () => {
   const host = new FakeHost();
   const ready = connectHost(host);
   host.start();
@@ -128,7 +128,7 @@ test('clients that were changed on the way are changed in the alternatives, too'
   ]);
 });
 
-test('what clients no longer do is taken from those that were changed on the way, too', async () => {
+test('workload options that were turned off are also removed from mid-run workload changes', async () => {
   const host = new FakeHost();
   const ready = connectHost(host);
   host.start();
@@ -154,7 +154,7 @@ test('what clients no longer do is taken from those that were changed on the way
   ]);
 });
 
-test('Sentinels can be told otherwise, and clients to ask them', async () => {
+test('an alternative can reconfigure the Sentinels and make clients use them', async () => {
   const host = new FakeHost();
   const ready = connectHost(host);
   host.start();

@@ -14,7 +14,7 @@ function facts(state: number, master: number) {
 const { up, killed } = ProcessState;
 const cluster = { isCluster: true, sentinels: [] };
 
-test('a replica of a Cluster takes over, by force when nobody is there to hand over', () => {
+test('a Cluster replica takes over, by force if its master is unavailable', () => {
   const replica = facts(up, 0);
 
   expect(handOverOf(1, [facts(up, -1), replica], cluster)).toEqual({

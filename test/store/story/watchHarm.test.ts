@@ -63,7 +63,7 @@ function tell(known: Partial<Diagnosis>): void {
   } as MessageEvent<ToPage>);
 }
 
-test('clients that suffer are looked after when what was done has shown its effect, and again later', () => {
+test('client impact is diagnosed once an input has taken effect, and again later', () => {
   open([KILLED]);
   passTo(11);
   expect(asked).toEqual([]);
@@ -77,7 +77,7 @@ test('clients that suffer are looked after when what was done has shown its effe
   expect(asked).toEqual([13_000_000, 23_000_000]);
 });
 
-test('nobody is asked while all is well, in a lesson, in the past of a live world, or before a script is through', () => {
+test("no diagnosis runs while healthy, in a lesson, in a live world's past or before a script ends", () => {
   open([KILLED]);
   passTo(13, { ...SUFFERING, errorsPerSecond: 1 });
   lessonStore.setState({ isComing: true });
@@ -90,7 +90,7 @@ test('nobody is asked while all is well, in a lesson, in the past of a live worl
   expect(asked).toEqual([]);
 });
 
-test('a moment without an answer is no harm', () => {
+test('a brief gap in replies is not a symptom', () => {
   open([KILLED]);
   passTo(12);
   passTo(12.2, { ...SUFFERING, errorsPerSecond: 0 });
@@ -99,7 +99,7 @@ test('a moment without an answer is no harm', () => {
   expect(asked).toEqual([]);
 });
 
-test('what is found out holds until more is done, and what was known stands until the next is known whole', () => {
+test('a diagnosis holds until the next input, and stays visible until the next one is complete', () => {
   open([KILLED]);
   passTo(12);
   passTo(13);
@@ -120,7 +120,7 @@ test('what is found out holds until more is done, and what was known stands unti
   expect(runStore.getState().diagnosis).toBeNull();
 });
 
-test('before the moment that it speaks of, a diagnosis is not known', () => {
+test('a diagnosis is hidden before the time that it describes', () => {
   open([KILLED]);
   passTo(19);
   passTo(20);

@@ -43,14 +43,14 @@ function breakAt(atUs: number): void {
   applyTrace([fault], true, 0);
 }
 
-test('a failover is slowed down also if the fault came before whoever watches for it', () => {
+test('a failover is slowed down even if the fault preceded the listener', () => {
   breakAt(5_800_000);
   stop = watchForFailovers();
 
   expect(asked).toEqual(['run.ahead']);
 });
 
-test('what was broken long before is passed over, and what follows is not', () => {
+test('an old fault is ignored, but a later one is not', () => {
   breakAt(2_000_000);
   stop = watchForFailovers();
   expect(asked).toEqual([]);

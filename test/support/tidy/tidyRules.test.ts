@@ -50,11 +50,11 @@ describe('the import table', () => {
   });
 });
 
-describe('circles', () => {
+describe('import cycles', () => {
   const files = (code: Readonly<Record<string, string>>): string[] =>
     circlesIn(Object.entries(code).map(([path, text]) => parseSource(path, text)));
 
-  test('files that stand above one another are none', () => {
+  test('layered files form no cycle', () => {
     const code = {
       'src/a.ts': `import { b } from './b.ts'; import { c } from './c.ts';`,
       'src/b.ts': `import { c } from './c.ts'; import { x } from 'x';`,
@@ -63,7 +63,7 @@ describe('circles', () => {
     expect(files(code)).toEqual([]);
   });
 
-  test('a circle is named, also one of types, with none of the files that only lead to it', () => {
+  test('a cycle is reported, even through types, without the files that only lead to it', () => {
     const code = {
       'src/a.ts': `import { b } from './b.ts';`,
       'src/b.ts': `import type { C } from './sub/c.ts';`,

@@ -17,7 +17,7 @@ const pictureOf = (name: string) => PICTURES.find((one) => one.name === name)?.m
 // One scenario of each kind. If this fails, run: node scripts/runNode.mjs tools/build/pictures.ts
 // src/scenarios/pictures.jsonl
 test.each(['minority', 'severalKeys', 'powerAndFsync', 'shortFreeze'])(
-  'the kept picture of %s is what its run gives today',
+  'the saved thumbnail of %s matches its current run',
   (name) => {
     const run = picturedRuns().find((one) => one.name === name);
 
@@ -27,7 +27,7 @@ test.each(['minority', 'severalKeys', 'powerAndFsync', 'shortFreeze'])(
   },
 );
 
-test('a master that is cut off: there are two masters for a while, and writes are lost when the cut heals', () => {
+test('a partitioned master causes temporary split brain, and writes are lost when the partition heals', () => {
   const { lanes = [], losses = [], disturbed = [] } = pictureOf('minority') ?? {};
   const [old, young] = lanes.map(({ spans }) => spans.find((span) => span[2] === 'master'));
 
@@ -37,7 +37,7 @@ test('a master that is cut off: there are two masters for a while, and writes ar
   expect(losses[0]).toBeGreaterThanOrEqual(disturbed[0]?.[1] ?? Infinity);
 });
 
-test('clients that wait out a TILT are not taken for failing for ever', () => {
+test('clients that wait out a TILT are not shown as failing forever', () => {
   expect(pictureOf('noMajority')?.outcome.isFailing).toBe(true);
   expect(pictureOf('clockJump')?.outcome).toMatchObject({ isFailing: false, promotions: 1 });
 });
@@ -47,7 +47,7 @@ describe('the build', () => {
     '{"name":"a","key":"1","x":1}\r\n{"name":"b","key":"2"}\r\n{"name":"gone","key":"3"}\r\n';
   const draw = async (names: readonly string[]) => `drawn ${names.join()}`;
 
-  test('plays nothing while all pictures are kept', async () => {
+  test('runs nothing when all thumbnails are up to date', async () => {
     expect(await completePictures(kept, [{ name: 'a', key: '1' }], draw)).toBe(
       '{"name":"a","key":"1","x":1}\n',
     );

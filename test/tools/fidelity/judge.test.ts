@@ -5,7 +5,7 @@ const around = (middle: number, n: number): number[] =>
   Array.from({ length: n }, (_, i) => middle + (i - (n - 1) / 2) * 2);
 
 describe('a phase', () => {
-  test('is held by 5 % of its length', () => {
+  test('has a tolerance of 5 % of its length', () => {
     expect(judgePhase('promoted', 'log', around(2_000, 20), around(2_090, 200)).agreement).toBe(
       'agrees',
     );
@@ -27,21 +27,21 @@ describe('a phase', () => {
 describe('a rate', () => {
   const windows = [1.7, 1.75, 1.8, 1.85, 1.9];
 
-  test('is held by 5 %', () => {
+  test('has a tolerance of 5 %', () => {
     expect(judgeRate('pings', [1.88], windows, true).agreement).toBe('agrees');
     expect(judgeRate('pings', [2.2], windows, true)).toMatchObject({
       agreement: 'differs',
     });
   });
 
-  test('of one window is uncertain where windows differ by more; of many it is not', () => {
+  test('from one window is uncertain if windows vary more than that, but from many it is not', () => {
     const one = judgeRate('pings', [1.95], windows, true);
     expect(one).toMatchObject({ agreement: 'uncertain' });
     const many = judgeRate('pings', Array<number>(8).fill(1.95), windows, true);
     expect(many).toMatchObject({ agreement: 'differs' });
   });
 
-  test('that tells of the recording machine is not judged', () => {
+  test('that depends on the recording machine is not checked', () => {
     expect(judgeRate('pings', [9], windows, false)).toMatchObject({
       agreement: 'notJudged',
     });

@@ -49,9 +49,13 @@ const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
   [7_300_032, 'a master announced a wrong address, and all nodes were reported as up'],
 ];
 
-test.each(SEEDS_TOLD_WRONGLY)('nor where one was: seed %i, %s', { timeout: 60_000 }, (seed) => {
-  expect(checkWords(seed, { diagnoses: false }).wrong).toEqual([]);
-});
+test.each(SEEDS_TOLD_WRONGLY)(
+  'no sentence is false in a regression run: seed %i, %s',
+  { timeout: 60_000 },
+  (seed) => {
+    expect(checkWords(seed, { diagnoses: false }).wrong).toEqual([]);
+  },
+);
 
 /** Checks a status line shown half a second after A is killed, before A/1 is promoted. */
 function judged(story: Partial<Story>): string | null | undefined {
@@ -86,6 +90,6 @@ test.each<[string, Partial<Story>, string | null]>([
     { code: 'deadUnnoticed', failover: ofA, isNobodyServing: true },
     '10923 slots are served',
   ],
-])('a claim is tried: %s', (_, story, why) => {
+])('a claim is checked: %s', (_, story, why) => {
   expect(judged(story)).toBe(why);
 });

@@ -31,20 +31,20 @@ function waiting(wait: Partial<FailoverWait>): Partial<ClusterFailover> {
 }
 
 describe('the sentence of a failover', () => {
-  test('tells why it happened', () => {
+  test('explains why it happened', () => {
     expect(tell({})).toBe(
       'B was killed. 2 of 3 masters agreed on FAIL after 2.33 s. B/1 (rank #0) waited 1044 ms and won 2 votes (2 needed). Writes resumed after 3.39 s.',
     );
   });
 
-  test('behind a cut the old master may go on: what is timed is the first write of the new one', () => {
+  test("times the new master's first write when the old one may keep serving behind a partition", () => {
     const told = tell({ faultKind: 'fault.cut' });
     expect(told).toMatch(
       /^B was partitioned\. .* It accepted its first write 3\.39 s after the partition began\.$/,
     );
   });
 
-  test('speaks of writes only where somebody writes', () => {
+  test('mentions writes only if clients write', () => {
     expect(tell({ writeOkAtUs: -1 })).toMatch(/\(2 needed\)\. No write has succeeded yet\.$/);
     expect(tell({ writeOkAtUs: -1 }, 'en', false)).toMatch(/\(2 needed\)\.$/);
   });
@@ -86,13 +86,13 @@ describe('the sentence of a failover', () => {
     expect(tell(waiting(wait))).toMatch(pattern);
   });
 
-  test('knows no candidate yet, and a master that came back', () => {
+  test('handles an unknown candidate and a master that returned', () => {
     expect(tell(waiting({ kind: 'votes', candidate: -1 }))).toMatch(/^a replica asked/);
     expect(tell({ outcome: 'returned', waitingFor: null })).toMatch(/came back/);
     expect(tell({ outcome: 'noFailover', waitingFor: null })).toMatch(/No replica was promoted/);
   });
 
-  test.each(['en', 'zh-CN'])('leaves no parameter open in %s', (language) => {
+  test.each(['en', 'zh-CN'])('leaves no placeholder unfilled in %s', (language) => {
     const kinds = [
       'pfail',
       'agreement',

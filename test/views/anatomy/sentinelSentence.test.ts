@@ -29,7 +29,7 @@ function waiting(wait: Partial<SentinelWait>): Partial<SentinelFailover> {
 }
 
 describe('the sentence of a failover by Sentinels', () => {
-  test('tells why it happened', () => {
+  test('explains why it happened', () => {
     expect(tell({})).toBe(
       'A was killed. After 5.16 s, 2 Sentinels agreed that it was down (2 needed). S1 won 3 votes (2 needed) and promoted A/1. Writes resumed after 6.28 s.',
     );
@@ -38,7 +38,7 @@ describe('the sentence of a failover by Sentinels', () => {
     );
   });
 
-  test('says how the other replicas get on until all are done', () => {
+  test("reports the other replicas' progress until all are done", () => {
     expect(tell({ reconfiguredAtUs: -1, following: 0 })).toMatch(/1 at a time.*so far: 0\.$/);
   });
 
@@ -54,14 +54,14 @@ describe('the sentence of a failover by Sentinels', () => {
     expect(told).toContain('A/2: it is down too.');
   });
 
-  test('an order that nobody has to agree to says what it can lose', () => {
+  test('states what a forced failover can lose', () => {
     const told = tell(waiting({ kind: 'blocked', block: 'tooFewVote', have: 1, missing: 4 }));
 
     expect(told).toContain('Restart S2. Alternatively, run SENTINEL FAILOVER mymaster on S1');
     expect(told).toContain('any writes that it accepts after that are lost');
   });
 
-  test.each(['en', 'zh-CN'])('leaves no parameter open in %s', (language) => {
+  test.each(['en', 'zh-CN'])('leaves no placeholder unfilled in %s', (language) => {
     const kinds = ['sdown', 'odown', 'votes', 'choice', 'promotion'] as const;
     const told = [
       ...kinds.map((kind) =>

@@ -16,7 +16,7 @@ function rowsAt(seconds: number, waiting: number): readonly string[] {
   return rows.map(({ name, figure, note }) => `${name} | ${figure} | ${note}`);
 }
 
-test('a phase is a count until all are through it, then the time from the quickest to the slowest', () => {
+test('a phase shows a count until all shards finish it, then the range from fastest to slowest', () => {
   expect(rowsAt(15.5, 10)).toEqual([
     'Detection | 10 of 11 | 15–22.5 s',
     'Agreement | 0 of 11 | 16 of 30 masters',
@@ -30,7 +30,7 @@ test('a phase is a count until all are through it, then the time from the quicke
   expect(rowsAt(40, 0).at(-1)).toBe('Promotion | 10 of 11 | last one after 17.0 s');
 });
 
-test('those who stay are named, a sentence for each reason', () => {
+test('masters that are not replaced are named, with one sentence per reason', () => {
   const { made } = new TracedCrowd();
   const names = ['A', 'A/1', 'B', 'E', 'H', 'K', 'N'];
   made.cut(made.site(3).filter((node) => made.read(node, 'slots') === 0));
@@ -44,7 +44,7 @@ test('those who stay are named, a sentence for each reason', () => {
   expect(told[1]?.why).toContain('heal the partition');
 });
 
-test('replicas that split the votes stand again four node-timeouts after they asked', () => {
+test('replicas that split the vote retry four node timeouts after their request', () => {
   const asked = (seconds: number, outcome = 'running') =>
     ({
       by: 'cluster',

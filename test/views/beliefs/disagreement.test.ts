@@ -59,14 +59,14 @@ function siteLost(knows: (observer: number, subject: number) => boolean): Disagr
   });
 }
 
-test('nodes that believe alike are one camp, and an exception keeps its name', () => {
+test('nodes with the same view form one group, and an exception keeps its name', () => {
   expect(sentences(siteLost(() => true))).toEqual([
     [79, 'Site 3 is FAIL', 'B is FAIL'],
     [40, 'the rest is PFAIL'],
   ]);
 });
 
-test('while opinions form, the sides are the camps, and areas are as large as their pairs', () => {
+test('while views converge the partition sides are the groups, sized by their number of pairs', () => {
   const now = siteLost((observer, subject) => (observer + subject) % 7 < 3);
   const pairs = now.camps[0]?.counts.fail.reduce((sum, count) => sum + count, -79) ?? 0;
   const { areas } = layoutAreas(now.bands, now.camps, { width: NODES, height: NODES - 1 });
@@ -83,7 +83,7 @@ test('while opinions form, the sides are the camps, and areas are as large as th
   expect(areas.filter(({ isLine }) => isLine)).toMatchObject([{ width: 2, height: 79 }]);
 });
 
-test('one suspicion among all pairs is seen, and a link that is down is none', () => {
+test('a single PFAIL among all pairs is shown, and a disconnected link does not count as one', () => {
   const now = believing(new MadeCrowd({ masters: 60 }), -1, (observer, subject) => {
     if (subject !== 0) return TRUSTED;
     return observer === 7 ? Belief.pfail : observer === 8 ? Belief.fine : TRUSTED;

@@ -24,7 +24,7 @@ function drawWith(state: number): DrawingLog {
   return log;
 }
 
-test('who does not run has a struck ring beside its name; the cross says FAIL and nothing else', () => {
+test('a stopped node has a crossed-out ring beside its name, and the cross means only FAIL', () => {
   const [running, killed] = [drawWith(ProcessState.up), drawWith(ProcessState.killed)];
   const words = killed.of('fillText').map((line) => line.split(' ')[1]);
 

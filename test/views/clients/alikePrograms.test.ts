@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ProgramGroup } from '../../../src/protocol/Programs.ts';
 import { alikePrograms } from '../../../src/views/clients/alikePrograms.ts';
 
-test('programs that fare alike at many nodes are one row, and any other fate keeps its own', () => {
+test('clients in the same state at many nodes share a row, and other states have their own', () => {
   const fates = ['replaced ', 'blocked BLPOP', 'replaced ', 'blocked WAIT', 'replaced '];
   const groups = fates.map((fate, node) => {
     const [state, about] = fate.split(' ');

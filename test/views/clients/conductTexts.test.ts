@@ -30,14 +30,14 @@ test.each([null, ...CLIENT_LIBRARIES])('%s: another text where Sentinels are ask
   expect([...alone, ...watched].filter((text) => text.startsWith('no '))).toEqual([]);
 });
 
-test('who never asks is said to, whatever the library', () => {
+test('a fixed-address client is described as such, whatever the library', () => {
   const [whose, what] = conductTexts(t, clients({ library: 'ioredis', hasFixedAddress: true }));
 
   expect(whose).toContain('ioredis');
   expect(what).toBe(english.fixed);
 });
 
-test('the way to the master names both ends', () => {
+test('the discovery text names the Sentinel and the master', () => {
   const nodes = ['A', 'A/1', 'S1'].map((name) => ({ name }) as NodeCard);
   const textOf = (wanted: Partial<ClientsSummary>): string | null =>
     pathText(t, { nodes, clients: clients(wanted) });
@@ -50,7 +50,7 @@ test('the way to the master names both ends', () => {
   );
 });
 
-test('of several masters, those with the same teller are told together, those sought by name', () => {
+test('masters reported by the same Sentinel are grouped, and those being looked up are named', () => {
   const nodes = ['A', 'B', 'S1', 'C'].map((name) => ({ name }) as NodeCard);
   const masters = [
     { ...PATH, node: 0 },

@@ -9,7 +9,7 @@ const { workload } = DEFAULT_SETUP;
 const { processes } = expandSetup(DEFAULT_SETUP);
 const BY_CLIENTS = [{ workload: { waitMs: 500 } }, { workload: { timeoutMs: 500 } }];
 
-test('writes of a master that did not know of its successor: it can be made to stop sooner', () => {
+test('for writes to a stale master, the remedies make it stop sooner', () => {
   const config = { 'cluster-enabled': 'yes', 'cluster-node-timeout': '5000' };
 
   expect(remediesFor(['minorityMaster'], { config, workload, processes })).toEqual([
@@ -19,7 +19,7 @@ test('writes of a master that did not know of its successor: it can be made to s
   ]);
 });
 
-test('what is set already, or close to noise, is not offered', () => {
+test('a setting that is already applied or barely helps is not suggested', () => {
   const config = { 'cluster-node-timeout': '1000', 'min-replicas-to-write': '1' };
   const careful = { ...workload, waitMs: 100, timeoutMs: 300 };
 
@@ -29,7 +29,7 @@ test('what is set already, or close to noise, is not offered', () => {
   );
 });
 
-test('where Sentinels decide it is theirs to be changed, and clients can ask them', () => {
+test('with Sentinels the remedies change their settings and make clients use them', () => {
   const sentinels = { count: 3, quorum: 1, downAfterMs: 5_000 };
   const topology = { ...WATCHED.topology, replicasPerMaster: 3, sentinels };
   const fixed = { ...workload, fixedAddress: true } as const;
@@ -52,7 +52,7 @@ test('without a cluster no timeout of its nodes is offered', () => {
   ]);
 });
 
-test('a master that kept a replica beside it needs another one’s word, and WAIT 1 tells nothing', () => {
+test("a master partitioned with one replica needs a second replica's ACK, so WAIT 1 does not help", () => {
   const topology = { ...WATCHED.topology, replicasPerMaster: 2 };
   const setup = expandSetup({ ...WATCHED, topology });
   const [A, A1, A2, S1, S2, S3] = [0, 1, 2, 3, 4, 5];
@@ -69,7 +69,7 @@ test('a master that kept a replica beside it needs another one’s word, and WAI
   expect(offered.some((change) => change.workload?.waitMs !== undefined)).toBe(false);
 });
 
-test('what had not come to the disk is kept by fsync, and by nothing else', () => {
+test('only fsync is suggested for writes that had not reached the disk', () => {
   const config = { appendonly: 'yes' };
   const always = { appendfsync: 'always' };
 

@@ -26,15 +26,15 @@ function replace(made: MadeCrowd, site: number, count: number): MadeCrowd {
   return made;
 }
 
-test('a whole crowd, and one with a single node down, are told as ever', () => {
+test('a healthy large cluster, or one with a single node down, gets the normal status line', () => {
   expect([told(cluster()), told(cluster().kill(0))]).toEqual([null, null]);
 });
 
-test('a dead master and another’s dead replica are not told as of one shard', () => {
+test('a failed master and another master’s failed replica are not described as one shard', () => {
   expect(told(cluster().kill(0, 61))).toContain('2 nodes are down; one master is affected');
 });
 
-test('a site that is cut off is told by counts, and healing is offered when all is decided', () => {
+test('a partitioned site is described by counts, and healing is suggested once all elections end', () => {
   const made = cluster();
   made.cut(made.site(3));
   expect(told(made)).toBe(
@@ -45,7 +45,7 @@ test('a site that is cut off is told by counts, and healing is offered when all 
   );
 });
 
-test('a master whom nobody can replace is named, and the button is for it', () => {
+test('a master that cannot fail over is named, and the button targets it', () => {
   const made = cluster();
   replace(made.cut(made.site(3)).kill(1), 3, 8);
   const story = tellCrowd(made.crowd, made.standing, made.fields);
@@ -58,7 +58,7 @@ test('a master whom nobody can replace is named, and the button is for it', () =
   );
 });
 
-test('without a majority it says how many are missing, and that nobody serves', () => {
+test('without a majority it reports how many masters are missing and that the cluster is down', () => {
   const made = cluster();
   made.kill(...made.site(2), ...made.site(3));
   for (const node of made.site(1)) made.set(node, { clusterOk: 0 });
@@ -77,7 +77,7 @@ test('a site without power is brought back as a whole, without others that were 
   );
 });
 
-test('nodes of no one site are counted, and at most two are named', () => {
+test('nodes from several sites are counted, and at most two are named', () => {
   expect(told(cluster(0).kill(60, 61, 62))).toBe(
     '3 nodes are down; no masters are affected. No manual action is needed so far. [Restart 3 nodes]',
   );

@@ -31,7 +31,7 @@ test('the axis is as long as the oldest end needs, and a minute at most', () => 
   expect([0, 98.5, 100].map((at) => placeOf(at * SECOND, 100 * SECOND, 3))).toEqual([0, 0.5, 1]);
 });
 
-test('whoever lacks least should go on; the master if nobody has more', () => {
+test('the best survivor lacks the fewest writes, and the master wins ties', () => {
   expect(bestSurvivor([master, replica])).toBe(replica);
   expect(bestSurvivor([master, { ...replica, afterPowerCut: 30 }])).toBe(master);
   expect(bestSurvivor([])).toBeUndefined();

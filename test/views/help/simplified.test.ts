@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { commandHelp } from '../../../src/engine/index.ts';
 import { english } from '../../../src/views/help/english.ts';
 
-test('the help calls missing what is missing', () => {
+test('features that the help lists as missing are really missing', () => {
   const names = new Set(commandHelp().map(({ name }) => name.toLowerCase()));
 
   const missing = /([^.]+) are not simulated/.exec(english.simplifiedText)?.[1];

@@ -12,7 +12,7 @@ const LINES = nodeLines(
   new Map(Object.entries({ a1: 'A', a2: 'A/1', b1: 'AB', d1: 'D' })),
 );
 
-test('the own line comes first, then the gravest; a host that is called fail is none', () => {
+test("the node's own line comes first, then the most severe, and a host named fail is not a failure", () => {
   expect(LINES.map(({ name, kind }) => `${name} ${kind}`)).toEqual([
     'D myself',
     ' fail',
@@ -22,7 +22,7 @@ test('the own line comes first, then the gravest; a host that is called fail is 
   ]);
 });
 
-test('a name finds its shard, anything else the lines that hold it', () => {
+test('a node name matches its shard, and other text matches the lines that contain it', () => {
   const find = (typed: string) => findLines(LINES, typed).map(({ name }) => name);
 
   expect(find('a')).toEqual(['A/1', 'A']);

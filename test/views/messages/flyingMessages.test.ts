@@ -15,13 +15,13 @@ function flying(progress: readonly number[], next = -1) {
   return readFlying({ header, packets });
 }
 
-test('what has come furthest stands first', () => {
+test('the message that has travelled furthest is listed first', () => {
   const { messages, hasNext } = flying([0.25, 0.75, 0.5]);
   expect(messages.map((one) => one.to)).toEqual([2, 3, 1]);
   expect(hasNext).toBe(false);
 });
 
-test('what a step by message leads to stands before all others', () => {
+test('the next message to arrive is listed before all others', () => {
   const { messages, hasNext } = flying([0.25, 0.75, 0.5], 0);
   expect(messages.map((one) => one.to)).toEqual([1, 2, 3]);
   expect(hasNext).toBe(true);

@@ -15,7 +15,7 @@ function ends(events: readonly TraceEvent[]) {
   });
 }
 
-test('a failover is told by its messages: the report, FAIL, the requests, the votes', () => {
+test('a failover lists its messages: the report, FAIL, the vote requests and the votes', () => {
   expect(ends(recordedFailover())).toEqual([
     [A, C, 'report'],
     ...[A, A1, B1, C1].map((node) => [C, node, 'fail']),
@@ -26,7 +26,7 @@ test('a failover is told by its messages: the report, FAIL, the requests, the vo
   ]);
 });
 
-test('a replica asks, its master answers; a redirected client has no number', () => {
+test("a replica's request and its master's reply are listed, and a redirected client has no index", () => {
   const trace = new TraceWriter();
   trace.add(1, 'repl.psyncSent', B1, { master: B, replid: '?', offset: -1 });
   trace.add(2, 'repl.fullresync', B1, { master: B, offset: 14, reason: 'noHistory' });
@@ -38,7 +38,7 @@ test('a replica asks, its master answers; a redirected client has no number', ()
   ]);
 });
 
-test('a message without a known sender or receiver is not told', () => {
+test('a message without a known sender or receiver is omitted', () => {
   const trace = new TraceWriter();
   trace.add(1, 'repl.psyncSent', B1, { master: -1, replid: '?', offset: -1 });
   trace.add(2, 'node.fail', A, { subject: B, via: 'quorum', reports: 2, needed: 2 });

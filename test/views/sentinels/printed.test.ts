@@ -29,11 +29,11 @@ test('events read as redis-cli prints them', () => {
   expect([...SUBSCRIBED, ...lines].join('\n')).toBe(CAPTURED);
 });
 
-test('quotes and backslashes in a message are told from its ends', () => {
+test('quotes and backslashes in a message are escaped', () => {
   const facts = { event: '+set', text: String.raw`notification-script "a\b"` };
   expect(printEvent({ facts }).after).toBe('\n4) "notification-script \\"a\\\\b\\""');
 });
 
-test('each event says what it means', () => {
+test('each event has an explanation', () => {
   for (const name of Object.keys(SENTINEL_EVENTS)) expect(EVENT_WORDS).toHaveProperty([name]);
 });

@@ -29,7 +29,7 @@ test.each([...SCENARIOS, WATCHED_COUNTS])('$scenario survives the form', (setup)
   expect(setupOf(formOf(setup))).toEqual({ ...setup, scenario: 'custom' });
 });
 
-test('whose conduct clients show survives the form', () => {
+test('the client library settings survive the form', () => {
   const conduct = {
     library: 'node-redis',
     timeoutMs: 700,
@@ -86,7 +86,7 @@ test('latencies are typed in ms and counted in µs, losses in % and counted in p
   });
 });
 
-test('deeds can be repeated among the same nodes only', () => {
+test('inputs can be replayed only with the same nodes', () => {
   const form = formOf(DEFAULT_SETUP);
   const faster = { ...form, config: { ...form.config, 'cluster-node-timeout': '1000' } };
   const larger = { ...form, numbers: { ...form.numbers, replicas: '2' } };
@@ -104,7 +104,7 @@ test('a form that changes nothing but the workload can keep the cluster', () => 
   expect(isOnlyWorkloadChanged(larger, DEFAULT_SETUP)).toBe(false);
 });
 
-test('what a cluster cannot do is said before it is started', () => {
+test("a cluster's limitations are shown before it starts", () => {
   const form = formOf(DEFAULT_SETUP);
   const two = { ...form, numbers: { ...form.numbers, masters: '2', replicas: '0' } };
   expect(warningsOf(form)).toEqual([]);
@@ -152,7 +152,7 @@ test.each([
   expect(withSettings(form, { 'cluster-enabled': said }).mode).toBe(wanted);
 });
 
-test('who chooses another mode gets what is usual there, and nothing of a cluster', () => {
+test('choosing another mode applies its defaults and drops the cluster settings', () => {
   const form = formOf(DEFAULT_SETUP);
 
   expect(setupOf({ ...form, mode: 'sentinel' })).toMatchObject({
@@ -179,7 +179,7 @@ test('several masters that no cluster joins stay several', () => {
   expect(setupOf(formOf(setup)).topology).toEqual(topology);
 });
 
-test('a number that does not show keeps nothing from starting', () => {
+test('an invalid hidden field does not prevent starting', () => {
   const wrong = typed(formOf(DEFAULT_SETUP), { quorum: 'two', masters: '0' });
 
   expect(findProblems(wrong).map(({ name }) => name)).toEqual(['masters']);
@@ -194,7 +194,7 @@ test.each([
   [{ quorum: '4' }, ['warnQuorumAbove']],
   [{ quorum: '1' }, ['warnQuorumOne']],
   [{ downAfter: '700', copies: '0' }, ['warnShortDownAfter', 'warnNoReplicas']],
-])('what Sentinels cannot do is said before they start: %j', (numbers, warnings) => {
+])("the Sentinels' limitations are shown before they start: %j", (numbers, warnings) => {
   expect(warningsOf(typed(formOf(WATCHED_COUNTS), numbers))).toEqual(warnings);
 });
 

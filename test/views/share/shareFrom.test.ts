@@ -41,7 +41,7 @@ class StandingHost implements WallPort {
   }
 }
 
-test('who changes the start while a link is made gets the link of the start chosen last', async () => {
+test('changing the start while a link is being built gives the link for the latest choice', async () => {
   vi.stubGlobal('location', { href: 'http://localhost/' });
   const host = new StandingHost();
   void connectHost(host);

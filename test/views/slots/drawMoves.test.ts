@@ -26,7 +26,7 @@ test('a chosen range has handles at its ends, and says how many slots it is', ()
   expect(draw({ chosen: [{ from: 5, to: 9 }], label: '5 slots' }).of('fillText')).toEqual([]);
 });
 
-test('only what is still to go is dashed', () => {
+test('only the slots that remain to be moved are dashed', () => {
   const dashes = (marks: Partial<MoveMarks>) =>
     draw(marks)
       .of('setLineDash')
@@ -36,7 +36,7 @@ test('only what is still to go is dashed', () => {
   expect(dashes({ toGo: [{ from: 0, to: 99 }] })).toEqual(['setLineDash 5,3']);
 });
 
-test('every open slot is framed; a line leads from the one that is told of to the edge', () => {
+test('every open slot is outlined, and a line leads from the described one to the edge', () => {
   const log = draw({ open: [129, 9000], shown: 129 });
 
   expect(log.of('strokeRect')).toHaveLength(2);

@@ -39,7 +39,7 @@ function migrate(made: TestCluster, ...keys: readonly string[]): void {
   for (const key of keys) made.node('A').ask('MIGRATE', '10.0.0.2', '7001', key, '0', '1000');
 }
 
-test('a migration that was given up goes on or back, to whoever has most of the keys', () => {
+test('an abandoned migration is finished or reverted, towards the node with most keys', () => {
   const begun = clusterWithKeys();
   migrate(begun, '{b}1');
   expect(foreseenFix(begun).steps).toEqual([
@@ -69,7 +69,7 @@ test('one that has moved nothing yet is finished', () => {
   ]);
 });
 
-test('a slot that only its source holds for open is closed there', () => {
+test('a slot that is open only on its source is closed there', () => {
   const made = clusterWithKeys();
   made.node('A').ask('CLUSTER', 'SETSLOT', SLOT, 'MIGRATING', made.id('B'));
 

@@ -22,7 +22,7 @@ test('a span grows to either side of where it began', () => {
   expect(spans()).toEqual([{ from: 3, to: 3 }]);
 });
 
-test('another span can be added, and either end taken in hand again', () => {
+test('another span can be added, and either end can be dragged again', () => {
   beginSpan(10);
   extendSpan(20, 20);
   beginSpan(100, true);
@@ -44,7 +44,7 @@ test('keys with Shift begin where the cursor stands', () => {
   expect(spans()).toEqual([{ from: 3, to: 131 }]);
 });
 
-test('what a program left undone is chosen with its target', () => {
+test("a job's remaining slots are selected with their target", () => {
   chooseRest([
     { first: 7, last: 9, source: 0, target: 2 },
     { first: 10, last: 12, source: 1, target: 2 },

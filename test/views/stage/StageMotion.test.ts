@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { StageMotion } from '../../../src/views/stage/StageMotion.ts';
 
-test('nodes draw in once a run: not again when the Stage changes its size', () => {
+test('nodes animate in once per run, not on every resize', () => {
   const motion = new StageMotion();
   const appearAt = (run: number, timeMs: number): number | undefined => {
     motion.enter(run);

@@ -22,12 +22,12 @@ function sayOf(mode: 'cluster' | 'standalone'): string {
   return describeNode(wordsIn('en'), 0, facts, nodes);
 }
 
-test('a master of a cluster is told with its slots, a server without Cluster knows none', () => {
+test('a cluster master is described with its slots, and a standalone server without', () => {
   expect(sayOf('cluster')).toBe('A, master, no slots, up');
   expect(sayOf('standalone')).toBe('A, master, up');
 });
 
-test('a Sentinel is told with what it thinks of the master that is worst off', () => {
+test('a Sentinel is described with its view of its least healthy master', () => {
   const fields = new Float64Array(NodeField.size);
   fields[NodeField.role] = NodeRole.sentinel;
   const sentinels = [

@@ -25,7 +25,7 @@ function said(scene: Scene): Readonly<Record<string, string | undefined>> {
   return Object.fromEntries([...doubtLabels(scene)].map(([node, [label]]) => [node, label?.text]));
 }
 
-test('who suspects a node, and who holds it for failed, is told in words', () => {
+test('labels say which nodes have marked a node PFAIL or FAIL', () => {
   const beliefs = [
     [1, 0, Belief.pfail],
     [3, 0, Belief.fail],
@@ -33,7 +33,7 @@ test('who suspects a node, and who holds it for failed, is told in words', () =>
   expect(said(cluster(beliefs))).toEqual({ 1: 'marks A PFAIL', 3: 'marks A FAIL' });
 });
 
-test('a master without a majority is said to reject writes, not whom it misses', () => {
+test('a master without a majority is labelled as rejecting writes, not with its unreachable peers', () => {
   const scene = cluster([
     [3, 0, Belief.pfail],
     [3, 4, Belief.pfail],
@@ -42,6 +42,6 @@ test('a master without a majority is said to reject writes, not whom it misses',
   expect(said(scene)).toEqual({ 3: 'rejects writes' });
 });
 
-test('who has no slots any more is missed by nobody', () => {
+test('a node without slots gets no failure labels', () => {
   expect(said(cluster([[3, 0, Belief.fail]], 0))).toEqual({});
 });

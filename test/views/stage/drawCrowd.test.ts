@@ -68,7 +68,7 @@ test('the ring of a candidate is no larger than a dot, so that a hundred keep ap
   expect(smallest(drawn(made))).toBeLessThan(smallest(drawn(cluster())));
 });
 
-test('of the dots that are kept only those are painted again that have changed', () => {
+test('only cached dots that changed are repainted', () => {
   const [made, kept] = [cluster(), new DrawingLog(886, 350)];
   const layer = new DotLayer(() => ({ getContext: () => kept.surface.context }) as never);
   const draw = (): readonly number[] => {
@@ -90,7 +90,7 @@ test('of the dots that are kept only those are painted again that have changed',
   expect(draw()).toEqual([2, 2]);
 });
 
-test('of a lost site nobody is named; who needs a person is, in red, as are candidate and selection', () => {
+test('nodes of a lost site are unlabelled, but nodes needing manual action (in red), candidates and the selection are labelled', () => {
   const made = cluster();
   made.kill(...made.site(3), made.node('IQ')).set(made.node('PG/1'), { election: 2 });
   const log = drawn(made, (scene) => ({ ...scene, selected: new Set([99]) }));
@@ -114,7 +114,7 @@ test('a name points at its node, since it lies over the next one', () => {
 });
 
 test.each(['killed', 'powerCut'] as const)(
-  'from near a master that is %s has its colour inside until it is replaced, a replica never',
+  'zoomed in, a master that is %s stays filled until it is replaced, and a replica is never filled',
   (name) => {
     const coloursOf = (made: MadeCrowd, node: number): readonly string[] => {
       const layout = layoutCrowd(made.crowd, 886, 350);
@@ -133,7 +133,7 @@ test.each(['killed', 'powerCut'] as const)(
   },
 );
 
-test('from near the name of a master that refuses is in ink, as its disc is pale', () => {
+test('zoomed in, a master that rejects writes has a dark label on its pale disc', () => {
   const made = cluster().set(3, { clusterOk: 0 });
   const layout = layoutCrowd(made.crowd, 886, 350);
   const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 6));
@@ -147,7 +147,7 @@ test('from near the name of a master that refuses is in ink, as its disc is pale
   expect(names.find((line) => line.startsWith('fillText D '))).toMatch(/in ink$/);
 });
 
-test('through one node’s eyes the dead are up until it holds them for failed', () => {
+test('in one node’s view, failed nodes are up until it marks them FAIL', () => {
   const beliefs = new Uint8Array(1_000_000).fill(Belief.fine);
   beliefs[1] = Belief.fail;
   const log = drawn(cluster().kill(1, 501, 2, 502), (scene) => {
@@ -157,7 +157,7 @@ test('through one node’s eyes the dead are up until it holds them for failed',
   expect(namesIn(log)).toEqual(['A']);
 });
 
-test('from near, votes of those in view are drawn, and single heartbeats never', () => {
+test('zoomed in, votes of visible nodes are drawn but single heartbeats are not', () => {
   const scene = sceneOf(cluster(), new DrawingLog(886, 350));
   const layout = layoutCrowd(scene.crowd, 886, 350);
   const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 100));

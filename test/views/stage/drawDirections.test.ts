@@ -18,7 +18,7 @@ function ways(answers: readonly number[], master: MasterPath | null): readonly n
   return all.map(({ to }) => to);
 }
 
-test('the line leads to where clients connect, a thin one to what Sentinels say by now', () => {
+test("the main line leads to the clients' master, and a thin one to the Sentinels' current answer", () => {
   const path = { name: 'mymaster', node: 0, toldBy: S1, isSearching: false };
   expect(ways([0, 0, 0], path)).toEqual([0]);
   expect(ways([0, 1, 1], path)).toEqual([0, 1]);

@@ -34,7 +34,7 @@ function gates(flows: readonly (readonly [number, number, number])[], isCut = tr
   return strokes;
 }
 
-test('a wall is open where clients write through it, and nowhere else', () => {
+test('a partition line has gaps only where clients write through it', () => {
   expect(gates([[CLIENT_END, 0, 90]])).toBe(1);
   expect(
     gates([

@@ -16,14 +16,14 @@ const stroke = {
   ],
 } as const;
 
-test('what the chosen node would lose behind a wall, else the smaller side', () => {
+test('the preview shows the nodes cut off from the selected node, or else the smaller side', () => {
   expect([...lostBehindWall(layout, stroke, new Set([0]))]).toEqual([1, 2]);
   expect([...lostBehindWall(layout, stroke, new Set([1]))]).toEqual([0]);
   expect([...lostBehindWall(layout, stroke, new Set())]).toEqual([0]);
   expect([...lostBehindWall(layout, stroke, new Set([0, 1]))]).toEqual([0]);
 });
 
-test('a lasso or a mere click parts nobody', () => {
+test('a lasso or a plain click partitions nothing', () => {
   const click = { ...stroke, points: stroke.points.slice(0, 1) };
 
   expect(lostBehindWall(layout, { ...stroke, kind: 'lasso' }, new Set([0])).size).toBe(0);

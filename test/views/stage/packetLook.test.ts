@@ -14,7 +14,7 @@ function cornersOf(kind: number): readonly (readonly [x: number, y: number])[] {
 const { voteRequest, vote, sentinelRequest, sentinelVote } = PacketKind;
 
 test.each([voteRequest, vote, sentinelRequest, sentinelVote])(
-  'ballots are triangles, half as long again in front (kind %i)',
+  'vote packets are triangles with a front 1.5 times as long (kind %i)',
   (kind) => {
     const [front, ...back] = cornersOf(kind);
     const [x = 0, y = Number.NaN] = front ?? [];
@@ -26,7 +26,7 @@ test.each([voteRequest, vote, sentinelRequest, sentinelVote])(
   },
 );
 
-test('hollow asks, filled says yes', () => {
+test('requests are hollow and votes are filled', () => {
   expect([voteRequest, sentinelRequest].map(isHollow)).toEqual([true, true]);
   expect([vote, sentinelVote].map(isHollow)).toEqual([false, false]);
 });

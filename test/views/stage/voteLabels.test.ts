@@ -48,7 +48,7 @@ const event = (seq: number, kind: 'failover.started' | 'failover.voted', node: n
   facts: { candidate: 1 },
 });
 
-test('below the nodes stands who may vote, and who has', () => {
+test('labels show which nodes may vote and which have voted', () => {
   // The vote of an earlier election does not count.
   applyTrace([event(0, 'failover.voted', 4), event(1, 'failover.started', 1)], true, 0);
   applyTrace([event(2, 'failover.voted', 3)], false, 0);
@@ -63,11 +63,11 @@ test('below the nodes stands who may vote, and who has', () => {
   });
 });
 
-test('a master that is replaced while it is cut off has no vote, one that hands over by order has', () => {
+test('a partitioned master has no vote in its own failover, but has one in a manual failover', () => {
   expect([...voteLabels(election([])).keys()]).toEqual([2, 3, 4, 5]);
   expect([...voteLabels(election([], Belief.fine)).keys()]).toEqual([0, 2, 3, 4, 5]);
 });
 
-test('while time flies nobody could read it', () => {
+test('vote labels are hidden at high speed', () => {
   expect(voteLabels({ ...election(), hasSinglePackets: false }).size).toBe(0);
 });

@@ -21,7 +21,7 @@ test('a Sentinel that waits for an answer says for how long already', () => {
   expect(said(watchedScene({ sentinels, nowUs: 1_000_400 }), S1)).toEqual(['A: healthy']);
 });
 
-test('the master is told what most Sentinels say, and whether they may be wrong', () => {
+test("the master's label shows the Sentinels' majority view and whether it may be wrong", () => {
   const sentinels = [sentinelView({ isSdown: true, isOdown: true, agreed: 2 })];
   expect(said(watchedScene({ sentinels, killed: [MASTER] }), MASTER)).toEqual([
     'A is down (ODOWN)',
@@ -30,7 +30,7 @@ test('the master is told what most Sentinels say, and whether they may be wrong'
   expect(said(watchedScene({ sentinels }), MASTER)[0]).toBe('A is marked as down (ODOWN)');
 });
 
-test('who asks for votes that the dead would have to give may not act', () => {
+test('a Sentinel that needs votes from failed Sentinels is labelled as unable to act', () => {
   const asks = { isSdown: true, isOdown: true, step: 'wait_start', votes: 1, epoch: 1 } as const;
   const own = { ...asks, votedFor: S1, voteEpoch: 1, peers: [peerView(S2), peerView(S3)] };
   const sentinels = [sentinelView(own)];
@@ -42,7 +42,7 @@ test('who asks for votes that the dead would have to give may not act', () => {
   ]);
 });
 
-test('replicas are told whether they could be promoted while their master is down', () => {
+test('replicas are labelled with their eligibility while their master is down', () => {
   const replicas = [
     { node: 1, isDown: false, unfit: null, priority: 100, offset: 118_402 },
     { node: 2, isDown: false, unfit: 'priorityZero', priority: 0, offset: 118_402 },

@@ -36,7 +36,7 @@ test.each([
   expect(runsFor(query).slice(0, 3)).toContain(run);
 });
 
-test('an error is found in the runs in which somebody was answered so, not where something has moved', () => {
+test('an error name matches runs that produced that error, not text that merely contains the word', () => {
   expect(lessonsFor('MOVED')).toContain('slots');
   expect(runsFor('MOVED')).toContain('hotSlot');
   expect(runsFor('moved')).toContain('sourceDies');
@@ -47,7 +47,7 @@ test('the name of a file or a setting is one word', () => {
   expect(lessonsFor('redis.conf')).toEqual([]);
 });
 
-test('what nothing has finds nothing, and signs are no pattern', () => {
+test('an unknown word matches nothing, and symbols are not treated as a pattern', () => {
   expect(runsFor('xylophone')).toEqual([]);
   expect(runsFor('(.*[')).toHaveLength(RUNS.length);
 });
@@ -72,11 +72,11 @@ test.each([
   ['lesson-takeover', 42, 0, true],
   ['lesson-takeover', 42, 1, false],
   ['custom', 42, 0, false],
-])('%s with seed %i and %i inputs needs no keeping: %s', (scenario, seed, inputs, expected) => {
+])('%s with seed %i and %i inputs need not be saved: %s', (scenario, seed, inputs, expected) => {
   expect(isOffered({ ...FIRST_RUN.setup, scenario, seed }, inputs)).toBe(expected);
 });
 
-test('a kept run is called by its day as people call it', () => {
+test('a saved run is labelled with a natural name for its day', () => {
   const at = (day: number, hour: number): number => new Date(2026, 2, day, hour, 5).getTime();
   const say = (day: number, hour: number, language = 'en') =>
     sayWhen(at(day, hour), at(20, 0), language);

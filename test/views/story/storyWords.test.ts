@@ -23,14 +23,14 @@ const cast = { nameOf: (node: number) => `#${node}` };
 
 beforeAll(startWords);
 
-test('a story names who it is about, and how long it took', () => {
+test('the status line names the nodes involved and the duration', () => {
   const failover = recordedAnatomy();
   const story = { ...NO_STORY, code: 'replaced', failover, outageUs: 3_390_000 } as const;
 
   expect(sayStory(story, cast)).toBe('#3 replaced #2 as master. Writes failed for 3.39 s.');
 });
 
-test('a failover that goes on says when the whole cluster stands still', () => {
+test('an ongoing failover says when the whole cluster is down', () => {
   const failover = recordedAnatomy();
   const story = { ...NO_STORY, code: 'failed', failover, isNobodyServing: true } as const;
 
@@ -46,7 +46,7 @@ const waitingFor = {
   unfit: [{ node: 1, reason: 'priorityZero' }],
 } as const;
 
-test.each(['en', 'zh-CN'])('every story has its sentence in %s', async (language) => {
+test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (language) => {
   speakIn(language);
   const failovers = [recordedAnatomy(), recordedBySentinels({ waitingFor })];
   const isOpen = (text: string): boolean => text === '' || /\{\{|undefined/.test(text);

@@ -68,7 +68,7 @@ describe('following causes', () => {
     expect(chosenKind()).toBe('fault.restart');
   });
 
-  test('steps through time over what is worth a stop', () => {
+  test('steps through time by notable events', () => {
     selectEvent(seqOf('fault.kill'));
     stepEvent(1);
 
@@ -121,13 +121,13 @@ describe('keys', () => {
     expect(cameraStore.getState().isFollowing).toBe(true);
   });
 
-  test('leave to others what they do not know', () => {
+  test('ignore keys that they do not handle', () => {
     expect(onTimelineKey({ key: 'k', shiftKey: false })).toBe(false);
   });
 });
 
 describe('the model of the page', () => {
-  test('is fed what is new and built anew after a reset', () => {
+  test('is updated incrementally and rebuilt after a reset', () => {
     const first = traceModel();
     const last = events.at(-1);
     const next = {

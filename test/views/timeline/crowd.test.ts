@@ -48,7 +48,7 @@ describe('the faults of one moment are one mark', () => {
 });
 
 describe('the list of events', () => {
-  test('sums up what many did alike, and keeps the one that is not of their site apart', () => {
+  test('groups similar events, and keeps a node from another site separate', () => {
     expect(rowsOf(run)).toEqual([
       'fault.cut',
       'fault.kill',
@@ -78,7 +78,7 @@ describe('the list of events', () => {
   });
 });
 
-test('each band tells its count, and what is out of the ordinary', () => {
+test('each band shows its count and its exceptions', () => {
   const moment = { history, atUs: 20.5 * S, t: wordsIn('en') };
 
   expect([0, 1, 2, 3].map((band) => describeBand(moment, band))).toEqual([
@@ -90,7 +90,7 @@ test('each band tells its count, and what is out of the ordinary', () => {
   expect(describeBand({ ...moment, atUs: 25.5 * S }, 3)[1]).toBe('AA, AD waiting');
 });
 
-test('the chosen shard has lanes, on which everybody’s opinion is counted', () => {
+test("the selected shard has lanes that count every node's view", () => {
   const model = createTimelineModel(made.summary, false, made.summary.shards[2]?.nodes);
   const later = TracedCrowd.cutAndKilled().add(30 * S, 'fault.kill', 'D');
 

@@ -71,7 +71,7 @@ describe('events in words', () => {
   });
 
   test.each(['en', 'zh-CN'])(
-    'say what a Sentinel tells, beside its Redis name, in %s',
+    'explain a Sentinel event beside its Redis name, in %s',
     (language) => {
       const facts = {
         subject: NODES.A,
@@ -143,14 +143,14 @@ describe('events in words', () => {
     expect(faultLabel(cut, nameOf, wordsIn('en'))).toBe('isolate B');
   });
 
-  test('tell slots taken from somebody from slots learned', () => {
+  test('distinguish slots taken from another node from slots first learned', () => {
     expect(say(event('slots.taken', 0, { from: 2, to: 3, slots: 9 }))).toContain('from B');
     expect(say(event('slots.taken', 0, { from: -1, to: 3, slots: 9 }))).toBe(
       'A learns that B/1 owns 9 slots',
     );
   });
 
-  test.each(['en', 'zh-CN'])('leave no parameter or key open in %s', (language) => {
+  test.each(['en', 'zh-CN'])('leave no placeholder or key unfilled in %s', (language) => {
     for (const one of recordedFailover()) {
       expect(say(one, language)).not.toMatch(/\{\{|timeline\./);
     }

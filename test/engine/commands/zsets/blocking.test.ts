@@ -12,7 +12,7 @@ function send(server: OneServer, client: number, line: string): unknown {
   return server.commandOf(client, ...line.split(' '));
 }
 
-describe('clients that wait for a sorted set', () => {
+describe('clients blocked on a sorted set', () => {
   test('are served in the order in which they came, and replicas get plain pops', () => {
     const server = zsetServer();
     send(server, 1, 'BZPOPMIN none z 0');
@@ -52,7 +52,7 @@ describe('clients that wait for a sorted set', () => {
     expect(server.taken(1)).toEqual([['e', 'b', { double: '2' }]]);
   });
 
-  test('wait on when a value of another type appears', () => {
+  test('stay blocked when a value of another type appears', () => {
     const server = zsetServer();
     send(server, 1, 'BZPOPMIN z 0');
     send(server, 0, 'SET z x');
@@ -62,7 +62,7 @@ describe('clients that wait for a sorted set', () => {
     expect(server.taken(1)).toEqual([['z', 'a', { double: '1' }]]);
   });
 
-  test('get a null array when their time is up, and at once in a transaction', () => {
+  test('get a null array on timeout, and at once in a transaction', () => {
     const server = zsetServer();
     send(server, 1, 'BZPOPMIN z 0.1');
     server.advance(300);

@@ -4,7 +4,7 @@ import { setsExtension } from '../../../../src/engine/commands/sets/members.ts';
 import { zsetsExtension } from '../../../../src/engine/commands/zsets/zsetsExtension.ts';
 import { WatchedServer } from '../../../support/effects.ts';
 
-test('a session with sorted sets replies, counts, tells and propagates as it was recorded', () => {
+test('a sorted set session matches the recorded replies, counters, events and propagation', () => {
   const session = readFileSync(new URL('captured.txt', import.meta.url), 'utf8');
   const server = new WatchedServer(setsExtension, zsetsExtension);
 

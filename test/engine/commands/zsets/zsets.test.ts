@@ -41,7 +41,7 @@ describe('pairs of members and scores', () => {
   });
 });
 
-describe('ranges by bytes of a small set whose scores differ are a walk from its end', () => {
+describe('lexicographic ranges of a small set with differing scores scan from one end', () => {
   // In the order of the scores: m9 m1 m5 m2 m8.
   const ASKED: readonly (readonly [line: string, reply: string])[] = [
     ['ZRANGEBYLEX z [m5 +', '*5 $2 m9 $2 m1 $2 m5 $2 m2 $2 m8'],
@@ -62,7 +62,7 @@ describe('ranges by bytes of a small set whose scores differ are a walk from its
 });
 
 describe('results that are stored', () => {
-  test('take the encoding that their size asks for, whatever the inputs had', () => {
+  test('get the encoding that fits their size, whatever the inputs had', () => {
     const server = zsetServer();
     const encoding = (...lines: string[]): string => run(server, ...lines, 'OBJECT ENCODING d');
     const many = Array.from({ length: 200 }, (_, i) => `${i} member${i}`).join(' ');
@@ -114,8 +114,8 @@ test('ZUNION, ZINTER and ZDIFF agree with what sets make of the same members', (
   );
 });
 
-describe('members at random', () => {
-  test('come once each for a count, again and again for a negative one', () => {
+describe('random members', () => {
+  test('are distinct for a positive count and may repeat for a negative one', () => {
     const server = zsetServer();
     const many = Array.from({ length: 300 }, (_, i) => `${i} member${i}`);
     run(server, `ZADD z ${many.join(' ')}`);

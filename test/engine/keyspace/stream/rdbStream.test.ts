@@ -31,7 +31,7 @@ function mixed(): Stream {
 }
 
 test.each([true, false])(
-  '[XS16] it is read as written, and knows its length; compressed: %s',
+  '[XS16] a stream round-trips and predicts its length; compressed: %s',
   (isCompressed) => {
     const stream = mixed();
     const bytes = rdbValue(stream, isCompressed);
@@ -43,7 +43,7 @@ test.each([true, false])(
   },
 );
 
-test('[XS16] bytes that are cut short are refused; damaged ones too, or they are a whole stream', () => {
+test('[XS16] truncated bytes are rejected, and corrupt bytes are rejected or give a complete stream', () => {
   const bytes = rdbValue(mixed(), false);
   let refused = 0;
   for (let at = 0; at < bytes.length; at++) {
@@ -58,7 +58,7 @@ test('[XS16] bytes that are cut short are refused; damaged ones too, or they are
   expect(refused).toBeGreaterThan(bytes.length);
 });
 
-test('[XS18] the room that the last node takes in advance is not copied', () => {
+test("[XS18] the last node's preallocated space is not copied", () => {
   const made = streamServer();
   made.send('XADD s 1 f v', 'COPY s twin');
   const [own, twin] = [streamAt(made, 's'), streamAt(made, 'twin')];
@@ -68,7 +68,7 @@ test('[XS18] the room that the last node takes in advance is not copied', () => 
   expect(own.memoryBytes - twin.memoryBytes).toBe(4096 - 32);
 });
 
-test('memory that entries and groups took is given back with them', () => {
+test('deleting entries and groups frees their memory', () => {
   const made = streamServer();
   made.send('XGROUP CREATE s g 0 MKSTREAM');
   const used = (): number => made.server.server.keyspace.databases[0]?.memoryBytes ?? 0;

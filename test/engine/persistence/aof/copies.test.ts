@@ -32,7 +32,7 @@ function goOn(world: World): string {
 }
 
 test.each(['everysec', 'always', 'no'])(
-  'a copy of a world goes on as its original does, appendfsync %s',
+  'a copy of a world continues like its original, appendfsync %s',
   (appendfsync) => {
     const config = { ...DEFAULT_RUN.config, appendonly: 'yes', appendfsync };
     const world = createWorld({ ...DEFAULT_RUN, config }, createTraceSink(false));

@@ -37,7 +37,7 @@ test('[AO2] the file has what replicas are sent, with a SELECT of its own', () =
 });
 
 test.each(['always', 'everysec', 'no'])(
-  '[AO3] what was answered outlives a kill, appendfsync %s',
+  '[AO3] acknowledged writes survive a kill, appendfsync %s',
   (appendfsync) => {
     const s = withAof({ appendfsync });
     for (let i = 0; i < 40; i++) s.ask(0, `SET k${i} ${i}`);
@@ -49,7 +49,7 @@ test.each(['always', 'everysec', 'no'])(
   },
 );
 
-test.each(SEEDS)('[AO4] with always it outlives a power cut too, seed %i', (seed) => {
+test.each(SEEDS)('[AO4] with always they also survive a power failure, seed %i', (seed) => {
   const s = withAof({ appendfsync: 'always' }, seed);
   for (let i = 0; i < 40; i++) s.ask(0, `SET k${i} ${i}`);
 
@@ -59,7 +59,7 @@ test.each(SEEDS)('[AO4] with always it outlives a power cut too, seed %i', (seed
   expect(s.ask(0, 'DBSIZE')).toBe(40);
 });
 
-test('[AO4] with always everybody waits for the disk', () => {
+test('[AO4] with always every client waits for the disk', () => {
   const s = withAof({ appendfsync: 'always' });
   diskOf(s.world, 0).addedSyncUs = 30_000;
   const client = s.dial(0);
@@ -71,7 +71,7 @@ test('[AO4] with always everybody waits for the disk', () => {
   expect(tookMs).toBeLessThan(32);
 });
 
-test('[AO5] everysec syncs once a second, also when nobody writes any more', () => {
+test('[AO5] everysec syncs once a second, even after writes stop', () => {
   const s = withAof();
   s.run(2_000);
   s.ask(0, 'SET a 1');
@@ -114,7 +114,7 @@ test('[AO6] a write waits two seconds for an fsync, then the server waits for th
   expect(aofWords(s, INCR)).toContain('SET b 1');
 });
 
-test('[AO6] a kill takes what waits in the process', () => {
+test('[AO6] a kill loses the writes buffered in the process', () => {
   const s = withAof();
   diskOf(s.world, 0).addedSyncUs = 5_000_000;
   s.run(1_500);
@@ -146,7 +146,7 @@ test('[AO7] with no the kernel writes back what is half a minute old', () => {
   expect(s.ask(0, 'GET k7')).toBeNull();
 });
 
-test('[AO8] without room writes are refused until one succeeds', () => {
+test('[AO8] on a full disk writes are rejected until an AOF write succeeds', () => {
   const s = withAof();
   s.ask(0, 'SET a 1');
   diskOf(s.world, 0).isFull = true;
@@ -165,7 +165,7 @@ test('[AO8] without room writes are refused until one succeeds', () => {
   expect(aofWords(s, INCR).slice(1)).toEqual(['SET a 1', 'SET a 2', 'SET a 4']);
 });
 
-test('[AO8] with always a server without room ends', () => {
+test('[AO8] with always a server exits on a full disk', () => {
   const s = withAof({ appendfsync: 'always' });
   diskOf(s.world, 0).isFull = true;
   const client = s.dial(0);
@@ -208,7 +208,7 @@ test('[AO18] with no-appendfsync-on-rewrite nothing is synced while a child writ
 });
 
 test.each(['everysec', 'always', 'no'])(
-  '[AO21] what is written to the next file waits for no fsync of the one before, appendfsync %s',
+  "[AO21] writes to the next file do not wait for the previous file's fsync, appendfsync %s",
   (appendfsync) => {
     const s = withAof({ appendfsync, 'rdb-key-save-delay': '100000' });
     s.ask(0, 'SET a 1');
@@ -229,7 +229,7 @@ test.each(['everysec', 'always', 'no'])(
   },
 );
 
-test('[AO21] the file before is synced all the same', () => {
+test('[AO21] the previous file is still synced', () => {
   const s = withAof({ 'rdb-key-save-delay': '1000000' });
   s.run(2_500);
   s.ask(0, 'SET a 1');

@@ -70,7 +70,7 @@ test('[AO19] an old server had one file: it becomes the base, and commands behin
   expect(aofNames(s)).toEqual([OLD, INCR, MANIFEST]);
 });
 
-test('[AO19] who ended between writing the manifest and moving the file moves it at the next start', () => {
+test('[AO19] a server that stopped between writing the manifest and moving the file moves it at the next start', () => {
   const manifest = `file ${OLD} seq 1 type b\n`;
   const s = startedWith({ [OLD]: TAIL, [`appendonlydir/${MANIFEST}`]: manifest });
   expect(s.ask(0, 'GET after')).toBe('2');
@@ -118,7 +118,7 @@ test('[AO12] each file begins in database 0', () => {
   expect(s.data(0)).toEqual({ '3:a': 1, '0:b': 1 });
 });
 
-test('[AO12] commands are looked up by the names that they have here', () => {
+test('[AO12] commands are looked up by their renamed names', () => {
   const files = { [OLD]: commandText('PUT', 'a', '1') };
   const s = startedWith(files, { 'rename-command set': 'put' });
   expect(s.data(0)).toEqual({ '0:a': 1 });
@@ -136,7 +136,7 @@ test('[AO12] transactions of the file have the rights of the user default', () =
   );
 });
 
-test('[AO20] without appendonly the manifest is read too, and counts on when the file is switched on', () => {
+test('[AO20] the manifest is read with appendonly off, and its numbering continues when AOF is enabled', () => {
   const s = new Servers({ count: 1, config: { appendonly: 'yes' } });
   s.ask(0, 'SET a 1');
   again(s, { appendonly: 'no' });
@@ -152,7 +152,7 @@ test('[AO20] without appendonly the manifest is read too, and counts on when the
   expect(s.data(0)).toEqual({ '0:b': 1, '0:c': 1 });
 });
 
-test('[AO20] a damaged manifest ends it all the same, and history is deleted', () => {
+test('[AO20] a corrupt manifest stops the server even with appendonly off, and history files are deleted', () => {
   const files = (line: string): Record<string, string> => ({
     [`appendonlydir/${MANIFEST}`]: line,
     'appendonlydir/old': TAIL,

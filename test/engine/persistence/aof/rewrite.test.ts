@@ -52,7 +52,7 @@ test('[AO9] a rewrite makes a new base, and what is written meanwhile goes into 
   expect(s.ask(0, 'DBSIZE')).toBe(2);
 });
 
-test('[AO9] a rewrite that finds no room leaves everything as it was', () => {
+test('[AO9] a rewrite that runs out of space changes nothing', () => {
   const s = withAof({ 'rdb-key-save-delay': '100000' });
   s.ask(0, 'SET a 1');
   s.ask(0, 'BGREWRITEAOF');
@@ -119,7 +119,7 @@ test('[AO10] after three failures it waits a minute, then two', () => {
   );
 });
 
-test('[AO11] switched on at run time it holds everything, from a rewrite on', () => {
+test('[AO11] enabling AOF at run time rewrites the whole dataset', () => {
   const s = new Servers({ count: 1, config: { 'rdb-key-save-delay': '100000' } });
   s.ask(0, 'SET a 1');
   expect(s.ask(0, 'CONFIG SET appendonly yes')).toEqual({ simple: 'OK' });
@@ -135,7 +135,7 @@ test('[AO11] switched on at run time it holds everything, from a rewrite on', ()
   expect(persistenceLines(s.world, s.server(0))).toContain('aof_enabled:0');
 });
 
-test('[AO11] without room it stays off, and the directive too', () => {
+test('[AO11] on a full disk AOF and its directive stay off', () => {
   const s = new Servers({ count: 1 });
   diskOf(s.world, 0).isFull = true;
   expect(s.ask(0, 'CONFIG SET appendonly yes')).toEqual({
@@ -186,7 +186,7 @@ test('[AO16] SHUTDOWN is refused while the first file is being written', () => {
   expect(s.ask(0, 'GET a')).toBe('1');
 });
 
-test('[AO17] INFO tells sizes while the configuration asks for the file', () => {
+test('[AO17] INFO reports AOF sizes while appendonly is on', () => {
   const s = withAof();
   s.ask(0, 'SET a 1');
   expect(persistenceLines(s.world, s.server(0)).slice(-6)).toEqual([

@@ -66,7 +66,7 @@ test('[AO10] after a rewrite that succeeds the delay begins with a minute again'
   }
 });
 
-test('[AO2] each file says its database first', () => {
+test('[AO2] each file starts with a SELECT', () => {
   const s = alone({ appendonly: 'yes' });
   s.ask(0, 'SELECT 3');
   for (const seq of [2, 3]) {
@@ -101,7 +101,7 @@ test('[AO5] the last write is synced after each rewrite and each pause', () => {
   }
 });
 
-test('[AO6] each write that waits has two seconds', () => {
+test('[AO6] each postponed write gets its own two seconds', () => {
   const s = alone({ appendonly: 'yes' });
   for (let round = 1; round <= 2; round++) {
     diskOf(s.world, 0).addedSyncUs = 4_000_000;
@@ -117,7 +117,7 @@ test('[AO6] each write that waits has two seconds', () => {
   }
 });
 
-test('[AO8] an error is logged every half a minute, and each end of it', () => {
+test('[AO8] an error is logged every 30 s, and so is each recovery', () => {
   const s = alone({ appendonly: 'yes' });
   s.run(31_000);
   for (const [round, pauseMs, lines] of [
@@ -136,7 +136,7 @@ test('[AO8] an error is logged every half a minute, and each end of it', () => {
   }
 });
 
-test('[AO11] switched off and on again it holds what there is then', () => {
+test('[AO11] an AOF that is disabled and enabled again holds the current data', () => {
   const s = alone({ appendonly: 'yes', ...SLOW_CHILD });
   for (const key of ['a', 'b']) {
     s.ask(0, `SET ${key} 1`);
@@ -151,7 +151,7 @@ test('[AO11] switched off and on again it holds what there is then', () => {
   expect(s.data(0)).toEqual({ '0:aa': 1, '0:bb': 1 });
 });
 
-test('[AO11] a file that could not be begun is begun by the next attempt', () => {
+test('[AO11] a file that could not be created is created by the next attempt', () => {
   const s = alone(SLOW_CHILD);
   s.ask(0, 'SET a 1');
   s.ask(0, 'CONFIG SET appendonly yes');
@@ -165,7 +165,7 @@ test('[AO11] a file that could not be begun is begun by the next attempt', () =>
   expect(s.ask(0, 'DBSIZE')).toBe(3);
 });
 
-test('[AO2] a time is noted once a second', () => {
+test('[AO2] a timestamp is written once a second', () => {
   const s = alone({ appendonly: 'yes', 'aof-timestamp-enabled': 'yes' });
   const stamps = (): number => s.server(0).aof?.stampedUnix ?? 0;
   s.ask(0, 'SET a 1');
@@ -195,7 +195,7 @@ test('[AO5] a file as long as the one before is synced all the same', () => {
   expect(s.data(0)).toEqual({ '0:a': 2, '0:b': 2 });
 });
 
-test('[AO10] who asks for a rewrite ends the delay, and the next one begins with a minute', () => {
+test('[AO10] a requested rewrite ends the backoff, and the next backoff starts at a minute', () => {
   const s = alone({ ...GROWING, 'auto-aof-rewrite-min-size': '100', ...SLOW_CHILD });
   const failures = (): number => s.server(0).aof?.rewriteFailures ?? 0;
   for (let round = 1; round <= 2; round++) {
@@ -219,7 +219,7 @@ test('[AO10] who asks for a rewrite ends the delay, and the next one begins with
   }
 });
 
-test('[AO11] what the first file could not take is in the next one once', () => {
+test('[AO11] writes that failed in the first file appear exactly once in the next', () => {
   const s = alone(SLOW_CHILD);
   s.ask(0, 'SET a 1');
   s.ask(0, 'CONFIG SET appendonly yes');
@@ -238,7 +238,7 @@ test('[AO11] what the first file could not take is in the next one once', () => 
   expect(s.data(0)).toEqual({ '0:a': 3 });
 });
 
-test('[AO11] what was left when it was switched off is in no later file', () => {
+test('[AO11] data buffered when AOF was disabled appears in no later file', () => {
   const s = alone({ appendonly: 'yes', ...SLOW_CHILD });
   s.ask(0, 'SET a 1');
   setFull(s, true);
@@ -255,7 +255,7 @@ test('[AO11] what was left when it was switched off is in no later file', () => 
   expect(s.data(0)).toEqual({ '0:a': 3 });
 });
 
-test('[AO11] switched off, no rewrite goes on or begins', () => {
+test('[AO11] disabling AOF stops running and scheduled rewrites', () => {
   const s = alone({ appendonly: 'yes', ...SLOW_CHILD });
   s.ask(0, 'SET a 1');
   s.ask(0, 'BGREWRITEAOF');
@@ -270,7 +270,7 @@ test('[AO11] switched off, no rewrite goes on or begins', () => {
   expect(info(s, 'aof_rewrites')).toBe('2');
 });
 
-test('[AO21] who gave up waiting for the once-a-second fsync writes to the new file at once', () => {
+test('[AO21] a write that stopped waiting for the everysec fsync goes to the new file at once', () => {
   const s = alone({ appendonly: 'yes' });
   s.run(1_500);
   diskOf(s.world, 0).addedSyncUs = 8_000_000;

@@ -29,7 +29,7 @@ describe('SENTINEL SET', () => {
     expect(answers(`SET mymaster ${words}`)).toEqual([answer]);
   });
 
-  test('[SC7] tells of each option, and of no password; those before a bad one stay set', () => {
+  test('[SC7] logs each option but no password, and keeps the options before an invalid one', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
     d.ask(
       S1,
@@ -46,7 +46,7 @@ describe('SENTINEL SET', () => {
 });
 
 describe('SENTINEL CONFIG', () => {
-  test('[SC8] sets and tells what concerns the Sentinel itself', () => {
+  test("[SC8] sets and gets the Sentinel's global settings", () => {
     expect(
       answers(
         'CONFIG SET announce-port 26380',
@@ -66,7 +66,7 @@ describe('SENTINEL CONFIG', () => {
 });
 
 describe('SENTINEL DEBUG', () => {
-  test('[SC9] lists thirteen times, and changes them', () => {
+  test('[SC9] lists thirteen timing parameters and changes them', () => {
     const d = new Deployment({ sentinels: 1 });
     const { map } = d.ask(S1, 'SENTINEL DEBUG') as { map: string[] };
 
@@ -76,7 +76,7 @@ describe('SENTINEL DEBUG', () => {
     expect(d.state(S1).periods).toMatchObject({ infoPeriod: 500, askPeriod: 2_000 });
   });
 
-  test('[SC9] refuses what is no time', () => {
+  test('[SC9] rejects invalid durations', () => {
     expect(answers('DEBUG info-period x', 'DEBUG foo 1', 'DEBUG info-period')).toEqual([
       "-ERR Invalid argument 'x' for SENTINEL DEBUG 'info-period'",
       "-ERR Unknown option or number of arguments for SENTINEL DEBUG 'foo'",
@@ -102,7 +102,7 @@ describe('what is monitored', () => {
     expect(answers(line)).toEqual([answer]);
   });
 
-  test('[SC10] one that is removed is forgotten with all its connections', () => {
+  test('[SC10] a removed master is dropped with all its connections', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
 
     expect(d.resp(S1, 'SENTINEL REMOVE mymaster')).toBe('+OK\r\n');

@@ -29,7 +29,7 @@ function info(server: OneServer): string {
   return [...text.matchAll(/tracking_\w+:(\d+)/g)].map(([, count]) => count).join(' ');
 }
 
-test('[TK1] a key that was read is told of once, whether it was there or not, in any database', () => {
+test('[TK1] a key that was read is invalidated once, whether or not it existed, in any database', () => {
   const server = tracked();
   say(server, READER, 'MGET a b', 'GET a', 'SET c 1');
   expect(info(server)).toBe('1 2 2 0');
@@ -40,7 +40,7 @@ test('[TK1] a key that was read is told of once, whether it was there or not, in
   expect(info(server)).toBe('1 0 0 0');
 });
 
-test('[TK1] a server that serves plain commands the short way remembers them, too', () => {
+test('[TK1] reads on the fast path are tracked too', () => {
   const s = new Servers({ count: 1 });
   const reader = s.dial(0);
   s.run(1000);
@@ -85,7 +85,7 @@ test('[TK3] in RESP2 only another connection that has subscribed gets messages',
   expect(server.heard(READER)).toEqual([]);
 });
 
-test('[TK3] a client whose messages have nowhere to go is told so, and marked', () => {
+test('[TK3] a client whose redirect target is gone is notified and flagged', () => {
   const server = tracked();
   const { id } = server.client(LISTENER);
   say(server, READER, `CLIENT TRACKING ON REDIRECT ${id}`, 'GET a');
@@ -138,7 +138,7 @@ test('[TK5] a broadcast gathers the keys of each prefix until the loop sleeps', 
   ]);
 });
 
-test('[TK5] with NOLOOP a client hears of a key that its own read finds expired', () => {
+test('[TK5] with NOLOOP a client is still notified of a key that its own read expires', () => {
   const server = tracked('BCAST NOLOOP');
   server.server.keyspace.expiry.isOn = false;
   say(server, READER, 'SET a 1 PX 10');
@@ -149,7 +149,7 @@ test('[TK5] with NOLOOP a client hears of a key that its own read finds expired'
   expect([...(server.server.tracking?.prefixes.get('')?.keys ?? [])]).toEqual([['a', -1]]);
 });
 
-test('[TK6] a key expires while nobody asks for it', () => {
+test('[TK6] a key that expires without being accessed is invalidated', () => {
   const s = new Servers({ count: 1 });
   const reader = s.dial(0);
   s.post(reader, 'HELLO 3', 'CLIENT TRACKING ON NOLOOP', 'SET a 1 PX 100', 'GET a');
@@ -159,7 +159,7 @@ test('[TK6] a key expires while nobody asks for it', () => {
   expect(reader.replies.slice(3)).toEqual(['1', { push: invalidate('a') }]);
 });
 
-test('[TK6] a key that gives way to a command is told of before its reply', () => {
+test("[TK6] a key evicted for a command is invalidated before that command's reply", () => {
   const server = tracked('', { extensions: [evictionExtension] });
   say(server, READER, 'SET a 1', 'GET a', 'CONFIG SET maxmemory-policy allkeys-random maxmemory 1');
 
@@ -167,7 +167,7 @@ test('[TK6] a key that gives way to a command is told of before its reply', () =
 });
 
 test.each(['disabled', 'swapdb'])(
-  "[TK6] [TK7] a replica tells of its full sync and of its master's writes, repl-diskless-load %s",
+  "[TK6] [TK7] a replica invalidates on a full sync and on its master's writes, repl-diskless-load %s",
   (load) => {
     const s = new Servers({ config: { 'repl-diskless-load': load } });
     const reader = s.dial(1);
@@ -209,7 +209,7 @@ test('[TK8] a table that is too large loses keys, more with each command', () =>
   expect(told).toEqual([100, 200, 190, 0]);
 });
 
-test('[TK8] the cron does it for a server that gets no commands', () => {
+test('[TK8] the cron trims the table on a server without commands', () => {
   const server = tracked('', { config: { 'tracking-table-max-keys': '1' } });
   say(server, READER, 'MGET a b c');
 

@@ -95,7 +95,7 @@ const told = <K extends EventName>(name: K): WallEvents[K][] =>
     one.kind === 'event' && one.name === name ? [one.payload as WallEvents[K]] : [],
   );
 
-test('the run is seen before the worker is there, and goes on in the worker without a seam', async () => {
+test('the run is shown before the worker loads, and continues in the worker seamlessly', async () => {
   await open(OPENING);
   expect(told('host.ready')).toEqual([{ protocolVersion: 1, engineVersion: ENGINE_VERSION }]);
   const opened = ask('run.open', FIRST_RUN);
@@ -135,7 +135,7 @@ function expectKilledAt(atUs: number): void {
   expect(told('transport.state').every(({ playing }) => playing)).toBe(true);
 }
 
-test('who acts before the engine has come acts at the moment that is shown', async () => {
+test('an input before the engine loads applies at the displayed time', async () => {
   await open(OPENING);
   ask('run.open', FIRST_RUN);
   ask('transport.play');
@@ -151,7 +151,7 @@ test('who acts before the engine has come acts at the moment that is shown', asy
   expectKilledAt(shownUs);
 });
 
-test('who acts while the engine waits for the picture acts at the moment that is shown', async () => {
+test('an input while the engine waits for playback applies at the displayed time', async () => {
   await open(OPENING);
   ask('run.open', FIRST_RUN);
   ask('transport.play');
@@ -165,7 +165,7 @@ test('who acts while the engine waits for the picture acts at the moment that is
   expectKilledAt(shownUs);
 });
 
-test('who pauses before the engine has come is told that it stands, at the moment that is shown', async () => {
+test('pausing before the engine loads pauses at the displayed time', async () => {
   await open(OPENING);
   ask('run.open', FIRST_RUN);
   ask('transport.play');
@@ -179,7 +179,7 @@ test('who pauses before the engine has come is told that it stands, at the momen
   expect(told('transport.state').at(-1)).toMatchObject({ playing: false, nowUs: shownUs });
 });
 
-test('a question waits for the engine, and the picture moves on', async () => {
+test('a query waits for the engine while playback continues', async () => {
   await open(OPENING);
   ask('run.open', FIRST_RUN);
   ask('transport.play');
@@ -193,7 +193,7 @@ test('a question waits for the engine, and the picture moves on', async () => {
   expect(looked()).toMatchObject({ ok: true, value: { topic: 'overview' } });
 });
 
-test('the picture waits at its last moment for an engine that comes late', async () => {
+test('playback waits at its last frame for a late engine', async () => {
   await open(OPENING);
   ask('run.open', FIRST_RUN);
   ask('transport.play');
@@ -206,7 +206,7 @@ test('the picture waits at its last moment for an engine that comes late', async
   expect((next ?? 0) - lastUs).toBeLessThan(40_000);
 });
 
-test('another run than the recorded one is the worker’s from its start', async () => {
+test('a run other than the recorded one runs in the worker from the start', async () => {
   await open(OPENING);
   const opened = ask('run.open', { ...FIRST_RUN, atUs: 0 });
   pass(100);
@@ -227,7 +227,7 @@ test('without a recording the page waits for the worker', async () => {
   expect(told('host.ready')).toHaveLength(1);
 });
 
-test('a worker that cannot be loaded is told, and one that is let go ends', async () => {
+test('a worker that fails to load is reported, and a released worker is terminated', async () => {
   await open(OPENING);
   const deaths: unknown[] = [];
   port.onerror = (event) => deaths.push(event);

@@ -7,7 +7,7 @@ import { listFiles, readText } from '../../../support/tidy/SourceFile.ts';
 import { engineChecks } from '../../../../src/files/engineChecks.ts';
 
 /** The parsers refer to messages by key, as plain strings. */
-test('each sentence that a reader names is written, and none is written for nobody', () => {
+test('every message key that a parser uses has a string, and no string is unused', () => {
   const sources = listFiles(['src/formats/texts']).map(readText).join('\n');
   const named = sources.matchAll(/'((?:info|log|abort|slow)[A-Z]\w*)'/g);
   const written = Object.keys(english).map((key) => key.replace(/_(?:one|other)$/, ''));
